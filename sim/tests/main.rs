@@ -1,6 +1,7 @@
 //! The integration tests, in one binary so that generic code is compiled only once.
 
 mod beliefs;
+mod bug_definitions;
 mod check;
 mod corrected_runs;
 mod electors;

@@ -5,8 +5,7 @@ import { afterEach, beforeAll, expect, test, vi } from "vitest";
 import { bugSetup } from "../src/engine/model/bug-setups";
 import { ALL_BUGS } from "../src/engine/model/bugs";
 import { openBug, scriptOfBug } from "../src/lab/bugs/scripts";
-import en from "../src/i18n/messages/en/bugs.json";
-import zh from "../src/i18n/messages/zh-CN/bugs.json";
+import { bugSentence } from "../src/i18n/bugs";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { spareCore } from "../src/engine/model/spare-simulator";
 import { loadCore, realPort } from "./support/real";
@@ -17,15 +16,9 @@ afterEach(() => vi.unstubAllGlobals());
 const ROOT = new URL("../../", import.meta.url);
 const read = (path: string): Promise<string> => readFile(new URL(path, ROOT), "utf8");
 
-test("the page has the bugs of the simulator, and a sentence for each in both languages", async () => {
-  const known = [...(await read("sim/src/simulation/bugs.rs")).matchAll(/"(M\d\d\w?)",/g)].map(
-    ([, name]) => name,
-  );
-  expect(ALL_BUGS).toEqual(known);
-  for (const messages of [en, zh])
-    expect(Object.keys(messages).filter((key) => key.startsWith("bug."))).toEqual(
-      known.map((bug) => `bug.${bug}`),
-    );
+test("each bug has a sentence among the page's messages", () => {
+  expect(ALL_BUGS.filter((bug) => !bugSentence(bug))).toEqual([]);
+  expect(bugSentence("M31")).toBe("A leader commits transactions out of order.");
 });
 
 test("each bug that has a script can be watched", async () => {
@@ -34,7 +27,7 @@ test("each bug that has a script can be watched", async () => {
   );
   const scripts = await Promise.all(files.map((file) => read(`lessons/${file}`)));
   const shown = new Set(scripts.flatMap((script) => /^given bug (\w+)/m.exec(script)?.[1] ?? []));
-  expect(ALL_BUGS.filter(scriptOfBug)).toEqual([...shown].sort());
+  expect(ALL_BUGS.filter(scriptOfBug).sort()).toEqual([...shown].sort());
 });
 
 test("each bug has a valid ensemble", async () => {

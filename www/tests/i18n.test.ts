@@ -11,7 +11,8 @@ import {
   type Message,
   placeholders,
 } from "../src/i18n/format";
-import { chooseLanguage, languageOf } from "../src/i18n/language";
+import { chooseLanguage, languageOf, LANGUAGES } from "../src/i18n/language";
+import { bugMessages } from "../tools/messages";
 
 type Catalogue = { readonly [key: string]: Message };
 const files = import.meta.glob<{ default: Catalogue }>("../src/i18n/messages/*/*.json", {
@@ -22,6 +23,8 @@ const catalogues = new Map(
     return [path.replace("../src/i18n/messages/", "").replace(".json", ""), file.default];
   }),
 );
+for (const language of LANGUAGES) catalogues.set(`${language}/bug-table`, bugMessages(language));
+
 const catalogue = (name: string): Catalogue => catalogues.get(name) ?? {};
 const fileNames = [...new Set([...catalogues.keys()].map((name) => name.split("/")[1] ?? ""))];
 

@@ -1,7 +1,8 @@
 // The second simulator: repeating a run with other settings, and rebuilding a failed run.
 import { beforeAll, expect, test } from "vitest";
 
-import { ALL_BUGS, type Bug, UNDETECTED } from "../src/engine/model/bugs";
+import { BUG_DEFINITIONS } from "../src/engine/bug-definitions";
+import { ALL_BUGS, type Bug } from "../src/engine/model/bugs";
 import { scriptOfBug } from "../src/lab/bugs/scripts";
 import { onlyIn } from "../src/engine/model/comparison";
 import { Lab } from "../src/engine/model/lab.svelte";
@@ -99,11 +100,12 @@ test.each(WATCHED)(
   async (bug) => {
     const lab = await watched(bug);
     const { record } = defined(lab.recording);
-    expect(brokenIn(record).length === 0).toBe(bug in UNDETECTED);
+    const { undetected } = BUG_DEFINITIONS[bug];
+    expect(brokenIn(record).length === 0).toBe(undetected !== null);
     expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
     const correct = (await twinOf(lab, "correct")).record;
     expect(brokenIn(correct)).toEqual([]);
-    if (UNDETECTED[bug] !== "afterwards")
+    if (undetected !== "afterwards")
       expect(onlyIn(record, correct, 0, false) ?? onlyIn(correct, record, 0, false)).not.toBeNull();
   },
 );

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 import type { Plugin } from "vite";
 
+import { BUG_MESSAGES } from "../src/engine/bug-definitions.ts";
 import type { Part } from "../src/i18n/fetch-messages.ts";
 import { type Language, LANGUAGES } from "../src/i18n/language.ts";
 
@@ -23,6 +24,13 @@ function partOf(file: string): Part {
 /** Returns the name by which a part is imported. */
 export function partModule(language: Language, part: Part): string {
   return `messages:part/${language}-${part}.js`;
+}
+
+/** Returns the messages that come from the table of known bugs instead of a JSON file. */
+export function bugMessages(language: Language): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(BUG_MESSAGES).map(([key, texts]) => [key, texts[language]]),
+  );
 }
 
 const MODULES = LANGUAGES.flatMap((language) => PARTS.map((part) => ({ language, part })));
@@ -44,7 +52,7 @@ export const messages: Plugin = {
       if (!wanted) return indexModule();
 
       const directory = join(MESSAGES, wanted.language);
-      const catalogue = {};
+      const catalogue = wanted.part === "remainder" ? bugMessages(wanted.language) : {};
       for (const file of (await readdir(directory)).sort()) {
         if (!file.endsWith(".json") || partOf(file) !== wanted.part) continue;
         const path = join(directory, file);

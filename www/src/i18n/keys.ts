@@ -1,4 +1,5 @@
 // The English files define the keys of the messages, so an unknown key is a type error.
+import type { BUG_MESSAGES } from "../engine/bug-definitions";
 import type actions from "./messages/en/actions.json";
 import type broken from "./messages/en/broken.json";
 import type bugs from "./messages/en/bugs.json";
@@ -42,6 +43,7 @@ import type whatIf from "./messages/en/what-if.json";
 
 /** The key of a message. No two files share a key. */
 export type Key =
+  | keyof typeof BUG_MESSAGES
   | keyof typeof actions
   | keyof typeof broken
   | keyof typeof bugs

@@ -2,8 +2,8 @@
 import type { LessonId } from "../course/lesson/catalogue";
 
 /**
- * An entry is `NAME[/MARK][ BUG]`. The scenario opens at the mark, or else after its start-up.
- * `BUG` repeats the script's `given bug`, so that a list can label it without loading the script.
+ * An entry is `NAME[/MARK]`. The scenario opens at the mark, or else after its start-up.
+ * The scenarios named `bug-*` follow these, and are listed in the generated bug-definitions.ts.
  */
 export const TOPICS = {
   overview: { lesson: "leader-election", entries: ["zab-in-ten-minutes"] },
@@ -20,8 +20,6 @@ export const TOPICS = {
       "multi",
       "acls",
       "size-limit",
-      "bug-sequence-restarts M40",
-      "bug-shared-acl-dropped/snap M41",
     ],
   },
   sessions: {
@@ -33,10 +31,6 @@ export const TOPICS = {
       "session-survives-election/silent",
       "slow-client/stop",
       "clock-jump/jump",
-      "bug-read-only-server-logs/close M28",
-      "bug-follower-expires-session/join M36",
-      "bug-new-leader-expires-early/crash M37",
-      "bug-heartbeat-not-forwarded M51",
     ],
   },
   watches: {
@@ -48,8 +42,6 @@ export const TOPICS = {
       "notification-order/change",
       "duplicate-watches",
       "watches-after-reconnect/away",
-      "bug-reply-before-notification/write M38",
-      "bug-notification-lost/away M39",
     ],
   },
   consistency: {
@@ -61,7 +53,6 @@ export const TOPICS = {
       "monotonic-reads/behind",
       "reply-lost",
       "session-moved/move",
-      "bug-old-zxid-in-reply M27",
     ],
   },
   recipes: {
@@ -107,11 +98,6 @@ export const TOPICS = {
       "authenticated-election",
       "forged-vote",
       "lost-udp-vote",
-      "bug-no-finalize-wait M24",
-      "bug-cannot-rejoin/join M22",
-      "bug-unconfirmed-leader/cut M23",
-      "bug-vote-never-resent/silenced M48",
-      "bug-cyclic-vote-order/cross M56",
     ],
   },
   broadcast: {
@@ -121,9 +107,6 @@ export const TOPICS = {
       "slow-follower/slow",
       "slow-leader-disk/slow",
       "concurrent-writes",
-      "bug-commit-out-of-order/write M31",
-      "bug-leader-acks-before-fsync/write M33",
-      "bug-follower-acks-before-fsync/write M32",
     ],
   },
   availability: {
@@ -146,8 +129,6 @@ export const TOPICS = {
       "one-way-partition/silence",
       "partial-partition",
       "blocked-quorum-port",
-      "bug-half-is-a-quorum M30",
-      "bug-isolated-leader-stays M35",
     ],
   },
   epochs: {
@@ -159,12 +140,6 @@ export const TOPICS = {
       "two-election-winners",
       "zxid-rollover",
       "paused-leader/pause",
-      "bug-paused-leader-proposes/pause M52",
-      "bug-epoch-reused M13",
-      "bug-accepted-epoch-proposed/proposed M57",
-      "bug-zxid-overflow M19",
-      "bug-vote-with-unused-epoch M20",
-      "bug-older-epoch-accepted M34",
     ],
   },
   recovery: {
@@ -178,10 +153,6 @@ export const TOPICS = {
       "uncommitted-write-survives/write",
       "old-leader-gets-snap/write",
       "old-leader-gets-trunc-diff/write",
-      "bug-wrong-last-zxid M06",
-      "bug-newleader-ack-before-fsync M02",
-      "bug-current-epoch-written-late M14",
-      "bug-election-during-log-write/write M05",
     ],
   },
   sync: {
@@ -196,18 +167,6 @@ export const TOPICS = {
       "empty-diff/return",
       "writes-during-sync/join",
       "flapping-link",
-      "bug-uncommitted-write-applied/write M03",
-      "bug-ack-before-newleader/write M04",
-      "bug-interrupted-diff/away M07",
-      "bug-interrupted-snap/return M08",
-      "bug-mislabeled-snapshot/slow M09",
-      "bug-missing-trunc/return M11",
-      "bug-old-log-after-snap M12",
-      "bug-diff-with-gap M16",
-      "bug-proposal-missed-in-sync/join M18",
-      "bug-commit-missed-in-sync/join M18c",
-      "bug-gap-after-diff/join M21",
-      "bug-leader-stops-accepting/join M43",
     ],
   },
   storage: {
@@ -232,12 +191,6 @@ export const TOPICS = {
       "wiped-server-abstains/write",
       "restore-from-backup/backup",
       "restore-beside-a-majority/backup",
-      "bug-trunc-error-ignored/return M10",
-      "bug-epoch-write-error-ignored M15",
-      "bug-log-error-ignored/fail M17",
-      "bug-snapshot-misses-session/start M25",
-      "bug-log-without-snapshot/restart M26",
-      "bug-trunc-without-fsync/return M47",
     ],
   },
   membership: {
@@ -250,9 +203,6 @@ export const TOPICS = {
       "growing-too-fast",
       "shortened-member-list/wrong",
       "foreign-ensemble/ours",
-      "bug-observer-in-quorum M29",
-      "bug-reconfig-without-old-quorum/change M49",
-      "bug-growing-splits-ensemble M50",
     ],
   },
   paxos: {
@@ -267,9 +217,6 @@ export const TOPICS = {
       "paxos-read-two-values",
       "paxos-read-equal-values/read",
       "paxos-acceptor-restart",
-      "bug-paxos-read-by-value M44",
-      "bug-paxos-promise-forgotten M45",
-      "bug-paxos-number-reused M46",
     ],
   },
 } as const satisfies Record<string, { lesson: LessonId; entries: readonly string[] }>;

@@ -1,5 +1,6 @@
 // The catalogue of scenarios: the scripts in `lessons/scenarios/`, and their relation to lessons.
 import { isLesson, type LessonId } from "../course/lesson/catalogue";
+import { BUG_SCENARIOS } from "../engine/bug-definitions";
 import { type Topic, TOPICS } from "./scenario-topics";
 
 export type Scenario = {
@@ -86,13 +87,21 @@ function lessonOf(id: string, topic: Topic): LessonId {
 
 export const TOPIC_NAMES = Object.keys(TOPICS) as Topic[];
 
-export const SCENARIOS: readonly Scenario[] = TOPIC_NAMES.flatMap((topic) =>
-  TOPICS[topic].entries.map((entry) => {
-    const [route = "", bug] = entry.split(" ");
-    const [id = "", mark] = route.split("/");
-    return { id, topic, lesson: lessonOf(id, topic), mark, bug };
-  }),
-);
+function scenariosOf(topic: Topic): Scenario[] {
+  const scenarios: Scenario[] = [];
+  for (const entry of TOPICS[topic].entries) {
+    const [id = "", mark] = entry.split("/");
+    scenarios.push({ id, topic, lesson: lessonOf(id, topic), mark, bug: undefined });
+  }
+
+  for (const [id, entry] of Object.entries(BUG_SCENARIOS)) {
+    if (entry.topic !== topic) continue;
+    scenarios.push({ ...entry, id, lesson: lessonOf(id, topic), mark: entry.mark ?? undefined });
+  }
+  return scenarios;
+}
+
+export const SCENARIOS: readonly Scenario[] = TOPIC_NAMES.flatMap(scenariosOf);
 
 export const findScenario = (id: string): Scenario | undefined =>
   SCENARIOS.find((scenario) => scenario.id === id);

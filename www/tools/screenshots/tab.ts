@@ -8,6 +8,8 @@ import type { Locator, Page } from "playwright-core";
 import type { LabApi } from "../../src/engine/model/api.ts";
 import type { Key } from "../../src/i18n/keys.ts";
 import { type Args, format, type Message } from "../../src/i18n/format.ts";
+import type { Language } from "../../src/i18n/language.ts";
+import { bugMessages } from "../messages.ts";
 import { IMAGES, WWW } from "./paths.ts";
 
 export type LabWindow = { zablab: { lab: LabApi } };
@@ -29,7 +31,7 @@ export function readMessages(language: string): Record<Key, Message> {
   const catalogues = readdirSync(directory)
     .filter((name) => name.endsWith(".json"))
     .map((name) => JSON.parse(readFileSync(join(directory, name), "utf8")) as object);
-  return Object.assign({}, ...catalogues) as Record<Key, Message>;
+  return Object.assign(bugMessages(language as Language), ...catalogues) as Record<Key, Message>;
 }
 
 export class Tab {

@@ -5,7 +5,8 @@
 
   import { bugDescription } from "../../i18n/bugs";
   import { t } from "../../i18n/t.svelte";
-  import { type Bug, BUGS, SUBJECTS, UNDETECTED } from "../../engine/model/bugs";
+  import { BUG_DEFINITIONS, SUBJECTS } from "../../engine/bug-definitions";
+  import { type Bug, bugsAbout } from "../../engine/model/bugs";
   import BugLabel from "./BugLabel.svelte";
 
   type Props = {
@@ -29,7 +30,7 @@
   }
 
   const groups = $derived(
-    SUBJECTS.map((subject) => ({ subject, bugs: BUGS[subject].filter(matches) })).filter(
+    SUBJECTS.map((subject) => ({ subject, bugs: bugsAbout(subject).filter(matches) })).filter(
       ({ bugs }) => bugs.length > 0,
     ),
   );
@@ -49,7 +50,7 @@
   <svelte:element this={heading} class="subject">{t(`bugs.subject.${subject}`)}</svelte:element>
   <ul class="plain-list">
     {#each bugs as bug (bug)}
-      {@const undetected = UNDETECTED[bug]}
+      {@const { undetected } = BUG_DEFINITIONS[bug]}
       <li class="flex-row" {@attach attachment?.(bug)}>
         <p id="bug-{bug}">
           <b class="text-danger" lang="en">{bug}</b>
