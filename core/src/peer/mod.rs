@@ -77,7 +77,7 @@ enum RoleState {
     /// Following or observing a leader.
     Learning(Box<Learner>),
     /// Serving without an ensemble.
-    Standalone(Standalone),
+    Standalone(Box<Standalone>),
     /// Stopped for good, after a failure that only a restart can repair.
     Halted,
 }
@@ -106,7 +106,7 @@ impl Peer {
 
         if ctx.members.membership().ensemble.is_none() {
             let standalone = Standalone::start(ctx);
-            return self.enter_role(ctx, RoleState::Standalone(standalone));
+            return self.enter_role(ctx, RoleState::Standalone(Box::new(standalone)));
         }
 
         // The election port stays open in every role, so that a late server can find the leader.
