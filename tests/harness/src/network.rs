@@ -17,8 +17,9 @@ use zablab_core::wire::election::InitialMessage;
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::{PacketKind, QuorumPacket};
 
-use crate::client::is_timeout;
-use crate::report::lock_ignoring_poison;
+use crate::fault::Direction;
+use crate::raw_session::is_timeout;
+use crate::wait::lock_ignoring_poison;
 
 /// The timeout for a proxy's connection to a local server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
@@ -57,7 +58,7 @@ pub struct LearnerSync {
 
 /// The kind of server-to-server port.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Port {
+pub(crate) enum Port {
     /// The port on which learners connect to the leader.
     Quorum,
     /// The port on which servers exchange votes.
@@ -90,7 +91,7 @@ struct Link {
 
 impl Network {
     /// Creates links between all pairs of `servers`.
-    pub fn new(servers: &[u16]) -> Network {
+    pub(crate) fn new(servers: &[u16]) -> Network {
         let pairs = servers.iter().flat_map(|from| servers.iter().map(move |to| (*from, *to)));
         let links = pairs.filter(|(from, to)| from != to).map(|way| (way, Arc::default()));
         Network { links: Arc::new(links.collect()), ..Network::default() }
@@ -101,7 +102,13 @@ impl Network {
     ///
     /// # Errors
     /// Fails if no port is free.
-    pub fn open(&self, from: u16, to: u16, kind: Port, address: SocketAddr) -> io::Result<u16> {
+    pub(crate) fn open(
+        &self,
+        from: u16,
+        to: u16,
+        kind: Port,
+        address: SocketAddr,
+    ) -> io::Result<u16> {
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
         let port = listener.local_addr()?.port();
         if kind == Port::Election {
@@ -128,9 +135,9 @@ impl Network {
     }
 
     /// Ends all proxies and their connections.
-    pub fn close(&self) {
+    pub(crate) fn close(&self) {
         self.is_closed.store(true, Ordering::SeqCst);
-        self.links.keys().for_each(|(from, _)| self.reset(*from));
+        self.links.keys().for_each(|(from, _)| self.reset(&[*from]));
         for port in lock_ignoring_poison(&self.ports).drain(..) {
             // A connection wakes the proxy's thread.
             let _ = TcpStream::connect((Ipv4Addr::LOCALHOST, port));
@@ -197,19 +204,21 @@ impl Network {
         }
     }
 
-    /// Blocks or unblocks the incoming and outgoing links of server `id`.
-    pub fn isolate(&self, id: u16, (block_incoming, block_outgoing): (bool, bool)) {
+    /// Blocks the links of the servers `ids` in `directions`, and unblocks their other links.
+    pub(crate) fn block(&self, ids: &[u16], directions: &[Direction]) {
         for ((from, to), way) in self.links.iter() {
-            if *to == id || *from == id {
-                *lock_ignoring_poison(&way.blocked) =
-                    if *to == id { block_incoming } else { block_outgoing };
-                way.unblocked.notify_all();
+            if !ids.contains(from) && !ids.contains(to) {
+                continue;
             }
+            let blocks_sender = ids.contains(from) && directions.contains(&Direction::Outgoing);
+            let blocks_receiver = ids.contains(to) && directions.contains(&Direction::Incoming);
+            *lock_ignoring_poison(&way.blocked) = blocks_sender || blocks_receiver;
+            way.unblocked.notify_all();
         }
     }
 
     /// Blocks the links between `side` and the other servers, and unblocks all others.
-    pub fn partition(&self, side: &[u16]) {
+    pub(crate) fn partition(&self, side: &[u16]) {
         // All links change together, so that no message finds a part of the partition.
         let mut links: Vec<_> = self
             .links
@@ -222,10 +231,10 @@ impl Network {
         }
     }
 
-    /// Closes all connections of server `id` and drops their in-flight data.
-    pub fn reset(&self, id: u16) {
+    /// Closes all connections of the servers `ids` and drops their in-flight data.
+    pub(crate) fn reset(&self, ids: &[u16]) {
         for ((from, to), way) in self.links.iter() {
-            if [from, to].contains(&&id) {
+            if ids.contains(from) || ids.contains(to) {
                 way.resets.fetch_add(1, Ordering::SeqCst);
                 way.unblocked.notify_all();
             }

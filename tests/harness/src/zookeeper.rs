@@ -1,14 +1,26 @@
-//! Apache ZooKeeper as an ensemble member (`--zookeeper`) or as the reference (`--reference`).
+//! Finds and starts Apache ZooKeeper.
 
+use std::fs;
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Debian's ZooKeeper. Its manifest names the libraries that it needs, except for a logger.
 const DEBIAN_JARS: [&str; 2] =
     ["/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-simple.jar"];
-/// Servers restart every few seconds, so start-up time matters more than peak speed.
-const JVM_OPTIONS: [&str; 4] =
-    ["-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"];
+/// A JVM lives for seconds here, so its optimizing compiler costs more than it saves.
+pub const JVM_FLAGS: [&str; 3] =
+    ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+/// The prefixes of the `zoo.cfg` keys that ZooKeeper knows only as system properties of that name.
+const PLAIN_PROPERTIES: [&str; 2] = ["java.security.", "znode.container."];
+/// The prefixes of the keys that ZooKeeper may use before it has read all of `zoo.cfg`.
+const EARLY_PROPERTIES: [&str; 5] = [
+    "DigestAuthenticationProvider.",
+    "extendedTypesEnabled",
+    "fastleader.",
+    "fips-mode",
+    "multiAddress.",
+];
 const LOG_TIMES: [&str; 2] = [
     "-Dorg.slf4j.simpleLogger.showDateTime=true",
     "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
@@ -25,18 +37,7 @@ pub enum ZooKeeper {
 }
 
 impl ZooKeeper {
-    /// Parses `IDS[=PATH]` into the server ids and their installation.
-    ///
-    /// # Errors
-    /// Fails if an id is invalid or ZooKeeper is not found at the path.
-    pub fn parse(value: &str) -> Result<(Vec<u16>, ZooKeeper), String> {
-        let (ids, path) = value.split_once('=').map_or((value, None), |(a, b)| (a, Some(b)));
-        let parse = |id: &str| id.parse().map_err(|_| format!("invalid server id '{id}'"));
-        let ids = ids.split(',').map(parse).collect::<Result<_, _>>()?;
-        Ok((ids, path.map_or_else(ZooKeeper::installed, |path| ZooKeeper::at(Path::new(path)))?))
-    }
-
-    /// Returns the class path in `ZK_JARS`, as the process tests do, or else Debian's package.
+    /// Returns the class path in `ZK_JARS`, or else Debian's package.
     ///
     /// # Errors
     /// Fails if neither exists.
@@ -68,16 +69,36 @@ impl ZooKeeper {
         Ok(ZooKeeper::ClassPath(format!("{home}/*:{home}/lib/*:{home}/conf:{home}")))
     }
 
-    /// Returns the command that runs a server in the foreground. The caller appends the `zoo.cfg`
-    /// path.
-    pub fn command(&self) -> Command {
-        match self {
+    /// Returns the command that runs a server on the `zoo.cfg` at `config` in the foreground.
+    pub(crate) fn command(&self, config: &Path) -> io::Result<Command> {
+        let mut command = match self {
             ZooKeeper::Launcher(script) => Command::new(script),
             ZooKeeper::ClassPath(class_path) => {
-                let mut java = Command::new("java");
-                java.args(JVM_OPTIONS).args(LOG_TIMES).args(["-cp", class_path, MAIN_CLASS]);
+                let mut java = java();
+                java.args(fs::read_to_string(config)?.lines().filter_map(system_property));
+                java.args(LOG_TIMES).args(["-Xmx512m", "-cp", class_path, MAIN_CLASS]);
                 java
             }
-        }
+        };
+        command.arg(config);
+        Ok(command)
     }
+}
+
+/// Returns a `java` command for a short-lived program.
+pub fn java() -> Command {
+    let mut java = Command::new("java");
+    java.args(JVM_FLAGS);
+    java
+}
+
+/// Returns the JVM option that ZooKeeper needs in addition to this line of `zoo.cfg`, if any.
+fn system_property(line: &str) -> Option<String> {
+    if PLAIN_PROPERTIES.iter().any(|prefix| line.starts_with(prefix)) {
+        return Some(format!("-D{line}"));
+    }
+    if EARLY_PROPERTIES.iter().any(|prefix| line.starts_with(prefix)) {
+        return Some(format!("-Dzookeeper.{line}"));
+    }
+    None
 }

@@ -6,15 +6,11 @@
 #![forbid(unsafe_code)]
 
 use std::error::Error;
-use std::fmt::Write as _;
-use std::fs;
-use std::io::{self, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitCode, Stdio};
-use std::time::{Duration, Instant};
+use std::process::{Command, ExitCode};
 
 use zablab_core::config::Revision;
+use zablab_harness::{Fault, STARTUP_TIMEOUT, Servers, TempDir};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Request, RequestEnvelope, Source};
 
@@ -30,7 +26,6 @@ const ROUNDS: usize = 5;
 /// A difference is acceptable if it is within either of these.
 const TOLERANCE_SHARE: f64 = 0.2;
 const TOLERANCE_MS: f64 = 300.0;
-const STARTUP_TIMEOUT: Duration = Duration::from_secs(30);
 
 fn main() -> ExitCode {
     let Some(binary) = std::env::args_os().nth(1).map(PathBuf::from) else {
@@ -101,15 +96,27 @@ fn simulated_outage_ms(tick_ms: u32, action: &str) -> Result<f64> {
 /// Signals the leader of a new ensemble while clients write through its followers. Returns the
 /// longest time between two acknowledged writes.
 fn real_outage_ms(binary: &Path, tick_ms: u32, signal: &str) -> Result<f64> {
-    let ensemble = Ensemble::start(binary, tick_ms)?;
-    let leader = ensemble.wait_for_leader()?;
-    let followers = ensemble.servers.iter().filter(|server| server.port != leader.port);
-    let followers: Vec<String> = followers.map(|it| format!("127.0.0.1:{}", it.port)).collect();
+    let folder = TempDir::new();
+    let settings = format!("tickTime={tick_ms}\ninitLimit={INIT_LIMIT}\nsyncLimit={SYNC_LIMIT}\n");
+    let mut servers = Servers::new(binary, folder.path(), 3, &settings)?;
+    let members = servers.ids();
+    for id in &members {
+        servers.configure(*id, &members)?;
+    }
+    servers.inject(Fault::Start, &members)?;
+    if !servers.wait_until_all_serving(STARTUP_TIMEOUT) {
+        return Err(format!("the servers elected no leader within {STARTUP_TIMEOUT:?}").into());
+    }
 
+    let leader = servers.leader().ok_or("the leader has stepped down")?;
+    let pid = servers.pid(leader).ok_or("the leader has exited")?;
+    let followers = servers.hosts(members.into_iter().filter(|id| *id != leader));
+
+    // The benchmark sends the signal itself, once its clients are writing.
     let output = Command::new(binary)
         .args(["bench", "failover", "--connections", "2", "--duration", "0.5", "--keep"])
-        .args(["--json", "--server", &followers.join(","), "--command"])
-        .arg(format!("kill -{signal} {}", leader.process.id()))
+        .args(["--json", "--server", &followers, "--command"])
+        .arg(format!("kill -{signal} {pid}"))
         .output()?;
 
     let report = String::from_utf8_lossy(&output.stdout);
@@ -120,92 +127,5 @@ fn real_outage_ms(binary: &Path, tick_ms: u32, signal: &str) -> Result<f64> {
             let errors = String::from_utf8_lossy(&output.stderr);
             Err(format!("`zablab bench failover` failed: {report}{errors}").into())
         }
-    }
-}
-
-/// Three server processes on loopback. Dropping it kills them and removes their data.
-struct Ensemble {
-    directory: PathBuf,
-    servers: Vec<Server>,
-}
-
-struct Server {
-    process: Child,
-    /// The client port.
-    port: u16,
-}
-
-impl Ensemble {
-    fn start(binary: &Path, tick_ms: u32) -> Result<Ensemble> {
-        // These ports are below the ephemeral range, so outgoing connections cannot take them.
-        let first = 12_000 + (std::process::id() % 12_000) as u16;
-        let is_free = |port: &u16| TcpListener::bind((Ipv4Addr::LOCALHOST, *port)).is_ok();
-        let ports: Vec<u16> = (first..30_000).filter(is_free).take(9).collect();
-
-        let mut config = format!(
-            "tickTime={tick_ms}\ninitLimit={INIT_LIMIT}\nsyncLimit={SYNC_LIMIT}\n\
-             admin.enableServer=false\n"
-        );
-        for (id, ports) in (1..).zip(ports.chunks_exact(3)) {
-            let client = ports[0];
-            let quorum = ports[1];
-            let election = ports[2];
-            writeln!(config, "server.{id}=127.0.0.1:{quorum}:{election};127.0.0.1:{client}")?;
-        }
-
-        let name = format!("zablab-calibrate-{}", std::process::id());
-        let mut ensemble = Ensemble { directory: std::env::temp_dir().join(name), servers: vec![] };
-        for (id, ports) in (1..).zip(ports.chunks_exact(3)) {
-            let data = ensemble.directory.join(format!("server-{id}"));
-            fs::create_dir_all(&data)?;
-            fs::write(data.join("myid"), format!("{id}\n"))?;
-            fs::write(data.join("zoo.cfg"), format!("{config}dataDir={}\n", data.display()))?;
-            let mut serve = Command::new(binary);
-            serve.args(["serve", "--exit-with-parent"]).arg(data.join("zoo.cfg"));
-            serve.stdin(Stdio::piped()).stdout(Stdio::null()).stderr(Stdio::null());
-            ensemble.servers.push(Server { process: serve.spawn()?, port: ports[0] });
-        }
-        Ok(ensemble)
-    }
-
-    /// Returns the leader once both followers serve.
-    fn wait_for_leader(&self) -> Result<&Server> {
-        let deadline = Instant::now() + STARTUP_TIMEOUT;
-        while Instant::now() < deadline {
-            let with_mode = |mode: &'static str| {
-                let has_mode = move |it: &&Server| it.srvr().is_ok_and(|text| text.contains(mode));
-                self.servers.iter().filter(has_mode)
-            };
-            if with_mode("Mode: follower").count() == 2
-                && let Some(leader) = with_mode("Mode: leader").next()
-            {
-                return Ok(leader);
-            }
-            std::thread::sleep(Duration::from_millis(100));
-        }
-        Err(format!("the servers elected no leader within {STARTUP_TIMEOUT:?}").into())
-    }
-}
-
-impl Server {
-    /// Returns the response to the four-letter word `srvr`.
-    fn srvr(&self) -> io::Result<String> {
-        let mut stream = TcpStream::connect((Ipv4Addr::LOCALHOST, self.port))?;
-        stream.set_read_timeout(Some(Duration::from_secs(1)))?;
-        stream.write_all(b"srvr")?;
-        let mut text = String::new();
-        stream.read_to_string(&mut text)?;
-        Ok(text)
-    }
-}
-
-impl Drop for Ensemble {
-    fn drop(&mut self) {
-        // Errors are ignored: the leader may already have been killed.
-        for server in &mut self.servers {
-            let _ = server.process.kill();
-            let _ = server.process.wait();
-        }
-        let _ = fs::remove_dir_all(&self.directory);
     }
 }

@@ -6,10 +6,11 @@
 
 use std::collections::BTreeSet;
 use std::error::Error;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, ExitCode, Stdio};
+use std::process::{ExitCode, Stdio};
 use std::time::{Duration, Instant};
+
+use zablab_harness::Up;
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -42,8 +43,8 @@ fn measure(binary: &Path) -> Result<bool> {
         let mut times = Vec::new();
         for _ in 0..ROUNDS {
             let started = Instant::now();
-            let mut ensemble = Ensemble::start(binary, servers)?;
-            ensemble.wait_for_ports()?;
+            let mut ensemble = start_ensemble(binary, servers)?;
+            wait_for_ports(&mut ensemble)?;
             times.push(started.elapsed());
         }
         times.sort();
@@ -56,11 +57,11 @@ fn measure(binary: &Path) -> Result<bool> {
 
 fn start_concurrently(binary: &Path) -> Result<()> {
     let started = Instant::now();
-    let ensembles = (0..CONCURRENT_ENSEMBLES).map(|_| Ensemble::start(binary, 3));
-    let mut ensembles = ensembles.collect::<Result<Vec<Ensemble>>>()?;
+    let ensembles = (0..CONCURRENT_ENSEMBLES).map(|_| start_ensemble(binary, 3));
+    let mut ensembles = ensembles.collect::<Result<Vec<Up>>>()?;
     let mut ports = BTreeSet::new();
     for ensemble in &mut ensembles {
-        ports.extend(ensemble.wait_for_ports()?);
+        ports.extend(wait_for_ports(ensemble)?);
     }
 
     let count = ports.len();
@@ -73,32 +74,13 @@ fn start_concurrently(binary: &Path) -> Result<()> {
     Ok(())
 }
 
-/// A temporary ensemble, which is stopped when dropped.
-struct Ensemble(Child);
-
-impl Ensemble {
-    fn start(binary: &Path, servers: u16) -> Result<Ensemble> {
-        let mut up = Command::new(binary);
-        up.args(["up", "--temporary", "--servers", &servers.to_string()]);
-        up.args(["--", "sh", "-c", PRINT_PORTS]);
-        up.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-        Ok(Ensemble(up.spawn()?))
-    }
-
-    /// Waits until the command runs, and returns the servers' ports.
-    fn wait_for_ports(&mut self) -> Result<Vec<u16>> {
-        let mut line = String::new();
-        if BufReader::new(self.0.stdout.as_mut().ok_or("no output")?).read_line(&mut line)? == 0 {
-            let errors = std::io::read_to_string(self.0.stderr.as_mut().ok_or("no output")?)?;
-            return Err(format!("`zablab up` failed: {errors}").into());
-        }
-        Ok(line.trim().split([':', ',', ' ']).filter_map(|word| word.parse().ok()).collect())
-    }
+fn start_ensemble(binary: &Path, servers: u16) -> Result<Up> {
+    let mut command = Up::command(binary, servers, &["--temporary", "--", "sh", "-c", PRINT_PORTS]);
+    Ok(Up::spawn(command.stdin(Stdio::piped()).stderr(Stdio::piped()))?)
 }
 
-impl Drop for Ensemble {
-    fn drop(&mut self) {
-        // Waiting closes the command's input first.
-        let _ = self.0.wait();
-    }
+/// Waits until the command runs, and returns the servers' ports.
+fn wait_for_ports(ensemble: &mut Up) -> Result<Vec<u16>> {
+    let line = ensemble.next_line()?;
+    Ok(line.split([':', ',', ' ']).filter_map(|word| word.parse().ok()).collect())
 }

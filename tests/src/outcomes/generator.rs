@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use zablab_core::prng::Prng;
 use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, SetDataRequest};
+use zablab_harness::Fault;
 use zablab_sim::ClientId;
 
 use super::state::{Outcome, Topology, leader};
@@ -134,8 +135,8 @@ impl Generator {
         let kind = self.prng.pick(&kinds);
         let mut step = self.prng.pick(&self.candidates(kind, topology, outcome));
         match &mut step {
-            Step::Kill(ids) => self.killed.push(ids[0]),
-            Step::Wipe(ids) => drop(self.epochs.remove(&ids[0])),
+            Step::Inject(Fault::Crash, ids) => self.killed.push(ids[0]),
+            Step::Inject(Fault::Wipe, ids) => drop(self.epochs.remove(&ids[0])),
             Step::Write(write) | Step::Partition(_, Some(write)) => self.fill(kind, write),
             _ => {}
         }
@@ -145,23 +146,26 @@ impl Generator {
     /// Returns the possible steps of `kind`. Their writes have no requests yet.
     fn candidates(&self, kind: Kind, topology: &Topology, outcome: &Outcome) -> Vec<Step> {
         let leader = leader(outcome);
-        let each = |step: fn(Vec<u16>) -> Step, applies: &dyn Fn(u16) -> bool| -> Vec<Step> {
-            (1..=self.servers).filter(|id| applies(*id)).map(|id| step(vec![id])).collect()
+        let each = |fault: Fault, applies: &dyn Fn(u16) -> bool| -> Vec<Step> {
+            (1..=self.servers)
+                .filter(|id| applies(*id))
+                .map(|id| Step::Inject(fault, vec![id]))
+                .collect()
         };
         let is_stopped = |id| !topology.running.contains(&id);
         let is_other = |id| outcome.contains_key(&id) && Some(id) != leader;
         let write = |id| Write { client: ClientId(0), servers: vec![id], requests: Vec::new() };
 
         let mut steps = match kind {
-            Kind::Start => each(Step::Start, &is_stopped),
-            Kind::Restart => each(Step::Start, &|id| self.killed.last() == Some(&id)),
+            Kind::Start => each(Fault::Start, &is_stopped),
+            Kind::Restart => each(Fault::Start, &|id| self.killed.last() == Some(&id)),
             Kind::KillLeader | Kind::KillOther if self.killed.len() == KILLS_MAX => Vec::new(),
-            Kind::KillLeader => each(Step::Kill, &|id| Some(id) == leader),
-            Kind::KillOther => each(Step::Kill, &|id| is_other(id) && self.epochs[&id] > 0),
-            Kind::PauseLeader => each(Step::Pause, &|id| Some(id) == leader),
-            Kind::PauseOther => each(Step::Pause, &|id| is_other(id) && leader.is_some()),
-            Kind::Resume => each(Step::Resume, &|id| topology.paused.contains(&id)),
-            Kind::Wipe => each(Step::Wipe, &|id| is_stopped(id) && self.may_wipe(id, topology)),
+            Kind::KillLeader => each(Fault::Crash, &|id| Some(id) == leader),
+            Kind::KillOther => each(Fault::Crash, &|id| is_other(id) && self.epochs[&id] > 0),
+            Kind::PauseLeader => each(Fault::Pause, &|id| Some(id) == leader),
+            Kind::PauseOther => each(Fault::Pause, &|id| is_other(id) && leader.is_some()),
+            Kind::Resume => each(Fault::Resume, &|id| topology.paused.contains(&id)),
+            Kind::Wipe => each(Fault::Wipe, &|id| is_stopped(id) && self.may_wipe(id, topology)),
             Kind::Heal if topology.side.is_empty() => Vec::new(),
             Kind::Heal => vec![Step::Heal],
             Kind::Write | Kind::WriteMany => {

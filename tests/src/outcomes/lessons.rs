@@ -11,6 +11,7 @@ use zablab_core::config::PeerRole;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
+use zablab_harness::Fault as ServerFault;
 use zablab_sim::op::ClientOp;
 use zablab_sim::script::ast::{Given, GivenTxn};
 use zablab_sim::script::{self, Command, InitialState, Script};
@@ -143,12 +144,12 @@ impl Derivation {
     }
 
     fn add_fault(&mut self, fault: Fault, world: &World) -> Result<(), Obstacle> {
-        let (kind, server): (fn(Vec<u16>) -> Step, _) = match fault {
-            Fault::Start { server } => (Step::Start, server),
-            Fault::Crash { server, .. } => (Step::Kill, server),
-            Fault::WipeDisk { server } => (Step::Wipe, server),
-            Fault::Pause { host: Host::Server(server) } => (Step::Pause, server),
-            Fault::Resume { host: Host::Server(server) } => (Step::Resume, server),
+        let (kind, server) = match fault {
+            Fault::Start { server } => (ServerFault::Start, server),
+            Fault::Crash { server, .. } => (ServerFault::Crash, server),
+            Fault::WipeDisk { server } => (ServerFault::Wipe, server),
+            Fault::Pause { host: Host::Server(server) } => (ServerFault::Pause, server),
+            Fault::Resume { host: Host::Server(server) } => (ServerFault::Resume, server),
             Fault::Pause { .. } | Fault::Resume { .. } | Fault::DropClient { .. } => return Ok(()),
             Fault::Hold { lane, .. } => return self.hold(lane, world),
             // Only a crashed leader's messages may be lost.
@@ -174,19 +175,20 @@ impl Derivation {
 
         // An observer that starts with the voters would race with the end of their election.
         let is_voter = |id: &u16| self.topology.voters.contains(id);
-        if let (Fault::Start { .. }, Some(Step::Start(ids))) = (fault, self.steps.last()) {
+        if let (Fault::Start { .. }, Some(Step::Inject(ServerFault::Start, ids))) =
+            (fault, self.steps.last())
+        {
             self.is_simultaneous &= is_voter(&ids[0]) == is_voter(&(server.0 as u16));
         }
 
+        let may_merge = self.is_simultaneous && kind != ServerFault::Wipe;
         let mut ids = match self.steps.last() {
-            Some(
-                last @ (Step::Start(ids) | Step::Kill(ids) | Step::Pause(ids) | Step::Resume(ids)),
-            ) if self.is_simultaneous && *last == kind(ids.clone()) => ids.clone(),
+            Some(Step::Inject(last, ids)) if may_merge && *last == kind => ids.clone(),
             _ => Vec::new(),
         };
         self.steps.truncate(self.steps.len() - usize::from(!ids.is_empty()));
         ids.push(server.0 as u16);
-        self.push(kind(ids));
+        self.push(Step::Inject(kind, ids));
         Ok(())
     }
 

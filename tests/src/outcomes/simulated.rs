@@ -9,6 +9,7 @@ use zablab_core::trace::{self, Event};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::Request;
 use zablab_core::wire::quorum::PacketKind;
+use zablab_harness::Fault as ServerFault;
 use zablab_sim::bugs::BugSet;
 use zablab_sim::op::ClientOp;
 use zablab_sim::{ClientId, CrashOutcome, EventKind, Fault, Host, SimConfig, TraceEvent, World};
@@ -121,13 +122,21 @@ impl Ensemble for Simulated {
         }
 
         match step {
-            Step::Start(ids) => self.inject(ids, |server| Fault::Start { server }),
-            Step::Kill(ids) => {
+            Step::Inject(ServerFault::Start, ids) => {
+                self.inject(ids, |server| Fault::Start { server })
+            }
+            Step::Inject(ServerFault::Crash, ids) => {
                 self.inject(ids, |server| Fault::Crash { server, keep: CrashOutcome::ALL });
             }
-            Step::Pause(ids) => self.inject(ids, |id| Fault::Pause { host: Host::Server(id) }),
-            Step::Resume(ids) => self.inject(ids, |id| Fault::Resume { host: Host::Server(id) }),
-            Step::Wipe(ids) => self.inject(ids, |server| Fault::WipeDisk { server }),
+            Step::Inject(ServerFault::Pause, ids) => {
+                self.inject(ids, |id| Fault::Pause { host: Host::Server(id) })
+            }
+            Step::Inject(ServerFault::Resume, ids) => {
+                self.inject(ids, |id| Fault::Resume { host: Host::Server(id) })
+            }
+            Step::Inject(ServerFault::Wipe, ids) => {
+                self.inject(ids, |server| Fault::WipeDisk { server })
+            }
             Step::Partition(ids, _) => {
                 let all = self.world.nodes().map(|(id, _)| id.0 as u16);
                 for other in all.filter(|id| !ids.contains(id)).collect::<Vec<_>>() {
@@ -136,6 +145,7 @@ impl Ensemble for Simulated {
                 }
             }
             Step::Heal => self.step(&zablab_sim::Step::Fault(Fault::HealAll)),
+            Step::Inject(fault, _) => return Err(format!("a sequence cannot contain {fault}")),
             Step::Write(_) => {}
         }
 

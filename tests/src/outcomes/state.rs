@@ -7,6 +7,7 @@ use bytes::Bytes;
 use zablab_core::types::Zxid;
 use zablab_core::wire::quorum::PacketKind;
 use zablab_core::wire::records::Stat;
+use zablab_harness::Fault;
 
 use super::step::{Step, list};
 
@@ -113,16 +114,16 @@ impl Topology {
 
     pub(super) fn apply(&mut self, step: &Step) {
         match step {
-            Step::Start(ids) => self.running.extend(ids),
-            Step::Kill(ids) => {
+            Step::Inject(Fault::Start, ids) => self.running.extend(ids),
+            Step::Inject(Fault::Crash, ids) => {
                 self.running.retain(|id| !ids.contains(id));
                 self.paused.retain(|id| !ids.contains(id));
             }
-            Step::Pause(ids) => self.paused.extend(ids),
-            Step::Resume(ids) => self.paused.retain(|id| !ids.contains(id)),
+            Step::Inject(Fault::Pause, ids) => self.paused.extend(ids),
+            Step::Inject(Fault::Resume, ids) => self.paused.retain(|id| !ids.contains(id)),
             Step::Partition(ids, _) => self.side.clone_from(ids),
             Step::Heal => self.side.clear(),
-            Step::Wipe(_) | Step::Write(_) => {}
+            Step::Inject(..) | Step::Write(_) => {}
         }
     }
 

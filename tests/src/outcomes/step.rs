@@ -3,21 +3,14 @@
 use std::fmt;
 
 use zablab_core::wire::client::Request;
+use zablab_harness::Fault;
 use zablab_sim::ClientId;
 
 /// An action after which the ensemble settles. The servers of one step act simultaneously.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// Starts stopped servers.
-    Start(Vec<u16>),
-    /// Kills servers with SIGKILL.
-    Kill(Vec<u16>),
-    /// Pauses servers until their peers have given up on them.
-    Pause(Vec<u16>),
-    /// Resumes paused servers.
-    Resume(Vec<u16>),
-    /// Erases the data of stopped servers.
-    Wipe(Vec<u16>),
+    /// Starts, crashes, pauses, resumes or wipes these servers.
+    Inject(Fault, Vec<u16>),
     /// Separates these servers from the others. The write reaches its server directly afterwards,
     /// so that a leader logs it without a quorum.
     Partition(Vec<u16>, Option<Write>),
@@ -46,11 +39,9 @@ pub(super) fn list(ids: &[u16]) -> String {
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Step::Start(ids) => write!(f, "start {}", list(ids)),
-            Step::Kill(ids) => write!(f, "kill {}", list(ids)),
-            Step::Pause(ids) => write!(f, "pause {}", list(ids)),
-            Step::Resume(ids) => write!(f, "resume {}", list(ids)),
-            Step::Wipe(ids) => write!(f, "wipe {}", list(ids)),
+            // The stored transcripts have this name.
+            Step::Inject(Fault::Crash, ids) => write!(f, "kill {}", list(ids)),
+            Step::Inject(fault, ids) => write!(f, "{fault} {}", list(ids)),
             Step::Partition(ids, None) => write!(f, "partition {}", list(ids)),
             Step::Partition(ids, Some(write)) => write!(f, "partition {} and {write}", list(ids)),
             Step::Heal => write!(f, "heal"),

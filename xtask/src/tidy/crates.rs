@@ -15,7 +15,12 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
     ("zablab-sim", "sim", &["zablab-cli", "zablab-core", "zablab-explain"]),
     ("zablab", "native", &["zablab-cli", "zablab-core"]),
     ("zablab-wasm", "wasm", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
-    ("zablab-tests", "tests", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
+    (
+        "zablab-tests",
+        "tests",
+        &["zablab-cli", "zablab-core", "zablab-explain", "zablab-harness", "zablab-sim"],
+    ),
+    ("zablab-harness", "tests/harness", &["zablab-core"]),
     ("zablab-bench", "tests/bench", &["zablab-core"]),
     ("zablab-spec", "tests/spec", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
     ("xtask", "xtask", &[]),

@@ -10,12 +10,13 @@ use super::module_graph::{Module, ModuleGraph};
 use crate::shell::Result;
 
 /// The source directory of each crate.
-const CRATES: [&str; 9] = [
+const CRATES: [&str; 10] = [
     "cli/src",
     "core/src",
     "native/src",
     "sim/src",
     "explain/src",
+    "tests/harness/src",
     "tests/process",
     "tests/src",
     "wasm/src",

@@ -1,6 +1,6 @@
 //! A blocking client that drives the core's [`Session`] with a socket and a clock.
 
-use std::io::{ErrorKind, Read, Write};
+use std::io::{Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
@@ -9,6 +9,7 @@ use zablab_core::client::{CallError, CallId, Effect, Input, Session, SessionStat
 use zablab_core::process::{Output, Process};
 use zablab_core::types::{ConnId, MonoTime, Now, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response};
+use zablab_harness::{is_timeout, open_socket};
 
 /// The timeout for connecting to a local server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
@@ -181,13 +182,8 @@ impl Client {
     fn effect(&mut self, effect: Effect) -> Option<Input> {
         match effect {
             Effect::Connect { conn, server } => {
-                let stream = TcpStream::connect_timeout(&self.servers[server], CONNECT_TIMEOUT);
-                let ready = stream.and_then(|stream| {
-                    stream.set_nodelay(true)?;
-                    // A paused server does not read, so writes need a timeout.
-                    stream.set_write_timeout(Some(CONNECT_TIMEOUT))?;
-                    Ok(stream)
-                });
+                // A paused server does not read, so writes need the timeout too.
+                let ready = open_socket(self.servers[server], CONNECT_TIMEOUT);
                 let Ok(stream) = ready else { return Some(Input::ConnDown { conn }) };
                 self.link = Some((conn, stream));
                 Some(Input::ConnUp { conn })
@@ -212,9 +208,4 @@ impl Client {
             Effect::WatchEvent { .. } | Effect::StateChanged { .. } => None,
         }
     }
-}
-
-/// Returns true if `kind` means that an operation timed out or was interrupted.
-pub fn is_timeout(kind: ErrorKind) -> bool {
-    matches!(kind, ErrorKind::WouldBlock | ErrorKind::TimedOut | ErrorKind::Interrupted)
 }

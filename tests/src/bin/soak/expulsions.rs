@@ -6,8 +6,9 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
-use crate::network::ClosedLink;
-use crate::servers::{SYNC_LIMIT, TICK};
+use zablab_harness::ClosedLink;
+
+use crate::setup::{SYNC_LIMIT, TICK};
 
 /// A leader that loses its quorum closes all connections. This is how long it has to step down.
 const STEP_DOWN_FOR: Duration = TICK.saturating_mul(3);

@@ -1,68 +1,27 @@
-//! Seeded generation and injection of single-server faults.
+//! Seeded schedules of single-server faults.
 
-use std::fs;
-use std::io::{self, Write};
+use std::io;
 use std::time::{Duration, Instant};
 
 use zablab_core::prng::Prng;
+use zablab_harness::{ClosedLink, Direction, Exit, Fault, Mode, Network, Servers};
 
 use crate::availability::{Availability, OUTAGE_MAX, Verdict};
 use crate::expulsions::Expulsions;
-use crate::network::{ClosedLink, Network};
-use crate::power::{self, Tear, log_end};
 use crate::report::Report;
-use crate::servers::{Exit, Mode, Servers};
 
-/// How long a follower keeps writing before its simulated power failure.
-const LAST_WRITES: Duration = Duration::from_millis(150);
-/// The file used to fill a disk.
-const FILLER: &str = "data/filler";
+/// The faults that do not need the network proxies.
+pub const PROCESS_FAULTS: &[Fault] = &[Fault::Crash, Fault::Pause];
 
-/// A kind of server fault.
+/// A fault with its time and its target.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum FaultKind {
-    /// The server is killed with SIGKILL and restarted later.
-    Kill,
-    /// The server is paused with SIGSTOP.
-    Pause,
-    /// The server is partitioned from all other servers.
-    Partition,
-    /// Either the incoming or the outgoing traffic of the server is blocked.
-    OneWayPartition,
-    /// The server loses power, and with it any unsynced data.
-    PowerFailure,
-    /// The server's disk is full.
-    FullDisk,
-    /// A follower is killed and restarts with an empty disk.
-    Wipe,
-}
-
-impl FaultKind {
-    /// The faults that do not need the network proxies.
-    pub const PROCESS_FAULTS: &[FaultKind] = &[FaultKind::Kill, FaultKind::Pause];
-
-    fn name(self) -> &'static str {
-        match self {
-            FaultKind::Kill => "kills",
-            FaultKind::Pause => "pauses",
-            FaultKind::Partition => "partitions",
-            FaultKind::OneWayPartition => "one-way partitions",
-            FaultKind::PowerFailure => "power failures",
-            FaultKind::FullDisk => "full disks",
-            FaultKind::Wipe => "wiped followers",
-        }
-    }
-}
-
-/// A scheduled fault.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Fault {
+pub struct ScheduledFault {
     /// The delay after the previous fault.
     pub after: Duration,
     /// The target's index among the healthy servers, or `None` for the leader.
     pub victim: Option<u64>,
     /// The kind of fault.
-    pub kind: FaultKind,
+    pub kind: Fault,
     /// The duration of the fault.
     pub duration: Duration,
     /// The seed for any further random choices.
@@ -73,33 +32,34 @@ pub struct Fault {
 #[derive(Clone, Debug)]
 pub struct FaultGenerator {
     prng: Prng,
-    kinds: Vec<FaultKind>,
+    kinds: Vec<Fault>,
 }
 
 impl FaultGenerator {
     /// Creates a generator for faults of the given `kinds`.
-    pub fn new(seed: u64, kinds: &[FaultKind]) -> FaultGenerator {
+    pub fn new(seed: u64, kinds: &[Fault]) -> FaultGenerator {
         FaultGenerator { prng: Prng::new(seed), kinds: kinds.to_vec() }
     }
 
     /// Generates the next fault.
-    pub fn next_fault(&mut self) -> Fault {
+    pub fn next_fault(&mut self) -> ScheduledFault {
         let kind = self.kinds[self.prng.below(self.kinds.len() as u64) as usize];
         let mut ms = |from, to| Duration::from_millis(from + self.prng.below(to - from));
         let after = ms(1000, 3500);
         // A fault is either too short to cause an election or long enough to force one.
         let lasts = if ms(0, 2).is_zero() { ms(100, 1000) } else { ms(4000, 7000) };
         let victim = if self.prng.below(3) > 0 { Some(self.prng.below(1000)) } else { None };
-        Fault { after, victim, kind, duration: lasts, seed: self.prng.next_u64() }
+        let seed = self.prng.next_u64();
+        ScheduledFault { after, victim, kind: vary(kind, seed), duration: lasts, seed }
     }
 }
 
 /// Injects faults and clears them when they expire.
 pub struct FaultInjector {
     faults: FaultGenerator,
-    next: (Instant, Fault),
+    next: (Instant, ScheduledFault),
     /// The active faults, each with its end time and server id.
-    active: Vec<(Instant, u16, Fault)>,
+    active: Vec<(Instant, u16, ScheduledFault)>,
     network: Network,
     /// The server whose disk is small enough to be filled.
     small_disk: Option<u16>,
@@ -259,12 +219,12 @@ impl FaultInjector {
         let mut followers = healthy.clone();
         followers.retain(|id| Some(*id) != leader);
         let victim = match (fault.kind, fault.victim) {
-            (FaultKind::FullDisk, _) => self.small_disk,
+            (Fault::FillDisk { .. }, _) => self.small_disk,
             // Only followers lose power, because a leader counts its own ACK without sending
             // anything. ZooKeeper is excluded because it refuses to start on some torn records.
-            (FaultKind::PowerFailure, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
+            (Fault::PowerOff { .. }, _) => followers.into_iter().find(|id| servers.is_zablab(*id)),
             // Wiping a replica is safe only if all servers are up to date.
-            (FaultKind::Wipe, place) => {
+            (Fault::Wipe, place) => {
                 let all_serve = failed == 0 && healthy.iter().all(|id| servers.mode(*id).is_some());
                 if all_serve {
                     Some(followers[place.unwrap_or(0) as usize % followers.len()])
@@ -277,10 +237,10 @@ impl FaultInjector {
         };
         let Some(id) = victim.filter(|id| healthy.contains(id)) else { return Ok(()) };
 
-        report.count(fault.kind.name());
+        report.count(counter(fault.kind));
         let role = if Some(id) == leader { "leader" } else { "server" };
-        report.log(format!("{:?} of {role} {id} for {:?}", fault.kind, fault.duration));
-        self.inject(servers, id, fault, report)?;
+        report.log(format!("{} of {role} {id} for {:?}", fault.kind, fault.duration));
+        begin_fault(servers, id, fault, report)?;
         self.availability.restart(Instant::now());
         self.active.push((Instant::now() + fault.duration, id, fault));
         Ok(())
@@ -299,46 +259,6 @@ impl FaultInjector {
         Ok(())
     }
 
-    fn inject(
-        &self,
-        servers: &mut Servers,
-        id: u16,
-        fault: Fault,
-        report: &Report,
-    ) -> io::Result<()> {
-        match fault.kind {
-            FaultKind::Kill => servers.kill(id),
-            FaultKind::Wipe => {
-                servers.kill(id);
-                servers.replace_disk(id, fault.seed.is_multiple_of(2))?;
-            }
-            FaultKind::Pause => servers.pause(id, true),
-            FaultKind::Partition => self.network.isolate(id, (true, true)),
-            FaultKind::OneWayPartition => self.network.isolate(id, blocked_directions(fault)),
-            FaultKind::PowerFailure => {
-                self.network.isolate(id, (false, true));
-                let synced = log_end(&servers.folder(id))?;
-                std::thread::sleep(LAST_WRITES);
-                servers.kill(id);
-                self.network.reset(id);
-                self.network.isolate(id, (false, false));
-                if let Some(synced) = synced {
-                    let mut prng = Prng::new(fault.seed);
-                    let tear = prng.pick(&[Tear::Truncation, Tear::ZeroedTail]);
-                    if power::tear_log(&servers.folder(id), &synced, tear, &mut prng)? {
-                        report.count("torn logs");
-                    }
-                }
-            }
-            FaultKind::FullDisk => {
-                let mut filler = fs::File::create(servers.folder(id).join(FILLER))?;
-                // Write until the disk is full.
-                while filler.write_all(&[1; 1 << 16]).is_ok() {}
-            }
-        }
-        Ok(())
-    }
-
     fn end_faults(
         &mut self,
         servers: &mut Servers,
@@ -348,23 +268,22 @@ impl FaultInjector {
             self.expulsions.mark_faulty(id, Instant::now());
             match fault.kind {
                 _ if !is_over(until) => self.active.push((until, id, fault)),
-                FaultKind::Kill | FaultKind::PowerFailure => self.restart(servers, id)?,
-                FaultKind::Wipe => {
+                Fault::Crash | Fault::PowerOff { .. } => self.restart(servers, id)?,
+                Fault::Wipe => {
                     self.restart(servers, id)?;
                     self.wiped = Some(id);
                 }
-                FaultKind::Pause => servers.pause(id, false),
-                FaultKind::Partition | FaultKind::OneWayPartition => {
-                    self.network.isolate(id, (false, false))
-                }
-                FaultKind::FullDisk => {
-                    fs::remove_file(servers.folder(id).join(FILLER))?;
+                Fault::Pause => servers.inject(Fault::Resume, &[id])?,
+                Fault::Isolate | Fault::PartitionOneWay(_) => servers.inject(Fault::Heal, &[id])?,
+                Fault::FillDisk { .. } => {
+                    servers.inject(Fault::FreeDisk, &[id])?;
                     // The server has exited or is about to, unless it had nothing to write.
-                    servers.kill(id);
+                    servers.inject(Fault::Crash, &[id])?;
                     // The disk was full until now, and removing the filler can take long.
                     self.expulsions.mark_faulty(id, Instant::now());
                     self.restart(servers, id)?;
                 }
+                other => unreachable!("no plan schedules {other}"),
             }
         }
         Ok(())
@@ -372,14 +291,14 @@ impl FaultInjector {
 
     fn restart(&mut self, servers: &mut Servers, id: u16) -> io::Result<()> {
         self.starting.push(id);
-        servers.start(id)
+        servers.inject(Fault::Start, &[id])
     }
 
     /// Reports every server that exited for a reason other than a full disk.
     fn check_unexpected_exits(&self, servers: &mut Servers, report: &Report) {
         for Exit { id, code, line } in servers.take_exited() {
-            let is_full = |(_, hit, fault): &(Instant, u16, Fault)| {
-                *hit == id && fault.kind == FaultKind::FullDisk
+            let is_full = |(_, hit, fault): &(Instant, u16, ScheduledFault)| {
+                *hit == id && matches!(fault.kind, Fault::FillDisk { .. })
             };
             if !self.active.iter().any(is_full) {
                 report.record_failure(format!("server {id} exited with code {code:?}: {line}"));
@@ -388,10 +307,49 @@ impl FaultInjector {
     }
 }
 
-/// Returns which directions to block, as (incoming, outgoing).
-fn blocked_directions(fault: Fault) -> (bool, bool) {
-    let hears_nothing = fault.seed.is_multiple_of(2);
-    (hears_nothing, !hears_nothing)
+/// Chooses the details of `kind` from `seed`.
+fn vary(kind: Fault, seed: u64) -> Fault {
+    match kind {
+        Fault::PowerOff { .. } => Fault::PowerOff { seed },
+        Fault::PartitionOneWay(_) if seed.is_multiple_of(2) => {
+            Fault::PartitionOneWay(Direction::Incoming)
+        }
+        Fault::PartitionOneWay(_) => Fault::PartitionOneWay(Direction::Outgoing),
+        other => other,
+    }
+}
+
+fn begin_fault(
+    servers: &mut Servers,
+    id: u16,
+    fault: ScheduledFault,
+    report: &Report,
+) -> io::Result<()> {
+    if fault.kind == Fault::Wipe {
+        servers.inject(Fault::Crash, &[id])?;
+        servers.set_autocreate(id, fault.seed.is_multiple_of(2))?;
+    }
+
+    let torn_logs = servers.torn_logs();
+    servers.inject(fault.kind, &[id])?;
+    if servers.torn_logs() > torn_logs {
+        report.count("torn logs");
+    }
+    Ok(())
+}
+
+/// Returns the name of the fault's counter in the report.
+fn counter(kind: Fault) -> &'static str {
+    match kind {
+        Fault::Crash => "kills",
+        Fault::Pause => "pauses",
+        Fault::Isolate => "partitions",
+        Fault::PartitionOneWay(_) => "one-way partitions",
+        Fault::PowerOff { .. } => "power failures",
+        Fault::FillDisk { .. } => "full disks",
+        Fault::Wipe => "wiped followers",
+        other => unreachable!("no plan schedules {other}"),
+    }
 }
 
 #[cfg(test)]
@@ -401,12 +359,12 @@ mod tests {
     #[test]
     fn faults_are_determined_by_seed() {
         let some = |seed| {
-            let mut faults = FaultGenerator::new(seed, FaultKind::PROCESS_FAULTS);
-            (0..100).map(|_| faults.next_fault()).collect::<Vec<Fault>>()
+            let mut faults = FaultGenerator::new(seed, PROCESS_FAULTS);
+            (0..100).map(|_| faults.next_fault()).collect::<Vec<ScheduledFault>>()
         };
         assert_eq!(some(1), some(1));
         assert_ne!(some(1), some(2));
-        let kills = some(3).iter().filter(|fault| fault.kind == FaultKind::Kill).count();
+        let kills = some(3).iter().filter(|fault| fault.kind == Fault::Crash).count();
         assert!((30..70).contains(&kills), "{kills} of 100");
     }
 }

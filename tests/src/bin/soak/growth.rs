@@ -6,10 +6,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use zablab_core::prng::Prng;
+use zablab_harness::{Exit, Fault, Servers};
 
 use crate::options::Options;
 use crate::report::Report;
-use crate::servers::{Exit, Servers};
+use crate::setup::create_servers;
 use crate::trees;
 use crate::writers::{SharedState, Writers};
 
@@ -28,7 +29,7 @@ pub enum Step {
     /// Starts a new server with an empty disk and a server list that includes it.
     Join { new: u16, list: Vec<u16> },
     /// Restarts one server with a new server list, after SIGKILL or a graceful shutdown.
-    Restart { id: u16, list: Vec<u16>, killed: bool },
+    Restart { id: u16, list: Vec<u16>, fault: Fault },
     /// Kills one server with SIGKILL and restarts it with the same configuration.
     Crash { id: u16 },
     /// Stops servers permanently.
@@ -73,7 +74,8 @@ pub fn plan_round(prng: &mut Prng, members: &mut Vec<u16>) -> Vec<Step> {
 /// Returns the steps that restart the servers `ids` with `list`, in random order.
 fn plan_restarts(prng: &mut Prng, mut ids: Vec<u16>, list: &[u16]) -> Vec<Step> {
     shuffle(prng, &mut ids);
-    let restart = |id| Step::Restart { id, list: list.to_vec(), killed: prng.below(2) == 0 };
+    let mut halt = || if prng.below(2) == 0 { Fault::Crash } else { Fault::Stop };
+    let restart = |id| Step::Restart { id, list: list.to_vec(), fault: halt() };
     ids.into_iter().map(restart).collect()
 }
 
@@ -115,10 +117,10 @@ pub fn apply_steps(steps: &[Step], servers: &mut Servers, common: &SharedState) 
 /// # Errors
 /// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    let mut servers = Servers::new(options, MAX_SERVER_ID, "sync.quorum=on\n")?;
+    let mut servers = create_servers(options, MAX_SERVER_ID, "sync.quorum=on\n")?;
     for id in 1..=3 {
         servers.configure(id, &[1, 2, 3])?;
-        servers.start(id)?;
+        servers.inject(Fault::Start, &[id])?;
     }
     expect_all_serving(&mut servers, report);
 
@@ -139,24 +141,20 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
 fn apply_step(servers: &mut Servers, step: &Step) -> io::Result<()> {
     match step {
         Step::Join { new, list } => {
-            servers.wipe(*new)?;
             servers.configure(*new, list)?;
-            servers.start(*new)?;
+            servers.inject(Fault::Wipe, &[*new])?;
+            servers.inject(Fault::Start, &[*new])?;
         }
-        Step::Restart { id, list, killed } => {
-            if *killed {
-                servers.kill(*id);
-            } else {
-                servers.stop(*id);
-            }
+        Step::Restart { id, list, fault } => {
+            servers.inject(*fault, &[*id])?;
             servers.configure(*id, list)?;
-            servers.start(*id)?;
+            servers.inject(Fault::Start, &[*id])?;
         }
         Step::Crash { id } => {
-            servers.kill(*id);
-            servers.start(*id)?;
+            servers.inject(Fault::Crash, &[*id])?;
+            servers.inject(Fault::Start, &[*id])?;
         }
-        Step::Leave { old } => old.iter().for_each(|id| servers.stop(*id)),
+        Step::Leave { old } => servers.inject(Fault::Stop, old)?,
     }
     Ok(())
 }

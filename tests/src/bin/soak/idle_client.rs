@@ -4,9 +4,11 @@ use std::io;
 use std::net::SocketAddr;
 use std::time::{Duration, Instant};
 
-use crate::client::is_timeout;
-use crate::raw_session::RawSession;
+use zablab_core::wire::client::Request;
+use zablab_harness::requests::create_ephemeral;
+use zablab_harness::{RawSession, Timeouts, is_timeout};
 
+const REPLY_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long to wait for a late reply. A paused server processes the pending ping when it resumes,
 /// which touches the session.
 const LATE_REPLY_TIMEOUT: Duration = Duration::from_secs(12);
@@ -43,9 +45,10 @@ pub fn run_until_idle(
     path: &str,
     habit: ClientBehavior,
 ) -> io::Result<LastHeartbeat> {
-    let mut session = RawSession::open(server, habit.timeout)?;
+    let timeouts = Timeouts { session: habit.timeout, reply: REPLY_TIMEOUT };
+    let mut session = RawSession::open(server, timeouts)?;
     let sent = Instant::now();
-    session.create_ephemeral(path)?;
+    session.execute(&create_ephemeral(path))?;
     let timeout = session.timeout;
     let mut life = LastHeartbeat { timeout, sent, answered: Instant::now() };
 
@@ -53,8 +56,8 @@ pub fn run_until_idle(
     while Instant::now() < silent_at {
         std::thread::sleep(timeout / 4);
         let sent = Instant::now();
-        let answered = match session.ping() {
-            Ok(()) => Instant::now(),
+        let answered = match session.call(&Request::Ping) {
+            Ok(_) => Instant::now(),
             Err(error) if is_timeout(error.kind()) => {
                 let answered = session.wait_for_reply(LATE_REPLY_TIMEOUT);
                 return Ok(answered.map_or(life, |answered| LastHeartbeat {

@@ -8,8 +8,9 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use crate::report::{Report, lock_ignoring_poison};
-use crate::servers::{Mode, mode};
+use zablab_harness::{Mode, lock_ignoring_poison, probe_mode};
+
+use crate::report::Report;
 
 /// The interval between two polls.
 const POLL_INTERVAL: Duration = Duration::from_millis(40);
@@ -43,7 +44,7 @@ impl LeaderMonitor {
             let report = Arc::clone(report);
             std::thread::spawn(move || {
                 while !stopped.load(Ordering::SeqCst) {
-                    if let Some(Mode::Leader(epoch)) = mode(address, &folder) {
+                    if let Some(Mode::Leader(epoch)) = probe_mode(address, &folder) {
                         record_leader(&report, &seen, epoch, id);
                     }
                     std::thread::sleep(POLL_INTERVAL);

@@ -12,31 +12,18 @@ mod faults;
 mod growth;
 mod idle_client;
 mod leaders;
-#[path = "../../../harness/src/network.rs"]
-mod network;
 mod operator;
 mod options;
 mod phases;
-#[path = "../../../harness/src/ports.rs"]
-mod ports;
-#[path = "../../../harness/src/power.rs"]
-mod power;
-#[path = "../../../harness/src/raw_session.rs"]
-mod raw_session;
 mod readers;
 mod real_outcomes;
 mod registers;
 mod report;
-#[path = "../../../harness/src/servers/mod.rs"]
-mod servers;
 mod sessions;
+mod setup;
 mod trees;
-#[path = "../../../harness/src/txnlog.rs"]
-mod txnlog;
 mod usage;
 mod writers;
-#[path = "../../../harness/src/zookeeper.rs"]
-mod zookeeper;
 
 use std::fs;
 use std::process::ExitCode;

@@ -6,8 +6,7 @@ use std::str::FromStr;
 use std::time::Duration;
 
 use zablab_cli::{DurationParser, Unit};
-
-use crate::zookeeper::ZooKeeper;
+use zablab_harness::ZooKeeper;
 
 /// The scenario to run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -149,7 +148,7 @@ impl Options {
                     options.interval = parse_duration(&option, &value, Unit::Milliseconds)?
                 }
                 "--zookeeper" => {
-                    let (ids, zookeeper) = ZooKeeper::parse(&value)?;
+                    let (ids, zookeeper) = parse_zookeeper(&value)?;
                     options.zookeeper.extend(ids.into_iter().map(|id| (id, zookeeper.clone())));
                 }
                 "--sequences" => options.sequences = parse_positive(&option, &value)?,
@@ -211,6 +210,16 @@ fn select_reference(plan: Plan, value: Option<&str>) -> Result<Option<ZooKeeper>
         (Plan::Operator | Plan::Surroundings, None) => ZooKeeper::installed().map(Some),
         (_, None) => Ok(None),
     }
+}
+
+/// Parses `IDS[=PATH]` into the server ids and their installation.
+fn parse_zookeeper(value: &str) -> Result<(Vec<u16>, ZooKeeper), String> {
+    let (ids, zookeeper) = match value.split_once('=') {
+        Some((ids, path)) => (ids, ZooKeeper::at(Path::new(path))),
+        None => (value, ZooKeeper::installed()),
+    };
+    let parse = |id: &str| id.parse().map_err(|_| format!("invalid server id '{id}'"));
+    Ok((ids.split(',').map(parse).collect::<Result<_, _>>()?, zookeeper?))
 }
 
 fn parse_plan(name: &str) -> Result<Plan, String> {

@@ -9,15 +9,16 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use zablab_core::prng::Prng;
+use zablab_harness::{Direction, Fault, Servers};
 
 use crate::client_burst;
-use crate::faults::{FaultGenerator, FaultInjector, FaultKind};
+use crate::faults::{FaultGenerator, FaultInjector};
 use crate::growth::{self, expect_all_serving};
 use crate::options::Options;
 use crate::readers::Readers;
 use crate::registers::RegisterClients;
 use crate::report::Report;
-use crate::servers::Servers;
+use crate::setup::create_servers;
 use crate::trees;
 use crate::usage::Usage;
 use crate::writers::{SharedState, Writers};
@@ -40,19 +41,19 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     // ZooKeeper has neither `sync.quorum` nor a safe way to grow by rolling restarts.
     let is_mixed = !options.zookeeper.is_empty();
     let mut servers = if is_mixed {
-        Servers::new(options, options.servers, EXTRA_CONFIG)?
+        create_servers(options, options.servers, EXTRA_CONFIG)?
     } else {
-        Servers::new(options, growth::MAX_SERVER_ID, &format!("sync.quorum=on\n{EXTRA_CONFIG}"))?
+        create_servers(options, growth::MAX_SERVER_ID, &format!("sync.quorum=on\n{EXTRA_CONFIG}"))?
     };
-    let network = servers.enable_proxies()?;
+    let network = servers.enable_proxies(&servers.ids())?;
 
     let mut members: Vec<u16> = (1..=options.servers).collect();
     // This server may later be removed from the ensemble and added again.
     let small_id = members.iter().copied().find(|id| servers.is_zablab(*id));
-    let small = small_id.and_then(|id| SmallDisk::mount(servers.folder(id).join("data"), report));
+    let small = small_id.and_then(|id| SmallDisk::mount(servers.data_dir(id), report));
     for id in &members {
         servers.configure(*id, &members)?;
-        servers.start(*id)?;
+        servers.inject(Fault::Start, &[*id])?;
     }
     expect_all_serving(&mut servers, report);
 
@@ -64,17 +65,17 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let registers = RegisterClients::start(&common, &addresses, seed);
 
     let mut kinds = vec![
-        FaultKind::Kill,
-        FaultKind::Pause,
-        FaultKind::Partition,
-        FaultKind::OneWayPartition,
-        FaultKind::Wipe,
+        Fault::Crash,
+        Fault::Pause,
+        Fault::Isolate,
+        Fault::PartitionOneWay(Direction::Outgoing),
+        Fault::Wipe,
     ];
     if small_id.is_some() {
-        kinds.push(FaultKind::PowerFailure);
+        kinds.push(Fault::PowerOff { seed });
     }
     if small.is_some() {
-        kinds.push(FaultKind::FullDisk);
+        kinds.push(Fault::FillDisk { free_len: 0 });
     }
     let mut injector = FaultInjector::new(FaultGenerator::new(seed, &kinds), network, small_id);
 

@@ -1,9 +1,11 @@
 //! Collects the event counters and failures of a soak run.
 
 use std::collections::BTreeMap;
+use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
+
+use zablab_harness::lock_ignoring_poison;
 
 /// The maximum number of failures printed. The rest are only counted, because one bug can cause
 /// thousands.
@@ -76,9 +78,4 @@ impl Report {
         }
         failures.is_empty()
     }
-}
-
-/// Locks `mutex`, ignoring poisoning: the counters of a panicked thread are still useful.
-pub fn lock_ignoring_poison<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(PoisonError::into_inner)
 }

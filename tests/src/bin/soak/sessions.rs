@@ -9,19 +9,18 @@ use std::sync::{Arc, Mutex};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
-use bytes::Bytes;
 use zablab_core::prng::Prng;
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
-use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
+use zablab_core::wire::client::{Request, Response};
+use zablab_harness::requests::create;
+use zablab_harness::{Fault, Network, lock_ignoring_poison};
 
 use crate::client::Client;
-use crate::faults::{FaultGenerator, FaultInjector, FaultKind};
+use crate::faults::{FaultGenerator, FaultInjector, PROCESS_FAULTS};
 use crate::idle_client::{ClientBehavior, LastHeartbeat, run_until_idle};
 use crate::leaders::{LeaderMonitor, Leadership};
-use crate::network::Network;
 use crate::options::Options;
-use crate::report::{Report, lock_ignoring_poison};
-use crate::servers::Servers;
+use crate::report::Report;
+use crate::setup::create_servers;
 
 const SERVERS: u16 = 5;
 /// The parent of all ephemeral znodes.
@@ -64,11 +63,11 @@ fn plan(seed: u64, rounds: u64) -> Vec<PlannedSession> {
 /// # Errors
 /// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    let mut servers = Servers::new(options, SERVERS, "")?;
+    let mut servers = create_servers(options, SERVERS, "")?;
     let members: Vec<u16> = (1..=SERVERS).collect();
     for id in &members {
         servers.configure(*id, &members)?;
-        servers.start(*id)?;
+        servers.inject(Fault::Start, &[*id])?;
     }
     if !servers.wait_until_all_serving(READY_TIMEOUT) {
         report.record_failure("timed out waiting for the servers to start".to_owned());
@@ -79,7 +78,7 @@ pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
     let leaders = LeaderMonitor::watch(report, watched.collect());
     create_parent(&servers.addresses());
     let monitor = DeletionMonitor::open(&servers.addresses());
-    let faults = FaultGenerator::new(options.seed, FaultKind::PROCESS_FAULTS);
+    let faults = FaultGenerator::new(options.seed, PROCESS_FAULTS);
     let mut injector = FaultInjector::new(faults, Network::default(), None);
 
     let mut lives = Vec::new();
@@ -161,13 +160,7 @@ fn check_expiry(
 
 fn create_parent(servers: &[SocketAddr]) {
     let mut client = Client::new(servers, TIMEOUT_MAX, 0);
-    let create = Request::Create(CreateRequest {
-        path: PARENT_PATH.into(),
-        data: Some(Bytes::new()),
-        acl: vec![world_anyone(ALL)],
-        flags: CreateMode::Persistent.to_wire(),
-    });
-    while client.send_request(create.clone()).result.is_err() {}
+    while client.send_request(create(PARENT_PATH)).result.is_err() {}
     client.close();
 }
 

@@ -6,8 +6,9 @@
 
 use std::fs;
 
+use zablab_harness::Servers;
+
 use crate::report::Report;
-use crate::servers::Servers;
 
 /// The minimum number of phases needed for the check.
 const PHASES_MIN: usize = 6;
@@ -32,7 +33,8 @@ pub struct Usage {
 impl Usage {
     /// Records the peak usage across all Zablab servers.
     pub fn sample(&mut self, servers: &Servers, report: &Report) {
-        let all = servers.zablab_pids().into_iter().filter_map(process_resources);
+        let zablab = servers.running().into_iter().filter(|id| servers.is_zablab(*id));
+        let all = zablab.filter_map(|id| process_resources(servers.pid(id)?));
         let most = all.fold(Resources::default(), max_usage);
         let Resources { memory, files } = most;
         report.log(format!("peak usage per server: {} MiB, {files} open files", memory >> 10));

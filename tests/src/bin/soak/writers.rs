@@ -13,15 +13,16 @@ use std::time::{Duration, Instant};
 
 use zablab_core::client::CallError;
 use zablab_core::prng::Prng;
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{Path, Zxid};
 use zablab_core::wire::client::{
-    CreateMode, CreateRequest, DeleteRequest, ErrorCode, Request, Response, SetDataRequest,
+    CreateMode, DeleteRequest, ErrorCode, Request, Response, SetDataRequest,
 };
+use zablab_harness::lock_ignoring_poison;
+use zablab_harness::requests::new_znode;
 
 use crate::client::{Answer, Client};
 use crate::options::Options;
-use crate::report::{Report, lock_ignoring_poison};
+use crate::report::Report;
 
 /// The common ancestor of all writers' znodes.
 pub const ROOT_PATH: &str = "/soak";
@@ -323,12 +324,7 @@ fn is_session_error(code: i32) -> bool {
 }
 
 fn create(path: &str, data: &str) -> Request {
-    Request::Create(CreateRequest {
-        path: path.into(),
-        data: Some(data.to_owned().into()),
-        acl: vec![world_anyone(ALL)],
-        flags: CreateMode::Persistent.to_wire(),
-    })
+    Request::Create(new_znode(path, Some(data.to_owned().into()), CreateMode::Persistent))
 }
 
 /// Returns the deterministic data, of varying length, for a znode index and version.

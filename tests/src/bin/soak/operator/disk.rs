@@ -5,10 +5,11 @@ use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
+use zablab_harness::power::SECTOR_LEN;
+use zablab_harness::txnlog;
+
 use super::ledger::VALUE_LEN;
 use super::steps::{Age, Damage};
-use crate::power::SECTOR_LEN;
-use crate::txnlog;
 
 const SECTOR: usize = SECTOR_LEN as usize;
 /// The offset in a record of the third byte of its length.
@@ -82,27 +83,6 @@ fn edit(file: &mut Vec<u8>, damage: Damage) {
 pub fn checksums(folder: &Path) -> io::Result<Vec<(PathBuf, u32)>> {
     let files = [txnlog::files(folder, "log.")?, txnlog::files(folder, "snapshot.")?].concat();
     files.into_iter().map(|path| Ok((path.clone(), crc32fast::hash(&fs::read(path)?)))).collect()
-}
-
-/// Copies the directory `from`, with its subdirectories, to `to`.
-///
-/// # Errors
-/// Fails if a file cannot be copied.
-pub fn copy_directory(from: &Path, to: &Path) -> io::Result<()> {
-    fs::create_dir_all(to)?;
-    for entry in fs::read_dir(from)? {
-        let entry = entry?;
-        let from = entry.path();
-        let to = to.join(entry.file_name());
-        let copied =
-            if from.is_dir() { copy_directory(&from, &to) } else { fs::copy(from, to).map(drop) };
-        match copied {
-            // A running server may have renamed a temporary file.
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            result => result?,
-        }
-    }
-    Ok(())
 }
 
 #[cfg(test)]

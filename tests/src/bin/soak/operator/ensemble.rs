@@ -7,16 +7,15 @@ use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
 use zablab_core::prng::Prng;
+use zablab_harness::power::{self, Tear};
+use zablab_harness::{Exit, Fault, Servers, ZooKeeper, copy_directory, txnlog};
 
 use super::disk;
 use super::ledger::{Ledger, SESSION_TIMEOUT};
 use super::steps::{Damage, Role, Sequence, Step};
 use super::verdict::{Outcome, Refusal, Symptom};
 use crate::options::Options;
-use crate::power::{self, Tear};
-use crate::servers::{Exit, Servers};
-use crate::txnlog;
-use crate::zookeeper::ZooKeeper;
+use crate::setup::create_servers;
 
 const MEMBERS: [u16; 3] = [1, 2, 3];
 /// The servers that provide the directories and ports of a foreign ensemble.
@@ -51,7 +50,7 @@ pub fn run(
         SESSION_TIMEOUT.as_millis()
     );
     let mut ensemble = Ensemble {
-        servers: Servers::new(&Options { zookeeper, ..options.clone() }, FOREIGN[2], &lines)?,
+        servers: create_servers(&Options { zookeeper, ..options.clone() }, FOREIGN[2], &lines)?,
         prng: Prng::new(sequence.seed),
         ledger: Ledger::default(),
         outcome: Outcome::default(),
@@ -124,24 +123,12 @@ impl Ensemble {
 
         match *step {
             Step::Write(role, count) => self.write(id(role), index, count),
-            Step::Kill(role) => self.servers.kill(id(role)),
-            Step::Stop(role) => self.servers.stop(id(role)),
-            Step::KillAll => self.kill_all(),
-            Step::Pause(role) => self.servers.pause(id(role), true),
-            Step::Resume(role) => self.servers.pause(id(role), false),
-            Step::Start(role) => self.start(id(role))?,
-            Step::PowerFailure(tears) => self.cut_power(index, tears)?,
+            Step::Inject(Fault::Start, role) => self.start(id(role))?,
+            Step::Inject(fault, role) => self.servers.inject(fault, &[id(role)])?,
+            Step::CrashAll => self.servers.inject(Fault::Crash, &MEMBERS)?,
+            Step::PowerOffAll(tears) => self.cut_power(index, tears)?,
             Step::Damage(role, damage) => self.damage(id(role), damage)?,
-            Step::Wipe { role, autocreate } => self.servers.replace_disk(id(role), autocreate)?,
-            Step::Backup(role) => {
-                let folder = self.servers.folder(id(role));
-                disk::copy_directory(&folder.join("data"), &folder.join("backup"))?;
-            }
-            Step::Restore(role) => {
-                let folder = self.servers.folder(id(role));
-                self.servers.wipe(id(role))?;
-                disk::copy_directory(&folder.join("backup"), &folder.join("data"))?;
-            }
+            Step::Wipe { role, autocreate } => self.replace_disk(id(role), autocreate)?,
             Step::Shorten { role, with, standalone } => {
                 let list: Vec<u16> = [role].into_iter().chain(with).map(id).collect();
                 self.misconfigure(id(role), id(role), list, standalone)?;
@@ -194,10 +181,9 @@ impl Ensemble {
         self.episode.exits.values().find_map(|refusal| *refusal)
     }
 
-    fn kill_all(&mut self) {
-        // Pausing first keeps the survivors from electing a leader between the kills.
-        MEMBERS.into_iter().for_each(|id| self.servers.pause(id, true));
-        MEMBERS.into_iter().for_each(|id| self.servers.kill(id));
+    fn replace_disk(&mut self, id: u16, autocreate: bool) -> io::Result<()> {
+        self.servers.set_autocreate(id, autocreate)?;
+        self.servers.inject(Fault::Wipe, &[id])
     }
 
     /// Commits writes, kills all servers, and then tears those writes as if no server had synced
@@ -211,7 +197,7 @@ impl Ensemble {
             self.write(id, batch, UNTRACKED_WRITES);
         }
         self.ledger.forget(batch);
-        self.kill_all();
+        self.servers.inject(Fault::Crash, &MEMBERS)?;
 
         for ((folder, synced), tear) in folders.iter().zip(synced).zip(tears) {
             if let (Some(synced), Some(tear)) = (synced, tear) {
@@ -264,9 +250,9 @@ impl Ensemble {
     }
 
     fn correct(&mut self) -> io::Result<()> {
-        FOREIGN.into_iter().for_each(|id| self.servers.kill(id));
+        self.servers.inject(Fault::Crash, &FOREIGN)?;
         for id in std::mem::take(&mut self.episode.lists).into_keys() {
-            self.servers.stop(id);
+            self.servers.inject(Fault::Stop, &[id])?;
             self.servers.configure(id, &MEMBERS)?;
         }
         Ok(())
@@ -283,8 +269,8 @@ impl Ensemble {
             if !self.servers.running().contains(&id) {
                 // The procedure of "Replacing a disk". The refused files are kept for inspection.
                 let folder = self.servers.folder(id);
-                disk::copy_directory(&folder.join("data"), &folder.join("refused"))?;
-                self.servers.replace_disk(id, false)?;
+                copy_directory(&folder.join("data"), &folder.join("refused"))?;
+                self.replace_disk(id, false)?;
                 self.start(id)?;
             }
         }
@@ -312,7 +298,7 @@ impl Ensemble {
 
     /// Starts server `id`, and waits until it has loaded its data or exited.
     fn start(&mut self, id: u16) -> io::Result<()> {
-        self.servers.start(id)?;
+        self.servers.inject(Fault::Start, &[id])?;
         self.wait(START_LIMIT, |this| {
             !this.servers.running().contains(&id) || this.servers.responds(id)
         });

@@ -4,9 +4,10 @@
 //! fault or mistake. Only the last may split the history, because a split can outlast the episode.
 
 use zablab_core::prng::Prng;
+use zablab_harness::Fault;
+use zablab_harness::power::Tear;
 
 use super::steps::{Age, Damage, Role, Sequence, Step};
-use crate::power::Tear;
 
 /// A `snapCount` that no sequence reaches.
 const NO_SNAPSHOTS: u32 = 100_000;
@@ -38,7 +39,7 @@ pub fn generate(seed: u64) -> Sequence {
 
     let has = |test: fn(&Step) -> bool| generator.steps.iter().any(test);
     // A snapshot would make the writes of a power failure durable.
-    let forbids_snapshots = has(|step| matches!(step, Step::PowerFailure(_)));
+    let forbids_snapshots = has(|step| matches!(step, Step::PowerOffAll(_)));
     let needs_snapshots =
         has(|step| matches!(step, Step::Damage(_, damage) if damage.is_to_snapshot()));
     let frequent = !forbids_snapshots && (needs_snapshots || generator.one_in(4));
@@ -76,15 +77,15 @@ impl Generator {
         for _ in 0..2 + self.prng.below(3) {
             if up.len() == 3 && self.one_in(2) {
                 let [paused, other, _] = self.shuffle(Role::ALL);
-                self.steps.push(Step::Pause(paused));
+                self.steps.push(Step::Inject(Fault::Pause, paused));
                 self.write(other);
-                self.steps.push(Step::Resume(paused));
+                self.steps.push(Step::Inject(Fault::Resume, paused));
             } else if up.len() < 2 || (up.len() == 2 && self.one_in(3)) {
                 let role = down.swap_remove(self.prng.index(down.len()));
-                self.steps.push(Step::Start(role));
+                self.steps.push(Step::Inject(Fault::Start, role));
                 up.push(role);
             } else if self.one_in(4) {
-                self.steps.push(Step::KillAll);
+                self.steps.push(Step::CrashAll);
                 down.append(&mut up);
             } else {
                 let role = up.swap_remove(self.prng.index(up.len()));
@@ -104,7 +105,7 @@ impl Generator {
         let tears = [None, Some(Tear::Truncation), Some(Tear::ZeroedTail), Some(Tear::Hole)];
         let tears = [(); 3]
             .map(|()| if self.one_in(2) { Some(Tear::Hole) } else { self.prng.pick(&tears) });
-        self.steps.push(Step::PowerFailure(tears));
+        self.steps.push(Step::PowerOffAll(tears));
         if !self.one_in(3) {
             let [first, second, _] = self.shuffle([a, b, c]);
             self.start_pair(first, second);
@@ -139,9 +140,9 @@ impl Generator {
             let autocreate = self.one_in(2);
             self.lose_data(roles, Step::Wipe { role, autocreate });
         } else {
-            self.steps.push(Step::Backup(role));
+            self.steps.push(Step::Inject(Fault::BackupDisk, role));
             self.write(role);
-            self.lose_data(roles, Step::Restore(role));
+            self.lose_data(roles, Step::Inject(Fault::RestoreDisk, role));
         }
     }
 
@@ -151,12 +152,12 @@ impl Generator {
         if self.one_in(4) {
             self.halt(a);
             self.write(b);
-            self.steps.extend([loss, Step::Start(a)]);
+            self.steps.extend([loss, Step::Inject(Fault::Start, a)]);
             self.write(a);
             return;
         }
         if self.one_in(5) {
-            self.steps.push(Step::KillAll);
+            self.steps.push(Step::CrashAll);
         } else {
             self.leave_behind(c, b);
             self.halt(a);
@@ -172,11 +173,14 @@ impl Generator {
         let standalone = self.one_in(3);
 
         self.halt(a);
-        self.steps.extend([Step::Shorten { role: a, with, standalone }, Step::Start(a)]);
+        self.steps
+            .extend([Step::Shorten { role: a, with, standalone }, Step::Inject(Fault::Start, a)]);
         if with.is_some() && self.one_in(2) {
             self.halt(b);
-            self.steps
-                .extend([Step::Shorten { role: b, with: Some(a), standalone }, Step::Start(b)]);
+            self.steps.extend([
+                Step::Shorten { role: b, with: Some(a), standalone },
+                Step::Inject(Fault::Start, b),
+            ]);
             self.write(a);
         } else {
             if self.one_in(3) {
@@ -188,7 +192,7 @@ impl Generator {
         self.restart_one_of([b, c]);
         self.steps.push(Step::Correct);
         if self.one_in(4) {
-            self.steps.push(Step::Start(a));
+            self.steps.push(Step::Inject(Fault::Start, a));
             self.halt(c);
         }
     }
@@ -206,10 +210,10 @@ impl Generator {
     fn swapped_ids(&mut self, [a, b, c]: [Role; 3]) {
         self.leave_behind(a, b);
         self.halt(b);
-        self.steps.extend([Step::SwapIds(a, b), Step::Start(a)]);
+        self.steps.extend([Step::SwapIds(a, b), Step::Inject(Fault::Start, a)]);
         self.write(c);
         if self.one_in(2) {
-            self.steps.push(Step::Start(b));
+            self.steps.push(Step::Inject(Fault::Start, b));
             self.write(b);
         }
         self.steps.push(Step::Correct);
@@ -220,10 +224,13 @@ impl Generator {
         if self.one_in(3) {
             self.leave_behind(a, b);
         }
-        self.steps.push(Step::KillAll);
+        self.steps.push(Step::CrashAll);
         self.steps.extend([b, c].map(|role| Step::Wipe { role, autocreate: true }));
         let standalone = self.one_in(2);
-        self.steps.extend([Step::Shorten { role: a, with: None, standalone }, Step::Start(a)]);
+        self.steps.extend([
+            Step::Shorten { role: a, with: None, standalone },
+            Step::Inject(Fault::Start, a),
+        ]);
         self.write(a);
         self.steps.push(Step::Correct);
         self.start_pair(a, b);
@@ -238,20 +245,20 @@ impl Generator {
     /// Starts two servers in either order, and writes through `second`.
     fn start_pair(&mut self, first: Role, second: Role) {
         let order = self.shuffle([first, second]);
-        self.steps.extend(order.map(Step::Start));
+        self.steps.extend(order.map(|role| Step::Inject(Fault::Start, role)));
         self.write(second);
     }
 
     fn restart_one_of(&mut self, roles: [Role; 2]) {
         let role = self.prng.pick(&roles);
         self.halt(role);
-        self.steps.push(Step::Start(role));
+        self.steps.push(Step::Inject(Fault::Start, role));
         self.write(role);
     }
 
     fn halt(&mut self, role: Role) {
-        let step = if self.one_in(2) { Step::Kill(role) } else { Step::Stop(role) };
-        self.steps.push(step);
+        let fault = if self.one_in(2) { Fault::Crash } else { Fault::Stop };
+        self.steps.push(Step::Inject(fault, role));
     }
 
     fn write(&mut self, role: Role) {
@@ -283,8 +290,14 @@ mod tests {
     }
 
     #[test]
+    fn released_results_stay_valid() {
+        let text: String = (1..=200).map(|seed| generate(seed).stored_text()).collect();
+        assert_eq!(crc32fast::hash(text.as_bytes()), 0x5f58_030b);
+    }
+
+    #[test]
     fn the_first_200_sequences_contain_every_fault() {
-        let text: String = (1..=200).map(|seed| generate(seed).to_string()).collect();
+        let text: String = (1..=200).map(|seed| generate(seed).stored_text()).collect();
         let faults = "Kill( Stop( KillAll Pause Hole Truncation ZeroedTail ZeroedValue(Old \
             ZeroedValue(Recent ZeroedValue(Last ZeroedHeader FlippedValue FlippedLength \
             TruncatedInside TruncatedBefore DeletedLog FlippedSnapshot TruncatedSnapshot Wipe \
@@ -301,15 +314,15 @@ mod tests {
             let mut misconfigured = Vec::new();
             for step in &sequence.steps {
                 let (running, stopped) = match *step {
-                    Step::Write(role, _) | Step::Kill(role) | Step::Stop(role) => {
+                    Step::Write(role, _) | Step::Inject(Fault::Crash | Fault::Stop, role) => {
                         (vec![role], vec![])
                     }
-                    Step::Pause(role) | Step::Resume(role) | Step::Backup(role) => {
-                        (vec![role], vec![])
-                    }
-                    Step::Start(role)
+                    Step::Inject(Fault::Pause, role)
+                    | Step::Inject(Fault::Resume, role)
+                    | Step::Inject(Fault::BackupDisk, role) => (vec![role], vec![]),
+                    Step::Inject(Fault::Start, role)
                     | Step::Damage(role, _)
-                    | Step::Restore(role)
+                    | Step::Inject(Fault::RestoreDisk, role)
                     | Step::Wipe { role, .. }
                     | Step::Shorten { role, .. }
                     | Step::Foreign { at: role, .. } => (vec![], vec![role]),
@@ -319,9 +332,11 @@ mod tests {
                 assert!(running.iter().all(|role| up.contains(role)), "{step:?} in {sequence}");
                 assert!(!stopped.iter().any(|role| up.contains(role)), "{step:?} in {sequence}");
                 match *step {
-                    Step::Kill(role) | Step::Stop(role) => up.retain(|other| *other != role),
-                    Step::KillAll | Step::PowerFailure(_) => up.clear(),
-                    Step::Start(role) => up.push(role),
+                    Step::Inject(Fault::Crash | Fault::Stop, role) => {
+                        up.retain(|other| *other != role)
+                    }
+                    Step::CrashAll | Step::PowerOffAll(_) => up.clear(),
+                    Step::Inject(Fault::Start, role) => up.push(role),
                     Step::Shorten { .. } | Step::SwapIds(..) => misconfigured.extend(stopped),
                     Step::Correct => {
                         up.retain(|role| !misconfigured.contains(role));

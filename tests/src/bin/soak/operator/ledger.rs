@@ -6,16 +6,16 @@ use std::net::SocketAddr;
 use std::time::Duration;
 
 use bytes::Bytes;
-use zablab_core::wire::client::{CreateMode, Request, Response, SetDataRequest};
-
-use crate::raw_session::RawSession;
+use zablab_core::wire::client::{CreateMode, Request, Response};
+use zablab_harness::requests::{get_data, new_znode, set_data};
+use zablab_harness::{RawSession, Timeouts};
 
 /// The length of each value, which is enough to contain a whole sector.
 pub const VALUE_LEN: usize = 1200;
 /// Sessions are never closed and outlast the sequence, so that a log ends with an acknowledged
 /// write and does not change between steps.
 pub const SESSION_TIMEOUT: Duration = Duration::from_secs(3600);
-const REPLY_TIMEOUT: Duration = Duration::from_secs(5);
+const TIMEOUTS: Timeouts = Timeouts { session: SESSION_TIMEOUT, reply: Duration::from_secs(5) };
 /// The length of each value that only serves to grow the logs.
 const LARGE_VALUE_LEN: u64 = 100_000;
 
@@ -42,14 +42,14 @@ impl Ledger {
     /// # Errors
     /// Fails if the server does not acknowledge a write. A later call continues the batch.
     pub fn write(&mut self, server: SocketAddr, batch: usize, count: u64) -> io::Result<()> {
-        let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
+        let mut session = RawSession::open(server, TIMEOUTS)?;
         let paths = self.batches.entry(batch).or_default();
         while (paths.len() as u64) < count {
             self.sent += 1;
             let path = format!("/step-{batch}-{}", self.sent);
             let is_ephemeral = self.has_ephemerals && self.sent.is_multiple_of(2);
             let mode = if is_ephemeral { CreateMode::Ephemeral } else { CreateMode::Persistent };
-            session.create(&path, Some(value(&path)), mode)?;
+            session.execute(&Request::Create(new_znode(&path, Some(value(&path)), mode)))?;
             paths.push(path);
         }
         Ok(())
@@ -71,12 +71,11 @@ impl Ledger {
     /// Fails if the server does not create a session or answer a read.
     pub fn find_missing(&self, server: SocketAddr) -> io::Result<BTreeSet<usize>> {
         // Creating a session is a write, so the server has applied all earlier writes.
-        let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
+        let mut session = RawSession::open(server, TIMEOUTS)?;
         let mut missing = BTreeSet::new();
         for (batch, paths) in &self.batches {
             for path in paths {
-                let read =
-                    session.call(&Request::GetData { path: path.as_str().into(), watch: false })?;
+                let read = session.read(&get_data(path))?;
                 if !matches!(read, Some(Response::Data { data, .. }) if data == Some(value(path))) {
                     missing.insert(*batch);
                     break;
@@ -92,11 +91,10 @@ impl Ledger {
 /// # Errors
 /// Fails if the server does not acknowledge a write.
 pub fn overwrite_root(server: SocketAddr, len: u64) -> io::Result<()> {
-    let mut session = RawSession::open_with(server, SESSION_TIMEOUT, REPLY_TIMEOUT)?;
-    let data = Some(Bytes::from(vec![b'x'; LARGE_VALUE_LEN as usize]));
-    let request = Request::SetData(SetDataRequest { path: "/".into(), data, version: -1 });
+    let mut session = RawSession::open(server, TIMEOUTS)?;
+    let request = set_data("/", LARGE_VALUE_LEN as usize);
     for _ in 0..len.div_ceil(LARGE_VALUE_LEN) {
-        session.call(&request)?;
+        session.execute(&request)?;
     }
     Ok(())
 }

@@ -16,9 +16,10 @@ use std::fs;
 use std::io;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use zablab_harness::ZooKeeper;
+
 use crate::options::Options;
 use crate::report::Report;
-use crate::zookeeper::ZooKeeper;
 use results::ResultFile;
 use steps::{Sequence, Step};
 use verdict::{Outcome, Reference, Verdict};
@@ -27,6 +28,9 @@ use verdict::{Outcome, Reference, Verdict};
 trait Scenario: Display {
     /// Returns the name of the sequence's directory and stored result.
     fn name(&self) -> String;
+
+    /// Returns the text that a stored result must have to be valid for this sequence.
+    fn stored_text(&self) -> String;
 
     /// Returns the number of episodes.
     fn episodes(&self) -> usize;
@@ -43,6 +47,10 @@ trait Scenario: Display {
 impl Scenario for Sequence {
     fn name(&self) -> String {
         format!("seed-{}", self.seed)
+    }
+
+    fn stored_text(&self) -> String {
+        Sequence::stored_text(self)
     }
 
     fn episodes(&self) -> usize {

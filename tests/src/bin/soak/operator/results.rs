@@ -4,9 +4,10 @@ use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
 
+use zablab_harness::ZooKeeper;
+
 use super::Scenario;
 use super::verdict::Reference;
-use crate::zookeeper::ZooKeeper;
 
 /// The file for one sequence. It is valid only for the same steps and ZooKeeper installation.
 pub struct ResultFile {
@@ -18,7 +19,7 @@ impl ResultFile {
     /// Returns the file in `directory`, which need not exist.
     pub fn new(directory: &Path, sequence: &impl Scenario, zookeeper: &ZooKeeper) -> ResultFile {
         let path = directory.join(format!("{}.txt", sequence.name()));
-        ResultFile { path, header: format!("{zookeeper:?}\n{sequence}episodes: ") }
+        ResultFile { path, header: format!("{zookeeper:?}\n{}episodes: ", sequence.stored_text()) }
     }
 
     /// Returns the stored outcome, or `None` if the file is missing or not valid.

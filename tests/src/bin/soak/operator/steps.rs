@@ -1,8 +1,10 @@
 //! The steps of a sequence.
 
-use serde::{Deserialize, Serialize};
+use std::fmt;
 
-use crate::power::Tear;
+use serde::{Deserialize, Serialize};
+use zablab_harness::Fault;
+use zablab_harness::power::Tear;
 
 /// A server, named by its role at the start of the episode. The two ensembles may elect different
 /// leaders, so server ids would not be comparable.
@@ -67,34 +69,22 @@ impl Damage {
 pub enum Step {
     /// Creates this many znodes through the server, one after another.
     Write(Role, u64),
-    /// SIGKILL.
-    Kill(Role),
-    /// SIGTERM.
-    Stop(Role),
-    /// SIGKILL for all servers.
-    KillAll,
-    /// SIGSTOP.
-    Pause(Role),
-    /// SIGCONT.
-    Resume(Role),
-    /// Starts the server, and waits until it has loaded its data or exited.
-    Start(Role),
+    /// Applies the fault to the server. A start waits until it has loaded its data or exited.
+    Inject(Fault, Role),
+    /// Crashes all servers at the same moment.
+    CrashAll,
     /// All servers lose power during writes that no client has seen acknowledged. The tears are in
     /// the order of [`Role::ALL`].
-    PowerFailure([Option<Tear>; 3]),
+    PowerOffAll([Option<Tear>; 3]),
     /// Damages the server's files.
     Damage(Role, Damage),
-    /// Replaces the server's disk with an empty one.
+    /// Sets `db.autocreate`, and wipes the server.
     Wipe {
         /// The server.
         role: Role,
         /// The value of `db.autocreate`.
         autocreate: bool,
     },
-    /// Copies the data directory of an idle server.
-    Backup(Role),
-    /// Replaces the data directory with the backup.
-    Restore(Role),
     /// Removes members from the server's `zoo.cfg`.
     Shorten {
         /// The server, which remains listed.
@@ -122,6 +112,32 @@ pub enum Step {
     Recover([Role; 3]),
 }
 
+impl fmt::Display for Step {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Step::Inject(fault, role) => write!(out, "{fault} {role:?}"),
+            Step::CrashAll => write!(out, "crash all"),
+            Step::PowerOffAll(tears) => write!(out, "power-off all, {tears:?}"),
+            Step::Wipe { role, autocreate } => {
+                write!(out, "wipe {role:?}, db.autocreate={autocreate}")
+            }
+            other => write!(out, "{other:?}"),
+        }
+    }
+}
+
+impl Step {
+    /// Returns the step's text in a file of `--results`, which must not change.
+    fn stored_text(&self) -> String {
+        match self {
+            Step::Inject(fault, role) => format!("{}({role:?})", stored_name(*fault)),
+            Step::CrashAll => "KillAll".to_owned(),
+            Step::PowerOffAll(tears) => format!("PowerFailure({tears:?})"),
+            other => format!("{other:?}"),
+        }
+    }
+}
+
 /// What happens to an ensemble of three servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sequence {
@@ -135,9 +151,36 @@ pub struct Sequence {
     pub steps: Vec<Step>,
 }
 
-impl std::fmt::Display for Sequence {
-    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        writeln!(out, "start {:?} with snapCount={}", self.first_start, self.snap_count)?;
-        self.steps.iter().enumerate().try_for_each(|(at, step)| writeln!(out, "{at:>4} {step:?}"))
+impl Sequence {
+    /// Returns the text that identifies the sequence in a file of `--results`.
+    pub fn stored_text(&self) -> String {
+        self.heading() + &numbered(self.steps.iter().map(Step::stored_text))
+    }
+
+    fn heading(&self) -> String {
+        format!("start {:?} with snapCount={}\n", self.first_start, self.snap_count)
+    }
+}
+
+impl fmt::Display for Sequence {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}{}", self.heading(), numbered(self.steps.iter().map(Step::to_string)))
+    }
+}
+
+/// Returns one line for each step, with its index.
+pub fn numbered(steps: impl Iterator<Item = String>) -> String {
+    steps.enumerate().map(|(index, step)| format!("{index:>4} {step}\n")).collect()
+}
+
+/// Returns the name of `fault` in a file of `--results`.
+pub fn stored_name(fault: Fault) -> String {
+    match fault {
+        Fault::Crash => "Kill".to_owned(),
+        Fault::BackupDisk => "Backup".to_owned(),
+        Fault::RestoreDisk => "Restore".to_owned(),
+        Fault::FillDisk { free_len: 0 } => "FillDisk".to_owned(),
+        Fault::FillDisk { .. } => "CrowdDisk".to_owned(),
+        other => format!("{other:?}"),
     }
 }

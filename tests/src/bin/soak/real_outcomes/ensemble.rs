@@ -8,20 +8,18 @@ use std::time::{Duration, Instant};
 use zablab_core::config::PeerRole;
 use zablab_core::types::{SessionId, Zxid};
 use zablab_core::wire::client::{Request, Response};
+use zablab_harness::{Fault, Network, RawSession, Servers, Session, Timeouts, ZooKeeper, txnlog};
 use zablab_sim::ClientId;
 use zablab_tests::outcomes::{
     Ensemble, Role, SESSION_TIMEOUT, Sequence, Simulated, State, Step, Write, tree_checksum,
 };
 
-use crate::network::Network;
 use crate::options::Options;
-use crate::raw_session::RawSession;
-use crate::servers::Servers;
-use crate::txnlog;
-use crate::zookeeper::ZooKeeper;
+use crate::setup::create_servers;
 
 /// The longest wait for a process to load its data, and for a reply.
 const LIMIT: Duration = Duration::from_secs(60);
+const TIMEOUTS: Timeouts = Timeouts { session: SESSION_TIMEOUT, reply: LIMIT };
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// How long a server needs to open its election port after its client port.
 const ELECTION_DELAY: Duration = Duration::from_secs(1);
@@ -35,7 +33,6 @@ pub struct Real {
     network: Network,
     /// One side of the partition, or nothing.
     side: Vec<u16>,
-    autocreate: bool,
     sessions: BTreeMap<ClientId, SessionId>,
 }
 
@@ -65,16 +62,16 @@ impl Real {
         );
 
         let options = Options { zookeeper, ..options.clone() };
-        let mut servers = Servers::new(&options, ids.len() as u16, &lines)?;
+        let mut servers = create_servers(&options, ids.len() as u16, &lines)?;
         servers.observers = sequence.servers(PeerRole::Observer);
-        let network = servers.enable_proxies()?;
+        let network = servers.enable_proxies(&ids)?;
         network.delay_syncs(SYNC_DELAY);
 
         let disks = Simulated::new(config).map_err(io::Error::other)?;
         let autocreate = config.timing.autocreate;
         for id in &ids {
             servers.configure(*id, &ids)?;
-            servers.replace_disk(*id, autocreate)?;
+            servers.set_autocreate(*id, autocreate)?;
             let directory = txnlog::directory(&servers.folder(*id));
             for (name, content) in disks.files(*id) {
                 fs::create_dir_all(&directory)?;
@@ -83,32 +80,28 @@ impl Real {
         }
 
         let sessions = config.clients.iter().map(|(id, client)| (*id, client.session)).collect();
-        Ok(Real { servers, network, side: Vec::new(), autocreate, sessions })
+        Ok(Real { servers, network, side: Vec::new(), sessions })
     }
 
     fn perform(&mut self, step: &Step) -> io::Result<()> {
         match step {
-            Step::Start(ids) => self.start(ids)?,
-            Step::Kill(ids) => {
-                // Pausing first keeps the servers from electing a leader between the kills.
-                ids.iter().skip(1).for_each(|id| self.servers.pause(*id, true));
-                ids.iter().for_each(|id| self.servers.kill(*id));
-                ids.iter().for_each(|id| self.network.reset(*id));
+            Step::Inject(Fault::Start, ids) => self.start(ids)?,
+            Step::Inject(Fault::Crash, ids) => {
+                self.servers.inject(Fault::Crash, ids)?;
+                self.servers.inject(Fault::Reset, ids)?;
             }
-            Step::Pause(ids) => ids.iter().for_each(|id| self.servers.pause(*id, true)),
-            Step::Resume(ids) => ids.iter().for_each(|id| self.servers.pause(*id, false)),
-            Step::Wipe(ids) => {
-                ids.iter().try_for_each(|id| self.servers.replace_disk(*id, self.autocreate))?;
-            }
-            Step::Partition(ids, None) => self.partition(ids.clone()),
+            Step::Inject(fault, ids) => self.servers.inject(*fault, ids)?,
+            Step::Partition(ids, None) => self.partition(ids.clone())?,
             Step::Partition(ids, Some(write)) => {
                 let mut session = self.connect(write)?;
-                self.partition(ids.clone());
-                write.requests.iter().try_for_each(|request| session.send(request))?;
+                self.partition(ids.clone())?;
+                for request in &write.requests {
+                    session.send(request)?;
+                }
                 // The server closes the connection when it gives up its role.
                 session.wait_for_reply(LIMIT);
             }
-            Step::Heal => self.partition(Vec::new()),
+            Step::Heal => self.partition(Vec::new())?,
             Step::Write(write) => {
                 let mut session = self.connect(write)?;
                 for request in &write.requests {
@@ -125,12 +118,10 @@ impl Real {
 
     /// Starts servers. Several are isolated until all are ready, so that they vote simultaneously.
     fn start(&mut self, ids: &[u16]) -> io::Result<()> {
-        for id in ids {
-            if ids.len() > 1 {
-                self.network.isolate(*id, (true, true));
-            }
-            self.servers.start(*id)?;
+        if ids.len() > 1 {
+            self.servers.inject(Fault::Isolate, ids)?;
         }
+        self.servers.inject(Fault::Start, ids)?;
 
         let give_up = Instant::now() + LIMIT;
         while !ids.iter().all(|id| self.servers.responds(*id)) {
@@ -144,14 +135,14 @@ impl Real {
 
         if ids.len() > 1 {
             std::thread::sleep(ELECTION_DELAY);
-            self.network.partition(&self.side);
+            self.servers.inject(Fault::Partition, &self.side)?;
         }
         Ok(())
     }
 
-    fn partition(&mut self, side: Vec<u16>) {
-        self.network.partition(&side);
+    fn partition(&mut self, side: Vec<u16>) -> io::Result<()> {
         self.side = side;
+        self.servers.inject(Fault::Partition, &self.side)
     }
 
     /// Opens or resumes the client's session on the first of its servers that serves.
@@ -161,15 +152,16 @@ impl Real {
         let mut servers = write.servers.iter().filter(|id| healthy.contains(id));
         let session = servers.find_map(|id| self.resume(*id, known).ok()?);
         let session = session.ok_or_else(|| io::Error::other("cannot connect"))?;
-        self.sessions.insert(write.client, session.id);
+        self.sessions.insert(write.client, session.session.id);
         Ok(session)
     }
 
     /// Connects to server `id` with `session`, or returns `None` if that has expired.
     fn resume(&self, id: u16, session: SessionId) -> io::Result<Option<RawSession>> {
-        let session =
-            RawSession::resume(self.servers.address(id), session, SESSION_TIMEOUT, LIMIT)?;
-        Ok(Some(session).filter(|session| !session.timeout.is_zero()))
+        match RawSession::resume(self.servers.address(id), Session::with_id(session), TIMEOUTS) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
+            result => result.map(Some),
+        }
     }
 
     fn read_tree(&self, id: u16) -> io::Result<Option<u32>> {
@@ -182,10 +174,10 @@ impl Real {
         let mut waiting = vec![String::from("/")];
         while let Some(path) = waiting.pop() {
             let request = Request::GetData { path: path.as_str().into(), watch: false };
-            let Some(Response::Data { data, stat }) = session.call(&request)? else { continue };
+            let Some(Response::Data { data, stat }) = session.read(&request)? else { continue };
             let request = Request::GetChildren { path: path.as_str().into(), watch: false };
             if stat.num_children > 0
-                && let Some(Response::Children(names)) = session.call(&request)?
+                && let Some(Response::Children(names)) = session.read(&request)?
             {
                 let parent = path.trim_end_matches('/');
                 waiting.extend(names.iter().map(|name| format!("{parent}/{name}")));
@@ -238,11 +230,5 @@ impl Ensemble for Real {
 
     fn tree(&mut self, id: u16) -> Result<Option<u32>, String> {
         self.read_tree(id).map_err(|error| format!("cannot read the tree of server {id}: {error}"))
-    }
-}
-
-impl Drop for Real {
-    fn drop(&mut self) {
-        self.network.close();
     }
 }

@@ -7,12 +7,12 @@ use std::fs;
 use std::io;
 use std::sync::Mutex;
 
+use zablab_harness::{ZooKeeper, lock_ignoring_poison};
 use zablab_tests::outcomes::stored::{self, LEFT_OUT, LESSONS, SEEDS};
 use zablab_tests::outcomes::{Sequence, lessons};
 
 use crate::options::Options;
-use crate::report::{Report, lock_ignoring_poison};
-use crate::zookeeper::ZooKeeper;
+use crate::report::Report;
 use ensemble::Real;
 
 /// How often ZooKeeper runs a sequence on which the simulator differs. A race may end in the same

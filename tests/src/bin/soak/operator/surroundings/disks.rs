@@ -1,38 +1,44 @@
 //! A server's disk, which is a small tmpfs that can be filled or made read-only.
 
-use std::fs::{self, File};
-use std::io::{self, Read};
+use std::fs;
+use std::io;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
+use zablab_harness::{Fault, copy_directory, txnlog};
+
 use super::commands::{self, command};
 use super::steps::Linked;
-use crate::operator::disk::copy_directory;
-use crate::txnlog;
 
 const SIZE: &str = "size=24m";
 /// The free bytes on a fairly full disk.
 const CROWDED_FREE_LEN: u64 = 3 << 20;
 /// The bytes by which the logs grow before a disk becomes fairly full.
 pub const GROWN_LOG_LEN: u64 = 2 * CROWDED_FREE_LEN;
+/// Takes all free space.
+pub const FILL_DISK: Fault = Fault::FillDisk { free_len: 0 };
+/// Takes so much space that a second copy of a grown log would not fit.
+pub const CROWD_DISK: Fault = Fault::FillDisk { free_len: CROWDED_FREE_LEN };
 
 /// The disk of one server.
 pub struct Disk {
     /// The server's directory, which has its `zoo.cfg` and the mount point.
     folder: PathBuf,
-    mount_point: PathBuf,
-    is_full: bool,
+    /// The parent of the data directory.
+    pub mount_point: PathBuf,
+    /// Whether [`FILL_DISK`] is in effect.
+    pub is_full: bool,
     is_read_only: bool,
     /// The number of files that were replaced by links.
     link_count: usize,
 }
 
 impl Disk {
-    /// Mounts a disk with only the `myid` of server `id`, whose directory is `folder`.
+    /// Mounts an empty disk for the server whose directory is `folder`.
     ///
     /// # Errors
     /// Fails if the disk cannot be mounted.
-    pub fn mount(folder: &Path, id: u16) -> io::Result<Disk> {
+    pub fn mount(folder: &Path) -> io::Result<Disk> {
         let mount_point = folder.join("disk");
         fs::create_dir_all(&mount_point)?;
         commands::run(
@@ -40,38 +46,17 @@ impl Disk {
         )?;
 
         let folder = folder.to_owned();
-        let disk = Disk { folder, mount_point, is_full: false, is_read_only: false, link_count: 0 };
-        fs::create_dir(disk.data_dir())?;
-        fs::write(disk.data_dir().join("myid"), format!("{id}\n"))?;
-        Ok(disk)
+        Ok(Disk { folder, mount_point, is_full: false, is_read_only: false, link_count: 0 })
     }
 
     /// Returns the value of `dataDir`.
-    pub fn data_dir(&self) -> PathBuf {
+    fn data_dir(&self) -> PathBuf {
         self.mount_point.join("data")
     }
 
     /// Returns true if the disk is completely full or read-only.
     pub fn rejects_writes(&self) -> bool {
         self.is_full || self.is_read_only
-    }
-
-    /// Takes all free space.
-    ///
-    /// # Errors
-    /// Fails if the space cannot be taken.
-    pub fn fill(&mut self) -> io::Result<()> {
-        self.is_full = true;
-        self.write_filler().map(drop)
-    }
-
-    /// Takes the free space, except for less than a grown log.
-    ///
-    /// # Errors
-    /// Fails if the space cannot be taken.
-    pub fn crowd(&self) -> io::Result<()> {
-        let filler = self.write_filler()?;
-        filler.set_len(filler.metadata()?.len().saturating_sub(CROWDED_FREE_LEN))
     }
 
     /// Makes the disk read-only.
@@ -83,16 +68,13 @@ impl Disk {
         self.remount("remount,ro")
     }
 
-    /// Makes the disk writable, and frees the space that was taken.
+    /// Makes the disk writable. The caller frees its space.
     ///
     /// # Errors
     /// Fails if the disk cannot be changed.
     pub fn repair(&mut self) -> io::Result<()> {
         if self.is_read_only {
             self.remount("remount,rw")?;
-        }
-        if self.filler().exists() {
-            fs::remove_file(self.filler())?;
         }
         self.is_full = false;
         self.is_read_only = false;
@@ -153,18 +135,6 @@ impl Disk {
     /// Fails if the files cannot be copied.
     pub fn save_data(&self) -> io::Result<()> {
         copy_directory(&self.data_dir(), &self.folder.join("data"))
-    }
-
-    fn filler(&self) -> PathBuf {
-        self.mount_point.join("filler")
-    }
-
-    fn write_filler(&self) -> io::Result<File> {
-        let mut filler = File::create(self.filler())?;
-        match io::copy(io::repeat(0).by_ref(), &mut filler) {
-            Err(error) if error.kind() != io::ErrorKind::StorageFull => Err(error),
-            _ => Ok(filler),
-        }
     }
 
     fn remount(&self, options: &str) -> io::Result<()> {

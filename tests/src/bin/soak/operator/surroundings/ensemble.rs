@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
-use std::fs;
 use std::io;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
+use zablab_harness::{Exit, Fault, Servers, ZooKeeper};
+
 use super::clocks::Clock;
-use super::disks::{Disk, GROWN_LOG_LEN};
+use super::disks::{Disk, FILL_DISK, GROWN_LOG_LEN};
 use super::hosts::{self, Hosts};
 use super::name_server::NameServers;
 use super::occupant::Occupant;
@@ -16,13 +17,11 @@ use crate::operator::ledger::{self, Ledger, SESSION_TIMEOUT};
 use crate::operator::steps::Role;
 use crate::operator::verdict::{Outcome, Refusal, Symptom};
 use crate::options::Options;
-use crate::servers::{Exit, Servers};
-use crate::zookeeper::ZooKeeper;
+use crate::setup::create_servers;
 
 const MEMBERS: [u16; 3] = [1, 2, 3];
 /// `initLimit` is the usual 20 s, which leaves time for slow lookups. `syncLimit` is 5 s.
-const SETTINGS: &str = "tickTime=1000\ninitLimit=20\nsyncLimit=5\npreAllocSize=64\n\
-    4lw.commands.whitelist=*\nadmin.enableServer=false\nmaxClientCnxns=0\n";
+const SETTINGS: &str = "tickTime=1000\ninitLimit=20\nsyncLimit=5\npreAllocSize=64\n";
 /// The longest wait for a process to load its data.
 const START_LIMIT: Duration = Duration::from_secs(120);
 /// The longest wait for a write. It covers Java's cache of lookups (30 s) and `initLimit`.
@@ -50,7 +49,7 @@ pub fn run(
     let hosts = Hosts::new()?;
     let mut ensemble = Ensemble {
         sequence,
-        servers: Servers::new(&Options { zookeeper, ..options.clone() }, MEMBERS[2], "")?,
+        servers: create_servers(&Options { zookeeper, ..options.clone() }, MEMBERS[2], "")?,
         hosts,
         name_servers: NameServers::start()?,
         disks: BTreeMap::new(),
@@ -63,14 +62,14 @@ pub fn run(
     ensemble.form(&options.lines)?;
 
     for (index, step) in sequence.steps.iter().enumerate() {
-        log(&format!("step {index}: {step:?}"));
+        log(&format!("step {index}: {step}"));
         ensemble.apply(index, *step)?;
         if *step == Step::Recover && !ensemble.begin_episode() {
             break;
         }
     }
 
-    ensemble.kill_all();
+    ensemble.servers.inject(Fault::Crash, &MEMBERS)?;
     ensemble.disks.values().try_for_each(Disk::save_data)?;
     Ok(ensemble.outcome)
 }
@@ -95,10 +94,12 @@ impl Ensemble<'_> {
     fn form(&mut self, lines: &str) -> io::Result<()> {
         for id in MEMBERS {
             let folder = self.servers.folder(id);
-            self.disks.insert(id, Disk::mount(&folder, id)?);
+            let disk = Disk::mount(&folder)?;
+            self.servers.set_disk(id, &disk.mount_point);
+            self.disks.insert(id, disk);
             self.clocks.insert(id, Clock::new(&folder)?);
-            fs::write(folder.join("zoo.cfg"), self.config(id) + lines)?;
             self.create_host(id)?;
+            self.servers.configure_with(id, &[], &(self.config() + lines))?;
         }
         self.publish_names();
 
@@ -113,13 +114,12 @@ impl Ensemble<'_> {
         Ok(())
     }
 
-    /// Returns the `zoo.cfg` of server `id`, which lists the servers by name.
-    fn config(&self, id: u16) -> String {
+    /// Returns the `zoo.cfg` lines, which list the servers by name. A server listens on all
+    /// addresses of its namespace, because they change with its host.
+    fn config(&self) -> String {
         let networks = self.sequence.networks();
         let mut text = format!(
-            "{SETTINGS}dataDir={}\nclientPort={}\nmaxSessionTimeout={}\nmultiAddress.enabled={}\n",
-            self.disks[&id].data_dir().display(),
-            Port::Client as u16,
+            "{SETTINGS}clientPortAddress=0.0.0.0\nmaxSessionTimeout={}\nmultiAddress.enabled={}\n",
             SESSION_TIMEOUT.as_millis(),
             networks.len() > 1,
         );
@@ -140,8 +140,7 @@ impl Ensemble<'_> {
         }
         let mut leader = None;
         let all_serve = self.wait(RECOVERY_LIMIT, |this| {
-            let leads = |srvr: String| srvr.contains("Mode: leader");
-            leader = MEMBERS.into_iter().find(|id| this.servers.srvr(*id).is_some_and(leads));
+            leader = this.servers.leader();
             leader.is_some() && MEMBERS.iter().all(|id| this.servers.zxid(*id).is_some())
         });
         self.ids = MEMBERS;
@@ -167,10 +166,13 @@ impl Ensemble<'_> {
             Step::Wait(seconds) => {
                 self.wait(Duration::from_secs(seconds), |_| false);
             }
-            Step::Kill(role) => self.servers.kill(id(role)),
-            Step::Stop(role) => self.servers.stop(id(role)),
-            Step::KillAll => self.kill_all(),
-            Step::Start(role) => self.start(id(role))?,
+            Step::Inject(Fault::Start, role) => self.start(id(role))?,
+            Step::Inject(FILL_DISK, role) => {
+                self.disk(id(role)).is_full = true;
+                self.servers.inject(FILL_DISK, &[id(role)])?;
+            }
+            Step::Inject(fault, role) => self.servers.inject(fault, &[id(role)])?,
+            Step::CrashAll => self.servers.inject(Fault::Crash, &MEMBERS)?,
             Step::StartIfExited(role) => {
                 if !self.servers.running().contains(&id(role)) {
                     self.start(id(role))?;
@@ -179,7 +181,7 @@ impl Ensemble<'_> {
             Step::Names(service) => self.name_servers.set_service(service),
             Step::Vanish(role) => {
                 self.hosts.vanish(id(role))?;
-                self.servers.kill(id(role));
+                self.servers.inject(Fault::Crash, &[id(role)])?;
             }
             Step::RemoveNames(role) => {
                 for network in Network::ALL {
@@ -187,17 +189,15 @@ impl Ensemble<'_> {
                 }
             }
             Step::NewHost(role) => self.create_host(id(role))?,
-            Step::Drop(loss) => self.hosts.begin_loss(loss.with_ids(id))?,
+            Step::PacketLoss(loss) => self.hosts.begin_loss(loss.with_ids(id))?,
             Step::Occupy(role, port) => {
                 self.occupants.push(Occupant::start(self.hosts.enter(id(role)), port)?);
             }
-            Step::FillDisk(role) => self.disk(id(role)).fill()?,
-            Step::CrowdDisk(role) => self.disk(id(role)).crowd()?,
             Step::ReadOnlyDisk(role) => self.disk(id(role)).make_read_only()?,
             Step::Link(role, linked) => self.disk(id(role)).link(linked)?,
             Step::Backup(role) => self.disk(id(role)).back_up()?,
             Step::Restore(role) => self.disk(id(role)).restore()?,
-            Step::AdjustClock(role, step_s) => {
+            Step::JumpClock(role, step_s) => {
                 self.clocks.get_mut(&id(role)).expect("every member has a clock").step(step_s)?;
             }
             Step::Repair => self.repair()?,
@@ -245,12 +245,6 @@ impl Ensemble<'_> {
         });
     }
 
-    fn kill_all(&mut self) {
-        // Pausing first keeps the survivors from electing a leader between the kills.
-        MEMBERS.into_iter().for_each(|id| self.servers.pause(id, true));
-        MEMBERS.into_iter().for_each(|id| self.servers.kill(id));
-    }
-
     /// Starts server `id` on its host, and waits until it has loaded its data or exited.
     fn start(&mut self, id: u16) -> io::Result<()> {
         let folder = self.servers.folder(id);
@@ -268,7 +262,8 @@ impl Ensemble<'_> {
             launcher.env("JAVA_TOOL_OPTIONS", java);
         }
 
-        self.servers.start_through(id, launcher)?;
+        self.servers.set_launcher(id, launcher);
+        self.servers.inject(Fault::Start, &[id])?;
         self.wait(START_LIMIT, |this| {
             !this.servers.running().contains(&id) || this.servers.responds(id)
         });
@@ -296,6 +291,7 @@ impl Ensemble<'_> {
         self.publish_names();
         self.occupants.clear();
         self.disks.values_mut().try_for_each(Disk::repair)?;
+        self.servers.inject(Fault::FreeDisk, &MEMBERS)?;
         self.hosts.end_loss()
     }
 

@@ -5,16 +5,18 @@
 //! and the other details are random.
 
 use zablab_core::prng::Prng;
+use zablab_harness::Fault;
 
+use super::disks::{CROWD_DISK, FILL_DISK};
 use super::steps::{Linked, Loss, NameService, Network, Port, Sequence, Step};
 use crate::operator::generator::shuffle;
 use crate::operator::steps::Role;
 
 /// Appends the steps of one fault. It receives the roles in random order.
-type Fault = fn(&mut Generator, [Role; 3]);
+type Episode = fn(&mut Generator, [Role; 3]);
 
 /// Each kind of fault, with its name in the report.
-const FAULTS: [(&str, Fault); 23] = [
+const FAULTS: [(&str, Episode); 23] = [
     ("slow name servers", Generator::slow_name_servers),
     ("full disk", Generator::full_disk),
     ("dead first name server", Generator::dead_first_name_server),
@@ -71,7 +73,7 @@ struct Generator {
 }
 
 impl Generator {
-    fn episode(&mut self, fault: Fault) {
+    fn episode(&mut self, fault: Episode) {
         let writer = self.prng.pick(&Role::ALL);
         self.write(writer);
         let roles = shuffle(&mut self.prng, Role::ALL);
@@ -95,7 +97,7 @@ impl Generator {
         }
         self.fail_over();
         if self.one_in(2) {
-            self.steps.push(Step::Start(Role::Leader));
+            self.steps.push(Step::Inject(Fault::Start, Role::Leader));
             self.write(Role::Leader);
         }
         self.steps.push(Step::Repair);
@@ -117,7 +119,7 @@ impl Generator {
         self.fail_over();
         if self.one_in(2) {
             // This server has never resolved a name, so it can only join after the repair.
-            self.steps.extend([Step::Start(Role::Leader), Step::Wait(OUTAGE_S)]);
+            self.steps.extend([Step::Inject(Fault::Start, Role::Leader), Step::Wait(OUTAGE_S)]);
         }
         self.steps.push(Step::Repair);
         self.write(Role::Low);
@@ -138,9 +140,9 @@ impl Generator {
         self.write(b);
         self.steps.push(Step::NewHost(a));
         if self.one_in(3) {
-            self.steps.extend([Step::Wait(OUTAGE_S), Step::Repair, Step::Start(a)]);
+            self.steps.extend([Step::Wait(OUTAGE_S), Step::Repair, Step::Inject(Fault::Start, a)]);
         } else {
-            self.steps.extend([Step::Start(a), Step::Wait(OUTAGE_S), Step::Repair]);
+            self.steps.extend([Step::Inject(Fault::Start, a), Step::Wait(OUTAGE_S), Step::Repair]);
             // A server that cannot find its own address cannot open its election port.
             self.steps.push(Step::StartIfExited(a));
         }
@@ -167,7 +169,7 @@ impl Generator {
         }
         // The election port matters only during an election.
         let [a, b, c] = roles;
-        self.steps.push(Step::Drop(Loss::Port(a, Port::Election)));
+        self.steps.push(Step::PacketLoss(Loss::Port(a, Port::Election)));
         self.restart(Role::Leader);
         self.write(b);
         self.steps.push(Step::Repair);
@@ -176,7 +178,7 @@ impl Generator {
 
     fn partial_loss(&mut self, roles: [Role; 3]) {
         let percent = self.prng.pick(&[5, 10, 20]);
-        self.steps.push(Step::Drop(Loss::Percent(roles[0], percent)));
+        self.steps.push(Step::PacketLoss(Loss::Percent(roles[0], percent)));
         self.write(roles[0]);
         self.depend_on(roles);
         self.steps.push(Step::Repair);
@@ -184,7 +186,7 @@ impl Generator {
 
     /// Applies a `loss` that affects `a` and spares `c`.
     fn lose_packets(&mut self, loss: Loss<Role>, [a, b, c]: [Role; 3]) {
-        self.steps.extend([Step::Drop(loss), Step::TryWrite(a, 3)]);
+        self.steps.extend([Step::PacketLoss(loss), Step::TryWrite(a, 3)]);
         self.write(c);
         if self.one_in(2) {
             self.restart(b);
@@ -197,7 +199,7 @@ impl Generator {
     /// Each network fails in turn, because the servers choose which one they use.
     fn lost_network(&mut self, roles: [Role; 3]) {
         for network in shuffle(&mut self.prng, Network::ALL) {
-            self.steps.extend([Step::Drop(Loss::Network(network)), Step::Wait(OUTAGE_S)]);
+            self.steps.extend([Step::PacketLoss(Loss::Network(network)), Step::Wait(OUTAGE_S)]);
             for role in roles {
                 self.write(role);
             }
@@ -215,7 +217,11 @@ impl Generator {
 
     fn start_on_occupied_port(&mut self, port: Port, [a, b, _]: [Role; 3]) {
         self.halt(a);
-        self.steps.extend([Step::Occupy(a, port), Step::Start(a), Step::Wait(OUTAGE_S)]);
+        self.steps.extend([
+            Step::Occupy(a, port),
+            Step::Inject(Fault::Start, a),
+            Step::Wait(OUTAGE_S),
+        ]);
         self.write(b);
         self.steps.push(Step::Repair);
     }
@@ -223,7 +229,10 @@ impl Generator {
     /// The server can follow, but then wins an election and cannot lead.
     fn quorum_port_occupied_at_start(&mut self, _: [Role; 3]) {
         self.halt(Role::High);
-        self.steps.extend([Step::Occupy(Role::High, Port::Quorum), Step::Start(Role::High)]);
+        self.steps.extend([
+            Step::Occupy(Role::High, Port::Quorum),
+            Step::Inject(Fault::Start, Role::High),
+        ]);
         self.write(Role::High);
         self.fail_over_after_repair();
     }
@@ -244,9 +253,9 @@ impl Generator {
 
     fn full_disk(&mut self, [a, b, c]: [Role; 3]) {
         let is_everywhere = self.one_in(2);
-        self.steps.push(Step::FillDisk(a));
+        self.steps.push(Step::Inject(FILL_DISK, a));
         if is_everywhere {
-            self.steps.extend([Step::FillDisk(b), Step::FillDisk(c)]);
+            self.steps.extend([Step::Inject(FILL_DISK, b), Step::Inject(FILL_DISK, c)]);
             self.steps.push(Step::TryWrite(b, MANY_WRITES));
         } else {
             self.steps.push(Step::Write(b, MANY_WRITES));
@@ -260,7 +269,11 @@ impl Generator {
     fn read_only_disk(&mut self, [a, b, _]: [Role; 3]) {
         self.halt(a);
         self.write(b);
-        self.steps.extend([Step::ReadOnlyDisk(a), Step::Start(a), Step::Wait(OUTAGE_S)]);
+        self.steps.extend([
+            Step::ReadOnlyDisk(a),
+            Step::Inject(Fault::Start, a),
+            Step::Wait(OUTAGE_S),
+        ]);
         self.write(b);
         self.steps.push(Step::Repair);
     }
@@ -268,11 +281,11 @@ impl Generator {
     /// The crash directly follows a write, so that the logs end with recent transactions.
     fn crash_on_crowded_disks(&mut self, [a, b, c]: [Role; 3]) {
         self.steps.push(Step::GrowLogs(a));
-        self.steps.extend(Role::ALL.map(Step::CrowdDisk));
+        self.steps.extend(Role::ALL.map(|role| Step::Inject(CROWD_DISK, role)));
         self.steps.push(Step::Wait(2));
         self.write(b);
-        self.steps.push(Step::KillAll);
-        self.steps.extend([a, b, c].map(Step::Start));
+        self.steps.push(Step::CrashAll);
+        self.steps.extend([a, b, c].map(|role| Step::Inject(Fault::Start, role)));
         self.write(c);
         self.steps.push(Step::Repair);
     }
@@ -285,10 +298,10 @@ impl Generator {
         for (role, kinds) in roles.into_iter().zip(kinds.chunks(2)) {
             self.halt(role);
             self.steps.extend(kinds.iter().map(|kind| Step::Link(role, *kind)));
-            self.steps.push(Step::Start(role));
+            self.steps.push(Step::Inject(Fault::Start, role));
             self.write(role);
         }
-        self.steps.push(Step::KillAll);
+        self.steps.push(Step::CrashAll);
     }
 
     fn hard_link_backup(&mut self, [a, b, c]: [Role; 3]) {
@@ -297,11 +310,11 @@ impl Generator {
             self.restart(a);
         } else {
             self.halt(a);
-            self.steps.extend([Step::Backup(a), Step::Start(a)]);
+            self.steps.extend([Step::Backup(a), Step::Inject(Fault::Start, a)]);
         }
         self.write(a);
         self.halt(a);
-        self.steps.extend([Step::Restore(a), Step::Start(a)]);
+        self.steps.extend([Step::Restore(a), Step::Inject(Fault::Start, a)]);
         self.write(a);
         self.depend_on([a, b, c]);
     }
@@ -320,7 +333,7 @@ impl Generator {
     fn step_clocks(&mut self, step_s: i64, [a, b, c]: [Role; 3]) {
         for role in Role::ALL {
             if role == Role::Leader || self.one_in(2) {
-                self.steps.push(Step::AdjustClock(role, step_s));
+                self.steps.push(Step::JumpClock(role, step_s));
             }
         }
         self.steps.push(Step::Wait(3));
@@ -345,12 +358,12 @@ impl Generator {
 
     fn restart(&mut self, role: Role) {
         self.halt(role);
-        self.steps.push(Step::Start(role));
+        self.steps.push(Step::Inject(Fault::Start, role));
     }
 
     fn halt(&mut self, role: Role) {
-        let step = if self.one_in(3) { Step::Stop(role) } else { Step::Kill(role) };
-        self.steps.push(step);
+        let fault = if self.one_in(3) { Fault::Stop } else { Fault::Crash };
+        self.steps.push(Step::Inject(fault, role));
     }
 
     fn write(&mut self, role: Role) {
@@ -386,8 +399,14 @@ mod tests {
     }
 
     #[test]
+    fn released_results_stay_valid() {
+        let text: String = (1..=200).map(|seed| generate(seed).stored_text()).collect();
+        assert_eq!(crc32fast::hash(text.as_bytes()), 0xf955_f0dd);
+    }
+
+    #[test]
     fn the_first_40_sequences_contain_every_step() {
-        let text: String = (1..=40).map(|seed| generate(seed).to_string()).collect();
+        let text: String = (1..=40).map(|seed| generate(seed).stored_text()).collect();
         let steps = "Slow( FirstDead (Dead) Failing Vanish RemoveNames NewHost (Host( (Link( \
             Direction Quorum)) Election)) Percent First)) Second)) Client) FillDisk CrowdDisk \
             ReadOnlyDisk Config MyId DataDir Version2 LogsAndSnapshots Backup Restore AdjustClock \
@@ -407,11 +426,11 @@ mod tests {
                     Step::Write(role, _) | Step::TryWrite(role, _) | Step::GrowLogs(role) => {
                         assert!(up.contains(&role), "{step:?} in {sequence}");
                     }
-                    Step::Kill(role) | Step::Stop(role) | Step::Vanish(role) => {
+                    Step::Inject(Fault::Crash | Fault::Stop, role) | Step::Vanish(role) => {
                         assert!(up.contains(&role), "{step:?} in {sequence}");
                         up.retain(|other| *other != role);
                     }
-                    Step::Start(role) => {
+                    Step::Inject(Fault::Start, role) => {
                         assert!(!up.contains(&role), "{step:?} in {sequence}");
                         up.push(role);
                     }
@@ -424,20 +443,20 @@ mod tests {
                     }
                     Step::Names(_)
                     | Step::RemoveNames(_)
-                    | Step::Drop(_)
+                    | Step::PacketLoss(_)
                     | Step::Occupy(..)
-                    | Step::FillDisk(_)
-                    | Step::CrowdDisk(_) => needs_repair = true,
-                    Step::KillAll => up.clear(),
+                    | Step::Inject(Fault::FillDisk { .. }, _) => needs_repair = true,
+                    Step::CrashAll => up.clear(),
                     Step::Repair => needs_repair = false,
                     Step::Recover => {
                         assert!(!needs_repair, "{sequence}");
                         up = Role::ALL.to_vec();
                     }
                     Step::Wait(_)
+                    | Step::Inject(..)
                     | Step::StartIfExited(_)
                     | Step::Backup(_)
-                    | Step::AdjustClock(..) => {}
+                    | Step::JumpClock(..) => {}
                 }
             }
             assert_eq!(sequence.steps.last(), Some(&Step::Recover));

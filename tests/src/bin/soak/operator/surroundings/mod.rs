@@ -17,10 +17,11 @@ mod steps;
 
 use std::io;
 
+use zablab_harness::ZooKeeper;
+
 use super::verdict::Outcome;
 use crate::options::Options;
 use crate::report::Report;
-use crate::zookeeper::ZooKeeper;
 use steps::Sequence;
 
 /// Runs the configured number of sequences, whose seeds are consecutive.
@@ -45,6 +46,10 @@ pub fn run_child(arguments: &[String]) -> Option<io::Result<()>> {
 impl super::Scenario for Sequence {
     fn name(&self) -> String {
         format!("surroundings-{}", self.seed)
+    }
+
+    fn stored_text(&self) -> String {
+        Sequence::stored_text(self)
     }
 
     fn episodes(&self) -> usize {

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use simple_dns::rdata::RData;
 use simple_dns::{CLASS, Packet, PacketFlag, QTYPE, RCODE, ResourceRecord, TYPE};
+use zablab_harness::lock_ignoring_poison;
 
 use super::steps::NameService;
-use crate::report::lock_ignoring_poison;
 
 /// The addresses of the name servers, in the order of `resolv.conf`.
 pub const ADDRESSES: [Ipv4Addr; 2] = [Ipv4Addr::new(10, 1, 0, 53), Ipv4Addr::new(10, 1, 0, 54)];

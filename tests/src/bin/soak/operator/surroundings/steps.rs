@@ -2,7 +2,9 @@
 
 use std::fmt;
 
-use crate::operator::steps::Role;
+use zablab_harness::Fault;
+
+use crate::operator::steps::{Role, numbered, stored_name};
 
 /// A port on which a server listens. Every server has a host of its own, so all use the same ports.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -103,15 +105,11 @@ pub enum Step {
     GrowLogs(Role),
     /// Waits for this many seconds.
     Wait(u64),
-    /// SIGKILL.
-    Kill(Role),
-    /// SIGTERM.
-    Stop(Role),
-    /// SIGKILL for all servers.
-    KillAll,
-    /// Starts the server, and waits until it has loaded its data or exited.
-    Start(Role),
-    /// Like `Start`, unless the server is running.
+    /// Applies the fault to the server. A start waits until it has loaded its data or exited.
+    Inject(Fault, Role),
+    /// Crashes all servers at the same moment.
+    CrashAll,
+    /// Starts the server, unless it is running.
     StartIfExited(Role),
     /// Changes the state of the name servers.
     Names(NameService),
@@ -122,13 +120,9 @@ pub enum Step {
     /// Gives a vanished server a new host with new addresses, which the name servers do not know.
     NewHost(Role),
     /// Drops packets.
-    Drop(Loss<Role>),
+    PacketLoss(Loss<Role>),
     /// Another process listens on the server's port.
     Occupy(Role, Port),
-    /// Another file takes all free space on the server's disk.
-    FillDisk(Role),
-    /// Another file fills the server's disk until a second copy of a grown log would not fit.
-    CrowdDisk(Role),
     /// Mounts the disk of a stopped server read-only.
     ReadOnlyDisk(Role),
     /// Replaces files of a stopped server by symbolic links.
@@ -138,12 +132,37 @@ pub enum Step {
     /// Replaces the `version-2` of a stopped server with its backup.
     Restore(Role),
     /// Steps the server's wall clock by this many seconds.
-    AdjustClock(Role, i64),
+    JumpClock(Role, i64),
     /// Ends all faults of the name servers, networks, ports and disks.
     Repair,
     /// Ends the episode. Starts the stopped servers, and reads all acknowledged writes from every
     /// server.
     Recover,
+}
+
+impl fmt::Display for Step {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Step::Inject(fault, role) => write!(out, "{fault} {role:?}"),
+            Step::CrashAll => write!(out, "crash all"),
+            Step::PacketLoss(loss) => write!(out, "packet-loss {loss:?}"),
+            Step::JumpClock(role, step_s) => write!(out, "jump-clock {role:?} {step_s:+}s"),
+            other => write!(out, "{other:?}"),
+        }
+    }
+}
+
+impl Step {
+    /// Returns the step's text in a file of `--results`, which must not change.
+    fn stored_text(&self) -> String {
+        match self {
+            Step::Inject(fault, role) => format!("{}({role:?})", stored_name(*fault)),
+            Step::CrashAll => "KillAll".to_owned(),
+            Step::PacketLoss(loss) => format!("Drop({loss:?})"),
+            Step::JumpClock(role, step_s) => format!("AdjustClock({role:?}, {step_s})"),
+            other => format!("{other:?}"),
+        }
+    }
 }
 
 /// What happens to an ensemble of three servers.
@@ -164,7 +183,7 @@ pub struct Sequence {
 impl Sequence {
     /// Returns the networks on which the servers have an address.
     pub fn networks(&self) -> &'static [Network] {
-        if self.steps.iter().any(|step| matches!(step, Step::Drop(Loss::Network(_)))) {
+        if self.steps.iter().any(|step| matches!(step, Step::PacketLoss(Loss::Network(_)))) {
             return &Network::ALL;
         }
         &[Network::First]
@@ -172,14 +191,22 @@ impl Sequence {
 
     /// Returns true if a step changes a clock.
     pub fn steps_clocks(&self) -> bool {
-        self.steps.iter().any(|step| matches!(step, Step::AdjustClock(..)))
+        self.steps.iter().any(|step| matches!(step, Step::JumpClock(..)))
+    }
+
+    /// Returns the text that identifies the sequence in a file of `--results`.
+    pub fn stored_text(&self) -> String {
+        self.heading() + &numbered(self.steps.iter().map(Step::stored_text))
+    }
+
+    fn heading(&self) -> String {
+        let Sequence { first_start, has_hosts_entry, faults, .. } = self;
+        format!("{faults:?}, start {first_start:?}, in /etc/hosts: {has_hosts_entry}\n")
     }
 }
 
 impl fmt::Display for Sequence {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Sequence { first_start, has_hosts_entry, faults, .. } = self;
-        writeln!(out, "{faults:?}, start {first_start:?}, in /etc/hosts: {has_hosts_entry}")?;
-        self.steps.iter().enumerate().try_for_each(|(at, step)| writeln!(out, "{at:>4} {step:?}"))
+        write!(out, "{}{}", self.heading(), numbered(self.steps.iter().map(Step::to_string)))
     }
 }

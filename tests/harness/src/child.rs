@@ -1,0 +1,100 @@
+//! Child processes and signals.
+
+use std::fs;
+use std::io::{self, BufRead};
+use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus};
+use std::sync::mpsc::{self, Receiver};
+use std::time::Duration;
+
+use crate::wait::wait_for;
+
+/// A child process that is killed when dropped.
+pub struct ChildProcess(pub(crate) Child);
+
+impl ChildProcess {
+    /// Spawns `command` and returns the process with its stdin and stdout, if they are piped.
+    ///
+    /// # Panics
+    /// Panics if the command cannot be spawned.
+    pub fn start(command: &mut Command) -> (ChildProcess, Option<ChildStdin>, Option<ChildStdout>) {
+        let mut process = ChildProcess::spawn(command).unwrap_or_else(|error| panic!("{error}"));
+        let stdin = process.0.stdin.take();
+        let stdout = process.0.stdout.take();
+        (process, stdin, stdout)
+    }
+
+    /// Spawns `command`, whose pipes stay open until the process is dropped.
+    pub(crate) fn spawn(command: &mut Command) -> io::Result<ChildProcess> {
+        match command.spawn() {
+            Ok(child) => Ok(ChildProcess(child)),
+            Err(error) => Err(io::Error::other(format!("cannot run {command:?}: {error}"))),
+        }
+    }
+
+    /// Returns the process id.
+    pub fn id(&self) -> u32 {
+        self.0.id()
+    }
+
+    /// Returns the exit status, or `None` if the process is running.
+    pub fn status(&mut self) -> Option<ExitStatus> {
+        self.0.try_wait().expect("child process handle")
+    }
+
+    /// Waits for the process to exit.
+    ///
+    /// # Panics
+    /// Panics if the process fails or does not exit within `limit`.
+    pub fn finish(mut self, limit: Duration) {
+        let ended = wait_for(limit, || self.status());
+        assert!(ended.is_some_and(|status| status.success()), "{ended:?}");
+    }
+
+    /// Sends a signal, unless the process has exited and its id may belong to another one.
+    pub(crate) fn signal(&mut self, name: &str) {
+        if self.status().is_none() {
+            signal(name, self.id());
+        }
+    }
+
+    /// Sends SIGTERM. Returns the exit status, or `None` if the process outlasts `limit`.
+    pub(crate) fn terminate(&mut self, limit: Duration) -> Option<ExitStatus> {
+        self.signal("TERM");
+        wait_for(limit, || self.status())
+    }
+}
+
+impl Drop for ChildProcess {
+    fn drop(&mut self) {
+        // The process may already have exited.
+        let _ = self.0.kill();
+        let _ = self.0.wait();
+    }
+}
+
+/// Sends a signal through the shell, because the standard library supports only SIGKILL.
+///
+/// # Panics
+/// Panics if the process does not exist.
+pub fn signal(name: &str, pid: u32) {
+    let status = Command::new("/bin/sh").args(["-c", &format!("kill -{name} {pid}")]).status();
+    assert!(status.is_ok_and(|status| status.success()), "cannot signal process {pid}");
+}
+
+/// Returns true if the process exists and is not a zombie.
+pub fn is_running(pid: u32) -> bool {
+    fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| !stat.contains(") Z "))
+}
+
+/// Returns a channel that yields the lines of `reader` and closes at end of file.
+pub fn spawn_line_reader(reader: impl BufRead + Send + 'static) -> Receiver<String> {
+    let (sender, lines) = mpsc::channel();
+    std::thread::spawn(move || {
+        for line in reader.lines().map_while(Result::ok) {
+            // Keep reading after the receiver is dropped, so that the child does not get a broken
+            // pipe.
+            let _ = sender.send(line);
+        }
+    });
+    lines
+}

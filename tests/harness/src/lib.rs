@@ -1,0 +1,31 @@
+//! The library of the tests that run real server processes. `tests/process/README.md` has a map.
+//!
+//! [`Servers`] configures and starts Zablab and ZooKeeper servers, and injects each [`Fault`]. It
+//! returns errors, which a long run reports. The fixtures for a `#[test]` panic instead.
+
+mod child;
+mod fault;
+mod files;
+mod four_letter_words;
+mod network;
+mod ports;
+pub mod power;
+mod raw_session;
+pub mod requests;
+mod servers;
+pub mod txnlog;
+mod up;
+mod wait;
+mod zookeeper;
+
+pub use child::{ChildProcess, is_running, signal, spawn_line_reader};
+pub use fault::{Direction, Fault};
+pub use files::{TempDir, copy_directory};
+pub use four_letter_words::{Mode, four_letter, mode, probe_mode};
+pub use network::{ClosedLink, LearnerSync, Network};
+pub use ports::{Ports, free_ports, loopback};
+pub use raw_session::{RawSession, Reply, Session, Timeouts, is_timeout, open_socket, read_frame};
+pub use servers::{Exit, Program, Servers};
+pub use up::Up;
+pub use wait::{STARTUP_TIMEOUT, lock_ignoring_poison, wait_for, wait_for_line, wait_until};
+pub use zookeeper::{JVM_FLAGS, ZooKeeper, java};
