@@ -1,13 +1,10 @@
 //! Tests of `zablab bench` against real servers: operation counts, error detection and cleanup. No
 //! test depends on timing.
 
-use std::fs;
 use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
-
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use super::tools::{finish, free_ports, wait_for, zablab};
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, finish, free_ports, signal, wait_for, zablab};
 
 fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
     let mut bench = Command::new(zablab());
@@ -31,15 +28,11 @@ fn cli(hosts: &str, line: &str) -> String {
     finish(cli, "", STARTUP_TIMEOUT).trim().to_owned()
 }
 
-fn pid(ensemble: &Ensemble, id: u16) -> String {
-    let lock = fs::read_to_string(ensemble.server_dir(id).join("data/zablab.lock"));
-    lock.expect("lock file exists").trim().to_owned()
-}
-
 #[test]
 fn every_workload_reports_counts_and_cleans_up() {
     let ensemble = Ensemble::start(3);
-    let (hosts, leader) = (ensemble.all_hosts(), pid(&ensemble, ensemble.leader()));
+    let hosts = ensemble.all_hosts();
+    let leader = ensemble.pid(ensemble.leader()).to_string();
     for (words, ops) in [
         ("get --warmup 0 --duration 0.1 --znodes 5 --size 200000", None),
         ("create --warmup 0.05 --duration 0.05 --threads 2", None),
@@ -90,9 +83,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
     let count = || cli(&hosts, "getAllChildrenNumber /app").parse::<u32>().expect("a number");
     let bench = start(&app, "create --warmup 0 --duration 100 --rate 1000", &[]);
     wait_for(STARTUP_TIMEOUT, || (count() > 10).then_some(())).expect("znodes should be created");
-    let mut interrupt = Command::new("sh");
-    interrupt.args(["-c", &format!("kill -INT {}", bench.id())]);
-    finish(interrupt, "", STARTUP_TIMEOUT);
+    signal("INT", bench.id());
     assert_eq!(wait_for_report(bench, 130)["interrupted"], true);
 
     let closed_port = format!("127.0.0.1:{}", free_ports(1));

@@ -6,8 +6,7 @@ use std::path::Path;
 use rcgen::{
     BasicConstraints, CertificateParams, DistinguishedName, DnType, IsCa, Issuer, KeyPair,
 };
-
-use super::tools::TempDir;
+use zablab_harness::TempDir;
 
 /// A root CA and the certificates that it has signed, in a temporary directory. Each identity has
 /// `NAME.crt`, `NAME.key` and a combined `NAME.pem`; the root certificate is `root.crt`.

@@ -3,8 +3,7 @@
 use std::fs;
 use std::process::Command;
 
-use super::control::Standalone;
-use super::tools::{TempDir, free_ports, zablab};
+use zablab_harness::{Standalone, TempDir, free_ports, zablab};
 
 /// Runs the client with these `CLIENT_JVMFLAGS`, and returns its exit code and output.
 fn cli(port: u16, flags: &str, words: &[&str]) -> (Option<i32>, String) {

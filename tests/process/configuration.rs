@@ -3,20 +3,14 @@
 
 use std::fs;
 use std::net::TcpListener;
-use std::process::Command;
 use std::time::Duration;
 
-use super::control::Standalone;
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use super::tools::{finish, four_letter, free_ports, mode, run_to_failure, wait_for, zablab};
+use zablab_harness::{
+    Ensemble, STARTUP_TIMEOUT, Standalone, finish, four_letter, free_ports, mode, run_cli,
+    run_to_failure, wait_for,
+};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
-
-fn run_cli(port: u16, commands: &str) -> String {
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &format!("127.0.0.1:{port}")]);
-    finish(cli, commands, TIMEOUT)
-}
 
 fn utf_16(text: &str) -> Vec<u8> {
     format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect()
@@ -28,7 +22,7 @@ fn reconfig_preserves_comments_in_any_encoding() {
     let mut ensemble = Ensemble::configured(3, "");
     let mut saved = Vec::new();
     for id in ensemble.ids() {
-        ensemble.kill(id);
+        ensemble.crash(id);
         let folder = ensemble.server_dir(id);
         let text = fs::read_to_string(folder.join("zoo.cfg")).expect("zoo.cfg exists");
         let text = text + "reconfigEnabled=true\nskipACL=yes\n";
@@ -50,7 +44,7 @@ fn reconfig_preserves_comments_in_any_encoding() {
         let new = wait_for(STARTUP_TIMEOUT, || Some(read("zoo.cfg")).filter(is_new));
         assert!(new.expect("zoo.cfg is rewritten").starts_with(kept), "server {id}");
         assert_eq!(read("zoo.cfg.bak"), bytes);
-        ensemble.kill(id);
+        ensemble.crash(id);
         ensemble.serve(id);
     }
 }
@@ -61,8 +55,7 @@ fn reads_jvm_options_from_environment_and_java_env() {
     let script = "export JVMFLAGS=\"$JVMFLAGS -Xmx1g \\\n \
                   -Dzookeeper.DigestAuthenticationProvider.digestAlg=SHA-256\"\n";
     fs::write(server.folder.path().join("java.env"), script).expect("directory is writable");
-    let mut start = Command::new(zablab());
-    start.arg("start").arg(server.config());
+    let mut start = server.command("start");
     start.env("SERVER_JVMFLAGS", "-Dzookeeper.4lw.commands.whitelist=ruok");
     start.env("JVMFLAGS", "-Dzookeeper.extendedTypesEnabled=true");
     finish(start, "", TIMEOUT);
@@ -80,7 +73,7 @@ fn accepts_host_aliases_and_shows_warnings_with_errors() {
     let write = |text: String| fs::write(server.config(), text).expect("file is writable");
     let refusal = |text| {
         write(text);
-        run_to_failure(Command::new(zablab()).arg("serve").arg(server.config()), TIMEOUT)
+        run_to_failure(&mut server.command("serve"), TIMEOUT)
     };
     let said = refusal(text.replace("dataDir", "datadir"));
     assert!(said.contains("dataDir is missing\n  warning: line 2: datadir "), "{said}");

@@ -3,13 +3,11 @@
 use std::io::{self, Read, Write};
 use std::process::{Command, Stdio};
 
+use zablab_harness::{Ensemble, zablab};
 use zablab_sim::console::ConsoleEntryKind;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::frames::Frame;
 use zablab_sim::lab::messages::{Request, Source, StepSelection};
-
-use super::ensemble::Ensemble;
-use super::tools::zablab;
 
 /// The commands, one per line. `SERVERS` stands for the connect string.
 const COMMANDS: &str = include_str!("console_commands.txt");

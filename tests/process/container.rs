@@ -3,8 +3,9 @@
 use std::fs;
 use std::process::{Command, Stdio};
 
-use super::ensemble::STARTUP_TIMEOUT;
-use super::tools::{ChildProcess, TempDir, finish, free_ports, mode, root, wait_for, zablab};
+use zablab_harness::{
+    ChildProcess, STARTUP_TIMEOUT, TempDir, finish, free_ports, mode, root, wait_for, zablab,
+};
 
 /// Returns a command that runs the entrypoint script, with `folder` in place of all the image's
 /// directories.

@@ -2,73 +2,13 @@
 
 use std::fs;
 use std::os::unix::net::UnixDatagram;
-use std::path::PathBuf;
-use std::process::{Command, Output};
+use std::process::Command;
+
+use zablab_harness::{
+    Ensemble, STARTUP_TIMEOUT, Standalone, finish, four_letter, signal, wait_for, zablab,
+};
 
 use super::certificates::Certificates;
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use super::tools::{TempDir, finish, four_letter, free_ports, wait_for, zablab};
-
-/// A standalone server that runs in the background through `zablab start`.
-pub struct Standalone {
-    /// The directory that holds `zoo.cfg` and `data`.
-    pub folder: TempDir,
-    /// The client port.
-    pub port: u16,
-}
-
-impl Standalone {
-    /// Creates a stopped server with the extra `zoo.cfg` lines in `more`.
-    pub fn new(more: &str) -> Standalone {
-        Standalone::on(free_ports(1), more)
-    }
-
-    fn on(port: u16, more: &str) -> Standalone {
-        let folder = TempDir::new();
-        let data = folder.path().join("data");
-        fs::create_dir(&data).expect("directory is created");
-        let text = format!(
-            "tickTime=2000\ndataDir={}\nclientPort={port}\nclientPortAddress=127.0.0.1\n\
-             admin.enableServer=false\n{more}",
-            data.display()
-        );
-        let standalone = Standalone { folder, port };
-        fs::write(standalone.config(), text).expect("directory is writable");
-        standalone
-    }
-
-    /// Returns the path of the server's `zoo.cfg`.
-    pub fn config(&self) -> PathBuf {
-        self.folder.path().join("zoo.cfg")
-    }
-
-    fn run(&self, command: &str) -> Output {
-        let output = Command::new(zablab()).arg(command).arg(self.config()).output();
-        output.expect("the binary starts")
-    }
-
-    /// Pipes `commands` into `zablab cli` and returns its output.
-    pub fn cli(&self, commands: &str) -> String {
-        let mut cli = Command::new(zablab());
-        cli.args(["cli", "--server", &format!("127.0.0.1:{}", self.port)]);
-        finish(cli, commands, STARTUP_TIMEOUT)
-    }
-
-    /// Runs a service command, asserts its exit code, and returns its standard output.
-    pub fn expect(&self, command: &str, code: i32) -> String {
-        let output = self.run(command);
-        let printed = String::from_utf8_lossy(&output.stdout).into_owned();
-        let errors = String::from_utf8_lossy(&output.stderr);
-        assert_eq!(output.status.code(), Some(code), "{command}: {printed}{errors}");
-        printed
-    }
-}
-
-impl Drop for Standalone {
-    fn drop(&mut self) {
-        self.run("stop");
-    }
-}
 
 #[test]
 fn service_commands_match_zk_server_output() {
@@ -114,9 +54,7 @@ fn starts_immediately_after_sigkill() {
     server.expect("start", 0);
     for _ in 0..10 {
         let pid = fs::read_to_string(server.folder.path().join("data/zookeeper_server.pid"));
-        let kill = format!("kill -9 {}", pid.expect("pid file exists").trim());
-        let killed = Command::new("/bin/sh").args(["-c", &kill]).status();
-        assert!(killed.is_ok_and(|status| status.success()), "{kill}");
+        signal("KILL", pid.expect("pid file exists").trim().parse().expect("a pid"));
         assert_eq!(server.expect("start", 0), "Starting zookeeper ... STARTED\n");
     }
 }
@@ -135,7 +73,7 @@ fn only_whitelisted_words_are_answered() {
 
 #[test]
 fn four_letter_words_answer_on_an_ensemble() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let leader = ensemble.leader();
     for id in ensemble.ids() {
         let port = ensemble.port(id);
@@ -156,7 +94,7 @@ fn four_letter_words_answer_on_an_ensemble() {
 
 #[test]
 fn status_names_each_servers_role() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let leader = ensemble.leader();
     for id in ensemble.ids() {
         let config = ensemble.server_dir(id).join("zoo.cfg");
@@ -186,9 +124,7 @@ fn status_and_stop_work_after_config_becomes_invalid() {
 fn server_removed_by_reconfig_reports_status() {
     let ensemble = Ensemble::configured(3, "reconfigEnabled=true\nskipACL=yes\n");
     let (leader, gone) = (ensemble.leader(), ensemble.follower());
-    let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &ensemble.hosts([leader])]);
-    finish(cli, &format!("reconfig -remove {gone}\n"), STARTUP_TIMEOUT);
+    ensemble.cli(leader, &format!("reconfig -remove {gone}\n"));
     let knows =
         |conf: &String| conf.contains("server.") && !conf.contains(&format!("server.{gone}="));
     let conf = wait_for(STARTUP_TIMEOUT, || four_letter(ensemble.port(gone), "conf").filter(knows));
@@ -206,8 +142,8 @@ fn notifies_systemd_when_ready() {
     let path = server.folder.path().join("notify");
     let systemd = UnixDatagram::bind(&path).expect("socket binds");
     systemd.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("socket option is set");
-    let mut start = Command::new(zablab());
-    start.arg("start").arg(server.config()).env("NOTIFY_SOCKET", path);
+    let mut start = server.command("start");
+    start.env("NOTIFY_SOCKET", path);
     finish(start, "", STARTUP_TIMEOUT);
     let mut message = [0; 16];
     let length = systemd.recv(&mut message).expect("notification arrives");

@@ -1,15 +1,15 @@
 //! Stalled and limited file systems, simulated with `strace`. Without it, these tests do nothing.
 
-use std::fs::{self, File};
+use std::fs;
 use std::io::Read;
 use std::process::{Command, Stdio};
 
-use super::control::Standalone;
-use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::logging::{connect, wait_for_line};
-use super::tools::{ChildProcess, TempDir, finish, mode, wait_for, zablab};
+use zablab_harness::{
+    ChildProcess, Ensemble, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, finish,
+    signal, wait_for, wait_for_line, zablab,
+};
 
-/// Returns a command that runs `zablab` with these `strace` options, if `strace` works here.
+/// Returns a launcher with these `strace` options, if `strace` works here.
 fn traced(options: &[&str]) -> Option<Command> {
     let strace = || {
         let mut strace = Command::new("strace");
@@ -20,27 +20,28 @@ fn traced(options: &[&str]) -> Option<Command> {
         eprintln!("skipped: strace is unavailable");
         return None;
     }
-    let mut command = strace();
-    command.arg(zablab());
-    Some(command)
+    Some(strace())
 }
 
 #[test]
 fn a_stalled_sync_is_logged_and_does_not_keep_sockets_open_at_shutdown() {
-    let server = Standalone::new("nio.sessionlessCnxnTimeout=600000\n");
-    let (data, log) = (server.folder.path().join("data"), server.folder.path().join("log"));
-    let stalled = data.join("version-2/log.1").display().to_string();
+    let mut server = Ensemble::stopped(1, "nio.sessionlessCnxnTimeout=600000\n");
+    let stalled = server.data_dir(1).join("version-2/log.1").display().to_string();
     let stall = ["-P", &stalled, "-etrace=fdatasync", "-einject=fdatasync:delay_enter=600000000"];
-    let Some(mut serve) = traced(&stall) else { return };
-    serve.arg("serve").arg(server.config()).stderr(File::create(&log).expect("a new file"));
-    let _process = ChildProcess::start(&mut serve);
-    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
-    let (mut client, _) = connect(server.port, 0);
+    let Some(strace) = traced(&stall) else { return };
+    server.set_launcher(1, strace);
+    server.start_all();
+
+    let client =
+        RawSession::begin_handshake(server.address(1), Session::default(), Timeouts::DEFAULT);
+    let mut client = client.expect("the server listens");
+    let log = server.server_dir(1).join("server.log");
     wait_for_line(&log, &["WARN", "this server's own disk", "has been pending for"]);
-    let pid = fs::read_to_string(data.join("zablab.lock")).expect("the file exists");
+
+    let pid = server.pid(1);
     let status = fs::read_to_string(format!("/proc/{pid}/status")).expect("the server runs");
     let tracer = status.lines().find_map(|line| line.strip_prefix("TracerPid:")).map(str::trim);
-    signal("TERM", pid.parse().expect("a pid"));
+    signal("TERM", pid);
     let read = client.read(&mut [0]).ok();
     // strace can keep a killed thread until its delay ends, and the server cannot be reaped before.
     if let Some(tracer) = tracer.filter(|tracer| *tracer != "0") {
@@ -51,30 +52,28 @@ fn a_stalled_sync_is_logged_and_does_not_keep_sockets_open_at_shutdown() {
 
 #[test]
 fn a_log_whose_sync_failed_is_replaced_by_a_synced_copy_before_the_mark_covers_it() {
-    let server = Standalone::new("preAllocSize=64\n");
-    let (folder, log) = (server.folder.path(), server.folder.path().join("data/version-2/log.1"));
-    let path = log.display().to_string();
+    let mut server = Ensemble::stopped(1, "preAllocSize=64\n");
+    let path = server.data_dir(1).join("version-2/log.1").display().to_string();
     // The first sync is that of the header.
     let fail = ["-P", &path, "-etrace=fdatasync", "-einject=fdatasync:error=EIO:when=2+"];
-    let Some(mut serve) = traced(&fail) else { return };
-    let process =
-        ChildProcess::start(serve.arg("serve").arg(server.config()).stderr(Stdio::null()));
-    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should start");
+    let Some(strace) = traced(&fail) else { return };
+    server.set_launcher(1, strace);
+    server.start_all();
     let mut cli = Command::new(zablab());
-    cli.args(["cli", "--server", &format!("127.0.0.1:{}", server.port), "create", "/a"]);
+    cli.args(["cli", "--server", &server.all_hosts(), "create", "/a"]);
     let client = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
-    let is_down = || mode(server.port).is_none().then_some(());
+    let is_down = || server.mode(1).is_none().then_some(());
     wait_for(STARTUP_TIMEOUT, is_down).expect("a failed sync stops the server");
-    drop((client, process));
+    drop(client);
+    server.crash(1);
 
-    let trace = folder.join("trace");
+    let trace = server.dir().join("trace");
     let calls = "-etrace=fsync,fdatasync,/^rename";
-    let Some(mut serve) = traced(&["-y", calls, "-o", &trace.display().to_string()]) else {
+    let Some(strace) = traced(&["-y", calls, "-o", &trace.display().to_string()]) else {
         return;
     };
-    let _process =
-        ChildProcess::start(serve.arg("serve").arg(server.config()).stderr(Stdio::null()));
-    wait_for(STARTUP_TIMEOUT, || mode(server.port)).expect("the server should restart");
+    server.set_launcher(1, strace);
+    server.serve(1);
     let trace = fs::read_to_string(trace).expect("the trace exists");
     let steps = ["tmp.log>)", "log.1\"", "version-2>)", "durableZxid>)"].map(|it| trace.find(it));
     assert!(steps[0].is_some() && steps.is_sorted(), "{trace}");
@@ -89,7 +88,7 @@ fn up_runs_without_locks_and_directory_syncs() {
     let script = r#"set -e; zablab cli --server "$ZABLAB_SERVERS" create /a
         cd "${ZABLAB_CONTROL%/*}/server-1"; zablab purge zoo.cfg; zablab status zoo.cfg
         zablab dump zoo.cfg --repair-to ../copy || true; cat server.log"#;
-    up.args(["up", "--temporary", "--servers", "1", "--", "sh", "-c", script]);
+    up.arg(zablab()).args(["up", "--temporary", "--servers", "1", "--", "sh", "-c", script]);
     up.env("TMPDIR", tmp.path());
     let output = finish(up, "", STARTUP_TIMEOUT);
     for part in ["Created /a", "does not support locking", "is in use by process"] {

@@ -6,10 +6,7 @@ use std::process::{Command, Stdio};
 
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::types::{Epoch, Zxid};
-
-use super::control::Standalone;
-use super::ensemble::STARTUP_TIMEOUT;
-use super::tools::{finish, zablab};
+use zablab_harness::{STARTUP_TIMEOUT, Standalone, finish, zablab};
 
 /// Moves the data to a small disk, and defines `leave KB`, which fills all but that much of it.
 const PRELUDE: &str = r#"set -e

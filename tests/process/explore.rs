@@ -6,10 +6,8 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 
 use serde_json::{Value, json};
+use zablab_harness::{STARTUP_TIMEOUT, TempDir, free_ports, signal, wait_for, zablab};
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
-
-use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::tools::{TempDir, free_ports, wait_for, zablab};
 
 const PRELUDE: &str = r#"cli() { zablab cli --server "$ZABLAB_SERVERS" "$@"; }"#;
 /// Retries a sequential create, and checks the result without faults.

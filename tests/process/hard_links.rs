@@ -6,10 +6,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use super::control::Standalone;
-use super::ensemble::STARTUP_TIMEOUT;
-use super::peers::trio::ThreeServerEnsemble;
-use super::tools::{finish, run_to_failure, zablab};
+use zablab_harness::{STARTUP_TIMEOUT, Standalone, finish, run_to_failure, zablab};
+
+use crate::peers::three_servers;
 
 /// A linked copy of a data directory, and the content that its files had at first.
 struct Backup {
@@ -109,12 +108,12 @@ fn recovery_does_not_truncate_a_backup() {
 
 #[test]
 fn a_backup_of_a_running_follower_survives_the_next_epoch() {
-    let mut ensemble = ThreeServerEnsemble::new();
-    ensemble.start("");
+    let mut ensemble = three_servers();
+    ensemble.start_in_order("");
     ensemble.write(1, 3);
-    let backup = Backup::take(&ensemble.home(1));
-    ensemble.kill(3);
-    ensemble.leader();
+    let backup = Backup::take(&ensemble.data_dir(1));
+    ensemble.crash(3);
+    ensemble.wait_until_all_serve();
     ensemble.write(1, 3);
     backup.assert_unchanged();
     backup.assert_passes_check();
@@ -126,7 +125,6 @@ fn a_linked_lock_file_is_named_as_a_possible_cause() {
     let copy = Standalone::new("");
     let lock = copy.folder.path().join("data/zablab.lock");
     fs::hard_link(data.join("zablab.lock"), &lock).expect("a link");
-    let mut serve = Command::new(zablab());
-    let message = run_to_failure(serve.arg("serve").arg(copy.config()), STARTUP_TIMEOUT);
+    let message = run_to_failure(&mut copy.command("serve"), STARTUP_TIMEOUT);
     assert!(message.contains(&format!("remove the link {}", lock.display())), "{message}");
 }

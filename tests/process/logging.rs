@@ -1,41 +1,29 @@
 //! What a server logs about elections, refusals and delays, and that a stalled log stops nothing.
 
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{Read, Write};
 use std::net::TcpStream;
-use std::path::Path;
 use std::process::{Command, Stdio};
 
-use super::control::Standalone;
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT, signal};
-use super::peers::trio::ThreeServerEnsemble;
-use super::tools::{ChildProcess, mode, wait_for, zablab};
+use zablab_core::types::Zxid;
+use zablab_harness::{
+    ChildProcess, Ensemble, Fault, RawSession, STARTUP_TIMEOUT, Session, Standalone, Timeouts,
+    loopback, mode, read_frame, wait_for, wait_for_line,
+};
 
-/// Waits for a line in the file at `path` that contains all `parts`.
-#[track_caller]
-pub fn wait_for_line(path: &Path, parts: &[&str]) {
-    let log = || fs::read_to_string(path).unwrap_or_default();
-    let is_match = |line: &str| parts.iter().all(|part| line.contains(part));
-    let found = wait_for(STARTUP_TIMEOUT, || log().lines().any(is_match).then_some(()));
-    assert!(found.is_some(), "{parts:?} not found in\n{}", log());
-}
+use crate::peers::three_servers;
 
 /// Connects and sends a connect request for a new session. Returns the socket and its address.
-pub fn connect(port: u16, last_zxid: i64) -> (TcpStream, String) {
-    let mut socket = TcpStream::connect(("127.0.0.1", port)).expect("the server listens");
-    socket.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("a valid timeout");
-    let [length, version, timeout, password_length] = [44, 0, 30_000, 16].map(i32::to_be_bytes);
-    let zxid = last_zxid.to_be_bytes();
-    let request = [&length[..], &version, &zxid, &timeout, &[0; 8], &password_length, &[0; 16]];
-    socket.write_all(&request.concat()).expect("write failed");
+fn connect(port: u16, last_zxid: u64) -> (TcpStream, String) {
+    let session = Session { last_zxid: Zxid(last_zxid), ..Session::default() };
+    let socket = RawSession::begin_handshake(loopback(port), session, Timeouts::DEFAULT);
+    let socket = socket.expect("the server listens");
     let address = socket.local_addr().expect("the socket is bound").to_string();
     (socket, address)
 }
 
 fn serve(server: &Standalone, level: &str, log: impl Into<Stdio>) -> ChildProcess {
-    let mut command = Command::new(zablab());
-    command.args(["--log", level, "serve"]).arg(server.config()).stderr(log);
-    ChildProcess::start(&mut command).0
+    ChildProcess::start(server.command("serve").args(["--log", level]).stderr(log)).0
 }
 
 #[test]
@@ -46,7 +34,7 @@ fn refusals_name_the_client_the_limit_and_the_values() {
     let (_ahead, address) = connect(server.port, 0x5_0000_0007);
     wait_for_line(&log, &["WARN", &address, "zxid 0x500000007", "last zxid is 0x0"]);
     let (mut first, first_address) = connect(server.port, 0);
-    first.read_exact(&mut [0; 40]).expect("a connect response");
+    read_frame(&mut first).expect("read failed").expect("a connect response");
     let (_second, address) = connect(server.port, 0);
     wait_for_line(&log, &["WARN", &address, "maxClientCnxns=1"]);
     first.write_all(&5000_i32.to_be_bytes()).expect("write failed");
@@ -55,27 +43,28 @@ fn refusals_name_the_client_the_limit_and_the_values() {
 
 #[test]
 fn a_paused_server_blames_itself_and_its_peers_name_it() {
-    let ensemble = Ensemble::with_options(3, &["--tick-time", "200ms"]);
+    let mut ensemble = Ensemble::configured(3, "tickTime=200\n");
     let (leader, follower) = (ensemble.leader(), ensemble.follower());
-    let log = |id| ensemble.server_dir(id).join("server.log");
-    signal("STOP", ensemble.pid(follower));
+    let [leader_log, follower_log] =
+        [leader, follower].map(|id| ensemble.server_dir(id).join("server.log"));
+    ensemble.inject(Fault::Pause, &[follower]);
     let disconnected = format!("disconnected server {follower}");
-    wait_for_line(&log(leader), &["WARN", &disconnected, "syncLimit=5 (1000 ms)"]);
+    wait_for_line(&leader_log, &["WARN", &disconnected, "syncLimit=5 (1000 ms)"]);
     // A pause of about syncLimit is reported only as the likely cause.
     std::thread::sleep(std::time::Duration::from_secs(1));
-    signal("CONT", ensemble.pid(follower));
-    wait_for_line(&log(follower), &["WARN no longer Following: this server was paused for"]);
+    ensemble.inject(Fault::Resume, &[follower]);
+    wait_for_line(&follower_log, &["WARN no longer Following: this server was paused for"]);
 }
 
 #[test]
 fn the_log_explains_an_election_and_a_later_join() {
-    let mut trio = ThreeServerEnsemble::new();
-    trio.start("");
+    let mut trio = three_servers();
+    trio.start_in_order("");
     trio.wait_for_line(2, "looking for a leader, round 1: this server votes for itself");
     trio.wait_for_line(2, "server 3 (LOOKING, round 1) for server 3 (epoch 0, zxid 0x0): adopted");
     trio.wait_for_line(2, "ms; server 3 beats server 2 by server id");
     trio.write(3, 1);
-    trio.serve(1, "");
+    trio.serve_with(1, "");
     trio.wait_for_line(
         1,
         "(LEADING, round 1) for server 3 (epoch 1, zxid 0x0 when it was elected)",

@@ -13,14 +13,10 @@ mod control;
 mod descriptor_limits;
 mod disk_faults;
 mod disk_space;
-#[path = "../harness/src/ensemble/mod.rs"]
-mod ensemble;
 mod explore;
 mod hard_links;
 mod interop;
 mod live;
-#[path = "../harness/src/control.rs"]
-mod live_client;
 mod logging;
 mod monitoring;
 mod operator;
@@ -34,6 +30,4 @@ mod shell;
 mod surroundings;
 mod temporary;
 mod tls;
-#[path = "../harness/src/commands.rs"]
-mod tools;
 mod upgrade;

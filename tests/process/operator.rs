@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use super::control::Standalone;
-use super::tools::{TempDir, wait_for, zablab};
+use zablab_harness::{Standalone, TempDir, wait_for, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::tools::{TempDir, build, zablab};
+use zablab_harness::{TempDir, build, zablab};
 
 /// These sequences include five servers, DIFF from the log, TRUNC and SNAP.
 #[test]

@@ -6,33 +6,20 @@ use std::fs::{self, File};
 use std::net::TcpListener;
 use std::os::fd::OwnedFd;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{ChildStdin, Command, Stdio};
+
+use zablab_harness::{ChildProcess, Standalone, free_ports, mode, root, zablab};
 
 use super::certificates::Certificates;
-use super::control::Standalone;
-use super::tools::{free_ports, mode, root, zablab};
 
 const MAIN_CLASS: &str = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
-/// A shell that blocks on input and stands in for another process.
-struct OtherProcess(Child);
-
-impl OtherProcess {
-    fn spawn(arguments: &[&str], dir: &Path, output: Stdio) -> OtherProcess {
-        let mut shell = Command::new("/bin/sh");
-        shell.args(["-c", "read line"]).args(arguments).current_dir(dir);
-        OtherProcess(shell.stdin(Stdio::piped()).stdout(output).spawn().expect("the shell starts"))
-    }
-
-    fn is_running(&mut self) -> bool {
-        self.0.try_wait().expect("child process handle").is_none()
-    }
-}
-
-impl Drop for OtherProcess {
-    fn drop(&mut self) {
-        let _ = self.0.kill().and_then(|()| self.0.wait());
-    }
+/// Starts a shell that stands in for another process, and blocks on the returned input.
+fn other_process(arguments: &[&str], dir: &Path, output: Stdio) -> (ChildProcess, ChildStdin) {
+    let mut shell = Command::new("/bin/sh");
+    shell.args(["-c", "read line"]).args(arguments).current_dir(dir);
+    let (process, stdin, _) = ChildProcess::start(shell.stdin(Stdio::piped()).stdout(output));
+    (process, stdin.expect("stdin is piped"))
 }
 
 /// Runs `command` and returns its exit code and combined output.
@@ -43,8 +30,7 @@ fn outcome(command: &mut Command) -> (i32, String) {
 }
 
 fn run(server: &Standalone, command: &str, options: &[&str]) -> (i32, String) {
-    let mut zablab = Command::new(zablab());
-    outcome(zablab.arg(command).arg(server.config()).args(options).current_dir(dir(server)))
+    outcome(server.command(command).args(options).current_dir(dir(server)))
 }
 
 #[track_caller]
@@ -105,25 +91,21 @@ fn no_command_touches_a_log_that_another_process_writes() {
     let server = Standalone::new("");
     append_config(&server, &format!("dataLogDir={}/logs\n", dir(&server).display()));
     let log = File::options().append(true).open(write(&server, "logs/version-2/log.1", "ZK"));
-    let writer = OtherProcess::spawn(&[], dir(&server), log.expect("file exists").into());
-    assert_refused(
-        &server,
-        &ALL_COMMANDS,
-        &format!("log.1 is in use by process {}", writer.0.id()),
-    );
+    let (writer, _stdin) = other_process(&[], dir(&server), log.expect("file exists").into());
+    assert_refused(&server, &ALL_COMMANDS, &format!("log.1 is in use by process {}", writer.id()));
 }
 
 #[test]
 fn an_idle_zookeeper_on_other_ports_is_found_and_stopped() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\ndataLogDir=data\nclientPort=1\n");
-    let mut zookeeper =
-        OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
-    let pid = zookeeper.0.id().to_string();
+    let (mut zookeeper, _stdin) =
+        other_process(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let pid = zookeeper.id().to_string();
     assert_refused(&server, &ALL_COMMANDS, &format!("in use by ZooKeeper process {pid}"));
     let pid_file = write(&server, "data/zookeeper_server.pid", &pid);
     assert_outcome(run(&server, "stop", &[]), 0, "STOPPED");
-    assert!(!zookeeper.is_running() && !pid_file.exists());
+    assert!(zookeeper.status().is_some() && !pid_file.exists());
 }
 
 #[test]
@@ -158,13 +140,14 @@ fn a_bound_quorum_port_prevents_neither_start_nor_stop() {
 fn ignores_reused_pid_and_read_only_process() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
-    let mut other = OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
+    let (mut other, _stdin) =
+        other_process(&[MAIN_CLASS, "other.cfg"], dir(&server), Stdio::null());
     let _reader = File::open(write(&server, "data/version-2/notes", "")).expect("file exists");
     for command in ["stop", "restart"] {
-        write(&server, "data/zookeeper_server.pid", &other.0.id().to_string());
+        write(&server, "data/zookeeper_server.pid", &other.id().to_string());
         server.expect(command, 0);
     }
-    assert!(other.is_running());
+    assert!(other.status().is_none());
 }
 
 #[test]
@@ -172,10 +155,10 @@ fn a_zookeeper_with_other_data_on_the_port_is_not_this_server() {
     let server = Standalone::new("");
     write(&server, "other.cfg", "dataDir=elsewhere\n");
     let port = OwnedFd::from(TcpListener::bind(("127.0.0.1", server.port)).expect("port is free"));
-    let mut other = OtherProcess::spawn(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
+    let (mut other, _stdin) = other_process(&[MAIN_CLASS, "other.cfg"], dir(&server), port.into());
     assert_outcome(run(&server, "stop", &[]), 0, "no zookeeper to stop");
     assert_outcome(run(&server, "status", &[]), 1, "is not using the data directory");
-    assert!(other.is_running());
+    assert!(other.status().is_none());
 }
 
 #[test]

@@ -5,8 +5,9 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use super::tools::{finish, four_letter, run_to_failure, wait_for, zablab};
+use zablab_harness::{
+    Ensemble, STARTUP_TIMEOUT, finish, four_letter, run_to_failure, wait_for, zablab,
+};
 
 const LINES: &str = "reconfigEnabled=true\nstandaloneEnabled=false\nskipACL=yes\n";
 
@@ -24,14 +25,10 @@ fn write(path: impl AsRef<Path>, text: &str) {
     fs::write(path, text).expect("the directory is writable");
 }
 
-/// Starts an ensemble of one voter, which `up` alone would run standalone.
+/// Starts an ensemble of one voter.
 fn single_voter() -> Ensemble {
-    let mut ensemble = Ensemble::start(1);
-    ensemble.end();
-    ensemble.wipe(1);
-    let zoo_cfg = ensemble.server_dir(1).join("zoo.cfg");
-    write(&zoo_cfg, &format!("{}{LINES}{}\n", read(&zoo_cfg), ensemble.member(1, "participant")));
-    ensemble.serve(1);
+    let mut ensemble = Ensemble::stopped(1, LINES);
+    ensemble.serve_with(1, &format!("{}\n", ensemble.member(1, "participant")));
     ensemble
 }
 
@@ -48,11 +45,11 @@ fn dynamic_file(ensemble: &Ensemble, id: u16) -> String {
 fn a_joiner_does_not_vote_with_its_initial_list_again() {
     let mut ensemble = single_voter();
     finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
-    ensemble.join(LINES);
-    let joiner = ensemble.join(LINES);
+    ensemble.join();
+    let joiner = ensemble.join();
     ensemble.wait_for_mode(joiner, "follower");
     dynamic_file(&ensemble, joiner);
-    ensemble.kill(joiner);
+    ensemble.crash(joiner);
     let zoo_cfg = ensemble.server_dir(joiner).join("zoo.cfg");
     let why = ensemble.expect_start_failure(joiner);
     assert!(why.contains("stopped before a reconfig added it"), "{why}");
@@ -70,7 +67,7 @@ fn a_joiner_does_not_vote_with_its_initial_list_again() {
 
     let mut corrected = initial;
     for id in [2, joiner] {
-        let election = ensemble.port(id) + 2000;
+        let election = ensemble.ports(id).election;
         corrected = corrected
             .replace(&format!(":{election}:participant"), &format!(":{election}:observer"));
     }
@@ -84,7 +81,7 @@ fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
     let mut ensemble = single_voter();
     finish(cli(&ensemble, 1, &["create", "/kept"]), "", STARTUP_TIMEOUT);
     // A restart takes a snapshot, which has the configuration.
-    ensemble.kill(1);
+    ensemble.crash(1);
     ensemble.serve(1);
     let former = dynamic_file(&ensemble, 1);
     let home = ensemble.server_dir(1);
@@ -94,7 +91,7 @@ fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
         names.find(|name| name.starts_with("snapshot.") && name != "snapshot.0")
     });
     assert!(has_snapshot.is_some(), "{}", ensemble.log(1));
-    ensemble.kill(1);
+    ensemble.crash(1);
 
     let members =
         format!("{}\n{}\n", ensemble.member(2, "participant"), ensemble.member(3, "participant"));
@@ -114,7 +111,7 @@ fn a_server_that_is_restored_with_a_new_id_restarts_before_it_has_a_quorum() {
         let answers = wait_for(STARTUP_TIMEOUT, || four_letter(ensemble.port(2), "srvr"));
         let log = ensemble.log(1);
         assert!(answers.is_some() && log.contains("could elect a second leader"), "{log}");
-        ensemble.kill(1);
+        ensemble.crash(1);
     }
 }
 
@@ -123,7 +120,7 @@ fn a_proposal_next_to_the_target_of_a_link_counts_until_it_is_discarded() {
     let mut ensemble = Ensemble::configured(3, LINES);
     let id = ensemble.follower();
     let active = dynamic_file(&ensemble, id);
-    ensemble.kill(id);
+    ensemble.crash(id);
     let home = ensemble.server_dir(id);
     fs::create_dir(home.join("real")).expect("the directory is writable");
     fs::rename(home.join("zoo.cfg"), home.join("real/zoo.cfg")).expect("zoo.cfg exists");
@@ -146,7 +143,7 @@ fn reconfig_is_refused_while_the_version_is_ahead_of_the_data() {
     let mut active = dynamic_file(&ensemble, 1);
     let zoo_cfg = ensemble.server_dir(1).join("zoo.cfg");
     let mut restart_with = |ensemble: &mut Ensemble, suffix: &str| {
-        ensemble.kill(1);
+        ensemble.crash(1);
         let renamed = format!("{}{suffix}", zoo_cfg.display());
         fs::rename(&active, &renamed).expect("the dynamic file exists");
         write(&zoo_cfg, &read(&zoo_cfg).replace(&active, &renamed));

@@ -7,11 +7,9 @@ use std::process::Command;
 
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::types::{Epoch, Zxid};
+use zablab_harness::{STARTUP_TIMEOUT, Standalone, four_letter, signal, wait_for};
 
-use super::control::Standalone;
-use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::peers::trio::ThreeServerEnsemble;
-use super::tools::{four_letter, wait_for, zablab};
+use crate::peers::three_servers;
 
 /// Returns the files in `data/version-2` whose names start with `prefix`, sorted by name.
 fn files(data: &Path, prefix: &str) -> Vec<PathBuf> {
@@ -120,7 +118,7 @@ fn a_restored_log_that_ends_before_the_mark_is_refused_with_a_remedy() {
     let (server, data) = standalone_with_writes();
     server.expect("stop", 0);
     edit_newest_log(&data, |log| log[10_000..].fill(0));
-    let serve = Command::new(zablab()).arg("serve").arg(server.config()).output();
+    let serve = server.command("serve").output();
     let message = String::from_utf8(serve.expect("the binary starts").stderr).expect("text");
     assert!(message.contains("remove durableZxid"), "{message}");
     fs::remove_file(data.join("version-2/durableZxid")).expect("the mark exists");
@@ -141,38 +139,39 @@ fn transactions_before_a_restart_count_toward_snap_count() {
 
 #[test]
 fn a_server_with_a_hole_beyond_its_mark_is_synchronized_by_the_leader() {
-    let mut ensemble = ThreeServerEnsemble::new();
-    ensemble.start("");
-    ensemble.kill(1);
-    let mark = ensemble.home(2).join("version-2/durableZxid");
+    let mut ensemble = three_servers();
+    ensemble.start_in_order("");
+    ensemble.crash(1);
+    let mark = ensemble.data_dir(2).join("version-2/durableZxid");
     let early_mark = fs::read(&mark).expect("the mark exists");
     ensemble.write(3, 20);
-    ensemble.kill(2);
-    ensemble.kill(3);
+    ensemble.crash(2);
+    ensemble.crash(3);
     // The server crashed before it updated its mark, and its disk has lost two sectors.
     fs::write(mark, early_mark).expect("the mark is writable");
-    edit_newest_log(&ensemble.home(2), |log| log[1024..2048].fill(0));
-    ensemble.spawn(3, "");
-    ensemble.serve(2, "");
+    edit_newest_log(&ensemble.data_dir(2), |log| log[1024..2048].fill(0));
+    ensemble.spawn_with(3, "");
+    ensemble.serve_with(2, "");
     ensemble.wait_for_line(2, "complete records");
-    ensemble.serve(1, "");
+    ensemble.serve_with(1, "");
     ensemble.assert_all_replicated();
 }
 
 #[test]
 fn the_majority_keeps_its_writes_while_one_server_lists_only_itself() {
-    let mut ensemble = ThreeServerEnsemble::new();
-    ensemble.start("");
-    ensemble.list_only_itself(1);
-    ensemble.serve(1, "standaloneEnabled=false\n");
+    let mut ensemble = three_servers();
+    ensemble.start_in_order("");
+    ensemble.crash(1);
+    ensemble.configure_members(1, &[1], "standaloneEnabled=false\n");
+    ensemble.serve(1);
     ensemble.write(2, 1);
 
     // Server 1 can stall the election for as long as it runs (decision 10). The test therefore
     // stops it as soon as server 2 has received its vote.
-    ensemble.spawn(2, "");
+    ensemble.spawn_with(2, "");
     ensemble.wait_for_line(2, "notification from server 1 (LEADING");
-    ensemble.kill(1);
-    ensemble.leader();
+    ensemble.crash(1);
+    ensemble.wait_until_all_serve();
     assert!(!ensemble.log(2).contains("the leader is server 1"), "{}", ensemble.log(2));
     ensemble.assert_all_replicated();
 }

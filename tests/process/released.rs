@@ -5,9 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use super::control::Standalone;
-use super::ensemble::Ensemble;
-use super::tools::{finish, root, zablab};
+use zablab_harness::{Ensemble, Standalone, finish, root, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -56,11 +54,10 @@ fn folder(sample: &str) -> PathBuf {
 fn assert_data_opens(commit: &str) {
     let released = folder(commit);
     let lines = "extendedTypesEnabled=true\nsnapCount=40\npreAllocSize=1\n";
-    let mut ensemble = Ensemble::configured(3, lines);
+    let mut ensemble = Ensemble::stopped(3, lines);
     for id in ensemble.ids() {
-        ensemble.kill(id);
-        ensemble.wipe(id);
-        copy_sample(&released.join(format!("server-{id}")), &ensemble.server_dir(id).join("data"));
+        ensemble.configure(id, "");
+        copy_sample(&released.join(format!("server-{id}")), &ensemble.data_dir(id));
     }
     ensemble.ids().for_each(|id| ensemble.spawn(id));
     let read = |file: &str| fs::read_to_string(released.join(file)).expect("file exists");

@@ -6,8 +6,9 @@ use std::sync::mpsc::Receiver;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use super::ensemble::{Ensemble, STARTUP_TIMEOUT, spawn_line_reader};
-use super::tools::{TempDir, four_letter, free_ports, wait_for, zablab};
+use zablab_harness::{
+    Ensemble, TempDir, four_letter, free_ports, spawn_line_reader, wait_for, zablab,
+};
 
 /// The timeout for one command, long enough to cover an election.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
@@ -143,11 +144,9 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("listquota /a", &["\"countHardLimit\":4", "\"used\":{\"bytes\":3,\"count\":4}"]);
     client.expect("setquota -b 4 /a", &["\"warnings\":[]"]);
     client.expect("set /a three", &[done]);
-    let log = || ensemble.log(ensemble.leader());
     for warning in ["current count=5, hardCountLimit=4", "current bytes=5, softByteLimit=4"] {
         let line = format!("WARN Quota exceeded: /a [{warning}]");
-        let logged = wait_for(STARTUP_TIMEOUT, || log().contains(&line).then_some(()));
-        assert!(logged.is_some(), "{line:?} not found in\n{}", log());
+        ensemble.wait_for_line(ensemble.leader(), &line);
     }
     client.expect("setquota -n 9 /a/4", &["has a parent /a which has a quota"]);
     client.expect("delquota /a", &[done]);
@@ -174,7 +173,7 @@ fn every_command_works_and_session_survives_failover() {
     client.expect("removewatches -d /a/5", &["[\"DataWatchRemoved\"]"]);
     client.expect("removewatches -d /a/5", &["NOWATCHER"]);
     client.events.clear();
-    ensemble.kill(connected_server(&ensemble));
+    ensemble.crash(connected_server(&ensemble));
     client.await_event(&["Disconnected"]);
     client.await_event(&["SyncConnected"]);
     client.expect("getEphemerals", &["[\"/a/e-0000000000\"]"]);

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::tools::{TempDir, build, zablab};
+use zablab_harness::{TempDir, build, zablab};
 
 /// ZooKeeper shows no symptom in this sequence.
 #[test]

@@ -1,28 +1,28 @@
 //! Tests of `zablab up --temporary` and of the command that it runs.
 
 use std::fs;
-use std::io::{BufRead, BufReader};
+use std::io::BufRead;
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
-use std::process::{Child, Command, Output, Stdio};
+use std::process::{Command, Output, Stdio};
 
+use zablab_harness::{
+    STARTUP_TIMEOUT, TempDir, Up, free_ports, is_running, run_to_failure, signal, wait_for, zablab,
+};
 use zablab_sim::fault::Fault;
 use zablab_sim::recorded::{self, StopReason};
 use zablab_sim::trace::EventKind;
-
-use super::ensemble::{STARTUP_TIMEOUT, signal};
-use super::tools::{TempDir, free_ports, run_to_failure, wait_for, zablab};
 
 /// Prints the pid of the only server.
 const PRINT_SERVER_PID: &str = r#"grep . "${ZABLAB_CONTROL%/*}/server-1/data/zablab.lock""#;
 
 /// Returns the command for a temporary standalone server whose files are in `tmp`.
 fn up(tmp: &TempDir, arguments: &[&str]) -> Command {
-    let mut up = Command::new(zablab());
-    up.args(["up", "--temporary", "--servers", "1"]).args(arguments);
+    let mut up = Up::command(zablab(), 1, &["--temporary"]);
+    up.args(arguments);
     up.env("TMPDIR", tmp.path()).env("PATH", "/usr/bin:/bin").current_dir(tmp.path());
-    up.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    up.stderr(Stdio::piped());
     up
 }
 
@@ -33,22 +33,16 @@ fn run(tmp: &TempDir, arguments: &[&str]) -> (Option<i32>, String, String) {
 }
 
 /// Starts `up` in its own process group. Returns it and its server's pid once `script` is running.
-fn start(tmp: &TempDir, script: &str) -> (Child, u32) {
-    let mut up = up(tmp, &["--", "sh", "-c", script]);
-    let mut child = up.process_group(0).spawn().expect("the binary starts");
-    let mut line = String::new();
-    let stdout = child.stdout.as_mut().expect("stdout is piped");
-    BufReader::new(stdout).read_line(&mut line).expect("read failed");
-    (child, line.trim().parse().expect("a pid"))
+fn start(tmp: &TempDir, script: &str) -> (Up, u32) {
+    let mut command = up(tmp, &["--", "sh", "-c", script]);
+    let mut up = Up::spawn(command.process_group(0)).expect("the binary starts");
+    let line = up.next_line().expect("the script runs");
+    (up, line.trim().parse().expect("a pid"))
 }
 
 fn files(tmp: &TempDir) -> Vec<String> {
     let entries = fs::read_dir(tmp.path()).expect("the directory exists").flatten();
     entries.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect()
-}
-
-fn is_running(pid: u32) -> bool {
-    fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| !stat.contains(") Z "))
 }
 
 #[test]
@@ -102,9 +96,9 @@ fn printed_variable_leads_another_terminal_to_the_ensemble() {
     let tmp = TempDir::new();
     let spaced = tmp.path().join("it's here");
     fs::create_dir(&spaced).expect("mkdir failed");
-    let mut up = up(&tmp, &[]).env("TMPDIR", spaced).spawn().expect("the binary starts");
-    let mut lines = BufReader::new(up.stdout.take().expect("stdout is piped")).lines();
-    let export = lines.find_map(|line| Some(line.ok()?.split_once("fault`: ")?.1.to_owned()));
+    let mut up = Up::spawn(up(&tmp, &[]).env("TMPDIR", spaced)).expect("the binary starts");
+    let mut lines = std::iter::from_fn(|| up.next_line().ok());
+    let export = lines.find_map(|line| Some(line.split_once("fault`: ")?.1.to_owned()));
 
     let run_fault = |setup: &str| {
         let mut shell = Command::new("/bin/sh");
@@ -113,8 +107,6 @@ fn printed_variable_leads_another_terminal_to_the_ensemble() {
     };
     let without = run_fault("unset ZABLAB_CONTROL");
     let with = run_fault(&export.unwrap_or_default());
-    signal("TERM", up.id());
-    up.wait().expect("child process handle");
 
     assert!(String::from_utf8_lossy(&without.stderr).contains("--temporary"), "{without:?}");
     assert!(with.status.success(), "{with:?}");
@@ -206,7 +198,7 @@ fn interrupt_ends_the_command_before_the_server() {
         let (mut up, server) = start(&tmp, &script);
         let kill = format!("kill -{name} {group}{}", up.id());
         assert!(Command::new("/bin/sh").args(["-c", &kill]).status().expect("sh runs").success());
-        assert_eq!(up.wait().expect("child process handle").code(), Some(9), "{name}");
+        assert_eq!(up.wait().code(), Some(9), "{name}");
         assert!(!is_running(server));
         assert_eq!(files(&tmp), [""; 0]);
     }
@@ -218,7 +210,7 @@ fn killing_up_leaves_no_server() {
     let script = format!("{PRINT_SERVER_PID}; while kill -0 $PPID; do sleep 0.05; done");
     let (mut up, server) = start(&tmp, &script);
     signal("KILL", up.id());
-    up.wait().expect("child process handle");
+    up.wait();
     wait_for(STARTUP_TIMEOUT, || (!is_running(server)).then_some(())).expect("the server exits");
 }
 
@@ -234,12 +226,10 @@ fn signal_reaches_the_children_of_the_command() {
         let ignored = status.lines().find_map(|line| line.strip_prefix("SigIgn:")).expect("a mask");
         let is_nohup = u128::from_str_radix(ignored.trim(), 16).expect("a mask") & 1 != 0;
         if name == "HUP" && is_nohup {
-            signal("TERM", up.id());
-            up.wait().expect("child process handle");
             continue;
         }
         signal(name, up.id());
-        assert_eq!(up.wait().expect("child process handle").code(), Some(9), "{name}");
+        assert_eq!(up.wait().code(), Some(9), "{name}");
         assert!(!is_running(sleep));
         assert_eq!(files(&tmp), [""; 0]);
     }
@@ -254,8 +244,8 @@ fn server_exit_is_reported_while_the_command_runs() {
 #[test]
 fn live_recording_is_no_target_for_saving() {
     let tmp = TempDir::new();
-    let mut up = Command::new(zablab());
-    up.args(["up", "--data", ".", "--save-if-failed", "live.zrec", "--", "false"]);
+    let options = ["--data", ".", "--save-if-failed", "live.zrec", "--", "false"];
+    let mut up = Up::command(zablab(), 3, &options);
     let error = run_to_failure(up.current_dir(tmp.path()), STARTUP_TIMEOUT);
     assert!(error.contains("deletes it at exit"), "{error}");
 }

@@ -4,9 +4,9 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, Standalone, free_ports, root, run_to_failure, wait_for, zablab};
+
 use super::certificates::Certificates;
-use super::ensemble::Ensemble;
-use super::tools::{TempDir, free_ports, root, run_to_failure, wait_for, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -61,13 +61,9 @@ fn cli_connects_over_tls() {
 #[test]
 fn a_server_without_its_certificate_does_not_start() {
     let certificates = issue_test_certificates();
-    let folder = TempDir::new();
-    let config = folder.path().join("zoo.cfg");
     let start = |lines: &str| {
-        let data = folder.path().join("data");
-        let text = format!("dataDir={}\nclientPort=1\nsecureClientPort=2\n{lines}", data.display());
-        fs::write(&config, text).expect("directory is writable");
-        run_to_failure(Command::new(zablab()).arg("serve").arg(&config), TIMEOUT)
+        let server = Standalone::new(&format!("secureClientPort={}\n{lines}", free_ports(1)));
+        run_to_failure(&mut server.command("serve"), TIMEOUT)
     };
     let said = start(&certificates.server_lines().replace("server.pem", "server.crt"));
     assert!(said.contains("server.crt: no private key found"), "{said}");

@@ -5,14 +5,11 @@ use std::io::{self, Write};
 use std::net::TcpStream;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::tools::{wait_for, zablab};
-
-/// How long a response or an election may take on a busy machine.
-const TIMEOUT: Duration = Duration::from_secs(90);
+use crate::commands::zablab;
+use crate::wait::{STARTUP_TIMEOUT, wait_for};
 
 /// A client for the control routes of one ensemble.
 pub struct Control {
@@ -41,7 +38,7 @@ impl Control {
     /// Sends a request such as `GET /live/status`. HTTP/1.0 keeps a streamed response unchunked.
     pub fn send(&self, request: &str, headers: &str, body: &str) -> TcpStream {
         let mut stream = TcpStream::connect(&self.host).expect("connect failed");
-        stream.set_read_timeout(Some(TIMEOUT)).expect("a valid timeout");
+        stream.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("a valid timeout");
         let length = body.len();
         let text = format!("{request} HTTP/1.0\r\n{headers}Content-Length: {length}\r\n\r\n{body}");
         stream.write_all(text.as_bytes()).expect("write failed");
@@ -78,7 +75,7 @@ impl Control {
     pub fn wait_for_server(&self, id: u16, pointer: &str, expected: impl Into<Value>) -> Value {
         let expected = expected.into();
         let matches = |server: &Value| server.pointer(pointer) == Some(&expected);
-        wait_for(TIMEOUT, || Some(self.server(id)).filter(matches))
+        wait_for(STARTUP_TIMEOUT, || Some(self.server(id)).filter(matches))
             .unwrap_or_else(|| panic!("{pointer} is not {expected}: {}", self.server(id)))
     }
 

@@ -4,6 +4,9 @@
 //! returns errors, which a long run reports. The fixtures for a `#[test]` panic instead.
 
 mod child;
+mod commands;
+mod control;
+mod ensemble;
 mod fault;
 mod files;
 mod four_letter_words;
@@ -13,12 +16,16 @@ pub mod power;
 mod raw_session;
 pub mod requests;
 mod servers;
+mod standalone;
 pub mod txnlog;
 mod up;
 mod wait;
 mod zookeeper;
 
 pub use child::{ChildProcess, is_running, signal, spawn_line_reader};
+pub use commands::{build, finish, root, run_cli, run_to_failure, zablab};
+pub use control::Control;
+pub use ensemble::Ensemble;
 pub use fault::{Direction, Fault};
 pub use files::{TempDir, copy_directory};
 pub use four_letter_words::{Mode, four_letter, mode, probe_mode};
@@ -26,6 +33,7 @@ pub use network::{ClosedLink, LearnerSync, Network};
 pub use ports::{Ports, free_ports, loopback};
 pub use raw_session::{RawSession, Reply, Session, Timeouts, is_timeout, open_socket, read_frame};
 pub use servers::{Exit, Program, Servers};
+pub use standalone::Standalone;
 pub use up::Up;
 pub use wait::{STARTUP_TIMEOUT, lock_ignoring_poison, wait_for, wait_for_line, wait_until};
 pub use zookeeper::{JVM_FLAGS, ZooKeeper, java};

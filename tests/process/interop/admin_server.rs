@@ -1,16 +1,16 @@
 //! Compares the AdminServers of ZooKeeper and Zablab, running as two followers in one ensemble.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::io::Write;
 use std::process::{ChildStdin, Command, Stdio};
 
 use serde_json::Value;
+use zablab_harness::{
+    ChildProcess, Ensemble, STARTUP_TIMEOUT, four_letter, free_ports, wait_for, zablab,
+};
 
-use super::commands::java_server;
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT};
+use super::commands::zookeeper;
 use crate::monitoring::http::{command, curl, url};
-use crate::tools::{ChildProcess, four_letter, free_ports, wait_for, zablab};
 
 /// The commands whose responses must be identical.
 const EQUAL: &str =
@@ -45,13 +45,12 @@ fn shape(value: &Value, path: &str) -> BTreeSet<String> {
     BTreeSet::from([format!("{path}: {kind}")])
 }
 
-/// Stops server `id`, enables its AdminServer, and returns the admin port.
-fn stop_and_configure(ensemble: &mut Ensemble, id: u16) -> u16 {
-    ensemble.kill(id);
-    let (path, port) = (ensemble.server_dir(id).join("zoo.cfg"), free_ports(1));
-    let text = fs::read_to_string(&path).expect("zoo.cfg exists");
-    let lines = format!("admin.serverAddress=127.0.0.1\nadmin.serverPort={port}");
-    fs::write(path, text.replace("admin.enableServer=false", &lines)).expect("file is writable");
+/// Restarts follower `id` with its AdminServer, and returns the admin port.
+fn enable_admin_server(ensemble: &mut Ensemble, id: u16) -> u16 {
+    let port = free_ports(1);
+    let address = format!("admin.serverAddress=127.0.0.1\nadmin.serverPort={port}\n");
+    ensemble.spawn_with(id, &format!("admin.enableServer=true\n{address}"));
+    ensemble.wait_for_mode(id, "follower");
     port
 }
 
@@ -74,13 +73,9 @@ fn admin_server_matches_zookeeper() {
     let mut ensemble = Ensemble::start(3);
     let leader = ensemble.leader();
     let ids: Vec<u16> = ensemble.ids().filter(|id| *id != leader).collect();
-    let ours = stop_and_configure(&mut ensemble, ids[0]);
-    ensemble.serve(ids[0]);
-    let javas = stop_and_configure(&mut ensemble, ids[1]);
-    let mut java = java_server(&[]);
-    java.arg(ensemble.server_dir(ids[1]).join("zoo.cfg"));
-    let _java = ChildProcess::start(java.stdout(Stdio::null()).stderr(Stdio::null()));
-    ensemble.wait_for_mode(ids[1], "follower");
+    let ours = enable_admin_server(&mut ensemble, ids[0]);
+    ensemble.set_program(ids[1], zookeeper());
+    let javas = enable_admin_server(&mut ensemble, ids[1]);
     let _clients = [client(&ensemble, ids[0], ours), client(&ensemble, ids[1], javas)];
     let both = |name| (command(ours, name), command(javas, name));
     let agree = || Some(both("zabstate")).filter(|(a, b)| a["last_zxid"] == b["last_zxid"]);

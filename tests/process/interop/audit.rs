@@ -3,8 +3,9 @@
 use std::fs;
 use std::time::Duration;
 
+use zablab_harness::Standalone;
+
 use super::clients::kazoo;
-use crate::control::Standalone;
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 

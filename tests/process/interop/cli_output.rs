@@ -3,9 +3,9 @@
 use std::process::Command;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, finish, zablab};
+
 use super::clients::zk_cli;
-use crate::ensemble::Ensemble;
-use crate::tools::{finish, zablab};
 
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
 

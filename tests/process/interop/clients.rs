@@ -4,8 +4,9 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
+use zablab_harness::finish;
+
 use super::commands;
-use crate::tools;
 
 const CLI_TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -14,7 +15,7 @@ const CLI_TIMEOUT: Duration = Duration::from_secs(60);
 pub fn kazoo(script: &str, arguments: &[&str], limit: Duration) -> String {
     let mut command = commands::python(script);
     command.args(arguments);
-    tools::finish(command, "", limit)
+    finish(command, "", limit)
 }
 
 /// Pipes `commands` into `zkCli.sh` and returns its output.
@@ -43,5 +44,5 @@ fn run_with_commands(mut command: Command, hosts: &str, commands: &[&str]) -> St
     command.args(["-waitforconnection", "-server", hosts]);
     let mut input = commands.join("\n");
     input.push_str("\nquit\n");
-    tools::finish(command, &input, CLI_TIMEOUT)
+    finish(command, &input, CLI_TIMEOUT)
 }

@@ -3,17 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::tools::root;
-
-/// A JVM lives for seconds here, so its optimizing compiler costs more than it saves.
-const JVM_FLAGS: [&str; 2] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
-
-/// Returns a `java` command for a short-lived program.
-fn java() -> Command {
-    let mut java = Command::new("java");
-    java.args(JVM_FLAGS);
-    java
-}
+use zablab_harness::{Program, ZooKeeper, java, root};
 
 /// Returns a command that runs ZooKeeper's command-line client.
 ///
@@ -65,25 +55,9 @@ const SERVER_JARS: [&str; 18] = [
     "jackson-annotations.jar",
 ];
 
-/// Returns a command that runs a ZooKeeper server with `properties`. The caller appends the
-/// `zoo.cfg` path.
-///
-/// # Panics
-/// Panics if ZooKeeper is not installed.
-pub fn java_server(properties: &[String]) -> Command {
-    let class_path = std::env::var("ZK_JARS").unwrap_or_else(|_| {
-        let jars = SERVER_JARS.map(|jar| format!("/usr/share/java/{jar}"));
-        assert!(
-            Path::new(&jars[0]).exists(),
-            "ZooKeeper is missing; install it with: \
-             apt-get install -y --no-install-recommends default-jre-headless zookeeper"
-        );
-        jars.join(":")
-    });
-    let mut java = java();
-    java.arg("-Xmx512m").args(properties).arg("-cp").arg(class_path);
-    java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain");
-    java
+/// Returns the ZooKeeper server of these tests, which logs nothing.
+pub fn zookeeper() -> Program {
+    Program::ZooKeeper(ZooKeeper::ClassPath(class_path()))
 }
 
 /// The jars that Apache Curator needs in addition to ZooKeeper's.
@@ -163,23 +137,30 @@ const NETTY_JARS: [&str; 8] = [
 
 /// Returns a `java` command with ZooKeeper and Netty on the class path. The caller appends a class
 /// name or a source file.
+pub fn java_with_netty() -> Command {
+    let mut java = java();
+    java.arg("-cp").arg(class_path());
+    java
+}
+
+/// Returns `ZK_JARS`, or else the class path of Debian's ZooKeeper with Netty.
 ///
 /// # Panics
-/// Panics if Netty is not installed.
-pub fn java_with_netty() -> Command {
-    let class_path = std::env::var("ZK_JARS").unwrap_or_else(|_| {
-        let jar = |name: &&str| format!("/usr/share/java/{name}");
-        let jars: Vec<String> = NETTY_JARS.iter().chain(&SERVER_JARS).map(jar).collect();
+/// Panics if they are not installed.
+fn class_path() -> String {
+    if let Ok(class_path) = std::env::var("ZK_JARS") {
+        return class_path;
+    }
+
+    let jar = |name: &&str| format!("/usr/share/java/{name}");
+    for required in [SERVER_JARS[0], NETTY_JARS[0]] {
         assert!(
-            Path::new(&jars[0]).exists(),
-            "netty is missing; install it with: \
+            Path::new(&jar(&required)).exists(),
+            "{required} is missing; install it with: \
              apt-get install -y --no-install-recommends default-jdk-headless zookeeper"
         );
-        jars.join(":")
-    });
-    let mut java = java();
-    java.arg("-cp").arg(class_path);
-    java
+    }
+    NETTY_JARS.iter().chain(&SERVER_JARS).map(jar).collect::<Vec<_>>().join(":")
 }
 
 /// Returns a command that runs ZooKeeper's command-line client with TLS support.

@@ -5,10 +5,10 @@ use std::process::Stdio;
 use std::sync::mpsc::Receiver;
 use std::time::Duration;
 
+use zablab_harness::{ChildProcess, Ensemble, Fault, finish, spawn_line_reader};
+
 use super::clients::kazoo;
 use super::commands;
-use crate::ensemble::{Ensemble, spawn_line_reader};
-use crate::tools::ChildProcess;
 
 const NUMBERS: usize = 1000;
 const TIMEOUT: Duration = Duration::from_secs(180);
@@ -65,7 +65,7 @@ fn acknowledged_writes_survive_kill_9_of_the_leader_and_of_all() {
     let mut writer = Writer::start(&ensemble.all_hosts(), NUMBERS);
     writer.until_acknowledged(NUMBERS / 3);
     let leader = ensemble.leader();
-    ensemble.kill(leader);
+    ensemble.crash(leader);
     writer.finish();
     let alive: Vec<u16> = ensemble.ids().filter(|id| *id != leader).collect();
     check_numbers(&ensemble.hosts(alive), NUMBERS);
@@ -73,9 +73,9 @@ fn acknowledged_writes_survive_kill_9_of_the_leader_and_of_all() {
     check_numbers(&ensemble.all_hosts(), NUMBERS);
 
     for id in ensemble.ids() {
-        ensemble.kill(id);
+        ensemble.crash(id);
     }
-    ensemble.restart();
+    ensemble.start_up(&[]);
     check_numbers(&ensemble.all_hosts(), NUMBERS);
 }
 
@@ -84,8 +84,8 @@ fn wiped_follower_recovers_through_snap() {
     let mut ensemble = Ensemble::start(3);
     Writer::start(&ensemble.all_hosts(), NUMBERS).finish();
     let follower = ensemble.follower();
-    ensemble.kill(follower);
-    ensemble.wipe(follower);
+    ensemble.crash(follower);
+    ensemble.inject(Fault::Wipe, &[follower]);
     let leader = ensemble.leader();
     let before = ensemble.metric(leader, "zk_snap_count");
     ensemble.serve(follower);

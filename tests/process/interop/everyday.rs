@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use zablab_harness::Ensemble;
+
 use super::clients::{kazoo, zk_cli};
-use crate::ensemble::Ensemble;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const LESSON_SNIPPETS: &str = include_str!("../clients/lesson_snippets.zkcli");
@@ -12,13 +13,13 @@ const LESSON_SNIPPETS: &str = include_str!("../clients/lesson_snippets.zkcli");
 /// multi.
 #[test]
 fn kazoo_basic_operations_work_on_ensemble() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     kazoo("basics.py", &[&ensemble.all_hosts()], TIMEOUT);
 }
 
 #[test]
 fn kazoo_basic_operations_work_on_standalone_server() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     kazoo("basics.py", &[&ensemble.all_hosts()], TIMEOUT);
 }
 
@@ -26,7 +27,7 @@ fn kazoo_basic_operations_work_on_standalone_server() {
 /// the commands that the lessons show.
 #[test]
 fn zk_cli_basic_operations_work_on_ensemble() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let commands = [
         "create /cli one",
         "get /cli",

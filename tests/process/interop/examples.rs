@@ -10,16 +10,16 @@ use std::process::Command;
 use std::time::Duration;
 
 use serde_json::{Value, json};
+use zablab_harness::{TempDir, Up, finish, root, zablab};
 
 use super::commands;
-use crate::tools::{self, TempDir, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(600);
 /// Debian's ZooKeeper package depends on JUnit.
 const JUNIT_JARS: &str = "/usr/share/java/junit4.jar:/usr/share/java/hamcrest.jar";
 
 fn example(path: &str) -> PathBuf {
-    tools::root().join("docs/examples").join(path)
+    root().join("docs/examples").join(path)
 }
 
 fn read_example(path: &str) -> String {
@@ -85,7 +85,7 @@ fn check_exercise(name: &str, bugs: &[(&str, &str)]) {
     }
     let mut up = zablab_in(&dir);
     up.args(["up", "--temporary", "--", "pytest"]);
-    tools::finish(up, "", TIMEOUT);
+    finish(up, "", TIMEOUT);
     expect_bugs(&dir, &["pytest", &test], bugs, explores_all());
 
     // The later definitions replace the earlier ones.
@@ -153,7 +153,7 @@ fn junit_example_fails_without_protection() {
         write(&dir, "MemberTest.java", source);
         let mut javac = Command::new("javac");
         javac.args(["-cp", &class_path, "MemberTest.java"]).current_dir(dir.path());
-        tools::finish(javac, "", TIMEOUT);
+        finish(javac, "", TIMEOUT);
         dir
     };
     let source = read_example("client-tests/MemberTest.java");
@@ -168,16 +168,16 @@ fn kazoo_example_passes() {
     copy_example("client-tests/test_kazoo.py", &dir);
     let mut up = zablab_in(&dir);
     up.args(["up", "--temporary", "--fail-on-unfired", "--", "pytest"]);
-    let printed = tools::finish(up, "", TIMEOUT);
+    let printed = finish(up, "", TIMEOUT);
     assert!(printed.contains("= 7 passed"), "{printed}");
 }
 
 #[test]
 fn curator_example_passes() {
     let java = commands::curator();
-    let mut up = Command::new(zablab());
-    up.args(["up", "--temporary", "--"]).arg(java.get_program()).args(java.get_args());
+    let mut up = Up::command(zablab(), 3, &["--temporary", "--"]);
+    up.arg(java.get_program()).args(java.get_args());
     up.arg(example("client-tests/CuratorFaults.java"));
-    let printed = tools::finish(up, "", TIMEOUT);
+    let printed = finish(up, "", TIMEOUT);
     assert!(printed.contains("all tests passed"), "{printed}");
 }

@@ -6,9 +6,9 @@ use std::process::{ChildStdin, Command};
 use std::sync::mpsc::Receiver;
 use std::time::{Duration, Instant};
 
+use zablab_harness::{ChildProcess, Ensemble, finish, spawn_line_reader, zablab};
+
 use super::commands;
-use crate::ensemble::{Ensemble, spawn_line_reader};
-use crate::tools::{self, ChildProcess};
 
 /// The timeout for one command, long enough to cover an election.
 const COMMAND_TIMEOUT: Duration = Duration::from_secs(60);
@@ -129,9 +129,9 @@ impl ZkCli {
 
 /// Runs a command in a separate `zablab cli` session and returns its output.
 fn run_in_other_session(ensemble: &Ensemble, words: &[&str]) -> String {
-    let mut client = Command::new(tools::zablab());
+    let mut client = Command::new(zablab());
     client.args(["cli", "--wait-for-connection", "--server", &ensemble.all_hosts()]).args(words);
-    tools::finish(client, "", COMMAND_TIMEOUT)
+    finish(client, "", COMMAND_TIMEOUT)
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn zk_cli_session_survives_leader_failover() {
     client.send_line(MARKER_COMMAND);
     let end = Instant::now() + COMMAND_TIMEOUT;
     let first = client.next(end).expect("the first write is acknowledged");
-    ensemble.kill(leader);
+    ensemble.crash(leader);
     let mut acknowledged = Vec::new();
     for line in [first].into_iter().chain(client.read_until_marker()) {
         match line.strip_prefix("Created /s/log/") {

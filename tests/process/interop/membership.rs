@@ -4,10 +4,10 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, finish, zablab};
+
 use super::clients::kazoo;
 use super::crashes::{Writer, check_numbers};
-use crate::ensemble::Ensemble;
-use crate::tools::{finish, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const NUMBERS: usize = 3000;
@@ -26,7 +26,7 @@ fn members_join_change_their_role_and_leave_under_load() {
     let mut writer = Writer::start(&ensemble.all_hosts(), NUMBERS);
     writer.until_acknowledged(NUMBERS / 10);
 
-    let joiner = ensemble.join(LINES);
+    let joiner = ensemble.join();
     let config = reconfigure(&ensemble, "joining", &ensemble.member(joiner, "observer"));
     assert!(config.contains(&ensemble.member(joiner, "observer")), "{config}");
     ensemble.wait_for_mode(joiner, "observer");
@@ -45,14 +45,14 @@ fn members_join_change_their_role_and_leave_under_load() {
     let (said, config) = config.split_once('\n').expect("multi-line output");
     assert_eq!(said, "Committed new configuration:");
     assert!(!config.contains(&format!("server.{gone}=")), "{config}");
-    ensemble.kill(gone);
+    ensemble.crash(gone);
     writer.until_acknowledged(NUMBERS / 2);
 
     // The departing leader designates its successor.
     let old = ensemble.leader();
     let config = reconfigure(&ensemble, "leaving", &old.to_string());
     assert!(!config.contains(&format!("server.{old}=")), "{config}");
-    ensemble.kill(old);
+    ensemble.crash(old);
     let leader = ensemble.leader();
     assert!(leader != old && leader != gone, "removed server {leader} is the leader");
     writer.finish();
@@ -61,7 +61,7 @@ fn members_join_change_their_role_and_leave_under_load() {
     assert_eq!(members.len(), 2);
     check_numbers(&ensemble.hosts(members.iter().copied()), NUMBERS);
     for id in &members {
-        ensemble.kill(*id);
+        ensemble.crash(*id);
     }
     for id in &members {
         let zoo_cfg = fs::read_to_string(ensemble.server_dir(*id).join("zoo.cfg"));

@@ -1,51 +1,37 @@
 //! Ensembles of Zablab and ZooKeeper servers, with quorum TLS, SASL, multiple addresses and
 //! changing member lists.
 
-use std::process::Command;
+use zablab_harness::Ensemble;
 
-use super::commands::java_with_netty;
+use super::commands::zookeeper;
 use crate::peers::member_lists;
-use crate::peers::trio::{IDS, JAAS, ThreeServerEnsemble};
-use crate::peers::{enable_security_by_rolling_restart, sasl, stores, tls};
+use crate::peers::{IDS, enable_security_by_rolling_restart, sasl, stores, three_servers, tls};
 
 /// The ids of the ZooKeeper servers in each mix. Server 3 leads first, then a server of the other
 /// implementation.
 const MIXES: [&[u16]; 2] = [&[3], &[1, 2]];
 
 /// Returns three stopped servers, of which those in `java` are ZooKeeper.
-fn mixed(java: &[u16]) -> ThreeServerEnsemble {
-    java.iter().fold(ThreeServerEnsemble::new(), |trio, id| trio.with_command(*id, zookeeper))
-}
-
-/// Returns the command that runs a ZooKeeper server with these `zoo.cfg` lines.
-pub fn zookeeper(lines: &str) -> Command {
-    let mut java = java_with_netty();
-    java.arg("-Xmx256m");
-    // In FIPS mode, 3.9 disables DIGEST-MD5 and host name verification.
-    java.args(["-Dzookeeper.forceSync=no", "-Dzookeeper.fips-mode=false"]);
-    for line in lines.lines() {
-        if line.starts_with(JAAS) {
-            java.arg(format!("-D{line}"));
-        } else if line.starts_with("multiAddress.") || line.starts_with("fastleader.") {
-            java.arg(format!("-Dzookeeper.{line}"));
-        }
+pub fn mixed(java: &[u16]) -> Ensemble {
+    let mut trio = three_servers();
+    for id in java {
+        trio.set_program(*id, zookeeper());
     }
-    java.arg("org.apache.zookeeper.server.quorum.QuorumPeerMain");
-    java
+    trio
 }
 
 /// Tests DIFF and SNAP synchronization, first for a follower and then for the former leader.
-fn check_diff_and_snap_sync(trio: &mut ThreeServerEnsemble, lines: &str) {
-    trio.start(lines);
+fn check_diff_and_snap_sync(trio: &mut Ensemble, lines: &str) {
+    trio.start_in_order(lines);
     for id in [1, 3] {
         // Missing more transactions than `committedLog` holds forces a SNAP.
         for (missed, way) in [(3, "zk_diff_count"), (510, "zk_snap_count")] {
             trio.write(id, 1);
-            trio.kill(id);
-            let leader = trio.leader();
+            trio.crash(id);
+            let leader = trio.wait_until_all_serve();
             let before = trio.metric(leader, way);
             trio.write(leader, missed);
-            trio.serve(id, lines);
+            trio.serve_with(id, lines);
             assert!(trio.metric(leader, way) > before, "{way} from {leader} to {id}");
             trio.assert_all_replicated();
         }

@@ -6,10 +6,10 @@ use std::io::{BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
+use zablab_harness::{ChildProcess, Ensemble, root, spawn_line_reader};
+
 use super::commands;
 use crate::certificates::Certificates;
-use crate::ensemble::{Ensemble, spawn_line_reader};
-use crate::tools::{self, ChildProcess};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -41,12 +41,12 @@ fn check_session_survives_failover(mut ensemble: Ensemble, properties: &[&str]) 
     let mut java = commands::java_with_netty();
     java.args(properties.iter().map(|property| format!("-Dzookeeper.{property}")));
     java.arg("-Dzookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty");
-    java.arg(tools::root().join("tests/process/clients/Netty.java")).arg(ensemble.all_hosts());
+    java.arg(root().join("tests/process/clients/Netty.java")).arg(ensemble.all_hosts());
     java.stdin(Stdio::piped()).stdout(Stdio::piped());
     let (client, stdin, stdout) = ChildProcess::start(&mut java);
     let lines = spawn_line_reader(BufReader::new(stdout.expect("stream is piped")));
     assert_eq!(lines.recv_timeout(TIMEOUT).as_deref(), Ok("ready"));
-    ensemble.kill(ensemble.leader());
+    ensemble.crash(ensemble.leader());
     stdin.expect("stream is piped").write_all(b"\n").expect("stdin is open");
     client.finish(TIMEOUT);
 }

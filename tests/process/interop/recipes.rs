@@ -5,10 +5,10 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, TempDir, finish, root};
+
 use super::clients::kazoo;
 use super::commands;
-use crate::ensemble::Ensemble;
-use crate::tools;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -26,8 +26,8 @@ fn kazoo_recipes_work() {
 fn curator_recipes_work() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
-    java.arg(tools::root().join("tests/process/clients/Curator.java")).arg(ensemble.all_hosts());
-    let printed = tools::finish(java, "", TIMEOUT);
+    java.arg(root().join("tests/process/clients/Curator.java")).arg(ensemble.all_hosts());
+    let printed = finish(java, "", TIMEOUT);
     assert!(printed.contains("all recipes"), "{printed}");
 }
 
@@ -45,10 +45,10 @@ fn kazoo_course_examples_tolerate_failures() {
 fn curator_course_examples_tolerate_failures() {
     let ensemble = Ensemble::start(3);
     let mut java = commands::curator();
-    java.arg(tools::root().join("tests/process/clients/Production.java")).arg(ensemble.all_hosts());
-    let classes = tools::TempDir::new();
-    java.arg(tools::root().join("tests/process/clients/LessonSnippets.java")).arg(classes.path());
-    let printed = tools::finish(java, "", TIMEOUT);
+    java.arg(root().join("tests/process/clients/Production.java")).arg(ensemble.all_hosts());
+    let classes = TempDir::new();
+    java.arg(root().join("tests/process/clients/LessonSnippets.java")).arg(classes.path());
+    let printed = finish(java, "", TIMEOUT);
     assert!(printed.contains("lesson snippets passed"), "{printed}");
     assert!(printed.contains("6 failures borne"), "{printed}");
 }
@@ -85,7 +85,7 @@ fn c_client_basic_operations_work() {
     write!(script, ") | {} {}", cli.display(), ensemble.all_hosts()).expect("infallible");
     let mut shell = Command::new("/bin/sh");
     shell.args(["-c", &script]);
-    let printed = tools::finish(shell, "", TIMEOUT);
+    let printed = finish(shell, "", TIMEOUT);
     for expected in [
         "Watcher SESSION_EVENT state = CONNECTED_STATE",
         "\tname = /c",

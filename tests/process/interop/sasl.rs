@@ -3,9 +3,9 @@
 use std::fs;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, TempDir};
+
 use super::clients::kazoo;
-use crate::ensemble::Ensemble;
-use crate::tools::TempDir;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const JAAS: &str = "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  \

@@ -3,10 +3,10 @@
 use std::process::Stdio;
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, four_letter, spawn_line_reader, wait_for};
+
 use super::clients::kazoo;
 use super::commands;
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT, spawn_line_reader};
-use crate::tools::{self, four_letter};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -18,11 +18,11 @@ fn read_only_client_is_served_without_leader() {
     let left = ensemble.follower();
     let killed: Vec<u16> = ensemble.ids().filter(|id| *id != left).collect();
     for id in &killed {
-        ensemble.kill(*id);
+        ensemble.crash(*id);
     }
     let hosts = ensemble.hosts([left]);
     let is_read_only = || (four_letter(ensemble.port(left), "isro")? == "ro").then_some(());
-    tools::wait_for(STARTUP_TIMEOUT, is_read_only).expect("server should enter read-only mode");
+    wait_for(STARTUP_TIMEOUT, is_read_only).expect("server should enter read-only mode");
     let text = four_letter(ensemble.port(left), "srvr").expect("server responds");
     assert!(text.contains("\nREAD-ONLY mode; serving only read-only clients\n"), "{text}");
     assert!(text.contains("\nMode: read-only\n"), "{text}");
@@ -35,7 +35,7 @@ fn read_only_client_is_served_without_leader() {
         spawn_line_reader(std::io::BufReader::new(reader.stdout.take().expect("stream is piped")));
     assert_eq!(lines.recv_timeout(TIMEOUT).as_deref(), Ok("read-only"));
     ensemble.serve(killed[0]);
-    let ended = tools::wait_for(TIMEOUT, || reader.try_wait().expect("child process handle"));
+    let ended = wait_for(TIMEOUT, || reader.try_wait().expect("child process handle"));
     // The process has usually exited already.
     let _ = reader.kill();
     assert!(ended.is_some_and(|status| status.success()), "{ended:?}");

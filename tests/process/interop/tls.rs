@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
+use zablab_harness::{Ensemble, four_letter, free_ports};
+
 use super::clients::{kazoo, zk_cli_as};
 use crate::certificates::Certificates;
-use crate::ensemble::Ensemble;
 use crate::tls::issue_test_certificates;
-use crate::tools::{four_letter, free_ports};
 
 const TIMEOUT: Duration = Duration::from_secs(120);
 const SUPER: &str = "X509AuthenticationProvider.superUser=CN=boss,O=Zablab\n";

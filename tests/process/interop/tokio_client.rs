@@ -4,9 +4,9 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::Stdio;
 use std::time::Duration;
 
+use zablab_harness::{ChildProcess, Ensemble};
+
 use super::commands;
-use crate::ensemble::Ensemble;
-use crate::tools::ChildProcess;
 
 /// How long the client may take to exit after its last output.
 const EXIT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -26,7 +26,7 @@ fn rust_client_works_across_leader_failover() {
         let line = line.expect("valid UTF-8");
         if line == "kill the leader" {
             let leader = ensemble.leader();
-            ensemble.kill(leader);
+            ensemble.crash(leader);
             stdin.write_all(b"killed\n").expect("stdin is open");
         }
         said.push(line);

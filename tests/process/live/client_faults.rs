@@ -3,73 +3,55 @@
 mod orders;
 
 use std::fs;
-use std::io::{BufRead, BufReader, Read, Write};
-use std::net::TcpStream;
-use std::process::{Child, Command, Stdio};
+use std::io::ErrorKind;
+use std::net::SocketAddr;
+use std::process::Stdio;
 
-use bytes::Bytes;
 use serde_json::{Value, json};
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
-use zablab_core::types::{SessionId, Xid, Zxid};
-use zablab_core::wire::client::{
-    ConnectRequest, ConnectResponse, CreateMode, CreateRequest, ErrorCode, MultiOp, ReplyHeader,
-    Request, XID_EVENT, encode_request, session_password,
+use zablab_core::types::SessionId;
+use zablab_core::wire::client::{CreateMode, MultiOp, Request, XID_EVENT};
+use zablab_harness::requests::{create, create_ephemeral, new_znode};
+use zablab_harness::{
+    Control, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, Up, wait_for, zablab,
 };
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
-use super::Control;
-use crate::ensemble::{STARTUP_TIMEOUT, signal};
-use crate::tools::{TempDir, wait_for, zablab};
-
 /// An ensemble from `up --temporary --json`, as a test fixture would start it.
 struct Fixture {
-    up: Child,
+    _up: Up,
     control: Control,
-    addresses: Vec<String>,
+    addresses: Vec<SocketAddr>,
     dir: TempDir,
 }
 
 impl Fixture {
-    fn start(servers: &str) -> Fixture {
-        Fixture::start_with(&["--servers", servers])
-    }
-
-    fn start_with(options: &[&str]) -> Fixture {
+    fn start(servers: u16, options: &[&str]) -> Fixture {
         let dir = TempDir::new();
-        let mut command = Command::new(zablab());
-        command.args(["up", "--temporary", "--json"]).args(options);
-        command.env("TMPDIR", dir.path()).stdout(Stdio::piped()).stderr(Stdio::null());
-        let mut up = command.spawn().expect("the binary starts");
-        let mut line = String::new();
-        let stdout = up.stdout.as_mut().expect("stdout is piped");
-        BufReader::new(stdout).read_line(&mut line).expect("read failed");
+        let mut command = Up::command(zablab(), servers, &["--temporary", "--json"]);
+        command.args(options).env("TMPDIR", dir.path()).stderr(Stdio::null());
+        let mut up = Up::spawn(&mut command).expect("the binary starts");
+
+        let line = up.next_line().expect("the ensemble starts");
         fs::write(dir.path().join("control.json"), &line).expect("directory is writable");
         let description: Value = serde_json::from_str(&line).expect("a line of JSON");
         let addresses = description["servers"].as_str().expect("a connect string").split(',');
-        let addresses = addresses.map(String::from).collect();
-        Fixture { up, control: Control::open(dir.path()), addresses, dir }
+        let addresses = addresses.map(|it| it.parse().expect("an address")).collect();
+        Fixture { _up: up, control: Control::open(dir.path()), addresses, dir }
     }
 
     /// Resumes `session` on server `id`, or creates a session. Returns `None` if it has expired.
-    fn resume(&self, id: usize, session: SessionId) -> Option<Client> {
-        let stream = TcpStream::connect(&self.addresses[id - 1]).expect("connect failed");
-        stream.set_read_timeout(Some(STARTUP_TIMEOUT)).expect("a valid timeout");
-        let request = ConnectRequest {
-            protocol_version: 0,
-            last_zxid_seen: Zxid::ZERO,
-            timeout_ms: 40_000,
-            session,
-            password: Some(Bytes::copy_from_slice(&session_password(session))),
-            read_only: Some(false),
-        };
-        let mut client = Client { stream, session };
-        client.stream.write_all(&request.encode()).expect("write failed");
-        let response = ConnectResponse::decode(client.read_frame().expect("a response"));
-        client.session = response.expect("a valid response").session;
-        (client.session != SessionId(0)).then_some(client)
+    fn resume(&self, id: usize, session: SessionId) -> Option<RawSession> {
+        match RawSession::resume(
+            self.addresses[id - 1],
+            Session::with_id(session),
+            Timeouts::DEFAULT,
+        ) {
+            Err(error) if error.kind() == ErrorKind::NotFound => None,
+            result => Some(result.expect("a valid response")),
+        }
     }
 
-    fn connect(&self, id: usize) -> Client {
+    fn connect(&self, id: usize) -> RawSession {
         self.resume(id, SessionId(0)).expect("a new session")
     }
 
@@ -84,65 +66,12 @@ impl Fixture {
     }
 }
 
-impl Drop for Fixture {
-    fn drop(&mut self) {
-        signal("TERM", self.up.id());
-        let _ = self.up.wait();
-    }
-}
-
-struct Client {
-    stream: TcpStream,
-    session: SessionId,
-}
-
-impl Client {
-    /// Returns the next frame, or `None` if the server has closed the connection.
-    fn read_frame(&mut self) -> Option<Bytes> {
-        let mut len = [0; 4];
-        if let Err(error) = self.stream.read_exact(&mut len) {
-            assert_ne!(error.kind(), std::io::ErrorKind::WouldBlock, "no frame and no close");
-            return None;
-        }
-        let mut frame = vec![0; u32::from_be_bytes(len) as usize];
-        self.stream.read_exact(&mut frame).expect("a complete frame");
-        Some(frame.into())
-    }
-
-    fn read_reply(&mut self) -> Option<ReplyHeader> {
-        Some(ReplyHeader::decode(self.read_frame()?).expect("a valid reply").0)
-    }
-
-    fn send(&mut self, request: &Request) {
-        self.stream.write_all(&encode_request(Xid(1), request)).expect("write failed");
-    }
-
-    /// Returns whether the request succeeded, or `None` if the connection was lost.
-    fn call(&mut self, request: &Request) -> Option<bool> {
-        self.send(request);
-        Some(self.read_reply()?.err == ErrorCode::Ok.to_wire())
-    }
-
-    fn exists(&mut self, path: &str, watch: bool) -> bool {
-        assert_eq!(self.call(&Request::Sync { path: path.into() }), Some(true));
-        self.call(&Request::Exists { path: path.into(), watch }).expect("a reply")
-    }
-}
-
-fn create(path: &str, mode: CreateMode) -> CreateRequest {
-    let acl = vec![world_anyone(ALL)];
-    CreateRequest { path: path.into(), data: None, acl, flags: mode.to_wire() }
-}
-
-fn create_ephemeral(path: &str) -> Request {
-    Request::Create(create(path, CreateMode::Ephemeral))
-}
-
 #[test]
 fn only_a_lost_reply_leaves_the_znode() {
-    let ensemble = Fixture::start("1");
-    let container = create("/container", CreateMode::Container);
-    let multi = ["/other", "/multi"].map(|it| MultiOp::Create2(create(it, CreateMode::Persistent)));
+    let ensemble = Fixture::start(1, &[]);
+    let container = new_znode("/container", None, CreateMode::Container);
+    let multi = ["/other", "/multi"]
+        .map(|it| MultiOp::Create2(new_znode(it, None, CreateMode::Persistent)));
     let mut client = ensemble.connect(1);
     for (path, request) in [
         ("/plain", create_ephemeral("/plain")),
@@ -151,8 +80,8 @@ fn only_a_lost_reply_leaves_the_znode() {
     ] {
         for (action, is_executed) in [("lose-request", false), ("lose-reply", true)] {
             ensemble.control.perform(&format!("{action} create {path}"));
-            assert_eq!(client.call(&request), None, "{action} {path}");
-            client = ensemble.resume(1, client.session).expect("the session is alive");
+            assert_eq!(client.succeeds(&request), None, "{action} {path}");
+            client = ensemble.resume(1, client.session.id).expect("the session is alive");
             assert_eq!(client.exists(path, false), is_executed, "{action} {path}");
         }
     }
@@ -161,12 +90,12 @@ fn only_a_lost_reply_leaves_the_znode() {
     let pending = json!(["lose-request create /cleared", "lose-request delete /"]);
     assert_eq!(ensemble.control.status()["rules"], pending);
     ensemble.control.expect_fault("clear", 0, "removed 2 rules");
-    assert_eq!(client.call(&create_ephemeral("/cleared")), Some(true));
+    assert_eq!(client.succeeds(&create_ephemeral("/cleared")), Some(true));
 }
 
 #[test]
 fn rule_spares_the_session_of_the_page() {
-    let ensemble = Fixture::start("1");
+    let ensemble = Fixture::start(1, &[]);
     let post = |operation, body: Value| {
         ensemble.control.request(&format!("POST /live/session/{operation}"), &body.to_string()).1
     };
@@ -179,43 +108,43 @@ fn rule_spares_the_session_of_the_page() {
     let create =
         json!({ "page": page, "path": "/page", "data": "", "mode": "PERSISTENT", "acl": acl });
     assert_eq!(post("create", create)["result"]["path"], "/page");
-    assert_eq!(ensemble.connect(1).call(&create_ephemeral("/program")), None);
+    assert_eq!(ensemble.connect(1).succeeds(&create_ephemeral("/program")), None);
 }
 
 #[test]
 fn rule_fires_once_in_the_ensemble_and_survives_a_restart() {
-    let ensemble = Fixture::start("3");
+    let ensemble = Fixture::start(3, &[]);
     for round in 0..10 {
         let mut clients = [1, 2, 3].map(|id| ensemble.connect(id));
         ensemble.control.perform("lose-reply create /");
         for (index, client) in clients.iter_mut().enumerate() {
-            client.send(&create_ephemeral(&format!("/{round}-{index}")));
+            client.send(&create_ephemeral(&format!("/{round}-{index}"))).expect("write failed");
         }
-        let replies = clients.each_mut().map(Client::read_reply);
+        let replies = clients.each_mut().map(RawSession::next_header);
         assert_eq!(replies.iter().filter(|reply| reply.is_none()).count(), 1, "{replies:?}");
     }
     for action in ["kill 1", "lose-request create /late", "start 1", "wait"] {
         ensemble.control.perform(action);
     }
-    assert_eq!(ensemble.connect(1).call(&create_ephemeral("/late")), None);
+    assert_eq!(ensemble.connect(1).succeeds(&create_ephemeral("/late")), None);
 }
 
 #[test]
 fn disconnect_keeps_the_session_and_expire_ends_it() {
-    let ensemble = Fixture::start("3");
+    let ensemble = Fixture::start(3, &[]);
     let (mut owner, mut watcher) = (ensemble.connect(1), ensemble.connect(2));
-    let session = owner.session;
-    assert_eq!(owner.call(&create_ephemeral("/master")), Some(true));
+    let session = owner.session.id;
+    assert_eq!(owner.succeeds(&create_ephemeral("/master")), Some(true));
     ensemble.control.perform(&format!("disconnect {session}"));
-    assert_eq!(owner.read_frame(), None);
+    assert_eq!(owner.next_header(), None);
     ensemble.control.expect_fault("disconnect owner /master", 1, "is not connected");
 
     owner = ensemble.resume(3, session).expect("the session is alive");
     assert!(watcher.exists("/master", true));
     ensemble.control.perform("expire owner /master");
-    assert_eq!(watcher.read_reply().expect("a watch event").xid, XID_EVENT);
+    assert_eq!(watcher.next_header().expect("a watch event").xid, XID_EVENT);
     assert!(!watcher.exists("/master", false));
-    assert_eq!(owner.read_frame(), None);
+    assert_eq!(owner.next_header(), None);
     assert!(ensemble.resume(3, session).is_none());
 
     ensemble.control.expect_fault(&format!("expire {session}"), 1, "does not exist");
@@ -226,32 +155,32 @@ fn disconnect_keeps_the_session_and_expire_ends_it() {
 
 #[test]
 fn rule_counts_the_matches_of_its_session_and_obeys_markers() {
-    let ensemble = Fixture::start("1");
+    let ensemble = Fixture::start(1, &[]);
     let exists = |path: &str| Request::Exists { path: path.into(), watch: false };
     let [mut admin, mut first, mut second] = [1, 1, 1].map(|id| ensemble.connect(id));
-    assert_eq!(admin.call(&exists("/zablab/exempt")), Some(false));
+    assert_eq!(admin.succeeds(&exists("/zablab/exempt")), Some(false));
     ensemble.control.perform("lose-request C 2nd exists /a");
-    assert_eq!([(); 2].map(|()| first.call(&exists("/a"))), [Some(false); 2]);
-    assert_eq!([(); 2].map(|()| second.call(&exists("/a"))), [Some(false), None]);
+    assert_eq!([(); 2].map(|()| first.succeeds(&exists("/a"))), [Some(false); 2]);
+    assert_eq!([(); 2].map(|()| second.succeeds(&exists("/a"))), [Some(false), None]);
 
     ensemble.control.perform("lose-request exists /b");
-    assert_eq!(admin.call(&exists("/b")), Some(false));
+    assert_eq!(admin.succeeds(&exists("/b")), Some(false));
     for path in ["/zablab/faults-off", "/b", "/zablab/faults-on"] {
-        assert_eq!(first.call(&exists(path)), Some(false), "{path}");
+        assert_eq!(first.succeeds(&exists(path)), Some(false), "{path}");
     }
-    assert_eq!(first.call(&exists("/b")), None);
+    assert_eq!(first.succeeds(&exists("/b")), None);
 
-    ensemble.control.perform(&format!("lose-request {} exists /c", admin.session));
-    assert_eq!(admin.call(&exists("/c")), None);
+    ensemble.control.perform(&format!("lose-request {} exists /c", admin.session.id));
+    assert_eq!(admin.succeeds(&exists("/c")), None);
 }
 
 #[test]
 fn isolated_session_is_silent_until_heal_and_is_marked_in_the_recording() {
-    let ensemble = Fixture::start("1");
+    let ensemble = Fixture::start(1, &[]);
     ensemble.control.expect_fault("sessions", 0, "no sessions");
     let (mut owner, mut other) = (ensemble.connect(1), ensemble.connect(1));
-    let session = owner.session;
-    assert_eq!(owner.call(&create_ephemeral("/master")), Some(true));
+    let session = owner.session.id;
+    assert_eq!(owner.succeeds(&create_ephemeral("/master")), Some(true));
     let listed = format!("A {session} on server 1, timeout 40000 ms, owns /master");
     ensemble.control.expect_fault("sessions", 0, &listed);
     ensemble.control.expect_fault("isolate Z", 1, "session Z does not exist");
@@ -259,10 +188,10 @@ fn isolated_session_is_silent_until_heal_and_is_marked_in_the_recording() {
     ensemble.control.perform("mark before the fault");
     ensemble.control.perform("isolate A");
     ensemble.control.expect_fault("sessions", 0, &format!("A {session} isolated"));
-    owner.send(&create_ephemeral("/unheard"));
+    owner.send(&create_ephemeral("/unheard")).expect("write failed");
     assert!(!other.exists("/zablab/mark/from a client", false));
     ensemble.control.perform("heal");
-    assert_eq!(owner.read_frame(), None);
+    assert_eq!(owner.next_header(), None);
     owner = ensemble.resume(1, session).expect("the session is alive");
     assert!(owner.exists("/master", false) && !owner.exists("/unheard", false));
 
@@ -273,22 +202,22 @@ fn isolated_session_is_silent_until_heal_and_is_marked_in_the_recording() {
 
 #[test]
 fn rules_act_on_idle_sessions_and_on_the_leader() {
-    let ensemble = Fixture::start("3");
+    let ensemble = Fixture::start(3, &[]);
     let (mut idle, mut active) = (ensemble.connect(1), ensemble.connect(2));
-    assert_eq!(idle.call(&create_ephemeral("/master")), Some(true));
+    assert_eq!(idle.succeeds(&create_ephemeral("/master")), Some(true));
     ensemble.control.perform("disconnect A at create /master");
-    assert_eq!(active.call(&create_ephemeral("/master")), Some(false));
-    assert_eq!(idle.read_frame(), None);
+    assert_eq!(active.succeeds(&create_ephemeral("/master")), Some(false));
+    assert_eq!(idle.next_header(), None);
 
-    idle = ensemble.resume(1, idle.session).expect("the session is alive");
+    idle = ensemble.resume(1, idle.session.id).expect("the session is alive");
     ensemble.control.perform("expire owner /master at B create /master");
-    assert_eq!(active.call(&create_ephemeral("/master")), Some(true));
-    assert_eq!(idle.read_frame(), None);
-    assert!(ensemble.resume(1, idle.session).is_none());
+    assert_eq!(active.succeeds(&create_ephemeral("/master")), Some(true));
+    assert_eq!(idle.next_header(), None);
+    assert!(ensemble.resume(1, idle.session.id).is_none());
 
     let leader = ensemble.control.leader();
     ensemble.control.perform("kill leader at create /written");
-    assert_eq!(active.call(&Request::Create(create("/written", CreateMode::Persistent))), None);
+    assert_eq!(active.succeeds(&create("/written")), None);
     ensemble.control.wait_for_server(leader, "/pid", Value::Null);
     ensemble.control.perform("wait");
     assert!(ensemble.connect(ensemble.control.leader().into()).exists("/written", false));

@@ -3,9 +3,9 @@
 use std::time::Instant;
 
 use serde_json::{Value, json};
+use zablab_harness::{Control, Ensemble, STARTUP_TIMEOUT};
 
-use super::{Control, cli};
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT};
+use super::cli;
 
 /// Admits only the user `bob`, whose password is `secret`.
 const BOB_ACL: &str = "digest:bob:fyVmFCwVbTJYrznoSu1koqYEYF0=:cdrwa";
@@ -77,7 +77,7 @@ impl Page<'_> {
 
 #[test]
 fn browser_and_console_share_one_session() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     let (control, hosts) = (ensemble.control(), ensemble.all_hosts());
     let mut page = Page::open(&control);
 
@@ -142,7 +142,7 @@ fn browser_and_console_share_one_session() {
 
 #[test]
 fn session_fails_over_and_is_replaced_after_expiry() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
     let mut page = Page::open(&control);
     let first = page.last_poll.clone();

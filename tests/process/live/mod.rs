@@ -4,15 +4,14 @@ mod client_faults;
 mod gateway;
 mod partitions;
 mod recording;
-pub mod replay;
+mod replay;
 mod security;
 mod status;
 mod supervisor;
 
 use std::process::Command;
 
-use super::live_client::Control;
-use super::tools::zablab;
+use zablab_harness::zablab;
 
 /// Runs one command of `zablab cli`, which must succeed, and returns its output.
 fn cli(hosts: &str, line: &str) -> String {

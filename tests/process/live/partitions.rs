@@ -2,17 +2,17 @@
 
 use serde_json::{Value, json};
 use zablab_core::types::ServerId;
+use zablab_harness::Ensemble;
 use zablab_sim::{Host, script};
 
 use super::cli;
-use crate::ensemble::Ensemble;
 
 /// With this tick, a server gives up on a silent peer after one second.
 const SHORT_TICK: [&str; 2] = ["--tick-time", "200ms"];
 
 #[test]
 fn isolated_leader_steps_down_and_follows_after_heal() {
-    let ensemble = Ensemble::with_options(3, &SHORT_TICK);
+    let ensemble = Ensemble::supervised(3, &SHORT_TICK);
     let control = ensemble.control();
     let old = control.leader();
     control.perform("isolate leader");
@@ -38,7 +38,7 @@ fn isolated_leader_steps_down_and_follows_after_heal() {
 
 #[test]
 fn server_that_resumes_during_a_partition_receives_nothing() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
     let (leader, follower) = (control.leader(), ensemble.follower());
     let last_logged = |id| control.server(id)["state"]["lastLogged"].take();
@@ -70,7 +70,7 @@ fn simulate(text: &str) -> (Value, Vec<bool>) {
 
 #[test]
 fn shared_actions_mean_the_same_as_in_scripts() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
     let mut text = "zablab script 1\ngiven servers 3\nstart all\n".to_owned();
     for action in [

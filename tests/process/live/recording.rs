@@ -7,11 +7,10 @@ use std::os::unix::fs::PermissionsExt;
 
 use serde_json::json;
 use zablab_core::recording::{Content, EndReason, Reader};
-use zablab_core::wire::client::CreateMode;
+use zablab_harness::requests::{create, set_data};
+use zablab_harness::{Control, Ensemble};
 
-use super::replay::client::{Client, create, set_data};
-use super::{Control, cli};
-use crate::ensemble::Ensemble;
+use super::cli;
 
 /// Requests the recording, and returns the response after its head.
 fn follow(control: &Control, query: &str) -> BufReader<TcpStream> {
@@ -54,7 +53,7 @@ fn assert_state(control: &Control, state: &str, reason: Option<&str>) {
 
 #[test]
 fn streams_the_file_until_a_restart_replaces_it() {
-    let mut ensemble = Ensemble::start(1);
+    let mut ensemble = Ensemble::supervised(1, &[]);
     let (control, path) = (ensemble.control(), ensemble.dir().join("live.zrec"));
     assert_eq!(path.metadata().expect("the file exists").permissions().mode() & 0o777, 0o600);
     assert_state(&control, "on", None);
@@ -82,7 +81,7 @@ fn streams_the_file_until_a_restart_replaces_it() {
     assert!(!path.exists());
     // What a killed `up` leaves behind.
     fs::write(&path, &received[..received.len() / 2]).expect("directory is writable");
-    ensemble.restart();
+    ensemble.start_up(&[]);
     let replaced = fs::read(&path).expect("the file exists");
     assert!(!replaced.starts_with(&received[..received.len() / 2]));
     assert_eq!(end_reason(&replaced), None);
@@ -90,16 +89,16 @@ fn streams_the_file_until_a_restart_replaces_it() {
 
 #[test]
 fn the_server_outlives_the_size_limits() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     let (control, hosts) = (ensemble.control(), ensemble.all_hosts());
-    let mut client = Client::connect(ensemble.port(1), None).expect("the server is serving");
+    let mut client = ensemble.connect(1);
     for path in (0..9).map(|index| format!("/large{index}")) {
-        let requests = [create(&path, CreateMode::Persistent), set_data(&path, 1_000_000)];
-        client.call(&requests).expect("the server is serving");
+        let requests = [create(&path), set_data(&path, 1_000_000)];
+        client.pipeline(&requests).expect("the server is serving");
     }
     // The server rejects writes to the missing znode, which keeps its log small.
     for _ in 0..26 {
-        client.call(&[set_data("/missing", 1_000_000)]).expect("the server is serving");
+        client.call(&set_data("/missing", 1_000_000)).expect("the server is serving");
     }
     assert_state(&control, "full", Some("full"));
     let size = control.status()["recording"]["bytes"].as_u64().expect("a size");
@@ -115,7 +114,7 @@ fn the_server_outlives_the_size_limits() {
 
 #[test]
 fn a_server_with_other_settings_ends_the_recording() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     let (control, dir) = (ensemble.control(), ensemble.server_dir(1));
     let jaas = dir.join("jaas.conf");
     let module = "org.apache.zookeeper.server.auth.DigestLoginModule";
@@ -134,7 +133,7 @@ fn a_server_with_other_settings_ends_the_recording() {
 
 #[test]
 fn no_record_creates_no_file() {
-    let ensemble = Ensemble::with_options(1, &["--no-record"]);
+    let ensemble = Ensemble::supervised(1, &["--no-record"]);
     let control = ensemble.control();
     restart(&control);
     assert_state(&control, "off", Some("disabled"));

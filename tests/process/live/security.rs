@@ -6,13 +6,11 @@ use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 
 use serde_json::json;
-
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT};
-use crate::tools::{mode, wait_for};
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, mode, wait_for};
 
 #[test]
 fn routes_need_the_token_a_loopback_host_and_no_foreign_origin() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     let control = ensemble.control();
     let (host, token, pid) = (&control.host, &control.token, control.pid(1));
     let port = host.rsplit(':').next().expect("a port");
@@ -78,7 +76,7 @@ fn count_tcp_sockets(pid: u32) -> usize {
 
 #[test]
 fn files_are_private_and_harmless_once_up_has_ended() {
-    let mut ensemble = Ensemble::start(1);
+    let mut ensemble = Ensemble::supervised(1, &[]);
     let control = ensemble.control();
     let attach_file = ensemble.server_dir(1).join("data/zablab.attach");
     let control_file = ensemble.dir().join("control.json");
@@ -105,13 +103,13 @@ fn files_are_private_and_harmless_once_up_has_ended() {
         let only_listens = || (count_tcp_sockets(pid) == 1).then_some(());
         wait_for(STARTUP_TIMEOUT, only_listens).expect("only the client port is open");
         control.expect_fault("lose-request create /", 3, "no running `zablab up`");
-        ensemble.kill(1);
+        ensemble.crash(1);
     }
     other_program.set_nonblocking(true).expect("a socket option");
     assert_eq!(other_program.accept().err().map(|error| error.kind()), Some(ErrorKind::WouldBlock));
 
     // A new run replaces both files, and rejects the old token.
-    ensemble.restart();
+    ensemble.start_up(&[]);
     let pid = ensemble.control().pid(1);
     fs::write(&control_file, &old_control).expect("directory is writable");
     control.expect_fault("kill 1", 3, "out of date");

@@ -4,16 +4,14 @@ use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
-
-use crate::ensemble::Ensemble;
-use crate::tools::{ChildProcess, zablab};
+use zablab_harness::{ChildProcess, Ensemble, zablab};
 
 /// The length at which the status ends a list.
 const ITEMS_MAX: usize = 200;
 
 #[test]
 fn stream_shows_sessions_and_watches_in_bounded_lists() {
-    let ensemble = Ensemble::start(1);
+    let ensemble = Ensemble::supervised(1, &[]);
     let control = ensemble.control();
     let stream = control.send("GET /live/status?follow", &control.headers(), "");
     let lines = BufReader::new(stream).lines().map(|line| line.expect("read failed"));

@@ -1,17 +1,15 @@
 //! Killing, starting, pausing and resuming servers, through `zablab up` and by hand.
 
-use std::fs;
-use std::process::Command;
-
 use serde_json::json;
+use zablab_harness::{
+    Ensemble, STARTUP_TIMEOUT, is_running, mode, run_to_failure, signal, wait_for,
+};
 
 use super::cli;
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT, signal};
-use crate::tools::{mode, run_to_failure, wait_for, zablab};
 
 #[test]
 fn fault_command_controls_the_processes() {
-    let ensemble = Ensemble::start(3);
+    let ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
     let old = control.leader();
     let pid = control.pid(old);
@@ -39,14 +37,14 @@ fn fault_command_controls_the_processes() {
 
 #[test]
 fn changes_by_hand_are_seen_and_can_be_controlled() {
-    let mut ensemble = Ensemble::start(3);
+    let mut ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
     let id = ensemble.follower();
     signal("STOP", control.pid(id));
     control.wait_for_server(id, "/process", "paused");
     control.perform(&format!("resume {id}"));
 
-    ensemble.kill(id);
+    signal("KILL", control.pid(id));
     assert_eq!(control.wait_for_server(id, "/process", "down")["killed"], true);
     ensemble.serve(id);
     assert_eq!(control.wait_for_server(id, "/state/role", "Following")["pid"], ensemble.pid(id));
@@ -73,44 +71,37 @@ fn changes_by_hand_are_seen_and_can_be_controlled() {
     cli(&ensemble.hosts([id]), "create /a");
 }
 
-fn is_alive(pid: u32) -> bool {
-    fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| !stat.contains(") Z "))
-}
-
 #[test]
 fn paused_server_ends_with_up() {
     for name in ["TERM", "KILL"] {
-        let ensemble = Ensemble::start(1);
+        let ensemble = Ensemble::supervised(1, &[]);
         let control = ensemble.control();
         let pid = control.pid(1);
         control.perform("pause 1");
-        assert!(is_alive(pid));
+        assert!(is_running(pid));
         signal(name, ensemble.up_pid());
-        wait_for(STARTUP_TIMEOUT, || (!is_alive(pid)).then_some(())).expect("the server exits");
+        wait_for(STARTUP_TIMEOUT, || (!is_running(pid)).then_some(())).expect("the server exits");
     }
 }
 
 #[test]
 fn server_started_by_hand_continues_without_up() {
-    let mut ensemble = Ensemble::start(1);
+    let mut ensemble = Ensemble::supervised(1, &[]);
     let control = ensemble.control();
     control.perform("kill 1");
-    let mut second = Command::new(zablab());
-    second.args(["up", "--servers", "1", "--client-port", &ensemble.port(1).to_string()]);
-    second.args(["--http", &ensemble.port(2).to_string(), "--data"]).arg(ensemble.dir());
-    let error = run_to_failure(&mut second, STARTUP_TIMEOUT);
+    let error = run_to_failure(&mut ensemble.up_command(&[]), STARTUP_TIMEOUT);
     assert!(error.contains("in use by another `zablab up`"), "{error}");
 
     ensemble.serve(1);
     control.perform("pause 1");
     signal("TERM", ensemble.up_pid());
-    wait_for(STARTUP_TIMEOUT, || (!is_alive(ensemble.up_pid())).then_some(())).expect("up exits");
+    wait_for(STARTUP_TIMEOUT, || (!is_running(ensemble.up_pid())).then_some(())).expect("up exits");
     assert_eq!(mode(ensemble.port(1)).as_deref(), Some("standalone"));
 }
 
 #[test]
 fn recording_ends_when_up_is_killed() {
-    let mut ensemble = Ensemble::start(1);
+    let mut ensemble = Ensemble::supervised(1, &[]);
     let control = ensemble.control();
     control.perform("kill 1");
     ensemble.serve(1);

@@ -4,10 +4,9 @@
 
 use std::collections::BTreeMap;
 
+use zablab_harness::{Ensemble, Standalone, four_letter, free_ports};
+
 use super::http::{PROMETHEUS, curl};
-use crate::control::Standalone;
-use crate::ensemble::Ensemble;
-use crate::tools::{four_letter, free_ports};
 
 /// The integer metrics that both agents collect from every server.
 const COMMON_METRICS: &str = "approximate_data_size ephemerals_count max_file_descriptor_count \

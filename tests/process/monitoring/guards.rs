@@ -3,11 +3,10 @@
 use std::fs;
 use std::net::{TcpListener, TcpStream};
 
+use zablab_harness::{STARTUP_TIMEOUT, Standalone, TempDir, four_letter, free_ports, wait_for};
+
 use super::http::{PROMETHEUS, curl, url};
 use crate::certificates::Certificates;
-use crate::control::Standalone;
-use crate::ensemble::STARTUP_TIMEOUT;
-use crate::tools::{TempDir, four_letter, free_ports, wait_for};
 
 /// Starts a server and returns it with its AdminServer port.
 fn started(lines: &str) -> (Standalone, u16) {

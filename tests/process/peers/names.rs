@@ -5,14 +5,15 @@ use std::fmt::Write as _;
 use std::fs;
 use std::process::{Command, Stdio};
 
-use super::trio::{IDS, ThreeServerEnsemble};
-use crate::tools::zablab;
+use zablab_harness::Ensemble;
 
-/// Runs a server, given as `$0`, on the `zoo.cfg` in `$1`.
-const SERVE: &str = r#"set -e; shared=$(dirname "$1")/..
-    mount --bind "$shared/hosts" /etc/hosts
-    mount --bind "$shared/nsswitch.conf" /etc/nsswitch.conf
-    exec "$0" serve "$1""#;
+use super::{IDS, three_servers};
+
+/// Runs its arguments with the name service files of the directory `$0`.
+const WITH_OWN_NAMES: &str = r#"set -e
+    mount --bind "$0/hosts" /etc/hosts
+    mount --bind "$0/nsswitch.conf" /etc/nsswitch.conf
+    exec "$@""#;
 
 fn in_mount_namespace() -> Command {
     let mut command = Command::new("unshare");
@@ -20,15 +21,9 @@ fn in_mount_namespace() -> Command {
     command
 }
 
-fn serve_with_own_hosts_file(_: &str) -> Command {
-    let mut command = in_mount_namespace();
-    command.args(["sh", "-c", SERVE]).arg(zablab());
-    command
-}
-
 /// Three servers that know each other as `zoo1` to `zoo3`.
 struct NamedEnsemble {
-    trio: ThreeServerEnsemble,
+    trio: Ensemble,
     lines: String,
 }
 
@@ -41,15 +36,17 @@ impl NamedEnsemble {
             return None;
         }
 
-        let mut trio = ThreeServerEnsemble::new();
+        let mut trio = three_servers();
         for id in IDS {
-            trio = trio.with_command(id, serve_with_own_hosts_file);
+            let mut launcher = in_mount_namespace();
+            launcher.args(["sh", "-c", WITH_OWN_NAMES]).arg(trio.dir());
+            trio.set_launcher(id, launcher);
         }
         let lines = IDS.map(|id| trio.line(id, &[&format!("zoo{id}")])).concat();
         let mut ensemble = NamedEnsemble { trio, lines };
         ensemble.write_shared("nsswitch.conf", "hosts: files\n");
         ensemble.set_addresses(&["127.0.0.1"; 3]);
-        ensemble.trio.start(&ensemble.lines);
+        ensemble.trio.start_in_order(&ensemble.lines);
         Some(ensemble)
     }
 
@@ -63,7 +60,7 @@ impl NamedEnsemble {
     }
 
     fn write_shared(&self, name: &str, text: &str) {
-        fs::write(self.trio.home(1).with_file_name(name), text).expect("directory is writable");
+        fs::write(self.trio.dir().join(name), text).expect("directory is writable");
     }
 }
 
@@ -76,22 +73,22 @@ fn a_new_leader_is_elected_while_no_name_resolves() {
     std::thread::sleep(std::time::Duration::from_millis(1100));
 
     let trio = &mut ensemble.trio;
-    trio.kill(3);
+    trio.crash(3);
     trio.wait_for_line(1, "cannot resolve zoo2");
     trio.wait_for_line(1, "using its last known address, 127.0.0.1");
-    trio.write(trio.leader(), 1);
+    trio.write(trio.wait_until_all_serve(), 1);
     trio.assert_all_replicated();
 }
 
 #[test]
 fn a_server_that_returns_under_a_new_address_is_found() {
     let Some(mut ensemble) = NamedEnsemble::start() else { return };
-    ensemble.trio.kill(1);
+    ensemble.trio.crash(1);
     ensemble.set_addresses(&["127.0.0.2", "127.0.0.1", "127.0.0.1"]);
 
     // The servers with higher ids must connect back to it.
     let trio = &mut ensemble.trio;
-    trio.serve(1, &ensemble.lines);
+    trio.serve_with(1, &ensemble.lines);
     trio.wait_for_line(3, "the address of zoo1 has changed from 127.0.0.1 to 127.0.0.2");
     trio.write(1, 1);
     trio.assert_all_replicated();

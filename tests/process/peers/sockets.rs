@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
-use super::trio::{IDS, ThreeServerEnsemble};
-use crate::ensemble::STARTUP_TIMEOUT;
-use crate::tools::{mode, wait_for};
+use zablab_harness::{STARTUP_TIMEOUT, mode, wait_for};
+
+use super::{IDS, three_servers};
 
 /// Another program, which closes every connection to its port. Dropping it frees the port.
 pub struct OtherProgram {
@@ -32,18 +32,18 @@ impl OtherProgram {
 
 #[test]
 fn a_winner_without_its_quorum_port_returns_to_looking_and_leads_once_it_is_free() {
-    let mut trio = ThreeServerEnsemble::new();
-    trio.start("");
+    let mut trio = three_servers();
+    trio.start_in_order("");
     // With equal logs, server 2 wins the next election.
     trio.write(3, 1);
     trio.assert_all_replicated();
-    let other_program = OtherProgram::occupy(trio.ports(2)[1]);
-    trio.kill(3);
+    let other_program = OtherProgram::occupy(trio.ports(2).quorum);
+    trio.crash(3);
     trio.wait_for_line(2, "(Quorum port): Address already in use");
     trio.wait_for_line(2, "no longer Leading: this server could not open its quorum port");
 
     drop(other_program);
-    trio.write(trio.leader(), 1);
+    trio.write(trio.wait_until_all_serve(), 1);
     trio.assert_all_replicated();
 }
 
@@ -52,25 +52,26 @@ fn a_server_whose_quorum_port_is_in_use_starts_and_follows() {
     // Server 3 wins every election that it takes part in. The other two must agree while it is
     // LEADING, and a failed attempt leaves server 2 without a follower for `initLimit`.
     let short_attempts = "initLimit=5\n";
-    let mut trio = ThreeServerEnsemble::new();
-    let _other_program = OtherProgram::occupy(trio.ports(3)[1]);
-    trio.spawn(3, short_attempts);
+    let mut trio = three_servers();
+    let _other_program = OtherProgram::occupy(trio.ports(3).quorum);
+    trio.spawn_with(3, short_attempts);
     trio.wait_for_line(3, "is in use; this server cannot lead on it");
-    trio.spawn(2, short_attempts);
+    trio.spawn_with(2, short_attempts);
     trio.wait_for_line(3, "no longer Leading: this server could not open its quorum port");
 
-    trio.serve(1, short_attempts);
-    assert_ne!(trio.leader(), 3);
+    trio.serve_with(1, short_attempts);
+    assert_ne!(trio.wait_until_all_serve(), 3);
     trio.write(3, 1);
     trio.assert_all_replicated();
 }
 
 #[test]
 fn the_only_voter_leads_without_its_quorum_port() {
-    let mut trio = ThreeServerEnsemble::new();
-    let other_program = OtherProgram::occupy(trio.ports(1)[1]);
-    trio.list_only_itself(1);
-    trio.serve(1, "standaloneEnabled=false\n");
+    let mut trio = three_servers();
+    let other_program = OtherProgram::occupy(trio.ports(1).quorum);
+    trio.configure_members(1, &[1], "standaloneEnabled=false\n");
+    trio.spawn(1);
+    trio.wait_for_mode(1, "leader");
     trio.write(1, 1);
 
     drop(other_program);
@@ -79,57 +80,57 @@ fn the_only_voter_leads_without_its_quorum_port() {
 
 #[test]
 fn one_free_election_address_suffices() {
-    let mut trio = ThreeServerEnsemble::new();
-    let _other_program = OtherProgram::occupy(trio.ports(3)[2]);
+    let mut trio = three_servers();
+    let _other_program = OtherProgram::occupy(trio.ports(3).election);
     let lines = trio.line(3, &["127.0.0.2", "127.0.0.1"]) + "multiAddress.enabled=true\n";
-    trio.spawn(3, &lines);
-    trio.serve(2, &lines);
-    assert_eq!(trio.leader(), 3);
+    trio.spawn_with(3, &lines);
+    trio.serve_with(2, &lines);
+    assert_eq!(trio.wait_until_all_serve(), 3);
 }
 
 #[test]
 fn listen_on_all_ips_accepts_any_own_address() {
-    let mut trio = ThreeServerEnsemble::new();
+    let mut trio = three_servers();
     for id in [2, 3] {
-        trio.spawn(id, &(trio.line(id, &["127.0.1.1"]) + "quorumListenOnAllIPs=true\n"));
+        trio.spawn_with(id, &(trio.line(id, &["127.0.1.1"]) + "quorumListenOnAllIPs=true\n"));
     }
-    assert_eq!(trio.leader(), 3);
+    assert_eq!(trio.wait_until_all_serve(), 3);
 }
 
 #[test]
 fn multi_address_uses_reachable_address() {
-    let mut trio = ThreeServerEnsemble::new();
+    let mut trio = three_servers();
     // No server listens on the first advertised network. Each listens on one that the others do not
     // know.
     let others = IDS.map(|id| trio.line(id, &["127.0.0.2", "127.0.0.4"])).concat();
     for id in IDS {
         let own = trio.line(id, &["127.0.0.3", "127.0.0.4"]);
-        trio.spawn(id, &format!("multiAddress.enabled=true\n{others}{own}"));
+        trio.spawn_with(id, &format!("multiAddress.enabled=true\n{others}{own}"));
     }
-    trio.write(trio.leader(), 1);
+    trio.write(trio.wait_until_all_serve(), 1);
     trio.assert_all_replicated();
 }
 
 #[test]
 fn election_port_bind_retry_zero_retries_forever() {
-    let mut trio = ThreeServerEnsemble::new();
-    let taken = TcpListener::bind(("127.0.0.1", trio.ports(2)[2])).expect("port is free");
-    trio.spawn(2, "electionPortBindRetry=0\n");
+    let mut trio = three_servers();
+    let taken = TcpListener::bind(("127.0.0.1", trio.ports(2).election)).expect("port is free");
+    trio.spawn_with(2, "electionPortBindRetry=0\n");
     // The server logs this message when it exceeds the default number of retries.
     trio.wait_for_line(2, "; retrying");
     drop(taken);
-    trio.serve(3, "");
+    trio.serve_with(3, "");
 }
 
 #[test]
 fn enforces_max_cnxns() {
-    let mut trio = ThreeServerEnsemble::new();
-    trio.spawn(3, "maxCnxns=2\nnio.sessionlessCnxnTimeout=600000\n");
-    trio.spawn(2, "");
-    let ([port, ..], [other, ..]) = (trio.ports(3), trio.ports(2));
-    wait_for(STARTUP_TIMEOUT, || mode(other)).expect("two servers should form a quorum");
+    let mut trio = three_servers();
+    trio.spawn_with(3, "maxCnxns=2\nnio.sessionlessCnxnTimeout=600000\n");
+    trio.spawn_with(2, "");
+    let port = trio.port(3);
+    wait_for(STARTUP_TIMEOUT, || trio.mode(2)).expect("two servers should form a quorum");
     let [first, _second] = [(); 2].map(|()| TcpStream::connect(("127.0.0.1", port)));
     assert_eq!(mode(port), None);
     drop(first);
-    assert_eq!(trio.leader(), 3);
+    assert_eq!(trio.wait_until_all_serve(), 3);
 }

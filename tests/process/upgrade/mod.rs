@@ -9,11 +9,10 @@ use std::path::{Path, PathBuf};
 use bytes::Bytes;
 use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::records::Stat;
+use zablab_harness::{Ensemble, Fault, Program, RawSession, zablab};
 
 use self::writer::{Writer, data_of};
-use super::live::replay::client::Client;
-use super::peers::trio::{IDS, ThreeServerEnsemble};
-use super::tools::zablab;
+use crate::peers::{IDS, three_servers};
 
 /// These make each release take snapshots and read the other's, and allow a DIFF from the log.
 const SETTINGS: &str = "snapCount=2000\nsnapshotSizeFactor=0.33\n";
@@ -24,13 +23,6 @@ const WRITES_PER_LONG_OUTAGE: usize = 200;
 
 /// The data and stat of each znode.
 type Tree = BTreeMap<String, (Option<Bytes>, Stat)>;
-
-/// How a server is taken down.
-#[derive(Clone, Copy, Debug)]
-enum Stop {
-    Clean,
-    Kill,
-}
 
 /// When the leader's turn comes. Together, both orders let each release lead the other.
 #[derive(Clone, Copy, Debug)]
@@ -44,19 +36,19 @@ enum Order {
 fn a_rolling_upgrade_and_downgrade_lose_no_write_and_no_session() {
     let previous = std::env::var_os("ZABLAB_PREVIOUS").expect("ZABLAB_PREVIOUS names a server");
     let previous = PathBuf::from(previous);
-    let mut ensemble = ThreeServerEnsemble::new();
+    let mut ensemble = three_servers();
     for id in IDS {
-        ensemble.set_binary(id, &previous);
+        ensemble.set_program(id, Program::Zablab(previous.clone()));
     }
-    ensemble.start(SETTINGS);
-    let ports = IDS.map(|id| ensemble.ports(id)[0]);
+    ensemble.start_in_order(SETTINGS);
+    let ports = IDS.map(|id| ensemble.port(id));
     let writers: Vec<Writer> = (0..2 * IDS.len()).map(|id| Writer::start(id, ports)).collect();
 
     let mut restarts = 0;
-    for stop in [Stop::Clean, Stop::Kill] {
+    for stop in [Fault::Stop, Fault::Crash] {
         for order in [Order::LeaderLast, Order::LeaderFirst] {
             for binary in [zablab(), &previous] {
-                println!("{stop:?}, {order:?}: switching to {}", binary.display());
+                println!("{stop}, {order:?}: switching to {}", binary.display());
                 roll(&mut ensemble, &writers, binary, stop, order);
                 restarts += IDS.len();
             }
@@ -64,7 +56,7 @@ fn a_rolling_upgrade_and_downgrade_lose_no_write_and_no_session() {
     }
 
     let results: Vec<_> = writers.into_iter().map(Writer::finish).collect();
-    let trees = ports.map(read_tree);
+    let trees = IDS.map(|id| read_tree(ensemble.connect(id)));
     for (id, tree) in IDS.iter().zip(&trees) {
         let differs = |path: &&String| tree.get(*path) != trees[0].get(*path);
         let difference = tree.keys().chain(trees[0].keys()).find(differs);
@@ -87,14 +79,8 @@ fn a_rolling_upgrade_and_downgrade_lose_no_write_and_no_session() {
 }
 
 /// Restarts the servers with `binary`, one at a time.
-fn roll(
-    ensemble: &mut ThreeServerEnsemble,
-    writers: &[Writer],
-    binary: &Path,
-    stop: Stop,
-    order: Order,
-) {
-    let leader = ensemble.leader();
+fn roll(ensemble: &mut Ensemble, writers: &[Writer], binary: &Path, stop: Fault, order: Order) {
+    let leader = ensemble.wait_until_all_serve();
     let mut ids = IDS;
     match order {
         Order::LeaderFirst => ids.sort_by_key(|id| *id != leader),
@@ -102,13 +88,10 @@ fn roll(
     }
     let outages = [WRITES_PER_STATE, WRITES_PER_LONG_OUTAGE, WRITES_PER_STATE];
     for (id, writes_while_down) in ids.into_iter().zip(outages) {
-        match stop {
-            Stop::Clean => ensemble.stop(id),
-            Stop::Kill => ensemble.kill(id),
-        }
+        ensemble.inject(stop, &[id]);
         wait_for_writes(writers, writes_while_down);
-        ensemble.set_binary(id, binary);
-        ensemble.serve(id, SETTINGS);
+        ensemble.set_program(id, Program::Zablab(binary.to_owned()));
+        ensemble.serve_with(id, SETTINGS);
         wait_for_writes(writers, WRITES_PER_STATE);
     }
 }
@@ -122,9 +105,8 @@ fn wait_for_writes(writers: &[Writer], count: usize) {
 }
 
 /// Reads the whole tree of one server, after a `sync`.
-fn read_tree(port: u16) -> Tree {
-    let mut client = Client::connect(port, None).expect("the server is serving");
-    let mut ask = |request| client.ask(&request).expect("a reply").expect("the request succeeds");
+fn read_tree(mut client: RawSession) -> Tree {
+    let mut ask = |request| client.execute(&request).expect("the request succeeds");
     ask(Request::Sync { path: "/".into() });
 
     let mut tree = Tree::new();

@@ -7,18 +7,17 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use bytes::Bytes;
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::SessionId;
-use zablab_core::wire::client::{CreateMode, CreateRequest, Request};
-
-use crate::ensemble::STARTUP_TIMEOUT;
-use crate::live::replay::client::{Client, create};
-use crate::tools::wait_for;
+use zablab_core::wire::client::{CreateMode, Request};
+use zablab_harness::requests::{create, create_ephemeral, new_znode};
+use zablab_harness::{
+    RawSession, STARTUP_TIMEOUT, Timeouts, finish, loopback, wait_for, wait_until,
+};
 
 /// The pause after each write, which bounds the size of the tree.
 const WRITE_PAUSE: Duration = Duration::from_millis(3);
 /// A client that gets no reply for this long tries the next server, well within its session.
-const REPLY_TIMEOUT: Duration = Duration::from_secs(3);
+const TIMEOUTS: Timeouts = Timeouts { reply: Duration::from_secs(3), ..Timeouts::DEFAULT };
 /// The interval at which a client that has finished writing keeps its session alive.
 const HEARTBEAT_INTERVAL: Duration = Duration::from_millis(500);
 
@@ -47,14 +46,12 @@ pub struct Writes {
 impl Writer {
     /// Opens a session on one of the client `ports`, and starts writing.
     pub fn start(id: usize, ports: [u16; 3]) -> Writer {
-        let mut client = Client::connect(ports[id % ports.len()], Some(REPLY_TIMEOUT))
+        let mut client = RawSession::open(loopback(ports[id % ports.len()]), TIMEOUTS)
             .expect("the server is serving");
         let parent = format!("/writer-{id}");
         let ephemeral = format!("/session-{id}");
-        for (path, mode) in [(&parent, CreateMode::Persistent), (&ephemeral, CreateMode::Ephemeral)]
-        {
-            client.ask(&create(path, mode)).expect("a reply").expect("the znode is new");
-        }
+        client.expect_success(&create(&parent));
+        client.expect_success(&create_ephemeral(&ephemeral));
 
         let progress = Arc::new(Progress::default());
         let shared = Arc::clone(&progress);
@@ -96,7 +93,7 @@ pub fn data_of(path: &str) -> Bytes {
 
 /// A session that moves to the next server when its connection fails.
 struct Connection {
-    client: Client,
+    client: RawSession,
     ports: [u16; 3],
     /// The index of the current server in `ports`, modulo their number.
     server: usize,
@@ -111,15 +108,11 @@ impl Connection {
                 break;
             }
             let path = format!("{parent}/{number}");
-            let request = Request::Create(CreateRequest {
-                path: path.as_str().into(),
-                data: Some(data_of(&path)),
-                acl: vec![world_anyone(ALL)],
-                flags: CreateMode::Persistent.to_wire(),
-            });
-            match self.client.ask(&request) {
+            let znode = new_znode(&path, Some(data_of(&path)), CreateMode::Persistent);
+            match self.client.call(&Request::Create(znode)).map(|reply| reply.result) {
                 Ok(Ok(_)) => acknowledged.push(path),
                 Ok(Err(code)) => panic!("cannot create {path}: error {code}"),
+                Err(error) if error.kind() == ErrorKind::InvalidData => panic!("{path}: {error}"),
                 // The outcome of this write is unknown.
                 Err(_) => self.reconnect(),
             }
@@ -134,9 +127,11 @@ impl Connection {
         let resumed = wait_for(STARTUP_TIMEOUT, || {
             self.server += 1;
             let port = self.ports[self.server % self.ports.len()];
-            match Client::resume(port, Some(REPLY_TIMEOUT), session) {
-                Err(error) if error.kind() == ErrorKind::NotFound => {
-                    panic!("session {} has expired", session.id)
+            match RawSession::resume(loopback(port), session, TIMEOUTS) {
+                Err(error)
+                    if matches!(error.kind(), ErrorKind::NotFound | ErrorKind::InvalidData) =>
+                {
+                    panic!("{error}")
                 }
                 outcome => outcome.ok(),
             }
@@ -145,7 +140,7 @@ impl Connection {
     }
 
     fn keep_alive(mut self) {
-        while self.client.ask(&Request::Exists { path: "/".into(), watch: false }).is_ok() {
+        while self.client.call(&Request::Exists { path: "/".into(), watch: false }).is_ok() {
             thread::sleep(HEARTBEAT_INTERVAL);
         }
     }

@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus};
 use std::time::Duration;
 
+pub(crate) use config::base_config;
 use server::Server;
 pub use server::{Exit, Program};
 

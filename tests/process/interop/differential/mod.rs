@@ -15,7 +15,6 @@ mod quotas;
 mod reaping;
 mod reconfig;
 mod sasl;
-mod session;
 mod sockets;
 mod stalled_commits;
 

@@ -8,60 +8,62 @@ use std::thread::{self, Scope};
 
 use zablab_core::types::Xid;
 use zablab_core::wire::client::{Request, encode_request};
+use zablab_harness::requests::{create, get_data, set_data};
 
 use super::cluster::{CLIENT_SERVER, Cluster, FIRST_LEADER, RUNNING};
-use super::session::{create, get_data, set_data};
 use super::sockets::Implementation;
 
 const SETTINGS: &str = "syncLimit=120";
-const TIMEOUT_MS: i32 = 600_000;
 const LARGE: usize = 1_000_000;
 
 #[test]
 fn overload_is_survived_as_on_zookeeper() {
     for program in [Implementation::Zablab, Implementation::ZooKeeper] {
         let cluster = Cluster::start(program, SETTINGS, 0);
-        let mut bystander = cluster.open_session(FIRST_LEADER, TIMEOUT_MS);
-        bystander.call(&create("/small"));
-        bystander.call(&create("/large"));
-        bystander.call(&set_data("/large", LARGE));
+        let mut bystander = cluster.open_session(FIRST_LEADER);
+        bystander.expect_success(&create("/small"));
+        bystander.expect_success(&create("/large"));
+        bystander.expect_success(&set_data("/large", LARGE));
 
         send_before_reading(&cluster);
         write_large_values_at_once(&cluster);
         use_a_flooded_server(&cluster, &get_data("/small"));
         use_a_flooded_server(&cluster, &set_data("/small", 1));
         // Any election would have closed this connection.
-        bystander.call(&get_data("/small"));
+        bystander.expect_success(&get_data("/small"));
     }
 }
 
 /// Sends more than the sockets can hold in either direction before it reads the first reply.
 fn send_before_reading(cluster: &Cluster) {
-    let mut session = cluster.open_session(CLIENT_SERVER, TIMEOUT_MS);
+    let mut session = cluster.open_session(CLIENT_SERVER);
     for request in [get_data("/large"), set_data("/large", LARGE)] {
-        (0..20).for_each(|_| session.send(&request));
+        for _ in 0..20 {
+            session.send(&request).expect("the server reads");
+        }
     }
     for xid in 1..=40 {
-        assert_eq!(session.receive(), (xid, 0));
+        let header = session.next_header().expect("the connection stays open");
+        assert_eq!((header.xid, header.err), (Xid(xid), 0));
     }
 }
 
 /// Writes more through each server than Zablab lets it have outstanding.
 fn write_large_values_at_once(cluster: &Cluster) {
     let servers = RUNNING.repeat(12);
-    let sessions: Vec<_> = servers.iter().map(|id| cluster.open_session(*id, TIMEOUT_MS)).collect();
+    let sessions: Vec<_> = servers.iter().map(|id| cluster.open_session(*id)).collect();
     thread::scope(|scope| {
         for mut session in sessions {
-            scope.spawn(move || session.call(&set_data("/large", LARGE)));
+            scope.spawn(move || session.expect_success(&set_data("/large", LARGE)));
         }
     });
 }
 
 /// Reads and writes as a quiet client, while older connections pipeline `request` without end.
 fn use_a_flooded_server(cluster: &Cluster, request: &Request) {
-    let open = || cluster.open_session(CLIENT_SERVER, TIMEOUT_MS).stream;
+    let open = || cluster.open_session(CLIENT_SERVER).stream;
     let busy: Vec<TcpStream> = (0..20).map(|_| open()).collect();
-    let mut quiet = cluster.open_session(CLIENT_SERVER, TIMEOUT_MS);
+    let mut quiet = cluster.open_session(CLIENT_SERVER);
 
     thread::scope(|scope| {
         for stream in &busy {
@@ -69,9 +71,9 @@ fn use_a_flooded_server(cluster: &Cluster, request: &Request) {
         }
         let calls = scope.spawn(|| {
             for _ in 0..3 {
-                quiet.call(&set_data("/small", 10_000));
-                quiet.call(&set_data("/small", 1));
-                quiet.call(&get_data("/small"));
+                quiet.expect_success(&set_data("/small", 10_000));
+                quiet.expect_success(&set_data("/small", 1));
+                quiet.expect_success(&get_data("/small"));
             }
         });
 

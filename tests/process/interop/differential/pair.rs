@@ -3,9 +3,9 @@
 //! The only allowed difference that can occur here is the zxid of a watch event, which is not
 //! compared.
 
-use zablab_core::tree::acl_cache::{ALL, world_anyone};
 use zablab_core::types::{Path, Xid};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
+use zablab_harness::requests::new_znode;
 use zablab_tests::workload::ClientMessage;
 use zablab_tests::workload::driver::{ClientDriver, Server, ServerMessage};
 
@@ -152,8 +152,7 @@ impl Pair {
 
 /// Returns a request that creates a znode with an open ACL.
 pub fn create_request(path: Path, mode: CreateMode, data: &str) -> CreateRequest {
-    let acl = vec![world_anyone(ALL)];
-    CreateRequest { path, data: Some(data.to_owned().into()), acl, flags: mode.to_wire() }
+    new_znode(&path, Some(data.to_owned().into()), mode)
 }
 
 /// Clears the zxids of watch events and sorts them, because a session's ephemerals are deleted in

@@ -193,10 +193,8 @@ fn offline_members(separator: &str) -> String {
 
 impl Ensembles {
     fn start() -> Ensembles {
-        let lines = "reconfigEnabled=true\n\
-            DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=";
         let clusters = [Implementation::Zablab, Implementation::ZooKeeper]
-            .map(|it| Cluster::start(it, lines, CLIENTS));
+            .map(|it| Cluster::start(it, "reconfigEnabled=true", CLIENTS));
         let members = RUNNING.map(|id| (id, true)).into();
         let epochs = [EpochNormalizer::default(), EpochNormalizer::default()];
         let versions = [[0; 2]; 2];
@@ -400,7 +398,7 @@ impl Ensembles {
         let _ = self.change(&request, from);
         let mode = if self.members.get(&free) == Some(&false) { "observer" } else { "follower" };
         for cluster in &self.clusters {
-            cluster.wait_for_mode(free, mode);
+            cluster.ensemble.wait_for_mode(free, mode);
         }
     }
 
@@ -419,7 +417,7 @@ impl Ensembles {
         // A former observer does not count toward a quorum until it is a follower.
         for cluster in &self.clusters {
             for follower in RUNNING.into_iter().filter(|id| *id != FIRST_LEADER) {
-                cluster.wait_for_mode(follower, "follower");
+                cluster.ensemble.wait_for_mode(follower, "follower");
             }
         }
     }
@@ -442,13 +440,14 @@ impl Ensembles {
         }
         let others = RUNNING.map(|id| id).into_iter().filter(|id| *id != FIRST_LEADER);
         let others: Vec<u16> = others.collect();
-        let leaders = self.clusters.each_ref().map(|cluster| cluster.wait_for_leader(&others));
+        let leaders =
+            self.clusters.each_ref().map(|cluster| cluster.ensemble.leader_among(&others));
         let mode = if observes { "observer" } else { "follower" };
         for (cluster, leader) in self.clusters.iter_mut().zip(leaders) {
             for other in others.iter().filter(|id| **id != leader) {
-                cluster.wait_for_mode(*other, "follower");
+                cluster.ensemble.wait_for_mode(*other, "follower");
             }
-            cluster.wait_for_mode(FIRST_LEADER, mode);
+            cluster.ensemble.wait_for_mode(FIRST_LEADER, mode);
             cluster.reconnect();
         }
         let auth = Some("super:admin".into());

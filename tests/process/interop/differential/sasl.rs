@@ -10,12 +10,12 @@ use zablab_core::wire::client::{
     CreateMode, OpCode, ReplyHeader, Request, Response, decode_sasl_token,
 };
 use zablab_core::wire::jute::Writer;
+use zablab_harness::TempDir;
 use zablab_tests::workload::driver::Server;
 
 use super::NO_CONTAINER_CLEANUP;
 use super::pair::{Pair, create_request};
 use super::sockets::ServerProcess;
-use crate::tools::TempDir;
 
 const JAAS: &str = "Server {\n  org.apache.zookeeper.server.auth.DigestLoginModule required\n  \
     user_bob=\"bobsecret\" user_boss=\"bosssecret\";\n};\n";

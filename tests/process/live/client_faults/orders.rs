@@ -1,14 +1,13 @@
 //! Checks, from what clients receive, that delays and lags keep ZooKeeper's ordering guarantees.
 
-use std::io::Write;
 use std::thread;
 
 use zablab_core::types::{Xid, Zxid};
-use zablab_core::wire::client::{
-    CreateMode, ReplyHeader, Request, Response, SetDataRequest, XID_EVENT, encode_request,
-};
+use zablab_core::wire::client::{Request, Response, SetDataRequest, XID_EVENT};
+use zablab_harness::RawSession;
+use zablab_harness::requests::{create, create_ephemeral};
 
-use super::{Client, Fixture, create, create_ephemeral};
+use super::Fixture;
 
 fn get(path: &str) -> Request {
     Request::GetData { path: path.into(), watch: true }
@@ -20,7 +19,7 @@ fn set(path: &str) -> Request {
 
 /// A session that uses one znode, and asserts the guarantees for each message that it receives.
 struct Observer {
-    client: Client,
+    client: RawSession,
     xid: i32,
     zxid: Zxid,
     version: i32,
@@ -28,21 +27,21 @@ struct Observer {
 }
 
 impl Observer {
-    fn new(client: Client) -> Observer {
+    fn new(client: RawSession) -> Observer {
         Observer { client, xid: 0, zxid: Zxid::ZERO, version: 0, is_watching: false }
     }
 
     /// Sends the requests at once, and returns the versions that its writes have created.
     fn pipeline(&mut self, requests: &[Request]) -> Vec<i32> {
-        for (xid, request) in (self.xid + 1..).zip(requests) {
-            self.client.stream.write_all(&encode_request(Xid(xid), request)).expect("write failed");
+        for request in requests {
+            self.client.send(request).expect("write failed");
         }
         requests.iter().filter_map(|request| self.receive_reply(request)).collect()
     }
 
     fn receive_reply(&mut self, request: &Request) -> Option<i32> {
-        let frame = self.client.read_frame().expect("the connection stays open");
-        let (header, body) = ReplyHeader::decode(frame).expect("a valid reply");
+        let reply = self.client.receive().expect("a valid reply");
+        let (header, body) = reply.expect("the connection stays open");
         if header.xid == XID_EVENT {
             assert!(self.is_watching, "a notification precedes the reply that set its watch");
             self.is_watching = false;
@@ -67,8 +66,8 @@ impl Observer {
 /// Creates a znode, and returns a session on a follower and one on the leader that watch it.
 fn observers(ensemble: &Fixture, path: &str) -> [Observer; 2] {
     let leader = usize::from(ensemble.control.leader());
-    let request = Request::Create(create(path, CreateMode::Persistent));
-    assert_eq!(ensemble.connect(leader).call(&request), Some(true));
+    let request = create(path);
+    assert_eq!(ensemble.connect(leader).succeeds(&request), Some(true));
     [leader % 3 + 1, leader].map(|server| {
         let mut observer = Observer::new(ensemble.connect(server));
         observer.pipeline(&[get(path)]);
@@ -78,9 +77,9 @@ fn observers(ensemble: &Fixture, path: &str) -> [Observer; 2] {
 
 #[test]
 fn every_delay_at_every_request_keeps_the_guarantees() {
-    let ensemble = Fixture::start("3");
+    let ensemble = Fixture::start(3, &[]);
     let [mut slow, mut fast] = observers(&ensemble, "/a");
-    let (slow_id, fast_id) = (slow.client.session, fast.client.session);
+    let (slow_id, fast_id) = (slow.client.session.id, fast.client.session.id);
     let requests = [get("/a"), set("/a"), get("/a"), set("/a"), get("/a")];
     let mut versions = Vec::new();
     for request in ["1st get", "1st set", "2nd get", "2nd set"] {
@@ -109,14 +108,14 @@ fn every_delay_at_every_request_keeps_the_guarantees() {
 
 #[test]
 fn session_survives_an_outage_that_exceeds_its_timeout() {
-    let ensemble = Fixture::start_with(&["--servers", "1", "--tick-time", "200ms"]);
+    let ensemble = Fixture::start(1, &["--tick-time", "200ms"]);
     let mut client = ensemble.connect(1);
-    assert_eq!(client.call(&create_ephemeral("/kept")), Some(true));
+    assert_eq!(client.succeeds(&create_ephemeral("/kept")), Some(true));
     ensemble.control.perform("outage at create /lost");
-    assert_eq!(client.call(&create_ephemeral("/lost")), None);
+    assert_eq!(client.succeeds(&create_ephemeral("/lost")), None);
     ensemble.control.wait_for_server(1, "/process", "down");
     ensemble.control.wait_for_server(1, "/process", "running");
     ensemble.control.perform("wait");
-    let mut client = ensemble.resume(1, client.session).expect("the session is alive");
+    let mut client = ensemble.resume(1, client.session.id).expect("the session is alive");
     assert_eq!([client.exists("/kept", false), client.exists("/lost", false)], [true, false]);
 }

@@ -3,9 +3,8 @@
 //! `ZABLAB_RECORDED_RUNS=200` sets the number of random runs, `ZABLAB_FIRST_SEED` selects other
 //! runs, and `ZABLAB_KEEP_RECORDINGS=DIR` saves their recordings.
 
-pub mod client;
-
 use std::io::ErrorKind;
+use std::net::SocketAddr;
 use std::path::Path;
 use std::process::Command;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -16,15 +15,15 @@ use serde_json::{Value, json};
 use zablab_core::prng::Prng;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::tree::Database;
-use zablab_core::wire::client::{CreateMode, Request};
+use zablab_core::wire::client::{DeleteRequest, MultiOp, Request};
+use zablab_harness::requests::{create, create_ephemeral, new_data, set_data};
+use zablab_harness::{
+    Control, Ensemble, RawSession, STARTUP_TIMEOUT, Session, Timeouts, finish, wait_for, zablab,
+};
 use zablab_sim::recorded::{StopReason, replay};
 use zablab_sim::trace::EventKind;
 
-use super::Control;
-use crate::ensemble::{Ensemble, STARTUP_TIMEOUT};
 use crate::peers::sockets::OtherProgram;
-use crate::tools::{finish, wait_for, zablab};
-use client::{Client, Session, create, random_request, set_data};
 
 /// With these settings, a few writes are enough for a snapshot or for a DIFF from the log.
 const SETTINGS: &str = "commitLogCount=5\nsnapCount=60\npreAllocSize=16\n";
@@ -52,19 +51,19 @@ impl Synchronizations {
 struct Run {
     ensemble: Ensemble,
     control: Control,
-    /// How long to wait for a reply, if faults may prevent one.
-    timeout: Option<Duration>,
+    /// The timeout for a reply is short if faults may prevent one.
+    timeouts: Timeouts,
 }
 
 impl Run {
     /// Starts servers with [`SETTINGS`]. If their number is even, the last one is an observer.
-    fn start(servers: u16, tick_time: &str, timeout: Option<Duration>) -> Run {
-        let ensemble = Ensemble::with_options(servers, &["--tick-time", tick_time]);
+    fn start(servers: u16, tick_time: &str, reply_timeout: Duration) -> Run {
+        let ensemble = Ensemble::supervised(servers, &["--tick-time", tick_time]);
         for id in ensemble.ids() {
             let path = ensemble.server_dir(id).join("zoo.cfg");
             let mut text = fs::read_to_string(&path).expect("zoo.cfg exists");
             if servers.is_multiple_of(2) {
-                let line = format!("{}:", ensemble.port(servers) + 2000);
+                let line = format!("{}:", ensemble.ports(servers).election);
                 text = text.replace(&format!("{line}participant"), &format!("{line}observer"));
             }
             fs::write(path, text + SETTINGS).expect("directory is writable");
@@ -72,7 +71,7 @@ impl Run {
         let control = ensemble.control();
         let (code, response) = control.request("POST /live/restart", "");
         assert_eq!(code, 200, "{response}");
-        Run { ensemble, control, timeout }
+        Run { ensemble, control, timeouts: Timeouts { reply: reply_timeout, ..Timeouts::DEFAULT } }
     }
 
     /// Performs an action, unless it is impossible at the moment.
@@ -89,21 +88,21 @@ impl Run {
         }
     }
 
-    fn connect_to_leader(&self) -> io::Result<(u16, Client)> {
+    fn connect_to_leader(&self) -> io::Result<(u16, RawSession)> {
         let leader = self.control.status()["leader"].as_u64().ok_or(ErrorKind::NotFound)? as u16;
-        Ok((leader, Client::connect(self.ensemble.port(leader), self.timeout)?))
+        Ok((leader, RawSession::open(self.ensemble.address(leader), self.timeouts)?))
     }
 
     /// Makes a follower miss some writes.
     fn lag(&self, writes: usize) -> io::Result<()> {
         let (_, mut client) = self.connect_to_leader()?;
-        client.call(&[set_data("/", 1)])?;
+        client.pipeline(&[set_data("/", 1)])?;
         self.attempt("wait");
         self.attempt("kill follower");
         // The log rolls only between batches.
-        (0..writes).try_for_each(|_| client.call(&[set_data("/", 2)]))?;
+        (0..writes).try_for_each(|_| client.pipeline(&[set_data("/", 2)]))?;
         self.recover();
-        client.call(&[Request::CloseSession])
+        client.pipeline(&[Request::CloseSession])
     }
 
     /// Makes the leader log a write that no follower receives, and return after the next election.
@@ -111,9 +110,9 @@ impl Run {
         let (leader, mut client) = self.connect_to_leader()?;
         self.attempt("wait");
         self.attempt("pause followers");
-        client.send(&[create("/orphan", CreateMode::Persistent)])?;
+        client.send(&create("/orphan"))?;
         let is_logged = |txn: &Value| txn["path"] == "/orphan" && txn["durable"] == true;
-        wait_for(self.timeout.unwrap_or(STARTUP_TIMEOUT), || {
+        wait_for(self.timeouts.reply, || {
             let server = self.control.server(leader);
             server["state"]["recent"].as_array()?.iter().any(is_logged).then_some(())
         });
@@ -154,7 +153,7 @@ impl Run {
         assert!(world.violations().is_empty(), "{name}: {:?}", world.violations());
         for (id, (_, node)) in self.ensemble.ids().zip(world.nodes()) {
             let database = node.process().expect("the server is running").database();
-            assert_equals_dump(database, &self.ensemble.server_dir(id).join("data"));
+            assert_equals_dump(database, &self.ensemble.data_dir(id));
         }
     }
 }
@@ -188,13 +187,13 @@ fn assert_equals_dump(database: &Database, data_dir: &Path) {
 
 #[test]
 fn every_kind_of_synchronization_replays() -> io::Result<()> {
-    let run = Run::start(3, "10s", None);
+    let run = Run::start(3, "10s", STARTUP_TIMEOUT);
     run.lag(2)?;
     run.lag(MANY_WRITES)?;
     run.lag(WRITES_FOR_SNAP)?;
     run.orphan_a_proposal()?;
     run.control.perform("isolate follower");
-    run.connect_to_leader()?.1.call(&[set_data("/", 3), Request::CloseSession])?;
+    run.connect_to_leader()?.1.pipeline(&[set_data("/", 3), Request::CloseSession])?;
     let mut counts = Synchronizations::default();
     run.check("synchronization", &mut counts);
     assert!(counts.has_every_kind(), "{counts:?}");
@@ -203,17 +202,15 @@ fn every_kind_of_synchronization_replays() -> io::Result<()> {
 
 #[test]
 fn a_winner_without_its_quorum_port_replays() {
-    let run = Run::start(3, "10s", None);
+    let run = Run::start(3, "10s", STARTUP_TIMEOUT);
     let leader = run.ensemble.leader();
     let followers: Vec<u16> = run.ensemble.ids().filter(|id| *id != leader).collect();
-    let occupy = |id: &u16| OtherProgram::occupy(run.ensemble.port(*id) + 1000);
+    let occupy = |id: &u16| OtherProgram::occupy(run.ensemble.ports(*id).quorum);
     let other_programs: Vec<OtherProgram> = followers.iter().map(occupy).collect();
     run.attempt("kill leader");
 
-    let has_given_up = |id: &&u16| {
-        let log = fs::read_to_string(run.ensemble.server_dir(**id).join("server.log"));
-        log.expect("the log exists").contains("could not open its quorum port")
-    };
+    let has_given_up =
+        |id: &&u16| run.ensemble.log(**id).contains("could not open its quorum port");
     wait_for(STARTUP_TIMEOUT, || followers.iter().find(has_given_up)).expect("a winner gives up");
     drop(other_programs);
     run.check("quorum-port", &mut Synchronizations::default());
@@ -221,11 +218,11 @@ fn a_winner_without_its_quorum_port_replays() {
 
 #[test]
 fn old_logs_are_left_out_of_a_recording() -> io::Result<()> {
-    let run = Run::start(3, "10s", None);
+    let run = Run::start(3, "10s", STARTUP_TIMEOUT);
     let (_, mut client) = run.connect_to_leader()?;
-    client.call(&[create("/large", CreateMode::Persistent)])?;
+    client.pipeline(&[create("/large")])?;
     for len in [[1_000_000; 9].as_slice(), &[1]].concat() {
-        client.call(&[set_data("/large", len)])?;
+        client.pipeline(&[set_data("/large", len)])?;
     }
     // These servers start within the recording, and then at the beginning of the next one.
     run.lag(2)?;
@@ -237,9 +234,31 @@ fn old_logs_are_left_out_of_a_recording() -> io::Result<()> {
     Ok(())
 }
 
+/// Returns a request for one of a few znodes, so that clients conflict and watches fire.
+fn random_request(prng: &mut Prng) -> Request {
+    let (path, len) = (prng.pick(&["/a", "/b", "/a/c"]), prng.index(40));
+    let delete = DeleteRequest { path: path.into(), version: -1 };
+    match prng.below(10) {
+        0 => create(path),
+        1 => create_ephemeral(path),
+        2 => Request::Delete(delete),
+        3 => Request::Multi(vec![MultiOp::SetData(new_data("/b", len)), MultiOp::Delete(delete)]),
+        4 => Request::Exists { path: path.into(), watch: true },
+        5 => Request::GetData { path: path.into(), watch: true },
+        6 => Request::GetChildren { path: "/".into(), watch: true },
+        7 => Request::Sync { path: path.into() },
+        _ => set_data(path, len),
+    }
+}
+
 /// Sends random requests to random servers while `is_active` is set, until `is_done` is set.
-fn generate_load(run: &Run, mut prng: Prng, is_active: &AtomicBool, is_done: &AtomicBool) {
-    let ports: Vec<u16> = run.ensemble.ids().map(|id| run.ensemble.port(id)).collect();
+fn generate_load(
+    addresses: &[SocketAddr],
+    timeouts: Timeouts,
+    mut prng: Prng,
+    is_active: &AtomicBool,
+    is_done: &AtomicBool,
+) {
     let (mut connection, mut session) = (None, Session::default());
     while !is_done.load(Ordering::Relaxed) {
         thread::sleep(Duration::from_millis(prng.below(60)));
@@ -247,17 +266,22 @@ fn generate_load(run: &Run, mut prng: Prng, is_active: &AtomicBool, is_done: &At
             continue;
         }
         let requests: Vec<_> = (0..=prng.below(4)).map(|_| random_request(&mut prng)).collect();
-        let reconnect = || Client::resume(prng.pick(&ports), run.timeout, session);
+        let reconnect = || RawSession::resume(prng.pick(addresses), session, timeouts);
         match connection.take().map_or_else(reconnect, Ok) {
             Ok(mut client) => {
-                let result = client.call(&requests);
+                let result = client.pipeline(&requests);
                 session = client.session;
-                connection = result.ok().map(|()| client);
+                connection = result.inspect_err(assert_no_violation).ok().map(|()| client);
             }
             Err(error) if error.kind() == ErrorKind::NotFound => session = Session::default(),
-            Err(_) => {}
+            Err(error) => assert_no_violation(&error),
         }
     }
+}
+
+/// A fault explains a timeout or a closed connection, but not an invalid reply.
+fn assert_no_violation(error: &io::Error) {
+    assert_ne!(error.kind(), ErrorKind::InvalidData, "{error}");
 }
 
 /// Injects one random fault, or several that lead to a particular synchronization.
@@ -277,10 +301,13 @@ fn inject_fault(run: &Run, prng: &mut Prng, is_active: &AtomicBool) {
             is_active.store(false, Ordering::Relaxed);
             run.recover();
             // On a busy machine a timeout may interrupt these steps, which is just another fault.
-            let _ = match choice {
+            let result = match choice {
                 10 => run.lag(prng.pick(&[2, MANY_WRITES, WRITES_FOR_SNAP])),
                 _ => run.orphan_a_proposal(),
             };
+            if let Err(error) = result {
+                assert_no_violation(&error);
+            }
             is_active.store(true, Ordering::Relaxed);
         }
     }
@@ -304,13 +331,14 @@ fn random_runs_replay() {
     for seed in first..first + runs {
         let mut prng = Prng::new(seed);
         let servers = [3, 3, 4, 5][seed as usize % 4];
-        let run = Run::start(servers, "100ms", Some(Duration::from_millis(400)));
+        let run = Run::start(servers, "100ms", Duration::from_millis(400));
+        let addresses: Vec<_> = run.ensemble.ids().map(|id| run.ensemble.address(id)).collect();
         let (is_active, is_done) = (AtomicBool::new(true), AtomicBool::new(false));
         thread::scope(|scope| {
             let _done = SetOnDrop(&is_done);
             for _ in 0..3 {
                 let prng = Prng::new(prng.next_u64());
-                scope.spawn(|| generate_load(&run, prng, &is_active, &is_done));
+                scope.spawn(|| generate_load(&addresses, run.timeouts, prng, &is_active, &is_done));
             }
             for _ in 0..8 {
                 thread::sleep(Duration::from_millis(prng.below(500)));
