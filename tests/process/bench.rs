@@ -4,7 +4,7 @@
 use std::process::{Child, Command, Stdio};
 
 use serde_json::{Value, json};
-use zablab_harness::{Ensemble, STARTUP_TIMEOUT, finish, free_ports, signal, wait_for, zablab};
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, finish, free_ports, signal, wait_until, zablab};
 
 fn start(hosts: &str, words: &str, more: &[&str]) -> Child {
     let mut bench = Command::new(zablab());
@@ -82,7 +82,7 @@ fn detects_lost_write_and_removes_only_own_znodes() {
 
     let count = || cli(&hosts, "getAllChildrenNumber /app").parse::<u32>().expect("a number");
     let bench = start(&app, "create --warmup 0 --duration 100 --rate 1000", &[]);
-    wait_for(STARTUP_TIMEOUT, || (count() > 10).then_some(())).expect("znodes should be created");
+    assert!(wait_until(STARTUP_TIMEOUT, || count() > 10), "znodes should be created");
     signal("INT", bench.id());
     assert_eq!(wait_for_report(bench, 130)["interrupted"], true);
 

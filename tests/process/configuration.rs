@@ -103,8 +103,7 @@ fn a_server_keeps_voting_while_its_new_client_port_is_in_use() {
     let line = ensemble.member(follower, "participant");
     let (peer_ports, _) = line.split_once(';').expect("the line has a client port");
     run_cli(leader, &format!("reconfig -add {peer_ports};127.0.0.1:{port}\n"));
-    let has_warned = || ensemble.log(follower).contains("; retrying").then_some(());
-    wait_for(TIMEOUT, has_warned).expect("the server reports the port");
+    ensemble.wait_for_line(follower, "; retrying");
     assert!(run_cli(leader, "create /both voted\nget /both\n").contains("voted"));
     drop(other_program);
     assert_eq!(wait_for(TIMEOUT, || mode(port)).as_deref(), Some("follower"));

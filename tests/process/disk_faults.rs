@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 
 use zablab_harness::{
     ChildProcess, Ensemble, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, finish,
-    signal, wait_for, wait_for_line, zablab,
+    signal, wait_for_line, wait_until, zablab,
 };
 
 /// Returns a launcher with these `strace` options, if `strace` works here.
@@ -62,8 +62,8 @@ fn a_log_whose_sync_failed_is_replaced_by_a_synced_copy_before_the_mark_covers_i
     let mut cli = Command::new(zablab());
     cli.args(["cli", "--server", &server.all_hosts(), "create", "/a"]);
     let client = ChildProcess::start(cli.stdout(Stdio::null()).stderr(Stdio::null()));
-    let is_down = || server.mode(1).is_none().then_some(());
-    wait_for(STARTUP_TIMEOUT, is_down).expect("a failed sync stops the server");
+    let is_down = || server.mode(1).is_none();
+    assert!(wait_until(STARTUP_TIMEOUT, is_down), "a failed sync stops the server");
     drop(client);
     server.crash(1);
 

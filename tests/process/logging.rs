@@ -1,7 +1,7 @@
 //! What a server logs about elections, refusals and delays, and that a stalled log stops nothing.
 
 use std::fs::File;
-use std::io::{Read, Write};
+use std::io::Write;
 use std::net::TcpStream;
 use std::process::{Command, Stdio};
 

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Standalone, TempDir, wait_for, zablab};
+use zablab_harness::{Standalone, TempDir, wait_for, wait_until, zablab};
 
 const TIMEOUT: Duration = Duration::from_secs(60);
 
@@ -54,8 +54,7 @@ fn purge_removes_old_files_and_keeps_recoverable_state() {
     let text = fs::read_to_string(server.config()).expect("file exists");
     fs::write(server.config(), text + "autopurge.purgeInterval=1\n").expect("file is writable");
     server.expect("restart", 0);
-    wait_for(TIMEOUT, || (files(&data, "snapshot.").len() == 3).then_some(()))
-        .expect("3 snapshots");
+    assert!(wait_until(TIMEOUT, || files(&data, "snapshot.").len() == 3), "3 snapshots");
     // Autopurge removes the logs after the snapshots; this command waits for its lock.
     assert_eq!(run("purge", &[&data], &[]).0, Some(0));
     let (code, printed) = run("dump", &[&data], &["--check"]);

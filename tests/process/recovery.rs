@@ -7,7 +7,7 @@ use std::process::Command;
 
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::types::{Epoch, Zxid};
-use zablab_harness::{STARTUP_TIMEOUT, Standalone, four_letter, signal, wait_for};
+use zablab_harness::{STARTUP_TIMEOUT, Standalone, four_letter, signal, wait_until};
 
 use crate::peers::three_servers;
 
@@ -51,12 +51,11 @@ fn kill_once_marked(server: &Standalone, data: &Path) {
         durable_zxid(data) == Some(12)
             && fs::metadata(data.join("version-2/durableZxid")).is_ok_and(is_finished)
     };
-    let marked = wait_for(STARTUP_TIMEOUT, || is_marked().then_some(()));
-    marked.expect("an idle server records the end of its log");
+    assert!(wait_until(STARTUP_TIMEOUT, is_marked), "an idle server records the end of its log");
     let pid = fs::read_to_string(data.join("zookeeper_server.pid")).expect("pid file exists");
     signal("KILL", pid.trim().parse().expect("a pid"));
-    let gone = || four_letter(server.port, "srvr").is_none().then_some(());
-    wait_for(STARTUP_TIMEOUT, gone).expect("the server exits");
+    let gone = || four_letter(server.port, "srvr").is_none();
+    assert!(wait_until(STARTUP_TIMEOUT, gone), "the server exits");
 }
 
 #[test]

@@ -1,14 +1,14 @@
 //! Tests of `zablab up --temporary` and of the command that it runs.
 
 use std::fs;
-use std::io::BufRead;
 use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 use std::os::unix::process::CommandExt;
 use std::process::{Command, Output, Stdio};
 
 use zablab_harness::{
-    STARTUP_TIMEOUT, TempDir, Up, free_ports, is_running, run_to_failure, signal, wait_for, zablab,
+    STARTUP_TIMEOUT, TempDir, Up, free_ports, is_running, run_to_failure, signal, wait_until,
+    zablab,
 };
 use zablab_sim::fault::Fault;
 use zablab_sim::recorded::{self, StopReason};
@@ -211,7 +211,7 @@ fn killing_up_leaves_no_server() {
     let (mut up, server) = start(&tmp, &script);
     signal("KILL", up.id());
     up.wait();
-    wait_for(STARTUP_TIMEOUT, || (!is_running(server)).then_some(())).expect("the server exits");
+    assert!(wait_until(STARTUP_TIMEOUT, || !is_running(server)), "the server exits");
 }
 
 /// The shell runs its trap only after its child has ended.

@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, Standalone, free_ports, root, run_to_failure, wait_for, zablab};
+use zablab_harness::{Ensemble, Standalone, free_ports, root, run_to_failure, wait_until, zablab};
 
 use super::certificates::Certificates;
 
@@ -90,6 +90,6 @@ fn renewed_certificates_are_used_without_a_restart() {
     for name in ["server.pem", "root.crt"] {
         fs::copy(new.path().join(name), old.path().join(name)).expect("directory is writable");
     }
-    wait_for(TIMEOUT, || is_served(&new).then_some(())).expect("new certificates are loaded");
+    assert!(wait_until(TIMEOUT, || is_served(&new)), "new certificates are loaded");
     assert!(!is_served(&old), "the old root CA should no longer be trusted");
 }

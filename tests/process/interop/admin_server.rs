@@ -6,7 +6,7 @@ use std::process::{ChildStdin, Command, Stdio};
 
 use serde_json::Value;
 use zablab_harness::{
-    ChildProcess, Ensemble, STARTUP_TIMEOUT, four_letter, free_ports, wait_for, zablab,
+    ChildProcess, Ensemble, STARTUP_TIMEOUT, four_letter, free_ports, wait_for, wait_until, zablab,
 };
 
 use super::commands::zookeeper;
@@ -63,8 +63,8 @@ fn client(ensemble: &Ensemble, id: u16, admin: u16) -> (ChildProcess, ChildStdin
     let mut input = input.expect("stream is piped");
     let writes = format!("set /{id} x\n").repeat(70);
     writeln!(input, "create -e /{id}\n{writes}get /zookeeper watch").expect("stdin is open");
-    let watches = || (command(admin, "wchs")["num_paths"] == 1).then_some(());
-    wait_for(STARTUP_TIMEOUT, watches).expect("the watch is set");
+    let watches = || command(admin, "wchs")["num_paths"] == 1;
+    assert!(wait_until(STARTUP_TIMEOUT, watches), "the watch is set");
     (client, input)
 }
 

@@ -5,7 +5,7 @@ use std::process::Stdio;
 use std::sync::mpsc::Receiver;
 use std::time::Duration;
 
-use zablab_harness::{ChildProcess, Ensemble, Fault, finish, spawn_line_reader};
+use zablab_harness::{ChildProcess, Ensemble, Fault, spawn_line_reader};
 
 use super::clients::kazoo;
 use super::commands;

@@ -10,7 +10,7 @@ use std::time::Duration;
 use bytes::Bytes;
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 use zablab_core::wire::election::{Notification, PeerState, Vote};
-use zablab_harness::{Fault, Ports, STARTUP_TIMEOUT, mode, read_frame, wait_for};
+use zablab_harness::{Fault, Ports, STARTUP_TIMEOUT, mode, read_frame, wait_for, wait_until};
 
 use super::mixed_ensemble::mixed;
 
@@ -49,7 +49,7 @@ fn zookeeper_elects_no_leader_while_a_worse_vote_restarts_the_resend_timer() {
     let Ports { client: client_port, quorum: quorum_port, .. } = trio.ports(2);
     let wait_until_two_leads = |leads: bool| {
         let is_so = || TcpStream::connect(("127.0.0.1", quorum_port)).is_ok() == leads;
-        wait_for(STARTUP_TIMEOUT, || is_so().then_some(())).expect("server 2 changes its role");
+        assert!(wait_until(STARTUP_TIMEOUT, is_so), "server 2 changes its role");
     };
     // Server 1 takes server 3 to round 2, elects server 2 in round 1, and crashes.
     let listener = TcpListener::bind(("127.0.0.1", trio.ports(1).election)).expect("port is free");

@@ -3,7 +3,9 @@
 use std::process::Stdio;
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, STARTUP_TIMEOUT, four_letter, spawn_line_reader, wait_for};
+use zablab_harness::{
+    Ensemble, STARTUP_TIMEOUT, four_letter, spawn_line_reader, wait_for, wait_until,
+};
 
 use super::clients::kazoo;
 use super::commands;
@@ -21,8 +23,8 @@ fn read_only_client_is_served_without_leader() {
         ensemble.crash(*id);
     }
     let hosts = ensemble.hosts([left]);
-    let is_read_only = || (four_letter(ensemble.port(left), "isro")? == "ro").then_some(());
-    wait_for(STARTUP_TIMEOUT, is_read_only).expect("server should enter read-only mode");
+    let is_read_only = || four_letter(ensemble.port(left), "isro").as_deref() == Some("ro");
+    assert!(wait_until(STARTUP_TIMEOUT, is_read_only), "server should enter read-only mode");
     let text = four_letter(ensemble.port(left), "srvr").expect("server responds");
     assert!(text.contains("\nREAD-ONLY mode; serving only read-only clients\n"), "{text}");
     assert!(text.contains("\nMode: read-only\n"), "{text}");

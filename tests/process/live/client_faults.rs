@@ -12,7 +12,7 @@ use zablab_core::types::SessionId;
 use zablab_core::wire::client::{CreateMode, MultiOp, Request, XID_EVENT};
 use zablab_harness::requests::{create, create_ephemeral, new_znode};
 use zablab_harness::{
-    Control, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, Up, wait_for, zablab,
+    Control, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, Up, wait_until, zablab,
 };
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
@@ -102,7 +102,7 @@ fn rule_spares_the_session_of_the_page() {
     let page = post("open", json!({}))["page"].take();
     let is_connected =
         || post("poll", json!({ "page": page, "from": 0 }))["state"] == "SyncConnected";
-    wait_for(STARTUP_TIMEOUT, || is_connected().then_some(())).expect("the page connects");
+    assert!(wait_until(STARTUP_TIMEOUT, is_connected), "the page connects");
     ensemble.control.perform("lose-request create /");
     let acl = "world:anyone:cdrwa";
     let create =

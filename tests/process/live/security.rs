@@ -6,7 +6,7 @@ use std::net::TcpListener;
 use std::os::unix::fs::PermissionsExt;
 
 use serde_json::json;
-use zablab_harness::{Ensemble, STARTUP_TIMEOUT, mode, wait_for};
+use zablab_harness::{Ensemble, STARTUP_TIMEOUT, mode, wait_until};
 
 #[test]
 fn routes_need_the_token_a_loopback_host_and_no_foreign_origin() {
@@ -100,8 +100,8 @@ fn files_are_private_and_harmless_once_up_has_ended() {
         }
         ensemble.serve(1);
         let pid = ensemble.pid(1);
-        let only_listens = || (count_tcp_sockets(pid) == 1).then_some(());
-        wait_for(STARTUP_TIMEOUT, only_listens).expect("only the client port is open");
+        let only_listens = || count_tcp_sockets(pid) == 1;
+        assert!(wait_until(STARTUP_TIMEOUT, only_listens), "only the client port is open");
         control.expect_fault("lose-request create /", 3, "no running `zablab up`");
         ensemble.crash(1);
     }

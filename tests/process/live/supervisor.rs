@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, is_running, mode, run_to_failure, signal, wait_for,
+    Ensemble, STARTUP_TIMEOUT, is_running, mode, run_to_failure, signal, wait_for, wait_until,
 };
 
 use super::cli;
@@ -80,7 +80,7 @@ fn paused_server_ends_with_up() {
         control.perform("pause 1");
         assert!(is_running(pid));
         signal(name, ensemble.up_pid());
-        wait_for(STARTUP_TIMEOUT, || (!is_running(pid)).then_some(())).expect("the server exits");
+        assert!(wait_until(STARTUP_TIMEOUT, || !is_running(pid)), "the server exits");
     }
 }
 
@@ -95,7 +95,7 @@ fn server_started_by_hand_continues_without_up() {
     ensemble.serve(1);
     control.perform("pause 1");
     signal("TERM", ensemble.up_pid());
-    wait_for(STARTUP_TIMEOUT, || (!is_running(ensemble.up_pid())).then_some(())).expect("up exits");
+    assert!(wait_until(STARTUP_TIMEOUT, || !is_running(ensemble.up_pid())), "up exits");
     assert_eq!(mode(ensemble.port(1)).as_deref(), Some("standalone"));
 }
 

@@ -10,9 +10,7 @@ use bytes::Bytes;
 use zablab_core::types::SessionId;
 use zablab_core::wire::client::{CreateMode, Request};
 use zablab_harness::requests::{create, create_ephemeral, new_znode};
-use zablab_harness::{
-    RawSession, STARTUP_TIMEOUT, Timeouts, finish, loopback, wait_for, wait_until,
-};
+use zablab_harness::{RawSession, STARTUP_TIMEOUT, Timeouts, loopback, wait_for, wait_until};
 
 /// The pause after each write, which bounds the size of the tree.
 const WRITE_PAUSE: Duration = Duration::from_millis(3);
@@ -72,11 +70,11 @@ impl Writer {
 
     /// Waits until `count` writes have been acknowledged.
     pub fn wait_until(&self, count: usize) {
-        wait_for(STARTUP_TIMEOUT, || {
+        let is_done = wait_until(STARTUP_TIMEOUT, || {
             assert!(!self.thread.is_finished(), "a writer has failed");
-            (self.completed() >= count).then_some(())
-        })
-        .expect("the ensemble should accept writes");
+            self.completed() >= count
+        });
+        assert!(is_done, "the ensemble should accept writes");
     }
 
     /// Stops writing. The session stays open until the servers stop.

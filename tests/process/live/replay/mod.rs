@@ -18,7 +18,8 @@ use zablab_core::tree::Database;
 use zablab_core::wire::client::{DeleteRequest, MultiOp, Request};
 use zablab_harness::requests::{create, create_ephemeral, new_data, set_data};
 use zablab_harness::{
-    Control, Ensemble, RawSession, STARTUP_TIMEOUT, Session, Timeouts, finish, wait_for, zablab,
+    Control, Ensemble, RawSession, STARTUP_TIMEOUT, Session, Timeouts, finish, wait_for,
+    wait_until, zablab,
 };
 use zablab_sim::recorded::{StopReason, replay};
 use zablab_sim::trace::EventKind;
@@ -112,9 +113,10 @@ impl Run {
         self.attempt("pause followers");
         client.send(&create("/orphan"))?;
         let is_logged = |txn: &Value| txn["path"] == "/orphan" && txn["durable"] == true;
-        wait_for(self.timeouts.reply, || {
+        // Under random faults, the leader may never log the write.
+        let _ = wait_until(self.timeouts.reply, || {
             let server = self.control.server(leader);
-            server["state"]["recent"].as_array()?.iter().any(is_logged).then_some(())
+            server["state"]["recent"].as_array().is_some_and(|txns| txns.iter().any(is_logged))
         });
         self.attempt("kill all");
         for id in self.ensemble.ids().filter(|id| *id != leader) {
