@@ -14,6 +14,7 @@ mod descriptor_limits;
 mod disk_faults;
 mod disk_space;
 mod explore;
+mod faults;
 mod hard_links;
 mod interop;
 mod live;
