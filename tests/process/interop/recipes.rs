@@ -1,16 +1,35 @@
 //! Runs unmodified third-party clients and recipes against an ensemble.
 
-use std::fmt::Write;
+use std::io::{BufReader, Write, pipe};
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use zablab_harness::{Ensemble, TempDir, finish, root};
+use zablab_harness::{ChildProcess, Ensemble, TempDir, finish, root, spawn_line_reader};
 
 use super::clients::kazoo;
 use super::commands;
 
 const TIMEOUT: Duration = Duration::from_secs(120);
+/// The input of `cli_mt`, and the lines that each causes. The program ignores commands until it is
+/// connected, and exits without waiting for replies.
+const C_DIALOGUE: [(&str, &[&str]); 12] = [
+    ("", &["Watcher SESSION_EVENT state = CONNECTED_STATE"]),
+    ("create /c\n", &["\tname = /c"]),
+    ("set /c one\n", &[]),
+    ("get /c\n", &["one"]),
+    ("set /c two\n", &["Watcher CHANGED_EVENT state = CONNECTED_STATE for path /c"]),
+    ("create +e /c/mine\n", &["\tname = /c/mine"]),
+    ("create +s /c/s-\n", &["\tname = /c/s-0000000001"]),
+    ("create +c /c/container\n", &["\tname = /c/container"]),
+    ("ls2 /c\n", &["\ts-0000000001", "\tversion=2\taversion=0"]),
+    ("sync /c\n", &[]),
+    (
+        "delete /c/mine\n",
+        &["Watcher CHILD_EVENT state = CONNECTED_STATE for path /c", "/c/mine: rc = 0"],
+    ),
+    ("get /none\n", &["/none: rc = -101"]),
+];
 
 /// Covers locks, semaphores, barriers, elections, queues, counters, parties, watches, caches,
 /// partitioners, ACLs, and pipelined reads, writes and syncs.
@@ -63,44 +82,23 @@ fn c_client_basic_operations_work() {
          apt-get install -y --no-install-recommends zookeeper-bin"
     );
     let ensemble = Ensemble::start(3);
-    let commands = [
-        "create /c",
-        "set /c one",
-        "get /c",
-        "set /c two",
-        "create +e /c/mine",
-        "create +s /c/s-",
-        "create +c /c/container",
-        "ls2 /c",
-        "sync /c",
-        "delete /c/mine",
-        "get /none",
-        "quit",
-    ];
-    // `cli_mt` ignores commands until it is connected, and exits without waiting for replies.
-    let mut script = String::from("(sleep 2");
-    for command in commands {
-        write!(script, "; echo '{command}'; sleep 0.3").expect("infallible");
+    let (reader, writer) = pipe().expect("pipe is created");
+    let mut command = Command::new(cli);
+    command.arg(ensemble.all_hosts()).stdin(Stdio::piped()).stdout(Stdio::null());
+    let (client, stdin, _) = ChildProcess::start(command.stderr(writer));
+    let mut stdin = stdin.expect("stdin is piped");
+    let lines = spawn_line_reader(BufReader::new(reader));
+
+    let mut printed: Vec<String> = Vec::new();
+    for (input, expected) in C_DIALOGUE {
+        stdin.write_all(input.as_bytes()).expect("stdin is open");
+        while !expected.iter().all(|line| printed.iter().any(|it| it.trim_end() == *line)) {
+            let line = lines.recv_timeout(TIMEOUT);
+            printed.push(line.unwrap_or_else(|_| panic!("{expected:?} not found in {printed:#?}")));
+        }
     }
-    write!(script, ") | {} {}", cli.display(), ensemble.all_hosts()).expect("infallible");
-    let mut shell = Command::new("/bin/sh");
-    shell.args(["-c", &script]);
-    let printed = finish(shell, "", TIMEOUT);
-    for expected in [
-        "Watcher SESSION_EVENT state = CONNECTED_STATE",
-        "\tname = /c",
-        "one",
-        "Watcher CHANGED_EVENT state = CONNECTED_STATE for path /c",
-        "\tversion=2\taversion=0",
-        "\tname = /c/mine",
-        "\tname = /c/s-0000000001",
-        "\tname = /c/container",
-        "\ts-0000000001",
-        "Watcher CHILD_EVENT state = CONNECTED_STATE for path /c",
-        "/c/mine: rc = 0",
-        "/none: rc = -101",
-    ] {
-        let found = printed.lines().any(|line| line.trim_end() == expected);
-        assert!(found, "{expected:?} not found in\n{printed}");
-    }
+
+    stdin.write_all(b"quit\n").expect("stdin is open");
+    drop(stdin);
+    client.finish(TIMEOUT);
 }
