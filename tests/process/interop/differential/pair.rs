@@ -3,9 +3,12 @@
 //! The only allowed difference that can occur here is the zxid of a watch event, which is not
 //! compared.
 
-use zablab_core::types::{Path, Xid};
-use zablab_core::wire::client::{CreateMode, CreateRequest, Request, Response};
+use std::time::{Duration, Instant};
+
+use zablab_core::types::Path;
+use zablab_core::wire::client::{CreateMode, CreateRequest, EventType, Request, Response};
 use zablab_harness::requests::new_znode;
+use zablab_harness::{STARTUP_TIMEOUT, wait_until};
 use zablab_tests::workload::ClientMessage;
 use zablab_tests::workload::driver::{ClientDriver, Server, ServerMessage};
 
@@ -88,45 +91,37 @@ impl Pair {
         )
     }
 
-    /// Waits until each server has sent `client` a watch event, and returns the sorted events.
+    /// Sends `request` from client 0, and returns the sorted events of `listener` up to a deletion
+    /// by a timer. That may precede or follow the next reply, so only the events are compared.
     ///
     /// # Panics
-    /// Panics if the events differ or do not arrive within several seconds.
-    pub fn wait_for_events(&mut self, client: usize) -> Vec<ServerMessage> {
-        self.send_and_wait_for_events(client, &[])
-    }
-
-    /// Sends `request` from client 0 and waits for the watch events that a timer then triggers. The
-    /// timer may fire before or after the next reply, so only the events are compared.
-    pub fn trigger_events(&mut self, request: Request, listener: usize) -> Vec<ServerMessage> {
+    /// Panics if the events differ, or a server deletes nothing, or does so within `earliest`.
+    pub fn trigger_deletion(
+        &mut self,
+        request: Request,
+        listener: usize,
+        earliest: Duration,
+    ) -> Vec<ServerMessage> {
         self.xid += 1;
         let ask = ClientMessage::Request(request);
-        self.send_and_wait_for_events(listener, &[(ask.xid(self.xid), ask)])
-    }
+        let asks = [(ask.xid(self.xid), ask)];
 
-    fn send_and_wait_for_events(
-        &mut self,
-        client: usize,
-        asks: &[(Xid, ClientMessage)],
-    ) -> Vec<ServerMessage> {
-        const PAUSE_MS: u64 = 50;
-        const PAUSES: u32 = 200;
-        let received = self.talks.each_mut().map(|talk| {
-            let mut received = talk.round(0, asks, false).swap_remove(client);
-            for _ in 0..PAUSES {
-                talk.ping_and_drain(client, &mut received);
-                if received.iter().any(|item| matches!(item, ServerMessage::Event { .. })) {
-                    break;
-                }
-                talk.server.advance_time(PAUSE_MS);
-            }
+        let mut events = Vec::new();
+        for talk in &mut self.talks {
+            let sent = Instant::now();
+            let mut received = talk.round(0, &asks, false).swap_remove(listener);
+            let has_deleted = wait_until(STARTUP_TIMEOUT, || {
+                talk.ping_and_drain(listener, &mut received);
+                !deleted(&received).is_empty()
+            });
+            assert!(has_deleted, "{} deletes nothing after {asks:?}", talk.server.name());
+            assert!(sent.elapsed() >= earliest, "{} is early after {asks:?}", talk.server.name());
+
             received.retain(|item| matches!(item, ServerMessage::Event { .. }));
-            normalize_events(received)
-        });
-        let [ours, theirs] = received;
-        assert_eq!(ours, theirs, "Zablab (left) and ZooKeeper differ");
-        assert!(!ours.is_empty(), "no watch event arrived");
-        ours
+            events.push(normalize_events(received));
+        }
+        assert_eq!(events[OURS], events[THEIRS], "Zablab (left) and ZooKeeper differ");
+        events.swap_remove(OURS)
     }
 
     /// Waits for `ms` milliseconds and asserts that no client receives a watch event.
@@ -153,6 +148,16 @@ impl Pair {
 /// Returns a request that creates a znode with an open ACL.
 pub fn create_request(path: Path, mode: CreateMode, data: &str) -> CreateRequest {
     new_znode(&path, Some(data.to_owned().into()), mode)
+}
+
+/// Returns the paths of the `NodeDeleted` events.
+pub fn deleted(messages: &[ServerMessage]) -> Vec<&str> {
+    let gone = EventType::NodeDeleted.to_wire();
+    let path = |item| match item {
+        &ServerMessage::Event { kind, ref path, .. } if kind == gone => Some(path.as_str()),
+        _ => None,
+    };
+    messages.iter().filter_map(path).collect()
 }
 
 /// Clears the zxids of watch events and sorts them, because a session's ephemerals are deleted in

@@ -1,26 +1,35 @@
 //! Compares the automatic deletion of empty containers and expired TTL znodes.
 
-use zablab_core::wire::client::{
-    CreateMode, CreateTtlRequest, DeleteRequest, EventType, Request, Response, SetDataRequest,
-};
-use zablab_tests::workload::driver::ServerMessage;
+use std::time::Duration;
 
-use super::pair::{Pair, create_request};
+use zablab_core::wire::client::{CreateMode, CreateTtlRequest, DeleteRequest, MultiOp, Request};
+use zablab_harness::requests::new_data;
+
+use super::pair::{Pair, create_request, deleted};
 
 /// The interval between two cleanup passes, in ms.
 const INTERVAL_MS: u64 = 400;
+/// The client that watches.
+const LISTENER: usize = 1;
+/// The modes of `addWatch`.
+const PERSISTENT: i32 = 0;
+const RECURSIVE: i32 = 1;
 
 #[test]
 fn container_and_ttl_cleanup_matches_zookeeper() {
     let interval = format!("znode.container.checkIntervalMs={INTERVAL_MS}");
     let mut pair = Pair::start(&[&interval], 2);
-    let path = |path: &str| path.into();
-    let exists = |pair: &mut Pair, path: &str| {
-        pair.ask(1, Request::Exists { path: path.into(), watch: true })
-    };
-    let delete = |pair: &mut Pair, path: &str| {
-        pair.trigger_events(Request::Delete(DeleteRequest { path: path.into(), version: -1 }), 1)
-    };
+    check_containers(&mut pair);
+    check_expiry(&mut pair);
+    check_children_and_changes(&mut pair);
+
+    for left in ["/", "/full", "/fresh"] {
+        let list = Request::GetChildren2 { path: left.into(), watch: false };
+        pair.ask(LISTENER, list).expect("znode exists");
+    }
+}
+
+fn check_containers(pair: &mut Pair) {
     // Containers that never had a child, still have one, will lose theirs, and are nested.
     for container in ["/fresh", "/full", "/empty", "/outer", "/outer/inner"] {
         pair.create(0, container, CreateMode::Container, "").expect("create succeeds");
@@ -29,52 +38,65 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
         pair.create(0, child, CreateMode::Persistent, "").expect("create succeeds");
     }
     for container in ["/fresh", "/full", "/empty"] {
-        exists(&mut pair, container).expect("znode exists");
+        watch_existing(pair, container);
     }
     pair.expect_no_events_for(3 * INTERVAL_MS);
-    assert_eq!(deleted(&delete(&mut pair, "/empty/child")), ["/empty"]);
-    exists(&mut pair, "/outer").expect("znode exists");
-    // The inner container is deleted first, which leaves the outer one empty.
-    assert_eq!(deleted(&delete(&mut pair, "/outer/inner/child")), ["/outer"]);
-    pair.ask(1, Request::GetChildren2 { path: path("/"), watch: false }).expect("root exists");
+    expect_deletion(pair, Request::Delete(delete("/empty/child")), "/empty", 0);
 
-    // A modification restarts the TTL, and a child prevents deletion.
-    let with_ttl = |pair: &mut Pair, at: &str, ttl_ms, mode| {
-        let create = create_request(at.into(), mode, "");
-        let made = pair.ask(0, Request::CreateTtl(CreateTtlRequest { create, ttl_ms }));
-        let Ok(Response::Create2 { path, .. }) = made else { panic!("{made:?}") };
-        path
-    };
-    let mode = CreateMode::PersistentWithTtl;
-    with_ttl(&mut pair, "/short", 300, mode);
-    exists(&mut pair, "/short").expect("znode exists");
-    assert_eq!(deleted(&pair.wait_for_events(1)), ["/short"]);
-    with_ttl(&mut pair, "/parent", 300, mode);
-    pair.create(0, "/parent/child", CreateMode::Persistent, "").expect("create succeeds");
-    exists(&mut pair, "/parent").expect("znode exists");
-    pair.expect_no_events_for(3 * INTERVAL_MS);
-    with_ttl(&mut pair, "/touched", 3000, mode);
-    exists(&mut pair, "/touched").expect("znode exists");
-    pair.expect_no_events_for(2000);
-    let set = SetDataRequest { path: path("/touched"), data: None, version: -1 };
-    pair.ask(0, Request::SetData(set)).expect("setData succeeds");
-    exists(&mut pair, "/touched").expect("TTL was restarted");
-    pair.expect_no_events_for(2000);
-    assert_eq!(deleted(&pair.wait_for_events(1)), ["/touched"]);
-    assert_eq!(deleted(&delete(&mut pair, "/parent/child")), ["/parent"]);
-    let made = with_ttl(&mut pair, "/s-", 300, CreateMode::PersistentSequentialWithTtl);
-    exists(&mut pair, &made).expect("znode exists");
-    assert_eq!(deleted(&pair.wait_for_events(1)), [&*made]);
-    for left in ["/", "/full", "/fresh"] {
-        pair.ask(1, Request::GetChildren2 { path: path(left), watch: false }).expect("exists");
-    }
+    // The inner container is deleted first, which leaves the outer one empty.
+    watch_existing(pair, "/outer");
+    expect_deletion(pair, Request::Delete(delete("/outer/inner/child")), "/outer", 0);
+    let list = Request::GetChildren2 { path: "/".into(), watch: false };
+    pair.ask(LISTENER, list).expect("root exists");
 }
 
-fn deleted(messages: &[ServerMessage]) -> Vec<&str> {
-    let gone = EventType::NodeDeleted.to_wire();
-    let path = |item| match item {
-        &ServerMessage::Event { kind, ref path, .. } if kind == gone => Some(path.as_str()),
-        _ => None,
-    };
-    messages.iter().filter_map(path).collect()
+/// The watch precedes the znodes, because they could expire before the next request.
+fn check_expiry(pair: &mut Pair) {
+    pair.create(0, "/ttl", CreateMode::Persistent, "").expect("create succeeds");
+    let watch = Request::AddWatch { path: "/ttl".into(), mode: RECURSIVE };
+    pair.ask(LISTENER, watch).expect("the watch is set");
+
+    let sequential = with_ttl("/ttl/s-", CreateMode::PersistentSequentialWithTtl, 300);
+    expect_deletion(pair, Request::CreateTtl(sequential), "/ttl/s-0000000000", 300);
+    let plain = with_ttl("/ttl/short", CreateMode::PersistentWithTtl, 300);
+    expect_deletion(pair, Request::CreateTtl(plain), "/ttl/short", 300);
+}
+
+/// A child prevents the deletion, and a change restarts the TTL.
+fn check_children_and_changes(pair: &mut Pair) {
+    let ttl_ms = 2 * INTERVAL_MS;
+    for path in ["/parent", "/touched"] {
+        let parent = with_ttl(path, CreateMode::PersistentWithTtl, ttl_ms);
+        let child = create_request(format!("{path}/child").into(), CreateMode::Persistent, "");
+        let both = Request::Multi(vec![MultiOp::CreateTtl(parent), MultiOp::Create(child)]);
+        pair.ask(0, both).expect("create succeeds");
+    }
+    watch_existing(pair, "/parent");
+    let watch = Request::AddWatch { path: "/touched".into(), mode: PERSISTENT };
+    pair.ask(LISTENER, watch).expect("the watch is set");
+    pair.expect_no_events_for(ttl_ms + 2 * INTERVAL_MS);
+
+    expect_deletion(pair, Request::Delete(delete("/parent/child")), "/parent", 0);
+    let touch =
+        vec![MultiOp::SetData(new_data("/touched", 1)), MultiOp::Delete(delete("/touched/child"))];
+    expect_deletion(pair, Request::Multi(touch), "/touched", ttl_ms);
+}
+
+/// Asserts that both servers delete `path`, at least `delay_ms` after `request`.
+#[track_caller]
+fn expect_deletion(pair: &mut Pair, request: Request, path: &str, delay_ms: u64) {
+    let events = pair.trigger_deletion(request, LISTENER, Duration::from_millis(delay_ms));
+    assert_eq!(deleted(&events), [path]);
+}
+
+fn watch_existing(pair: &mut Pair, path: &str) {
+    pair.ask(LISTENER, Request::Exists { path: path.into(), watch: true }).expect("znode exists");
+}
+
+fn with_ttl(path: &str, mode: CreateMode, ttl_ms: u64) -> CreateTtlRequest {
+    CreateTtlRequest { create: create_request(path.into(), mode, ""), ttl_ms: ttl_ms as i64 }
+}
+
+fn delete(path: &str) -> DeleteRequest {
+    DeleteRequest { path: path.into(), version: -1 }
 }
