@@ -8,9 +8,15 @@ use std::process::Command;
 /// Debian's ZooKeeper. Its manifest names the libraries that it needs, except for a logger.
 const DEBIAN_JARS: [&str; 2] =
     ["/usr/share/java/zookeeper.jar", "/usr/share/java/slf4j-simple.jar"];
-/// A JVM lives for seconds here, so its optimizing compiler costs more than it saves.
-pub const JVM_FLAGS: [&str; 3] =
-    ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData"];
+/// A JVM lives for seconds here, so its optimizing compiler costs more than it saves, and much of
+/// its time would go into verifying the bytecode of released libraries.
+pub const JVM_FLAGS: [&str; 5] = [
+    "-XX:TieredStopAtLevel=1",
+    "-XX:+UseSerialGC",
+    "-XX:-UsePerfData",
+    "-XX:+UnlockDiagnosticVMOptions",
+    "-XX:-BytecodeVerificationRemote",
+];
 /// The prefixes of the `zoo.cfg` keys that ZooKeeper knows only as system properties of that name.
 const PLAIN_PROPERTIES: [&str; 2] = ["java.security.", "znode.container."];
 /// The prefixes of the keys that ZooKeeper may use before it has read all of `zoo.cfg`.

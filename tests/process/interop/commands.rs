@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use zablab_harness::{Program, ZooKeeper, java, root};
+use zablab_harness::{JVM_FLAGS, Program, ZooKeeper, java, root};
 
 /// Returns a command that runs ZooKeeper's command-line client.
 ///
@@ -26,7 +26,9 @@ pub fn zk_cli() -> Command {
                 "Java or zkCli.sh is missing; install them with: \
                  apt-get install -y --no-install-recommends default-jre-headless zookeeper"
             );
-            Command::new(script)
+            let mut script = Command::new(script);
+            script.env("CLIENT_JVMFLAGS", JVM_FLAGS.join(" "));
+            script
         }
     };
     command.stdin(Stdio::piped());

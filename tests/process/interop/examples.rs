@@ -10,7 +10,7 @@ use std::process::Command;
 use std::time::Duration;
 
 use serde_json::{Value, json};
-use zablab_harness::{TempDir, Up, finish, root, zablab};
+use zablab_harness::{JVM_FLAGS, TempDir, Up, finish, root, zablab};
 
 use super::commands;
 
@@ -147,11 +147,13 @@ fn junit_example_fails_without_protection() {
     let java = commands::curator();
     let jars = java.get_args().last().expect("a class path").to_string_lossy();
     let class_path = format!(".:{JUNIT_JARS}:{jars}");
-    let test = ["java", "-cp", &class_path, "org.junit.runner.JUnitCore", "MemberTest"];
+    let arguments = ["-cp", &class_path, "org.junit.runner.JUnitCore", "MemberTest"];
+    let test = [&["java"][..], &JVM_FLAGS, &arguments].concat();
     let compile = |source: &str| {
         let dir = TempDir::new();
         write(&dir, "MemberTest.java", source);
         let mut javac = Command::new("javac");
+        javac.args(JVM_FLAGS.map(|flag| format!("-J{flag}")));
         javac.args(["-cp", &class_path, "MemberTest.java"]).current_dir(dir.path());
         finish(javac, "", TIMEOUT);
         dir
