@@ -192,8 +192,9 @@ fn every_kind_of_synchronization_replays() -> io::Result<()> {
     let run = Run::start(3, "10s", STARTUP_TIMEOUT);
     run.lag(2)?;
     run.lag(MANY_WRITES)?;
-    run.lag(WRITES_FOR_SNAP)?;
+    // Later, a snapshot at a random zxid could turn this TRUNC into a SNAP.
     run.orphan_a_proposal()?;
+    run.lag(WRITES_FOR_SNAP)?;
     run.control.perform("isolate follower");
     run.connect_to_leader()?.1.pipeline(&[set_data("/", 3), Request::CloseSession])?;
     let mut counts = Synchronizations::default();
