@@ -336,13 +336,13 @@ async fn open(layout: &Layout, tick_ms: u32) -> Result<Arc<Live>, Failure> {
 /// Starts all servers, and waits until they serve clients.
 async fn start_servers(live: &Live, limit: Duration) -> Result<(), Failure> {
     for server in live.servers() {
-        live.supervisor.spawn(server.id).map_err(|error| cannot_explore(error.message))?;
+        live.supervisor.spawn(server.id).map_err(cannot_explore)?;
     }
 
     let deadline = Instant::now() + limit;
     for server in live.servers() {
         let serving = live.supervisor.wait_until_serving(server.id, deadline).await;
-        serving.map_err(|error| cannot_explore(error.message))?;
+        serving.map_err(cannot_explore)?;
     }
     Ok(())
 }

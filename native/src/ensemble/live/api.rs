@@ -1,6 +1,8 @@
 //! The requests, responses and errors of the control routes.
 
 use std::convert::Infallible;
+use std::fmt;
+use std::path::{Path, PathBuf};
 
 use axum::body::Body;
 use axum::http::header::CONTENT_TYPE;
@@ -52,12 +54,19 @@ pub struct ApiError {
     pub code: &'static str,
     /// The cause, in English.
     pub message: String,
+    /// The server log that has the details.
+    log: Option<PathBuf>,
 }
 
 impl ApiError {
     /// Creates an error.
     pub fn new(status: StatusCode, code: &'static str, message: impl Into<String>) -> ApiError {
-        ApiError { status, code, message: message.into() }
+        ApiError { status, code, message: message.into(), log: None }
+    }
+
+    /// Refers to a server's log after the message.
+    pub fn with_log(self, log: &Path) -> ApiError {
+        ApiError { log: Some(log.to_owned()), ..self }
     }
 
     /// Creates the error for a malformed request.
@@ -81,9 +90,18 @@ impl ApiError {
     }
 }
 
+impl fmt::Display for ApiError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match &self.log {
+            Some(log) => write!(f, "{} (see {})", self.message, log.display()),
+            None => f.write_str(&self.message),
+        }
+    }
+}
+
 impl IntoResponse for ApiError {
     fn into_response(self) -> Response {
-        let body = json_response(&json!({ "error": self.code, "message": self.message }));
+        let body = json_response(&json!({ "error": self.code, "message": self.to_string() }));
         (self.status, body).into_response()
     }
 }

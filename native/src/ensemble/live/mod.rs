@@ -65,13 +65,6 @@ pub struct ServerSpec {
     pub log: PathBuf,
 }
 
-impl ServerSpec {
-    /// Returns the end of an error message that points to the server's log.
-    pub fn log_reference(&self) -> String {
-        format!(" (see {})", self.log.display())
-    }
-}
-
 /// The settings of one run of `up`.
 #[derive(Debug)]
 pub struct Options {

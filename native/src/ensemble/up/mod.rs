@@ -136,7 +136,7 @@ async fn supervise(
     has_page: bool,
     events: &mut mpsc::UnboundedReceiver<ProcessEvent>,
 ) -> Result<(), Failure> {
-    start_servers(args, live).await.map_err(|error| start_failure(args, live, &error))?;
+    start_servers(args, live).await.map_err(|error| start_failure(args, &error))?;
     if has_page {
         print_line(args, format_args!("live {}", live.live_url()));
     } else {
@@ -199,13 +199,8 @@ async fn report_processes(
 }
 
 /// Omits the reference to a server's log if the log is deleted before the user can read it.
-fn start_failure(args: &UpArgs, live: &Live, error: &ApiError) -> Failure {
-    if !args.temporary {
-        return Failure::general(&error.message);
-    }
-    let mut servers = live.servers().iter();
-    let shortened = servers.find_map(|server| error.message.strip_suffix(&server.log_reference()));
-    Failure::general(shortened.unwrap_or(&error.message))
+fn start_failure(args: &UpArgs, error: &ApiError) -> Failure {
+    if args.temporary { Failure::general(&error.message) } else { Failure::general(error) }
 }
 
 /// Starts the servers, waits until all of them serve clients, and prints a line for each one.

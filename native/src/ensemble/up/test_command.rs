@@ -64,7 +64,7 @@ pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Resul
         return check_outcome(args, live, status);
     };
 
-    let start = Checkpoint::take(live).await.map_err(|error| Failure::general(error.message))?;
+    let start = Checkpoint::take(live).await.map_err(Failure::general)?;
     let status = run_to_end(args, live, interrupt).await?;
     let Err(mut failure) = check_outcome(args, live, status) else { return Ok(()) };
 

@@ -126,7 +126,7 @@ impl HeldRequest {
             if rule.fault != Fault::Outage {
                 self.decide(None);
             }
-            self.live.faults().failed.push((rule, error.message));
+            self.live.faults().failed.push((rule, error.to_string()));
         }
         self.live.faults().injecting -= 1;
     }

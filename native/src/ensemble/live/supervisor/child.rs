@@ -58,6 +58,5 @@ pub fn describe_failure(server: &ServerSpec, exit: &Exit) -> String {
     let last_line = text.lines().last().unwrap_or("the log is empty");
     let id = server.id;
     let reason = exit.reason();
-    let log = server.log_reference();
-    format!("server {id} exited ({reason}): {last_line}{log}")
+    format!("server {id} exited ({reason}): {last_line}")
 }

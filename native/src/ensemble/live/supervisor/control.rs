@@ -87,13 +87,13 @@ impl Supervisor {
                 return Ok(server);
             }
             if let Some(exit) = required.iter().find_map(|id| self.exit_while_down(*id)) {
-                let reason = child::describe_failure(self.spec(exit.id), &exit);
-                return Err(ApiError::not_possible(reason));
+                let server = self.spec(exit.id);
+                let reason = child::describe_failure(server, &exit);
+                return Err(ApiError::not_possible(reason).with_log(&server.log));
             }
             if Instant::now() > deadline {
-                let log = self.spec(id).log_reference();
-                let reason = format!("timed out: server {id} is not {goal}{log}");
-                return Err(ApiError::timeout(reason));
+                let reason = format!("timed out: server {id} is not {goal}");
+                return Err(ApiError::timeout(reason).with_log(&self.spec(id).log));
             }
             sleep(POLL_INTERVAL).await;
         }
