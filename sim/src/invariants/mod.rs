@@ -115,6 +115,8 @@ impl fmt::Display for Violation {
 struct ViolationLog {
     step: u64,
     found: Vec<Violation>,
+    /// How X1 was violated. The released [`Violation`] has no field for it.
+    acceptor_fault: Option<AcceptorFault>,
     /// True in a run that began with a recording of real servers.
     is_recording: bool,
     /// True during an event of a server that is catching up on transactions from before the
@@ -282,6 +284,11 @@ impl Checker {
     /// Returns true if majorities of Paxos acceptors have accepted different values.
     pub(crate) fn has_chosen_two_values(&self) -> bool {
         self.paxos.has_chosen_two_values()
+    }
+
+    /// Returns how an acceptor has violated X1, if one has.
+    pub(crate) fn acceptor_fault(&self) -> Option<AcceptorFault> {
+        self.report.acceptor_fault
     }
 
     /// Iterates over the ballots that a majority of Paxos acceptors has accepted, oldest first.

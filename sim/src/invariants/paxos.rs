@@ -11,29 +11,21 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, WriteSeq};
 
-use super::{Invariant, Violation, ViolationLog};
-
-/// The last words of the explanations that [`AcceptorFault`] distinguishes.
-const AFTER_RESTART: &str = "after a restart";
-const WAS_DURABLE: &str = "was durable";
+use super::{Invariant, ViolationLog};
 
 /// The ways in which an acceptor can violate X1.
+#[derive(Clone, Copy, Debug)]
 pub(crate) enum AcceptorFault {
     Forgot,
     AnsweredEarly,
     BrokePromise,
 }
 
-impl AcceptorFault {
-    /// A released [`Violation`] cannot get another field, so this reads the explanations below.
-    pub(crate) fn of(violation: &Violation) -> AcceptorFault {
-        if violation.explanation.ends_with(AFTER_RESTART) {
-            AcceptorFault::Forgot
-        } else if violation.explanation.ends_with(WAS_DURABLE) {
-            AcceptorFault::AnsweredEarly
-        } else {
-            AcceptorFault::BrokePromise
-        }
+impl ViolationLog {
+    /// Records a violation of X1. As with any invariant, only the first one is kept.
+    fn acceptor_violation(&mut self, id: ServerId, fault: AcceptorFault, why: String) {
+        self.acceptor_fault.get_or_insert(fault);
+        self.violation(Invariant::X1, [id], why);
     }
 }
 
@@ -94,21 +86,21 @@ impl PaxosChecker {
         if let Some(reported) = shadow.promised.filter(|reported| state.promised < Some(*reported))
         {
             let why = format!(
-                "acceptor {id} promised {}, but recovered {} {AFTER_RESTART}",
+                "acceptor {id} promised {}, but recovered {} after a restart",
                 format_ballot(Some(reported)),
                 format_ballot(state.promised)
             );
-            report.violation(Invariant::X1, [id], why);
+            report.acceptor_violation(id, AcceptorFault::Forgot, why);
         }
 
         let accepted = state.accepted.as_ref().map(|proposal| proposal.ballot);
         if let Some(reported) = shadow.accepted.filter(|reported| accepted < Some(*reported)) {
             let why = format!(
-                "acceptor {id} reported accepting {}, but recovered {} {AFTER_RESTART}",
+                "acceptor {id} reported accepting {}, but recovered {} after a restart",
                 format_ballot(Some(reported)),
                 format_ballot(accepted)
             );
-            report.violation(Invariant::X1, [id], why);
+            report.acceptor_violation(id, AcceptorFault::Forgot, why);
         }
 
         shadow.durable = state.clone();
@@ -163,8 +155,8 @@ impl PaxosChecker {
         let shadow = self.shadows.entry(id).or_default();
         let number = format_ballot(Some(ballot));
         if shadow.durable.promised < Some(ballot) {
-            let why = format!("acceptor {id} promised {number} before the promise {WAS_DURABLE}");
-            report.violation(Invariant::X1, [id], why);
+            let why = format!("acceptor {id} promised {number} before the promise was durable");
+            report.acceptor_violation(id, AcceptorFault::AnsweredEarly, why);
         }
         shadow.promised = shadow.promised.max(Some(ballot));
     }
@@ -200,8 +192,8 @@ impl PaxosChecker {
         let number = format_ballot(Some(proposal.ballot));
         let on_disk = shadow.durable.accepted.as_ref().map(|accepted| accepted.ballot);
         if on_disk < Some(proposal.ballot) {
-            let why = format!("acceptor {id} reported accepting {number} before it {WAS_DURABLE}");
-            report.violation(Invariant::X1, [id], why);
+            let why = format!("acceptor {id} reported accepting {number} before it was durable");
+            report.acceptor_violation(id, AcceptorFault::AnsweredEarly, why);
         }
 
         if shadow.promised > Some(proposal.ballot) && shadow.accepted < Some(proposal.ballot) {
@@ -209,7 +201,7 @@ impl PaxosChecker {
                 "acceptor {id} accepted {number} after promising {}",
                 format_ballot(shadow.promised)
             );
-            report.violation(Invariant::X1, [id], why);
+            report.acceptor_violation(id, AcceptorFault::BrokePromise, why);
         }
 
         shadow.accepted = shadow.accepted.max(Some(proposal.ballot));

@@ -69,8 +69,8 @@ fn endings(scene: &StepContext<'_>, includes: &dyn Fn(Invariant) -> bool) -> Vec
     let mut ranked: Vec<(Harm, EndingFrame)> = Vec::new();
     for (index, violation) in scene.world.violations().iter().enumerate() {
         if includes(violation.invariant) {
-            let (harm, ending) =
-                describe(violation, contexts.get(index).copied().unwrap_or_default());
+            let context = contexts.get(index).copied().unwrap_or_default();
+            let (harm, ending) = describe(scene, violation, context);
             // Of equal harms, the earlier one usually causes the later one.
             let place = ranked.iter().take_while(|(other, _)| *other <= harm).count();
             ranked.insert(place, (harm, ending));
@@ -79,10 +79,14 @@ fn endings(scene: &StepContext<'_>, includes: &dyn Fn(Invariant) -> bool) -> Vec
     ranked.into_iter().map(|(_, ending)| ending).collect()
 }
 
-fn describe(violation: &Violation, context: ViolationContext) -> (Harm, EndingFrame) {
+fn describe(
+    scene: &StepContext<'_>,
+    violation: &Violation,
+    context: ViolationContext,
+) -> (Harm, EndingFrame) {
     let record = subject_of(violation);
     let zxid = record.unwrap_or_default();
-    let (harm, mechanism) = classify(violation, context, zxid);
+    let (harm, mechanism) = classify(scene, violation, context, zxid);
     let (kind, sentence) = harm.describe(zxid);
 
     let server = violation.servers.first().map(|sid| Host::Server(*sid));
@@ -107,7 +111,12 @@ fn other_server(violation: &Violation) -> Option<Host> {
 }
 
 /// Returns a violation's harm and mechanism. An invariant has several if it has several checks.
-fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Harm, S) {
+fn classify(
+    scene: &StepContext<'_>,
+    violation: &Violation,
+    context: ViolationContext,
+    zxid: Zxid,
+) -> (Harm, S) {
     use Invariant::*;
 
     let has_record = violation.record.is_some();
@@ -176,15 +185,19 @@ fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Ha
         (W3, _) => (Harm::UnreliableWatch, S::NotifiedNeedlessly),
         (W4, _) => (Harm::UnreliableWatch, S::NeverNotified),
 
-        (X1, _) => match AcceptorFault::of(violation) {
-            AcceptorFault::Forgot => (Harm::TwoValuesPossible, S::AcceptorForgot),
-            AcceptorFault::AnsweredEarly => (Harm::TwoValuesPossible, S::AcceptorAnsweredEarly),
-            AcceptorFault::BrokePromise => (Harm::TwoValuesPossible, S::AcceptorBrokePromise),
-        },
+        (X1, _) => (Harm::TwoValuesPossible, acceptor_mechanism(scene)),
         (X2, _) => (Harm::TwoValuesPossible, S::ProposedOtherValue),
         (X3, _) => (Harm::TwoValues, S::SecondValueChosen),
         (X4, _) => (Harm::TwoValuesPossible, S::NumberReused),
         (X5, _) => (Harm::UnchosenRead, S::ReadWithoutMajority),
+    }
+}
+
+fn acceptor_mechanism(scene: &StepContext<'_>) -> S {
+    match scene.world.checker().acceptor_fault() {
+        Some(AcceptorFault::Forgot) => S::AcceptorForgot,
+        Some(AcceptorFault::AnsweredEarly) => S::AcceptorAnsweredEarly,
+        Some(AcceptorFault::BrokePromise) | None => S::AcceptorBrokePromise,
     }
 }
 
