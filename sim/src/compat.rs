@@ -16,6 +16,7 @@ mod reconnect_traits;
 pub(crate) mod request;
 #[cfg(test)]
 mod tests;
+mod unknown_names;
 
 use crate::bugs::{Bug, BugSet};
 use crate::client::{Call, Client};

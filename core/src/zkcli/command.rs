@@ -90,7 +90,7 @@ impl Command {
         };
         let all = all();
         let spec = all.iter().find(|spec| spec.name == deprecated::current_name(name));
-        let unknown = || CliError::Usage(format!("Command not found {name}"));
+        let unknown = || CliError::unknown_command(name);
         let spec = spec.ok_or_else(unknown)?;
 
         let mut arguments = parse_arguments(rest, spec.flags).map_err(CliError::Usage)?;

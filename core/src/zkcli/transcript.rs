@@ -147,9 +147,7 @@ fn hint_for(error: &CliError, replaces_sessions: bool) -> Option<ConsoleHint> {
             ErrorCode::ReconfigDisabled => Some(ConsoleHint::ReconfigDisabled),
             _ => None,
         },
-        CliError::Usage(message) if message.starts_with("Command not found") => {
-            Some(ConsoleHint::UnknownCommand)
-        }
+        CliError::Usage(_) if error.is_unknown_command() => Some(ConsoleHint::UnknownCommand),
         CliError::Usage(_) | CliError::Failed(_) => None,
     }
 }

@@ -238,11 +238,12 @@ fn run_error(
     source: &str,
 ) -> Diagnostic {
     let missing_server = match failure {
-        Failure::Unknown { name } => name.strip_prefix("server ").and_then(|sid| sid.parse().ok()),
-        Failure::Start(InitialStateError::NoServer { server }) => u32::try_from(server.0).ok(),
-        _ => None,
+        Failure::Start(InitialStateError::NoServer { server }) => Some(*server),
+        _ => failure.as_unknown_server(),
     };
-    if let Some(sid) = missing_server {
+    if let Some(server) = missing_server
+        && let Ok(sid) = u32::try_from(server.0)
+    {
         let can_add = setup.kind == SetupKind::Ensemble && (1..=SERVERS_MAX).contains(&sid);
         let at = split_comment(source).0.rfind(&sid.to_string()).unwrap_or(0);
         return Diagnostic {
@@ -266,8 +267,8 @@ fn run_error(
         Failure::Start(InitialStateError::NoSite { name }) => {
             IssueCode::NoSite.with(&[("name", name)])
         }
-        Failure::Unknown { name } if let Some(site) = name.strip_prefix("site ") => {
-            IssueCode::NoSite.with(&[("name", &site.trim_matches('"'))])
+        Failure::Unknown { .. } if let Some(site) = failure.as_unknown_site() => {
+            IssueCode::NoSite.with(&[("name", &site)])
         }
         Failure::Start(InitialStateError::NoBug { name }) => {
             IssueCode::NoBug.with(&[("name", name)])

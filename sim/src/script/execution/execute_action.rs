@@ -231,7 +231,7 @@ impl Executor<'_> {
         if let ServerSelector::Site(name) = at
             && !self.target.world().config().sites.contains(&name.0)
         {
-            return Err(Failure::Unknown { name: format!("site {name}") });
+            return Err(Failure::unknown_site(name));
         }
         let servers = resolve_server_set(self.target.world(), at);
         self.check_servers(&servers).map(|()| servers)
@@ -240,7 +240,7 @@ impl Executor<'_> {
     /// Checks that all of `servers` exist.
     fn check_servers(&self, servers: &[ServerId]) -> Result<(), Failure> {
         match servers.iter().find(|sid| self.target.world().node(**sid).is_none()) {
-            Some(sid) => Err(Failure::Unknown { name: format!("server {sid}") }),
+            Some(sid) => Err(Failure::unknown_server(*sid)),
             None => Ok(()),
         }
     }
