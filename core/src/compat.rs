@@ -3,6 +3,7 @@
 
 pub(crate) mod bug_switches;
 mod removed;
+mod stored_messages;
 mod unknown_command;
 
 use crate::client::{CallError, CallId, Chroot, Session};

@@ -11,6 +11,7 @@ use crate::config::{Config, HostPort, Membership, Whitelist};
 use crate::injected_bugs::{ActiveBugs, Bug, Bugs, InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
+use crate::reason::Reason;
 use crate::request::clients::Refusal;
 use crate::server::Server;
 use crate::server::history::History;
@@ -164,6 +165,17 @@ impl Endpoint {
         self.server.clients.take_refusals()
     }
 
+    /// Returns the code of an [`Event::ClientRefused`] of the last input, if it has one.
+    /// `event_index` is the event's position in [`Output::events`].
+    pub fn refusal_reason(&self, event_index: usize) -> Option<Reason> {
+        self.server.clients.refusal_reasons.get(event_index)
+    }
+
+    /// Returns the code of this server's [`Event::Halted`]. A violated invariant has none.
+    pub fn halt_reason(&self) -> Option<Reason> {
+        self.peer.halt_reason
+    }
+
     /// Returns the connected learners, if this server is the leader.
     pub fn learners(&self) -> Vec<LearnerView> {
         self.peer.learners()
@@ -272,6 +284,7 @@ impl Process for Endpoint {
         let mut resumed = seen;
         let Endpoint { server, peer, streams } = self;
         let ctx = &mut server.context(now, out);
+        ctx.clients.refusal_reasons.clear();
 
         // A server that was paused must leave its role before it handles anything.
         peer.detect_pause(ctx);

@@ -1,11 +1,12 @@
 //! Codes for the reasons that the lab explains, and their English messages.
 //!
-//! Events carry a message for the log. Everything that depends on its meaning uses the code, which
-//! [`Reason::of`] recovers from the same template that built the message. A message can therefore
-//! be reworded here alone, as long as its values keep their order.
+//! An event has only the message, which is for the log. Code that depends on its meaning gets the
+//! code from the source of the message: the `Endpoint` for a refusal or a halt, and the
+//! `RecoverySummary` for a damaged file.
+//!
+//! A message can be reworded here, as long as its values keep their order.
 
 use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use core::fmt::Display;
 
 /// Defines [`Reason`] from each code and its message. `{}` stands for a value.
@@ -19,7 +20,7 @@ macro_rules! reasons {
         }
 
         impl Reason {
-            /// Every reason, in the order in which messages are matched.
+            /// Every reason.
             pub const ALL: &[Reason] = &[$(Reason::$code),*];
 
             /// Returns the name of the code, such as `NoLeader`.
@@ -27,7 +28,7 @@ macro_rules! reasons {
                 match self { $(Reason::$code => stringify!($code),)* }
             }
 
-            fn template(self) -> &'static str {
+            pub(crate) fn template(self) -> &'static str {
                 match self { $(Reason::$code => $template,)* }
             }
         }
@@ -51,7 +52,7 @@ reasons! {
     DiskFull = "no space left on the disk",
     SyncFailed = "the sync failed",
     OutOfOrder = "cannot append transaction {}: its zxid does not come after {}",
-    // This message quotes a client, so it is matched before the others that start with a value.
+    // A failed login, whose message quotes the client.
     LoginFailed = "{} from {} failed: {}",
     // Recovery.
     EmptyDisk = "no data found; starting with an empty database",
@@ -66,64 +67,5 @@ impl Reason {
         let mut parts = self.template().split("{}");
         let first = parts.next().unwrap_or_default().to_string();
         parts.zip(values).fold(first, |text, (part, value)| text + &value.to_string() + part)
-    }
-
-    /// Returns the code and the values of a message, or `None` if it has no code.
-    pub fn parse(message: &str) -> Option<(Reason, Vec<&str>)> {
-        Reason::ALL.iter().find_map(|reason| Some((*reason, reason.values(message)?)))
-    }
-
-    /// Returns the code of a message. If the message ends in a cause with a code, returns that.
-    pub fn of(message: &str) -> Option<Reason> {
-        let (reason, values) = Reason::parse(message)?;
-        if reason == Reason::LoginFailed {
-            return Some(reason);
-        }
-        let cause = values.last().and_then(|cause| Reason::of(cause));
-        Some(cause.unwrap_or(reason))
-    }
-
-    fn values(self, message: &str) -> Option<Vec<&str>> {
-        let mut parts = self.template().split("{}");
-        let mut rest = message.strip_prefix(parts.next()?)?;
-        let mut values = Vec::new();
-        for part in parts {
-            let (value, after) = if part.is_empty() { (rest, "") } else { rest.split_once(part)? };
-            values.push(value);
-            rest = after;
-        }
-        if rest.is_empty() { Some(values) } else { None }
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_message_gives_back_its_code_and_values() {
-        for reason in Reason::ALL {
-            let message = reason.message(&[&"log.1", &7, &"x y"]);
-            let values = ["log.1", "7", "x y"][..reason.template().matches("{}").count()].to_vec();
-            assert_eq!(Reason::parse(&message), Some((*reason, values)));
-        }
-    }
-
-    #[test]
-    fn a_nested_cause_is_the_reason() {
-        let failed = |cause: &str| Reason::of(&Reason::WriteFailed.message(&[&3, &cause]));
-        assert_eq!(failed(&Reason::DiskFull.message(&[])), Some(Reason::DiskFull));
-        assert_eq!(failed("permission denied"), Some(Reason::WriteFailed));
-        assert_eq!(Reason::of("permission denied"), None);
-    }
-
-    #[test]
-    fn text_from_a_client_does_not_change_the_reason() {
-        for other in Reason::ALL {
-            let text = other.message(&[&1, &2, &3]);
-            let what = alloc::format!("scheme {text}");
-            let message = Reason::LoginFailed.message(&[&what, &"127.0.0.1:9", &text]);
-            assert_eq!(Reason::of(&message), Some(Reason::LoginFailed), "{message}");
-        }
     }
 }

@@ -220,13 +220,14 @@ impl Streams {
             }
             Decoded::TooLong(error) => {
                 let FrameError::BadLength { length, max } = error;
-                let why = if self.unidentified.contains(&conn) {
-                    format!("{error} (until a session is established)")
-                } else {
-                    Reason::RequestTooLarge.message(&[&length, &max])
-                };
                 ctx.clients.record_refusal(conn, RefusalCause::FrameLength { length, max });
-                ctx.milestone(Event::ClientRefused { conn, why });
+                if self.unidentified.contains(&conn) {
+                    let why = format!("{error} (until a session is established)");
+                    ctx.milestone(Event::ClientRefused { conn, why });
+                } else {
+                    let reason = Reason::RequestTooLarge;
+                    ctx.clients.emit_refusal(conn, reason, &[&length, &max], ctx.out);
+                }
                 self.disconnect(peer, ctx, conn);
                 return false;
             }

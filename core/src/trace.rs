@@ -7,7 +7,6 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use crate::paxos::{Ballot, Proposal, Value};
-use crate::reason;
 use crate::tree::QuotaViolation;
 use crate::types::{
     ConnId, ElectionEpoch, Epoch, Path, ServerId, SessionId, Tag, WriteSeq, Xid, Zxid,
@@ -316,20 +315,4 @@ pub enum SyncMode {
     Trunc,
     /// The learner receives a full snapshot.
     Snap,
-}
-
-impl Event {
-    /// Returns whether this event reports a failed client login.
-    pub fn is_failed_login(&self) -> bool {
-        matches!(self, Event::ClientRefused { .. })
-            && self.reason() == Some(reason::Reason::LoginFailed)
-    }
-
-    /// Returns the code of the reason for a refusal or a halt, if it has one.
-    pub fn reason(&self) -> Option<reason::Reason> {
-        match self {
-            Event::ClientRefused { why, .. } | Event::Halted { why } => reason::Reason::of(why),
-            _ => None,
-        }
-    }
 }

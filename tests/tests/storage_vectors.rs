@@ -445,8 +445,8 @@ fn skips_corrupt_snapshot_covered_by_log() {
     let recovered = data_dir.recover().unwrap().recovered;
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
-    let (reason, values) = Reason::parse(&recovered.notes[0]).unwrap();
-    assert_eq!((reason, values[0]), (Reason::SnapshotSkipped, "snapshot.1c"));
+    let skipped = Reason::SnapshotSkipped.message(&[&"snapshot.1c", &""]);
+    assert!(recovered.notes[0].starts_with(&skipped), "{:?}", recovered.notes);
 }
 
 #[test]

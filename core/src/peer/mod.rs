@@ -23,6 +23,7 @@ mod read_only;
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::string::String;
+use core::fmt::Display;
 
 use self::disk_timeout::DiskWaits;
 use self::election_port::ElectionTransport;
@@ -58,6 +59,8 @@ pub struct Peer {
     last_input_at: MonoTime,
     /// How long this server has been waiting for its disk.
     disk_waits: DiskWaits,
+    /// Why this server has halted, if the reason has a code.
+    pub(crate) halt_reason: Option<Reason>,
 }
 
 /// The server's current role and its state.
@@ -95,6 +98,7 @@ impl Peer {
             queued_votes: VecDeque::new(),
             last_input_at: MonoTime(0),
             disk_waits: DiskWaits::default(),
+            halt_reason: None,
         }
     }
 
@@ -126,6 +130,12 @@ impl Peer {
         ctx.push(Effect::Halt { why });
     }
 
+    /// Halts for a reason that has a code. `values` complete its message.
+    fn halt_for(&mut self, ctx: &mut Context, reason: Reason, values: &[&dyn Display]) {
+        self.halt_reason = Some(reason);
+        self.halt(ctx, reason.message(values));
+    }
+
     /// Leaves the current role if `outcome` is an error.
     fn leave_on_error(&mut self, ctx: &mut Context, outcome: Result<(), RoleExitReason>) {
         if let Err(why) = outcome {
@@ -151,10 +161,7 @@ impl Peer {
             RoleState::Leading(leader) => leader.stop(ctx),
             RoleState::Learning(learner) => learner.stop(ctx),
             // A standalone server ends its role only when it has used every zxid.
-            RoleState::Standalone(_) => {
-                let why = Reason::CounterExhausted.message(&[]);
-                return self.halt(ctx, why);
-            }
+            RoleState::Standalone(_) => return self.halt_for(ctx, Reason::CounterExhausted, &[]),
             RoleState::Settling { .. } | RoleState::Looking(_) | RoleState::Halted => {}
         }
 
@@ -281,7 +288,7 @@ impl Peer {
 
     /// Halts after a failed write, because the state of the disk is unknown.
     pub fn on_persist_failed(&mut self, ctx: &mut Context, ticket: WriteSeq, error: &str) {
-        self.halt(ctx, Reason::WriteFailed.message(&[&ticket, &error]));
+        self.halt_for(ctx, Reason::WriteFailed, &[&ticket, &error]);
     }
 
     /// Handles a completed reload, which also marks all earlier writes as durable.

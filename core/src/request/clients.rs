@@ -31,7 +31,7 @@ use core::iter;
 use self::abandoned::AbandonedRequests;
 use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
-use self::handshake::refuse;
+use self::refusals::RefusalReasons;
 pub use self::refusals::{Refusal, RefusalCause};
 use self::turns::Turns;
 use crate::config::{AuthConfig, Config, FeatureFlags, Membership, Revision, SessionConfig};
@@ -135,6 +135,7 @@ pub struct Clients {
     last_session: Option<SessionId>,
     /// The refusals that the driver has not taken yet, or `None` if it does not take them.
     refusals: Option<Vec<Refusal>>,
+    pub(crate) refusal_reasons: RefusalReasons,
     #[cfg(feature = "audit")]
     pub(crate) audit: super::audit::Audit,
 }
@@ -261,6 +262,7 @@ impl Clients {
             awaits_leader: false,
             last_session: None,
             refusals: None,
+            refusal_reasons: RefusalReasons::default(),
             #[cfg(feature = "audit")]
             audit: super::audit::Audit::default(),
         }
@@ -328,7 +330,7 @@ impl Clients {
         let same = self.by_address.get(address).copied().unwrap_or(0);
         if self.max_per_address > 0 && same >= self.max_per_address {
             self.record_refusal(conn, RefusalCause::TooManyConnections);
-            refuse(conn, Reason::TooManyConnections, out);
+            self.refuse(conn, Reason::TooManyConnections, out);
             return;
         }
         self.by_address.insert(address.into(), same + 1);

@@ -63,7 +63,7 @@ pub struct VerifiedRecovery {
     pub unconfirmed_from: Option<(Zxid, u64)>,
 }
 
-/// The findings of recovery that affect a running server.
+/// The findings of recovery, for the server and its driver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
 #[non_exhaustive]
 pub struct RecoverySummary {
@@ -72,6 +72,9 @@ pub struct RecoverySummary {
     pub discarded: Option<HistoryMark>,
     /// The number and total size of the transactions since the last snapshot.
     pub(crate) replayed: (u64, u64),
+    /// The first damage that recovery tolerated: a skipped snapshot, a torn record or a wrong
+    /// digest, in that order.
+    pub first_damage: Option<Reason>,
 }
 
 /// Recovers the server's state from disk. `files` must list both data directories; unrecognized
@@ -183,7 +186,11 @@ fn recover_with(
     Ok(VerifiedRecovery {
         recovery: Recovery { recovered, files, repairs },
         warnings: loaded.warnings,
-        summary: RecoverySummary { replayed: loaded.replayed, ..RecoverySummary::default() },
+        summary: RecoverySummary {
+            replayed: loaded.replayed,
+            first_damage: loaded.first_damage,
+            ..RecoverySummary::default()
+        },
         unconfirmed_log: if was_interrupted { None } else { loaded.unconfirmed_log },
         unconfirmed_from: if was_interrupted { None } else { loaded.last_batch.start() },
     })

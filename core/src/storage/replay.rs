@@ -31,6 +31,8 @@ pub(super) struct ReplayResult {
     /// The most recently replayed transactions.
     pub(super) recent: CommittedLog,
     pub(super) notes: Vec<String>,
+    /// See [`super::RecoverySummary::first_damage`].
+    pub(super) first_damage: Option<Reason>,
     /// The lengths to truncate logs to, which remove torn tails and records past the limit.
     pub(super) truncations: Vec<(FileId, u64)>,
     /// See [`super::VerifiedRecovery::unconfirmed_log`].
@@ -135,6 +137,7 @@ impl Replay {
                 database,
                 recent: CommittedLog::new(COMMITTED_LOG_LEN),
                 notes,
+                first_damage: None,
                 truncations: Vec::new(),
                 unconfirmed_log: None,
                 last_batch: LastBatch::default(),
@@ -153,6 +156,7 @@ impl Replay {
     ) -> Result<Replay, RecoverError> {
         let mut corrupt_snapshots = Vec::new();
         let mut notes = Vec::new();
+        let mut first_damage = None;
         for (base, file) in listing.snapshots.iter().rev().filter(|(zxid, _)| limit.includes(*zxid))
         {
             match snapshot::decode_file(|at, len| read(file, at, len)) {
@@ -161,10 +165,12 @@ impl Replay {
                     corrupt_snapshots.retain(|(zxid, _, _)| zxid > base);
                     let mut replay =
                         Replay { limit, corrupt_snapshots, ..Replay::new(state, digest, notes) };
+                    replay.loaded.first_damage = first_damage;
                     replay.loaded.files_read.push(file.clone());
                     return Ok(replay);
                 }
                 Err(error) => {
+                    first_damage = Some(Reason::SnapshotSkipped);
                     notes.push(Reason::SnapshotSkipped.message(&[file, &error]));
                     corrupt_snapshots.push((*base, file.clone(), error));
                 }
@@ -392,6 +398,7 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
+        self.loaded.first_damage.get_or_insert(Reason::TornRecord);
         self.loaded.notes.push(Reason::TornRecord.message(&[file, &damage, &end]));
     }
 
@@ -476,6 +483,7 @@ impl Replay {
 
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
         if let Some(since) = digests.first_mismatch() {
+            loaded.first_damage.get_or_insert(Reason::DigestMismatch);
             loaded.notes.push(Reason::DigestMismatch.message(&[&last]));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \

@@ -1,6 +1,7 @@
 //! Authentication fails closed, and every failure is reported with the client and the reason.
 
 use zablab_core::config::ServerConfig;
+use zablab_core::reason::Reason;
 use zablab_core::trace::Event;
 
 use super::*;
@@ -167,12 +168,14 @@ fn a_wrong_session_password_is_a_failed_login_and_other_refusals_are_not() {
         let input = Input::Bytes { conn: CLIENT, chunk: request.encode() };
         server.endpoint.handle(server.now, input, &mut out);
         assert!(is_disconnected(&out.effects, CLIENT));
-        out.events
+        (out.events, server.endpoint.refusal_reason(0))
     };
     let wrong = connect_request(SessionId(7), Some(Bytes::from_static(&[1; 16])));
-    let events = refusals(wrong.clone());
+    let (events, reason) = refusals(wrong.clone());
     let why = String::from("resuming session 0x7 from 10.0.0.5:41234 failed: wrong password");
     assert_eq!(events, [Event::ClientRefused { conn: CLIENT, why }]);
-    assert!(events[0].is_failed_login());
-    assert!(!refusals(ConnectRequest { last_zxid_seen: Zxid(9), ..wrong })[0].is_failed_login());
+    assert_eq!(reason, Some(Reason::LoginFailed));
+
+    let (_, reason) = refusals(ConnectRequest { last_zxid_seen: Zxid(9), ..wrong });
+    assert_eq!(reason, Some(Reason::ClientAhead));
 }

@@ -19,7 +19,7 @@ use zablab_core::process::{Input, Process};
 use zablab_core::trace::{Event, Role, RoleExitReason};
 use zablab_core::types::{MonoTime, ServerId};
 
-pub use self::clients::{log_refusal, log_slow_reader};
+pub use self::clients::{log_failed_login, log_refusal, log_slow_reader};
 pub use self::delays::OwnDelays;
 use self::election::{ElectionLog, Line};
 use self::peers::PeerContext;
@@ -229,10 +229,6 @@ fn log_event(event: &Event) {
         ),
         Event::LeaderDesignated { leader } => {
             info!("designated server {leader} as the next leader")
-        }
-        // Other refusals go through `log_refusal`, so they cannot use up this line's rate limit.
-        Event::ClientRefused { conn, why } if event.is_failed_login() => {
-            warn!("refused client connection {conn}: {why}");
         }
         Event::ReadOnlyBegan => warn!("no leader: serving reads to read-only clients"),
         Event::ReadOnlyEnded => info!("leaving read-only mode and disconnecting its clients"),

@@ -155,7 +155,7 @@ impl TraceHash {
     #[cold]
     fn add_converted(&mut self, mut event: TraceEvent) {
         if self.hashes_codes {
-            event.what.replace_messages(|it| Reason::of(it).map_or("", Reason::name).to_owned());
+            event.what.replace_messages(hashed_code);
         } else {
             self.depends_on_wording |= !legacy::messages::restore_event(&mut event.what);
         }
@@ -180,6 +180,12 @@ impl TraceHash {
     pub fn value(&self) -> u64 {
         self.state.finish()
     }
+}
+
+/// Returns what is hashed in place of a message. A decoded trace must have the same hash as its
+/// run, so this depends only on the stored text.
+fn hashed_code(message: &str) -> String {
+    legacy::messages::stored_reason(message).map_or("", Reason::name).to_owned()
 }
 
 /// An error from parsing the name of a host or half-connection.

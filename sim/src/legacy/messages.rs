@@ -1,4 +1,4 @@
-//! Restores the released wordings of the messages in trace events.
+//! Reads the messages in stored trace events, and restores their released wordings.
 //!
 //! Messages have had three wordings: the first, the second (release c064ce7c) and the current one.
 //! The hashes of runs before protocol revision 3 cover the first, and old scripts may quote the
@@ -15,6 +15,12 @@ use zablab_core::reason::Reason;
 use zablab_core::trace::{Event, Phase, Role, RoleExitReason};
 
 use crate::trace::EventKind;
+
+/// Returns the code of a message in a trace or a recording, whose formats have only the text.
+#[expect(deprecated, reason = "this reads stored messages")]
+pub(crate) fn stored_reason(message: &str) -> Option<Reason> {
+    Reason::of(message)
+}
 
 /// Converts an event to the form in which revisions 1 and 2 hash it. Returns whether the result is
 /// exact, which means that it does not depend on the current wording.
@@ -57,6 +63,7 @@ struct SecondWording {
     is_exact: bool,
 }
 
+#[expect(deprecated, reason = "this reads stored messages")]
 fn second_wording(message: &str) -> SecondWording {
     if let Some((reason, values)) = Reason::parse(message)
         && let Some(template) = wordings::second_template(reason)

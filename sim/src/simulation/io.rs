@@ -13,6 +13,7 @@ use std::hash::{Hash, Hasher};
 use zablab_core::config::{ConfigError, Ensemble, FilesConfig, Membership, Revision, dynamic};
 use zablab_core::injected_bugs::Bug;
 use zablab_core::limits::LOG_PREALLOCATE;
+use zablab_core::reason::Reason;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::mark::DURABLE_ZXID;
 use zablab_core::storage::txnlog::Damage;
@@ -131,6 +132,16 @@ pub(crate) struct RejectedWrite {
     pub(crate) ticket: WriteSeq,
     /// The reason for the rejection.
     pub(crate) why: WriteError,
+}
+
+impl RejectedWrite {
+    /// Returns the code of the error, if it has one.
+    pub(crate) fn reason(&self) -> Option<Reason> {
+        match self.why {
+            WriteError::OutOfOrder { .. } => Some(Reason::OutOfOrder),
+            _ => None,
+        }
+    }
 }
 
 impl IoQueue {
@@ -545,6 +556,14 @@ pub enum UnusableDisk {
 }
 
 impl UnusableDisk {
+    /// Returns the code of the error, if it has one.
+    pub(crate) fn reason(&self) -> Option<Reason> {
+        match self {
+            UnusableDisk::Recover(_) => None,
+            UnusableDisk::Full(_) => Some(Reason::DiskFull),
+        }
+    }
+
     /// Returns true if a log record has a wrong checksum.
     pub(crate) fn is_wrong_checksum(&self) -> bool {
         matches!(self, UnusableDisk::Recover(RecoverError::CorruptLog { corrupt, .. })

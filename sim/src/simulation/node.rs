@@ -4,6 +4,7 @@ use zablab_core::config::{Config, Membership};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::Paxos;
 use zablab_core::process::PortKind;
+use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{ConnId, MonoTime, ServerId};
 
@@ -30,6 +31,8 @@ pub struct Node {
     pub(crate) sync_us: u64,
     /// True if the next sync fails.
     pub(crate) sync_fails: bool,
+    /// The code of the last disk error that was reported to the process, if it has one.
+    pub(crate) disk_error: Option<Reason>,
     /// True if the disk has lost sectors of a write since the last start.
     pub(crate) has_lost_sectors: bool,
     /// True while reads of the transaction log are stalled.
@@ -105,6 +108,7 @@ impl Node {
             disk,
             sync_us: given.timing.sync_us,
             sync_fails: false,
+            disk_error: None,
             has_lost_sectors: false,
             holds_reads: false,
             backup: None,
@@ -119,6 +123,20 @@ impl Node {
     /// Returns the membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub fn membership(&self) -> &Membership {
         &self.membership
+    }
+
+    /// Returns why a process that has asked to halt did so. After a failed write, this is the
+    /// disk's error, of which the process knows only the text.
+    pub(crate) fn halt_reason(&self) -> Option<Reason> {
+        match &self.running {
+            NodeProcess::Server(running) => match running.process.halt_reason()? {
+                Reason::WriteFailed => Some(self.disk_error.unwrap_or(Reason::WriteFailed)),
+                reason => Some(reason),
+            },
+            // Only a failed write halts a Paxos process.
+            NodeProcess::Paxos(_) => self.disk_error,
+            NodeProcess::Stopped => None,
+        }
     }
 
     /// Returns the server process, if it is running.

@@ -31,6 +31,7 @@ use zablab_core::config::Revision;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::PaxosView;
 use zablab_core::process::{Effect, Input, Output, Process};
+use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId};
@@ -719,6 +720,14 @@ impl World {
         if !self.changed_hosts.contains(&host) {
             self.changed_hosts.push(host);
         }
+    }
+
+    /// Records a server's event, with the code of its message if it has one.
+    fn record_with_reason(&mut self, sid: ServerId, what: EventKind, reason: Option<Reason>) {
+        if let Some(reason) = reason {
+            self.history.codes.set_reason(self.next_event, reason);
+        }
+        self.record(Some(Host::Server(sid)), what);
     }
 
     fn record(&mut self, host: Option<Host>, what: EventKind) {

@@ -38,8 +38,8 @@ const LAYERS: [(&str, &str); 3] = [
 /// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
 const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
     script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::fault_names \
-    recorded::{follower,replayer,servers} \
-    lab::{editor::document,legacy_responses,live::saved_branches,open}";
+    recorded::{follower,replayer,servers} simulation::world::recorded::disks \
+    lab::{editor::document,frames::released_narration,legacy_responses,live::saved_branches,open}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {

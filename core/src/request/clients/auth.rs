@@ -145,7 +145,7 @@ impl Clients {
 
     /// Records the failure and returns the code of the reply; `Ok` keeps the connection open.
     fn on_sasl_failure(
-        &self,
+        &mut self,
         conn: ConnId,
         token: &[u8],
         error: &SaslError,
@@ -235,14 +235,14 @@ impl Clients {
     /// Logs an authentication failure. `reason` must not contain secrets, and any client-supplied
     /// text must be escaped with [`quote`].
     pub(super) fn record_failure(
-        &self,
+        &mut self,
         conn: ConnId,
         what: &str,
         reason: &str,
         out: &mut Output<Effect>,
     ) {
         let Some(connection) = self.connections.get(&conn) else { return };
-        let why = Reason::LoginFailed.message(&[&what, &connection.remote, &reason]);
-        out.milestone(Event::ClientRefused { conn, why });
+        let remote = connection.remote.clone();
+        self.emit_refusal(conn, Reason::LoginFailed, &[&what, &remote, &reason], out);
     }
 }

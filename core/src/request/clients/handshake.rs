@@ -270,7 +270,13 @@ impl Clients {
     /// Discards the state of a registered connection, and then refuses it.
     fn reject_connection(&mut self, conn: ConnId, why: Reason, out: &mut Output<Effect>) {
         self.on_disconnected(conn, out);
-        refuse(conn, why, out);
+        self.refuse(conn, why, out);
+    }
+
+    /// Reports the refusal and closes the socket, without discarding the connection's state.
+    pub(super) fn refuse(&mut self, conn: ConnId, why: Reason, out: &mut Output<Effect>) {
+        self.emit_refusal(conn, why, &[], out);
+        out.push(Effect::Disconnect { conn });
     }
 
     /// Allocates a session id. The first id after startup is derived from the clock, with the
@@ -297,10 +303,4 @@ impl Clients {
 /// znodes.
 fn is_reserved(session: SessionId) -> bool {
     session == NO_SESSION || session.0 == i64::MIN
-}
-
-/// Reports the refusal and closes the socket. It changes no state of [`Clients`].
-pub(super) fn refuse(conn: ConnId, why: Reason, out: &mut Output<Effect>) {
-    out.milestone(Event::ClientRefused { conn, why: why.message(&[]) });
-    out.push(Effect::Disconnect { conn });
 }

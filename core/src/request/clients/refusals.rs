@@ -1,12 +1,16 @@
-//! The details of refused client connections, for a server's log.
+//! The codes and details of refused client connections.
 //!
-//! They complement [`Event::ClientRefused`](crate::trace::Event::ClientRefused), which has only a
-//! message.
+//! They complement [`Event::ClientRefused`], which has only a message.
 
 use alloc::string::String;
 use alloc::vec::Vec;
+use core::fmt::Display;
+use core::hash::{Hash, Hasher};
 
 use super::Clients;
+use crate::process::{Effect, Output};
+use crate::reason::Reason;
+use crate::trace::Event;
 use crate::types::{ConnId, SessionId, Zxid};
 
 /// A client connection that the server closed for a reason other than a failed login.
@@ -53,7 +57,38 @@ pub enum RefusalCause {
     Unavailable(String),
 }
 
+/// The codes of the current input's refusals, each with the index of its event in the output.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RefusalReasons(Vec<(usize, Reason)>);
+
+impl RefusalReasons {
+    pub(crate) fn get(&self, event_index: usize) -> Option<Reason> {
+        self.0.iter().find(|(index, _)| *index == event_index).map(|(_, reason)| *reason)
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.0.clear();
+    }
+}
+
+/// The codes are output, so they must not distinguish the fingerprints of equal states.
+impl Hash for RefusalReasons {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
 impl Clients {
+    /// Emits the event of a refusal, and keeps its code for the driver.
+    pub(crate) fn emit_refusal(
+        &mut self,
+        conn: ConnId,
+        reason: Reason,
+        values: &[&dyn Display],
+        out: &mut Output<Effect>,
+    ) {
+        self.refusal_reasons.0.push((out.events.len(), reason));
+        out.milestone(Event::ClientRefused { conn, why: reason.message(values) });
+    }
+
     /// Returns the refusals since the last call. None are collected before the first call.
     pub(crate) fn take_refusals(&mut self) -> Vec<Refusal> {
         self.refusals.replace(Vec::new()).unwrap_or_default()

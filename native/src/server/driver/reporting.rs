@@ -4,11 +4,12 @@
 use std::net::SocketAddr;
 
 use zablab_core::process::{PortKind, Process};
+use zablab_core::reason::Reason;
 use zablab_core::trace::Event;
 use zablab_core::types::ConnId;
 
 use super::{ConnectionSlot, Driver};
-use crate::server::event_logger::{log_refusal, log_slow_reader};
+use crate::server::event_logger::{log_failed_login, log_refusal, log_slow_reader};
 
 /// The number of chunks at the start of a quorum connection that cover its handshake.
 const TRACED_CHUNKS: u8 = 4;
@@ -36,12 +37,19 @@ impl Driver {
             return;
         }
         let remote = self.input_conn.and_then(|conn| self.remote(conn));
-        for event in self.out.events.drain(..) {
+        for (index, event) in self.out.events.drain(..).enumerate() {
             if matches!(event, Event::ConfigSeen { .. } | Event::ConfigActivated { .. }) {
                 self.network.look_up_members(self.endpoint.membership());
             }
             self.reporter.record_event(self.now.mono, &event);
-            self.event_logger.record(self.now.mono, &event, &self.endpoint, remote);
+
+            if let Event::ClientRefused { conn, why } = &event
+                && self.endpoint.refusal_reason(index) == Some(Reason::LoginFailed)
+            {
+                log_failed_login(*conn, why);
+            } else {
+                self.event_logger.record(self.now.mono, &event, &self.endpoint, remote);
+            }
         }
     }
 

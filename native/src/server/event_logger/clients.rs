@@ -6,7 +6,12 @@ use tracing::{info, warn};
 use zablab_core::config::Config;
 use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
 use zablab_core::request::clients::{Refusal, RefusalCause};
-use zablab_core::types::SessionId;
+use zablab_core::types::{ConnId, SessionId};
+
+/// Logs a failed login. Other refusals cannot use up the rate limit of this call site.
+pub fn log_failed_login(conn: ConnId, why: &str) {
+    warn!("refused client connection {conn}: {why}");
+}
 
 /// Logs the refusal of the client at `remote`.
 pub fn log_refusal(refusal: &Refusal, remote: Option<SocketAddr>, config: &Config) {

@@ -5,6 +5,7 @@ use zablab_core::types::Zxid;
 
 use super::sentence::{SentenceArg, Statement, trace_line};
 use crate::ids::Host;
+use crate::legacy::messages::stored_reason;
 use crate::trace::TraceEvent;
 
 /// One sentence of narration, as a message key with arguments.
@@ -92,5 +93,7 @@ fn serialize_args<S: Serializer>(
 }
 
 fn serialize_trace_line<S: Serializer>(event: &TraceEvent, out: S) -> Result<S::Ok, S::Error> {
-    trace_line(event).serialize(out)
+    // The released variant holds only the event.
+    let reasons: Vec<_> = event.what.messages().iter().map(|it| stored_reason(it)).collect();
+    trace_line(event, &reasons).serialize(out)
 }

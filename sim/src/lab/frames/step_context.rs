@@ -1,6 +1,7 @@
 //! The context for narrating a step: its events, and the state before and after it.
 
 use zablab_core::paxos::Stage;
+use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
@@ -74,6 +75,11 @@ impl PreviousState {
 }
 
 impl StepContext<'_> {
+    /// Returns the code of the message in the event at `index`, if it has one.
+    pub(super) fn reason(&self, index: usize) -> Option<Reason> {
+        self.world.history().codes.reason(&self.events[index])
+    }
+
     /// Iterates over the core's trace events on a host, in order.
     pub(super) fn core_events(&self, host: Host) -> impl DoubleEndedIterator<Item = &Event> {
         self.events.iter().filter_map(move |event| match &event.what {

@@ -9,6 +9,7 @@ use zablab_core::types::ServerId;
 
 use super::World;
 use super::server_processes::process_seed;
+use crate::disk::DiskFull;
 use crate::ids::Host;
 use crate::node::NodeProcess;
 use crate::paxos::{RecordIo, RunningPaxos};
@@ -73,9 +74,10 @@ impl World {
                 self.checker.on_paxos_issued(sid, *ticket, state);
             }
         }
-        for event in out.events {
+        for (index, event) in out.events.into_iter().enumerate() {
             self.checker.on_paxos_event(sid, &event);
-            self.record(Some(Host::Server(sid)), EventKind::Core(event));
+            let reason = self.reason_for(sid, index, &event);
+            self.record_with_reason(sid, EventKind::Core(event), reason);
         }
 
         for effect in out.effects {
@@ -103,14 +105,16 @@ impl World {
         let Some(running) = node.running.paxos_mut() else { return };
         let Some((first, through)) = running.io.busy() else { return };
 
-        let error = if std::mem::take(&mut node.sync_fails) {
+        let failed = if std::mem::take(&mut node.sync_fails) {
             node.disk.fail_sync();
-            Some(Reason::SyncFailed.message(&[]))
+            Some(Reason::SyncFailed)
         } else {
-            running.io.finish(&mut node.disk).err().map(|full| full.to_string())
+            running.io.finish(&mut node.disk).err().map(|DiskFull| Reason::DiskFull)
         };
 
-        if let Some(error) = error {
+        if let Some(reason) = failed {
+            node.disk_error = Some(reason);
+            let error = reason.message(&[]);
             self.record(Some(host), EventKind::DiskFailed { ticket: first });
             self.paxos_input(sid, Input::PersistFailed { ticket: first, error });
             return;

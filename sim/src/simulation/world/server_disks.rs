@@ -7,6 +7,7 @@ use zablab_core::reason::Reason;
 use zablab_core::types::{ServerId, WriteSeq};
 
 use super::World;
+use crate::disk::DiskFull;
 use crate::ids::Host;
 use crate::io::{self, ActiveIo, BatchKind};
 use crate::sim_config;
@@ -35,7 +36,7 @@ impl World {
                     let recovered = Box::new(recovered);
                     self.handle_server_input(sid, Input::Reloaded { ticket, recovered });
                 }
-                Err(why) => self.reject_disk_op(sid, ticket, why.to_string()),
+                Err(why) => self.reject_disk_op(sid, ticket, why.to_string(), why.reason()),
             },
             Some(ActiveIo::ReadLog(part)) => {
                 let found = running.io.finish_read();
@@ -64,11 +65,11 @@ impl World {
         let failed = if std::mem::take(&mut node.sync_fails) {
             running.io.abandon_batch();
             self.fail_sync(sid, self.reports_failure(what));
-            Some(Reason::SyncFailed.message(&[]))
+            Some(Reason::SyncFailed)
         } else {
-            running.io.finish(&mut node.disk).err().map(|full| full.to_string())
+            running.io.finish(&mut node.disk).err().map(|DiskFull| Reason::DiskFull)
         };
-        let Some(error) = failed else {
+        let Some(reason) = failed else {
             self.checker.on_durable(sid, through);
             self.record(Some(Host::Server(sid)), synced);
             return self.handle_server_input(sid, Input::Persisted { through });
@@ -76,7 +77,7 @@ impl World {
 
         self.record(Some(Host::Server(sid)), not_synced);
         if self.reports_failure(what) {
-            return self.handle_server_input(sid, Input::PersistFailed { ticket: first, error });
+            return self.fail_write(sid, first, reason.message(&[]), Some(reason));
         }
 
         // An injected bug ignores the error, so the server takes the writes for durable.
@@ -184,8 +185,27 @@ impl World {
         self.mark_changed(Host::Server(sid));
     }
 
-    pub(super) fn reject_disk_op(&mut self, sid: ServerId, ticket: WriteSeq, why: String) {
-        self.record(Some(Host::Server(sid)), EventKind::DiskRefused { ticket, why: why.clone() });
-        self.handle_server_input(sid, Input::PersistFailed { ticket, error: why });
+    pub(super) fn reject_disk_op(
+        &mut self,
+        sid: ServerId,
+        ticket: WriteSeq,
+        why: String,
+        reason: Option<Reason>,
+    ) {
+        self.record_with_reason(sid, EventKind::DiskRefused { ticket, why: why.clone() }, reason);
+        self.fail_write(sid, ticket, why, reason);
+    }
+
+    /// Reports a disk error to a server, and keeps its code for the halt that follows.
+    fn fail_write(
+        &mut self,
+        sid: ServerId,
+        ticket: WriteSeq,
+        error: String,
+        reason: Option<Reason>,
+    ) {
+        let Some(node) = self.nodes.get_mut(&sid) else { return };
+        node.disk_error = reason;
+        self.handle_server_input(sid, Input::PersistFailed { ticket, error });
     }
 }

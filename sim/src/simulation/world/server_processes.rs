@@ -13,7 +13,7 @@ use super::World;
 use super::history::StopReason;
 use crate::ids::Host;
 use crate::io::{self, ConfigLoadError, IoQueue, JoinerWrites, UnusableDisk};
-use crate::node::{NodeProcess, RunningServer};
+use crate::node::{Node, NodeProcess, RunningServer};
 use crate::old_revisions;
 use crate::sim_config::Preset;
 use crate::simulation::fault::CrashOutcome;
@@ -26,8 +26,7 @@ impl World {
 
     /// Starts a stopped server. Without a `seed`, one is derived from the simulation's.
     pub(super) fn start_server(&mut self, sid: ServerId, seed: Option<u64>) {
-        let host = Host::Server(sid);
-        self.net.power_on(host);
+        self.net.power_on(Host::Server(sid));
         if self.is_paxos(sid) {
             return self.start_paxos(sid);
         }
@@ -43,6 +42,7 @@ impl World {
             self.checker.on_damaged(sid);
         }
 
+        let disk_error = started.as_ref().err().and_then(UnusableDisk::reason);
         let started = started.map_err(|why| (StopReason::from_disk(&why), why.to_string()));
         let started = started.and_then(|(io, recovered)| {
             let read = io::read_config(&node.disk, &node.membership);
@@ -55,7 +55,7 @@ impl World {
         let (io, mut recovered, membership) = match started {
             Ok(started) => started,
             Err((reason, why)) => {
-                self.record(Some(host), EventKind::StartRefused { why });
+                self.record_with_reason(sid, EventKind::StartRefused { why }, disk_error);
                 self.history.on_start_refused(sid, reason);
                 return;
             }
@@ -71,6 +71,7 @@ impl World {
         self.checker.on_config(sid, &membership, self.config.timing.reconfig);
 
         let notes = recovered.notes.clone();
+        let damage = io.summary.first_damage;
         let seed = seed.unwrap_or_else(|| process_seed(self.config.seed, sid, node.starts));
         let preset = match node.starts {
             1 => self.config.servers[&sid].preset,
@@ -98,7 +99,7 @@ impl World {
         let running =
             RunningServer { process, io, joiner_writes, listening, accepted: 0, halted: None };
         node.running = NodeProcess::Server(Box::new(running));
-        self.record(Some(host), EventKind::Started { notes });
+        self.record_with_reason(sid, EventKind::Started { notes }, damage);
         self.handle_server_input(sid, Input::Start);
     }
 
@@ -139,8 +140,9 @@ impl World {
 
     /// Halts a process at its own request. The operating system still writes all buffered data.
     pub(super) fn stop(&mut self, sid: ServerId, why: String) {
+        let reason = self.node(sid).and_then(Node::halt_reason);
         if self.terminate(sid, CrashOutcome::ALL).is_some() {
-            self.record(Some(Host::Server(sid)), EventKind::Stopped { why });
+            self.record_with_reason(sid, EventKind::Stopped { why }, reason);
         }
     }
 

@@ -4,6 +4,7 @@ use bytes::Bytes;
 use zablab_core::injected_bugs::Bug;
 use zablab_core::paxos;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
+use zablab_core::reason::Reason;
 use zablab_core::storage::{Write, snapshot};
 use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, ServerId};
@@ -107,12 +108,17 @@ impl World {
 
         let joiner_writes = running.joiner_writes.clone();
         let mut moved = false;
-        // Failed logins are only for a real server's log. The stored trace hashes do not have them.
-        for event in out.events.drain(..).filter(|event| !event.is_failed_login()) {
+        for (index, event) in out.events.drain(..).enumerate() {
+            let reason = self.reason_for(sid, index, &event);
+            // Failed logins are only for a real server's log. Stored trace hashes do not have them.
+            if reason == Some(Reason::LoginFailed) {
+                continue;
+            }
+
             moved |= changes_state(&event);
             self.checker.on_event(sid, &event);
             if let Some(event) = joiner_writes.for_trace(event) {
-                self.record(Some(Host::Server(sid)), EventKind::Core(event));
+                self.record_with_reason(sid, EventKind::Core(event), reason);
             }
         }
 
@@ -135,6 +141,15 @@ impl World {
         self.out = out;
         self.mark_dirty(Host::Server(sid));
         self.report_joiner_write(sid);
+    }
+
+    /// Returns the code of the event at `index` in the output of a process's last input.
+    pub(super) fn reason_for(&self, sid: ServerId, index: usize, event: &Event) -> Option<Reason> {
+        match event {
+            Event::ClientRefused { .. } => self.node(sid)?.process()?.refusal_reason(index),
+            Event::Halted { .. } => self.node(sid)?.halt_reason(),
+            _ => None,
+        }
     }
 
     /// Notifies a server that a write without a step is durable, if it has just issued one.
@@ -228,7 +243,7 @@ impl World {
                 return self.handle_server_input(sid, Input::LogRead { conn, part });
             }
             if let Err(refused) = running.io.start_next(&mut node.disk) {
-                self.reject_disk_op(sid, refused.ticket, refused.why.to_string());
+                self.reject_disk_op(sid, refused.ticket, refused.why.to_string(), refused.reason());
                 return;
             }
         }

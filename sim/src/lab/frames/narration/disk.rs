@@ -8,14 +8,13 @@ use crate::lab::frames::sentence::Sentence as S;
 use crate::lab::frames::step_context::StepContext;
 use crate::old_revisions;
 
-pub(super) fn started(scene: &StepContext<'_>, sid: ServerId, notes: &[String]) -> Choice {
-    let is_noted = |reason| notes.iter().any(|note| Reason::of(note) == Some(reason));
+pub(super) fn started(scene: &StepContext<'_>, sid: ServerId, damage: Option<Reason>) -> Choice {
     Summary(match scene.up(sid).map_or(Zxid::ZERO, |up| up.last_logged) {
         // The state of a Paxos process has no zxid.
         _ if scene.servers.get(&sid).is_some_and(|frame| frame.paxos.is_some()) => S::StartedPaxos,
-        last if is_noted(Reason::SnapshotSkipped) => S::StartedDamaged { last },
-        last if is_noted(Reason::TornRecord) => S::StartedTorn { last },
-        last if is_noted(Reason::DigestMismatch) => S::StartedDigestMismatch { last },
+        last if damage == Some(Reason::SnapshotSkipped) => S::StartedDamaged { last },
+        last if damage == Some(Reason::TornRecord) => S::StartedTorn { last },
+        last if damage == Some(Reason::DigestMismatch) => S::StartedDigestMismatch { last },
         last @ Zxid::ZERO => S::StartedEmpty { last },
         last => S::Started { last },
     })

@@ -13,7 +13,6 @@ mod recorded;
 mod server;
 mod write;
 
-use zablab_core::reason::Reason;
 use zablab_core::trace::Event;
 
 use self::Choice::{Omitted, Restated, Routine, Summary};
@@ -80,6 +79,7 @@ pub(super) fn narrate_step(scene: &StepContext<'_>) -> (Vec<Statement>, bool) {
 
 fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
     let TraceEvent { what, host, .. } = &scene.events[index];
+    let reason = scene.reason(index);
     let on_server = |narrate: &dyn Fn(_) -> Choice| match host {
         Some(Host::Server(sid)) => narrate(*sid),
         _ => Omitted,
@@ -93,7 +93,7 @@ fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
         EventKind::Core(event) => on_server(&|sid| server::narrate(scene, sid, event, index)),
         EventKind::FaultInjected(fault) => fault::narrate(scene, (*fault).into()),
         EventKind::Crashed { lost, .. } => on_server(&|sid| fault::crashed(scene, sid, *lost)),
-        EventKind::Started { notes } => on_server(&|sid| disk::started(scene, sid, notes)),
+        EventKind::Started { .. } => on_server(&|sid| disk::started(scene, sid, reason)),
         EventKind::SnapshotWritten { zxid } => on_server(&|sid| disk::snapshot(scene, sid, *zxid)),
         EventKind::StartRefused { .. }
             if let Some(Host::Server(sid)) = host
@@ -101,15 +101,17 @@ fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
         {
             Summary(Sentence::RefusedRemoved)
         }
-        EventKind::StartRefused { why } | EventKind::DiskRefused { why, .. } => {
-            Summary(disk::refused(Reason::of(why)))
+        EventKind::StartRefused { .. } | EventKind::DiskRefused { .. } => {
+            Summary(disk::refused(reason))
         }
         EventKind::DiskFailed { .. } => Restated(Sentence::WriteFailed),
         // The server's own `Halted` event already gives the same reason.
         EventKind::Stopped { .. } if host.is_some_and(|it| scene.has_event(it, &is_halted)) => {
             Omitted
         }
-        EventKind::Stopped { why } => Restated(Sentence::Stopped { why: Cause(why.clone()) }),
+        EventKind::Stopped { why } => {
+            Restated(Sentence::Stopped { why: Cause { reason, text: why.clone() } })
+        }
         // The process's reaction, if any, appears in separate events.
         EventKind::MessageDelivered { .. } | EventKind::DiskSynced { .. } => {
             on_server(&|sid| paxos::stage_change(scene, sid).map_or(Omitted, Summary))

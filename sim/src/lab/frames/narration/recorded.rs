@@ -32,8 +32,8 @@ pub(super) fn narrate(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Cho
             _ => None,
         },
         EventKind::Core(event) => injected_expiry(world, event, expired?),
-        EventKind::Stopped { why } => {
-            let code = why.strip_prefix("exit code ")?.to_owned();
+        EventKind::Stopped { .. } => {
+            let code = world.history().codes.exit_code(event)?.to_string();
             Some(Summary(S::Exited { code }))
         }
         // The session itself lives on until it expires.

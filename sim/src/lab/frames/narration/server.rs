@@ -55,7 +55,7 @@ pub(super) fn narrate(
         Event::LeaderDesignated { leader } => Restated(S::LeaderDesignated { leader }),
         Event::ReadOnlyBegan => Restated(S::ReadonlyEntered),
         Event::ReadOnlyEnded => Restated(S::ReadonlyLeft),
-        Event::Halted { .. } => Summary(disk::halted(event.reason())),
+        Event::Halted { .. } => Summary(disk::halted(scene.reason(index))),
 
         Event::EpochProposed { epoch } => epoch::proposed(scene, sid, epoch),
         Event::AcceptedEpochSet { epoch } => epoch::accepted(scene, sid, epoch),
@@ -98,10 +98,10 @@ pub(super) fn narrate(
             S::SessionOpened { session, timeout: timeout_ms.unsigned_abs() }
         }),
         Event::ClientRefused { ref why, .. } => {
+            let reason = scene.reason(index);
+            let sentence = S::ClientRejected { why: Cause { reason, text: why.clone() } };
             // Not routine: this refusal is what prevents the client from seeing older state.
-            let is_ahead = event.reason() == Some(Reason::ClientAhead);
-            let sentence = S::ClientRejected { why: Cause(why.clone()) };
-            if is_ahead { Restated(sentence) } else { Routine(sentence) }
+            if reason == Some(Reason::ClientAhead) { Restated(sentence) } else { Routine(sentence) }
         }
         Event::SessionExpired { session } => session_timed_out(scene, sid, session),
         Event::LocalSessionBegun { session, .. } => Restated(S::LocalOpened { session }),

@@ -46,7 +46,11 @@ pub struct ErrorNumber(pub i32);
 
 /// An English message of the core. The UI translates it if it has a [`Reason`].
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Cause(pub String);
+#[non_exhaustive]
+pub struct Cause {
+    pub reason: Option<Reason>,
+    pub text: String,
+}
 
 /// The code of the reason why a server has halted or refused to start, such as `stop.DiskFull`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -110,7 +114,7 @@ values! {
     Ballot => Ballot(*it),
     ErrorNumber => Error(it.0),
     StopCause => Cause { code: Some(it.code), text: it.code.to_owned() },
-    Cause => Cause { code: Reason::of(&it.0).map(Reason::name), text: it.0.clone() },
+    Cause => Cause { code: it.reason.map(Reason::name), text: it.text.clone() },
 }
 
 /// Defines the structs that fill one placeholder per field.

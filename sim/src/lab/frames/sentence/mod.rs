@@ -165,6 +165,14 @@ impl Sentence {
     pub(crate) fn at(self, host: Host) -> Statement {
         Statement { host: Some(host), sentence: self, event: None }
     }
+
+    /// Returns the code of the message that the sentence quotes.
+    fn reason(&self) -> Option<Reason> {
+        match self {
+            Sentence::Stopped { why } | Sentence::ClientRejected { why } => why.reason,
+            _ => None,
+        }
+    }
 }
 
 impl Serialize for Statement {
@@ -180,17 +188,17 @@ impl Serialize for Statement {
         map.serialize_entry("importance", &(importance as u32))?;
         map.serialize_entry("cue", &cue)?;
         if let Some(event) = &self.event {
-            map.serialize_entry("trace", &trace_line(event))?;
+            map.serialize_entry("trace", &trace_line(event, &[self.sentence.reason()]))?;
         }
         map.end()
     }
 }
 
 /// Adds `reasons` to an event with messages: for each message, its code or null.
-pub(super) fn trace_line(event: &TraceEvent) -> serde_json::Value {
+pub(super) fn trace_line(event: &TraceEvent, reasons: &[Option<Reason>]) -> serde_json::Value {
     let mut line = trace_json::js_safe_value(event);
-    if let messages @ [_, ..] = event.what.messages() {
-        line["reasons"] = messages.iter().map(|it| Reason::of(it).map(Reason::name)).collect();
+    if !event.what.messages().is_empty() {
+        line["reasons"] = reasons.iter().map(|reason| reason.map(Reason::name)).collect();
     }
     line
 }

@@ -5,6 +5,7 @@
 
 mod ballots;
 mod denials;
+mod event_codes;
 mod failed_writes;
 mod faults;
 mod losses;
@@ -28,6 +29,7 @@ use crate::link::Net;
 use crate::trace::{EventKind, TraceEvent};
 use ballots::Ballots;
 use denials::Denials;
+use event_codes::EventCodes;
 pub(crate) use failed_writes::{FailedWrite, FailedWrites};
 pub(crate) use faults::{FaultKind, PastFaults};
 pub(crate) use losses::{AcknowledgedWrite, Loss, Losses};
@@ -43,6 +45,7 @@ pub(crate) use writes::{PendingWrite, PendingWrites, WriteProgress};
 pub(crate) struct History {
     /// The number of steps begun, including impossible ones.
     pub(crate) step: u64,
+    pub(crate) codes: EventCodes,
     pub(crate) faults: PastFaults,
     pub(crate) writes: PendingWrites,
     pub(crate) losses: Losses,
@@ -167,6 +170,7 @@ impl History {
 
     pub(super) fn begin_step(&mut self) {
         self.step += 1;
+        self.codes.clear();
         self.sender = None;
         self.writes.remove_settled();
     }
@@ -195,9 +199,9 @@ impl History {
                     ..HostHistory::default()
                 };
             }
-            (EventKind::Stopped { why }, _) => {
-                let stop = Stop { is_refusal: false, why: StopReason::from_message(why) };
-                self.of_mut(host).stop = Some(stop);
+            (EventKind::Stopped { .. }, _) => {
+                let why = StopReason::from_halt(self.codes.reason(event));
+                self.of_mut(host).stop = Some(Stop { is_refusal: false, why });
             }
             (EventKind::MessageDelivered { from, .. }, _) => self.sender = Some(*from),
             (EventKind::ClientConnected { server, .. }, _) => {
@@ -212,6 +216,9 @@ impl History {
             }
             (EventKind::ClientDisconnected, _) if self.of(host).is_active => {
                 self.interrupt(host, event.at);
+            }
+            (EventKind::Core(Event::ClientRefused { .. }), Host::Server(sid)) => {
+                self.count_refusal(sid, self.codes.reason(event), event.at);
             }
             (EventKind::Core(core), Host::Server(sid)) => self.on_server_event(sid, core, event.at),
             _ => {}
@@ -270,7 +277,6 @@ impl History {
                 };
                 self.of_mut(learner).rejection = Some(RoleFailure::from_rejection(why));
             }
-            Event::ClientRefused { .. } => self.count_refusal(sid, event.reason(), now),
             Event::SyncChosen { learner, peer_last: last, mode, to, entries } => {
                 let sync = LearnerSync { mode, entries, last, to, begun: None };
                 self.of_mut(Host::Server(learner)).sync = Some(sync);

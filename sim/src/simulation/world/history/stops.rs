@@ -44,8 +44,8 @@ impl StopReason {
         }
     }
 
-    pub(crate) fn from_message(why: &str) -> StopReason {
-        match Reason::of(why) {
+    pub(crate) fn from_halt(reason: Option<Reason>) -> StopReason {
+        match reason {
             Some(Reason::DiskFull) => StopReason::DiskFull,
             Some(Reason::SyncFailed) => StopReason::SyncFailed,
             Some(Reason::OutOfOrder) => StopReason::OutOfOrder,

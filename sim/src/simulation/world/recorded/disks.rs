@@ -8,6 +8,7 @@ use super::Mismatch;
 use crate::disk::Disk;
 use crate::ids::Host;
 use crate::io::IoQueue;
+use crate::legacy;
 use crate::step::Step;
 use crate::trace::EventKind;
 use crate::world::World;
@@ -37,7 +38,10 @@ impl World {
                 self.checker.on_durable(server, through);
                 self.record(host, EventKind::DiskSynced { through });
             }
-            Input::PersistFailed { ticket, .. } => {
+            Input::PersistFailed { ticket, ref error } => {
+                // A recording stores only the text of the error.
+                let node = self.nodes.get_mut(&server).ok_or(NOT_REQUESTED)?;
+                node.disk_error = legacy::messages::stored_reason(error);
                 self.record(host, EventKind::DiskFailed { ticket });
             }
             Input::SnapshotDone { zxid } => {

@@ -7,6 +7,7 @@ use zablab_core::types::{Now, ServerId};
 use super::{Mismatch, ProcessStart, RealProcess};
 use crate::ids::Host;
 use crate::io;
+use crate::node::Node;
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::step::Step;
 use crate::trace::EventKind;
@@ -72,13 +73,20 @@ impl World {
 
         let running = self.nodes.get_mut(&server).and_then(|node| node.running.server_mut());
         let halted = running.and_then(|running| running.halted.take());
-        let step = match halted.or_else(|| code.map(|code| format!("exit code {code}"))) {
-            Some(why) => {
+        let step = match (halted, code) {
+            (Some(why), _) => {
+                let reason = self.node(server).and_then(Node::halt_reason);
                 self.terminate(server, keep);
-                self.record(Some(host), EventKind::Stopped { why });
+                self.record_with_reason(server, EventKind::Stopped { why }, reason);
                 Step::Tick { host }
             }
-            None => {
+            (None, Some(code)) => {
+                self.terminate(server, keep);
+                self.history.codes.set_exit_code(self.next_event, code);
+                self.record(Some(host), EventKind::Stopped { why: format!("exit code {code}") });
+                Step::Tick { host }
+            }
+            (None, None) => {
                 let fault = Fault::Crash { server, keep };
                 self.record(None, EventKind::FaultInjected(fault.into()));
                 self.terminate(server, keep);

@@ -1,0 +1,96 @@
+//! The codes of the messages in the current step's events. A released event has only the text.
+
+use zablab_core::reason::Reason;
+
+use crate::trace::TraceEvent;
+
+/// Each code is stored with the sequence number of its event.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct EventCodes {
+    reasons: Vec<(u64, Reason)>,
+    exit_codes: Vec<(u64, i32)>,
+}
+
+impl EventCodes {
+    /// Returns the reason for a refusal or a halt, or the first damage found during a start. The
+    /// reason for a failed write is the disk's error, if that has a code.
+    pub(crate) fn reason(&self, event: &TraceEvent) -> Option<Reason> {
+        self.reasons.iter().find(|(seq, _)| *seq == event.seq).map(|(_, reason)| *reason)
+    }
+
+    /// Returns the exit code of a real process that has stopped without halting.
+    pub(crate) fn exit_code(&self, event: &TraceEvent) -> Option<i32> {
+        self.exit_codes.iter().find(|(seq, _)| *seq == event.seq).map(|(_, code)| *code)
+    }
+
+    pub(crate) fn set_reason(&mut self, seq: u64, reason: Reason) {
+        self.reasons.push((seq, reason));
+    }
+
+    pub(crate) fn set_exit_code(&mut self, seq: u64, code: i32) {
+        self.exit_codes.push((seq, code));
+    }
+
+    pub(super) fn clear(&mut self) {
+        self.reasons.clear();
+        self.exit_codes.clear();
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::legacy::messages::stored_reason;
+    use crate::script::{parse, play};
+
+    const CONNECTED: &str = "given servers 1\nstart 1\nrun for 1s\nc: connect 1\nrun for 1s";
+    const PAXOS: &str = "given paxos acceptors 3\ngiven paxos proposers 1";
+
+    /// Returns the codes in a script's run, and checks that its stored trace has the same ones.
+    fn reasons(script: &str) -> Vec<Reason> {
+        let script = parse(&format!("given revision 4\n{script}")).unwrap();
+        let timeline = play(&script, false).unwrap().timeline;
+        let mut world = timeline.origin().clone();
+
+        let mut reasons = Vec::new();
+        for step in timeline.steps(timeline.branch()) {
+            for event in world.apply(step) {
+                if let Some(reason) = world.history().codes.reason(&event) {
+                    assert_eq!(stored_reason(&event.what.messages()[0]), Some(reason));
+                    reasons.push(reason);
+                }
+            }
+        }
+        reasons
+    }
+
+    #[test]
+    fn a_halt_and_its_stop_have_the_code_of_the_disk_error() {
+        for (fault, reason) in [("fail-disk", Reason::SyncFailed), ("fill-disk", Reason::DiskFull)]
+        {
+            let server = format!("{CONNECTED}\n{fault} 1\nc: create /a\nrun for 1s");
+            assert_eq!(reasons(&server), [reason; 2]);
+
+            let paxos = format!("{PAXOS}\n{fault} 1\nP1: propose \"v\"\nrun for 1s");
+            assert_eq!(reasons(&paxos), [reason; 2]);
+        }
+    }
+
+    #[test]
+    fn a_refused_client_has_the_code_of_its_server() {
+        let looking = "given servers 3\nstart 1\nc: connect 1\nrun for 1s";
+        assert_eq!(reasons(looking), [Reason::NotServing]);
+
+        let too_large = format!("{CONNECTED}\nc: create /a bytes 1100000\nrun for 1s");
+        assert_eq!(reasons(&too_large), [Reason::RequestTooLarge]);
+    }
+
+    #[test]
+    fn a_start_has_the_code_of_the_tolerated_damage() {
+        let script = format!(
+            "given snap-count 4\n{CONNECTED}\nc: create /n- sequential times 4\nrun for 1s\n\
+             crash 1\nflip-byte 1 snapshot (1,3)\nstart 1"
+        );
+        assert_eq!(reasons(&script), [Reason::SnapshotSkipped]);
+    }
+}
