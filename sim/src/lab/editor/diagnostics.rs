@@ -10,12 +10,13 @@ use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::completion::example;
 use crate::script::execution::warnings::NoEffect;
 use crate::script::parse::{parse_recovering, split_comment};
-use crate::script::parsing::lexer::ANY_TOKEN;
+use crate::script::parsing::error::{Expected, Found, SyntaxError};
 use crate::script::runner::{LineOutcome, dry_run};
 use crate::script::suggest::{lookalikes_in_paths, suggest};
 use crate::script::syntax::args::Duration;
+use crate::script::vocabulary::ValueType;
 use crate::script::{
-    Action, Failure, InitialStateError, LINE_LEN_MAX, ParseError, SCRIPT_LEN_MAX, SERVERS_MAX,
+    Action, Failure, InitialStateError, LINE_LEN_MAX, LINES_MAX, SCRIPT_LEN_MAX, SERVERS_MAX,
 };
 
 /// The most diagnostics in one response.
@@ -126,7 +127,7 @@ pub(super) fn diagnostic(line: u32, issue: Issue, is_error: bool) -> Diagnostic 
     Diagnostic { line, column: 1, is_error, issue, example: None, fix: None }
 }
 
-fn syntax_error(error: &ParseError, source: &str) -> Diagnostic {
+fn syntax_error(error: &SyntaxError, source: &str) -> Diagnostic {
     let line = error.line;
     let issue = describe_syntax_error(error);
     let (fix, example) = match issue.code {
@@ -143,62 +144,67 @@ fn syntax_error(error: &ParseError, source: &str) -> Diagnostic {
     Diagnostic { column: error.column, example, fix, ..diagnostic(line, issue, true) }
 }
 
-/// Classifies a syntax error by the parser's description of the expected input.
-pub(super) fn describe_syntax_error(error: &ParseError) -> Issue {
-    let expected = error.expected.as_str();
-    let found = error.found.strip_prefix('"').and_then(|quoted| quoted.strip_suffix('"'));
-    let found = found.unwrap_or(if error.found == "a string" { "\"…\"" } else { &error.found });
-    let limit = |unit| expected.strip_prefix("at most ")?.strip_suffix(unit);
-    let range = expected.rsplit_once(" from ").and_then(|(_, range)| range.split_once(" to "));
+/// Chooses the editor's message for a syntax error.
+pub(super) fn describe_syntax_error(error: &SyntaxError) -> Issue {
+    let found = match &error.found {
+        Found::Text(text) => text.clone(),
+        Found::String => "\"…\"".to_owned(),
+        other => other.to_string(),
+    };
     let is_word = found.starts_with(|c: char| c.is_ascii_alphabetic());
     let at = |code: IssueCode| code.with(&[("found", &found)]);
 
-    if let Some(max) = limit(" lines") {
-        return IssueCode::TooManyLines.with(&[("found", &found), ("max", &max)]);
-    }
-    if let Some((min, max)) = range {
-        return IssueCode::ExpectedNumber.with(&[("min", &min), ("max", &max)]);
-    }
-    match expected {
-        _ if error.found == "an empty script" => IssueCode::Empty.with(&[]),
-        _ if limit(" characters in a line").is_some() => {
-            IssueCode::LineTooLong.with(&[("max", &LINE_LEN_MAX)])
+    match (&*error.expected, &error.found) {
+        (_, Found::EmptyScript) => IssueCode::Empty.with(&[]),
+        (_, Found::Character(c)) => describe_character(*c),
+        (Expected::FewerLines, _) => {
+            IssueCode::TooManyLines.with(&[("found", &found), ("max", &LINES_MAX)])
         }
-        _ if expected.starts_with("\"zablab") => at(IssueCode::Version),
-        _ if expected.starts_with("given lines") => IssueCode::GivenOrder.with(&[]),
-        _ if expected.starts_with("a tick of") => IssueCode::ZeroTick.with(&[]),
-        ANY_TOKEN => match named_character(&error.found) {
-            Some(c) => {
-                let case = if is_invisible(c) {
-                    IssueCase::SplitWord
-                } else {
-                    IssueCase::ForeignCharacter
-                };
-                case.with(&[("found", &c), ("character", &c)])
-            }
-            None => at(IssueCode::UnknownCharacter),
-        },
-        _ if expected.starts_with("a duration") => IssueCode::ExpectedDuration.with(&[]),
-        _ if expected.starts_with("a zxid") => IssueCode::ExpectedZxid.with(&[]),
-        _ if expected.starts_with("a string") => IssueCode::ExpectedString.with(&[]),
-        "a closing quote" => IssueCode::UnclosedString.with(&[]),
-        "a path" => IssueCode::ExpectedPath.with(&[]),
-        "the end of the line" => at(IssueCode::ExpectedEnd),
-        _ if expected.starts_with('"') && !expected.contains(' ') => {
-            IssueCode::ExpectedWord.with(&[("expected", &expected.trim_matches('"'))])
+        (Expected::ShorterLine, _) => IssueCode::LineTooLong.with(&[("max", &LINE_LEN_MAX)]),
+        (Expected::Header, _) => at(IssueCode::Version),
+        (Expected::GivenFirst, _) => IssueCode::GivenOrder.with(&[]),
+        (Expected::LongerTick, _) => IssueCode::ZeroTick.with(&[]),
+        (Expected::Number { min, max, .. }, _) => {
+            IssueCode::ExpectedNumber.with(&[("min", min), ("max", max)])
         }
-        _ if error.found == "the end of the line" => IssueCode::Incomplete.with(&[]),
-        _ if is_word && ["one of", "function's name"].iter().any(|it| expected.contains(it)) => {
-            at(IssueCode::UnknownWord)
+        (Expected::Duration | Expected::PositiveDuration, _) => {
+            IssueCode::ExpectedDuration.with(&[])
         }
-        _ => IssueCode::Syntax.because(&format!("expected {expected}, found {}", error.found)),
+        (Expected::Zxid | Expected::Value(ValueType::Zxid), _) => IssueCode::ExpectedZxid.with(&[]),
+        (Expected::String | Expected::Value(ValueType::Str), _) => {
+            IssueCode::ExpectedString.with(&[])
+        }
+        (Expected::ClosingQuote, _) => IssueCode::UnclosedString.with(&[]),
+        (Expected::Path, _) => IssueCode::ExpectedPath.with(&[]),
+        (Expected::EndOfLine, _) => at(IssueCode::ExpectedEnd),
+        (Expected::Literal(literal), _) => IssueCode::ExpectedWord.with(&[("expected", literal)]),
+        (_, Found::EndOfLine) => IssueCode::Incomplete.with(&[]),
+        (expected, _) if is_word && is_known_name(expected) => at(IssueCode::UnknownWord),
+        (expected, found) => {
+            IssueCode::Syntax.because(&format!("expected {expected}, found {found}"))
+        }
     }
 }
 
-/// Returns the character whose code point a message names.
-fn named_character(message: &str) -> Option<char> {
-    let code = message.rsplit_once("U+")?.1.trim_end_matches(')');
-    char::from_u32(u32::from_str_radix(code, 16).ok()?)
+/// Returns whether the parser expected a name from a list, rather than a value.
+fn is_known_name(expected: &Expected) -> bool {
+    matches!(
+        expected,
+        Expected::OneOf { .. }
+            | Expected::Keyword { .. }
+            | Expected::ClientOperation { .. }
+            | Expected::FunctionName
+            | Expected::Value(ValueType::Word(_))
+    )
+}
+
+/// Chooses the message for a character that is part of no token.
+fn describe_character(c: char) -> Issue {
+    if c.is_ascii_graphic() {
+        return IssueCode::UnknownCharacter.with(&[("found", &c)]);
+    }
+    let case = if is_invisible(c) { IssueCase::SplitWord } else { IssueCase::ForeignCharacter };
+    case.with(&[("found", &c), ("character", &c)])
 }
 
 fn warning(

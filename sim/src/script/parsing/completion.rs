@@ -131,8 +131,9 @@ pub fn words() -> Vec<ScriptWord> {
         [(Kind::Command, ""), (Kind::Setting, "given "), (Kind::Operation, "c1: ")]
     {
         // The parser lists the alternatives when it meets an unknown word.
-        let expected = parse_line(&format!("{prefix}unknown")).err().map(|error| error.expected);
-        add(kind, prefix, &alternatives(&expected.unwrap_or_default()));
+        if let Err(error) = parse_line(&format!("{prefix}unknown")) {
+            add(kind, prefix, &error.expected.words());
+        }
     }
     add(Kind::Operation, "c1: ", &Verb::ALL.iter().map(|verb| verb.name()).collect::<Vec<_>>());
     add(Kind::Operation, "P1: ", &["propose", "prepare", "accept", "read"]);
@@ -146,12 +147,6 @@ pub fn words() -> Vec<ScriptWord> {
     }
     add(Kind::Keyword, "", &KEYWORDS.split(' ').collect::<Vec<_>>());
     all
-}
-
-/// Returns the words after "one of" in a parser's description of the expected input.
-fn alternatives(expected: &str) -> Vec<&str> {
-    let list = expected.split_once("one of ").map_or("", |(_, list)| list);
-    list.split(',').next().unwrap_or_default().split_whitespace().collect()
 }
 
 /// Returns a valid line with the same command, setting or operation as `line`.

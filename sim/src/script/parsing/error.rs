@@ -1,8 +1,16 @@
-//! The error type of the script parser.
+//! The errors of the script parser.
+//!
+//! The editor's diagnostics, suggestions and completions match on a [`SyntaxError`]. Public
+//! functions return it as a [`ParseError`], which has only descriptions.
+
+use zablab_core::text::pasted;
+
+use crate::script::vocabulary::ValueType;
+use crate::script::{HEADER, LINE_LEN_MAX, LINES_MAX};
 
 /// A syntax error in a script or a single line.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("line {line}, column {column}: expected {}, found {found}", summarize(.expected))]
+#[error("line {line}, column {column}: expected {expected}, found {found}")]
 pub struct ParseError {
     /// The line number (1-based).
     pub line: u32,
@@ -14,24 +22,148 @@ pub struct ParseError {
     pub found: String,
 }
 
-impl ParseError {
-    pub(crate) fn new(
-        line: u32,
-        column: u32,
-        expected: impl Into<String>,
-        found: impl Into<String>,
-    ) -> ParseError {
-        ParseError { line, column, expected: expected.into(), found: found.into() }
+impl From<SyntaxError> for ParseError {
+    fn from(SyntaxError { line, column, expected, found }: SyntaxError) -> ParseError {
+        ParseError { line, column, expected: expected.to_string(), found: found.to_string() }
     }
 }
 
-/// Replaces the longest lists of keywords, which serve to suggest a correction, with their kind.
-fn summarize(expected: &str) -> &str {
-    let kinds = [
-        ("one of given ", "a command"),
-        ("one of servers ", "a setting name"),
-        ("a recipe operation or ", "a client operation"),
-        ("NOTIFICATION, * or ", "a message name, such as PROPOSAL, or *"),
-    ];
-    kinds.iter().find(|(list, _)| expected.starts_with(list)).map_or(expected, |(_, kind)| kind)
+/// A syntax error. Its position is that of a [`ParseError`].
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct SyntaxError {
+    pub(crate) line: u32,
+    pub(crate) column: u32,
+    /// Boxed, because every function of the parser returns this error.
+    pub(crate) expected: Box<Expected>,
+    pub(crate) found: Found,
+}
+
+impl SyntaxError {
+    pub(crate) fn new(
+        line: u32,
+        column: u32,
+        expected: impl Into<Expected>,
+        found: Found,
+    ) -> SyntaxError {
+        SyntaxError { line, column, expected: Box::new(expected.into()), found }
+    }
+}
+
+/// The input that the parser expected. A list of `words` is separated by spaces.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub(crate) enum Expected {
+    #[error("\"{HEADER}\"")]
+    Header,
+    #[error("at most {LINES_MAX} lines")]
+    FewerLines,
+    #[error("at most {LINE_LEN_MAX} characters in a line")]
+    ShorterLine,
+    #[error("given lines before all others")]
+    GivenFirst,
+    #[error("a tick of at least 1ms")]
+    LongerTick,
+
+    #[error("a word, a number, a string, a path or an operator")]
+    AnyToken,
+    /// A certain keyword or punctuation mark.
+    #[error("\"{0}\"")]
+    Literal(String),
+    #[error("a closing quote")]
+    ClosingQuote,
+    #[error("the end of the line")]
+    EndOfLine,
+
+    #[error("{what} from {min} to {max}")]
+    Number { what: String, min: i128, max: i128 },
+    #[error("a duration up to one hour, such as 10ms or 5s")]
+    Duration,
+    #[error("a duration above zero")]
+    PositiveDuration,
+    #[error("a zxid, such as 1:9")]
+    Zxid,
+    #[error("a string in quotes")]
+    String,
+    #[error("a path")]
+    Path,
+    /// A term of a predicate.
+    #[error("{}", .0.describe())]
+    Value(ValueType),
+
+    /// One of a few words.
+    #[error("{}", join_with_or(.0))]
+    Either(&'static [&'static str]),
+    #[error("one of {words}")]
+    OneOf { words: String },
+    /// One of the `words`. The message names only their `kind`.
+    #[error("{kind}")]
+    Keyword { kind: &'static str, words: String },
+    #[error("a client operation")]
+    ClientOperation { words: &'static str },
+    #[error("an action or a client operation, such as crash")]
+    ActionKeyword,
+    #[error("a function's name before \"(\"")]
+    FunctionName,
+
+    /// A description that is only shown.
+    #[error("{0}")]
+    Other(String),
+}
+
+impl Expected {
+    /// Returns the words that the parser is known to accept instead.
+    pub(crate) fn words(&self) -> Vec<&str> {
+        match self {
+            Expected::Literal(word) => vec![word],
+            Expected::Either(words) | Expected::Value(ValueType::Word(words)) => words.to_vec(),
+            Expected::OneOf { words } | Expected::Keyword { words, .. } => {
+                words.split_whitespace().collect()
+            }
+            Expected::ClientOperation { words } => words.split_whitespace().collect(),
+            Expected::ActionKeyword => vec!["crash"],
+            _ => Vec::new(),
+        }
+    }
+}
+
+impl From<String> for Expected {
+    fn from(description: String) -> Expected {
+        Expected::Other(description)
+    }
+}
+
+impl From<&str> for Expected {
+    fn from(description: &str) -> Expected {
+        Expected::Other(description.to_owned())
+    }
+}
+
+/// The input that the parser found instead.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+pub(crate) enum Found {
+    /// A part of the script.
+    #[error("\"{0}\"")]
+    Text(String),
+    /// A character that is part of no token.
+    #[error("{}", pasted::describe(*.0))]
+    Character(char),
+    #[error("a string")]
+    String,
+    #[error("the end of the line")]
+    EndOfLine,
+    #[error("an empty script")]
+    EmptyScript,
+    #[error("{0}")]
+    Count(usize),
+    #[error("more")]
+    More,
+    #[error("none")]
+    Nothing,
+}
+
+/// Formats words as in "create, set or delete".
+fn join_with_or(words: &[&str]) -> String {
+    match words {
+        [others @ .., last] if !others.is_empty() => format!("{} or {last}", others.join(", ")),
+        _ => words.concat(),
+    }
 }

@@ -2,9 +2,9 @@
 //!
 //! See [`super::parse`] for the grammar.
 
-use zablab_core::text::pasted::{self, closing_quotes, to_ascii};
+use zablab_core::text::pasted::{closing_quotes, to_ascii};
 
-use super::error::ParseError;
+use super::error::{Expected, Found, SyntaxError};
 use crate::script::{DURATION_MAX_US, LINE_LEN_MAX};
 
 /// A token of a script line.
@@ -35,9 +35,6 @@ pub(crate) struct Tokens {
     pub(crate) since: Vec<(u32, String)>,
 }
 
-/// The expected input in the error for a character that is part of no token.
-pub(crate) const ANY_TOKEN: &str = "a word, a number, a string, a path or an operator";
-
 /// The punctuation tokens. Longer operators are listed before their prefixes, so that the longest
 /// one matches.
 const PUNCTUATION: [&str; 19] = [
@@ -47,11 +44,11 @@ const PUNCTUATION: [&str; 19] = [
 
 impl Tokens {
     /// Tokenizes one line.
-    pub(crate) fn new(line: u32, text: &str) -> Result<Tokens, ParseError> {
+    pub(crate) fn new(line: u32, text: &str) -> Result<Tokens, SyntaxError> {
         let chars: Vec<char> = text.chars().collect();
         if chars.len() > LINE_LEN_MAX {
-            let expected = format!("at most {LINE_LEN_MAX} characters in a line");
-            return Err(ParseError::new(line, LINE_LEN_MAX as u32 + 1, expected, "more"));
+            let column = LINE_LEN_MAX as u32 + 1;
+            return Err(SyntaxError::new(line, column, Expected::ShorterLine, Found::More));
         }
 
         let plain: Vec<char> = chars.iter().copied().map(to_ascii).collect();
@@ -67,7 +64,7 @@ impl Tokens {
             }
             let column = at as u32 + 1;
             let token = token(&plain, &chars, &mut at)
-                .map_err(|(expected, found)| ParseError::new(line, column, expected, found))?;
+                .map_err(|(expected, found)| SyntaxError::new(line, column, expected, found))?;
             tokens.push((column, token));
         }
         Ok(Tokens { line, tokens, at: 0, end: at as u32 + 1, scope: Vec::new(), since: Vec::new() })
@@ -79,7 +76,7 @@ impl Tokens {
     }
 
     /// Consumes a mark name and records it, so that the script parser can check that it exists.
-    pub(crate) fn mark(&mut self) -> Result<String, ParseError> {
+    pub(crate) fn mark(&mut self) -> Result<String, SyntaxError> {
         let name = self.word("a mark's name")?;
         self.since.push((self.tokens[self.at - 1].0, name.clone()));
         Ok(name)
@@ -108,19 +105,19 @@ impl Tokens {
     }
 
     /// Returns an error located at the next token.
-    pub(crate) fn error<T>(&self, expected: impl Into<String>) -> Result<T, ParseError> {
+    pub(crate) fn error<T>(&self, expected: impl Into<Expected>) -> Result<T, SyntaxError> {
         let (column, found) = match self.tokens.get(self.at) {
             Some((column, token)) => (*column, describe(token)),
-            None => (self.end, "the end of the line".to_string()),
+            None => (self.end, Found::EndOfLine),
         };
-        Err(ParseError::new(self.line, column, expected, found))
+        Err(SyntaxError::new(self.line, column, expected, found))
     }
 
     /// Returns an error located at the most recently consumed token.
     pub(crate) fn error_at_previous<T>(
         &self,
-        expected: impl Into<String>,
-    ) -> Result<T, ParseError> {
+        expected: impl Into<Expected>,
+    ) -> Result<T, SyntaxError> {
         let mut before = self.clone();
         before.at = self.at.saturating_sub(1);
         before.error(expected)
@@ -141,17 +138,17 @@ impl Tokens {
     }
 
     /// Consumes the punctuation `sign`, or fails.
-    pub(crate) fn sign(&mut self, sign: &str) -> Result<(), ParseError> {
-        if self.take_punct(sign) { Ok(()) } else { self.error(format!("\"{sign}\"")) }
+    pub(crate) fn sign(&mut self, sign: &str) -> Result<(), SyntaxError> {
+        if self.take_punct(sign) { Ok(()) } else { self.error(Expected::Literal(sign.into())) }
     }
 
     /// Consumes the keyword `word`, or fails.
-    pub(crate) fn keyword(&mut self, word: &str) -> Result<(), ParseError> {
-        if self.take_word(word) { Ok(()) } else { self.error(format!("\"{word}\"")) }
+    pub(crate) fn keyword(&mut self, word: &str) -> Result<(), SyntaxError> {
+        if self.take_word(word) { Ok(()) } else { self.error(Expected::Literal(word.into())) }
     }
 
     /// Consumes any word. `what` describes the expected word in the error.
-    pub(crate) fn word(&mut self, what: &str) -> Result<String, ParseError> {
+    pub(crate) fn word(&mut self, what: &str) -> Result<String, SyntaxError> {
         match self.peek() {
             Some(Token::Word(word)) => {
                 let word = word.clone();
@@ -163,35 +160,34 @@ impl Tokens {
     }
 
     /// Consumes an integer in the range `min..=max`.
-    pub(crate) fn number(&mut self, what: &str, min: i128, max: i128) -> Result<i128, ParseError> {
+    pub(crate) fn number(&mut self, what: &str, min: i128, max: i128) -> Result<i128, SyntaxError> {
         match self.peek() {
             Some(Token::Number(n, unit)) if unit.is_empty() && (min..=max).contains(n) => {
                 let n = *n;
                 self.at += 1;
                 Ok(n)
             }
-            _ => self.error(format!("{what} from {min} to {max}")),
+            _ => self.error(Expected::Number { what: what.into(), min, max }),
         }
     }
 
     /// Consumes a `u32` that is at least `min`.
-    pub(crate) fn number_u32(&mut self, what: &str, min: u32) -> Result<u32, ParseError> {
+    pub(crate) fn number_u32(&mut self, what: &str, min: u32) -> Result<u32, SyntaxError> {
         let n = self.number(what, i128::from(min), i128::from(u32::MAX))?;
         Ok(u32::try_from(n).expect("the range was checked"))
     }
 
     /// Consumes a duration and returns it in microseconds.
-    pub(crate) fn duration_us(&mut self) -> Result<u64, ParseError> {
-        let expected = "a duration up to one hour, such as 10ms or 5s";
+    pub(crate) fn duration_us(&mut self) -> Result<u64, SyntaxError> {
         let Some(Token::Number(n, unit)) = self.peek() else {
-            return self.error(expected);
+            return self.error(Expected::Duration);
         };
         let unit_us = match unit.as_str() {
             "us" => 1,
             "ms" => 1000,
             "s" => 1_000_000,
             "m" => 60_000_000,
-            _ => return self.error(expected),
+            _ => return self.error(Expected::Duration),
         };
 
         match u64::try_from(n.saturating_mul(unit_us)) {
@@ -199,52 +195,51 @@ impl Tokens {
                 self.at += 1;
                 Ok(us)
             }
-            _ => self.error(expected),
+            _ => self.error(Expected::Duration),
         }
     }
 
     /// Consumes a quoted string.
-    pub(crate) fn string(&mut self) -> Result<String, ParseError> {
+    pub(crate) fn string(&mut self) -> Result<String, SyntaxError> {
         match self.peek() {
             Some(Token::Str(text)) => {
                 let text = text.clone();
                 self.at += 1;
                 Ok(text)
             }
-            _ => self.error("a string in quotes"),
+            _ => self.error(Expected::String),
         }
     }
 
     /// Consumes a bare or quoted znode path.
-    pub(crate) fn path(&mut self) -> Result<String, ParseError> {
+    pub(crate) fn path(&mut self) -> Result<String, SyntaxError> {
         match self.peek() {
             Some(Token::Path(text) | Token::Str(text)) => {
                 let text = text.clone();
                 self.at += 1;
                 Ok(text)
             }
-            _ => self.error("a path"),
+            _ => self.error(Expected::Path),
         }
     }
 
     /// Fails if any tokens remain.
-    pub(super) fn expect_end(&self) -> Result<(), ParseError> {
-        if self.is_done() { Ok(()) } else { self.error("the end of the line") }
+    pub(super) fn expect_end(&self) -> Result<(), SyntaxError> {
+        if self.is_done() { Ok(()) } else { self.error(Expected::EndOfLine) }
     }
 }
 
-fn describe(token: &Token) -> String {
+fn describe(token: &Token) -> Found {
     match token {
-        Token::Word(word) => format!("\"{word}\""),
-        Token::Number(n, unit) => format!("\"{n}{unit}\""),
-        Token::Str(_) => "a string".into(),
-        Token::Path(path) => format!("\"{path}\""),
-        Token::Sign(sign) => format!("\"{sign}\""),
+        Token::Word(text) | Token::Path(text) => Found::Text(text.clone()),
+        Token::Number(n, unit) => Found::Text(format!("{n}{unit}")),
+        Token::Str(_) => Found::String,
+        Token::Sign(sign) => Found::Text((*sign).to_owned()),
     }
 }
 
-/// Descriptions of the expected input and the input found.
-type Mismatch = (String, String);
+/// A syntax error without its position.
+type Mismatch = (Expected, Found);
 
 /// Scans one token. `chars` is the line with ASCII punctuation. Strings and paths are user data, so
 /// they come from `written`, the unchanged line.
@@ -288,7 +283,7 @@ fn token(chars: &[char], written: &[char], at: &mut usize) -> Result<Token, Mism
             return Ok(Token::Sign(sign));
         }
     }
-    Err((ANY_TOKEN.into(), pasted::describe(written[*at])))
+    Err((Expected::AnyToken, Found::Character(written[*at])))
 }
 
 /// Scans a word. A hyphen counts only before a letter or digit, so that `c->1` is three tokens.
@@ -323,7 +318,7 @@ fn number(chars: &[char], at: &mut usize) -> Result<Token, Mismatch> {
     match u64::from_str_radix(&digits, radix) {
         Ok(n) if !negative => Ok(Token::Number(i128::from(n), suffix)),
         Ok(n) if n <= 1 << 63 => Ok(Token::Number(-i128::from(n), suffix)),
-        Ok(_) | Err(_) => Err(("a number of at most 64 bits".into(), format!("\"{written}\""))),
+        Ok(_) | Err(_) => Err(("a number of at most 64 bits".into(), Found::Text(written))),
     }
 }
 
@@ -334,7 +329,7 @@ fn string(chars: &[char], at: &mut usize, closing: &str) -> Result<Token, Mismat
         let c = chars.get(*at).copied();
         *at += 1;
         match c {
-            None => return Err(("a closing quote".into(), "the end of the line".into())),
+            None => return Err((Expected::ClosingQuote, Found::EndOfLine)),
             Some(c) if closing.contains(c) => return Ok(Token::Str(text)),
             Some('\\') => {
                 let escaped = chars.get(*at).copied();
@@ -344,9 +339,12 @@ fn string(chars: &[char], at: &mut usize, closing: &str) -> Result<Token, Mismat
                     Some('t') => text.push('\t'),
                     Some(c @ ('"' | '\\')) => text.push(c),
                     Some(c) => {
-                        return Err(("one of \\\" \\\\ \\n \\t".into(), format!("\"\\{c}\"")));
+                        return Err((
+                            "one of \\\" \\\\ \\n \\t".into(),
+                            Found::Text(format!("\\{c}")),
+                        ));
                     }
-                    None => return Err(("a closing quote".into(), "the end of the line".into())),
+                    None => return Err((Expected::ClosingQuote, Found::EndOfLine)),
                 }
             }
             Some(c) => text.push(c),

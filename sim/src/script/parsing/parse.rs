@@ -13,7 +13,7 @@ use zablab_core::text::pasted::{is_fence, split_lines, starts_comment, strip_mar
 use crate::paxos::parse_process_name;
 
 use self::given::parse_given;
-use super::error::ParseError;
+use super::error::{Expected, Found, ParseError, SyntaxError};
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_direction_next, repeat_count, server_set, sid};
 use super::parse_client::client_action;
@@ -25,8 +25,8 @@ use crate::script::ast::{Command, Given, Line, OutputBlock, Predicate, Predictio
 use crate::script::syntax::actions::{self, Action};
 use crate::script::syntax::args::{Duration, ServerSelector};
 use crate::script::syntax::fault_budget::FaultBudget;
-use crate::script::syntax::request_budget::{BudgetExceeded, RequestBudget};
-use crate::script::{HEADER, LINES_MAX, SCRIPT_LEN_MAX};
+use crate::script::syntax::request_budget::RequestBudget;
+use crate::script::{LINES_MAX, SCRIPT_LEN_MAX};
 
 pub(crate) use self::pasted::tokenize;
 pub use crate::compat::action_conversion::parse_action;
@@ -39,22 +39,21 @@ pub use crate::compat::script_parse::*;
 /// Returns the first syntax error or exceeded limit.
 pub fn parse(text: &str) -> Result<Script, ParseError> {
     let (script, errors) = parse_recovering(text);
-    errors.into_iter().next().map_or(Ok(script), Err)
+    errors.into_iter().next().map_or(Ok(script), |error| Err(error.into()))
 }
 
 /// Parses the valid lines of a script, and returns an error for each other line.
-pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<ParseError>) {
+pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<SyntaxError>) {
     let mut script = Script::default();
-    let too_long = |max: usize, len: usize, unit| {
-        vec![ParseError::new(1, 1, format!("at most {max} {unit}"), len.to_string())]
-    };
     if text.len() > SCRIPT_LEN_MAX {
-        return (script, too_long(SCRIPT_LEN_MAX, text.len(), "bytes"));
+        let expected = format!("at most {SCRIPT_LEN_MAX} bytes");
+        return (script, vec![SyntaxError::new(1, 1, expected, Found::Count(text.len()))]);
     }
 
     let lines = split_lines(text);
     if lines.len() > LINES_MAX {
-        return (script, too_long(LINES_MAX, lines.len(), "lines"));
+        let found = Found::Count(lines.len());
+        return (script, vec![SyntaxError::new(1, 1, Expected::FewerLines, found)]);
     }
 
     let mut errors = Vec::new();
@@ -85,7 +84,7 @@ pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<ParseError>) {
 }
 
 /// Returns the index of the line after the header, or 0 if the script has no header.
-pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, ParseError> {
+pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, SyntaxError> {
     for (index, line) in lines.iter().enumerate() {
         let plain: String = strip_markup(line).text.chars().map(to_ascii).collect();
         let plain = plain.replace("//", "#").to_ascii_lowercase();
@@ -94,14 +93,13 @@ pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, ParseError> {
             [] => {}
             ["zablab", "script", "1"] => return Ok(index + 1),
             ["zablab", "script", ..] => {
-                let expected = format!("\"{HEADER}\"");
-                let found = format!("\"{}\"", line.trim());
-                return Err(ParseError::new(line_number(index), 1, expected, found));
+                let found = Found::Text(line.trim().to_owned());
+                return Err(SyntaxError::new(line_number(index), 1, Expected::Header, found));
             }
             _ => return Ok(0),
         }
     }
-    Err(ParseError::new(1, 1, "a command", "an empty script"))
+    Err(SyntaxError::new(1, 1, "a command", Found::EmptyScript))
 }
 
 /// Parses the line that follows the lines in `before`. Returns `None` if it has no command.
@@ -111,9 +109,10 @@ fn parse_next_line(
     before: &Script,
     marks: &mut SortedSet<String>,
     budget: &mut RequestBudget,
-) -> Result<Option<Command>, ParseError> {
+) -> Result<Option<Command>, SyntaxError> {
     if text.trim() == "----" {
-        return Err(ParseError::new(number, 1, "a command before its output", "\"----\""));
+        let found = Found::Text("----".into());
+        return Err(SyntaxError::new(number, 1, "a command before its output", found));
     }
     let mut tokens = tokenize(number, text)?;
     if tokens.is_done() {
@@ -127,20 +126,21 @@ fn parse_next_line(
             || commands.any(|other| matches!(other, Command::Goal { name: n, .. } if n == name))
     };
     if let Some((column, name)) = tokens.since.iter().find(|(_, name)| !is_known(name)) {
-        return Err(ParseError::new(number, *column, "an earlier mark", format!("\"{name}\"")));
+        let found = Found::Text(name.clone());
+        return Err(SyntaxError::new(number, *column, "an earlier mark", found));
     }
 
     check_line_order(number, &command, before, marks)?;
     match &command {
         Command::Act(action) => {
-            let more =
-                |excess: BudgetExceeded| ParseError::new(number, 1, excess.to_string(), "more");
-            budget.add(&action.into()).map_err(more)?;
+            if let Err(excess) = budget.add(&action.into()) {
+                return Err(SyntaxError::new(number, 1, excess.to_string(), Found::More));
+            }
         }
         // A shorter tick rounds down to 0 ms, with which every timeout is 0.
         Command::Given(Given::Tick(us @ 0..1000)) => {
-            let found = format!("\"{}\"", Duration(*us));
-            return Err(ParseError::new(number, 1, "a tick of at least 1ms", found));
+            let found = Found::Text(Duration(*us).to_string());
+            return Err(SyntaxError::new(number, 1, Expected::LongerTick, found));
         }
         _ => {}
     }
@@ -148,7 +148,7 @@ fn parse_next_line(
 }
 
 /// Parses one command, without the rules that depend on other lines.
-pub(crate) fn parse_line(text: &str) -> Result<Command, ParseError> {
+pub(crate) fn parse_line(text: &str) -> Result<Command, SyntaxError> {
     parse_command(&mut tokenize(1, text)?)
 }
 
@@ -163,7 +163,7 @@ impl Action {
     /// Parses a single action. An error's line number is 1.
     pub(crate) fn parse(text: &str) -> Result<Action, ParseError> {
         let action = parse_line(text)?.action();
-        action.ok_or_else(|| ParseError::new(1, 1, "an action", format!("\"{text}\"")))
+        action.ok_or_else(|| SyntaxError::new(1, 1, "an action", Found::Text(text.into())).into())
     }
 }
 
@@ -186,7 +186,7 @@ pub fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match parse_command(&mut tokens)? {
         Command::Predict(predict) => Ok(predict),
-        _ => Err(ParseError::new(1, 1, "a predict line", format!("\"{text}\""))),
+        _ => Err(SyntaxError::new(1, 1, "a predict line", Found::Text(text.into())).into()),
     }
 }
 
@@ -200,22 +200,22 @@ fn check_line_order(
     command: &Command,
     before: &Script,
     marks: &mut SortedSet<String>,
-) -> Result<(), ParseError> {
+) -> Result<(), SyntaxError> {
     let begun = before.lines.last().is_some_and(|l| !matches!(l.command, Command::Given(_)));
     if begun && matches!(command, Command::Given(_)) {
-        return Err(ParseError::new(number, 1, "given lines before all others", "\"given\""));
+        return Err(SyntaxError::new(number, 1, Expected::GivenFirst, Found::Text("given".into())));
     }
 
     let is_condition = |c: &Command| matches!(c, Command::Fail { .. } | Command::Advise { .. });
     let is_task = |l: &Line| is_condition(&l.command) || matches!(l.command, Command::Goal { .. });
     if is_condition(command) && !before.lines.last().is_some_and(is_task) {
-        return Err(ParseError::new(number, 1, "a goal before this line", "none"));
+        return Err(SyntaxError::new(number, 1, "a goal before this line", Found::Nothing));
     }
 
     if let Command::Mark(name) = command
         && !marks.insert(name.clone())
     {
-        return Err(ParseError::new(number, 6, "a unique mark name", format!("\"{name}\"")));
+        return Err(SyntaxError::new(number, 6, "a unique mark name", Found::Text(name.clone())));
     }
     Ok(())
 }
@@ -238,7 +238,7 @@ fn output_block(lines: &[&str], at: &mut usize) -> Option<OutputBlock> {
     Some(OutputBlock { number, lines: output })
 }
 
-fn parse_command(tokens: &mut Tokens) -> Result<Command, ParseError> {
+fn parse_command(tokens: &mut Tokens) -> Result<Command, SyntaxError> {
     if matches!(tokens.peek_second(), Some(Token::Sign(":"))) {
         let client = tokens.word("a client's name")?;
         tokens.sign(":")?;
@@ -275,7 +275,7 @@ fn parse_command(tokens: &mut Tokens) -> Result<Command, ParseError> {
     Ok(command)
 }
 
-fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
+fn run(tokens: &mut Tokens) -> Result<Command, SyntaxError> {
     if tokens.take_word("for") {
         return Ok(Command::RunFor(tokens.duration_us()?));
     }
@@ -290,12 +290,12 @@ fn run(tokens: &mut Tokens) -> Result<Command, ParseError> {
     Ok(Command::RunUntil { predicate, within_us: optional_timeout(tokens)? })
 }
 
-fn optional_timeout(tokens: &mut Tokens) -> Result<u64, ParseError> {
+fn optional_timeout(tokens: &mut Tokens) -> Result<u64, SyntaxError> {
     tokens.keyword("within")?;
     tokens.duration_us()
 }
 
-pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseError> {
+pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, SyntaxError> {
     let name = tokens.word("a name")?;
     let (term, kind) = parse_term(tokens)?;
     tokens.keyword("after")?;
@@ -314,15 +314,15 @@ pub(super) fn parse_prediction(tokens: &mut Tokens) -> Result<Prediction, ParseE
     Ok(Prediction { name, term, after, within_us, map })
 }
 
-pub(crate) fn on_off(tokens: &mut Tokens) -> Result<bool, ParseError> {
+pub(crate) fn on_off(tokens: &mut Tokens) -> Result<bool, SyntaxError> {
     match tokens.word("on or off")?.as_str() {
         "on" => Ok(true),
         "off" => Ok(false),
-        _ => tokens.error_at_previous("on or off"),
+        _ => tokens.error_at_previous(Expected::Either(&["on", "off"])),
     }
 }
 
-fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, ParseError> {
+fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, SyntaxError> {
     match tokens.word("prepare, accept, propose or read")?.as_str() {
         "prepare" => {
             let named = matches!(tokens.peek(), Some(Token::Number(..)));
@@ -332,29 +332,28 @@ fn paxos_request(tokens: &mut Tokens) -> Result<PaxosCommand, ParseError> {
         "accept" => Ok(PaxosCommand::Accept),
         "propose" => Ok(PaxosCommand::Propose { value: tokens.string()?.as_str().into() }),
         "read" => Ok(PaxosCommand::Read),
-        _ => tokens.error_at_previous("prepare, accept, propose or read"),
+        _ => tokens.error_at_previous(Expected::Either(&["prepare", "accept", "propose", "read"])),
     }
 }
 
-fn action(word: &str, tokens: &mut Tokens) -> Result<Action, ParseError> {
+fn action(word: &str, tokens: &mut Tokens) -> Result<Action, SyntaxError> {
     if let Some(action) = client_partition(word, tokens)? {
         return Ok(action);
     }
-    Action::read(word, tokens)?.map_or_else(
-        || {
-            tokens.error_at_previous(format!(
-                "one of given {} step run advance mark expect expect-violation predict goal fail \
-                 advise allow expect-unreached, or the name of a client or Paxos process and \
-                 \":\"",
-                actions::keywords()
-            ))
-        },
-        Ok,
-    )
+    if let Some(action) = Action::read(word, tokens)? {
+        return Ok(action);
+    }
+
+    let words = format!(
+        "given {} step run advance mark expect expect-violation predict goal fail advise allow \
+         expect-unreached",
+        actions::keywords()
+    );
+    tokens.error_at_previous(Expected::Keyword { kind: "a command", words })
 }
 
 /// Parses `isolate CLIENT`, or `partition` or `heal` between a client and servers, in either order.
-fn client_partition(word: &str, tokens: &mut Tokens) -> Result<Option<Action>, ParseError> {
+fn client_partition(word: &str, tokens: &mut Tokens) -> Result<Option<Action>, SyntaxError> {
     if !matches!(word, "isolate" | "partition" | "heal") || is_direction_next(tokens) {
         return Ok(None);
     }

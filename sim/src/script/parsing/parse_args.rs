@@ -5,7 +5,7 @@ use std::fmt::Display;
 
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use super::error::ParseError;
+use super::error::{Expected, SyntaxError};
 use super::lexer::{Token, Tokens};
 use crate::ids::PeerPort;
 use crate::paxos::parse_process_name;
@@ -21,7 +21,7 @@ use crate::simulation::fault::{CorruptionTarget, CrashOutcome};
 
 /// An argument of an action. `read` parses the text that `Display` produces.
 pub(crate) trait Arg: Display + PartialEq + Sized {
-    fn read(tokens: &mut Tokens) -> Result<Self, ParseError>;
+    fn read(tokens: &mut Tokens) -> Result<Self, SyntaxError>;
 
     /// Returns the hosts that this argument mentions.
     fn hosts(&self) -> Vec<&HostName> {
@@ -30,13 +30,13 @@ pub(crate) trait Arg: Display + PartialEq + Sized {
 }
 
 impl Arg for ServerSelector {
-    fn read(tokens: &mut Tokens) -> Result<ServerSelector, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<ServerSelector, SyntaxError> {
         server_set(tokens)
     }
 }
 
 impl Arg for HostName {
-    fn read(tokens: &mut Tokens) -> Result<HostName, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<HostName, SyntaxError> {
         host(tokens)
     }
 
@@ -46,7 +46,7 @@ impl Arg for HostName {
 }
 
 impl Arg for Direction {
-    fn read(tokens: &mut Tokens) -> Result<Direction, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<Direction, SyntaxError> {
         let from = host(tokens)?;
         tokens.sign("->")?;
         Ok(Direction { from, to: host(tokens)? })
@@ -58,7 +58,7 @@ impl Arg for Direction {
 }
 
 impl Arg for ServerDirection {
-    fn read(tokens: &mut Tokens) -> Result<ServerDirection, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<ServerDirection, SyntaxError> {
         let from = sid(tokens)?;
         tokens.sign("->")?;
         Ok(ServerDirection { from, to: sid(tokens)? })
@@ -66,47 +66,47 @@ impl Arg for ServerDirection {
 }
 
 impl Arg for PeerPort {
-    fn read(tokens: &mut Tokens) -> Result<PeerPort, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<PeerPort, SyntaxError> {
         match PeerPort::ALL.into_iter().find(|port| tokens.take_word(port.keyword())) {
             Some(port) => Ok(port),
-            None => tokens.error("quorum or election"),
+            None => tokens.error(Expected::Either(&["quorum", "election"])),
         }
     }
 }
 
 impl Arg for ServerId {
-    fn read(tokens: &mut Tokens) -> Result<ServerId, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<ServerId, SyntaxError> {
         sid(tokens)
     }
 }
 
 impl Arg for Pair {
-    fn read(tokens: &mut Tokens) -> Result<Pair, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<Pair, SyntaxError> {
         zxid(tokens).map(Pair)
     }
 }
 
 impl Arg for u32 {
-    fn read(tokens: &mut Tokens) -> Result<u32, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<u32, SyntaxError> {
         tokens.number_u32("a number", 0)
     }
 }
 
 impl Arg for u64 {
-    fn read(tokens: &mut Tokens) -> Result<u64, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<u64, SyntaxError> {
         let number = tokens.number("a number", 0, i128::from(u64::MAX))?;
         Ok(u64::try_from(number).expect("the range was checked"))
     }
 }
 
 impl<const MIN: i32, const MAX: i32> Arg for Bounded<MIN, MAX> {
-    fn read(tokens: &mut Tokens) -> Result<Self, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<Self, SyntaxError> {
         Ok(Bounded(tokens.number("a number", MIN.into(), MAX.into())? as i32))
     }
 }
 
 impl Arg for ClientName {
-    fn read(tokens: &mut Tokens) -> Result<ClientName, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<ClientName, SyntaxError> {
         match host(tokens)? {
             HostName::Server(_) => tokens.error_at_previous("a client's name"),
             client @ HostName::Client(_) => Ok(ClientName(client)),
@@ -119,20 +119,20 @@ impl Arg for ClientName {
 }
 
 impl Arg for Duration {
-    fn read(tokens: &mut Tokens) -> Result<Duration, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<Duration, SyntaxError> {
         tokens.duration_us().map(Duration)
     }
 }
 
 impl Arg for ClockJump {
-    fn read(tokens: &mut Tokens) -> Result<ClockJump, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<ClockJump, SyntaxError> {
         let back = tokens.take_word("back");
         Ok(ClockJump { back, by: Duration::read(tokens)? })
     }
 }
 
 impl Arg for CrashOutcome {
-    fn read(tokens: &mut Tokens) -> Result<CrashOutcome, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<CrashOutcome, SyntaxError> {
         if tokens.take_word("nothing") {
             return Ok(CrashOutcome::NOTHING);
         }
@@ -140,7 +140,12 @@ impl Arg for CrashOutcome {
             return Ok(CrashOutcome::ALL);
         }
 
-        let reached = tokens.number_u32("nothing, all or a number of started operations", 0)?;
+        let kind = "nothing, all or a number of started operations";
+        if let Some(Token::Word(_)) = tokens.peek() {
+            return tokens.error(Expected::Keyword { kind, words: "nothing all".into() });
+        }
+
+        let reached = tokens.number_u32(kind, 0)?;
         tokens.sign(",")?;
         let data = tokens.number_u32("a number of surviving data writes", 0)?;
         tokens.sign(",")?;
@@ -152,24 +157,29 @@ impl Arg for CrashOutcome {
 }
 
 impl Arg for CorruptionTarget {
-    fn read(tokens: &mut Tokens) -> Result<CorruptionTarget, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<CorruptionTarget, SyntaxError> {
         match tokens.word("record, snapshot, accepted-epoch or current-epoch")?.as_str() {
             "record" => Ok(CorruptionTarget::Record(zxid(tokens)?)),
             "snapshot" => Ok(CorruptionTarget::Snapshot(zxid(tokens)?)),
             "accepted-epoch" => Ok(CorruptionTarget::AcceptedEpoch),
             "current-epoch" => Ok(CorruptionTarget::CurrentEpoch),
-            _ => tokens.error_at_previous("record, snapshot, accepted-epoch or current-epoch"),
+            _ => tokens.error_at_previous(Expected::Either(&[
+                "record",
+                "snapshot",
+                "accepted-epoch",
+                "current-epoch",
+            ])),
         }
     }
 }
 
 impl Arg for MessageKind {
-    fn read(tokens: &mut Tokens) -> Result<MessageKind, ParseError> {
+    fn read(tokens: &mut Tokens) -> Result<MessageKind, SyntaxError> {
         message_kind(tokens)
     }
 }
 
-pub(super) fn repeat_count(tokens: &mut Tokens) -> Result<u32, ParseError> {
+pub(super) fn repeat_count(tokens: &mut Tokens) -> Result<u32, SyntaxError> {
     let n = tokens.number("a number", 1, i128::from(REPEAT_MAX))?;
     Ok(u32::try_from(n).expect("the range was checked"))
 }
@@ -178,7 +188,7 @@ pub(crate) fn is_direction_next(tokens: &Tokens) -> bool {
     matches!(tokens.peek_second(), Some(Token::Sign("->")))
 }
 
-fn host(tokens: &mut Tokens) -> Result<HostName, ParseError> {
+fn host(tokens: &mut Tokens) -> Result<HostName, SyntaxError> {
     match tokens.peek() {
         Some(Token::Word(name)) if parse_process_name(name).is_none() => {
             Ok(HostName::Client(tokens.word("a client's name")?))
@@ -187,7 +197,7 @@ fn host(tokens: &mut Tokens) -> Result<HostName, ParseError> {
     }
 }
 
-fn message_kind(tokens: &mut Tokens) -> Result<MessageKind, ParseError> {
+fn message_kind(tokens: &mut Tokens) -> Result<MessageKind, SyntaxError> {
     if tokens.take_punct("*") {
         return Ok(MessageKind::Any);
     }
@@ -205,23 +215,25 @@ fn message_kind(tokens: &mut Tokens) -> Result<MessageKind, ParseError> {
     }
 
     let names = [PACKETS, PAXOS_MESSAGES, ELECTION_DATAGRAMS].map(|names| names.join(" "));
-    tokens.error_at_previous(format!("NOTIFICATION, * or one of {}", names.join(" ")))
+    let words = format!("NOTIFICATION {}", names.join(" "));
+    let kind = "a message name, such as PROPOSAL, or *";
+    tokens.error_at_previous(Expected::Keyword { kind, words })
 }
 
-pub(super) fn optional_string(tokens: &mut Tokens) -> Result<String, ParseError> {
+pub(super) fn optional_string(tokens: &mut Tokens) -> Result<String, SyntaxError> {
     match tokens.peek() {
         Some(Token::Str(_)) => tokens.string(),
         _ => Ok(String::new()),
     }
 }
 
-pub(super) fn server_set_prefix(tokens: &mut Tokens) -> Result<ServerSelector, ParseError> {
+pub(super) fn server_set_prefix(tokens: &mut Tokens) -> Result<ServerSelector, SyntaxError> {
     let at = server_set(tokens)?;
     tokens.sign(":")?;
     Ok(at)
 }
 
-pub(crate) fn server_set(tokens: &mut Tokens) -> Result<ServerSelector, ParseError> {
+pub(crate) fn server_set(tokens: &mut Tokens) -> Result<ServerSelector, SyntaxError> {
     for (word, set) in [
         ("all", ServerSelector::All),
         ("voters", ServerSelector::Voters),
@@ -249,7 +261,7 @@ pub(crate) fn server_set(tokens: &mut Tokens) -> Result<ServerSelector, ParseErr
     }
 }
 
-pub(super) fn site_name(tokens: &mut Tokens) -> Result<SiteName, ParseError> {
+pub(super) fn site_name(tokens: &mut Tokens) -> Result<SiteName, SyntaxError> {
     let name = match tokens.peek() {
         Some(Token::Str(_)) => tokens.string()?,
         _ => tokens.word("a site name, as a word or in quotes")?,
@@ -266,7 +278,7 @@ pub(super) fn site_name(tokens: &mut Tokens) -> Result<SiteName, ParseError> {
     }
 }
 
-pub(crate) fn sid(tokens: &mut Tokens) -> Result<ServerId, ParseError> {
+pub(crate) fn sid(tokens: &mut Tokens) -> Result<ServerId, SyntaxError> {
     if let Some(Token::Word(name)) = tokens.peek()
         && let Some(process) = parse_process_name(name).or(parse_server_name(name))
     {
@@ -291,7 +303,7 @@ pub(super) fn is_short_zxid_next(tokens: &Tokens) -> bool {
 }
 
 /// Parses a zxid written as `epoch:counter`, `(epoch,counter)` or one 64-bit number.
-pub(crate) fn zxid(tokens: &mut Tokens) -> Result<Zxid, ParseError> {
+pub(crate) fn zxid(tokens: &mut Tokens) -> Result<Zxid, SyntaxError> {
     if is_short_zxid_next(tokens) {
         let epoch = tokens.number_u32("an epoch", 0)?;
         tokens.sign(":")?;
@@ -304,7 +316,7 @@ pub(crate) fn zxid(tokens: &mut Tokens) -> Result<Zxid, ParseError> {
     }
 
     if !tokens.take_punct("(") {
-        return tokens.error("a zxid, such as 1:9");
+        return tokens.error(Expected::Zxid);
     }
     let epoch = tokens.number_u32("an epoch", 0)?;
     tokens.sign(",")?;

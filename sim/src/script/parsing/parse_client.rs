@@ -4,14 +4,18 @@ use zablab_core::client::{ReconnectTrait, parse_acl};
 use zablab_core::recipes::{RecipeCommand, Verb, WaitPolicy};
 use zablab_core::txn::Acl;
 
-use super::error::ParseError;
+use super::error::{Expected, SyntaxError};
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set};
 use crate::script::VALUE_LEN_MAX;
 use crate::script::ast::{ClientAction, Data, MultiPart, Read, Write};
 use crate::script::syntax::reconfig;
 
-pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+/// The operations that the editor completes and suggests, besides those of recipes.
+const OPERATIONS: &str = "connect disconnect crash pause resume close create set delete multi get \
+    exists children sync auth get-acl set-acl add-watch remove-watches reconfig cli on-reconnect";
+
+pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let word = tokens.word("a client operation")?;
     match word.as_str() {
         "connect" => {
@@ -58,18 +62,14 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, ParseEr
             Ok(ClientAction::Write { write, times })
         }
         _ if recipe_verb(&word).is_some() => parse_recipe(&word, tokens),
-        _ => tokens.error_at_previous(
-            "a recipe operation or one of connect disconnect crash pause resume close create set \
-             delete multi get exists children sync auth get-acl set-acl add-watch remove-watches \
-             reconfig cli on-reconnect",
-        ),
+        _ => tokens.error_at_previous(Expected::ClientOperation { words: OPERATIONS }),
     }
 }
 
-fn parse_reconnect_trait(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn parse_reconnect_trait(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let names: Vec<&str> = ReconnectTrait::ALL.iter().map(|it| it.name()).collect();
-    let expected = format!("one of {}", names.join(" "));
-    match ReconnectTrait::from_name(&tokens.word(&expected)?) {
+    let expected = Expected::OneOf { words: names.join(" ") };
+    match ReconnectTrait::from_name(&tokens.word(&expected.to_string())?) {
         Some(added) => Ok(ClientAction::on_reconnect(added)),
         None => tokens.error_at_previous(expected),
     }
@@ -79,7 +79,7 @@ fn recipe_verb(word: &str) -> Option<Verb> {
     Verb::ALL.iter().copied().find(|verb| verb.name() == word)
 }
 
-fn parse_recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn parse_recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let Some(verb) = recipe_verb(word) else {
         return tokens.error_at_previous("a recipe operation");
     };
@@ -107,19 +107,19 @@ fn parse_recipe(word: &str, tokens: &mut Tokens) -> Result<ClientAction, ParseEr
     Ok(ClientAction::Recipe(ask))
 }
 
-fn parse_milliseconds(tokens: &mut Tokens) -> Result<u32, ParseError> {
+fn parse_milliseconds(tokens: &mut Tokens) -> Result<u32, SyntaxError> {
     let ms = tokens.duration_us()? / 1000;
     Ok(u32::try_from(ms).expect("a duration is at most an hour"))
 }
 
-fn read(what: Read, tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn read(what: Read, tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let path = tokens.path()?;
     let watch = tokens.take_word("watch");
     let times = if tokens.take_word("times") { repeat_count(tokens)? } else { 1 };
     Ok(ClientAction::Read { what, path, watch, times })
 }
 
-fn parse_multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
+fn parse_multi(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     tokens.sign("{")?;
     let mut parts = Vec::new();
     loop {
@@ -138,7 +138,7 @@ fn parse_multi(tokens: &mut Tokens) -> Result<ClientAction, ParseError> {
     }
 }
 
-fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
+fn write(word: &str, tokens: &mut Tokens) -> Result<Write, SyntaxError> {
     match word {
         "create" => {
             let path = tokens.path()?;
@@ -154,11 +154,11 @@ fn write(word: &str, tokens: &mut Tokens) -> Result<Write, ParseError> {
             Ok(Write::Set { path, data, version: optional_version(tokens)? })
         }
         "delete" => Ok(Write::Delete { path: tokens.path()?, version: optional_version(tokens)? }),
-        _ => tokens.error_at_previous("create, set or delete"),
+        _ => tokens.error_at_previous(Expected::Either(&["create", "set", "delete"])),
     }
 }
 
-fn parse_value(tokens: &mut Tokens) -> Result<Data, ParseError> {
+fn parse_value(tokens: &mut Tokens) -> Result<Data, SyntaxError> {
     if tokens.take_word("bytes") {
         let size = tokens.number("a number of bytes", 0, i128::from(VALUE_LEN_MAX))?;
         return Ok(Data::Size(u32::try_from(size).expect("the range was checked")));
@@ -166,13 +166,13 @@ fn parse_value(tokens: &mut Tokens) -> Result<Data, ParseError> {
     Ok(Data::Text(tokens.string()?))
 }
 
-fn parse_data(tokens: &mut Tokens) -> Result<Data, ParseError> {
+fn parse_data(tokens: &mut Tokens) -> Result<Data, SyntaxError> {
     let has = matches!(tokens.peek(), Some(Token::Str(_)))
         || matches!(tokens.peek(), Some(Token::Word(word)) if word == "bytes");
     if has { parse_value(tokens) } else { Ok(Data::Text(String::new())) }
 }
 
-fn parse_acl_arg(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
+fn parse_acl_arg(tokens: &mut Tokens) -> Result<Vec<Acl>, SyntaxError> {
     let text = tokens.string()?;
     match parse_acl(&text) {
         Some(acl) => Ok(acl),
@@ -180,12 +180,12 @@ fn parse_acl_arg(tokens: &mut Tokens) -> Result<Vec<Acl>, ParseError> {
     }
 }
 
-fn optional_version(tokens: &mut Tokens) -> Result<Option<i32>, ParseError> {
+fn optional_version(tokens: &mut Tokens) -> Result<Option<i32>, SyntaxError> {
     let has = tokens.take_word("version");
     if has { Ok(Some(parse_version(tokens)?)) } else { Ok(None) }
 }
 
-fn parse_version(tokens: &mut Tokens) -> Result<i32, ParseError> {
+fn parse_version(tokens: &mut Tokens) -> Result<i32, SyntaxError> {
     let n = tokens.number("a version", i128::from(i32::MIN), i128::from(i32::MAX))?;
     Ok(i32::try_from(n).expect("the range was checked"))
 }

@@ -2,7 +2,7 @@
 //!
 //! See [`super::parse`] for commands and actions.
 
-use super::error::ParseError;
+use super::error::{Expected, SyntaxError};
 use super::field_values::allowed_symbols;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_short_zxid_next, server_set, sid, zxid};
@@ -19,12 +19,12 @@ use crate::script::vocabulary::{
 };
 
 /// Parses a predicate.
-pub(crate) fn predicate(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
+pub(crate) fn predicate(tokens: &mut Tokens) -> Result<Predicate, SyntaxError> {
     parse_or(tokens, 0)
 }
 
 /// Parses a term and returns its type, or `None` for a literal that fits several types.
-pub(super) fn parse_term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), ParseError> {
+pub(super) fn parse_term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>), SyntaxError> {
     match (tokens.peek(), tokens.peek_second()) {
         (Some(Token::Word(_)), Some(Token::Sign("("))) => {
             let call = parse_call(tokens)?;
@@ -43,7 +43,7 @@ pub(super) fn parse_term(tokens: &mut Tokens) -> Result<(Term, Option<ValueType>
 }
 
 /// Parses a number, string, protocol constant, zxid or vote.
-pub(super) fn parse_literal(tokens: &mut Tokens) -> Result<Term, ParseError> {
+pub(super) fn parse_literal(tokens: &mut Tokens) -> Result<Term, SyntaxError> {
     if is_short_zxid_next(tokens) {
         let zxid = zxid(tokens)?;
         return Ok(Term::Pair(zxid.epoch().0.into(), zxid.counter().into()));
@@ -76,7 +76,7 @@ pub(super) fn resolve_server_name(literal: Term, kind: Option<ValueType>) -> Ter
     }
 }
 
-fn parse_pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
+fn parse_pair(tokens: &mut Tokens) -> Result<Term, SyntaxError> {
     tokens.sign("(")?;
     let first = match tokens.peek() {
         Some(Token::Word(_)) => sid(tokens)?.0.into(),
@@ -103,7 +103,7 @@ fn parse_pair(tokens: &mut Tokens) -> Result<Term, ParseError> {
 }
 
 /// Parses an event name, its field conditions and an optional `since` clause.
-pub(super) fn parse_pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> {
+pub(super) fn parse_pattern(tokens: &mut Tokens) -> Result<Pattern, SyntaxError> {
     let event = tokens.word("an event's name")?;
     let Some(known) = fields_of(&event) else {
         return tokens.error_at_previous("the name of an event in the trace");
@@ -123,10 +123,11 @@ pub(super) fn parse_pattern(tokens: &mut Tokens) -> Result<Pattern, ParseError> 
     Ok(Pattern { event, fields, since })
 }
 
-fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldTest, ParseError> {
+fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldTest, SyntaxError> {
     let mut field = tokens.word("a field's name")?;
     if field != "server" && !known.contains(&field.as_str()) {
-        return tokens.error_at_previous(format!("one of server {}", known.join(" ")));
+        let words = format!("server {}", known.join(" "));
+        return tokens.error_at_previous(Expected::OneOf { words });
     }
     while tokens.take_punct(".") {
         field.push('.');
@@ -155,7 +156,7 @@ fn field_test(tokens: &mut Tokens, event: &str, known: &[&str]) -> Result<FieldT
 fn field_value(
     tokens: &mut Tokens,
     words: Option<&'static [&'static str]>,
-) -> Result<Term, ParseError> {
+) -> Result<Term, SyntaxError> {
     if let Some(Token::Word(word)) = tokens.peek()
         && (word == "none" || tokens.scope.contains(word))
     {
@@ -173,11 +174,11 @@ fn field_value(
         {
             Ok(value)
         }
-        (_, Some(words)) => at_value.error(ValueType::Word(words).describe()),
+        (_, Some(words)) => at_value.error(Expected::Value(ValueType::Word(words))),
     }
 }
 
-fn parse_or(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_or(tokens: &mut Tokens, depth: u32) -> Result<Predicate, SyntaxError> {
     let mut parts = vec![parse_and(tokens, depth)?];
     while tokens.take_word("or") {
         parts.push(parse_and(tokens, depth)?);
@@ -185,7 +186,7 @@ fn parse_or(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     Ok(if parts.len() == 1 { parts.remove(0) } else { Predicate::Or(parts) })
 }
 
-fn parse_and(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_and(tokens: &mut Tokens, depth: u32) -> Result<Predicate, SyntaxError> {
     let mut parts = vec![parse_not(tokens, depth)?];
     while tokens.take_word("and") {
         parts.push(parse_not(tokens, depth)?);
@@ -193,7 +194,7 @@ fn parse_and(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
     Ok(if parts.len() == 1 { parts.remove(0) } else { Predicate::And(parts) })
 }
 
-fn parse_not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_not(tokens: &mut Tokens, depth: u32) -> Result<Predicate, SyntaxError> {
     if depth >= DEPTH_MAX {
         return tokens.error(format!("at most {DEPTH_MAX} levels"));
     }
@@ -222,7 +223,7 @@ fn starts_pair(tokens: &Tokens) -> bool {
     matches!(ahead.peek(), Some(Token::Sign(",")))
 }
 
-fn parse_quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseError> {
+fn parse_quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, SyntaxError> {
     let all = tokens.take_word("all");
     if !all {
         tokens.keyword("any")?;
@@ -246,7 +247,7 @@ fn parse_quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, ParseE
     Ok(Predicate::Each { all, variable, set, body })
 }
 
-fn parse_comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
+fn parse_comparison(tokens: &mut Tokens) -> Result<Predicate, SyntaxError> {
     let (left, left_kind) = parse_term(tokens)?;
     let at_sign = tokens.clone();
     let Some(comparison) = take_comparison(tokens) else {
@@ -270,7 +271,7 @@ fn parse_comparison(tokens: &mut Tokens) -> Result<Predicate, ParseError> {
     };
     match fits {
         None => match left_kind.or(right_kind) {
-            Some(kind) => at_right.error(kind.describe()),
+            Some(kind) => at_right.error(Expected::Value(kind)),
             None => at_right.error("a function on one side"),
         },
         Some(ValueType::Bool) => at_right.error("a non-Boolean function"),
@@ -326,7 +327,7 @@ fn type_of(call: &Call) -> ValueType {
     }
 }
 
-fn parse_call(tokens: &mut Tokens) -> Result<Call, ParseError> {
+fn parse_call(tokens: &mut Tokens) -> Result<Call, SyntaxError> {
     let at_name = tokens.clone();
     let name = tokens.word("a function")?;
     let name = current_keyword(&name);
@@ -359,14 +360,14 @@ fn parse_call(tokens: &mut Tokens) -> Result<Call, ParseError> {
     } else if name == "steps" {
         Call::Steps
     } else {
-        return at_name.error("a function's name before \"(\"");
+        return at_name.error(Expected::FunctionName);
     };
 
     tokens.sign(")")?;
     Ok(call)
 }
 
-fn parse_server_args(tokens: &mut Tokens) -> Result<Vec<ServerArg>, ParseError> {
+fn parse_server_args(tokens: &mut Tokens) -> Result<Vec<ServerArg>, SyntaxError> {
     let mut servers = vec![parse_server_arg(tokens)?];
     while tokens.take_punct(",") {
         servers.push(parse_server_arg(tokens)?);
@@ -374,7 +375,7 @@ fn parse_server_args(tokens: &mut Tokens) -> Result<Vec<ServerArg>, ParseError> 
     Ok(servers)
 }
 
-fn parse_server_arg(tokens: &mut Tokens) -> Result<ServerArg, ParseError> {
+fn parse_server_arg(tokens: &mut Tokens) -> Result<ServerArg, SyntaxError> {
     match tokens.peek() {
         Some(Token::Word(word)) if tokens.scope.contains(word) => {
             Ok(ServerArg::Variable(tokens.word("a server")?))

@@ -3,7 +3,7 @@
 use zablab_core::text::pasted::{is_invisible, is_lookalike, split_lines, to_ascii};
 
 use super::completion::{ScriptWordKind, words};
-use super::error::ParseError;
+use super::error::{Expected, ParseError, SyntaxError};
 use super::lexer::Token;
 use super::parse::{parse_line, tokenize};
 
@@ -91,34 +91,34 @@ pub fn suggest(line: &str) -> Option<String> {
 }
 
 /// Returns possible repairs at the position of an error, most likely first.
-fn repairs(line: &str, error: &ParseError) -> Vec<String> {
+fn repairs(line: &str, error: &SyntaxError) -> Vec<String> {
     let at = line.char_indices().nth(error.column as usize - 1).map_or(line.len(), |(at, _)| at);
     let (head, rest) = line.split_at(at);
     let is_word = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
     let (word, tail) = rest.split_at(rest.find(|c| !is_word(c)).unwrap_or(rest.len()));
     let before = head.trim_end();
-    let expected = error.expected.as_str();
+    let expected = &*error.expected;
 
     let mut all: Vec<String> =
         similar_words(word, expected).iter().map(|word| format!("{head}{word}{tail}")).collect();
 
     // Repairs that supply what the parser expected.
-    if expected.starts_with("a duration")
+    if matches!(expected, Expected::Duration | Expected::PositiveDuration)
         && let Some((duration, tail)) = duration(rest)
     {
         all.push(format!("{head}{duration}{tail}"));
     }
-    // A bare path includes full-width punctuation, so it swallows a closing parenthesis.
-    if expected == "\")\"" {
-        all.push(line.chars().map(to_ascii).collect());
-    }
-    let keyword = expected.strip_prefix('"').and_then(|quoted| quoted.strip_suffix('"'));
-    match keyword.filter(|keyword| !keyword.contains(' ')) {
-        Some("within") => all.push(format!("{before} within 30s {rest}")),
-        Some("until") => all.push(format!("{head}for {rest}")),
-        Some(sign @ (":" | ")")) => all.push(format!("{before}{sign} {rest}")),
-        Some(keyword) => all.push(format!("{head}{keyword} {rest}")),
-        None => {}
+    if let Expected::Literal(literal) = expected {
+        // A bare path includes full-width punctuation, so it swallows a closing parenthesis.
+        if literal == ")" {
+            all.push(line.chars().map(to_ascii).collect());
+        }
+        all.push(match literal.as_str() {
+            "within" => format!("{before} within 30s {rest}"),
+            "until" => format!("{head}for {rest}"),
+            ":" | ")" => format!("{before}{literal} {rest}"),
+            _ => format!("{head}{literal} {rest}"),
+        });
     }
 
     // Repairs of what the parser found.
@@ -137,10 +137,10 @@ fn repairs(line: &str, error: &ParseError) -> Vec<String> {
     }
 
     // Missing punctuation.
-    if expected == "a closing quote" {
+    if matches!(expected, Expected::ClosingQuote) {
         all.push(format!("{line}\""));
     }
-    if expected == "a path" {
+    if matches!(expected, Expected::Path) {
         all.push(format!("{head}/{rest}"));
     }
     if before.ends_with(|c: char| c.is_ascii_digit()) {
@@ -166,11 +166,11 @@ fn repairs(line: &str, error: &ParseError) -> Vec<String> {
 }
 
 /// Returns the expected words that `word` could be a synonym or a misspelling of, closest first.
-fn similar_words(word: &str, expected: &str) -> Vec<String> {
+fn similar_words(word: &str, expected: &Expected) -> Vec<String> {
     let lower = word.to_ascii_lowercase();
     let synonyms = SYNONYMS.iter().filter(|(tried, _)| *tried == lower);
-    let mut known: Vec<String> = expected.split([' ', ',', '"']).map(String::from).collect();
-    if expected.contains("function") || expected.contains("recipe") {
+    let mut known: Vec<String> = expected.words().into_iter().map(String::from).collect();
+    if matches!(expected, Expected::FunctionName | Expected::ClientOperation { .. }) {
         let others = words().into_iter().filter(|word| {
             matches!(word.kind, ScriptWordKind::Function | ScriptWordKind::Operation)
         });
@@ -184,8 +184,7 @@ fn similar_words(word: &str, expected: &str) -> Vec<String> {
         let written = &written;
         known.iter().filter(move |other| edit_distance(written, &letters(other)) == edits)
     });
-    let near = near.filter(|other| !other.is_empty()).cloned();
-    synonyms.map(|(_, meant)| (*meant).to_owned()).chain(near).collect()
+    synonyms.map(|(_, meant)| (*meant).to_owned()).chain(near.cloned()).collect()
 }
 
 /// Returns the number of insertions, deletions, substitutions and swaps between two words.
@@ -254,6 +253,8 @@ mod tests {
             ("sleep 1.5 seconds", "advance 1500ms"),
             ("partition-one-way 1->2", "partition 1->2"),
             ("run 5s", "run for 5s"),
+            ("delay 3->1 150MS", "delay 3->1 150ms"),
+            ("crash 1 keep ALL", "crash 1 keep all"),
             ("run until lead(3)", "run until leads(3) within 30s"),
             ("expect role(3) = LEADER", "expect role(3) == LEADING"),
             ("start 1-3", "start 1..3"),

@@ -20,7 +20,7 @@ use super::random_args::RandomArgs;
 use crate::ids::{ClientId, Host, PeerPort};
 use crate::paxos;
 use crate::script::FLIPPED_BYTE;
-use crate::script::parsing::error::ParseError;
+use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{Arg, is_direction_next};
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault, ServerSet};
@@ -157,7 +157,7 @@ macro_rules! acts {
             pub(crate) fn read(
                 word: &str,
                 tokens: &mut Tokens,
-            ) -> Result<Option<Action>, ParseError> {
+            ) -> Result<Option<Action>, SyntaxError> {
                 match word {
                     $($word $(if $guard(tokens))? => Ok(Some(Action::$variant(
                         $(read_arg::<$type>(tokens, &[$($key)?], [$($usual)?])?),*
@@ -483,7 +483,7 @@ fn read_arg<T: Arg>(
     tokens: &mut Tokens,
     key: &[&str],
     default: impl IntoIterator<Item = T>,
-) -> Result<T, ParseError> {
+) -> Result<T, SyntaxError> {
     let has_duration = matches!(tokens.peek(), Some(Token::Word(word)) if word == "for");
     if (tokens.is_done() || has_duration)
         && let Some(default) = default.into_iter().next()
@@ -504,7 +504,7 @@ fn write_arg<T: Arg>(f: &mut Formatter<'_>, key: &[&str], arg: &T, default: &[T]
 
 impl Action {
     /// Parses an optional `for DURATION` after a fault that can end by itself.
-    pub(crate) fn read_duration(self, tokens: &mut Tokens) -> Result<Action, ParseError> {
+    pub(crate) fn read_duration(self, tokens: &mut Tokens) -> Result<Action, SyntaxError> {
         let can_end = matches!(
             self,
             Action::Crash(..)
@@ -521,7 +521,7 @@ impl Action {
             return Ok(self);
         }
         match Duration::read(tokens)? {
-            Duration(0) => tokens.error_at_previous("a duration above zero"),
+            Duration(0) => tokens.error_at_previous(Expected::PositiveDuration),
             duration => Ok(Action::For(Box::new(self), duration)),
         }
     }

@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::actions::{self, Action, ClientNames};
 use crate::legacy::keywords::current_fault_name;
-use crate::script::parsing::error::ParseError;
+use crate::script::parsing::error::{Expected, ParseError, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_client::client_action;
 use crate::simulation::fault::Fault;
@@ -57,15 +57,15 @@ impl FaultBudget {
     /// # Errors
     /// Fails if an action is unknown or repeated, or has no limit. The error's line number is 1.
     pub fn parse(text: &str) -> Result<FaultBudget, ParseError> {
-        FaultBudget::read(&mut Tokens::new(1, text)?)
+        Ok(FaultBudget::read(&mut Tokens::new(1, text)?)?)
     }
 
-    pub(crate) fn read(tokens: &mut Tokens) -> Result<FaultBudget, ParseError> {
+    pub(crate) fn read(tokens: &mut Tokens) -> Result<FaultBudget, SyntaxError> {
         let mut limits: Vec<(String, Option<u32>)> = Vec::new();
         while limits.is_empty() || !tokens.is_done() {
             let action = current_fault_name(&tokens.word("an action, such as crash")?).to_owned();
             if !is_action_keyword(&action) {
-                return tokens.error_at_previous("an action or a client operation, such as crash");
+                return tokens.error_at_previous(Expected::ActionKeyword);
             }
             if limits.iter().any(|(other, _)| *other == action) {
                 return tokens.error_at_previous("each action only once");
@@ -131,13 +131,15 @@ impl Display for FaultBudget {
 
 /// Returns whether this is the current keyword of an action or a client operation.
 pub(crate) fn is_action_keyword(word: &str) -> bool {
+    if actions::keywords().split(' ').any(|keyword| keyword == word) {
+        return true;
+    }
+
     // After a known operation, the parser expects something other than an operation.
-    let expected_after = |word| {
-        let parsed = Tokens::new(1, word).and_then(|mut tokens| client_action(&mut tokens));
-        parsed.err().map(|error| error.expected)
-    };
-    actions::keywords().split(' ').any(|keyword| keyword == word)
-        || expected_after(word) != expected_after("unknown")
+    match Tokens::new(1, word).and_then(|mut tokens| client_action(&mut tokens)) {
+        Ok(_) => true,
+        Err(error) => !matches!(*error.expected, Expected::ClientOperation { .. }),
+    }
 }
 
 /// Returns the keyword under which a step is counted, or `None` if it only lets time pass.

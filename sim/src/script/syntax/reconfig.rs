@@ -10,7 +10,7 @@ use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::{ReconfigRequest, Request};
 
 use super::args::ServerSelector;
-use crate::script::parsing::error::ParseError;
+use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_args::{server_set, zxid};
 use crate::sim_config::server_entry;
@@ -31,7 +31,7 @@ pub struct Reconfig {
 }
 
 /// Parses the arguments after the keyword `reconfig`.
-pub(crate) fn parse(tokens: &mut Tokens) -> Result<Reconfig, ParseError> {
+pub(crate) fn parse(tokens: &mut Tokens) -> Result<Reconfig, SyntaxError> {
     let is_replacement = tokens.take_word("members");
     let mut list = |first: bool, word: &str| {
         let is_there = first || tokens.take_word(word);
@@ -43,12 +43,17 @@ pub(crate) fn parse(tokens: &mut Tokens) -> Result<Reconfig, ParseError> {
     let leaving = if is_replacement { Vec::new() } else { list(false, "leaving")? };
     let from = if tokens.take_word("from") { Some(zxid(tokens)?) } else { None };
     if joining.is_empty() && observing.is_empty() && leaving.is_empty() {
-        return tokens.error_at_previous("members, joining, observing or leaving");
+        return tokens.error_at_previous(Expected::Either(&[
+            "members",
+            "joining",
+            "observing",
+            "leaving",
+        ]));
     }
     Ok(Reconfig { anew: is_replacement, joining, observing, leaving, from })
 }
 
-fn server_ids(tokens: &mut Tokens) -> Result<Vec<ServerId>, ParseError> {
+fn server_ids(tokens: &mut Tokens) -> Result<Vec<ServerId>, SyntaxError> {
     match server_set(tokens)? {
         ServerSelector::List(items) => {
             Ok(items.into_iter().flat_map(|(first, last)| first.0..=last.0).map(ServerId).collect())

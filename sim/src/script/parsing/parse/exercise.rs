@@ -2,18 +2,17 @@
 
 use crate::script::exercise::{ExerciseSetting, Query};
 use crate::script::parse::{on_off, parse_prediction};
-use crate::script::parsing::error::ParseError;
+use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_args::sid;
 
-const QUERIES: &str =
-    "one of leader election epoch sync exists value result expires chosen predict";
+const QUERIES: &str = "leader election epoch sync exists value result expires chosen predict";
 
 /// Parses the rest of a `given` line, or returns `None` if `keyword` is not an exercise setting.
 pub(super) fn parse_setting(
     keyword: &str,
     tokens: &mut Tokens,
-) -> Option<Result<ExerciseSetting, ParseError>> {
+) -> Option<Result<ExerciseSetting, SyntaxError>> {
     Some(match keyword {
         "title" => tokens.string().map(ExerciseSetting::Title),
         "question" => tokens.string().map(ExerciseSetting::Question),
@@ -23,8 +22,9 @@ pub(super) fn parse_setting(
     })
 }
 
-fn parse_query(tokens: &mut Tokens) -> Result<Query, ParseError> {
-    Ok(match tokens.word(QUERIES)?.as_str() {
+fn parse_query(tokens: &mut Tokens) -> Result<Query, SyntaxError> {
+    let expected = Expected::OneOf { words: QUERIES.into() };
+    Ok(match tokens.word(&expected.to_string())?.as_str() {
         "leader" => Query::Leader,
         "election" => Query::Election,
         "epoch" => Query::Epoch,
@@ -35,6 +35,6 @@ fn parse_query(tokens: &mut Tokens) -> Result<Query, ParseError> {
         "expires" => Query::Expires(tokens.word("a client's name")?),
         "chosen" => Query::Chosen,
         "predict" => Query::Prediction(Box::new(parse_prediction(tokens)?)),
-        _ => return tokens.error_at_previous(QUERIES),
+        _ => return tokens.error_at_previous(expected),
     })
 }

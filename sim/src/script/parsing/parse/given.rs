@@ -10,7 +10,7 @@ use crate::clock::PPM_MAX;
 use crate::legacy::keywords::current_keyword;
 use crate::paxos::PROCESSES_PER_ROLE_MAX;
 use crate::script::ast::{Given, GivenTxn, PaxosKind, SchedulerKind};
-use crate::script::parsing::error::ParseError;
+use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{
     optional_string, server_set, server_set_prefix, sid, site_name, zxid,
@@ -18,7 +18,16 @@ use crate::script::parsing::parse_args::{
 use crate::script::syntax::args::ServerSelector;
 use crate::script::{DURATION_MAX_US, REPEAT_MAX, SERVERS_MAX};
 
-pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
+/// The setting names that the editor completes and suggests.
+const SETTINGS: &str = "servers observers standalone clients seed scheduler tick init-limit \
+    sync-limit min-session-timeout max-session-timeout established revision delay jitter \
+    fsync-time fsync-jitter tcp-timeout snap-count commit-log-count autocreate log-diff \
+    sync-chunk-size cross-epoch read-only-mode local-sessions local-sessions-upgrading sync-quorum \
+    election-alg reconfig skip-acl joining group weight clock-ppm accepted-epoch current-epoch log \
+    snapshot round counter commit-log bug paxos promised accepted site latency title question \
+    answer hide-future extended-types enforce-quota";
+
+pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let what = tokens.word("a setting name")?;
     if let Some(setting) = exercise::parse_setting(&what, tokens) {
         return setting.map(Given::Exercise);
@@ -45,7 +54,7 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "scheduler" => match tokens.word("fifo or random")?.as_str() {
             "fifo" => Ok(Given::Chooser(SchedulerKind::Fifo)),
             "random" => Ok(Given::Chooser(SchedulerKind::Random)),
-            _ => tokens.error_at_previous("fifo or random"),
+            _ => tokens.error_at_previous(Expected::Either(&["fifo", "random"])),
         },
 
         "tick" => Ok(Given::Tick(tokens.duration_us()?)),
@@ -70,7 +79,7 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
         "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
             "snap" => Ok(Given::CrossEpoch(CrossEpochSync::Snap)),
             "trunc-diff" => Ok(Given::CrossEpoch(CrossEpochSync::TruncDiff)),
-            _ => tokens.error_at_previous("snap or trunc-diff"),
+            _ => tokens.error_at_previous(Expected::Either(&["snap", "trunc-diff"])),
         },
         "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
         "sync-chunk-size" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
@@ -113,7 +122,7 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, ParseError> {
 }
 
 /// Parses the value of a `zoo.cfg` time key: an optional `=`, then milliseconds or a duration.
-fn zoo_cfg_duration_us(tokens: &mut Tokens) -> Result<u64, ParseError> {
+fn zoo_cfg_duration_us(tokens: &mut Tokens) -> Result<u64, SyntaxError> {
     tokens.take_punct("=");
     match tokens.peek() {
         Some(Token::Number(_, unit)) if unit.is_empty() => {
@@ -124,13 +133,13 @@ fn zoo_cfg_duration_us(tokens: &mut Tokens) -> Result<u64, ParseError> {
     }
 }
 
-fn zoo_cfg_ticks(tokens: &mut Tokens) -> Result<u32, ParseError> {
+fn zoo_cfg_ticks(tokens: &mut Tokens) -> Result<u32, SyntaxError> {
     tokens.take_punct("=");
     tokens.number_u32("ticks", 1)
 }
 
 /// Parses a `given` setting that applies to a set of servers.
-fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     match what {
         "group" => {
             let at = server_set_prefix(tokens)?;
@@ -184,32 +193,33 @@ fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, Par
             let value = tokens.string()?.as_str().into();
             Ok(Given::Accepted(at, Proposal { ballot, value }))
         }
-        _ => tokens.error_at_previous(
-            "one of servers observers standalone clients seed scheduler tick init-limit sync-limit \
-             min-session-timeout max-session-timeout established revision \
-             delay jitter fsync-time fsync-jitter tcp-timeout snap-count commit-log-count \
-             autocreate log-diff sync-chunk-size cross-epoch read-only-mode local-sessions \
-             local-sessions-upgrading sync-quorum election-alg reconfig skip-acl joining group \
-             weight clock-ppm accepted-epoch current-epoch log snapshot round counter commit-log \
-             bug paxos promised accepted site latency title question answer hide-future \
-             extended-types enforce-quota",
-        ),
+        _ => tokens.error_at_previous(Expected::Keyword {
+            kind: "a setting name",
+            words: SETTINGS.into(),
+        }),
     }
 }
 
-fn parse_given_paxos(tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_paxos(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let kind = match tokens.word("acceptors, proposers, learners or peers")?.as_str() {
         "acceptors" => PaxosKind::Acceptors,
         "proposers" => PaxosKind::Proposers,
         "learners" => PaxosKind::Learners,
         "peers" => PaxosKind::Peers,
-        _ => return tokens.error_at_previous("acceptors, proposers, learners or peers"),
+        _ => {
+            return tokens.error_at_previous(Expected::Either(&[
+                "acceptors",
+                "proposers",
+                "learners",
+                "peers",
+            ]));
+        }
     };
     let n = tokens.number("a number of processes", 1, i128::from(PROCESSES_PER_ROLE_MAX))?;
     Ok(Given::Paxos(kind, u32::try_from(n).expect("the range was checked")))
 }
 
-fn parse_ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
+fn parse_ballot(tokens: &mut Tokens) -> Result<Ballot, SyntaxError> {
     tokens.sign("(")?;
     let round = tokens.number_u32("a round", 1)?;
     tokens.sign(",")?;
@@ -218,12 +228,12 @@ fn parse_ballot(tokens: &mut Tokens) -> Result<Ballot, ParseError> {
     Ok(Ballot { round, proposer })
 }
 
-fn parse_epoch(tokens: &mut Tokens) -> Result<Epoch, ParseError> {
+fn parse_epoch(tokens: &mut Tokens) -> Result<Epoch, SyntaxError> {
     let n = tokens.number("an epoch", 0, i128::from(Epoch::MAX.0))?;
     Ok(Epoch(u32::try_from(n).expect("the range was checked")))
 }
 
-fn parse_given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
+fn parse_given_log(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let at = server_set_prefix(tokens)?;
     let first = zxid(tokens)?;
     if tokens.take_punct("..") {
@@ -243,7 +253,7 @@ fn parse_given_log(tokens: &mut Tokens) -> Result<Given, ParseError> {
     Ok(Given::Log { at, first, last: first, txn })
 }
 
-fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
+fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, SyntaxError> {
     let what = tokens.word("create, set, delete or session")?;
     match what.as_str() {
         "create" => {
@@ -256,11 +266,11 @@ fn parse_given_txn(tokens: &mut Tokens) -> Result<GivenTxn, ParseError> {
         "set" => Ok(GivenTxn::Set(tokens.path()?, tokens.string()?)),
         "delete" => Ok(GivenTxn::Delete(tokens.path()?)),
         "session" => Ok(GivenTxn::Session(tokens.word("a client's name")?, tokens.duration_us()?)),
-        _ => tokens.error_at_previous("create, set, delete or session"),
+        _ => tokens.error_at_previous(Expected::Either(&["create", "set", "delete", "session"])),
     }
 }
 
-fn sequence_number(tokens: &mut Tokens) -> Result<i32, ParseError> {
+fn sequence_number(tokens: &mut Tokens) -> Result<i32, SyntaxError> {
     // Exclude the maximum value, because the parent's `cversion` is set to this number plus one.
     let n = tokens.number("a sequence number", 0, i128::from(i32::MAX) - 1)?;
     Ok(i32::try_from(n).expect("the range was checked"))
