@@ -121,7 +121,7 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
     const { kind, id, from, to } = placed.message;
     const key = `${kind} ${id}`;
     // In between, a message can skip an obstacle.
-    const stops = placed.way.map((_, step, { length }) => boxAt(placed, step / (length - 1)));
+    const stops = placed.keyframes.map((_, step, { length }) => boxAt(placed, step / (length - 1)));
     for (const box of stops) checkLinks(key, box, linkName(from, to));
     if (stops.some((box) => notes.some((note) => overlaps(box, note))))
       defects.push(`${key} glides over a label`);

@@ -29,9 +29,9 @@
   const snapped = (length: number): number =>
     Math.round(length * scale * devicePixelRatio) / devicePixelRatio;
 
-  /** The rest of a message's way in pixels. */
+  /** A message's keyframes in pixels. */
   const pathOf = (placed: PlacedMessage): Point[] =>
-    placed.way.map((_, index, { length }) => {
+    placed.keyframes.map((_, index, { length }) => {
       const { x, y } = boxAt(placed, index / (length - 1));
       return { x: snapped(x), y: snapped(y) };
     });

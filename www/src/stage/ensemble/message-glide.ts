@@ -1,93 +1,170 @@
-// Plans how messages glide between two steps. A message waits before a label that is in its way, and
-// then skips it. A named message does the same at other links and at figures, and never shares any
-// part of its way with another message.
+// Plans the animation of the messages in flight, from where they were placed to their receivers.
+//
+// A position on a track is a `share` of its length, from 0 at the sender to 1 at the receiver. Two
+// rules keep moving messages readable:
+//
+// - A message waits in front of an obstacle, and then jumps past it. Notes are obstacles for every
+//   message. Figures and other links are obstacles only for a message with a label.
+// - The paths of two messages never overlap if either has a label. The less important one stops.
 import type { FlightNow } from "../../engine/model/picture";
 import type { Box } from "../pieces/marks";
 import { isClear, moved, overlaps, union } from "./geometry";
 import { coversLine, type Lines } from "./label-placement";
 import { pointAt, type Track } from "./link-routes";
 
-/** A message with its bounding box at `share`, which is its position on the track. */
-type Start = { track: Track; share: number; box: Box };
+/** A position on a track, and a message's bounding box there. */
+type Position = { share: number; box: Box };
 
-export type Glider = Start & {
+/** Where a message was placed. */
+type Placement = Position & { track: Track };
+
+export type MovingMessage = Placement & {
   /** The position at which the message reaches its receiver, or is blocked. */
   lastShare: number;
-  /** The other links, if the message has a label that would cover them. */
+  /** The other links, which its label must not cover. Null if the message has no label. */
   avoids: Lines | null;
 };
 
-/** The distance between the positions that are checked. It is less than the smallest message. */
-const STEP = 14;
+/** A short move to a position. `sweptArea` is what the message covers during that move. */
+type Move = Position & { sweptArea: Box };
 
-/** Returns the positions of each message at equal intervals of time. Earlier messages go first. */
-export function planWays(
-  gliders: readonly Glider[],
+/** The areas that a message covers at any time of its animation. */
+type Reservation = { message: MovingMessage; areas: Box[] };
+
+/** The longest move. It is shorter than the smallest message, so that no obstacle is missed. */
+const MOVE_LENGTH = 14;
+/** The distance that a message keeps from an obstacle. */
+const OBSTACLE_GAP = 1;
+
+/**
+ * Returns the keyframes of each message: its positions at equal intervals of time. `messages` are
+ * in order of importance.
+ */
+export function planKeyframes(
+  messages: readonly MovingMessage[],
   figures: readonly Box[],
   notes: readonly Box[],
 ): number[][] {
-  const claims = gliders.map(({ box }) => [box]);
-  const fixed = [...figures, ...notes];
+  const reservations = messages.map((message): Reservation => ({ message, areas: [message.box] }));
+  const figuresAndNotes = [...figures, ...notes];
 
-  return gliders.map((glider, index) => {
-    const { track, share, lastShare, avoids } = glider;
-    const rivals = claims.filter(
-      (_, other) => other !== index && (avoids ?? gliders[other]?.avoids),
-    );
-    const direct = evenShares(share, lastShare, track.points.length - 1);
-    if (!avoids && rivals.length === 0 && notes.length === 0) return direct;
+  const keyframes: number[][] = [];
+  for (const { message, areas } of reservations) {
+    const obstacles = hasLabel(message) ? figuresAndNotes : notes;
+    const reserved = reservations
+      .filter((other) => mustStayApart(message, other.message))
+      .flatMap((other) => other.areas);
 
-    const steps = Math.max(1, Math.ceil(((lastShare - share) * track.length) / STEP));
-    const shares = evenShares(share, lastShare, steps);
-    const boxes = shares.map((at) => boxAtShare(glider, at));
-    const bounds = union(boxes);
-    const isNear = (box: Box): boolean => overlaps(box, bounds, 1);
-    const claimed = rivals.flat().filter(isNear);
-    const obstacles = (avoids ? fixed : notes).filter(isNear);
-
-    const way = [share];
-    const swept: Box[] = [];
-    let hasSkipped = false;
-    for (let step = 1; step <= steps; step += 1) {
-      const stretch = union(boxes.slice(step - 1, step + 1));
-      if (!isClear(stretch, claimed, 0)) break;
-      swept.push(stretch);
-      const box = boxes[step] as Box;
-      const isFree = isClear(box, obstacles, 1) && !(avoids && coversLine(box, avoids));
-      way.push((isFree ? shares[step] : way.at(-1)) as number);
-      hasSkipped ||= !isFree;
+    // With nothing to avoid, the moves need not be checked one by one.
+    if (!hasLabel(message) && obstacles.length === 0 && reserved.length === 0) {
+      keyframes.push(steadyKeyframes(message, message.lastShare));
+      continue;
     }
-    claims[index]?.push(...swept);
 
-    // Every position is a keyframe of the animation, so a free way has as few as possible.
-    const end = way.at(-1) as number;
-    return hasSkipped ? way : evenShares(share, end, track.points.length - 1);
-  });
+    const moves = stopBefore(reserved, movesToReceiver(message));
+    areas.push(...moves.map((move) => move.sweptArea));
+    keyframes.push(keyframesPast(obstacles, message, moves));
+  }
+  return keyframes;
 }
 
-const evenShares = (first: number, last: number, steps: number): number[] =>
-  Array.from({ length: steps + 1 }, (_, step) => first + ((last - first) * step) / steps);
-
-function boxAtShare({ track, share, box }: Start, at: number): Box {
-  const from = pointAt(track, share);
-  const to = pointAt(track, at);
-  return moved(box, { x: to.x - from.x, y: to.y - from.y });
-}
-
-/** The share of its remaining way that a message has traveled since it was placed. */
+/** The fraction of its animation that a message has completed since it was placed. */
 export function traveledBy(
   placed: { message: { id: string }; progress: number },
   flights: readonly FlightNow[],
 ): number {
+  // A message that is no longer in flight has arrived.
   const progress = flights.find(({ flight }) => flight.id === placed.message.id)?.progress ?? 1;
   return progress > placed.progress ? (progress - placed.progress) / (1 - placed.progress) : 0;
 }
 
-/** The bounding box of a message that has traveled this share of its remaining way. */
-export function boxAt(placed: Start & { way: readonly number[] }, traveled: number): Box {
-  const { way, share } = placed;
-  const step = traveled * (way.length - 1);
-  const before = way[Math.floor(step)] ?? share;
-  const after = way[Math.ceil(step)] ?? before;
-  return boxAtShare(placed, before + (after - before) * (step % 1));
+/** The bounding box of a message that has completed the fraction `traveled` of its animation. */
+export function boxAt(placed: Placement & { keyframes: readonly number[] }, traveled: number): Box {
+  const { keyframes } = placed;
+  const fractionalIndex = traveled * (keyframes.length - 1);
+  const before = keyframes[Math.floor(fractionalIndex)] ?? placed.share;
+  const after = keyframes[Math.ceil(fractionalIndex)] ?? before;
+  return boxAtShare(placed, before + (after - before) * (fractionalIndex % 1));
+}
+
+function hasLabel(message: MovingMessage): boolean {
+  return message.avoids !== null;
+}
+
+function mustStayApart(message: MovingMessage, other: MovingMessage): boolean {
+  return message !== other && (hasLabel(message) || hasLabel(other));
+}
+
+/** Divides the rest of a message's track into moves of equal length. */
+function movesToReceiver(message: MovingMessage): Move[] {
+  const distance = (message.lastShare - message.share) * message.track.length;
+  const count = Math.max(1, Math.ceil(distance / MOVE_LENGTH));
+  const destinations = evenlySpaced(message.share, message.lastShare, count).slice(1);
+
+  const moves: Move[] = [];
+  let previousBox = message.box;
+  for (const share of destinations) {
+    const box = boxAtShare(message, share);
+    moves.push({ share, box, sweptArea: union([previousBox, box]) });
+    previousBox = box;
+  }
+  return moves;
+}
+
+/** Returns the moves before the first one that enters a reserved area. */
+function stopBefore(reserved: readonly Box[], moves: readonly Move[]): readonly Move[] {
+  const nearby = boxesNear(moves, reserved);
+  const firstBlocked = moves.findIndex((move) => !isClear(move.sweptArea, nearby, 0));
+  return firstBlocked === -1 ? moves : moves.slice(0, firstBlocked);
+}
+
+/** Returns keyframes in which the message waits instead of moving onto an obstacle or a link. */
+function keyframesPast(
+  obstacles: readonly Box[],
+  message: MovingMessage,
+  moves: readonly Move[],
+): number[] {
+  const nearby = boxesNear(moves, obstacles);
+
+  const keyframes = [message.share];
+  let share = message.share;
+  let hasWaited = false;
+  for (const move of moves) {
+    if (isClear(move.box, nearby, OBSTACLE_GAP) && !coversOtherLink(message, move.box)) {
+      share = move.share;
+    } else {
+      hasWaited = true;
+    }
+    keyframes.push(share);
+  }
+
+  return hasWaited ? keyframes : steadyKeyframes(message, share);
+}
+
+function coversOtherLink({ avoids }: MovingMessage, box: Box): boolean {
+  return avoids !== null && coversLine(box, avoids);
+}
+
+/** Keyframes are costly, so a constant speed gets only as many as the track has points. */
+function steadyKeyframes({ share, track }: Placement, endShare: number): number[] {
+  return evenlySpaced(share, endShare, track.points.length - 1);
+}
+
+/** Discards the boxes that no move can touch, which saves comparing each move with each box. */
+function boxesNear(moves: readonly Move[], boxes: readonly Box[]): Box[] {
+  if (moves.length === 0) return [];
+  const bounds = union(moves.map((move) => move.sweptArea));
+  return boxes.filter((box) => overlaps(box, bounds, OBSTACLE_GAP));
+}
+
+/** Returns `intervals + 1` numbers, from `first` to `last`. */
+function evenlySpaced(first: number, last: number, intervals: number): number[] {
+  const span = last - first;
+  return Array.from({ length: intervals + 1 }, (_, index) => first + (span * index) / intervals);
+}
+
+function boxAtShare(placement: Placement, share: number): Box {
+  const from = pointAt(placement.track, placement.share);
+  const to = pointAt(placement.track, share);
+  return moved(placement.box, { x: to.x - from.x, y: to.y - from.y });
 }

@@ -1,5 +1,8 @@
 // Places the messages in flight. Each gets the largest form that fits near its true position. None
-// overlaps another message or any item of the scene, and only a token can touch another link.
+// overlaps another message or any item of the scene.
+//
+// The smallest form is the token, which has no label and may therefore touch another link. A
+// message that is placed away from its link gets a pointer: a thin line to its true position.
 import type { MessageFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { FlightNow } from "../../engine/model/picture";
@@ -30,7 +33,7 @@ import {
 } from "./label-placement";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
-import { type Glider, planWays } from "./message-glide";
+import { type MovingMessage, planKeyframes } from "./message-glide";
 import { isStranded, type MessageOptions, type Request, requestsOf } from "./message-requests";
 import type { Scene } from "./scene-items";
 
@@ -48,10 +51,10 @@ export type PlacedMessage = {
   progress: number;
   share: number;
   /** Its positions on the track until it arrives, at equal intervals of time. */
-  way: number[];
+  keyframes: number[];
 };
 
-type Resting = Omit<PlacedMessage, "way"> & Glider;
+type Resting = Omit<PlacedMessage, "keyframes"> & MovingMessage;
 type Spot = { point: Point; share: number };
 type Choice = Spot & Pick<Resting, "form" | "piece" | "avoids">;
 
@@ -73,13 +76,14 @@ const OFFSETS = [18, -18, 32, -32];
 const STEP = 12;
 /** A label that is moved to the left or right keeps this much of its end on its link. */
 const LABEL_END = 14;
-/** With more messages than this, only the important ones get the form. */
+/** For each form, the number of messages above which only important ones are drawn in it. */
 const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, slim: 20, token: Infinity };
 /** With more messages than this, each direction of a link shows only one, with a count. */
 const FOLD_LIMIT = 30;
-/** With more votes than this, only a selected or held one is named. The others are ballots. */
+/** With more votes than this, all but a selected or held one are drawn as small ballots. */
 const VOTE_LIMIT = 1;
-const FEW = 4;
+/** With at most this many messages, the stage has room for long pointers. */
+const LONG_POINTER_LIMIT = 4;
 /** The radius of the dot at the end of a pointer. */
 const POINTER_GAP = 3;
 const COUNT_WIDTH = 34;
@@ -113,16 +117,18 @@ export function placeMessages(
   }
   stack(board, unplaced);
 
-  const ways = planWays(board.placed, figures, notes);
+  const keyframes = planKeyframes(board.placed, figures, notes);
   // Important messages are drawn last, on top of any that pass them.
-  return board.placed.map((one, index) => ({ ...one, way: ways[index] ?? [] })).reverse();
+  return board.placed
+    .map((one, index) => ({ ...one, keyframes: keyframes[index] ?? [] }))
+    .reverse();
 }
 
 /** Whether a message is one of several votes, which are drawn as ballots. */
 const isMinor = ({ votes }: Board, { now, priority }: Request): boolean =>
   votes > VOTE_LIMIT && priority < 3 && !now.held && Boolean(now.flight.vote);
 
-/** Whether a crowd reduces a message to a count on another one of its link. */
+/** Whether the stage is so full that a message only adds to the "+N" of another on its link. */
 function isFolded(board: Board, request: Request): boolean {
   const crowd = board.flights.length;
   const folds =
@@ -144,7 +150,7 @@ function choose(board: Board, request: Request): Choice | null {
     const pill = pillOf(now, form, angleAt(lane.track, share), scene);
     const piece = showsAge(scene) ? withAge(pill, now) : pill;
 
-    // A form that is too long would leave no room for the rest of the burst.
+    // A form that is too long would leave no room for the other messages on this link.
     const room = (lane.last - lane.first) * lane.track.length + 60;
     const burst = lane.flights.length;
     const isLong = form === "full" || form === "name";
@@ -165,7 +171,7 @@ function put({ taken, pointers, placed }: Board, request: Request, choice: Choic
   const { track } = lane;
   const { point, share } = choice;
 
-  // Where the link is hidden, a line would point at whatever covers it.
+  // If another item covers the true position, a pointer would seem to refer to that item.
   const onLink = pointAt(track, share);
   const isVisible = taken.every((other) => distanceToBox(onLink, other) > 0);
   const hasPointer = isVisible && hasClearPointer(moved(choice.piece.box, point), onLink, taken);
@@ -202,7 +208,7 @@ type Shift = { offset: number; dx: number; cost: number };
 const ON_LINK: Shift = { offset: 0, dx: 0, cost: 0 };
 const BESIDE_LINK = OFFSETS.map((offset): Shift => ({ offset, dx: 0, cost: 5 * Math.abs(offset) }));
 
-/** A label is much wider than its link, so it can avoid another link and still lie on its own. */
+/** Horizontal shifts that can move a label off another link, while it still covers its own. */
 function labelShifts({ width }: Box): Shift[] {
   const furthest = width / 2 - LABEL_END;
   return [furthest / 2, -furthest / 2, furthest, -furthest].map((dx) => ({
@@ -253,21 +259,21 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
   return best;
 }
 
-/** How far from its true position a form may stand if its link has no room. Zero forbids it. */
+/** How far a message may be moved from its true position if its link has no room, or 0. */
 function reachOf(board: Board, request: Request, form: MessageForm): number {
   const { now, lane, priority } = request;
   const isSmall = form === "token" || (form === "slim" && board.flights.length <= FORM_LIMITS.full);
   if (priority < 2 && !(isSmall && lane.flights[0] === now)) return 0;
-  // The first message must find a place, because no other could show it as a count.
+  // The first message must be placed, because there is no other yet to count it in a "+N".
   if (form === "token" && board.placed.length === 0) return Infinity;
   if (priority === 3) return 220;
   if (isMinor(board, request) && priority < 2) return 24;
   if (!isSmall) return 70;
-  // Among a few messages, a name at the end of a long pointer says more than a token.
-  return form === "slim" && board.flights.length <= FEW ? 150 : 90;
+  // The slim form is the smallest with a label. If there is room, move it further to keep that.
+  return form === "slim" && board.flights.length <= LONG_POINTER_LIMIT ? 150 : 90;
 }
 
-/** The free position that is nearest to the true one, and on its side of the boundaries. */
+/** The free position that is nearest to the true one, without crossing a partition. */
 function spotAside(
   board: Board,
   request: Request,
@@ -281,7 +287,8 @@ function spotAside(
   const { scene, taken } = board;
   const { share, lane, now } = request;
   const target = pointAt(lane.track, share);
-  // A pointer must not run across a figure or a label. A token whose place is hidden has none.
+  // A pointer must not cross another item. A token whose true position is covered gets no
+  // pointer, so that restriction does not apply to it.
   const solid = avoids || taken.every((other) => distanceToBox(target, other) > 0) ? taken : [];
   const search = (boundaries: readonly Box[], barriers: readonly Box[]): Box | null => {
     const accepts = (area: Box): boolean =>
@@ -341,7 +348,7 @@ function extentAlong({ width, height }: Box, { from, to }: Track): number {
   );
 }
 
-/** The age of a vote is a fact for the viewer, and a detail of the protocol. */
+/** A vote's age is shown unless the scene hides both the servers' beliefs and message names. */
 const showsAge = ({ hidden }: Scene): boolean =>
   !hidden.includes("beliefs") || !hidden.includes("names");
 
