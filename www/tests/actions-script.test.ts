@@ -47,11 +47,11 @@ test("a syntax error's column refers to the typed text", () => {
   expect(commandLine("c1", "get -w /a ")).toEqual({ line: "c1: get -w /a", offset: 4 });
   expect(commandLine("c1", "c2: get /a")).toEqual({ line: "c2: get /a", offset: 0 });
   expect(commandLine(null, "crash 1")).toEqual({ line: "crash 1", offset: 0 });
-  expect(locateError("line 1, column 9: expected a path", 4)).toEqual({
+  expect(locateError({ message: "line 1, column 9: expected a path", column: 9 }, 4)).toEqual({
     message: "expected a path",
     column: 5,
   });
-  expect(locateError("server 9 does not exist", 4)).toEqual({
+  expect(locateError({ message: "server 9 does not exist" }, 4)).toEqual({
     message: "server 9 does not exist",
     column: null,
   });

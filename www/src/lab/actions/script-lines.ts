@@ -40,14 +40,17 @@ export function commandLine(
   return { line: prefix + typed.trimEnd(), offset: prefix.length };
 }
 
+/** Why a line was refused. A syntax error has a column, and the message "POSITION: CAUSE". */
+export type LineError = { message: string; column?: number };
+
 /** Splits the position off a syntax error, and makes its column relative to the typed text. */
 export function locateError(
-  message: string,
+  { message, column }: LineError,
   offset: number,
 ): { message: string; column: number | null } {
-  const match = /^line \d+, column (\d+): (.*)$/s.exec(message);
-  if (!match) return { message, column: null };
-  return { message: match[2] ?? "", column: Math.max(1, Number(match[1]) - offset) };
+  if (column === undefined) return { message, column: null };
+  const afterPosition = message.slice(message.indexOf(":") + 1).trimStart();
+  return { message: afterPosition, column: Math.max(1, column - offset) };
 }
 
 /** A link between two hosts, by their names in a script. */

@@ -41,7 +41,7 @@
   }
 
   async function onapply(line: string): Promise<string | null> {
-    const error = await submitLines(lab, [line]);
+    const error = (await submitLines(lab, [line]))?.message ?? null;
     if (error === null) actions.closeDialog();
     return error;
   }

@@ -4,7 +4,7 @@
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
   import { needsConnect } from "../action-conditions";
-  import { connectLine } from "../script-lines";
+  import { connectLine, type LineError } from "../script-lines";
   import CommandField from "./CommandField.svelte";
   import { submitLines } from "./submit";
 
@@ -13,10 +13,11 @@
 
   const MANAGES_SESSION = /^\S+:\s*(connect|disconnect|close|crash|pause|resume|cli)\b/;
 
-  async function send(line: string): Promise<string | null> {
+  async function send(line: string): Promise<LineError | null> {
     const { name, paused } = client;
     const needsSession = line.startsWith(`${name}:`) && !MANAGES_SESSION.test(line);
-    if (needsSession && paused) return t("actions.form.error.paused", { name: name.toUpperCase() });
+    if (needsSession && paused)
+      return { message: t("actions.form.error.paused", { name: name.toUpperCase() }) };
     const servers = lab.picture?.servers.map(({ sid }) => sid) ?? [];
     const connect = needsSession && needsConnect(client) ? [connectLine(name, servers)] : [];
     const failure = await submitLines(lab, [...connect, line]);

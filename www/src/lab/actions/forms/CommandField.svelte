@@ -1,14 +1,14 @@
 <!-- A field for one line of a script, with examples. Enter sends it. -->
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
-  import { commandLine, EXAMPLES, locateError } from "../script-lines";
+  import { commandLine, EXAMPLES, type LineError, locateError } from "../script-lines";
   import { isComposing } from "../../../ui/input-method";
 
   type Props = {
     /** The client whose name is put before the command, or null for a whole script line. */
     client: string | null;
     /** Resolves to the error, if the line was refused. */
-    send: (line: string) => Promise<string | null>;
+    send: (line: string) => Promise<LineError | null>;
   };
   let { client, send }: Props = $props();
 

@@ -32,7 +32,7 @@
       first,
       servers.filter((sid) => sid === first || chosen.includes(sid)),
     );
-    error = await submitLines(lab, [connectLine(name, list)]);
+    error = (await submitLines(lab, [connectLine(name, list)]))?.message ?? null;
     if (error === null) ondone();
   }
 </script>

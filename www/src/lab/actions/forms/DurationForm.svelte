@@ -32,7 +32,7 @@
       return;
     }
     lastSeconds = seconds;
-    error = await submitLines(lab, [withDuration(fault.line, seconds)]);
+    error = (await submitLines(lab, [withDuration(fault.line, seconds)]))?.message ?? null;
     if (error === null) ondone();
   }
 </script>

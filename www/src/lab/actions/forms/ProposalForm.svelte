@@ -28,7 +28,8 @@
     error =
       value === ""
         ? t("actions.form.error.noValue")
-        : await submitLines(lab, [`${name}: ${initial.operation} ${quoted(value)}`]);
+        : ((await submitLines(lab, [`${name}: ${initial.operation} ${quoted(value)}`]))?.message ??
+          null);
     if (error === null) ondone();
   }
 </script>

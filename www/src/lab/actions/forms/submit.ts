@@ -1,6 +1,6 @@
 import { t } from "../../../i18n/t.svelte";
 import type { LabWith } from "../../../engine/model/api";
-import { isTooLong } from "../script-lines";
+import { isTooLong, type LineError } from "../script-lines";
 
 /**
  * Runs script lines until one fails, and returns its error. The form shows the error at its
@@ -9,13 +9,13 @@ import { isTooLong } from "../script-lines";
 export async function submitLines(
   lab: LabWith<"edits" | "dismiss">,
   lines: readonly string[],
-): Promise<string | null> {
-  if (lines.some(isTooLong)) return t("actions.form.error.tooLong");
+): Promise<LineError | null> {
+  if (lines.some(isTooLong)) return { message: t("actions.form.error.tooLong") };
   for (const line of lines) {
     if (await lab.edits.act(line)) continue;
-    const message = lab.problem?.message ?? t("actions.form.error.failed");
+    const error = lab.problem ?? { message: t("actions.form.error.failed") };
     lab.dismiss();
-    return message;
+    return error;
   }
   return null;
 }
