@@ -288,7 +288,12 @@
         </Lazy>
       {/if}
       {#if !viewport.phone && !workspace.presenting}
-        <div class="tools" data-export="skip" {@attach measure((size) => (tools = size))}>
+        <div
+          class="tools"
+          class:backed={viewpoint}
+          data-export="skip"
+          {@attach measure((size) => (tools = size))}
+        >
           {#if workspace.view === "servers"}<ViewpointMenu {lab} {viewpoint} {workspace} />{/if}
           <InspectButton bind:this={inspectButton} {workspace} />
         </div>
@@ -350,6 +355,12 @@
     display: flex;
     /* A layer shared with the caption would span the stage, and be blended in every frame. */
     will-change: opacity;
+  }
+
+  /* A host's own view is dark in both themes. */
+  .backed {
+    border-radius: 0.75rem;
+    background: var(--surface);
   }
 
   .view {
