@@ -30,6 +30,8 @@ const config: ViteUserConfig = {
     // Each worker keeps one browser for all its files (fixtures.ts).
     isolate: false,
     maxWorkers: 2,
+    // The workers mostly relay messages, so optimizing their code costs more than it saves.
+    execArgv: ["--no-turbo-inlining", "--single-threaded-gc", "--min-semi-space-size=32"],
     // Generous, for busy machines.
     testTimeout: 300_000,
     hookTimeout: 300_000,
