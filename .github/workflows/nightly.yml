@@ -1,6 +1,6 @@
 # Fuzzes new seeds every night. A failed job uploads the counterexample as a .zlab file, with a
-# report that contains its lab link. Also performs random actions in the page, and tests the
-# upgrade from the previous release.
+# report that contains its lab link. Also runs every test with its whole sweep, performs many random
+# actions in the page, and tests the upgrade from the previous release.
 name: Nightly
 
 on:
@@ -40,20 +40,20 @@ jobs:
           name: counterexample-${{ strategy.job-index }}
           path: target/fuzz
 
-  random-actions:
+  whole-tests:
     runs-on: ubuntu-24.04
     # The tests install the browsers from Debian's packages.
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
-      # A failure prints its actions, and the command that repeats them.
-      - run: cargo xtask test browser
+      # A failure of the random actions prints them, and the command that repeats them.
+      - run: cargo xtask test all
         env:
           RANDOM_ACTIONS: 5000
           RANDOM_SEED: ${{ github.run_number }}

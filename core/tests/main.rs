@@ -7,6 +7,8 @@ mod server;
 mod storage;
 mod storage_damage;
 mod storage_edges;
+#[path = "../../tests/src/sweep.rs"]
+mod sweep;
 mod tree_recorded;
 mod tree_replay;
 mod wire_codecs;

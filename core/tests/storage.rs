@@ -31,7 +31,7 @@ fn any_action() -> impl Strategy<Value = Action> {
 proptest! {
     #![proptest_config(ProptestConfig {
         failure_persistence: None,
-        ..ProptestConfig::with_cases(600)
+        ..ProptestConfig::with_cases(crate::sweep::cases(600) as u32)
     })]
 
     #[test]
@@ -69,7 +69,7 @@ const ALL_ACTIONS: [Action; 19] = [
 
 #[test]
 fn recovers_from_crash_before_every_file_operation() {
-    for seed in 0..12 {
+    for seed in 0..crate::sweep::cases(12) {
         let mut whole = Server::new(512, seed);
         whole.run(&ALL_ACTIONS);
         assert!(whole.ops_run > 60, "{}", whole.ops_run);

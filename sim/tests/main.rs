@@ -19,6 +19,8 @@ mod repository_scripts;
 mod rerun;
 mod run_command;
 mod scripts;
+#[path = "../../tests/src/sweep.rs"]
+mod sweep;
 mod timeline;
 mod truth;
 mod unreachable_winner;

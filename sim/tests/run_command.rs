@@ -16,7 +16,8 @@ fn run(paths: &[&str]) -> (Option<i32>, String) {
 
 #[test]
 fn lesson_directories_play_without_warnings_or_practice_templates() {
-    for directory in ["lessons/course/leader-election", "lessons"] {
+    let parent = if crate::sweep::is_short() { "lessons/course" } else { "lessons" };
+    for directory in ["lessons/course/leader-election", parent] {
         let (code, output) = run(&[directory]);
         assert_eq!(code, Some(0), "{output}");
         assert!(output.contains("lessons/course/leader-election/script.txt: "), "{output}");

@@ -307,7 +307,8 @@ fn every_sentence_is_true() {
     for (name, script) in lessons() {
         checker.check_run(&name, &script);
     }
-    checker.check_seeds((0..setting("TRUTH_RUNS").unwrap_or(DEFAULT_RUNS)).chain(REGRESSION_SEEDS));
+    let runs = setting("TRUTH_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
+    checker.check_seeds((0..runs).chain(REGRESSION_SEEDS));
     let (all, reached) = (Sentence::KEYS.len(), checker.reached.len());
     let conditional = all - conditions::WITHOUT_CONDITION;
     println!("{conditional} of {all} sentences have a condition ({}%)", 100 * conditional / all);

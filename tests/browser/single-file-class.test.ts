@@ -6,6 +6,7 @@ import { gunzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { sweepOf } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { DIST, picture } from "./harness";
 import { localFiles } from "./local-files";
@@ -79,7 +80,10 @@ async function unpacked(file: string): Promise<string> {
   return Buffer.concat(parts).toString("latin1");
 }
 
-test.for(["Chromium", "Firefox"])("a class needs no server in %s", async (name, { browser }) => {
+/** single-file.test.ts always uses the file in Chromium. */
+const BROWSERS = sweepOf({ short: ["Firefox"], whole: ["Chromium", "Firefox"] });
+
+test.for(BROWSERS)("a class needs no server in %s", async (name, { browser }) => {
   const { folder, open, save } = await localFiles(name === "Firefox" ? "firefox" : browser);
   const zablab = join(folder, "zablab.html");
   await copyFile(join(DIST, "zablab.html"), zablab);

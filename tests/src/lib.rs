@@ -8,4 +8,5 @@ pub mod model;
 pub mod outcomes;
 #[cfg(test)]
 mod released;
+pub mod sweep;
 pub mod workload;

@@ -64,7 +64,7 @@ proptest! {
 fn corrupted_recordings_do_not_panic() {
     let recordings = recordings();
     let mut prng = zablab_core::prng::Prng::new(1);
-    for _ in 0..3000 {
+    for _ in 0..zablab_tests::sweep::cases(3000) {
         let mut bytes = recordings[prng.below(recordings.len() as u64) as usize].clone();
         for _ in 0..1 + prng.below(4) {
             if bytes.is_empty() {

@@ -145,7 +145,7 @@ fn the_core_agrees_with_a_naive_model() {
     let seed = env_number("ZABLAB_SEED", 1);
     let mut play = WorkloadRunner::new(seed, CLIENTS, vec![Core::start()], |_, _, _| false);
     play.begin().check(0);
-    let operations = env_number("ZABLAB_OPERATIONS", OPERATIONS);
+    let operations = env_number("ZABLAB_OPERATIONS", zablab_tests::sweep::cases(OPERATIONS));
     while play.request_count() < operations {
         play.step().check(0);
     }

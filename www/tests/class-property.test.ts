@@ -21,9 +21,10 @@ import {
 } from "./support/generated-class";
 import { assignVersions, attempts, edits } from "./support/generated-history";
 import { addFile, codeFor, markPage } from "./support/marking-page";
+import { sweepOf } from "./support/part";
 import { openTab } from "./support/tabs";
 
-const CLASSES = Number(process.env["CLASSES"] ?? 200);
+const CLASSES = Number(process.env["CLASSES"] ?? sweepOf({ short: 40, whole: 200 }));
 const SEED = Number(process.env["SEED"] ?? 1);
 
 const QUESTION = { isCorrect: (choice: string): boolean => choice === "right" } as Question;

@@ -23,6 +23,7 @@ import { groupCuts } from "../src/engine/model/partition-periods";
 import type { Lab } from "../src/engine/model/lab.svelte";
 import { defined } from "./support/defined";
 import { recordOf } from "./support/moments";
+import { thinned } from "./support/part";
 import { loadCore, playedFrames } from "./support/real";
 import { labAfter, SERVING } from "./support/scripted";
 
@@ -147,7 +148,7 @@ function expectTrueFacts(record: BranchRecord): void {
   }
 }
 
-test.each(SCENARIOS)("the labels of %s are true and have no defects", async (name) => {
+test.each(thinned(SCENARIOS, 3))("the labels of %s are true and have no defects", async (name) => {
   const record = await recordOfScenario(name);
   expectNoDefects(record);
   expectTrueFacts(record);

@@ -22,6 +22,7 @@ import type { Playlist } from "../src/teach/playlist/playlist-format";
 import { loadReleasedProblems } from "../src/teach/playlist/released/questions";
 import { VariantSolver } from "../src/teach/playlist/variant-solver";
 import { defined } from "./support/defined";
+import { thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 
 const IDS = Number(process.env["IDS"] ?? 0);
@@ -90,12 +91,16 @@ async function advantageOf(topic: Topic, asked: readonly Asked[]): Promise<numbe
   return Math.max(...advantages);
 }
 
-test.each(TOPICS)("guessing does not pay in %s", { timeout: 600_000 }, async (topic) => {
-  const asked = await (IDS ? askStudents(topic, IDS) : askSeeds(topic));
-  expect(await advantageOf(topic, asked)).toBeLessThanOrEqual(ADVANTAGE_MAX);
-});
+test.each(thinned(TOPICS, 4))(
+  "guessing does not pay in %s",
+  { timeout: 600_000 },
+  async (topic) => {
+    const asked = await (IDS ? askStudents(topic, IDS) : askSeeds(topic));
+    expect(await advantageOf(topic, asked)).toBeLessThanOrEqual(ADVANTAGE_MAX);
+  },
+);
 
-test.each(IDS ? DRILL_NAMES : (["acks", "voter"] as const))(
+test.each(IDS ? DRILL_NAMES : thinned(["acks", "voter"] as const, 2))(
   "no sequence of answers pays in %s",
   { timeout: 600_000 },
   async (name) => {

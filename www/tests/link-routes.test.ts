@@ -6,6 +6,7 @@ import { layOut, type LayoutInput } from "../src/stage/ensemble/layout";
 import { siteSupport } from "../src/stage/ensemble/sites";
 import { COLOR_BUTTONS } from "../src/stage/ensemble/sizes";
 import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
+import { thinned } from "./support/part";
 import { LAB_STAGES, STAGES } from "./support/stage-defects";
 
 type Hosts = Pick<LayoutInput, "paxos" | "sites"> & { count: number };
@@ -25,7 +26,7 @@ const UNCROWDED_CLIENTS = 4;
 
 function defectsOf({ count, ...hosts }: Hosts, clientCounts: number[], sizes = SIZES): string[] {
   const servers = Array.from({ length: count }, (_, index) => `s${index + 1}`);
-  return sizes.flatMap((size) =>
+  return thinned(sizes, 4).flatMap((size) =>
     clientCounts.flatMap((length) => {
       const clients = Array.from({ length }, (_, index) => ({
         host: `c${index + 1}`,

@@ -13,10 +13,11 @@ import type { Port } from "../src/engine/worker-client";
 import { captionOf, readingTime } from "../src/i18n/caption";
 import { MessageSelection } from "../src/stage/diagram/message-selection.svelte";
 import { defined } from "./support/defined";
+import { sweepOf } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 import { Dice, randomAction } from "./support/wander";
 
-const RANDOM_RUNS = Number(process.env["LONG_RUNS"] ?? 3);
+const RANDOM_RUNS = Number(process.env["LONG_RUNS"] ?? sweepOf({ short: 1, whole: 3 }));
 
 beforeAll(loadCore);
 afterEach(() => vi.unstubAllGlobals());

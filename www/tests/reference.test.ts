@@ -20,6 +20,7 @@ import { marksOf, scriptOf } from "../src/manual/scripts";
 import { loadAllLessons, correctionsOf } from "../src/teach/misconception-steps";
 import { TEXTS, loadArticles } from "../src/manual/texts";
 import { currentId } from "../src/ui/old-ids";
+import { thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;
@@ -160,7 +161,7 @@ test.each([
   expect([lab.problem?.message, lab.runs]).toEqual([expect.stringContaining(why), runs]);
 });
 
-test.each(ENTRIES)("the index finds $key in $scenario", async (entry) => {
+test.each(thinned(ENTRIES, 4))("the index finds $key in $scenario", async (entry) => {
   const opened = await open(addressOf(entry));
   expect(opened?.entry, lab.problem?.message).toBe(entry);
   lab.player.configure({ heartbeats: opened?.quiet === true });

@@ -10,6 +10,7 @@ import { Lab } from "../src/engine/model/lab.svelte";
 import type { Cursor } from "../src/engine/model/picture";
 import * as player from "../src/engine/model/playback-speed";
 import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { sweepOf } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 import { begin, Dice, wander } from "./support/wander";
 
@@ -20,7 +21,7 @@ beforeAll(async () => {
   vi.spyOn(player, "wantsMore").mockReturnValue(false);
 });
 
-const RUNS = Number(process.env["ZABLAB_RUNS"] ?? 12);
+const RUNS = Number(process.env["ZABLAB_RUNS"] ?? sweepOf({ short: 2, whole: 12 }));
 const SEED = Number(process.env["ZABLAB_SEED"] ?? 40);
 /** In this run the user repeats a step that the random scheduler had already taken. */
 const TAKEN_TWICE = 61;

@@ -7,6 +7,7 @@ import { overlaps } from "../src/stage/ensemble/geometry";
 import { buildScene } from "../src/stage/ensemble/scene";
 import { siteSupport } from "../src/stage/ensemble/sites";
 import { outageLabels } from "../src/lab/timeline/phase-and-outage-labels";
+import { thinned } from "./support/part";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf, SERVING } from "./support/scripted";
 import { stageDefects, STAGES, textsOf } from "./support/stage-defects";
@@ -23,7 +24,7 @@ function givenSites(sizes: number[], others = 0): string[] {
   return [`given servers ${last + others}`, ...sites];
 }
 
-test.each([
+const SITES: [sizes: number[], others: number][] = [
   [[3], 0],
   [[2, 1], 0],
   [[1, 1, 1], 0],
@@ -32,44 +33,50 @@ test.each([
   [[2, 2], 1],
   [[3, 3, 1], 0],
   [[1, 1, 1, 1, 1], 0],
-])("sites of sizes %j and %i other servers fit on every stage", async (sizes, others) => {
-  const lab = await labAfter(
-    ...givenSites(sizes, others),
-    "start all",
-    "c1: connect 1",
-    "run for 2s",
-    "c1: lock /l",
-    "run for 1s",
-    "isolate site Frankfurt for 20s",
-    "pause 2 for 8s",
-    "c1: pause for 8s",
-  );
-  const picture = pictureOf(lab);
-  for (const [window, stage] of Object.entries(STAGES)) {
-    // A phone zooms out to show seven servers in sites, or five sites.
-    const mayShrink = stage.width < 400 && (picture.servers.length > 6 || sizes.length > 4);
-    const defects = stageDefects({ picture, path: null }, stage);
-    expect
-      .soft(
-        defects.filter((text) => !mayShrink || !text.endsWith("too small")),
-        window,
-      )
-      .toEqual([]);
-    const scene = buildScene(picture, {
-      ...stage,
-      path: null,
-      sites: siteSupport,
-    });
-    const client = scene?.notes.find(({ key }) => key === "c1 timeLeft");
-    const texts = textsOf(client?.marks ?? []).map(({ text }) => text);
-    if (scene?.layout.clientSize !== "tiny") expect.soft(texts.join(), window).toMatch(/8(\.0)? s/);
-    const members = scene?.sites?.regions.map((region) =>
-      scene.hosts.filter(({ box }) => overlaps(box, region.box)).map(({ key }) => key),
+];
+
+test.each(thinned(SITES, 5))(
+  "sites of sizes %j and %i other servers fit on every stage",
+  async (sizes, others) => {
+    const lab = await labAfter(
+      ...givenSites(sizes, others),
+      "start all",
+      "c1: connect 1",
+      "run for 2s",
+      "c1: lock /l",
+      "run for 1s",
+      "isolate site Frankfurt for 20s",
+      "pause 2 for 8s",
+      "c1: pause for 8s",
     );
-    const expected = picture.faults?.sites?.map(({ servers }) => servers.map((sid) => `s${sid}`));
-    expect.soft(members, window).toEqual(expected);
-  }
-});
+    const picture = pictureOf(lab);
+    for (const [window, stage] of Object.entries(STAGES)) {
+      // A phone zooms out to show seven servers in sites, or five sites.
+      const mayShrink = stage.width < 400 && (picture.servers.length > 6 || sizes.length > 4);
+      const defects = stageDefects({ picture, path: null }, stage);
+      expect
+        .soft(
+          defects.filter((text) => !mayShrink || !text.endsWith("too small")),
+          window,
+        )
+        .toEqual([]);
+      const scene = buildScene(picture, {
+        ...stage,
+        path: null,
+        sites: siteSupport,
+      });
+      const client = scene?.notes.find(({ key }) => key === "c1 timeLeft");
+      const texts = textsOf(client?.marks ?? []).map(({ text }) => text);
+      if (scene?.layout.clientSize !== "tiny")
+        expect.soft(texts.join(), window).toMatch(/8(\.0)? s/);
+      const members = scene?.sites?.regions.map((region) =>
+        scene.hosts.filter(({ box }) => overlaps(box, region.box)).map(({ key }) => key),
+      );
+      const expected = picture.faults?.sites?.map(({ servers }) => servers.map((sid) => `s${sid}`));
+      expect.soft(members, window).toEqual(expected);
+    }
+  },
+);
 
 test("a site is lost, partitioned and restored with one line each", async () => {
   const lab = await labAfter(...givenSites([2, 2, 1]), "start all", "run for 1s");

@@ -37,6 +37,7 @@ import { statusForms, statusOf } from "../src/stage/ensemble/quorum-status";
 import { pointAt, trackBetween } from "../src/stage/ensemble/link-routes";
 import { flight } from "./support/frames";
 import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "./support/moments";
+import { sweepOf } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 import { labAfter, SERVING } from "./support/scripted";
 import {
@@ -118,7 +119,9 @@ const inFlight = (id: string, more: Partial<FlightNow> = {}): FlightNow => ({
 });
 
 describe("layout", () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8, 9])("nothing overlaps with %i servers", async (count) => {
+  const counts = sweepOf({ short: [1, 3, 9], whole: [1, 2, 3, 4, 5, 6, 7, 8, 9] });
+
+  test.each(counts)("nothing overlaps with %i servers", async (count) => {
     const faults = count > 2 ? ["partition 1 from 2.." + count, "pause 2", "run for 1s"] : [];
     expect(keyMomentDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
   });

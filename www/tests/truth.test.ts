@@ -10,6 +10,7 @@ import * as i18n from "../src/i18n/t.svelte";
 import { sections } from "../src/lab/inspector/sections.svelte";
 import { type Picture, pictureAt } from "../src/engine/model/picture";
 import { BranchRecord } from "../src/engine/model/branch-record";
+import { sweepOf } from "./support/part";
 import { loadCore, playedFrames } from "./support/real";
 import { CLIENTS } from "./truth/clients";
 import { DOOR } from "./truth/door";
@@ -24,11 +25,11 @@ import { type Claim, type Condition, World } from "./truth/world";
 const IS_FULL = "TRUTH_RUNS" in process.env;
 const FIRST_SEED = Number(process.env["TRUTH_SEED"] ?? 1);
 const SEEDS = Array.from(
-  { length: Number(process.env["TRUTH_RUNS"] ?? 8) },
+  { length: Number(process.env["TRUTH_RUNS"] ?? sweepOf({ short: 2, whole: 8 })) },
   (_, at) => FIRST_SEED + at,
 );
 /** The small sample has one of this many shipped scripts. */
-const SCRIPT_STRIDE = IS_FULL ? 1 : 20;
+const SCRIPT_STRIDE = IS_FULL ? 1 : sweepOf({ short: 100, whole: 20 });
 /** The scripts in which a sentence has been false. */
 const REGRESSIONS =
   /script-reconnect|script-queue|paused-leader|unused-epoch|watch-events|script-range|fsync-failure/;

@@ -12,6 +12,7 @@ import { rescue, spareCore } from "../src/engine/model/spare-simulator";
 import { TwinRun } from "../src/engine/model/twin-run";
 import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
 import { defined } from "./support/defined";
+import { thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
@@ -95,7 +96,7 @@ const WATCHED = ALL_BUGS.filter(
   (bug) => scriptOfBug(bug) && (process.env["WHOLE"] || !["M22", "M43"].includes(bug)),
 );
 
-test.each(WATCHED)(
+test.each(thinned(WATCHED, 5))(
   "the schedule of %s violates the listed invariant, and none without the bug",
   async (bug) => {
     const lab = await watched(bug);

@@ -153,8 +153,9 @@ fn check(result: &SweepResult, band: &Band, text: &str) {
 
 #[test]
 fn both_sides_of_every_border_equal_an_independent_run() {
+    let runs = crate::sweep::cases(RUNS);
     let mut borders = 0;
-    for seed in 0..RUNS {
+    for seed in 0..runs {
         let (before, after) = generate(seed);
         let script_at = |step: usize| {
             let steps = if step == 0 { String::new() } else { format!("step {step}") };
@@ -177,5 +178,5 @@ fn both_sides_of_every_border_equal_an_independent_run() {
         borders += result.bands.len() - 1;
     }
     println!("{borders} borders were checked");
-    assert!(borders as u64 > RUNS / 2);
+    assert!(borders as u64 > runs / 2);
 }

@@ -1,5 +1,5 @@
 // `cargo xtask test` runs a sample of the page's tests, and `cargo xtask test rest` the others.
-// Vitest by itself runs all of them.
+// Both shorten the long sweeps. Vitest by itself runs everything, as the nightly workflow does.
 
 type Files = { include: string[]; exclude: string[] };
 
@@ -11,6 +11,16 @@ const STRIDE = 10;
 export function casesOfPart<Case>(cases: readonly Case[]): Case[] {
   const isSampled = (index: number): boolean => index % STRIDE === 0;
   return cases.filter((_, index) => PART === "whole" || isSampled(index) === (PART === "sample"));
+}
+
+/** Returns the seeds, the cases or the size of a long sweep. CI runs the short version. */
+export function sweepOf<Extent>({ short, whole }: { short: Extent; whole: Extent }): Extent {
+  return PART === "whole" ? whole : short;
+}
+
+/** Returns the cases of a long sweep, whose short version has one in every `stride`. */
+export function thinned<Case>(cases: readonly Case[], stride: number): readonly Case[] {
+  return sweepOf({ short: cases.filter((_, index) => index % stride === 0), whole: cases });
 }
 
 /**

@@ -3,15 +3,18 @@ import { beforeAll, expect, test } from "vitest";
 
 import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
 import { checkLesson, SEEDS } from "../../tools/check-lesson";
-import { casesOfPart } from "../support/part";
+import { casesOfPart, sweepOf } from "../support/part";
 import { loadCore } from "../support/real";
+
+/** One problem of each practice is played in any case. */
+const FURTHER_PROBLEMS = sweepOf({ short: 0, whole: SEEDS });
 
 beforeAll(loadCore);
 
 test.each(casesOfPart(LESSONS))(
   "%s plays to its end, explains its wrong attempts, and takes at most 8 minutes",
   async (id) => {
-    const { defects, card } = await checkLesson(id, SEEDS);
+    const { defects, card } = await checkLesson(id, FURTHER_PROBLEMS);
     expect(defects).toEqual([]);
     const { minutes, ...summary } = cardOf(id);
     expect(card, `npm run lesson -- ${id}`).toMatchObject(summary);

@@ -11,7 +11,7 @@ import { called, serverHost } from "../../src/engine/model/hosts";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { styleDefects } from "../support/captions";
 import { momentDefects } from "../support/moment-defects";
-import { casesOfPart } from "../support/part";
+import { casesOfPart, thinned } from "../support/part";
 import { loadCore, realPort } from "../support/real";
 import { unmappedEvents } from "../support/rules";
 import { keyMomentDefects } from "../support/stage-defects";
@@ -76,6 +76,17 @@ async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
   return defects;
 }
 
+const storyOf = (name: string) => stories.find(({ key }) => name.endsWith(`/${key}.txt`));
+
+/** Even the short version plays every story, because only this test checks their moments. */
+const PLAYED = [
+  ...Object.entries(scripts).filter(([name]) => storyOf(name)),
+  ...thinned(
+    Object.entries(scripts).filter(([name]) => !storyOf(name)),
+    10,
+  ),
+];
+
 let client: WorkerClient;
 beforeAll(async () => {
   await loadCore();
@@ -86,7 +97,7 @@ beforeAll(async () => {
   });
 });
 
-test.each(casesOfPart(Object.entries(scripts)))(
+test.each(casesOfPart(PLAYED))(
   "%s ends as it expects, with well-formed captions and a legible stage",
   async (name, whole) => {
     const script = shortened(name, whole);
@@ -113,7 +124,7 @@ test.each(casesOfPart(Object.entries(scripts)))(
     expect(unmappedEvents([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
 
-    const story = stories.find(({ key }) => name.endsWith(`/${key}.txt`));
+    const story = storyOf(name);
     if (story)
       expect(
         momentDefects(story.moments, new Map(marks), [...initial.slice(0, 1), ...frames]),

@@ -27,7 +27,8 @@ use task::Options;
 
 const COMMANDS: &str = "\
 Without arguments, the default layers run with a sample of their longest tests.
-`all` runs every layer whole. `rest` runs what `readme` and that sample leave out.";
+`rest` runs the tests that `readme` and that sample leave out. Both shorten the long sweeps.
+Named layers run whole, and `all` names every layer.";
 
 /// Runs the layers named in `arguments`, or a sample of the default layers if there are none.
 pub fn test(arguments: &[String]) -> Result {

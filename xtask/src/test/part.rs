@@ -1,8 +1,9 @@
 //! Divides the default layers into a quick sample and the rest.
 //!
 //! The two parts are complements by construction: a long test that is renamed joins the sample.
+//! Both shorten the long sweeps: see `tests/src/sweep.rs` and `www/tests/support/part.ts`.
 
-/// The environment variable from which the Vitest configurations read the part.
+/// The environment variable from which the tests read the part.
 pub const VARIABLE: &str = "ZABLAB_TEST_PART";
 
 /// Parts of the names of the Rust tests that the sample leaves out. Each plays all lessons, or
@@ -53,15 +54,6 @@ impl Part {
             Part::Whole => Vec::new(),
         }
     }
-
-    /// Divides `items` after the first one.
-    pub fn of<T>(self, items: &[T]) -> &[T] {
-        match self {
-            Part::Sample => &items[..1],
-            Part::Rest => &items[1..],
-            Part::Whole => items,
-        }
-    }
 }
 
 #[cfg(test)]
@@ -70,9 +62,6 @@ mod tests {
 
     #[test]
     fn the_rest_is_what_the_sample_leaves_out() {
-        let items = [3, 5, 7];
-        assert_eq!([Part::Sample.of(&items), Part::Rest.of(&items)].concat(), items);
-
         let sample = Part::Sample.libtest_filters();
         let skipped: Vec<&str> = sample.chunks(2).map(|pair| pair[1]).collect();
         assert_eq!(skipped, Part::Rest.libtest_filters());

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use super::part::{self, Part};
+use super::part::Part;
 use super::task::{Context, Task};
 use super::{python, readme, rust};
 use crate::shell::{Result, cargo, root};
@@ -62,7 +62,7 @@ pub const TASKS: &[Task] = &[
     // It fills the time in which the tests of real servers wait for timers.
     Task {
         after: &["build"],
-        ..sampled(task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([vitest("test", it)])))
+        ..sampled(task("wasm", "wasm", &["npm", "module"], |it| it.run_tests([npm("test")])))
     },
     Task {
         after: &["build"],
@@ -139,15 +139,8 @@ fn npm(script: &str) -> Command {
     npm
 }
 
-/// Like [`npm`], for a script that runs the context's part of its tests.
-fn vitest(script: &str, context: &Context) -> Command {
-    let mut tests = npm(script);
-    tests.env(part::VARIABLE, context.part.name());
-    tests
-}
-
 fn browser(context: &mut Context) -> Result {
-    let mut tests = vitest("test:browser", context);
+    let mut tests = npm("test:browser");
     tests.env("ZABLAB", rust::server_binary()?).env("ZABLAB_PAGE", page::output_dir(context.page));
     context.run_tests([tests])
 }

@@ -18,11 +18,6 @@ const PROCESS_TESTS: &str = "process";
 /// The module of that target whose tests need Java or a third-party client.
 const INTEROP_TESTS: &str = "interop::";
 
-/// The fuzzer's runs: ensemble size, number of schedules, and the minimum count for each coverage
-/// target. Larger ensembles take longer per schedule. The first run is the sample.
-const FUZZ_RUNS: [(&str, &str, &str); 3] =
-    [("7", "180", "1"), ("5", "380", "1"), ("3", "880", "2")];
-
 /// The output of [`build`].
 static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 
@@ -124,7 +119,7 @@ pub fn examples(context: &mut Context) -> Result {
 /// Runs the same random schedules every time, with every fault.
 pub fn fuzz(context: &mut Context) -> Result {
     let simulator = simulator_binary()?;
-    context.part.of(&FUZZ_RUNS).iter().try_for_each(|(servers, runs, at_least)| {
+    fuzz_runs(context.part).iter().try_for_each(|(servers, runs, at_least)| {
         let mut fuzz = simulator.command();
         fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--min-coverage", at_least]);
         context.run(
@@ -132,6 +127,16 @@ pub fn fuzz(context: &mut Context) -> Result {
                 .arg(root().join("target")),
         )
     })
+}
+
+/// Returns the ensemble size, the number of schedules, and the minimum count for each coverage
+/// target. Larger ensembles take longer per schedule.
+fn fuzz_runs(part: Part) -> &'static [(&'static str, &'static str, &'static str)] {
+    match part {
+        Part::Sample => &[("7", "180", "1")],
+        Part::Rest => &[("5", "80", "0"), ("3", "180", "0")],
+        Part::Whole => &[("7", "180", "1"), ("5", "380", "1"), ("3", "880", "2")],
+    }
 }
 
 /// These tests mostly wait for timers, so their number of threads does not depend on the cores.

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::counts::Counts;
-use super::part::Part;
+use super::part::{self, Part};
 use crate::page::Edition;
 use crate::shell::{Result, run_merged};
 
@@ -44,6 +44,7 @@ impl Context {
 
     /// Runs a command and counts the tests that it reports.
     pub fn run(&mut self, command: &mut Command) -> Result {
+        command.env(part::VARIABLE, self.part.name());
         run_merged(command, |line| {
             self.counts += Counts::parse(line);
             self.print(line);
