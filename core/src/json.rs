@@ -1,6 +1,6 @@
 //! JSON encodings for 64-bit values, which do not fit into JavaScript's 53-bit integers.
 //!
-//! See `docs/develop/formats.md` for the trace format itself.
+//! See `docs/reference/formats.md` for the trace format itself.
 
 use alloc::format;
 use alloc::string::String;

@@ -611,7 +611,7 @@ mod tests {
 
     #[test]
     fn the_manual_lists_every_kind() {
-        let manual = read("docs/run/explaining-logs.md");
+        let manual = read("docs/reference/log-reader.md");
         for kind in KINDS {
             assert!(manual.contains(&format!("`{}`", kind.name)), "{}", kind.name);
         }

@@ -36,7 +36,7 @@
 //! # Running a script
 //!
 //! A scenario [`script`] describes a run as text. The language is defined in
-//! `docs/learn/script-reference.md`.
+//! `docs/reference/scripts.md`.
 //!
 //! ```
 //! use zablab_sim::script;

@@ -41,14 +41,14 @@ use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
 
 /// The header of the generated file.
 const HEADER: &str = "\
-// The messages between the web UI and the simulator worker: docs/develop/formats.md, section 3.
+// The messages between the web UI and the simulator worker: docs/reference/formats.md, section 3.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 ";
 
 /// Hand-written declarations of the types that have no Rust equivalent.
 const HANDWRITTEN_TYPES: &str = "
-/** A trace event (docs/develop/formats.md, section 4). The other fields depend on `event`. */
+/** A trace event (docs/reference/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };

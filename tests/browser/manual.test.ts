@@ -44,7 +44,7 @@ test("on a phone in Chinese, an English anchor finds its section, and other page
   lab,
 }) => {
   const { page, close } = await lab.open({
-    route: "#/learn/manual/learn/client-exercises/2-write-a-lock",
+    route: "#/learn/manual/reference/client-exercises/2-write-a-lock",
     language: "zh-CN",
     theme: "dark",
     size: SIZES.phone,

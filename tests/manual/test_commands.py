@@ -16,8 +16,8 @@ BROWSER_ONLY = ["docs/tutorials/lab.md", "docs/tutorials/lecture.md"]
 PAGES = [
     "README.md",
     *TUTORIALS,
-    "docs/learn/simulator.md",
-    "docs/run/operations.md#Use your own configuration",
+    "docs/guide/simulator.md",
+    "docs/guide/operations.md#Use your own configuration",
 ]
 
 

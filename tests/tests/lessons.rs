@@ -155,7 +155,7 @@ fn every_script_selects_the_revision_of_the_server() {
 
 #[test]
 fn documented_example_script_passes() {
-    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/learn/script-reference.md");
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/scripts.md");
     let docs = fs::read_to_string(docs).expect("the reference is readable");
     let example = docs.split("```text\n").find(|block| block.starts_with(script::HEADER));
     let example = example.and_then(|block| block.split("```").next()).expect("example script");

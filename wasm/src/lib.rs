@@ -1,6 +1,6 @@
 //! WebAssembly bindings for the lab. Requests and responses are JavaScript objects.
 //!
-//! A [`Core`] runs in a web worker. The message formats are defined in `docs/develop/formats.md`
+//! A [`Core`] runs in a web worker. The message formats are defined in `docs/reference/formats.md`
 //! and `www/src/engine/types.ts`, and [`zablab_sim::lab`] executes the requests.
 
 use std::cell::RefCell;

@@ -259,8 +259,8 @@ test.each([
 test("a caption about a difference from ZooKeeper links to a section of the manual", async () => {
   const { pictures } = await played(scriptOf(`${SERVING}; fill-disk 1; c1: create /a; advance 1s`));
   const routes = pictures.flatMap(({ frame }) => differenceRoute(frame.narration) ?? []);
-  expect(routes).toEqual(["#/learn/manual/run/differences/disks-and-pauses"]);
-  expect(await docs("run/differences.md")).toMatch(
+  expect(routes).toEqual(["#/learn/manual/reference/differences/disks-and-pauses"]);
+  expect(await docs("reference/differences.md")).toMatch(
     /## Election and Zab\n[^]*## Disks and pauses\n[^]*## The lab's clients\n/,
   );
 });

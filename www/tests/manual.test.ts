@@ -45,7 +45,7 @@ test("links in the manual, and from the lab to the manual, lead somewhere", () =
     html + lab.map(readText).join(""),
     /(?:"#\/learn\/|\(page:)(manual\/[^"){]+)[")]/g,
   );
-  expect(paths).toContain("manual/run/installing");
+  expect(paths).toContain("manual/guide/installing");
   expect(paths.filter((path) => !exists(path))).toEqual([]);
   expect(
     capturesOf(html, /href="#\/scenario\/([\w-]+)/g).filter((id) => !findScenario(id)),
@@ -66,10 +66,10 @@ test("routes name a page and a section, also those of the released exercises", (
     "more",
   ])
     expect(exists(`testing/${step}`), step).toBe(true);
-  for (const path of ["run/security/tls", "run/security.md#tls"])
-    expect(locate(path, PAGES)).toEqual({ id: "run/security", anchor: "tls" });
+  for (const path of ["reference/security/tls", "reference/security.md#tls"])
+    expect(locate(path, PAGES)).toEqual({ id: "reference/security", anchor: "tls" });
   for (const path of ["nothing", "%", "constructor"]) expect(locate(path, PAGES)).toBeNull();
-  const page = pages.get("learn/client-exercises") ?? { en: [] };
+  const page = pages.get("reference/client-exercises") ?? { en: [] };
   expect(translateAnchor(page, page.en, "1-准备环境")).toBe("1-install-the-tools");
 });
 

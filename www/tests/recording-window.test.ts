@@ -14,7 +14,7 @@ import { loadCore, realPort } from "./support/real";
 const SLOW = process.env["ZABLAB_LONG_TESTS"] !== undefined;
 const TIMEOUT_MS = 90_000;
 
-/** Encodes a record of server 1 at time 0 (docs/develop/live-formats.md). */
+/** Encodes a record of server 1 at time 0 (docs/reference/live-formats.md). */
 function record(...fields: number[]): number[] {
   const body = Buffer.from([1, 0, ...fields, 0, 0, 0, 0]);
   body.writeUInt32BE(crc32(body.subarray(0, -4)), body.length - 4);

@@ -88,8 +88,8 @@ const EXPECTED: [string, ...string[]][] = [
     "动手实验",
     "故障注入",
   ],
-  ["manual/run/configuration", "maxClientCnxns"],
-  ["manual/run/installing", "systemd", "安装"],
+  ["manual/reference/configuration", "maxClientCnxns"],
+  ["manual/guide/installing", "systemd", "安装"],
   ["manual/learn/embedding", "iframe"],
   ["split", "脑裂", "split-brain"],
   ["bug-half-is-a-quorum", "av-4-b"],
@@ -109,26 +109,26 @@ test("every route in questions.txt exists", () => {
 });
 
 test("every key of zoo.cfg finds its section of the manual first", () => {
-  const sections = documents.filter(({ group }) => group === "run/configuration");
+  const sections = documents.filter(({ group }) => group === "reference/configuration");
   const keys = sections.flatMap(({ definedNames = [] }) => definedNames);
   expect(keys).toContain("tickTime");
   for (const key of keys) {
     const [first] = search(index, key).documents;
     expect([first?.group, first?.definedNames?.includes(key)], key).toEqual([
-      "run/configuration",
+      "reference/configuration",
       true,
     ]);
   }
 });
 
 test.each([
-  ["ticktime=2000", "run/configuration/ensemble"],
-  ["-Djute.maxbuffer=4096", "run/configuration/clients"],
-  ["zablab up", "run/operations/start-a-local-ensemble"],
-  ["zablab-sim fuzz", "learn/simulator/"],
+  ["ticktime=2000", "reference/configuration/ensemble"],
+  ["-Djute.maxbuffer=4096", "reference/configuration/clients"],
+  ["zablab up", "guide/operations/start-a-local-ensemble"],
+  ["zablab-sim fuzz", "guide/simulator/"],
   ["--pids", "run/bench/"],
-  ["ruok", "run/monitoring/four-letter-words"],
-  ["java.net.BindException: Address already in use", "run/operations/a-port-is-in-use"],
+  ["ruok", "reference/monitoring/four-letter-words"],
+  ["java.net.BindException: Address already in use", "guide/operations/a-port-is-in-use"],
   ["LearnerHandler", "develop/architecture/"],
   ["Contributing", "develop/contributing"],
 ])("the lookup of %s finds %s first", (query, page) => {
@@ -191,7 +191,7 @@ test("a lesson's summary does not hide its best step, and no third step is liste
 test("a page of the manual is found once, at the section that matches, but never by a solution", () => {
   const found = (query: string) =>
     routesFor(query).filter((route) => route.includes("client-exercises"));
-  const section = "#/learn/manual/learn/client-exercises/7-make-a-counter-count-only-once";
+  const section = "#/learn/manual/reference/client-exercises/7-make-a-counter-count-only-once";
   expect(found("increment twice")).toEqual([section]);
   expect(found("不能漏计")).toEqual([section]);
   expect(found("BADVERSION")).toEqual([]);

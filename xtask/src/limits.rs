@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use crate::shell::{Result, root};
 
 /// The page, relative to the workspace.
-pub const PAGE: &str = "docs/run/limits.md";
+pub const PAGE: &str = "docs/reference/limits.md";
 /// The directories that are searched.
 const SOURCES: [&str; 2] = ["core/src", "native/src"];
 /// The start of a paragraph that describes a limit.

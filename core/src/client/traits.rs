@@ -1,7 +1,7 @@
 //! The ways in which client libraries differ across a reconnect.
 //!
 //! A session has none of these traits by default. The simulator gives them to its clients, so that
-//! servers are tested against each library's behavior. `docs/run/testing-clients.md` lists the
+//! servers are tested against each library's behavior. `docs/reference/client-tests.md` lists the
 //! libraries and their sources.
 
 /// One deviation from the default behavior of a [`Session`](super::Session). Traits are

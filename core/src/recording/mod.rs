@@ -6,7 +6,7 @@
 //!
 //! Saved recordings must open in every later release. A change to the encoding needs a new
 //! [`FORMAT_VERSION`], and a change to what a server sends or writes needs a new [`Revision`]. See
-//! `docs/develop/live-formats.md`.
+//! `docs/reference/live-formats.md`.
 
 mod check;
 mod decode;

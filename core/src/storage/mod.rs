@@ -5,7 +5,7 @@
 //! that can crash, so both use the same write ordering. Threads, file descriptors and batching
 //! belong to the driver.
 //!
-//! The file formats are those of Apache ZooKeeper; see `docs/develop/formats.md`.
+//! The file formats are those of Apache ZooKeeper; see `docs/reference/formats.md`.
 
 pub(crate) mod config;
 mod digests;

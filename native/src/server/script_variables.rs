@@ -62,7 +62,7 @@ impl ScriptVariables {
 
         if lookup("JMXPORT") != Variable::Unset {
             warnings
-                .push("ignoring JMXPORT: JMX is not supported; see docs/run/monitoring.md".into());
+                .push("ignoring JMXPORT: JMX is not supported; see docs/reference/monitoring.md".into());
         }
         let disables_autocreate = lookup("ZOO_DATADIR_AUTOCREATE_DISABLE") != Variable::Unset;
         ScriptVariables { log_dir, log_file, pid_file, disables_autocreate, warnings }

@@ -1,6 +1,6 @@
 //! The simulator's external formats: JSON trace lines, `.zlab` files and share links.
 //!
-//! The formats are specified in `docs/develop/formats.md`. See [`crate::script`] for scripts.
+//! The formats are specified in `docs/reference/formats.md`. See [`crate::script`] for scripts.
 
 pub mod input;
 pub mod trace_json;

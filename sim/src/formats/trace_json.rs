@@ -1,4 +1,4 @@
-//! Encodes trace events as JSON lines and hashes traces. See `docs/develop/formats.md`.
+//! Encodes trace events as JSON lines and hashes traces. See `docs/reference/formats.md`.
 //!
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 

@@ -1,4 +1,4 @@
-//! The `.zlab` file format, which stores one run with its branches. See `docs/develop/formats.md`.
+//! The `.zlab` file format, which stores one run with its branches. See `docs/reference/formats.md`.
 //!
 //! A file is a short header followed by deflated text. [`crate::script::open`] replays it.
 

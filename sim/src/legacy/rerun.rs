@@ -4,7 +4,7 @@
 //! revisions 1 to 4 had rules for `reconfig`. A run that used one cannot be replayed, so its
 //! actions are performed again on today's protocol. So are those of a run that met a fault which
 //! has been corrected in revision 4. All other runs keep their revision. See
-//! `docs/develop/formats.md`.
+//! `docs/reference/formats.md`.
 
 use zablab_core::config::Revision;
 

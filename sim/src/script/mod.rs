@@ -1,6 +1,6 @@
 //! The scenario script language: parsing, printing and execution.
 //!
-//! `docs/learn/script-reference.md` specifies the grammar. [`mod@parse`] parses scripts, `Display`
+//! `docs/reference/scripts.md` specifies the grammar. [`mod@parse`] parses scripts, `Display`
 //! prints them, [`predicate`] evaluates predicates, and [`runner`] runs a script on a
 //! [`crate::World`].
 

@@ -42,7 +42,7 @@ fn action_definitions_are_up_to_date() {
 
 #[test]
 fn manual_documents_every_action() {
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/learn/script-reference.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/scripts.md");
     let manual = std::fs::read_to_string(path).expect("the manual is readable");
     for form in FORMS {
         let end = if form.args.is_empty() { '`' } else { ' ' };

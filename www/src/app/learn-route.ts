@@ -37,4 +37,4 @@ export function pageOf(path: string): LearnPage | undefined {
 
 /** Returns the page and anchor in the manual for `manual/…` and `testing/…`. */
 export const manualPathOf = (path: string): string =>
-  path.replace(/^testing/, "learn/client-exercises").replace(/^manual\/?/, "");
+  path.replace(/^testing/, "reference/client-exercises").replace(/^manual\/?/, "");

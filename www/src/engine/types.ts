@@ -1,4 +1,4 @@
-// The messages between the web UI and the simulator worker: docs/develop/formats.md, section 3.
+// The messages between the web UI and the simulator worker: docs/reference/formats.md, section 3.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 
@@ -99,7 +99,7 @@ position: number,
  */
 at_us: Micros, 
 /**
- * The step in the syntax of docs/develop/formats.md, section 2. Null for the initial frame.
+ * The step in the syntax of docs/reference/formats.md, section 2. Null for the initial frame.
  */
 step: string | null, 
 /**
@@ -230,7 +230,7 @@ export type Severity = "violation" | "risk" | "disruption" | "surprise";
  */
 export type EndingFrame = { 
 /**
- * The kind of harm, such as `write-lost`. docs/develop/formats.md lists the kinds.
+ * The kind of harm, such as `write-lost`. docs/reference/formats.md lists the kinds.
  */
 kind: string, 
 /**
@@ -1354,7 +1354,7 @@ export type WatchType = "data" | "exists" | "child" | "persistent" | "recursive"
 
 /**
  * A message id such as `12a.7`: the half-connection and the sequence number
- * (docs/develop/formats.md, section 2).
+ * (docs/reference/formats.md, section 2).
  */
 export type MessageId = string;
 
@@ -3394,7 +3394,7 @@ key: string,
  */
 args: { [name: string]: SentenceArg }, };
 
-/** A trace event (docs/develop/formats.md, section 4). The other fields depend on `event`. */
+/** A trace event (docs/reference/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {
   seq: number; at_us: number; host?: Host; event: string; [field: string]: unknown;
 };

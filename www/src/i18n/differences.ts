@@ -1,5 +1,5 @@
 // The sentences about behavior that ZooKeeper does not share, with the section of
-// docs/run/differences.md that describes it.
+// docs/reference/differences.md that describes it.
 import type { Narration } from "../engine/types";
 
 const ELECTION = "election-and-zab";
@@ -28,4 +28,4 @@ export function differenceRoute(items: readonly Narration[]): string | null {
 }
 
 export const routeToDifferences = (section: string): string =>
-  `#/learn/manual/run/differences/${section}`;
+  `#/learn/manual/reference/differences/${section}`;

@@ -1,5 +1,5 @@
 // Parses the texts of a topic's scenarios, `lessons/scenarios/TOPIC/{en,zh-CN}.md`. The format is
-// described in docs/learn/lessons.md.
+// described in docs/reference/lessons.md.
 import { type DeclaredTopic, parseTopic } from "../engine/model/parse-topic";
 import { NO_PATH } from "../engine/model/selection-state.svelte";
 import type { Sid } from "../engine/types";

@@ -73,7 +73,7 @@ export async function lab(open: OpenTab): Promise<void> {
   await tab.control("share.html").waitFor();
 }
 
-/** The picture of an ending in docs/learn/inspector.md. */
+/** The picture of an ending in docs/guide/inspector.md. */
 export async function ending(open: OpenTab): Promise<void> {
   const tab = await open("#/lab");
   // That page has no translation.

@@ -1,4 +1,4 @@
-// The picture of docs/learn/what-if.md.
+// The picture of docs/guide/what-if.md.
 import { SCRIPT_HEADER } from "../../src/engine/model/presets.ts";
 import type { LabWindow, OpenTab } from "./tab.ts";
 

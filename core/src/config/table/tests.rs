@@ -6,7 +6,7 @@ use std::{env, fs};
 use super::*;
 use crate::config::{ConfigError, ServerConfig};
 
-const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/run/configuration.md");
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/configuration.md");
 /// The part of the page after this line is generated.
 const MARKER: &str = "<!-- The rest is made from core/src/config/table/rows.rs. -->\n";
 
@@ -132,5 +132,5 @@ fn config_reference_is_up_to_date() {
     if env::var_os("REWRITE").is_some() {
         return fs::write(PAGE, fresh).expect("the manual can be written");
     }
-    assert!(page == fresh, "docs/run/configuration.md is outdated: run this test with REWRITE=1");
+    assert!(page == fresh, "docs/reference/configuration.md is outdated: run this test with REWRITE=1");
 }

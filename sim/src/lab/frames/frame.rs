@@ -29,7 +29,7 @@ pub struct Frame {
     pub position: u64,
     /// Simulated time, in microseconds.
     pub at_us: MonoTime,
-    /// The step in the syntax of docs/develop/formats.md, section 2. Null for the initial frame.
+    /// The step in the syntax of docs/reference/formats.md, section 2. Null for the initial frame.
     pub step: Option<String>,
     /// The narration of the step, in order. May be empty.
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]

@@ -5,7 +5,7 @@ use serde::Serialize;
 use crate::ids::HalfConnectionId;
 
 /// A message id such as `12a.7`: the half-connection and the sequence number
-/// (docs/develop/formats.md, section 2).
+/// (docs/reference/formats.md, section 2).
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub struct MessageId(pub String);

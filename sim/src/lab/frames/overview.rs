@@ -188,7 +188,7 @@ pub struct SituationFrame {
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[non_exhaustive]
 pub struct EndingFrame {
-    /// The kind of harm, such as `write-lost`. docs/develop/formats.md lists the kinds.
+    /// The kind of harm, such as `write-lost`. docs/reference/formats.md lists the kinds.
     #[cfg_attr(feature = "ts", ts(type = "string"))]
     pub kind: &'static str,
     /// Two runs have the same harm if their endings have the same id.

@@ -1,4 +1,4 @@
-//! The syntax tree of a script. `docs/learn/script-reference.md` gives the meaning of each line.
+//! The syntax tree of a script. `docs/reference/scripts.md` gives the meaning of each line.
 //!
 //! Comments and blank lines are not kept, so expected output is rewritten in the source text.
 

@@ -1,4 +1,4 @@
-// Loads a challenge's directory, which has the format of a lesson (docs/learn/lessons.md).
+// Loads a challenge's directory, which has the format of a lesson (docs/reference/lessons.md).
 import { type LessonContent, lessonOf } from "../lesson/steps";
 
 const files = import.meta.glob<string>("./*/{en.md,zh-CN.md,*.txt,run*.json}", {

@@ -1,4 +1,4 @@
-// The lessons of the course, and the loading of their files (docs/learn/lessons.md).
+// The lessons of the course, and the loading of their files (docs/reference/lessons.md).
 import type { Language } from "../../i18n/language";
 import { fetchLessonFiles } from "./fetch-lesson";
 import { type LessonContent, lessonOf, type LessonTexts } from "./steps";

@@ -1,4 +1,4 @@
-// Turns the options of a new Paxos run into a script. See docs/learn/script-reference.md.
+// Turns the options of a new Paxos run into a script. See docs/reference/scripts.md.
 import { type RunSetup, SCRIPT_HEADER } from "./presets";
 
 export const PAXOS_PRESETS = ["one", "two", "partitioned", "quiet"] as const;

@@ -1,4 +1,4 @@
-// Turns the options of a new ensemble into a script. See docs/learn/script-reference.md.
+// Turns the options of a new ensemble into a script. See docs/reference/scripts.md.
 import { REVISION } from "../types";
 
 /** The first lines of every new script. Without its revision, a script runs the first protocol. */

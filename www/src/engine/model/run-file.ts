@@ -1,4 +1,4 @@
-// Converts between files and the text of a run: docs/develop/formats.md, sections 1 and 2.
+// Converts between files and the text of a run: docs/reference/formats.md, sections 1 and 2.
 
 const LINK_PREFIX = "#/lab/z1.";
 /** The start of a `.zlab` file. No letter follows it there, unlike in a script header. */

@@ -1,4 +1,4 @@
-// A saved page is zablab.html with a route and a title in its head (docs/learn/single-file.md).
+// A saved page is zablab.html with a route and a title in its head (docs/guide/sharing.md).
 
 /** Firefox refuses URLs above 1 MiB. The rest is left for the file's path. */
 export const ROUTE_LENGTH_MAX = 1_000_000;

@@ -1,4 +1,4 @@
-// Lexical rules of the script format (docs/learn/script-reference.md).
+// Lexical rules of the script format (docs/reference/scripts.md).
 
 /** The maximum number of characters in a script line. */
 export const SCRIPT_LINE_MAX = 1000;

@@ -94,7 +94,7 @@ export type Form =
 export type Effect =
   /** Script lines, run in order until one fails. */
   | { lines: string[] }
-  /** One scheduler step (docs/develop/formats.md, section 2). */
+  /** One scheduler step (docs/reference/formats.md, section 2). */
   | { step: string }
   | { retime: Retiming; message: string }
   /** A write of a color, by default the next one, or a read of the znode that the servers show. */

@@ -1,4 +1,4 @@
-// Builds the script lines that actions send to the simulator (docs/learn/script-reference.md).
+// Builds the script lines that actions send to the simulator (docs/reference/scripts.md).
 import { SCRIPT_LINE_MAX } from "../../engine/model/script-text";
 import type { ClientFrame, Sid } from "../../engine/types";
 

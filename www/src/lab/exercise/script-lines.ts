@@ -1,4 +1,4 @@
-// Reads and writes the exercise lines of a script (docs/learn/script-reference.md), and keeps
+// Reads and writes the exercise lines of a script (docs/reference/scripts.md), and keeps
 // the other lines.
 import { quoted } from "../../engine/model/script-text";
 

@@ -3,7 +3,7 @@ import { literalOf } from "./normalize";
 import type { SearchDocument } from "./search-document";
 import type { IndexedDocument, SearchIndex } from "./search-index";
 
-const SETTINGS_PAGE = "run/configuration";
+const SETTINGS_PAGE = "reference/configuration";
 /** A text that more documents contain is a subject, not a quotation. */
 const QUOTING_DOCUMENTS_MAX = 6;
 const QUOTATION_WORDS_MIN = 4;

@@ -1,4 +1,4 @@
-// The client of the control API of `zablab up` (docs/develop/live-formats.md).
+// The client of the control API of `zablab up` (docs/reference/live-formats.md).
 
 /** A failed request. Without a response, `status` is 0 and `code` is `unreachable`. */
 export class LiveError extends Error {

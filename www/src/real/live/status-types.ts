@@ -1,4 +1,4 @@
-// The document of `GET /live/status` (docs/develop/live-formats.md).
+// The document of `GET /live/status` (docs/reference/live-formats.md).
 import type { Hex, Phase, Role, Sid, Zxid } from "../../engine/types";
 
 /** The first items of a list, and the length of the whole list. */

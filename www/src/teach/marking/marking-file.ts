@@ -1,4 +1,4 @@
-// The file that continues the marking on another computer (docs/develop/formats.md, section 6).
+// The file that continues the marking on another computer (docs/reference/formats.md, section 6).
 import { collectAssigned, restoreAssigned } from "../playlist/assigned";
 import { assignedIds, keepAsDraft } from "../playlist/drafts";
 import { encodeHandIn } from "../playlist/hand-in-code";

@@ -1,4 +1,4 @@
-// The JSON of the routes under `/live/session/` (docs/develop/live-formats.md).
+// The JSON of the routes under `/live/session/` (docs/reference/live-formats.md).
 import type { ConsoleEntry } from "../../../engine/types";
 
 /** Zxids and the session id are hexadecimal. */
