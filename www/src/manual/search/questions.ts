@@ -1,5 +1,5 @@
 // Parses questions.txt.
-import { dataLines } from "./data-lines";
+import { dataLines } from "../data-lines";
 import file from "./questions.txt?raw";
 
 function parseQuestions(): Map<string, string[]> {

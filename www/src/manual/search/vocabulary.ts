@@ -1,5 +1,5 @@
 // The phrases of synonyms.txt and stop-words.txt. All synonyms are indexed as one term.
-import { dataLines } from "./data-lines";
+import { dataLines } from "../data-lines";
 import stopWords from "./stop-words.txt?raw";
 import synonyms from "./synonyms.txt?raw";
 import { type Token, tokenize } from "./tokens";

@@ -1,4 +1,4 @@
-/** Returns the lines of one of the search's text files, without comments and empty lines. */
+/** Returns the lines of a text file, without comments and empty lines. */
 export const dataLines = (file: string): string[] =>
   file
     .split("\n")
