@@ -139,6 +139,12 @@ fn every_issuer_must_be_a_valid_authority() {
 }
 
 #[test]
+fn an_expired_root_still_validates_the_certificates_that_it_signed() {
+    let expired = ca("root", |it| it.not_after = rcgen::date_time_ymd(2000, 1, 1));
+    check(vec![expired, leaf(|_| {})], None);
+}
+
+#[test]
 fn a_chain_may_be_in_any_order_but_must_be_signed() {
     let make = || issue(vec![root(), ca("a", |_| {}), ca("b", |_| {}), leaf(|_| {})]);
     let mut chain = make();
