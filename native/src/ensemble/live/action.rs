@@ -9,7 +9,7 @@ use std::vec;
 
 use super::client_faults::ClientFault;
 
-/// Runtime limit (monitoring, bytes): Length of an action for `zablab fault`. The action is
+/// Runtime limit (live mode, bytes): Length of an action for `zablab fault`. The action is
 /// rejected.
 const ACTION_BYTES_MAX: usize = 4096;
 const PUNCTUATION: [&str; 3] = ["->", "..", ","];

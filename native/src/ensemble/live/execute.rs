@@ -14,7 +14,7 @@ use super::{Live, ServerSpec, client_faults, wait};
 
 /// Shorter than the web server's idle timeout.
 ///
-/// Runtime limit (monitoring, s): Time that `zablab up` waits for servers after `start` or a
+/// Runtime limit (live mode, s): Time that `zablab up` waits for servers after `start` or a
 /// restart, and for each `wait` request. The response is 504.
 pub const ACTION_TIMEOUT: Duration = Duration::from_secs(25);
 

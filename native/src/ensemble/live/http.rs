@@ -19,7 +19,7 @@ use super::{Live, auth, execute, gateway, recording, status, test_scope};
 pub const PREFIX: &str = "/live/";
 /// Enough for a znode value of the default maximum size in base64.
 ///
-/// Runtime limit (monitoring, bytes): Size of a request body on the control routes of `zablab up`.
+/// Runtime limit (live mode, bytes): Size of a request body on the control routes of `zablab up`.
 /// The response is 413.
 const BODY_BYTES_MAX: usize = 4 * 1024 * 1024;
 

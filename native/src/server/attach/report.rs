@@ -10,7 +10,7 @@ use zablab_core::txn::{LogRecord, Txn};
 use zablab_core::types::{SessionId, Zxid};
 use zablab_core::view::{ClientView, ServerView, SessionView};
 
-/// Runtime limit (monitoring): Connections, sessions and watches that the live view lists. The
+/// Runtime limit (live mode): Connections, sessions and watches that the live view lists. The
 /// others are only counted.
 pub const ITEMS_MAX: usize = 200;
 /// A server lists more connections than the status shows, so that the server of each listed session
