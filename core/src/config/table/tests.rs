@@ -132,5 +132,5 @@ fn config_reference_is_up_to_date() {
     if env::var_os("REWRITE").is_some() {
         return fs::write(PAGE, fresh).expect("the manual can be written");
     }
-    assert!(page == fresh, "docs/reference/configuration.md is outdated: run this test with REWRITE=1");
+    assert!(page == fresh, "{PAGE} is outdated: run this test with REWRITE=1");
 }
