@@ -1,4 +1,4 @@
-//! Versions the protocol changes that alter the course of a simulated run.
+//! Numbers the variants of the protocol that the core keeps for stored runs.
 //!
 //! Only the modules named `old_revisions` compare revisions, starting with
 //! [`super::old_revisions`].
@@ -8,6 +8,9 @@
 /// A real server always runs [`Revision::LATEST`]. A stored simulation is a list of steps, which
 /// replays only with the behavior that recorded it. Scripts therefore default to revision 1, and
 /// select a later one with `given revision`.
+///
+/// A revision keeps its number when a rule is deleted from it or corrected. The simulator converts
+/// the stored runs that depend on such a change.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct Revision(u32);
 
