@@ -8,7 +8,7 @@ import { preview } from "vite";
 
 import { ensemble } from "./ensemble.ts";
 import { ending, lab } from "./lab.ts";
-import { learn } from "./learn.ts";
+import { guide } from "./guide.ts";
 import { lecture } from "./lecture.ts";
 import { log } from "./log.ts";
 import { CHROMIUM, DIST, SCRATCH, WWW } from "./paths.ts";
@@ -16,7 +16,7 @@ import { readme } from "./readme.ts";
 import { type OpenTab, Tab, VIEWPORT } from "./tab.ts";
 import { whatIf } from "./what-if.ts";
 
-const SCRIPTS = { readme, lab, ending, lecture, ensemble, log, learn, "what-if": whatIf };
+const SCRIPTS = { readme, lab, ending, lecture, ensemble, log, guide, "what-if": whatIf };
 type Name = keyof typeof SCRIPTS;
 
 const NAMES = Object.keys(SCRIPTS) as Name[];
@@ -82,8 +82,8 @@ const browser = await chromium.launch({
 });
 try {
   for (const name of selected(NAMES)) {
-    // The pages of docs/learn are in English only.
-    const languages = selected(LANGUAGES).filter((one) => name !== "learn" || one === "en");
+    // The pages of docs/guide are in English only.
+    const languages = selected(LANGUAGES).filter((one) => name !== "guide" || one === "en");
     for (const language of languages) await run(browser, url, name, language);
   }
 } finally {

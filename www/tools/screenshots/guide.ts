@@ -1,4 +1,4 @@
-// Takes the pictures of docs/learn that no tutorial provides.
+// Takes the pictures of docs/guide that no tutorial provides.
 import { type OpenTab, VIEWPORT } from "./tab.ts";
 
 async function course(open: OpenTab): Promise<void> {
@@ -56,6 +56,6 @@ async function embed(open: OpenTab): Promise<void> {
   await tab.save("embed");
 }
 
-export async function learn(open: OpenTab): Promise<void> {
+export async function guide(open: OpenTab): Promise<void> {
   for (const takePictures of [course, scenarios, sharing, editor, embed]) await takePictures(open);
 }
