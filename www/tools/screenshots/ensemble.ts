@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 
 import { DIST, SCRATCH, ZABLAB } from "./paths.ts";
-import type { OpenTab, Tab } from "./tab.ts";
+import { type OpenTab, type Tab, VIEWPORT } from "./tab.ts";
 
 type ControlFile = { servers: string; control: string; token: string };
 
@@ -21,12 +21,16 @@ const fault = (action: string): string =>
 
 async function watchFailover(tab: Tab): Promise<void> {
   await tab.page.getByRole("button", { name: /LEADING.*1:4/ }).waitFor();
+  // The logs and the timeline appear once the replay has caught up.
+  await tab.control("recording.replay.write.label").waitFor();
+  await tab.message("recording.catchingUp").waitFor({ state: "hidden" });
   await tab.save("ensemble-live");
   await tab.choose("recording.replay.write.label", "recording.backToNow");
 
   if (!fault("wait").startsWith("server 3 ")) {
     throw new Error("the pictures need server 3 as the first leader: run the script again");
   }
+  await tab.page.setViewportSize({ ...VIEWPORT, height: 820 });
   fault("kill leader");
   await tab.page.getByRole("button", { name: /LEADING.*epoch 2/ }).waitFor();
   await tab.choose("recording.replay.election.label");

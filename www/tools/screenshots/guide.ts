@@ -11,15 +11,10 @@ async function course(open: OpenTab): Promise<void> {
   await challenge.save("challenge");
 }
 
-async function scenarios(open: OpenTab): Promise<void> {
-  const gallery = await open("#/learn/scenarios");
-  await gallery.page.getByRole("link", { name: "Split brain" }).last().waitFor();
-  await gallery.save("gallery");
-
-  const story = await open("#/scenario/split-brain");
-  await story.page.getByRole("button", { name: "Two leaders" }).click();
-  await story.page.locator("[data-pane=tally]").waitFor();
-  await story.save("story");
+async function gallery(open: OpenTab): Promise<void> {
+  const tab = await open("#/learn/scenarios");
+  await tab.page.getByRole("link", { name: "Split brain" }).last().waitFor();
+  await tab.save("gallery");
 }
 
 async function sharing(open: OpenTab): Promise<void> {
@@ -57,5 +52,5 @@ async function embed(open: OpenTab): Promise<void> {
 }
 
 export async function guide(open: OpenTab): Promise<void> {
-  for (const takePictures of [course, scenarios, sharing, editor, embed]) await takePictures(open);
+  for (const takePictures of [course, gallery, sharing, editor, embed]) await takePictures(open);
 }

@@ -1,16 +1,12 @@
 // Follows docs/tutorials/lab.md.
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
-
 import type { Locator } from "playwright-core";
 
-import { WWW } from "./paths.ts";
 import type { LabWindow, OpenTab, Tab } from "./tab.ts";
 
 declare const window: LabWindow;
 
 /** Lets the playing run reach a caption and stop, at the highest speed. */
-async function watchUntil({ page }: Tab, caption: Locator): Promise<void> {
+export async function watchUntil({ page }: Tab, caption: Locator): Promise<void> {
   await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
   await caption.waitFor();
   await page.waitForFunction(() => !window.zablab.lab.playing);
@@ -75,18 +71,9 @@ export async function lab(open: OpenTab): Promise<void> {
 
 /** The picture of an ending in docs/guide/inspector.md. */
 export async function ending(open: OpenTab): Promise<void> {
-  const tab = await open("#/lab");
-  // That page has no translation.
-  if (tab.language !== "en") return;
-  const script = await readFile(join(WWW, "../docs/examples/lost-write.txt"), "utf8");
-  await tab.host("s1").waitFor();
-  await tab.page.evaluate(async (script) => {
-    const { lab } = window.zablab;
-    await lab.opener.openPlayed(script);
-    await lab.player.reach(lab.preparedSteps);
-    lab.player.seekPosition(lab.preparedSteps);
-  }, script);
-  await tab.choose("view.servers", "why.title");
+  const tab = await open("#/scenario/wiped-disk-loses-write");
+  await tab.page.getByRole("button", { name: "The old leader returns" }).click();
+  await tab.choose("story.takeOver", "why.title");
   await tab.page.locator("[data-causes=done]").waitFor();
   await tab.save("lab-ending");
 }

@@ -7,20 +7,23 @@ import { type Browser, chromium } from "playwright-core";
 import { preview } from "vite";
 
 import { ensemble } from "./ensemble.ts";
-import { ending, lab } from "./lab.ts";
 import { guide } from "./guide.ts";
+import { ending, lab } from "./lab.ts";
 import { lecture } from "./lecture.ts";
 import { log } from "./log.ts";
 import { CHROMIUM, DIST, SCRATCH, WWW } from "./paths.ts";
 import { readme } from "./readme.ts";
+import { story } from "./story.ts";
 import { type OpenTab, Tab, VIEWPORT } from "./tab.ts";
 import { whatIf } from "./what-if.ts";
 
-const SCRIPTS = { readme, lab, ending, lecture, ensemble, log, guide, "what-if": whatIf };
+const SCRIPTS = { readme, lab, ending, lecture, ensemble, log, guide, story, "what-if": whatIf };
 type Name = keyof typeof SCRIPTS;
 
 const NAMES = Object.keys(SCRIPTS) as Name[];
 const LANGUAGES = ["en", "zh-CN"];
+/** The pages of docs/guide have no translation. */
+const ENGLISH_ONLY: Name[] = ["guide", "ending", "what-if"];
 const TIMEOUT_MS = 30_000;
 
 const words = process.argv.slice(2);
@@ -82,8 +85,9 @@ const browser = await chromium.launch({
 });
 try {
   for (const name of selected(NAMES)) {
-    // The pages of docs/guide are in English only.
-    const languages = selected(LANGUAGES).filter((one) => name !== "guide" || one === "en");
+    const languages = selected(LANGUAGES).filter(
+      (one) => one === "en" || !ENGLISH_ONLY.includes(name),
+    );
     for (const language of languages) await run(browser, url, name, language);
   }
 } finally {

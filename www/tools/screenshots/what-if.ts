@@ -1,29 +1,21 @@
-// The picture of docs/guide/what-if.md.
-import { SCRIPT_HEADER } from "../../src/engine/model/presets.ts";
-import type { LabWindow, OpenTab } from "./tab.ts";
-
-declare const window: LabWindow;
-
-const SCRIPT = `${SCRIPT_HEADER}
-given established
-c1: connect 1,2,3
-advance 1s
-c1: create /a
-advance 25ms
-crash 3
-advance 1s
-`;
+// Follows docs/guide/what-if.md.
+import { watchUntil } from "./lab.ts";
+import type { OpenTab } from "./tab.ts";
 
 export async function whatIf(open: OpenTab): Promise<void> {
-  const tab = await open("#/lab");
-  // That page has no translation.
-  if (tab.language !== "en") return;
+  const tab = await open("#/lab", { hasMotion: true });
   const { page } = tab;
   await page.setViewportSize({ width: 1100, height: 720 });
-  await tab.host("s1").waitFor();
-  await tab.control("timeline.play").waitFor();
-  await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script, Infinity), SCRIPT);
+  await page.getByRole("button", { name: "Write pink" }).click();
+  await watchUntil(tab, page.getByText(/^C1.*zxid.?1:3/).first());
 
-  await page.locator("[data-fault-at]").click();
-  await tab.save("what-if", page.locator("[data-sweep=done]"));
+  await tab.host("s3").click();
+  await tab.choose("action.crash");
+  await watchUntil(tab, tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
+
+  await tab.choose("whatIf.title");
+  await tab.message("whatIf.moments").click();
+  const sweep = page.locator("[data-sweep=done]");
+  await sweep.getByRole("slider").press("Shift+ArrowRight");
+  await tab.save("what-if", sweep);
 }
