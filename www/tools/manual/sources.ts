@@ -76,14 +76,21 @@ export function collectSources(): Sources {
   return sources;
 }
 
-/** Each `##` heading is a group, and the first link of each list item is one of its pages. */
+/**
+ * Each heading with a list is a group, and the first link of each item is one of its pages.
+ * A `##` heading without a list is a part, which consists of `###` groups.
+ */
 export function contentsOf(sources: Sources, path: string): Group[] {
   const groups: Group[] = [];
   const listed = new Set([HOME]);
   for (const token of sources.get(path)?.tokens ?? []) {
-    if (token.type === "heading" && token.depth === 2)
-      groups.push({ title: textOf(token.tokens), pages: [] });
     const group = groups.at(-1);
+    if (token.type === "heading" && token.depth > 1) {
+      const next: Group = { title: textOf(token.tokens), pages: [] };
+      if (token.depth === 3 && group?.pages.length === 0) next.part = group.title;
+      groups.push(next);
+    }
+
     if (!group || token.type !== "list_item") continue;
     const link = flatten(token.tokens).find((inner) => inner.type === "link");
     const target = link && targetOf(path, link.href);

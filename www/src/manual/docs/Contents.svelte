@@ -21,7 +21,8 @@
 
 <SideNav name="contents" label={t("manual.contents")}>
   <a href={MANUAL_ROUTE} aria-current={id === HOME ? "page" : undefined}>{t("manual.home")}</a>
-  {#each CONTENTS[currentLanguage()] as { title, pages }, index (index)}
+  {#each CONTENTS[currentLanguage()] as { part, title, pages }, index (index)}
+    {#if part}<p>{part}</p>{/if}
     <details open={pages.some(isCurrent) || (id === HOME && index === 0)}>
       <summary>{title}</summary>
       {#each pages as entry (entry.id)}
