@@ -53,10 +53,20 @@ test("on a phone in Chinese, an English anchor finds its section, and other page
   expect(await sideways(page, "pre")).toEqual([]);
   await page.getByRole("button", { name: "目录" }).click();
   await page.getByRole("link", { name: "概览" }).click();
-  await page.locator("article [href$='run/installing']").first().click();
+  await page.locator("article [href$='guide/installing']").first().click();
   await page.getByText("本页只有英文版").waitFor();
   expect(await sideways(page, "pre, [data-scroller]")).toEqual([]);
   expect(await axeFindings(page)).toEqual([]);
+  await close();
+});
+
+test("a released address opens a section that has moved to another page", async ({ lab }) => {
+  const { page, close } = await lab.open({
+    route: "#/learn/manual/run/operations/a-port-is-in-use",
+  });
+  await page
+    .locator("[data-page='reference/recovery'] [data-anchor=a-port-is-in-use]:focus")
+    .waitFor();
   await close();
 });
 

@@ -3,9 +3,11 @@ import { CONTENTS, PAGES } from "manual:index";
 import { expect, test } from "vitest";
 
 import { manualPathOf } from "../src/app/learn-route";
-import { locate, translateAnchor } from "../src/manual/docs/page";
+import { dataLines } from "../src/manual/data-lines";
+import { locate, MOVES } from "../src/manual/docs/locate";
+import { routeOfPage, translateAnchor } from "../src/manual/docs/page";
 import { findScenario } from "../src/manual/scenarios";
-import { listFiles, parse, readText } from "../tools/manual/markdown";
+import { isFile, listFiles, parse, readText } from "../tools/manual/markdown";
 import { render } from "../tools/manual/render";
 
 const pages = new Map(
@@ -17,11 +19,12 @@ const htmlOf = (id: string): string =>
     .map(({ html }) => html)
     .join("");
 
+const hasSection = (id: string, anchor = ""): boolean =>
+  pages.has(id) && (!anchor || htmlOf(id).includes(`data-anchor="${anchor}"`));
+
 function exists(path: string): boolean {
-  const place = locate(manualPathOf(path), PAGES);
-  return (
-    place !== null && (!place.anchor || htmlOf(place.id).includes(`data-anchor="${place.anchor}"`))
-  );
+  const place = locate(manualPathOf(path));
+  return place !== null && hasSection(place.id, place.anchor);
 }
 
 const capturesOf = (text: string, pattern: RegExp): string[] =>
@@ -34,6 +37,10 @@ test("the contents list every page, in the same order in both languages", () => 
   expect(chinese).toEqual(english);
   const expected = capturesOf(listFiles("docs").join("\n"), /^docs\/(\w+\/[\w-]+)\.md$/gm);
   expect(expected.filter((id) => !english.includes(id))).toEqual([]);
+});
+
+test("the contents are divided into a guide and a reference", () => {
+  expect(CONTENTS.en.flatMap(({ part }) => part ?? [])).toEqual(["Guide", "Reference"]);
 });
 
 test("links in the manual, and from the lab to the manual, lead somewhere", () => {
@@ -52,6 +59,14 @@ test("links in the manual, and from the lab to the manual, lead somewhere", () =
   ).toEqual([]);
 });
 
+test("the pages that comments and messages name exist", () => {
+  const sources = listFiles(".").filter((path) => /(?<!\.test)\.(rs|ts|js|svelte|py)$/.test(path));
+  const named = sources.flatMap((path) => capturesOf(readText(path), /\b(docs\/[\w/-]+\.md)/g));
+
+  expect(named).toContain("docs/reference/monitoring.md");
+  expect(named.filter((path) => !isFile(path))).toEqual([]);
+});
+
 test("routes name a page and a section, also those of the released exercises", () => {
   for (const step of [
     "",
@@ -67,10 +82,42 @@ test("routes name a page and a section, also those of the released exercises", (
   ])
     expect(exists(`testing/${step}`), step).toBe(true);
   for (const path of ["reference/security/tls", "reference/security.md#tls"])
-    expect(locate(path, PAGES)).toEqual({ id: "reference/security", anchor: "tls" });
-  for (const path of ["nothing", "%", "constructor"]) expect(locate(path, PAGES)).toBeNull();
+    expect(locate(path)).toEqual({ id: "reference/security", anchor: "tls" });
+  for (const path of ["nothing", "%", "constructor"]) expect(locate(path)).toBeNull();
   const page = pages.get("reference/client-exercises") ?? { en: [] };
   expect(translateAnchor(page, page.en, "1-准备环境")).toBe("1-install-the-tools");
+});
+
+test.each(listFiles("tests/released").filter((path) => path.endsWith("/manual-addresses.txt")))(
+  "every address in %s leads to a section",
+  (file) => {
+    const routes = dataLines(readText(file)).flatMap((line) => {
+      const [id = "", ...anchors] = line.split(" ");
+      return ["", ...anchors].map((anchor) => routeOfPage(id, anchor));
+    });
+    const lost = routes.filter((route) => !exists(route.replace("#/learn/", "")));
+
+    expect(routes).toContain("#/learn/manual/run/security/sasl");
+    expect(lost.map(decodeURI), "add these to src/manual/docs/moves.txt").toEqual([]);
+  },
+);
+
+test("a move leads to a current section, and hides none", () => {
+  for (const [from, to] of MOVES) {
+    const [id = "", anchor] = from.split("#");
+    expect(hasSection(id, anchor), `${from} still exists`).toBe(false);
+    expect(hasSection(to.id, to.anchor), `the target of ${from}`).toBe(true);
+  }
+});
+
+test.each([
+  ["run/security/sasl", "reference/security", "sasl"],
+  ["run/monitoring.md", "reference/monitoring", ""],
+  ["run/operations.md#a-port-is-in-use", "reference/recovery", "a-port-is-in-use"],
+  ["learn/console/", "guide/editor", "use-the-console"],
+  ["learn/client-exercises/1-准备环境", "reference/client-exercises", "1-准备环境"],
+])("the released address %s leads to %s#%s", (path, id, anchor) => {
+  expect(locate(encodeURI(path))).toEqual({ id, anchor });
 });
 
 test.each([

@@ -9,13 +9,14 @@
   import { markAncestor } from "../../ui/mark-ancestor";
   import Article from "./Article.svelte";
   import Contents from "./Contents.svelte";
+  import { locate } from "./locate";
   import styles from "./manual.css?url";
-  import { HOME, locate } from "./page";
+  import { HOME } from "./page";
 
   /** `path` is the part of the route after `#/learn/manual/`. */
   let { path }: { path: string } = $props();
 
-  const place = $derived(locate(path, PAGES));
+  const place = $derived(locate(path));
   const id = $derived(place?.id ?? HOME);
   const load = $derived(PAGES.get(id));
 
