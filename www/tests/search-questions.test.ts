@@ -51,8 +51,10 @@ const ANSWERS = [
   ["域名解析很慢怎么办", "the-name-service-is-slow-or-down"],
   ["怎么设置超级管理员", "configuration/the-super-user"],
   ["服务器起不来", "operations/recovery"],
-  ["能用硬链接做备份吗", "moving/with-hard-links"],
-  ["怎么做压力测试", "run/bench"],
+  ["能用硬链接做备份吗", "migration/with-hard-links"],
+  ["怎么做压力测试", "performance/benchmarking"],
+  ["部署实验室", "sharing/host-the-lab"],
+  ["单文件版", "sharing/zablab-in-one-file"],
 ];
 
 test.each(ANSWERS)("%s finds %s among the first three results", (question, answer) => {

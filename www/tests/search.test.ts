@@ -7,7 +7,7 @@ import { loadTopicTexts } from "../src/manual/load-scenario-texts";
 import { findScenario } from "../src/manual/scenarios";
 import { excerptOf, splitMatches } from "../src/manual/search/excerpt";
 import { QUESTIONS } from "../src/manual/search/questions";
-import { search } from "../src/manual/search/search";
+import { OPERATIONS_PAGES, search } from "../src/manual/search/search";
 import { loadIndex } from "../src/manual/search/search-index";
 import { suggest } from "../src/manual/search/suggest";
 import { loadArticles } from "../src/manual/texts";
@@ -90,7 +90,7 @@ const EXPECTED: [string, ...string[]][] = [
   ],
   ["manual/reference/configuration", "maxClientCnxns"],
   ["manual/guide/installing", "systemd", "安装"],
-  ["manual/learn/embedding", "iframe"],
+  ["manual/guide/sharing", "iframe"],
   ["split", "脑裂", "split-brain"],
   ["bug-half-is-a-quorum", "av-4-b"],
   ["bug-newleader-ack-before-fsync", "ZOOKEEPER-3911", "M02"],
@@ -102,6 +102,11 @@ test.each(EXPECTED.flatMap(([route, ...queries]) => queries.map((query) => [quer
     expect(routesFor(query).slice(0, FIRST_RESULTS)).toContainEqual(expect.stringContaining(route));
   },
 );
+
+test("the pages on operations exist", () => {
+  const groups = new Set(index.entries.map(({ document }) => document.group));
+  expect([...OPERATIONS_PAGES].filter((id) => !groups.has(id))).toEqual([]);
+});
 
 test("every route in questions.txt exists", () => {
   const routes = new Set(documents.map(({ route }) => route));
@@ -124,15 +129,23 @@ test("every key of zoo.cfg finds its section of the manual first", () => {
 test.each([
   ["ticktime=2000", "reference/configuration/ensemble"],
   ["-Djute.maxbuffer=4096", "reference/configuration/clients"],
-  ["zablab up", "guide/operations/start-a-local-ensemble"],
-  ["zablab-sim fuzz", "guide/simulator/"],
-  ["--pids", "run/bench/"],
+  ["--pids", "reference/commands/zablab-bench"],
   ["ruok", "reference/monitoring/four-letter-words"],
-  ["java.net.BindException: Address already in use", "guide/operations/a-port-is-in-use"],
+  ["java.net.BindException: Address already in use", "reference/recovery/a-port-is-in-use"],
   ["LearnerHandler", "develop/architecture/"],
   ["Contributing", "develop/contributing"],
 ])("the lookup of %s finds %s first", (query, page) => {
   expect(routesFor(query)[0]).toContain(`#/learn/manual/${page}`);
+});
+
+test.each([
+  ["zablab up", "guide/operations/start-a-local-ensemble"],
+  ["zablab-sim fuzz", "guide/simulator/"],
+])("the command %s finds its options, and then %s", (command, guide) => {
+  const [first, ...next] = routesFor(command).slice(0, 3);
+
+  expect(first).toBe(`#/learn/manual/reference/commands/${command.replace(" ", "-")}`);
+  expect(next).toContainEqual(expect.stringContaining(guide));
 });
 
 test("for a subject, the course comes before the manual, and developer pages come last", () => {

@@ -4,6 +4,7 @@ import type { SearchDocument } from "./search-document";
 import type { IndexedDocument, SearchIndex } from "./search-index";
 
 const SETTINGS_PAGE = "reference/configuration";
+const COMMANDS_PAGE = "reference/commands";
 /** A text that more documents contain is a subject, not a quotation. */
 const QUOTING_DOCUMENTS_MAX = 6;
 const QUOTATION_WORDS_MIN = 4;
@@ -35,6 +36,9 @@ export function exactMatches(index: SearchIndex, text: string): IndexedDocument[
   // The most authoritative come first.
   const candidates = [
     where((document) => document.group === SETTINGS_PAGE && defines(document)),
+    where(
+      (document) => isCommand && document.group === COMMANDS_PAGE && hasTitle(document, literal),
+    ),
     where(
       (document) => document.kind === "term" && IDENTIFIER.test(key) && hasTitle(document, literal),
     ),

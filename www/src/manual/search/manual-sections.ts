@@ -6,7 +6,7 @@ import { HOME, type Page, routeOfPage } from "../docs/page";
 import type { SearchDocument } from "./search-document";
 
 /** All other pages are about Zablab's own source, tests and history. */
-const USER_PAGE = /^(README$|tutorials\/|run\/|learn\/(?!lessons$))/;
+const USER_PAGE = /^(README$|tutorials\/|guide\/|reference\/(?!(lessons|formats|invariants)$))/;
 const FIRST_CELL_OR_HEADING = /<tr>\s*<td.*?<\/td>|<h\d.*?<\/h\d>/gs;
 
 const ENTITIES: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: " " };

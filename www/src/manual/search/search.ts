@@ -30,8 +30,18 @@ const KIND_WEIGHTS: Record<Kind, number> = {
   developer: 0.4,
 };
 /** These pages answer questions about any ZooKeeper server, and the others only about Zablab. */
-const OPERATIONS_PAGE =
-  /^run\/(configuration|installing|limits|monitoring|moving|operations|performance|security)$/;
+export const OPERATIONS_PAGES: ReadonlySet<string> = new Set([
+  "guide/installing",
+  "guide/operations",
+  "reference/configuration",
+  "reference/limits",
+  "reference/migration",
+  "reference/monitoring",
+  "reference/packages",
+  "reference/performance",
+  "reference/recovery",
+  "reference/security",
+]);
 const OPERATIONS_WEIGHT = 0.8;
 /** A reader who searches for a mechanism wants to see it work before seeing it fail. */
 const BUG_WEIGHT = 0.6;
@@ -66,7 +76,7 @@ function matchTitles(index: SearchIndex, text: string): Map<IndexedDocument, num
 }
 
 function weightOf({ kind, group = "", bug }: SearchDocument): number {
-  if (OPERATIONS_PAGE.test(group)) return OPERATIONS_WEIGHT;
+  if (OPERATIONS_PAGES.has(group)) return OPERATIONS_WEIGHT;
   return KIND_WEIGHTS[kind] * (bug ? BUG_WEIGHT : 1);
 }
 
@@ -93,7 +103,7 @@ function bestOfEachGroup(documents: readonly SearchDocument[]): SearchDocument[]
     const group = document.group ?? document.route;
     const count = counts.get(group) ?? 0;
     const isStep = document.kind === "lesson" && document.group !== undefined;
-    const countMax = (isStep || OPERATIONS_PAGE.test(group)) && best.length < TOP_RESULTS ? 2 : 1;
+    const countMax = (isStep || OPERATIONS_PAGES.has(group)) && best.length < TOP_RESULTS ? 2 : 1;
     if (count >= countMax) continue;
     counts.set(group, count + 1);
     best.push(document);
