@@ -134,7 +134,7 @@ fn check_ensemble(machine: &TargetSystem) -> Result {
 /// `files` is the service worker's script, which lists the assets.
 fn check_manual(machine: &TargetSystem, files: &str) -> Result {
     let assets = || files.split('"').filter(|name| name.starts_with("assets/"));
-    let page = assets().find(|name| name.starts_with("assets/docs-run-installing-"));
+    let page = assets().find(|name| name.starts_with("assets/docs-guide-installing-"));
     let page = machine.get(page.ok_or("the web UI is missing its manual")?)?;
     let picture = assets().find(|name| name.ends_with(".png") || name.ends_with(".webp"));
     let picture = machine.get(picture.ok_or("the manual is missing its pictures")?)?;
