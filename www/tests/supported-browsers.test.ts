@@ -96,7 +96,7 @@ describe("the check of styles", () => {
 });
 
 test("the manual names the supported browsers", () => {
-  expect(read("../../docs/learn/hosting.md").toString()).toContain(REQUIREMENT.en);
+  expect(read("../../docs/reference/lab.md").toString()).toContain(REQUIREMENT.en);
 });
 
 test("the script that turns away older browsers is ES5", async () => {

@@ -1,4 +1,5 @@
-// Prints lessons as they play, reports their defects and writes their `card.json` (docs/reference/lessons.md).
+// Prints lessons as they play, reports their defects and writes their `card.json`.
+// See docs/reference/lessons.md.
 import { existsSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";

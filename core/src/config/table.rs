@@ -1,7 +1,7 @@
 //! Classifies every ZooKeeper 3.9 key and `-D` option as supported, harmless, ignored or rejected.
 //!
-//! The rows are in [`rows`], from which `docs/reference/configuration.md` is generated. Supported keys
-//! are consumed from [`super::keys::ConfigReader`] by the modules that implement them.
+//! The rows are in [`rows`], from which `docs/reference/configuration.md` is generated. Supported
+//! keys are consumed from [`super::keys::ConfigReader`] by the modules that implement them.
 
 mod rows;
 #[cfg(test)]

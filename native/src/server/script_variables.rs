@@ -61,8 +61,9 @@ impl ScriptVariables {
         let pid_file = path("ZOOPIDFILE").unwrap_or_else(|| default_pid_file(data_dir));
 
         if lookup("JMXPORT") != Variable::Unset {
-            warnings
-                .push("ignoring JMXPORT: JMX is not supported; see docs/reference/monitoring.md".into());
+            warnings.push(
+                "ignoring JMXPORT: JMX is not supported; see docs/reference/monitoring.md".into(),
+            );
         }
         let disables_autocreate = lookup("ZOO_DATADIR_AUTOCREATE_DISABLE") != Variable::Unset;
         ScriptVariables { log_dir, log_file, pid_file, disables_autocreate, warnings }

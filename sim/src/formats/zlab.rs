@@ -1,4 +1,5 @@
-//! The `.zlab` file format, which stores one run with its branches. See `docs/reference/formats.md`.
+//! The `.zlab` file format, which stores one run with its branches.
+//! See `docs/reference/formats.md`.
 //!
 //! A file is a short header followed by deflated text. [`crate::script::open`] replays it.
 

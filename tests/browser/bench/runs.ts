@@ -62,7 +62,7 @@ export async function simulationMs(link: string): Promise<number> {
   return ms;
 }
 
-/** Returns a link to the end of the run (docs/reference/formats.md). The simulator adds the hash. */
+/** Returns a link to the run's end (docs/reference/formats.md). The simulator adds the hash. */
 export async function linkOf(run: Run, steps: number): Promise<string> {
   const content = Buffer.from(
     `zablab run 1\ncore 0.1.0\n${run(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`,

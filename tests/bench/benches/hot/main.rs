@@ -1,4 +1,5 @@
-//! Benchmarks of the core's hot paths. Run them with `cargo xtask bench`; see `docs/run/bench.md`.
+//! Benchmarks of the core's hot paths. Run them with `cargo xtask bench`.
+//! See `docs/reference/performance.md`.
 
 mod servers;
 

@@ -1,4 +1,4 @@
-// Parses a lesson's text, `lessons/course/*/<language>.md`. docs/reference/lessons.md has the format.
+// Parses a lesson's text, `lessons/course/*/<language>.md` (docs/reference/lessons.md).
 import { applyDirective, type Directives, noDirectives } from "./directives";
 
 /** Material that stands beside the stage. The first row of a table is its head. */

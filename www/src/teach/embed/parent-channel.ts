@@ -1,5 +1,5 @@
-// The messages between an embed and its parent page. See docs/learn/embedding.md. Errors are meant
-// for programmers and are not translated.
+// The messages between an embed and its parent page. See docs/reference/addresses.md. Errors are
+// meant for programmers and are not translated.
 import { type Language, languageOf } from "../../i18n/language";
 import { routeOf } from "../../ui/route";
 import { type Theme, THEMES } from "../../ui/settings.svelte";

@@ -1,4 +1,4 @@
-// Parses the query parameters of an embed. See docs/learn/embedding.md.
+// Parses the query parameters of an embed. See docs/reference/addresses.md.
 import { languageOf } from "../../i18n/language";
 import { type Theme, THEMES } from "../../ui/settings.svelte";
 import { STAGE_VIEWS, type StageView } from "../../ui/views";

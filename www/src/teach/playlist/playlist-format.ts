@@ -1,4 +1,5 @@
-// A playlist, which serves as a lecture or as an assignment, and its link (docs/guide/teaching.md).
+// A playlist, which serves as a lecture or as an assignment, and its link.
+// See docs/reference/teaching.md.
 import { checksum } from "../../engine/model/checksum";
 import { armor, findArmored, type Found, locateArmored, type Located } from "./code-encoding";
 
