@@ -133,8 +133,9 @@ impl DurationParser {
         if micros < 0.0 {
             return Err("a duration cannot be negative".to_owned());
         }
+        // Zero can have a special meaning, so no other value is rounded to it.
         if micros > 0.0 && micros < 1.0 {
-            return Err(self.resolution_error());
+            return Ok(1);
         }
         Ok(micros.round() as u128)
     }
@@ -186,6 +187,7 @@ mod tests {
     #[test]
     fn parses_and_formats_every_unit() {
         for (text, micros, formatted) in [
+            ("0.1us", 1, "1us"),
             ("7us", 7, "7us"),
             ("400ms", 400_000, "400ms"),
             ("1.001s", 1_001_000, "1001ms"),
