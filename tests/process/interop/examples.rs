@@ -1,7 +1,8 @@
 //! Runs the programs in `docs/examples/` as their users do.
 //!
-//! The solutions of the exercises get every fault, and most flawed programs only those that expose
-//! their bugs. With `EXPLORE_ALL=1`, `zablab explore` has to find all these faults itself.
+//! Most flawed programs get only the faults that expose their bugs. With `EXPLORE_ALL=1`,
+//! `zablab explore` has to find these faults itself. The solutions of the exercises get the same
+//! faults in a short sweep, and otherwise every fault.
 //! `tests/manual` explores the counter exercise, as part of its tutorial.
 
 use std::fs;
@@ -92,7 +93,13 @@ fn check_exercise(name: &str, bugs: &[(&str, &str)]) {
     let parts =
         ["exercises", "exercises/solutions"].map(|it| read_example(&format!("{it}/{starter}")));
     write(&dir, &starter, &parts.concat());
-    assert_eq!(explore(&dir, None, &["pytest", &test]), [""; 0]);
+    if zablab_tests::sweep::is_short() {
+        for (fault, _) in bugs {
+            assert_eq!(explore(&dir, Some(fault), &["pytest", &test]), [""; 0]);
+        }
+    } else {
+        assert_eq!(explore(&dir, None, &["pytest", &test]), [""; 0]);
+    }
 }
 
 #[test]
