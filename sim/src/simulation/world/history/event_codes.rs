@@ -48,8 +48,8 @@ mod tests {
 
     /// Returns the codes in a script's run, and checks that its stored trace has the same ones.
     fn reasons(script: &str) -> Vec<Reason> {
-        let script = parse(&format!("given revision 4\n{script}")).unwrap();
-        let timeline = play(&script, false).unwrap().timeline;
+        let script = parse(&format!("given revision 4\n{script}")).expect("the script is valid");
+        let timeline = play(&script, false).expect("the script runs").timeline;
         let mut world = timeline.origin().clone();
 
         let mut reasons = Vec::new();
