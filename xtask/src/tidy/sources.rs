@@ -147,7 +147,7 @@ fn is_crate_root(path: &Path) -> bool {
         [_, "src", "bin", _, "main.rs"] | ["tests", "process", "main.rs"] => true,
         ["tests", "process", "clients", _, "src", "main.rs"] => true,
         ["xtask" | "tests", _, "src", "main.rs"] | [_, "tests" | "examples", _, "main.rs"] => true,
-        ["wasm", "explain", "src", "lib.rs"] | ["xtask", _, "src", "bin", _] => true,
+        ["wasm" | "tests", _, "src", "lib.rs"] | ["xtask", _, "src", "bin", _] => true,
         // Other integration tests run only if they are modules of `main.rs`.
         [_, "tests", file] => ["main.rs", "lessons.rs", "watch_memory.rs"].contains(&file),
         [_, "src", "bin", file]
