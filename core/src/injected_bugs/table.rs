@@ -210,7 +210,7 @@ bugs! {
         origin: Origin::Reported(&[3701]),
         first_effect: Some("Halted"),
         search_faults: "interrupt-sync,fail-disk,fill-disk",
-        likely_seed: Some(80),
+        likely_seed: Some(35),
         scenario_mark: Some("return"),
         untraced_lines: &["adopt.trunc"],
     }
@@ -662,7 +662,6 @@ bugs! {
         origin: Origin::Changed,
         first_effect: Some("Committed"),
         search_servers: 5,
-        likely_seed: Some(31),
         scenario_mark: Some("change"),
         lab_servers: Some(4),
         lab_reconfig: true,

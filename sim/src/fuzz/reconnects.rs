@@ -190,13 +190,17 @@ mod tests {
     use crate::script;
     use crate::script::ast::Given;
 
+    /// These seeds have failed, so trying them first shortens the search.
+    const LIKELY_SEEDS: [u64; 5] = [18, 16, 43, 50, 139];
+
     /// Returns the schedules that violate K7 in revision 3, whose servers forget the pending writes
     /// of a closed connection.
     fn wrong_replies(servers: u32) -> impl Iterator<Item = FuzzReport> {
         let settings = [Given::Revision(Revision::from_number(3).expect("a known revision"))];
         let faults: FaultSet = "reset,slow-disk".parse().expect("the fault names are valid");
         let bugs = BugSet::default();
-        let plans = (1..=400).map(move |seed| FuzzParams { servers, seed, bugs, faults });
+        let seeds = LIKELY_SEEDS.into_iter().chain(1..=400);
+        let plans = seeds.map(move |seed| FuzzParams { servers, seed, bugs, faults });
         plans.map(move |plan| fuzz::run_with_settings(plan, &settings)).filter(|report| {
             matches!(&report.failure, Some(Failure::Broken(it)) if it.invariant == Invariant::K7)
         })
