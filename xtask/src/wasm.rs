@@ -111,6 +111,8 @@ pub fn test_command() -> Result<Command> {
     let mut test = wasm_cargo("test")?;
     test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool_path(TEST_RUNNER));
     test.args(["--package", Module::Simulator.package(), "--lib"]);
+    // The libraries are already optimized. Optimizing them again at link time would not pay off.
+    test.arg(format!("--config=profile.{PROFILE}.package.zablab-wasm.opt-level=0"));
     Ok(test)
 }
 
