@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
-use zablab_core::wire::client::{CreateMode, CreateTtlRequest, DeleteRequest, MultiOp, Request};
+use zablab_core::wire::client::{
+    CreateMode, CreateTtlRequest, DeleteRequest, MultiOp, Request, Response,
+};
 use zablab_harness::requests::new_data;
 
 use super::pair::{Pair, create_request, deleted};
@@ -22,6 +24,7 @@ fn container_and_ttl_cleanup_matches_zookeeper() {
     check_containers(&mut pair);
     check_expiry(&mut pair);
     check_children_and_changes(&mut pair);
+    check_replies(&mut pair);
 
     for left in ["/", "/full", "/fresh"] {
         let list = Request::GetChildren2 { path: left.into(), watch: false };
@@ -80,6 +83,14 @@ fn check_children_and_changes(pair: &mut Pair) {
     let touch =
         vec![MultiOp::SetData(new_data("/touched", 1)), MultiOp::Delete(delete("/touched/child"))];
     expect_deletion(pair, Request::Multi(touch), "/touched", ttl_ms);
+}
+
+/// Compares the replies to `createTTL`, with znodes that outlive the test.
+fn check_replies(pair: &mut Pair) {
+    for mode in [CreateMode::PersistentWithTtl, CreateMode::PersistentSequentialWithTtl] {
+        let reply = pair.ask(0, Request::CreateTtl(with_ttl("/lasting", mode, 3_600_000)));
+        assert!(matches!(reply, Ok(Response::Create2 { .. })), "{reply:?}");
+    }
 }
 
 /// Asserts that both servers delete `path`, at least `delay_ms` after `request`.
