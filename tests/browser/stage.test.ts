@@ -271,6 +271,13 @@ async function checkViewOfOneServer(page: Page): Promise<void> {
   const truth = page.getByRole("region", { name: "Actual state" });
   expect(await truth.locator("[data-item=s3]").textContent()).toContain("DOWN");
   expect(await axeFindings(page)).toEqual([]);
+
+  // axe does not report poor contrast over the stage, so the buttons need an opaque background.
+  const menu = page.getByRole("button", { name: "What S2 knows" });
+  const tools = page.locator(".tools", { has: menu });
+  expect(await tools.evaluate((one) => getComputedStyle(one).backgroundColor)).toMatch(/^rgb\(/);
+  const label = menu.getByText("What S2 knows");
+  expect(await label.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
 }
 
 // The checks share one page, because opening a page is slow. Each continues from the one before.

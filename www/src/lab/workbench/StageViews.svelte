@@ -214,7 +214,12 @@
         </Lazy>
       {/if}
     {:else if workspace.view !== "diagram"}
-      <h2 class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}>{title}</h2>
+      <h2
+        class:backed={viewpoint}
+        class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}
+      >
+        {title}
+      </h2>
     {/if}
   </div>
   <div class="board board-frame" {@attach measure((size) => (board = size))}>
@@ -402,6 +407,10 @@
     font-weight: 800;
     letter-spacing: -0.02em;
     line-height: 1.15;
+  }
+
+  h2.backed {
+    box-shadow: 0 0 0 0.375rem var(--surface);
   }
 
   .long {

@@ -61,16 +61,25 @@
   bind:open
 >
   {#snippet trigger()}
-    <Icon name="eye" size={viewport.phone ? 18 : 16} />{#if !viewport.phone}<span class="ellipsis">
-        {label}
-      </span>{/if}
+    {#if viewport.phone}
+      <Icon name="eye" size={18} />
+    {:else}
+      <span class="label">
+        {#if !viewpoint}<Icon name="eye" size={16} />{/if}
+        <span class="ellipsis">{label}</span>
+      </span>
+    {/if}
   {/snippet}
 </Menu>
 
 <style>
   /* The stage keeps this corner free, so a change of its width would move the pieces. */
-  span {
-    width: 5.25rem;
-    text-align: start;
+  .label {
+    display: flex;
+    align-items: center;
+    justify-content: center;
+    gap: 0.4375rem;
+    width: 7.4375rem;
+    margin-inline: -0.375rem;
   }
 </style>

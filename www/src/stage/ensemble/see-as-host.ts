@@ -132,7 +132,7 @@ export function beliefs(
         key: peer,
         name: [name, role, ...texts].filter(Boolean).join(t("stage.name.separator")),
         origin: slot.anchor,
-        marks: [...(piece ? [{ marks: piece.marks, alpha: 0.6 }] : unknown), ...details.marks],
+        marks: [...(piece ? [{ marks: piece.marks, alpha: 0.85 }] : unknown), ...details.marks],
         box: slot.zone,
         boxes: [slot.zone, ...details.boxes.map((box) => moved(box, slot.anchor))],
       },
