@@ -2,6 +2,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 
 import { actionsFor } from "../src/lab/actions/available-actions";
+import { drawLogs } from "../src/lab/band/log-rows";
 import { LiveApi } from "../src/real/live/live-api";
 import { keepOpen } from "../src/real/live/reconnect";
 import { nameClients } from "../src/real/live/stage/client-names";
@@ -10,6 +11,9 @@ import { parseZxid, type ServerStatus, type Status } from "../src/real/live/stat
 import { splitToken } from "../src/real/live/access-token";
 import type { Selection } from "../src/engine/model/picture";
 import { hostName } from "../src/stage/ensemble/accessible-names";
+import { logsTable } from "../src/stage/logs/align-by-zxid";
+import { repairsOf } from "../src/stage/logs/diff-trunc-snap";
+import { describeBlankRows, describeEnd } from "../src/stage/logs/labels";
 
 afterEach(() => void vi.unstubAllGlobals());
 
@@ -98,6 +102,39 @@ test("the picture of a status shows a bounded number of clients, and the selecte
   expect(hostName("s1", picture, null)).toMatch(/LEADING, epoch 2.*2:26/);
   expect(hostName("s2", picture, null)).toContain("paused");
   expect(hostName("s3", picture, null)).toContain("DOWN");
+});
+
+/** The logs of a status, while the replay is still at a frame with empty logs. */
+function logsOf(servers: ServerStatus[]) {
+  const picture = statusPicture({ ...STATUS, servers }, new Map(), null);
+  const first = { ...picture.frame, servers: picture.servers.map((one) => ({ ...one, log: [] })) };
+  const repairs = repairsOf({ frameAt: () => first }, picture);
+  const table = logsTable(picture.servers, picture.ensemble, repairs);
+  const band = JSON.stringify(drawLogs(table, { width: 600, height: 120 }, null));
+  return { table, band };
+}
+
+test("a replay that is behind does not replace the logs of a status", () => {
+  const { table, band } = logsOf(STATUS.servers);
+  expect(band).toContain("tile 2:26 applied");
+  expect(band).not.toContain("empty log");
+  expect(table.rows.map(({ base }) => base?.kind)).toEqual(["earlier", "earlier", undefined]);
+});
+
+test.each([
+  ["is down", server(1, "down")],
+  ["is down and has reported no state", { ...server(1, "down"), state: null }],
+  ["is starting", { ...server(1, "running"), state: null }],
+])("the log of a server that %s is unknown", (_, status) => {
+  const { table, band } = logsOf([status]);
+  expect(band).toContain("log unknown");
+  expect(describeBlankRows(table)).toBe("S1: log unknown");
+});
+
+test("a log that is all in a snapshot is not described as empty", () => {
+  const { state, ...rest } = server(1, "running");
+  const { table } = logsOf([{ ...rest, state: state && { ...state, recent: [] } }]);
+  expect(table.rows.map(describeEnd).join()).toMatch(/^S1: snapshot.*2:26$/);
 });
 
 test("at the present, only actions that real servers support are offered", () => {

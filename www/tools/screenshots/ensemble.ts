@@ -21,7 +21,7 @@ const fault = (action: string): string =>
 
 async function watchFailover(tab: Tab): Promise<void> {
   await tab.page.getByRole("button", { name: /LEADING.*1:4/ }).waitFor();
-  // The logs and the timeline appear once the replay has caught up.
+  // The values and the timeline appear once the replay has caught up.
   await tab.control("recording.replay.write.label").waitFor();
   await tab.message("recording.catchingUp").waitFor({ state: "hidden" });
   await tab.save("ensemble-live");

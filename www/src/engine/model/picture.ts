@@ -41,10 +41,15 @@ export type FlightNow = {
   voteAge_us?: number | undefined;
 };
 
+export type ShownServer = ServerFrame & {
+  /** True if the log is unknown: the status has no current state of this real server. */
+  isUnknown?: boolean;
+};
+
 export type Picture = {
   cursor: Cursor;
   at_us: number;
-  servers: ServerFrame[];
+  servers: ShownServer[];
   clients: ClientFrame[];
   cuts: LinkDirection[];
   /** The active faults and the fault tolerance. */
@@ -88,6 +93,8 @@ export type Picture = {
   broken: ViolationFrame[];
   /** True if this is the present of a live ensemble, so that actions affect real processes. */
   real?: boolean;
+  /** True if this shows a live ensemble's status, to which the recorded frames do not lead. */
+  isFromStatus?: boolean;
 };
 
 /** The selected object. `flight` is a message, and `way` the link between two hosts. */

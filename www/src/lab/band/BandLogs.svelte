@@ -4,9 +4,9 @@
   import type { Picture } from "../../engine/model/picture";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import { logsTable, type Row } from "../../stage/logs/align-by-zxid";
-  import { repairsAt } from "../../stage/logs/diff-trunc-snap";
-  import { describeCell } from "../../stage/logs/labels";
+  import { logsTable } from "../../stage/logs/align-by-zxid";
+  import { repairsOf } from "../../stage/logs/diff-trunc-snap";
+  import { describeCell, describeEnd } from "../../stage/logs/labels";
   import { deduplicator } from "../../stage/ensemble/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
   import type { Mark, Size } from "../../stage/pieces/marks";
@@ -27,9 +27,7 @@
   let hint = $state("");
 
   const isPaxos = $derived(picture.servers.some(({ paxos }) => paxos));
-  const table = $derived(
-    logsTable(picture.servers, picture.ensemble, repairsAt(lab, picture.cursor.position)),
-  );
+  const table = $derived(logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture)));
   const marked = $derived.by((): Marked => {
     const { ending } = picture;
     if (!ending?.breaks_guarantee || !ending.record || lab.futureHidden) return null;
@@ -44,11 +42,6 @@
       : drawLogs(table, space, marked, zxids);
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
-
-  function describeEnd(row: Row): string {
-    const last = row.cells.get(Math.max(...row.cells.keys()));
-    return last ? describeCell(row, last) : `S${row.server.sid}: ${t("stage.log.empty")}`;
-  }
 
   function describeTarget({ target }: Event): string {
     const tile = target instanceof Element ? target.closest("[data-topic^=tile]") : null;

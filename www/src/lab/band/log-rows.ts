@@ -62,6 +62,7 @@ function heading(table: Table, { first, left, pitch, tile }: Columns): Mark[] {
 
 /** A log that ends before the first column still shows its last zxid. */
 function earlierPart({ cells, base, server }: Row, { first, left }: Columns): Mark[] {
+  if (server.isUnknown) return [label(t("stage.log.unknown"), ROWS_LEFT, 0, NOTE)];
   const columns = [...cells.keys(), ...(base && base.end >= 0 ? [base.end] : [])];
   if (columns.length === 0) return [label(t("stage.log.empty"), ROWS_LEFT, 0, NOTE)];
   if (first === 0 || (!base && columns.every((column) => column >= first))) return [];

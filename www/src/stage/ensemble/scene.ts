@@ -199,7 +199,7 @@ function serverItems(
     if (paxos)
       return [hostItem(selects, host, slot.anchor, paxosFigure({ ...server, paxos }, all, style))];
     const read = path === null ? null : { ...picture.data.read(server, path), path };
-    const shown = withTruncated(server, truncated?.get(sid));
+    const shown = picture.isFromStatus ? server : withTruncated(server, truncated?.get(sid));
     const content = figureContent(shown, read, hasStarted(server, picture), hidden);
     return [
       hostItem(

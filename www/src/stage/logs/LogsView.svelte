@@ -7,12 +7,12 @@
   import { t } from "../../i18n/t.svelte";
   import Marks from "../pieces/Marks.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
-  import { describeCell, describeRepair } from "./labels";
+  import { describeBlankRows, describeCell, describeRepair } from "./labels";
   import { layoutLogs } from "./layout";
   import LogsNote from "./LogsNote.svelte";
   import LogsTargets, { type Picked } from "./LogsTargets.svelte";
   import { drawMotion } from "./entry-animation";
-  import { repairsAt } from "./diff-trunc-snap";
+  import { repairsOf } from "./diff-trunc-snap";
   import { drawScene } from "./scene";
   import { logsTable } from "./align-by-zxid";
 
@@ -40,7 +40,7 @@
   const servers = $derived(lab.stepPicture?.servers ?? []);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
   const table = $derived(
-    logsTable(servers, lab.stepPicture?.ensemble ?? null, repairsAt(lab, lab.position)),
+    logsTable(servers, lab.stepPicture?.ensemble ?? null, repairsOf(lab, lab.stepPicture)),
   );
   const pickedColumn = $derived(
     table.columns.findIndex((zxid) => zxid && formatZxid(zxid) === picked?.zxid),
@@ -126,9 +126,7 @@
   </div>
   {#if !isPaxos}
     <LogsNote
-      text={table.columns.length === 0
-        ? t("logs.empty")
-        : (entryText ?? (captioned ? null : repairText))}
+      text={entryText ?? describeBlankRows(table) ?? (captioned ? null : repairText)}
       isSpoiler={entryText === null}
     />
   {/if}

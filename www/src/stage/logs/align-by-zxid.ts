@@ -1,4 +1,5 @@
 // The logs as a table, with one row per server and one column per zxid.
+import type { ShownServer } from "../../engine/model/picture";
 import { isSameZxid } from "../../engine/model/zxid";
 import type { EnsembleFrame, LogEntry, ServerFrame, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
@@ -27,7 +28,7 @@ export type Base = {
 type ColumnRange = { first: number; last: number };
 
 export type Row = {
-  server: ServerFrame;
+  server: ShownServer;
   base: Base | null;
   /** By column. */
   cells: ReadonlyMap<number, Cell>;
@@ -48,7 +49,7 @@ export type Table = {
 };
 
 export function logsTable(
-  frames: readonly ServerFrame[],
+  frames: readonly ShownServer[],
   ensemble: EnsembleFrame | null,
   { byLearner, logs: extended, broadcastLogs }: Repairs,
 ): Table {

@@ -9,8 +9,9 @@ import type {
   SyncFrame,
   Zxid,
 } from "../../engine/types";
-import { foldFrames } from "../../engine/model/fold-frames";
+import { foldFrames, type Frames } from "../../engine/model/fold-frames";
 import { sidOf } from "../../engine/model/hosts";
+import type { Picture } from "../../engine/model/picture";
 import { divergentEntries, FRAME_ENTRIES } from "./entries";
 import { extendLog, type Log } from "./earlier-entries";
 
@@ -71,44 +72,49 @@ const reported = (leader: Sid, last: Zxid, position: number): Repair => ({
   isDone: false,
 });
 
-export const repairsAt = foldFrames<Repairs>(
-  { byLearner: new Map(), logs: new Map(), broadcastLogs: new Map() },
-  (before, frame) => {
-    const started = new Map(before.byLearner);
-    for (const { kind, from, to, zxid } of frame.sent) {
-      const learner = sidOf(from);
-      const leader = sidOf(to);
-      if (kind !== "ACKEPOCH" || !zxid || learner === null || leader === null) continue;
-      started.set(learner, reported(leader, zxid, frame.position));
-    }
-    for (const sync of frame.syncs ?? []) {
-      started.set(sync.learner, {
-        ...reported(sync.leader, sync.last, frame.position),
-        sync,
-        excluded: excludedBySnapshot(sync, before.logs),
-      });
-    }
-    const byLearner = new Map<Sid, Repair>();
-    for (const [sid, repair] of started) {
-      const server = frame.servers.find((one) => one.sid === sid);
-      const next = afterPackets(repair, sid, frame);
-      const kept =
-        next && server ? afterChange(next, server, before.logs.get(sid)?.log, frame) : next;
-      if (kept) byLearner.set(sid, kept);
-    }
-    if (frame.servers.length === 0) return { ...before, byLearner };
-    const logs = new Map(before.logs);
-    const broadcastLogs = new Map(before.broadcastLogs);
-    for (const server of frame.servers) {
-      const { sid, up } = server;
-      const extended = extendLog(server, logs.get(sid));
-      logs.set(sid, extended);
-      if (!up) broadcastLogs.delete(sid);
-      else if (up.phase === "Broadcast") broadcastLogs.set(sid, extended.log);
-    }
-    return { byLearner, logs, broadcastLogs };
-  },
-);
+const NO_REPAIRS: Repairs = { byLearner: new Map(), logs: new Map(), broadcastLogs: new Map() };
+
+/** What the frames that lead to a picture add to its logs. */
+export function repairsOf(frames: Frames, picture: Picture | null): Repairs {
+  if (!picture || picture.isFromStatus) return NO_REPAIRS;
+  return repairsAt(frames, picture.cursor.position);
+}
+
+export const repairsAt = foldFrames<Repairs>(NO_REPAIRS, (before, frame) => {
+  const started = new Map(before.byLearner);
+  for (const { kind, from, to, zxid } of frame.sent) {
+    const learner = sidOf(from);
+    const leader = sidOf(to);
+    if (kind !== "ACKEPOCH" || !zxid || learner === null || leader === null) continue;
+    started.set(learner, reported(leader, zxid, frame.position));
+  }
+  for (const sync of frame.syncs ?? []) {
+    started.set(sync.learner, {
+      ...reported(sync.leader, sync.last, frame.position),
+      sync,
+      excluded: excludedBySnapshot(sync, before.logs),
+    });
+  }
+  const byLearner = new Map<Sid, Repair>();
+  for (const [sid, repair] of started) {
+    const server = frame.servers.find((one) => one.sid === sid);
+    const next = afterPackets(repair, sid, frame);
+    const kept =
+      next && server ? afterChange(next, server, before.logs.get(sid)?.log, frame) : next;
+    if (kept) byLearner.set(sid, kept);
+  }
+  if (frame.servers.length === 0) return { ...before, byLearner };
+  const logs = new Map(before.logs);
+  const broadcastLogs = new Map(before.broadcastLogs);
+  for (const server of frame.servers) {
+    const { sid, up } = server;
+    const extended = extendLog(server, logs.get(sid));
+    logs.set(sid, extended);
+    if (!up) broadcastLogs.delete(sid);
+    else if (up.phase === "Broadcast") broadcastLogs.set(sid, extended.log);
+  }
+  return { byLearner, logs, broadcastLogs };
+});
 
 function excludedBySnapshot(sync: SyncFrame, logs: Repairs["logs"]): LogEntry[] {
   const learner = logs.get(sync.learner);

@@ -17,6 +17,25 @@ export function describeCell({ server }: Row, { entry, state }: Cell): string {
   return [t("logs.entry", args), formatOperation(entry)].filter(Boolean).join(" · ");
 }
 
+/** The end of a server's log. */
+export function describeEnd(row: Row): string {
+  const { server, cells, base } = row;
+  const last = cells.get(Math.max(...cells.keys()));
+  if (last) return describeCell(row, last);
+
+  const name = serverName(server.sid);
+  if (base && base.end >= 0)
+    return `${name}: ${t("logs.snapshot", { zxid: formatZxid(base.zxid) })}`;
+  return `${name}: ${t(server.isUnknown ? "stage.log.unknown" : "stage.log.empty")}`;
+}
+
+/** Explains the rows without entries, unless the table speaks for itself. */
+export function describeBlankRows({ rows, columns }: Table): string | null {
+  const unknown = rows.filter(({ server }) => server.isUnknown);
+  if (unknown.length > 0) return unknown.map(describeEnd).join(" · ");
+  return columns.length === 0 ? t("logs.empty") : null;
+}
+
 export function describeRepair(learner: number, { leader, last, sync }: Repair): string {
   const names = {
     leader: serverName(leader),

@@ -5,12 +5,11 @@ import type {
   Frame,
   Hex,
   LogEntry,
-  ServerFrame,
   ServerState,
 } from "../../../engine/types";
 import { DataHistory } from "../../../engine/model/data-history";
 import { serverHost } from "../../../engine/model/hosts";
-import type { Picture, Selection } from "../../../engine/model/picture";
+import type { Picture, Selection, ShownServer } from "../../../engine/model/picture";
 import { parseZxid, type ReportedState, type ServerStatus, type Status } from "../status-types";
 
 /** The stage has room for this many clients. The Details tab lists the others. */
@@ -59,7 +58,7 @@ export function statusPicture(
   names: ReadonlyMap<Hex, string>,
   selection: Selection,
 ): Picture {
-  const logs = status.servers.map(({ state }) => (state ? logOf(state) : []));
+  const logs = status.servers.map(knownState).map((state) => (state ? logOf(state) : []));
   const longest = Math.max(0, ...logs.map((log) => log.length));
   const servers = status.servers.map((server, index) =>
     serverFrame(server, logs[index] ?? [], longest),
@@ -100,6 +99,7 @@ export function statusPicture(
     frame: NO_STEP,
     broken: [],
     real: true,
+    isFromStatus: true,
   };
 }
 
@@ -118,6 +118,11 @@ function ensembleFrame(status: Status, voters: readonly ServerStatus[]): Ensembl
   };
 }
 
+/** A stopped server's last report does not say what is on its disk. */
+function knownState({ process, state }: ServerStatus): ReportedState | null {
+  return process === "down" ? null : state;
+}
+
 function logOf({ recent, lastLogged }: ReportedState): LogEntry[] {
   // A server that has no transaction in memory has loaded all of them from a snapshot.
   if (recent.length === 0 && lastLogged !== "0x0")
@@ -130,18 +135,26 @@ function logOf({ recent, lastLogged }: ReportedState): LogEntry[] {
   }));
 }
 
-function serverFrame(server: ServerStatus, log: LogEntry[], longest: number): ServerFrame {
-  const { id, observer, process, state } = server;
+/** A lower bound, because the status says nothing about earlier epochs. */
+function countEarlier([first]: readonly LogEntry[]): number {
+  if (!first || first.state === "snapshot") return 0;
+  return Math.max(0, first.zxid.counter - 1);
+}
+
+function serverFrame(server: ServerStatus, log: LogEntry[], longest: number): ShownServer {
+  const { id, observer, process } = server;
+  const state = knownState(server);
   return {
     sid: id,
     observer,
-    up: state && process !== "down" ? serverState(state) : null,
+    up: state && serverState(state),
     disk: "idle",
     log,
-    earlier: 0,
+    earlier: countEarlier(log),
     // The servers report at different moments, so each card ends with its own last entry.
     log_index: longest - log.length,
     paused: process === "paused",
+    isUnknown: state === null,
     process: { port: server.port },
     ...(state && { current_epoch: state.currentEpoch }),
   };
