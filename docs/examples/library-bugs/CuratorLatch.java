@@ -15,7 +15,7 @@ public class CuratorLatch {
         exempt.checkExists().forPath("/zablab/exempt");
         LeaderLatch challenger = new LeaderLatch(exempt, "/leader");
         challenger.start();
-        // The previous session ends one session timeout after the servers have returned.
+        // The previous session ends about one session timeout after the servers have returned.
         if (challenger.await(5, TimeUnit.SECONDS) && incumbent.hasLeadership()) {
             throw new AssertionError("both latches lead");
         }
