@@ -129,7 +129,7 @@ fn major_version(printed: &str) -> Option<u32> {
     major.parse().ok()
 }
 
-/// Installs ZooKeeper, Curator, kazoo with the pytest plugin, and the C and Rust clients.
+/// Installs ZooKeeper, Curator, kazoo with the pytest plugin, and the C client.
 pub fn interop_clients() -> Result {
     let files = [
         "/usr/bin/javac",
@@ -144,8 +144,11 @@ pub fn interop_clients() -> Result {
     }
 
     install_kazoo()?;
-    install_pytest_plugin()?;
+    install_pytest_plugin()
+}
 
+/// Builds the program that uses the `zookeeper-client` crate.
+pub fn rust_client() -> Result {
     let mut build = cargo();
     build.args(["build", "--quiet", "--locked", "--target-dir", "target/tokio_client"]);
     run(build.args(["--manifest-path", "tests/process/clients/tokio_client/Cargo.toml"]))

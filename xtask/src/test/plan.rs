@@ -51,6 +51,10 @@ pub const TASKS: &[Task] = &[
         Part::Rest | Part::Whole => install::install_webkit(),
     }),
     setup("clients", &[], |_| install::interop_clients()),
+    setup("rust-client", &[], |it| match it.part {
+        Part::Sample | Part::Rest => Ok(()),
+        Part::Whole => install::rust_client(),
+    }),
     task("readme", "up", &["rust-tools", "curl"], readme::up),
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
@@ -73,7 +77,7 @@ pub const TASKS: &[Task] = &[
     sampled(task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process)),
     Task {
         after: &["process"],
-        ..task("interop", "interop", &["build", "clients", "curl"], rust::interop)
+        ..task("interop", "interop", &["build", "clients", "rust-client", "curl"], rust::interop)
     },
     after_interop(sampled(task(
         "browser",

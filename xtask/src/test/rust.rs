@@ -17,6 +17,8 @@ use crate::wrapper;
 const PROCESS_TESTS: &str = "process";
 /// The module of that target whose tests need Java or a third-party client.
 const INTEROP_TESTS: &str = "interop::";
+/// Compiling this test's client takes longer than testing all other clients, so CI leaves it out.
+const RUST_CLIENT_TEST: &str = "interop::tokio_client::";
 
 /// The output of [`build`].
 static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
@@ -148,7 +150,11 @@ pub fn process(context: &mut Context) -> Result {
 
 pub fn interop(context: &mut Context) -> Result {
     // With more threads, Java servers could be starved and time out.
-    context.run_tests([process_tests(&[INTEROP_TESTS, "--test-threads", "2"])?])
+    let mut arguments = vec![INTEROP_TESTS, "--test-threads", "2"];
+    if context.part != Part::Whole {
+        arguments.extend(["--skip", RUST_CLIENT_TEST]);
+    }
+    context.run_tests([process_tests(&arguments)?])
 }
 
 fn process_tests(arguments: &[&str]) -> Result<Command> {
