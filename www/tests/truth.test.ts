@@ -10,7 +10,7 @@ import * as i18n from "../src/i18n/t.svelte";
 import { sections } from "../src/lab/inspector/sections.svelte";
 import { type Picture, pictureAt } from "../src/engine/model/picture";
 import { BranchRecord } from "../src/engine/model/branch-record";
-import { sweepOf } from "./support/part";
+import { sweepOf, thinned } from "./support/part";
 import { loadCore, playedFrames } from "./support/real";
 import { CLIENTS } from "./truth/clients";
 import { DOOR } from "./truth/door";
@@ -25,7 +25,7 @@ import { type Claim, type Condition, World } from "./truth/world";
 const IS_FULL = "TRUTH_RUNS" in process.env;
 const FIRST_SEED = Number(process.env["TRUTH_SEED"] ?? 1);
 const SEEDS = Array.from(
-  { length: Number(process.env["TRUTH_RUNS"] ?? sweepOf({ short: 2, whole: 8 })) },
+  { length: Number(process.env["TRUTH_RUNS"] ?? 8) },
   (_, at) => FIRST_SEED + at,
 );
 /** The small sample has one of this many shipped scripts. */
@@ -216,7 +216,7 @@ advance 8s`;
 });
 
 test("the sentences are true in random runs", NO_TIMEOUT, async () => {
-  for (const seed of [...SEEDS, QUEUED_VOTES_SEED])
+  for (const seed of [...thinned(SEEDS, 4), QUEUED_VOTES_SEED])
     await checkScript(`seed ${seed}`, randomScript(seed));
   expect(takeFalsehoods()).toEqual([]);
 });
