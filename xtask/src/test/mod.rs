@@ -42,8 +42,8 @@ pub fn test(arguments: &[String]) -> Result {
     }
 
     let selection = Selection::parse(arguments)?;
-    // The extra tasks use the time that the others spend waiting or on a single thread.
-    let concurrency = std::thread::available_parallelism().map_or(1, NonZero::get) + 2;
+    // Most tasks have several threads. More tasks would slow each other down in the CPU's caches.
+    let concurrency = std::thread::available_parallelism().map_or(1, NonZero::get).max(2);
     // `up` has already built the local edition.
     let is_release = selection.layers.contains(&"release");
     let page = if is_release { Edition::Published } else { Edition::Local };
