@@ -29,13 +29,14 @@ def cargo_version() -> str:
 def venv(tmp_path_factory: pytest.TempPathFactory, cargo_version: str) -> Path:
     home = tmp_path_factory.mktemp("install")
     venv = home / "venv"
-    subprocess.run([sys.executable, "-m", "venv", venv], check=True)
+    subprocess.run([sys.executable, "-m", "venv", "--without-pip", venv], check=True)
 
     # pip selects the wheel of this platform, and must not look for one in an index.
     user = User(venv, home)
-    user.run("pip", "install", "--no-index", f"--find-links={WHEELS}", f"zablab=={cargo_version}")
+    install = [sys.executable, "-m", "pip", f"--python={venv}", "install"]
+    user.run(*install, "--no-index", f"--find-links={WHEELS}", f"zablab=={cargo_version}")
     pinned = [f"{name}=={version(name)}" for name in ("kazoo", "pytest")]
-    user.run("pip", "install", "--disable-pip-version-check", XDIST, *pinned)
+    user.run(*install, "--disable-pip-version-check", XDIST, *pinned)
     return venv
 
 
