@@ -42,7 +42,8 @@ type DifferenceCounts = BTreeMap<&'static str, u64>;
 
 #[test]
 fn responses_match_zookeeper() {
-    let (seed, operations) = (given("ZABLAB_SEED", 1), given("ZABLAB_OPERATIONS", OPERATIONS));
+    let seed = given("ZABLAB_SEED", 1);
+    let operations = given("ZABLAB_OPERATIONS", zablab_tests::sweep::cases(OPERATIONS));
     let servers = [Implementation::Zablab, Implementation::ZooKeeper]
         .map(|program| ServerProcess::start(program, &[NO_CONTAINER_CLEANUP]));
     let avoids = |client, ask: &_, world: &_| avoided::is_avoided(client, ask, world);
