@@ -104,7 +104,7 @@ fn check_exercise(name: &str, bugs: &[(&str, &str)]) {
 
 #[test]
 fn lock_exercise_fails_until_it_is_solved() {
-    let bug = ("lose-reply B create /lock/", "is still waiting for lock-0000000000");
+    let bug = ("lose-reply B create /lock", "is still waiting for lock-0000000000");
     check_exercise("lock", &[bug]);
 }
 
