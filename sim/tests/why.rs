@@ -338,7 +338,7 @@ fn a_search_that_reaches_its_limit_says_so() {
     assert_eq!(lines_in(&text, &result["causes"]), ["crash 1,2"]);
     assert!(result["caveats"][0].as_str().is_some_and(|it| it.contains("limit")), "{result:#}");
     assert!(result["unknown"].as_array().is_some_and(|it| it.len() > 100));
-    assert_eq!(result["summary"], "It took this. Leave it out, and it does not happen.");
+    assert_eq!(result["summary"], "Without this cause, the run ends differently.");
 }
 
 #[test]
