@@ -17,7 +17,7 @@ const CROWDED_FREE_LEN: u64 = 3 << 20;
 pub const GROWN_LOG_LEN: u64 = 2 * CROWDED_FREE_LEN;
 /// Takes all free space.
 pub const FILL_DISK: Fault = Fault::FillDisk { free_len: 0 };
-/// Takes so much space that a second copy of a grown log would not fit.
+/// Leaves too little space for a second copy of a grown log.
 pub const CROWD_DISK: Fault = Fault::FillDisk { free_len: CROWDED_FREE_LEN };
 
 /// The disk of one server.
