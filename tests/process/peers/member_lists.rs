@@ -6,7 +6,8 @@ use super::{IDS, three_servers};
 
 /// Restarts the servers `ids` one at a time with the extra `zoo.cfg` lines, the leader last.
 fn restart_in_turn(trio: &mut Ensemble, ids: &[u16], lines: &str) {
-    let (leader, mut ids) = (trio.wait_until_all_serve(), ids.to_vec());
+    let leader = trio.wait_until_all_serve();
+    let mut ids = ids.to_vec();
     ids.sort_by_key(|id| *id == leader);
     for id in ids {
         trio.serve_with(id, lines);

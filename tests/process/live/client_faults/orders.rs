@@ -79,7 +79,8 @@ fn observers(ensemble: &Fixture, path: &str) -> [Observer; 2] {
 fn every_delay_at_every_request_keeps_the_guarantees() {
     let ensemble = Fixture::start(3, &[]);
     let [mut slow, mut fast] = observers(&ensemble, "/a");
-    let (slow_id, fast_id) = (slow.client.session.id, fast.client.session.id);
+    let slow_id = slow.client.session.id;
+    let fast_id = fast.client.session.id;
     let requests = [get("/a"), set("/a"), get("/a"), set("/a"), get("/a")];
     let mut versions = Vec::new();
     for request in ["1st get", "1st set", "2nd get", "2nd set"] {

@@ -239,7 +239,8 @@ fn old_logs_are_left_out_of_a_recording() -> io::Result<()> {
 
 /// Returns a request for one of a few znodes, so that clients conflict and watches fire.
 fn random_request(prng: &mut Prng) -> Request {
-    let (path, len) = (prng.pick(&["/a", "/b", "/a/c"]), prng.index(40));
+    let path = prng.pick(&["/a", "/b", "/a/c"]);
+    let len = prng.index(40);
     let delete = DeleteRequest { path: path.into(), version: -1 };
     match prng.below(10) {
         0 => create(path),
