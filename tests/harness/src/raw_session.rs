@@ -242,7 +242,9 @@ impl RawSession {
         match self.call(request) {
             Ok(reply) => Some(reply),
             Err(error) if is_closed(error.kind()) => None,
-            Err(error) => panic!("no valid reply to {:?}: {error}", request.op()),
+            Err(error) => {
+                panic!("no valid reply to {:?} on {:?}: {error}", request.op(), self.stream)
+            }
         }
     }
 

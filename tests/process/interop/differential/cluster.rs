@@ -12,6 +12,7 @@ use zablab_harness::{
 };
 use zablab_tests::workload::driver::ServerMessage;
 
+use super::heartbeat::Heartbeat;
 use super::sockets::Implementation;
 
 /// The ids of the running servers. Any other member exists only in the configuration.
@@ -27,6 +28,8 @@ pub const TIMEOUTS: Timeouts = Timeouts { session: Duration::from_secs(600), ..T
 
 /// A running ensemble and its clients.
 pub struct Cluster {
+    /// Dropped first, because another test may reuse the ports of a stopped ensemble.
+    heartbeats: Vec<Heartbeat>,
     pub ensemble: Ensemble,
     program: Implementation,
     clients: Vec<RawSession>,
@@ -49,9 +52,21 @@ impl Cluster {
         let members = RUNNING.map(|id| ensemble.member(id, "participant") + "\n");
         ensemble.start_in_order(&members.concat());
 
-        let mut cluster = Cluster { ensemble, program, clients: Vec::new() };
+        let mut cluster =
+            Cluster { heartbeats: Vec::new(), ensemble, program, clients: Vec::new() };
+        cluster.start_heartbeats();
         cluster.clients = (0..clients).map(|_| cluster.open_session(CLIENT_SERVER)).collect();
         cluster
+    }
+
+    /// Zablab gets the same sessions, so that the zxids match, but must answer without pings.
+    fn start_heartbeats(&mut self) {
+        for id in RUNNING {
+            let client = self.open_session(id);
+            if self.program == Implementation::ZooKeeper {
+                self.heartbeats.push(Heartbeat::start(self.ensemble.address(id), client));
+            }
+        }
     }
 
     /// Creates a session on server `id`.

@@ -9,6 +9,7 @@
 
 mod avoided;
 mod cluster;
+mod heartbeat;
 mod overload;
 mod pair;
 mod quotas;

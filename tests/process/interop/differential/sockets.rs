@@ -36,7 +36,7 @@ impl Implementation {
             }
         }
         // A failed test prints this line, and its directory.
-        println!("{self:?} runs in {}", ensemble.dir().display());
+        println!("{self:?} runs at {} in {}", ensemble.all_hosts(), ensemble.dir().display());
         ensemble
     }
 }
