@@ -60,7 +60,7 @@ usage: cargo xtask <command>
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {
-    if let Some(code) = wrapper::run_if_wrapper() {
+    if let Some(code) = wrapper::run_if_wrapper().or_else(test::run_if_rustdoc) {
         return code;
     }
 

@@ -4,7 +4,7 @@ use std::process::Command;
 
 use super::part::Part;
 use super::task::{Context, Task};
-use super::{python, readme, rust};
+use super::{python, readme, rust, rustdoc};
 use crate::shell::{Result, cargo, root};
 use crate::{install, page, tidy, wasm};
 
@@ -103,7 +103,7 @@ pub const TASKS: &[Task] = &[
     task("lint", "ruff-check", &["ruff"], |it| ruff(it, &["check"])),
     task("lint", "python-types", &["mypy"], python::types),
     task("lint", "tidy", &[], |_| tidy::tidy()),
-    beside_interop(task("lint", "rustdoc", &[], rust::rustdoc)),
+    beside_interop(task("lint", "rustdoc", &["build"], rustdoc::check)),
 ];
 
 type Names = &'static [&'static str];

@@ -25,7 +25,7 @@ static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 
 /// Returns a cargo command for the whole workspace. Selecting fewer packages would change the
 /// features of shared dependencies and compile them again.
-fn workspace(subcommand: &str) -> Command {
+pub fn workspace(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--quiet", "--locked", "--profile", "ci", "--workspace"]);
     wrapper::enable(&mut command);
@@ -167,14 +167,4 @@ pub fn embedded_page(context: &mut Context) -> Result {
     let mut test = workspace("test");
     test.args(["--features", "zablab/page", "--example", "embedded_page"]);
     context.run_tests([test])
-}
-
-/// Checks that the documentation of the two published libraries builds without warnings.
-pub fn rustdoc(context: &mut Context) -> Result {
-    let mut doc = cargo();
-    doc.args(["doc", "--quiet", "--locked", "--profile", "ci", "--no-deps", "--lib"]);
-    doc.args(["--package", "zablab-core", "--package", "zablab-sim"]);
-    // In its own directory, it does not hold the lock that the process tests need.
-    doc.args(["--target-dir", "target/rustdoc"]);
-    context.run(doc.env("RUSTDOCFLAGS", "--deny=warnings"))
 }
