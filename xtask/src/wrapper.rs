@@ -39,6 +39,11 @@ fn compiler(arguments: &[String], has_clippy: fn() -> bool) -> Command {
     // Clippy sees the code of a top-level crate when its unit tests are compiled.
     let is_linted = is_test || src_depth != Some(1);
 
+    let mut arguments = arguments.to_vec();
+    if !is_test && source.is_some_and(|file| Path::new(file) == Path::new("sim/src/lib.rs")) {
+        remove_typescript_feature(&mut arguments);
+    }
+
     let mut command;
     if is_linted && has_clippy() {
         command = Command::new("clippy-driver");
@@ -56,12 +61,31 @@ fn compiler(arguments: &[String], has_clippy: fn() -> bool) -> Command {
     command
 }
 
+/// The generator of the page's types takes a fifth of the simulator's compile time, and only a unit
+/// test calls it.
+fn remove_typescript_feature(arguments: &mut Vec<String>) {
+    if let Some(index) = arguments.windows(2).position(|pair| pair == ["--cfg", "feature=\"ts\""]) {
+        arguments.drain(index..index + 2);
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     fn words(line: &str) -> Vec<String> {
         line.split(' ').map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn the_simulator_generates_types_only_in_its_unit_tests() {
+        let has_feature = |target| {
+            let line = format!("rustc {target} --cfg feature=\"ts\"");
+            compiler(&words(&line), || true).get_args().any(|it| it == "--cfg")
+        };
+        assert!(!has_feature("sim/src/lib.rs"));
+        assert!(has_feature("sim/src/lib.rs --test"));
+        assert!(has_feature("core/src/lib.rs"));
     }
 
     #[test]
