@@ -123,10 +123,15 @@ impl ModuleGraph {
     /// Returns the path at which the item at `path` is defined.
     pub(super) fn follow_re_exports(&self, path: &[String]) -> Module {
         let mut path = path.to_vec();
-        for _ in 0..self.re_exports.len() {
+        let mut followed = BTreeSet::new();
+        loop {
             let known =
                 (1..=path.len()).rev().find(|len| self.re_exports.contains_key(&path[..*len]));
             let Some(len) = known else { break };
+            // A function that is re-exported under its module's name would match again and again.
+            if !followed.insert(path[..len].to_vec()) {
+                break;
+            }
             path = [&self.re_exports[&path[..len]][..], &path[len..]].concat();
         }
         path
