@@ -5,6 +5,7 @@ import { defineConfig } from "vite";
 import { filesOfPart } from "./tests/support/part.ts";
 import { supportedBrowsers } from "./tools/browsers/plugin.ts";
 import { CHUNKS, compileHint } from "./tools/chunks.ts";
+import { compressed } from "./tools/compress.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { gallery } from "./tools/gallery/plugin.ts";
 import { manual } from "./tools/manual/plugin.ts";
@@ -12,7 +13,6 @@ import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
 import {
   asyncEarlyScript,
-  compressed,
   firstRun,
   firstViews,
   lessonFiles,

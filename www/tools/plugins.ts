@@ -1,9 +1,6 @@
 // The project's Vite plugins.
-import { readdir, readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
-import { brotliCompress, constants, gzip } from "node:zlib";
 
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { type Plugin, runnerImport } from "vite";
@@ -12,7 +9,6 @@ import { LANGUAGES } from "../src/i18n/language.ts";
 import { filesFor, PAGES, PRELOADS } from "./chunks.ts";
 import { readLessonFiles } from "./lesson-files.ts";
 import { messages, partModule } from "./messages.ts";
-import { SINGLE_FILE } from "./single-file/pack.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
@@ -138,58 +134,5 @@ export const firstViews: Plugin = {
       );
       this.emitFile({ type: "asset", fileName: "first-views.json", source: JSON.stringify(views) });
     },
-  },
-};
-
-const brotli = (bytes: Buffer, quality: number): Promise<Buffer> =>
-  promisify(brotliCompress)(bytes, {
-    params: {
-      [constants.BROTLI_PARAM_QUALITY]: quality,
-      [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
-    },
-  });
-
-/** The recorded answers shrink this much. The highest quality takes seconds to save them 1 kB. */
-const REPETITIVE_RATIO = 15;
-
-const compressors = {
-  async br(bytes: Buffer) {
-    const quick = await brotli(bytes, 9);
-    const isRepetitive = quick.length * REPETITIVE_RATIO < bytes.length;
-    return isRepetitive ? quick : brotli(bytes, constants.BROTLI_MAX_QUALITY);
-  },
-  gz: (bytes: Buffer) => promisify(gzip)(bytes, { level: 9 }),
-};
-
-/**
- * Writes a Brotli and a gzip copy of each file that both make smaller. `zablab up` serves them
- * (native/src/ensemble/web/page.rs), as do many web servers.
- */
-export const compressed: Plugin = {
-  name: "compressed",
-  // `cargo xtask lab` serves over loopback, where compression only costs build time.
-  apply: (_, { command, mode }) => command === "build" && mode !== "lab",
-  async writeBundle({ dir = "dist" }) {
-    const files = await readdir(dir, { recursive: true, withFileTypes: true });
-    await Promise.all(
-      files
-        // The single file, pictures and fonts are already compressed.
-        .filter((file) => file.isFile() && file.name !== SINGLE_FILE)
-        .filter(({ name }) => !/\.(png|webp|woff2)$/.test(name))
-        .map(async ({ parentPath, name }) => {
-          const file = join(parentPath, name);
-          const bytes = await readFile(file);
-          const copies = await Promise.all(
-            Object.entries(compressors).map(async ([extension, compress]) => ({
-              extension,
-              data: await compress(bytes),
-            })),
-          );
-          if (copies.some(({ data }) => data.length >= bytes.length)) return;
-          await Promise.all(
-            copies.map(({ extension, data }) => writeFile(`${file}.${extension}`, data)),
-          );
-        }),
-    );
   },
 };

@@ -1,7 +1,7 @@
 //! Serves the page's static files, from a directory or embedded in the binary.
 //!
 //! Nothing is compressed here: the page build writes compressed copies next to the files
-//! (`www/tools/plugins.ts`).
+//! (`www/tools/compress.ts`).
 
 use std::borrow::Cow;
 use std::io::{self, Read};
