@@ -116,6 +116,15 @@ pub fn bundle(edition: Edition) -> Result {
     bundle_with(edition, run)
 }
 
+/// Makes the published edition from the local one, with weaker compression of its scripts.
+pub fn compress_local_edition() -> Result {
+    bundle(Edition::Local)?;
+
+    let mut node = Command::new("node");
+    node.args(["node_modules/jiti/lib/jiti-cli.mjs", "tools/compress-copy.ts"]);
+    run(node.args([Edition::Local, Edition::Published].map(output_dir)).current_dir(www_dir()))
+}
+
 /// Runs the bundler with `run`. The local edition is kept if no source has changed.
 fn bundle_with(edition: Edition, run: impl FnOnce(&mut Command) -> Result) -> Result {
     if edition == Edition::Published {

@@ -60,7 +60,10 @@ pub const TASKS: &[Task] = &[
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
     after_up(setup("module", &[], |_| wasm::build())),
-    setup("bundle", &["npm", "module"], |it| page::bundle(it.page)),
+    setup("bundle", &["npm", "module"], |it| match it.part {
+        Part::Sample | Part::Whole => page::bundle(it.page),
+        Part::Rest => page::compress_local_edition(),
+    }),
     after_up(setup("build", &["rust-tools"], rust::build)),
     after_up(setup("test-runner", &["module"], |_| wasm::build_test_runner())),
     // It fills the time in which the tests of real servers wait for timers.
