@@ -162,14 +162,24 @@ pub fn ensure_npm_packages() -> Result {
 /// `selection` is the npm flag that includes or omits the test and lint tools.
 fn install_packages(progress: &Progress, selection: &str) -> Result {
     progress.step(Step::Packages, || {
-        if succeeds(
-            Command::new("node").args(["tools/installed.js", selection]).current_dir(www_dir()),
-        ) {
+        if is_installed(selection) {
             return Ok(());
         }
-        let install = ["ci", selection, "--no-audit", "--no-fund", "--loglevel=error"];
-        progress.run(Step::Packages, npm().args(install))
+
+        // Both follow the lock file, but `npm ci` first deletes the packages that are installed.
+        let mut install = npm();
+        if is_installed("--omit=dev") {
+            install.args(["install", "--no-save"]);
+        } else {
+            install.arg("ci");
+        }
+        install.args([selection, "--no-audit", "--no-fund", "--loglevel=error"]);
+        progress.run(Step::Packages, &mut install)
     })
+}
+
+fn is_installed(selection: &str) -> bool {
+    succeeds(Command::new("node").args(["tools/installed.js", selection]).current_dir(www_dir()))
 }
 
 /// An npm command that runs in `www`, without colors, because its output is parsed.
