@@ -16,8 +16,6 @@ pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
 pub const FIREFOX: &str = "/usr/bin/firefox-esr";
 /// The whole page as one file, beside `index.html`.
 pub const SINGLE_FILE: &str = "zablab.html";
-/// The oldest Node version that Vite supports.
-const NODE_MIN: (u32, u32) = (20, 19);
 /// The environment variables that `www/tools/preview.ts` reads.
 const BUILD_ID: &str = "ZABLAB_BUILD_ID";
 const IS_PREVIEW: &str = "ZABLAB_PREVIEW";
@@ -195,18 +193,22 @@ fn www_dir() -> PathBuf {
 
 /// Checks for Node and npm. They are not installed automatically: Debian's Node is too old.
 pub fn require_node_and_npm() -> Result {
-    let (major, minor) = NODE_MIN;
     let found = output(Command::new("node").arg("--version")).unwrap_or_default();
     let problem = match parse_version(&found) {
         None => "Node was not found".to_owned(),
-        Some(version) if version < NODE_MIN => format!("found {}", found.trim()),
+        Some(version) if !is_supported(version) => format!("found {}", found.trim()),
         Some(_) if !succeeds(npm().arg("--version")) => "npm was not found".to_owned(),
         Some(_) => return Ok(()),
     };
     Err(format!(
-        "building the web UI requires Node {major}.{minor} or newer with npm ({problem}): \
+        "building the web UI requires Node 20.19+ or 22.12+ with npm ({problem}): \
          https://nodejs.org/"
     ))
+}
+
+/// Whether Vite supports this version of Node.
+fn is_supported(version: (u32, u32)) -> bool {
+    matches!(version, (20, 19..) | (22, 12..) | (23.., _))
 }
 
 /// The major and minor version in the output of `node --version`.
@@ -222,8 +224,8 @@ mod tests {
     #[test]
     fn versions_are_compared_as_numbers() {
         assert_eq!(parse_version("v20.19.2\n"), Some((20, 19)));
-        assert!(parse_version("v22.1.0") > Some(NODE_MIN));
-        assert!(parse_version("v20.9.0") < Some(NODE_MIN));
+        assert_eq!([(20, 19), (22, 12), (24, 0)].map(is_supported), [true; 3]);
+        assert_eq!([(18, 20), (20, 9), (21, 7), (22, 11)].map(is_supported), [false; 4]);
         assert_eq!(parse_version("node: not found"), None);
     }
 }
