@@ -40,7 +40,9 @@ pub fn install_ruff() -> Result {
 
 /// Installs mypy, and the packages that the Python package imports.
 pub fn install_mypy() -> Result {
-    pip_install(&[MYPY, PYTEST, HATCHLING])
+    pip_install(&[PYTEST, HATCHLING])?;
+    // mypy runs as native code, and never loads the bytecode of most of its modules.
+    pip_install(&["--no-compile", MYPY])
 }
 
 /// Installs the tools that build the wheel.
