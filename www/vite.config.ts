@@ -51,6 +51,7 @@ const LONG_TESTS = [
 
 /** Half of the tests' time is spent in the simulator, which consists of many small functions. */
 const V8_FLAGS = [
+  "--no-turbo-inlining",
   "--single-threaded-gc",
   "--min-semi-space-size=64",
   "--max-semi-space-size=64",
