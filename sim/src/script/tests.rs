@@ -216,7 +216,7 @@ fn output_block_ends_at_blank_line() {
 #[test]
 fn parse_errors_report_position_and_expectation() {
     let cases = [
-        ("start 1\ncrush 2", 3, 1, "a command"),
+        ("start 1\ncrush 2", 3, 1, "one of given start"),
         ("start 1 2", 2, 9, "the end of the line"),
         ("start 10", 2, 7, "a server id from 0 to 9"),
         ("run until leads(1)", 2, 19, "\"within\""),
@@ -230,7 +230,7 @@ fn parse_errors_report_position_and_expectation() {
         ("expect count(PacketSend) == 0", 2, 14, "the name of an event"),
         ("expect count(PacketSent form=1) == 0", 2, 25, "one of server to kind zxid"),
         ("expect \"abc", 2, 8, "a closing quote"),
-        ("hold 1->2 PROPOSE", 2, 11, "a message name"),
+        ("hold 1->2 PROPOSE", 2, 11, "NOTIFICATION"),
         ("P1: promise", 2, 5, "prepare, accept, propose or read"),
         ("given log 1: (1,4)..(1,2)", 2, 21, "a later zxid"),
         ("start 1\ngiven servers 3", 3, 1, "given lines before"),

@@ -142,7 +142,7 @@ impl<'a> Lines<'a> {
             match parse_line(line) {
                 Ok(Command::Given(given)) => all.push(given),
                 Ok(_) => {}
-                Err(error) => return self.error_at_previous(&error.expected.to_string()),
+                Err(error) => return self.error_at_previous(&error.expected.in_full()),
             }
         }
         Ok(all)

@@ -192,7 +192,7 @@ fn is_known_name(expected: &Expected) -> bool {
         expected,
         Expected::OneOf { .. }
             | Expected::Keyword { .. }
-            | Expected::ClientOperation { .. }
+            | Expected::Listed { .. }
             | Expected::FunctionName
             | Expected::Value(ValueType::Word(_))
     )

@@ -5,12 +5,13 @@
 
 use zablab_core::text::pasted;
 
+use super::keyword_list::{KeywordList, summarize};
 use crate::script::vocabulary::ValueType;
 use crate::script::{HEADER, LINE_LEN_MAX, LINES_MAX};
 
 /// A syntax error in a script or a single line.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("line {line}, column {column}: expected {expected}, found {found}")]
+#[error("line {line}, column {column}: expected {}, found {found}", summarize(.expected))]
 pub struct ParseError {
     /// The line number (1-based).
     pub line: u32,
@@ -24,7 +25,7 @@ pub struct ParseError {
 
 impl From<SyntaxError> for ParseError {
     fn from(SyntaxError { line, column, expected, found }: SyntaxError) -> ParseError {
-        ParseError { line, column, expected: expected.to_string(), found: found.to_string() }
+        ParseError { line, column, expected: expected.in_full(), found: found.to_string() }
     }
 }
 
@@ -97,8 +98,9 @@ pub(crate) enum Expected {
     /// One of the `words`. The message names only their `kind`.
     #[error("{kind}")]
     Keyword { kind: &'static str, words: String },
-    #[error("a client operation")]
-    ClientOperation { words: &'static str },
+    /// One of too many `words` for a message.
+    #[error("{}", .list.summary())]
+    Listed { list: KeywordList, words: String },
     #[error("an action or a client operation, such as crash")]
     ActionKeyword,
     #[error("a function's name before \"(\"")]
@@ -110,15 +112,26 @@ pub(crate) enum Expected {
 }
 
 impl Expected {
+    /// Like `to_string`, but does not summarize a list of keywords.
+    pub(crate) fn in_full(&self) -> String {
+        match self {
+            Expected::Listed { list, words } => list.in_full(words),
+            _ => self.to_string(),
+        }
+    }
+
+    pub(crate) fn is_client_operation(&self) -> bool {
+        matches!(self, Expected::Listed { list: KeywordList::ClientOperations, .. })
+    }
+
     /// Returns the words that the parser is known to accept instead.
     pub(crate) fn words(&self) -> Vec<&str> {
         match self {
             Expected::Literal(word) => vec![word],
             Expected::Either(words) | Expected::Value(ValueType::Word(words)) => words.to_vec(),
-            Expected::OneOf { words } | Expected::Keyword { words, .. } => {
-                words.split_whitespace().collect()
-            }
-            Expected::ClientOperation { words } => words.split_whitespace().collect(),
+            Expected::OneOf { words }
+            | Expected::Keyword { words, .. }
+            | Expected::Listed { words, .. } => words.split_whitespace().collect(),
             Expected::ActionKeyword => vec!["crash"],
             _ => Vec::new(),
         }

@@ -3,6 +3,7 @@
 pub mod completion;
 pub(crate) mod error;
 pub(crate) mod field_values;
+mod keyword_list;
 pub(crate) mod lexer;
 pub mod parse;
 pub(crate) mod parse_args;

@@ -14,6 +14,7 @@ use crate::paxos::parse_process_name;
 
 use self::given::parse_given;
 use super::error::{Expected, Found, ParseError, SyntaxError};
+use super::keyword_list::KeywordList;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_direction_next, repeat_count, server_set, sid};
 use super::parse_client::client_action;
@@ -349,7 +350,7 @@ fn action(word: &str, tokens: &mut Tokens) -> Result<Action, SyntaxError> {
          expect-unreached",
         actions::keywords()
     );
-    tokens.error_at_previous(Expected::Keyword { kind: "a command", words })
+    tokens.error_at_previous(Expected::Listed { list: KeywordList::Commands, words })
 }
 
 /// Parses `isolate CLIENT`, or `partition` or `heal` between a client and servers, in either order.

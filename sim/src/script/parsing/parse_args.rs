@@ -6,6 +6,7 @@ use std::fmt::Display;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 use super::error::{Expected, SyntaxError};
+use super::keyword_list::KeywordList;
 use super::lexer::{Token, Tokens};
 use crate::ids::PeerPort;
 use crate::paxos::parse_process_name;
@@ -216,8 +217,7 @@ fn message_kind(tokens: &mut Tokens) -> Result<MessageKind, SyntaxError> {
 
     let names = [PACKETS, PAXOS_MESSAGES, ELECTION_DATAGRAMS].map(|names| names.join(" "));
     let words = format!("NOTIFICATION {}", names.join(" "));
-    let kind = "a message name, such as PROPOSAL, or *";
-    tokens.error_at_previous(Expected::Keyword { kind, words })
+    tokens.error_at_previous(Expected::Listed { list: KeywordList::Messages, words })
 }
 
 pub(super) fn optional_string(tokens: &mut Tokens) -> Result<String, SyntaxError> {

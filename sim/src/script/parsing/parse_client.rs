@@ -5,6 +5,7 @@ use zablab_core::recipes::{RecipeCommand, Verb, WaitPolicy};
 use zablab_core::txn::Acl;
 
 use super::error::{Expected, SyntaxError};
+use super::keyword_list::KeywordList;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set};
 use crate::script::VALUE_LEN_MAX;
@@ -62,7 +63,10 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
             Ok(ClientAction::Write { write, times })
         }
         _ if recipe_verb(&word).is_some() => parse_recipe(&word, tokens),
-        _ => tokens.error_at_previous(Expected::ClientOperation { words: OPERATIONS }),
+        _ => tokens.error_at_previous(Expected::Listed {
+            list: KeywordList::ClientOperations,
+            words: OPERATIONS.into(),
+        }),
     }
 }
 

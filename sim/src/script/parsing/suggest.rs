@@ -170,7 +170,7 @@ fn similar_words(word: &str, expected: &Expected) -> Vec<String> {
     let lower = word.to_ascii_lowercase();
     let synonyms = SYNONYMS.iter().filter(|(tried, _)| *tried == lower);
     let mut known: Vec<String> = expected.words().into_iter().map(String::from).collect();
-    if matches!(expected, Expected::FunctionName | Expected::ClientOperation { .. }) {
+    if *expected == Expected::FunctionName || expected.is_client_operation() {
         let others = words().into_iter().filter(|word| {
             matches!(word.kind, ScriptWordKind::Function | ScriptWordKind::Operation)
         });

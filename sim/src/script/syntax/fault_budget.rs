@@ -138,7 +138,7 @@ pub(crate) fn is_action_keyword(word: &str) -> bool {
     // After a known operation, the parser expects something other than an operation.
     match Tokens::new(1, word).and_then(|mut tokens| client_action(&mut tokens)) {
         Ok(_) => true,
-        Err(error) => !matches!(*error.expected, Expected::ClientOperation { .. }),
+        Err(error) => !error.expected.is_client_operation(),
     }
 }
 

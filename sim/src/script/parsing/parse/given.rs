@@ -11,6 +11,7 @@ use crate::legacy::keywords::current_keyword;
 use crate::paxos::PROCESSES_PER_ROLE_MAX;
 use crate::script::ast::{Given, GivenTxn, PaxosKind, SchedulerKind};
 use crate::script::parsing::error::{Expected, SyntaxError};
+use crate::script::parsing::keyword_list::KeywordList;
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{
     optional_string, server_set, server_set_prefix, sid, site_name, zxid,
@@ -193,8 +194,8 @@ fn parse_given_for_servers(what: &str, tokens: &mut Tokens) -> Result<Given, Syn
             let value = tokens.string()?.as_str().into();
             Ok(Given::Accepted(at, Proposal { ballot, value }))
         }
-        _ => tokens.error_at_previous(Expected::Keyword {
-            kind: "a setting name",
+        _ => tokens.error_at_previous(Expected::Listed {
+            list: KeywordList::Settings,
             words: SETTINGS.into(),
         }),
     }
