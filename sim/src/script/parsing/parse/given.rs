@@ -104,10 +104,11 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
         }
         "joining" => Ok(Given::Joining(server_set(tokens)?)),
         "sync-quorum" => Ok(Given::SyncQuorum(on_off(tokens)?)),
-        "revision" => match Revision::from_number(tokens.number_u32("a revision", 1)?) {
-            Some(revision) => Ok(Given::Revision(revision)),
-            None => tokens.error_at_previous(format!("1 to {}", Revision::LATEST.number())),
-        },
+        "revision" => {
+            let number = tokens.number("a revision", 1, Revision::LATEST.number().into())?;
+            let revision = u32::try_from(number).ok().and_then(Revision::from_number);
+            Ok(Given::Revision(revision.expect("the range was checked")))
+        }
         "election-alg" => {
             let number = tokens.number_u32("an algorithm", 0)?;
             match ElectionAlg::from_number(number) {
