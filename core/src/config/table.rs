@@ -91,7 +91,9 @@ fn wildcard_prefix(known: &str) -> Option<&str> {
 /// Returns the row for a key given without [`PREFIX`].
 pub(super) fn find(key: &str) -> Option<&'static Row> {
     let is_it = |known| wildcard_prefix(known).map_or(known == key, |stem| key.starts_with(stem));
-    all().find(|row| row.keys().any(is_it))
+    // Searching a row's text is much faster than splitting it.
+    let first_part = key.split('.').next().unwrap_or(key);
+    all().find(|row| row.keys.contains(first_part) && row.keys().any(is_it))
 }
 
 /// Suggests the known key that differs from `key` only in case, punctuation or one letter.
