@@ -230,7 +230,9 @@ mod tests {
 
     #[test]
     fn a_shrunk_and_stored_schedule_keeps_the_trait_that_it_needs() {
-        let report = wrong_replies(3).next().expect("a schedule fails");
+        // The time to shrink a schedule grows quickly with its length.
+        let shortest = wrong_replies(1).take(3).min_by_key(|report| report.schedule.steps.len());
+        let report = shortest.expect("a schedule fails");
         let short = fuzz::shrink(&report).expect("the report has a failure").schedule;
         assert!(short.steps.len() * 2 < report.schedule.steps.len());
 
