@@ -118,7 +118,8 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> BufferedFile<R> {
 /// Returns whether all bytes are zero. Works in blocks, because a log may end in megabytes of
 /// zeros.
 pub(super) fn is_zero(bytes: &[u8]) -> bool {
-    bytes.chunks(1024).all(|chunk| chunk.iter().fold(0, |all, byte| all | byte) == 0)
+    const ZEROS: &[u8] = &[0; 1024];
+    bytes.chunks(ZEROS.len()).all(|chunk| ZEROS.starts_with(chunk))
 }
 
 #[cfg(test)]
