@@ -305,7 +305,9 @@ fn every_sentence_is_true() {
         return checker.assert_all_true();
     }
     for (name, script) in lessons() {
-        checker.check_run(&name, &script);
+        if crate::sweep::includes_script(&name) {
+            checker.check_run(&name, &script);
+        }
     }
     let runs = setting("TRUTH_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
     checker.check_seeds((0..runs).chain(REGRESSION_SEEDS));

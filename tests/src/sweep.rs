@@ -8,6 +8,13 @@ pub fn is_short() -> bool {
     std::env::var_os("ZABLAB_TEST_PART").is_some_and(|part| part != "whole")
 }
 
+/// Whether a sweep over the scripts of `lessons/` includes the one at `path`. The short version
+/// leaves out the longest, which takes far longer than any other.
+#[allow(dead_code, reason = "the tests of the core play no scripts")]
+pub fn includes_script(path: impl AsRef<std::path::Path>) -> bool {
+    !is_short() || !path.as_ref().ends_with("simple-lock-50-clients.txt")
+}
+
 /// Returns the number of cases to run: `whole`, or a fifth of it in the short version.
 pub fn cases(whole: u64) -> u64 {
     if is_short() { whole.div_ceil(5) } else { whole }

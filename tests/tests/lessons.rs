@@ -170,9 +170,12 @@ fn every_scenario_passes_and_can_be_rewound_and_shared() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         let done = play(&path, &text, check_output).and_then(|played| {
             check_sync_counters(&played, &mut syncs)?;
-            check_link_round_trip(&text, &played)?;
             check_run_json(&path, &text, &played, check_output)?;
-            check_rewind(played)
+            if zablab_tests::sweep::includes_script(&path) {
+                check_link_round_trip(&text, &played)?;
+                check_rewind(played)?;
+            }
+            Ok(())
         });
         if let Err(why) = done {
             failures.push(format!("{}: {why}", path.display()));
