@@ -1,5 +1,6 @@
 // The browser tests use the packages of www.
 import { createRequire } from "node:module";
+import { availableParallelism } from "node:os";
 
 import type { ViteUserConfig } from "vitest/config";
 
@@ -29,7 +30,8 @@ const config: ViteUserConfig = {
     setupFiles: ["setup.ts"],
     // Each worker keeps one browser for all its files (fixtures.ts).
     isolate: false,
-    maxWorkers: 2,
+    // A browser keeps more than one core busy, and the other layers run at the same time.
+    maxWorkers: availableParallelism() > 2 ? 2 : 1,
     // The workers mostly relay messages, so optimizing their code costs more than it saves.
     execArgv: ["--no-turbo-inlining", "--single-threaded-gc", "--min-semi-space-size=32"],
     // Generous, for busy machines.
