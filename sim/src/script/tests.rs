@@ -220,6 +220,7 @@ fn parse_errors_report_position_and_expectation() {
         ("start 1 2", 2, 9, "the end of the line"),
         ("given revision 0", 2, 16, "a revision from 1 to 4"),
         ("given revision 5", 2, 16, "a revision from 1 to 4"),
+        ("given election-alg x", 2, 20, "an algorithm from 0 to 3"),
         ("start 10", 2, 7, "a server id from 0 to 9"),
         ("run until leads(1)", 2, 19, "\"within\""),
         ("run for 2h", 2, 9, "a duration"),

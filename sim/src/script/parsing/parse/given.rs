@@ -110,11 +110,9 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
             Ok(Given::Revision(revision.expect("the range was checked")))
         }
         "election-alg" => {
-            let number = tokens.number_u32("an algorithm", 0)?;
-            match ElectionAlg::from_number(number) {
-                Some(algorithm) => Ok(Given::ElectionAlg(algorithm)),
-                None => tokens.error_at_previous("0, 1, 2 or 3"),
-            }
+            let number = tokens.number("an algorithm", 0, 3)?;
+            let algorithm = u32::try_from(number).ok().and_then(ElectionAlg::from_number);
+            Ok(Given::ElectionAlg(algorithm.expect("the range was checked")))
         }
         "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
         "paxos" => parse_given_paxos(tokens),
