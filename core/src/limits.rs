@@ -169,6 +169,20 @@ pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * REPLY_BYTES_MAX as u64;
 /// and the leader's largest backlog of proposals. The connection is closed and the learner
 /// reconnects.
 pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
+/// The longest wait of a commit for the local disk, in multiples of syncLimit. A commit that just
+/// misses one sync waits for two, and a single sync may take syncLimit.
+///
+/// Runtime limit (servers): Time that a commit waits for the server's own disk, in multiples of
+/// `syncLimit`. The server disconnects its clients and leaves its role.
+pub(crate) const UNAPPLIED_SYNC_LIMITS_MAX: u64 = 2;
+/// The memory that commits may take while they wait for the local disk. A learner may fall equally
+/// far behind on the network, see [`LEARNER_QUEUE_BYTES_MAX`].
+///
+/// Runtime limit (servers, bytes): Size of the commits that wait for the server's own disk, with
+/// 512 bytes added for each. The server disconnects its clients and leaves its role.
+pub(crate) const UNAPPLIED_BYTES_MAX: u64 = 256 << 20;
+/// The memory that a pending transaction takes besides its encoding, in bytes.
+pub(crate) const PENDING_TXN_OVERHEAD: u64 = 512;
 /// The default maximum number of client connections per address (`maxClientCnxns`).
 ///
 /// Runtime limit (clients): Connections from one address (`maxClientCnxns`). Additional connections

@@ -67,6 +67,12 @@ pub enum Event {
     /// The server left a role because it had waited `waited_ms` for its own disk. `limit_ms` is
     /// syncLimit in the broadcast phase, and initLimit before. This event replaces `RoleLeft`.
     DiskTimedOut { role: Role, phase: Phase, waited_ms: u64, limit_ms: u64 },
+    /// The server left a role because its own disk completed writes more slowly than the ensemble
+    /// committed them. The oldest unapplied commit had waited `waited_ms`, which is at least twice
+    /// syncLimit unless these commits took too much memory (`is_overfull`). This event replaces
+    /// `RoleLeft`.
+    #[non_exhaustive]
+    DiskFellBehind { role: Role, waited_ms: u64, is_overfull: bool },
     /// The server left a role because its process had not run for `paused_ms`, which is at least
     /// syncLimit (`limit_ms`). This event replaces `RoleLeft`.
     PauseDetected { role: Role, paused_ms: u64, limit_ms: u64 },

@@ -186,11 +186,15 @@ impl Server {
 
     /// Connects a client that requests a new session.
     fn connect_client(&mut self) -> Vec<Effect> {
+        self.connect_client_for(10_000)
+    }
+
+    fn connect_client_for(&mut self, timeout_ms: i32) -> Vec<Effect> {
         let client = self.accept(PortKind::Client);
         let request = ConnectRequest {
             protocol_version: 0,
             last_zxid_seen: Zxid::ZERO,
-            timeout_ms: 10_000,
+            timeout_ms,
             session: SessionId(0),
             password: None,
             read_only: Some(false),

@@ -1,16 +1,22 @@
 //! Detects that a server has waited too long for its own disk.
 //!
 //! A server applies only transactions that are durable locally, but the others can commit without
-//! it. A server with a hung disk would therefore serve frozen data and fire no watches. Instead, it
-//! leaves its role once a commit has waited for syncLimit without any write completing, which moves
-//! its clients to other servers. ZooKeeper needs no such limit, because it applies a commit without
-//! waiting for its own disk.
+//! it. With a hung disk it would serve frozen data, and with a slow one ever older data. Instead,
+//! it leaves its role, which moves its clients to other servers, in any of these cases:
+//!
+//! - A commit has waited for syncLimit without any write completing.
+//! - A commit has waited for twice syncLimit.
+//! - The waiting commits take too much memory.
+//!
+//! ZooKeeper needs no such limit, because it applies a commit without waiting for its own disk.
 
 use alloc::collections::VecDeque;
 
-use super::{Peer, RoleState, elapsed_ms, old_revisions};
+use super::{Peer, RoleState, earlier, elapsed_ms, old_revisions};
 use crate::config::Config;
+use crate::limits::{PENDING_TXN_OVERHEAD, UNAPPLIED_BYTES_MAX, UNAPPLIED_SYNC_LIMITS_MAX};
 use crate::server::Context;
+use crate::server::history::History;
 use crate::trace::{Event, Phase, RoleExitReason};
 use crate::types::{MonoTime, Zxid};
 use crate::zab::leader::broadcast::Broadcast;
@@ -27,16 +33,20 @@ pub(super) struct DiskWaits {
     busy_since: Option<MonoTime>,
     /// When a write last completed.
     last_progress: MonoTime,
+    /// Since when the unapplied commits have exceeded [`UNAPPLIED_BYTES_MAX`].
+    overfull_since: Option<MonoTime>,
 }
 
 impl DiskWaits {
-    /// Returns when the wait for the oldest unapplied commit reaches syncLimit.
+    /// Returns when the unapplied commits reach one of their limits.
     pub(super) fn apply_deadline(&self, config: &Config) -> Option<MonoTime> {
-        Some(self.stalled_since()?.plus_ms(config.sync_limit_ms()))
+        let stalled = self.stalled_since()?.plus_ms(config.sync_limit_ms());
+        let too_old = self.oldest_commit()?.plus_ms(age_limit_ms(config));
+        earlier(self.overfull_since, Some(stalled.min(too_old)))
     }
 
-    /// Records that a write has completed. A commit can wait for several syncs, so a disk that is
-    /// only slow must not time out.
+    /// Records that a write has completed. A commit can wait for two syncs, so a disk that is slow
+    /// but keeps up must not count as stalled.
     pub(super) fn on_progress(&mut self, ctx: &Context) {
         if ctx.config.deadlines().disk_wait_is_per_write {
             self.last_progress = ctx.now.mono;
@@ -44,7 +54,11 @@ impl DiskWaits {
     }
 
     fn stalled_since(&self) -> Option<MonoTime> {
-        self.unapplied.front().map(|(since, _)| self.last_progress.max(*since))
+        Some(self.oldest_commit()?.max(self.last_progress))
+    }
+
+    fn oldest_commit(&self) -> Option<MonoTime> {
+        self.unapplied.front().map(|(since, _)| *since)
     }
 
     fn track_commits(&mut self, ctx: &Context, committed: Zxid) {
@@ -59,6 +73,14 @@ impl DiskWaits {
             Some((_, last)) if *last == committed => {}
             Some((since, last)) if now < since.plus_ms(slot_ms) => *last = committed,
             Some(_) | None => self.unapplied.push_back((now, committed)),
+        }
+
+        if ctx.config.deadlines().disk_backlog_is_limited
+            && is_overfull(ctx.store.history(), committed)
+        {
+            self.overfull_since.get_or_insert(now);
+        } else {
+            self.overfull_since = None;
         }
     }
 }
@@ -87,17 +109,26 @@ impl Peer {
         }
     }
 
-    /// Returns the reason to leave the role if a commit has waited syncLimit for a stalled disk.
+    /// Returns the reason to leave the role if the unapplied commits have reached a limit.
     pub(super) fn apply_timeout(&self, ctx: &Context) -> Option<Event> {
-        let since = self.disk_waits.stalled_since()?;
-        let waited_ms = elapsed_ms(since, ctx);
-        let limit_ms = ctx.config.sync_limit_ms();
-
         // A pause may already have ended the role during this input.
-        if waited_ms < limit_ms || self.phase() != Phase::Broadcast {
+        if self.phase() != Phase::Broadcast {
             return None;
         }
-        Some(self.disk_timed_out(waited_ms, limit_ms))
+
+        let waits = &self.disk_waits;
+        let stalled_ms = elapsed_ms(waits.stalled_since()?, ctx);
+        let limit_ms = ctx.config.sync_limit_ms();
+        if stalled_ms >= limit_ms {
+            return Some(self.disk_timed_out(stalled_ms, limit_ms));
+        }
+
+        let waited_ms = elapsed_ms(waits.oldest_commit()?, ctx);
+        let is_overfull = waits.overfull_since.is_some();
+        if is_overfull || waited_ms >= age_limit_ms(ctx.config) {
+            return Some(Event::DiskFellBehind { role: self.role(), waited_ms, is_overfull });
+        }
+        None
     }
 
     /// Returns the real reason for an initLimit timeout if this server's own disk used up at least
@@ -124,4 +155,23 @@ impl Peer {
     fn disk_timed_out(&self, waited_ms: u64, limit_ms: u64) -> Event {
         Event::DiskTimedOut { role: self.role(), phase: self.phase(), waited_ms, limit_ms }
     }
+}
+
+fn age_limit_ms(config: &Config) -> u64 {
+    UNAPPLIED_SYNC_LIMITS_MAX * config.sync_limit_ms()
+}
+
+/// Returns whether the pending transactions up to `committed` exceed [`UNAPPLIED_BYTES_MAX`].
+fn is_overfull(history: &History, committed: Zxid) -> bool {
+    let pending = history.pending();
+    if history.pending_bytes() + pending.len() as u64 * PENDING_TXN_OVERHEAD <= UNAPPLIED_BYTES_MAX
+    {
+        return false;
+    }
+
+    // The clients' limits bound the uncommitted ones, so those are the few to add up.
+    let count = history.count_through(committed);
+    let uncommitted: u64 = pending.range(count..).map(|record| record.encoded.len() as u64).sum();
+    let bytes = history.pending_bytes() - uncommitted;
+    bytes + count as u64 * PENDING_TXN_OVERHEAD > UNAPPLIED_BYTES_MAX
 }

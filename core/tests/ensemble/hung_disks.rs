@@ -18,6 +18,47 @@ impl Server {
         timeouts.collect()
     }
 
+    /// Returns the role, the wait and `is_overfull` for each time that the disk fell behind.
+    fn falls_behind(&self) -> Vec<(Role, u64, bool)> {
+        let exits = self.events.iter().filter_map(|event| match *event {
+            Event::DiskFellBehind { role, waited_ms, is_overfull, .. } => {
+                Some((role, waited_ms, is_overfull))
+            }
+            _ => None,
+        });
+        exits.collect()
+    }
+
+    /// Returns server 1 as an observer in the broadcast phase, and its connection to the leader.
+    fn serving_observer() -> (Server, ConnId) {
+        let zoo_cfg = ZOO_CFG.replace("one:2888:3888", "one:2888:3888:observer");
+        let (mut server, _) = Server::start_with(&zoo_cfg, 1);
+        let vote = Vote {
+            leader: ServerId(3),
+            zxid: Zxid::ZERO,
+            election_epoch: ElectionEpoch(1),
+            peer_epoch: Epoch(0),
+        };
+        let mut effects = Vec::new();
+        for (sid, host, state) in
+            [(2, "two", PeerState::Following), (3, "three", PeerState::Leading)]
+        {
+            let conn = server.accept(PortKind::Election);
+            server.bytes(conn, initial_message(sid, host));
+            effects = server.bytes(conn, Notification::new(state, vote, Bytes::new()).encode());
+        }
+
+        let [(conn, "three")] = dialed(&effects, PortKind::Quorum)[..] else {
+            panic!("should connect to server 3: {effects:?}");
+        };
+        server.open_connection(conn, PortKind::Quorum);
+        server.begin_epoch(conn);
+        server.packet(conn, PacketKind::Diff, Zxid::ZERO, None);
+        server.packet(conn, PacketKind::NewLeader, BEGIN, None);
+        server.packet(conn, PacketKind::UpToDate, QuorumPacket::NO_ZXID, None);
+        (server, conn)
+    }
+
     /// Returns server 1 as a follower in the broadcast phase, and its connection to the leader.
     fn serving_follower() -> (Server, ConnId) {
         let (mut server, conn) = Server::synchronizing();
@@ -47,31 +88,107 @@ fn a_leader_steps_down_when_a_commit_stays_unapplied_for_sync_limit() {
     assert_eq!(server.view().role, Role::Looking);
 }
 
-/// The leader commits a transaction each second, and the disk completes one per `period` seconds.
-fn follow_with_slow_disk(period: u32) -> Server {
-    let (mut server, conn) = Server::serving_follower();
+/// Lets `commit` commit a transaction each second, while the disk completes one per `period`
+/// seconds. Returns the age in seconds of the oldest data that the server has served.
+fn commit_beside_slow_disk(
+    server: &mut Server,
+    period: u32,
+    mut commit: impl FnMut(&mut Server, Zxid),
+) -> u32 {
     server.disk_stalled = true;
     let mut writes = Vec::new();
+    let mut age = 0;
     for counter in 1..=60 {
-        let zxid = Zxid::new(Epoch(1), counter);
-        server.propose(conn, zxid);
+        if !server.view().serving {
+            break;
+        }
+        age = age.max(counter - 1 - server.endpoint.database().last_zxid.counter());
+        commit(server, Zxid::new(Epoch(1), counter));
         writes.extend(server.written.take());
-        server.packet(conn, PacketKind::Commit, zxid, None);
         server.wait_ms(1000);
         if counter % period == 0 && !writes.is_empty() {
             server.handle_input(Input::Persisted { through: writes.remove(0) });
         }
     }
-    server
+    age
+}
+
+/// Returns a server in `role` after [`commit_beside_slow_disk`], and that function's result.
+fn serve_with_slow_disk(role: Role, period: u32) -> (Server, u32) {
+    let (mut server, conn) = match role {
+        Role::Leading => Server::established(),
+        Role::Observing => Server::serving_observer(),
+        _ => Server::serving_follower(),
+    };
+    let mut followers = vec![conn];
+    if role == Role::Leading {
+        followers.push(server.sync_learner(1));
+        server.packet(followers[1], PacketKind::Ack, BEGIN, None);
+    }
+
+    let age = commit_beside_slow_disk(&mut server, period, |server, zxid| match role {
+        Role::Leading => {
+            // The sessions are too long to expire, so each zxid is that of a new one.
+            server.connect_client_for(40_000);
+            for follower in &followers {
+                server.packet(*follower, PacketKind::Ack, zxid, None);
+            }
+        }
+        Role::Observing => _ = server.packet(conn, PacketKind::Inform, zxid, record(zxid, 0)),
+        _ => {
+            server.propose(conn, zxid);
+            server.packet(conn, PacketKind::Commit, zxid, None);
+        }
+    });
+    (server, age)
+}
+
+/// Returns a transaction that sets the root's data to `len` bytes.
+fn record(zxid: Zxid, len: usize) -> Option<Bytes> {
+    let header = TxnHeader { session: SessionId(7), cxid: Xid(0), zxid, time: WallMs(0) };
+    let data = Some(vec![0; len].into());
+    let set = Txn::SetData { path: "/".into(), data, version: 1, reconfig: false };
+    Some(txn::encode(&header, &set, None))
 }
 
 #[test]
-fn a_follower_leaves_only_if_its_disk_completes_no_write_for_sync_limit() {
-    for period in [1, 2, 9] {
-        assert_eq!(follow_with_slow_disk(period).disk_timeouts(), [], "{period} s");
+fn no_role_serves_data_that_is_older_than_twice_sync_limit() {
+    for role in [Role::Leading, Role::Following, Role::Observing] {
+        for period in [3, 6, 9] {
+            let (server, age) = serve_with_slow_disk(role, period);
+            assert_eq!(age, 19, "{role:?}, {period} s");
+            assert_eq!(server.falls_behind(), [(role, 2 * SYNC_LIMIT_MS, false)]);
+            assert_eq!(server.disk_timeouts(), []);
+        }
     }
-    let expected = [(Role::Following, Phase::Broadcast, SYNC_LIMIT_MS)];
-    assert_eq!(follow_with_slow_disk(11).disk_timeouts(), expected);
+}
+
+#[test]
+fn a_learner_stays_if_its_disk_keeps_up_and_leaves_if_it_hangs() {
+    for role in [Role::Following, Role::Observing] {
+        assert!(serve_with_slow_disk(role, 1).0.view().serving);
+        let (hung, _) = serve_with_slow_disk(role, 11);
+        assert_eq!(hung.disk_timeouts(), [(role, Phase::Broadcast, SYNC_LIMIT_MS)]);
+    }
+}
+
+#[test]
+fn only_committed_transactions_count_toward_the_memory_limit() {
+    let (mut server, conn) = Server::serving_follower();
+    server.disk_stalled = true;
+    let zxids = (1..=8).map(|counter| Zxid::new(Epoch(1), counter));
+    for zxid in zxids.clone() {
+        server.packet(conn, PacketKind::Proposal, zxid, record(zxid, 32 << 20));
+    }
+    for zxid in zxids {
+        server.wait_ms(0);
+        assert!(server.view().serving, "before {zxid}");
+        server.packet(conn, PacketKind::Commit, zxid, None);
+    }
+
+    assert_eq!(server.endpoint.deadline(), Some(server.now.mono));
+    server.wait_ms(0);
+    assert_eq!(server.falls_behind(), [(Role::Following, 0, true)]);
 }
 
 /// A commit that just misses a sync of 7 s waits for two, which is longer than syncLimit.

@@ -114,6 +114,10 @@ impl EventLogger {
                 let reason = peers::explain_disk_timeout(*phase, *waited_ms, config);
                 warn!("no longer {role:?}: {reason}; check {}", self.config.data_log_dir);
             }
+            Event::DiskFellBehind { role, waited_ms, is_overfull, .. } => {
+                let reason = peers::explain_slow_disk(*waited_ms, *is_overfull, config);
+                warn!("no longer {role:?}: {reason}; check {}", self.config.data_log_dir);
+            }
             Event::PauseDetected { role, paused_ms, .. } => {
                 warn!("no longer {role:?}: {}", peers::explain_pause(*paused_ms, config));
             }

@@ -131,7 +131,7 @@ impl FaultSet {
 
 /// Corrupts the synced data of a minority of the voters.
 pub(super) const DAMAGE_VOTER: Kind = Kind::Drawn("damage-voter");
-/// Stalls a disk for several times syncLimit.
+/// Stalls a disk for several times syncLimit, or makes it too slow for a flood of writes.
 pub(super) const HANG_DISK: Kind = Kind::Drawn("hang-disk");
 /// Interrupts the sync of a large batch, by a disk error or a power failure of all servers.
 pub(super) const INTERRUPT_SYNC: Kind = Kind::Drawn("interrupt-sync");

@@ -36,6 +36,8 @@ use mistakes::Mistake;
 const SEED_MASK: u64 = 0x1c1d_1c1d_1c1d_1c1d;
 /// The number of steps after which a stage stops waiting for its condition.
 const PATIENCE_STEPS: u64 = 1500;
+/// The same for the replies to thousands of writes.
+const REPLIES_PATIENCE_STEPS: u64 = 200_000;
 /// The number of steps within which a connected client of an idle ensemble sends a heartbeat.
 const HEARTBEAT_STEPS: u64 = 100;
 
@@ -61,6 +63,8 @@ enum Stage {
     Commit(usize),
     /// Runs this workload for this many steps.
     Load(Demand, u64),
+    /// Waits until this client has no pending call.
+    AwaitReplies(ClientId),
     /// Waits until a client's heartbeat is due, and lets that client send a request instead.
     RequestBeforeHeartbeat,
     /// Runs this workload until a protocol event, and adds a fault that hits one of its servers.
@@ -82,6 +86,13 @@ enum Stage {
     Restore(ServerId),
 }
 
+impl Stage {
+    /// Returns the number of steps after which the stage stops waiting for its condition.
+    fn patience_steps(self) -> u64 {
+        if matches!(self, Stage::AwaitReplies(_)) { REPLIES_PATIENCE_STEPS } else { PATIENCE_STEPS }
+    }
+}
+
 /// What an incident wants from the next step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum Demand {
@@ -91,6 +102,8 @@ pub(super) enum Demand {
     Disconnect(ClientId),
     /// A random request from this client.
     Request(ClientId),
+    /// A write from this client that does not grow the tree.
+    Write(ClientId),
     /// A high rate of writes.
     Writes,
     /// A high rate of reads.
@@ -247,7 +260,7 @@ impl Incidents {
             }
 
             let (following, demand) = match self.run_stage(stage, world, events) {
-                Progress::Waiting(demand) if self.waited < PATIENCE_STEPS => {
+                Progress::Waiting(demand) if self.waited < stage.patience_steps() => {
                     self.waited += 1;
                     return demand;
                 }
@@ -298,6 +311,10 @@ impl Incidents {
                 wait_until(committed >= count, demand)
             }
             Stage::Load(demand, steps) => wait_until(self.waited >= steps, demand),
+            Stage::AwaitReplies(client) => {
+                let is_done = world.client(client).is_none_or(|client| client.pending() == 0);
+                wait_until(is_done, Demand::NoRequests)
+            }
             Stage::RequestBeforeHeartbeat => {
                 match world.event_queue().first().map(QueueEntry::step) {
                     Some(Step::Tick { host: Host::Client(id) }) => {
@@ -396,7 +413,7 @@ impl Incident {
 
         stages.extend(match self {
             Incident::DamageVoters(victims) => damage::stages(prng, world, victims),
-            Incident::HangDisk => vec![Stage::Commit(1), Stage::Generate(disks::hang)],
+            Incident::HangDisk => vec![Stage::Commit(1), Stage::Generate(disks::impair)],
             Incident::InterruptSync => disks::interrupt_sync(prng, world),
             Incident::Boundaries => boundaries::stages(prng, world),
             Incident::LongOutage => outages::repeat(outages::long_outage, world),

@@ -324,6 +324,7 @@ impl FuzzRun {
             Demand::WritesAndSyncs => self.load.next_write_or_sync(&mut self.prng, world),
             Demand::Nothing => self.load.next_operation(&mut self.prng, world),
             Demand::Request(client) => Some(self.load.next_request(&mut self.prng, world, client)),
+            Demand::Write(client) => self.load.next_root_write(client),
             Demand::Disconnect(client) => Some(workload::disconnect(client)),
             Demand::NoRequests | Demand::Fault(_) => None,
         };

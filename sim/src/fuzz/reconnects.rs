@@ -8,7 +8,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use zablab_core::client::{ReconnectTrait, SessionState};
+use zablab_core::client::ReconnectTrait;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
@@ -170,11 +170,7 @@ fn generate_stall(prng: &mut Prng, world: &World) -> Option<VecDeque<Stage>> {
 
 /// Returns the read-write server that a client is connected to.
 fn server_of(world: &World, id: ClientId) -> Option<ServerId> {
-    let client = world.client(id)?;
-    match client.state()? {
-        SessionState::Connected { server, .. } => client.server(server),
-        _ => None,
-    }
+    world.client(id)?.connected_server()
 }
 
 #[cfg(test)]

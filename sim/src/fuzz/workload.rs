@@ -164,6 +164,15 @@ impl Workload {
         self.next_in_burst(prng, world, |load, _| load.create_permanent_znode())
     }
 
+    /// Returns this client's write to the root, unless the requests are replaced.
+    pub(super) fn next_root_write(&self, client: ClientId) -> Option<Step> {
+        if self.requests.is_some() {
+            return None;
+        }
+        let request = Request::SetData(SetDataRequest { path: path("/"), data: None, version: -1 });
+        Some(Step::Act { client, op: Arc::new(ClientOp::Request(request)) })
+    }
+
     /// Randomly returns a read, at the same rate.
     pub(super) fn next_read(&mut self, prng: &mut Prng, world: &World) -> Option<Step> {
         self.next_in_burst(prng, world, |_, _| Request::Exists { path: path("/"), watch: false })

@@ -1,6 +1,6 @@
-//! Invariant Q1 for hung disks: a server stops serving when a transaction that it knows to be
-//! committed has waited syncLimit for a disk that completes no write. Otherwise its clients would
-//! read frozen data and miss notifications without limit.
+//! Invariant Q1 for hung and slow disks: a server stops serving when a transaction that it knows to
+//! be committed has waited syncLimit for a disk that completes no write, or twice syncLimit for any
+//! disk. Otherwise its clients would read ever older data, and miss notifications without limit.
 //! Checked from revision 3 on.
 
 use std::collections::VecDeque;
@@ -16,23 +16,30 @@ use super::{Invariant, TimeLimits, ViolationLog};
 /// Tracks the transactions that each serving server has committed but not applied.
 #[derive(Clone, Debug)]
 pub(super) struct ApplyChecker {
-    /// syncLimit, plus one tick for the server's timer, plus the allowance for clock drift.
-    limit_ms: u64,
+    /// How long a commit may wait without any write completing, in ms.
+    stall_limit_ms: u64,
+    /// How long a commit may wait in all, in ms.
+    age_limit_ms: u64,
     now: MonoTime,
     /// The time since which no server was paused and no timer was late.
     on_time_since: MonoTime,
-    /// The unapplied transactions, oldest first. Each has the time of its commit, or of a later
-    /// disk write.
+    /// The unapplied transactions, oldest first, each with the time of its commit.
     unapplied: SortedMap<ServerId, VecDeque<(Zxid, MonoTime)>>,
+    /// When each server's disk last completed a write.
+    last_write: SortedMap<ServerId, MonoTime>,
 }
 
 impl ApplyChecker {
     pub(super) fn new(limits: TimeLimits) -> ApplyChecker {
+        // One tick is added for the server's timer, and the slack for clock drift.
+        let limit_ms = |ticks: u64| (ticks + 1) * limits.tick_ms * SLACK_PERCENT / 100;
         ApplyChecker {
-            limit_ms: (limits.sync_ticks + 1) * limits.tick_ms * SLACK_PERCENT / 100,
+            stall_limit_ms: limit_ms(limits.sync_ticks),
+            age_limit_ms: limit_ms(2 * limits.sync_ticks),
             now: MonoTime(0),
             on_time_since: MonoTime(0),
             unapplied: SortedMap::new(),
+            last_write: SortedMap::new(),
         }
     }
 
@@ -52,12 +59,7 @@ impl ApplyChecker {
                     unapplied.pop_front();
                 }
             }
-            Event::Synced { .. } => {
-                let unapplied = self.unapplied.get_mut(&id).into_iter().flatten();
-                for (_, since) in unapplied {
-                    *since = self.now;
-                }
-            }
+            Event::Synced { .. } => _ = self.last_write.insert(id, self.now),
             Event::RoleChanged { .. } => _ = self.unapplied.remove(&id),
             _ => {}
         }
@@ -67,12 +69,20 @@ impl ApplyChecker {
     pub(super) fn check(&self, shadow_state: &ShadowState, report: &mut ViolationLog) {
         for (id, unapplied) in &self.unapplied {
             let Some((zxid, committed_at)) = unapplied.front().copied() else { continue };
-            let deadline = committed_at.max(self.on_time_since).plus_ms(self.limit_ms);
-            if self.now > deadline && shadow_state.is_serving(*id) {
+            let waits_since = committed_at.max(self.on_time_since);
+            let last_write = self.last_write.get(id).copied().unwrap_or_default();
+            let limit_ms = if self.now > waits_since.plus_ms(self.age_limit_ms) {
+                self.age_limit_ms
+            } else if self.now > waits_since.max(last_write).plus_ms(self.stall_limit_ms) {
+                self.stall_limit_ms
+            } else {
+                continue;
+            };
+
+            if shadow_state.is_serving(*id) {
                 let why = format!(
                     "server {id} is still serving, although the committed transaction {zxid:?} \
-                     has been unapplied for more than {} ms",
-                    self.limit_ms
+                     has been unapplied for more than {limit_ms} ms"
                 );
                 report.violation_at(Invariant::Q1, &[*id], zxid, why);
             }

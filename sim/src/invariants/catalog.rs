@@ -92,7 +92,7 @@ invariants! {
     K10 "The fields of a znode's stat are consistent.",
     K11 "Sequence numbers increase under each parent until the counter overflows.",
     K12 "Every server enforces the current ACLs at all times.",
-    Q1 "A server stops serving if it leads without a quorum or cannot apply commits.",
+    Q1 "A server stops serving if it leads without a quorum or cannot apply commits in time.",
     W1 "A client receives a watch notification before it can see the change.",
     W2 "Watch notifications arrive in order, except for changes missed while disconnected.",
     W3 "A standard watch fires once, for a change made after the watch was set.",

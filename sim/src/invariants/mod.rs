@@ -12,7 +12,7 @@
 //! `trees` (Z16: replica state). They share the state in `shadow` and `origins`, and keep any extra
 //! state themselves. `paxos` (X) has its own state and hooks. `oracle` has independent
 //! implementations of the vote order, the quorum rule and the ACL check. `applying` and `pauses`
-//! limit how long a hung disk or a pause may leave a server with stale data, and `exclusion`
+//! limit how long a slow disk or a pause may leave a server with stale data, and `exclusion`
 //! decides which misconfigured servers are not checked. `copies` lets the lab ask which servers
 //! store a transaction. Properties that depend on wall-clock time are not checked.
 //!

@@ -149,6 +149,12 @@ impl Client {
         self.session.as_ref()
     }
 
+    /// Returns the read-write server that the client is connected to.
+    pub(crate) fn connected_server(&self) -> Option<ServerId> {
+        let SessionState::Connected { server, .. } = self.state()? else { return None };
+        self.server(server)
+    }
+
     /// Maps the server index in [`SessionState::Connected`] to a server id.
     pub fn server(&self, index: usize) -> Option<ServerId> {
         let count = self.servers.len().max(1);

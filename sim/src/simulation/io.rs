@@ -16,8 +16,7 @@ use zablab_core::limits::LOG_PREALLOCATE;
 use zablab_core::reason::Reason;
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
 use zablab_core::storage::mark::DURABLE_ZXID;
-use zablab_core::storage::txnlog::Damage;
-use zablab_core::storage::txnlog::{LogScanner, ScanResult};
+use zablab_core::storage::txnlog::{BATCH_MAX, Damage, LogScanner, ScanResult};
 use zablab_core::storage::{
     FileId, FileOp, LogChunk, LogRequest, ReadError, RecoverError, Recovered, RecoverySummary,
     StorageDir, StorageWriter, Write, WriteError, in_memory, install_ops, read_log_chunk,
@@ -39,6 +38,9 @@ const CONFIG: FilesConfig = FilesConfig { preallocate: 0, packing: None, trusts_
 
 /// The number of batches after which `durableZxid` is updated. The real server uses a timer.
 const BATCHES_PER_MARK: u32 = 16;
+/// A disk with slower syncs takes at most [`BATCH_MAX`] writes in each, as on a real server, and so
+/// can fall ever further behind. A faster disk takes all, which saves steps that show nothing.
+pub(crate) const SLOW_SYNC_US: u64 = 100_000;
 
 /// The disk IO queue of one process. It is lost when the process ends.
 #[derive(Clone, Debug)]
@@ -225,7 +227,11 @@ impl IoQueue {
     /// # Errors
     /// Returns [`RejectedWrite`] if a write is invalid. No part of the batch is started in that
     /// case.
-    pub(crate) fn start_next(&mut self, disk: &mut Disk) -> Result<bool, RejectedWrite> {
+    pub(crate) fn start_next(
+        &mut self,
+        disk: &mut Disk,
+        sync_us: u64,
+    ) -> Result<bool, RejectedWrite> {
         self.begin_snapshot(disk);
         if self.busy.is_some() || self.queue.is_empty() {
             return Ok(false);
@@ -236,6 +242,13 @@ impl IoQueue {
             Some(IoJob::ReadLog(part)) => {
                 self.found = read_log(disk, &part.wanted, self.revision);
                 ActiveIo::ReadLog(*part)
+            }
+            Some(IoJob::Write(first, _))
+                if sync_us > SLOW_SYNC_US
+                    && !old_revisions::has_unlimited_batches(self.revision) =>
+            {
+                let last = WriteSeq(first.0 + BATCH_MAX as u64 - 1);
+                return self.begin_writes(disk, last);
             }
             Some(IoJob::Write(..) | IoJob::AddSnapshot(..)) | None => {
                 return self.begin_writes(disk, WriteSeq(u64::MAX));

@@ -50,3 +50,8 @@ pub(crate) fn votes_with_last_logged_zxid(revision: Revision) -> bool {
 pub(crate) fn forgets_writes_of_closed_connections(revision: Revision) -> bool {
     !revision.matches_zookeeper()
 }
+
+/// One sync took any number of writes, however slow the disk was.
+pub(crate) fn has_unlimited_batches(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}

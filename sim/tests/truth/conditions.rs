@@ -354,7 +354,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             has_left
         }
         S::LeftReconfigured => after.config().timing.reconfig && !now?.serving,
-        S::DiskTimeoutJoining | S::DiskTimeoutServing => {
+        S::DiskTimeoutJoining | S::DiskTimeoutServing | S::DiskFellBehind => {
             has_left && before.node(sid)?.disk_activity() != DiskActivity::Nothing
         }
         S::LearnerUnknown { .. }

@@ -134,6 +134,7 @@ impl Observer {
             Event::RoleChanged { role: Role::Looking, .. } => Fact::Looking(disk(world, server)?),
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
+            | Event::DiskFellBehind { .. }
             | Event::PauseDetected { .. }
             | Event::Halted { .. } => Fact::RoleEnded,
             Event::PacketSent { to, kind, zxid } if is_zab(kind) => {

@@ -1649,6 +1649,7 @@ export const SENTENCES = {
   "left.after.pause": ["Role", {}],
   "disk.timeout.joining": ["Role", {}],
   "disk.timeout.serving": ["Role", {}],
+  "disk.behind": ["Role", {}],
   "learner.unknown": ["Role", {learner: "hosts"}],
   "learner.newer.config": ["Role", {learner: "hosts"}],
   "learner.protocol.error": ["Role", {learner: "hosts"}],

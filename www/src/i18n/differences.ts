@@ -14,6 +14,7 @@ const SECTIONS: Partial<Record<Narration["key"], string>> = {
   "left.to.vote": ELECTION,
   "learner.unknown": ELECTION,
   "left.after.pause": DISKS,
+  "disk.behind": DISKS,
   "disk.timeout.joining": DISKS,
   "disk.timeout.serving": DISKS,
   "halted.full": DISKS,

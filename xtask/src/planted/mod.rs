@@ -14,7 +14,7 @@ const FIRST_SEEDS: [u64; 3] = [1, 100_001, 200_001];
 /// The CPU time after which a search gives up, in seconds.
 const BUDGET_S: f64 = 60.0;
 /// The batches that a search takes turns with: servers, faults and number of schedules.
-const BATCHES: [(&str, &str, u64); 12] = [
+const BATCHES: [(&str, &str, u64); 13] = [
     ("3", "all,boundaries", 20),
     ("3", "boundaries", 40),
     ("3", "client-races", 20),
@@ -24,6 +24,7 @@ const BATCHES: [(&str, &str, u64); 12] = [
     ("3", "interrupt-sync,fail-disk,fill-disk", 20),
     ("4", "firewall", 30),
     ("3", "all,hang-disk,interrupt-sync,mistakes", 10),
+    ("3", "hang-disk", 20),
     ("4", "all", 10),
     ("5", "all", 10),
     ("5", "catch-up", 10),

@@ -25,8 +25,10 @@ pub(crate) struct Deadlines {
     pub(crate) leader_retry_is_short: bool,
     /// Whether a server leaves its role when a commit has waited syncLimit for its disk.
     pub(crate) disk_wait_is_limited: bool,
-    /// Whether each completed write restarts that wait.
+    /// Whether each completed write restarts that wait, up to twice syncLimit in all.
     pub(crate) disk_wait_is_per_write: bool,
+    /// Whether it also leaves its role when the waiting commits take too much memory.
+    pub(crate) disk_backlog_is_limited: bool,
 }
 
 impl Config {
@@ -50,6 +52,7 @@ impl Config {
             leader_retry_is_short: revision >= 4,
             disk_wait_is_limited: revision >= 3,
             disk_wait_is_per_write: revision >= 4,
+            disk_backlog_is_limited: revision >= 4,
         }
     }
 }

@@ -198,6 +198,19 @@ pub fn explain_disk_timeout(phase: Phase, waited_ms: u64, config: &Config) -> St
     }
 }
 
+/// Returns the reason for leaving a role whose commits outpace the disk, as a clause.
+pub fn explain_slow_disk(waited_ms: u64, is_overfull: bool, config: &Config) -> String {
+    let limit = if is_overfull {
+        "the waiting commits have reached their memory limit".to_owned()
+    } else {
+        format!("the limit is twice {}", sync_limit(config))
+    };
+    format!(
+        "a committed transaction has waited {waited_ms} ms for this server's own disk, which \
+         cannot keep up, and {limit}"
+    )
+}
+
 /// Returns the reason for leaving a role after a pause of this server, as a clause.
 pub fn explain_pause(paused_ms: u64, config: &Config) -> String {
     let limit = sync_limit(config);

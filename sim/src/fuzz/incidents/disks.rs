@@ -1,10 +1,12 @@
-//! Hung disks and interrupted syncs. An ensemble must survive both without an operator.
+//! Hung disks, slow disks and interrupted syncs. An ensemble must survive them without an operator.
 
 use zablab_core::prng::Prng;
+use zablab_core::storage::txnlog::BATCH_MAX;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
-use super::{Stage, pick, shuffled, start};
+use super::{Demand, Stage, pick, shuffled, start};
+use crate::client::Client;
 use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
 use crate::simulation::fault::{Fault, ServerSet};
@@ -14,20 +16,45 @@ use crate::world::World;
 const HUNG_SYNC_US: u64 = 3_600_000_000;
 /// A sync latency that lets writes accumulate into batches of several sectors.
 const BATCHING_SYNC_US: u64 = 50_000;
+/// The number of full batches in a flood of writes. Syncing them takes longer than Q1 allows.
+const FLOOD_BATCHES: usize = 4;
+/// One slow leader or observer in this many meets a flood, which is as long as ten usual runs.
+const FLOOD_ONE_IN: u64 = 2;
 
-/// Stalls the disk of a leader, follower or observer for two to eight times syncLimit.
-pub(super) fn hang(prng: &mut Prng, world: &World) -> Vec<Stage> {
+/// Makes the disk of a leader, follower or observer hang, or become slow.
+pub(super) fn impair(prng: &mut Prng, world: &World) -> Vec<Stage> {
     let role = pick(prng, &[Role::Leading, Role::Following, Role::Observing]);
     let servers = shuffled(prng, world.nodes().map(|(sid, _)| sid));
     let server = servers.iter().copied().find(|sid| world.role(*sid) == role).unwrap_or(servers[0]);
     let timing = &world.config().timing;
     let limit_ms = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms);
-    vec![
-        set_latency(server, HUNG_SYNC_US),
-        Stage::Commit(1 + prng.below(3) as usize),
-        Stage::Idle((2 + prng.below(7)) * limit_ms),
-        set_latency(server, timing.sync_us),
-    ]
+
+    // A slow disk completes each sync within syncLimit, so it never counts as hung.
+    let is_hung = !one_in(prng, 3);
+    let slow_sync_us = limit_ms * (800 + prng.below(180));
+    let mut stages = vec![set_latency(server, if is_hung { HUNG_SYNC_US } else { slow_sync_us })];
+
+    stages.push(Stage::Commit(1 + prng.below(3) as usize));
+    // A follower that falls behind is disconnected anyway, because its ACKs are late.
+    let can_fall_behind = matches!(world.role(server), Some(Role::Leading | Role::Observing));
+    if !is_hung && can_fall_behind && one_in(prng, FLOOD_ONE_IN) {
+        stages.extend(flood(world, server));
+    }
+    stages.push(Stage::Idle((2 + prng.below(7)) * limit_ms));
+    stages.push(set_latency(server, timing.sync_us));
+    stages
+}
+
+/// Lets a client of another server send more writes than the slow disk takes in several syncs.
+fn flood(world: &World, slow: ServerId) -> Vec<Stage> {
+    let is_elsewhere = |client: &Client| client.connected_server().is_some_and(|sid| sid != slow);
+    let Some((client, _)) = world.clients().find(|(_, client)| is_elsewhere(client)) else {
+        return Vec::new();
+    };
+
+    let mut stages = vec![Stage::Load(Demand::Write(client), BATCH_MAX as u64); FLOOD_BATCHES];
+    stages.push(Stage::AwaitReplies(client));
+    stages
 }
 
 /// Generates the stages that build up large batches, interrupt a sync, and restart the servers.

@@ -15,6 +15,7 @@ impl ShadowState {
             Event::RoleChanged { role, .. } => self.role_changed(id, *role),
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
+            | Event::DiskFellBehind { .. }
             | Event::PauseDetected { .. }
             | Event::ListenFailed
             | Event::Halted { .. } => self.server_mut(id).leave_role(),

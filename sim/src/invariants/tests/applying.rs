@@ -32,6 +32,20 @@ fn q1_detects_serving_with_an_old_unapplied_commit() {
 }
 
 #[test]
+fn q1_detects_an_old_commit_although_the_disk_completes_writes() {
+    let with_writes_until = |now_s: u64| {
+        let mut run = run_with_unapplied_commit();
+        for second in 1..now_s {
+            run.next().on_time(MonoTime(0).plus_ms(1000 * second), MonoTime(0));
+            run.event(3, Event::Synced { through: WriteSeq(1), last_logged: z(1, 1) });
+        }
+        violations_at(run, now_s, 0)
+    };
+    assert_eq!(with_writes_until(28), []);
+    assert_eq!(with_writes_until(29), [Invariant::Q1]);
+}
+
+#[test]
 fn q1_allows_a_pause_a_late_apply_and_leaving_the_role() {
     assert_eq!(violations_at(run_with_unapplied_commit(), 60, 50), []);
     let mut applied = run_with_unapplied_commit();

@@ -237,6 +237,7 @@ impl Notable {
             Event::VoteChanged { vote, .. } => Some(Notable::Vote(vote.leader)),
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
+            | Event::DiskFellBehind { .. }
             | Event::PauseDetected { .. }
             | Event::ListenFailed
             | Event::Established { .. } => Some(Notable::RoleChange),

@@ -110,9 +110,10 @@ fn is_key_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) ->
             let is_first = !scene.servers.keys().any(|it| *it != sid && is_electing(*it));
             failures <= 1 && (is_first || role == Role::Leading)
         }
-        Event::DiskTimedOut { .. } | Event::PauseDetected { .. } | Event::ListenFailed => {
-            failures <= 1
-        }
+        Event::DiskTimedOut { .. }
+        | Event::DiskFellBehind { .. }
+        | Event::PauseDetected { .. }
+        | Event::ListenFailed => failures <= 1,
         Event::Elected { vote } => {
             let joins = scene.up(vote.leader).is_some_and(|up| up.phase == Phase::Broadcast);
             failures == 0 && (vote.leader == sid || joins)

@@ -242,7 +242,7 @@ impl World {
             {
                 return self.handle_server_input(sid, Input::LogRead { conn, part });
             }
-            if let Err(refused) = running.io.start_next(&mut node.disk) {
+            if let Err(refused) = running.io.start_next(&mut node.disk, node.sync_us) {
                 self.reject_disk_op(sid, refused.ticket, refused.why.to_string(), refused.reason());
                 return;
             }

@@ -42,6 +42,7 @@ pub(super) fn narrate(
         }
         Event::DiskTimedOut { phase: Phase::Broadcast, .. } => Restated(S::DiskTimeoutServing),
         Event::DiskTimedOut { .. } => Restated(S::DiskTimeoutJoining),
+        Event::DiskFellBehind { .. } => Restated(S::DiskFellBehind),
         Event::PauseDetected { .. } => Restated(S::LeftAfterPause),
         Event::ListenFailed => Restated(S::LeftCannotListen),
         Event::LearnerRefused { learner, why } => Restated(learner_rejected(learner, why)),

@@ -188,6 +188,7 @@ sentences! {
         LeftAfterPause = "left.after.pause", Major, Decisive(Roles);
         DiskTimeoutJoining = "disk.timeout.joining", Major, Decisive(Any);
         DiskTimeoutServing = "disk.timeout.serving", Major, Decisive(Any);
+        DiskFellBehind = "disk.behind", Major, Decisive(Any);
         LearnerUnknown { learner: ServerId } = "learner.unknown", Normal, Supporting(Timers);
         LearnerNewerConfig { learner: ServerId } = "learner.newer.config", Normal, Supporting(Timers);
         LearnerProtocolError { learner: ServerId } = "learner.protocol.error", Normal, Supporting(Timers);

@@ -257,6 +257,7 @@ impl History {
             }
             Event::RoleLeft { .. }
             | Event::DiskTimedOut { .. }
+            | Event::DiskFellBehind { .. }
             | Event::PauseDetected { .. }
             | Event::ListenFailed => {
                 self.count_retry(sid, event, now);
@@ -299,7 +300,7 @@ impl History {
         let server = self.of_mut(Host::Server(sid));
         let why = match *event {
             Event::RoleLeft { why, .. } => RoleFailure::from_exit(why),
-            Event::DiskTimedOut { .. } => Some(RoleFailure::Timeout),
+            Event::DiskTimedOut { .. } | Event::DiskFellBehind { .. } => Some(RoleFailure::Timeout),
             _ => None,
         };
         let why = match why {
