@@ -286,8 +286,9 @@ impl Process for Endpoint {
         let ctx = &mut server.context(now, out);
         ctx.clients.refusal_reasons.clear();
 
-        // A server that was paused must leave its role before it handles anything.
+        // A server that was paused must notice what has timed out before it handles anything.
         peer.detect_pause(ctx);
+        peer.expire_overdue_sessions(ctx);
         match input {
             Input::Start => peer.start(ctx),
             Input::ConnUp { conn, port, remote, subject } => {

@@ -397,6 +397,35 @@ fn paused_leader_steps_down_before_replying() {
     assert!(!server.events.iter().any(|event| matches!(event, Event::RoleLeft { .. })));
 }
 
+/// The session has a timeout of 4 s, and the tick in which that ends is over after 5 s.
+#[test]
+fn paused_leader_expires_overdue_sessions_before_it_reads_their_touches() {
+    for (pause_ms, expires) in [(3_000, false), (4_900, false), (5_500, true), (9_900, true)] {
+        for reads_first in [false, true] {
+            let (mut server, follower) = Server::established();
+            server.connect_client_for(4_000);
+            server.packet(follower, PacketKind::Ack, FIRST, None);
+            let sessions = &server.endpoint.database().sessions;
+            let touched = sessions.iter().map(|(session, ms)| (*session, *ms)).collect();
+
+            server.now.mono = server.now.mono.plus_ms(pause_ms);
+            if !reads_first {
+                server.wait_ms(0);
+            }
+            server.packet(follower, PacketKind::Ping, BEGIN, Some(PingData { touched }.encode()));
+            server.wait_ms(1_000);
+
+            let has_expired =
+                server.events.iter().any(|it| matches!(it, Event::SessionExpired { .. }));
+            assert_eq!(
+                (has_expired, server.view().role),
+                (expires, Role::Leading),
+                "{pause_ms} ms"
+            );
+        }
+    }
+}
+
 /// Any host that can reach the quorum port can send a packet, and a REQUEST can be large.
 #[test]
 fn limits_packet_size_before_learner_is_synchronized() {

@@ -91,7 +91,8 @@ impl Peer {
         }
     }
 
-    fn session_tracker(&mut self) -> Option<&mut SessionTracker> {
+    /// Returns the tracker of global sessions, if this server expires them.
+    pub(super) fn session_tracker(&mut self) -> Option<&mut SessionTracker> {
         match &mut self.role {
             RoleState::Leading(leader) => leader.sessions_mut(),
             RoleState::Standalone(standalone) => Some(&mut standalone.pipeline.sessions),

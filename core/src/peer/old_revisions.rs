@@ -23,6 +23,11 @@ fn is_before_revision_4(ctx: &Context) -> bool {
     !ctx.config.revision.matches_zookeeper()
 }
 
+/// After a pause, a heartbeat that was read before the timer ran saved an overdue session.
+pub(super) fn expires_sessions_only_on_timer(ctx: &Context) -> bool {
+    is_before_revision_4(ctx)
+}
+
 /// An election ended as soon as all voters agreed, and its timers differed.
 pub(super) fn elects_without_final_wait(ctx: &Context) -> bool {
     is_before_revision_4(ctx)

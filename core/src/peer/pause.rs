@@ -1,9 +1,10 @@
-//! Detects that the process was paused for so long that its peers have timed it out.
+//! Handles the first input after a pause of the process, which may have outlasted the timeouts of
+//! its peers or of sessions.
 //!
 //! A serving peer gets several inputs per syncLimit, so a longer gap between two inputs reveals a
 //! pause. The monotonic clock does not advance during a system suspend, which goes unnoticed.
 
-use super::{Peer, RoleState, elapsed_ms, old_revisions};
+use super::{Peer, RoleState, earlier, elapsed_ms, old_revisions};
 use crate::injected_bugs::Bug;
 use crate::server::Context;
 use crate::trace::{Event, Phase, RoleExitReason};
@@ -27,13 +28,38 @@ impl Peer {
         self.on_input_gap(ctx, paused_ms);
     }
 
+    /// Expires the sessions that timed out during a pause. Must be called before every input, which
+    /// may be a heartbeat that has waited in its socket.
+    ///
+    /// ZooKeeper's `SessionTrackerImpl` has its own thread, which likewise wakes up and expires
+    /// them before their heartbeats have passed through the others.
+    pub(crate) fn expire_overdue_sessions(&mut self, ctx: &mut Context) {
+        let global = self.session_tracker().and_then(|sessions| sessions.deadline());
+        let Some(deadline) = earlier(global, ctx.clients.deadline()) else { return };
+        let is_overdue = ctx.now.mono > deadline.plus_ms(timer_slack_ms(ctx));
+        if !is_overdue || old_revisions::expires_sessions_only_on_timer(ctx) {
+            return;
+        }
+
+        self.touch_paused_sessions(ctx);
+        self.expire_local_sessions(ctx);
+        let outcome = match &mut self.role {
+            RoleState::Leading(leader) => leader.expire_sessions(ctx),
+            RoleState::Standalone(standalone) => standalone.on_timer(ctx),
+            RoleState::Learning(_)
+            | RoleState::Settling { .. }
+            | RoleState::Looking(_)
+            | RoleState::Halted => Ok(()),
+        };
+        self.leave_on_error(ctx, outcome);
+    }
+
     /// Handles a gap of at least syncLimit between two inputs.
     fn on_input_gap(&mut self, ctx: &mut Context, paused_ms: u64) {
         let is_serving = self.phase() == Phase::Broadcast;
         let limit_ms = ctx.config.sync_limit_ms();
         let timeout_ms = if is_serving { limit_ms } else { ctx.config.init_limit_ms() };
-        let slack_ms = u64::from(ctx.config.tick_time_ms) / TIMER_SLACK_DIVISOR;
-        let missed_own_timer = paused_ms >= timeout_ms + slack_ms;
+        let missed_own_timer = paused_ms >= timeout_ms + timer_slack_ms(ctx);
 
         let was_paused = match self.role {
             // A leader's timer fires every half tick, even if no packet arrives.
@@ -52,4 +78,8 @@ impl Peer {
             self.leave_role(ctx, RoleExitReason::LeaderSilent);
         }
     }
+}
+
+fn timer_slack_ms(ctx: &Context) -> u64 {
+    u64::from(ctx.config.tick_time_ms) / TIMER_SLACK_DIVISOR
 }

@@ -70,6 +70,8 @@ pub(super) struct LivenessChecker {
     now: MonoTime,
     /// The time since which all timers and messages have been on time.
     on_time_since: MonoTime,
+    /// The same time, if a paused host counts only once its steps run late.
+    steps_on_time_since: MonoTime,
     /// The time of the last zxid rollover, which legitimately forces a new election.
     last_rollover: MonoTime,
     up: SortedSet<ServerId>,
@@ -101,6 +103,7 @@ impl LivenessChecker {
             limits,
             now: MonoTime(0),
             on_time_since: MonoTime(0),
+            steps_on_time_since: MonoTime(0),
             last_rollover: MonoTime(0),
             up: SortedSet::new(),
             last_contact: SortedMap::new(),
@@ -137,6 +140,12 @@ impl LivenessChecker {
     pub(super) fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
         self.now = now;
         self.on_time_since = on_time_since;
+        self.steps_on_time_since = on_time_since;
+    }
+
+    /// Narrows the time of the last [`LivenessChecker::on_time`] to the steps that were late.
+    pub(super) fn set_last_late_step(&mut self, at: MonoTime) {
+        self.steps_on_time_since = at;
     }
 
     /// Checks E5 and E6 if the world has been undisturbed for long enough.
@@ -337,6 +346,8 @@ impl LivenessChecker {
     /// - The server was partitioned.
     /// - The server's report is still in flight. A learner answers reads and pings without waiting
     ///   for the leader, so a request at the very end of the timeout races with the expiry.
+    /// - The leader was paused, and has not read that report yet. As in ZooKeeper, it first expires
+    ///   the sessions that are overdue. The pause of any other host is no excuse.
     /// - The server is in another epoch. After a power failure of its followers, a deposed leader
     ///   keeps running without any partition. It may then propose to expire a live session, but can
     ///   never commit that proposal.
@@ -356,7 +367,7 @@ impl LivenessChecker {
         }
 
         // The world checks for partitions only once per tick.
-        let last_disruption = self.last_disruption.max(self.on_time_since);
+        let last_disruption = self.last_disruption.max(self.steps_on_time_since);
         let was_heard = last_disruption.plus_ms(2 * self.limits.tick_ms) < at;
         if was_heard && self.now < at.plus_ms(timeout_ms * 100 / SLACK_PERCENT) {
             let why = format!(

@@ -400,6 +400,12 @@ impl Checker {
         self.pauses.on_time(now);
     }
 
+    /// Called after [`Checker::on_time`] with the last time at which a step ran late. Unlike the
+    /// time given there, it does not advance merely because some host is paused.
+    pub(crate) fn set_last_late_step(&mut self, at: MonoTime) {
+        self.liveness.set_last_late_step(at);
+    }
+
     /// Called periodically while communication between servers is disrupted.
     pub fn on_disruption(&mut self) {
         self.liveness.on_disruption();

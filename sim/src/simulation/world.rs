@@ -72,8 +72,10 @@ pub struct World {
     history: History,
     /// The last time at which a fault or delay disrupted the ensemble.
     last_disruption: MonoTime,
-    /// The last time at which a step was overdue.
+    /// The last time at which a step was overdue or a host was paused.
     last_overdue: MonoTime,
+    /// The last time at which a step was overdue.
+    last_late_step: MonoTime,
     /// The time of the next check for ongoing disruptions.
     next_disruption_check: MonoTime,
     /// True while any link is slow or lossy.
@@ -140,6 +142,7 @@ impl World {
             history: History::default(),
             last_disruption: MonoTime(0),
             last_overdue: MonoTime(0),
+            last_late_step: MonoTime(0),
             next_disruption_check: MonoTime(0),
             has_slow_links: false,
             next_call: 0,
@@ -341,6 +344,7 @@ impl World {
         self.checker.begin_step(self.steps);
         self.track_disruptions(step);
         self.checker.on_time(self.now, self.last_overdue);
+        self.checker.set_last_late_step(self.last_late_step);
 
         self.run_step(step);
         self.finish_step();
@@ -386,6 +390,9 @@ impl World {
             .event_queue
             .first()
             .is_some_and(|entry| entry.due.0 + DISRUPTION_THRESHOLD_US < self.now.0);
+        if overdue {
+            self.last_late_step = self.now;
+        }
         if overdue || self.net.has_paused_hosts() {
             self.last_overdue = self.now;
         }

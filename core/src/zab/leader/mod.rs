@@ -61,7 +61,7 @@ pub struct Leader {
     next_half_tick: MonoTime,
     /// The number of half ticks so far. Every second one checks the quorum.
     half_ticks: u64,
-    /// No session expires before this time.
+    /// Used only by old revisions: no session expires before this time.
     no_expiry_before: MonoTime,
 }
 

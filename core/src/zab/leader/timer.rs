@@ -17,9 +17,6 @@ impl Leader {
     /// # Errors
     /// Returns the reason if the leader must step down.
     pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
-        // A pause shows in how late the half tick is, so it is detected before that tick runs, and
-        // before any session can expire.
-        self.delay_expiry_after_pause(ctx);
         self.expire_sessions(ctx)?;
 
         self.check_init_limit(ctx)?;
@@ -29,25 +26,13 @@ impl Leader {
         Ok(())
     }
 
-    /// Postpones session expiry if the process was paused for a whole half tick. Session touches
-    /// may be waiting in the sockets, and a session must not expire because they were not read.
-    ///
-    /// Half a tick is the interval of the pings, whose replies carry the touches. A timer that is
-    /// this late has missed a whole round of them.
-    fn delay_expiry_after_pause(&mut self, ctx: &Context) {
-        let half_tick_ms = ctx.config.half_tick_ms();
-        if ctx.now.mono >= self.next_half_tick.plus_ms(half_tick_ms) {
-            self.no_expiry_before = ctx.now.mono.plus_ms(half_tick_ms);
-        }
-    }
-
     /// Closes expired sessions, and deletes empty containers and expired TTL nodes. These are
     /// transactions, so they need an established epoch.
-    fn expire_sessions(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
-        let LeaderPhase::Broadcast(broadcast) = &mut self.phase else { return Ok(()) };
-        if ctx.now.mono < self.no_expiry_before {
+    pub(crate) fn expire_sessions(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+        if self.postpones_expiry_before_revision_4(ctx) {
             return Ok(());
         }
+        let LeaderPhase::Broadcast(broadcast) = &mut self.phase else { return Ok(()) };
         broadcast.expire_sessions_and_nodes(ctx, &mut self.learners)
     }
 

@@ -10,6 +10,7 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, TestRun, after_one_write, recovered, z};
 use crate::ids::ClientId;
+use crate::invariants::Invariant;
 
 /// The leader in [`after_one_write`].
 const LEADER: i64 = 3;
@@ -266,6 +267,31 @@ fn k9_allows_expiry_while_report_is_in_flight() {
     run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
     expire_soon_after_reply(&mut run);
     run.assert_violations(expect![""]);
+}
+
+/// The world reports a paused host as a disruption in which no step is late.
+#[test]
+fn k9_allows_a_pause_only_if_it_kept_the_leader_from_reading_the_report() {
+    for (is_read, expected) in [(false, &[][..]), (true, &[Invariant::K9])] {
+        let mut run = after_one_write();
+        let (session, xid) = (SessionId(5), Xid(1));
+        let attached =
+            Event::SessionAttached { session, conn: ConnId(1), timeout_ms: 10_000, renewed: false };
+        run.event(2, attached);
+        run.next().on_time(MonoTime(20_000_000), MonoTime(0));
+        run.event(2, Event::Requested { session, xid, op: CREATE, path: None });
+        run.event(2, Event::Replied { session, xid, op: CREATE, zxid: z(1, 1), error: 0 });
+        run.sent(2, 3, PacketKind::Ping, Zxid::ZERO);
+        if is_read {
+            run.received(3, 2, PacketKind::Ping, Zxid::ZERO);
+        }
+
+        run.next().on_time(MonoTime(25_000_000), MonoTime(25_000_000));
+        run.checker.set_last_late_step(MonoTime(0));
+        run.event(3, Event::SessionExpired { session });
+        let found: Vec<_> = run.checker.violations().iter().map(|it| it.invariant).collect();
+        assert_eq!(found, expected);
+    }
 }
 
 #[test]
