@@ -122,8 +122,7 @@ pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
 /// Runtime limit (clients): Outstanding requests per server. Connections take turns, apart from
 /// those with nothing outstanding.
 pub const OUTSTANDING_MAX: usize = 10_000;
-/// The size at which a connection is throttled, counting its outstanding requests and the replies
-/// to reads that are queued after its writes.
+/// The total size of outstanding requests at which a connection is throttled.
 ///
 /// Runtime limit (clients, bytes): Size of outstanding requests per connection. The connection is
 /// throttled until some complete.
@@ -141,8 +140,8 @@ pub const OUTSTANDING_BYTES_MAX: u64 = 8 << 20;
 pub(crate) const SMALL_REQUEST_BYTES_MAX: usize = 4 << 10;
 /// The size of unread replies and watch events at which a connection is throttled.
 ///
-/// Runtime limit (clients, bytes): Replies and watch events that a client has not read. Its
-/// next requests wait until it reads them.
+/// Runtime limit (clients, bytes): Replies and watch events that a client has not read. Its next
+/// replies and requests wait until it reads them.
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
 /// corresponds to a few milliseconds.

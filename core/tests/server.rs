@@ -3,6 +3,7 @@
 
 mod auth;
 mod pace;
+mod queued_reads;
 mod reconnects;
 mod turns;
 

@@ -24,6 +24,7 @@ mod operator;
 mod outcomes;
 mod peers;
 mod preflight;
+mod queued_reads;
 mod reconfig;
 mod recovery;
 mod released;

@@ -5,12 +5,13 @@
 //! ZooKeeper's `CommitProcessor`, `FinalRequestProcessor` and `ZooKeeperServer`. The leader
 //! validates writes and expires sessions, except those in `local`. See `handshake` for session
 //! establishment, `intake` and `replies` for the path of a request, `abandoned` for the requests
-//! that outlive their connection, and `backpressure` and `turns` for throttling.
+//! that outlive their connection, and `backpressure`, `deferred` and `turns` for throttling.
 
 mod abandoned;
 mod auth;
 mod backpressure;
 mod bugs;
+mod deferred;
 mod handshake;
 mod inspect;
 mod intake;
@@ -31,6 +32,7 @@ use core::iter;
 use self::abandoned::AbandonedRequests;
 use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
+use self::deferred::DeferredOutput;
 use self::refusals::RefusalReasons;
 pub use self::refusals::{Refusal, RefusalCause};
 use self::turns::Turns;
@@ -123,6 +125,8 @@ pub struct Clients {
     /// The number of unanswered REVALIDATE requests per session.
     revalidating: SortedMap<SessionId, u32>,
     abandoned: AbandonedRequests,
+    /// The connections of closed sessions that still have deferred output, and when each times out.
+    closing: SortedMap<ConnId, MonoTime>,
     /// The local sessions, which only this server knows.
     local: SessionTracker,
     watches: WatchTable,
@@ -159,6 +163,7 @@ struct Connection {
     sasl: Exchange,
     session_state: SessionState,
     waiting: VecDeque<PendingRequest>,
+    deferred: DeferredOutput,
     backpressure: Backpressure,
     /// Whether the connection is in the queue of [`Turns`].
     awaits_turn: bool,
@@ -204,7 +209,7 @@ struct PendingRequest {
     xid: Xid,
     op: i32,
     received_at: MonoTime,
-    /// The approximate memory used by the request and its future reply, in bytes.
+    /// The approximate memory used by the request, in bytes.
     size: u64,
     /// Whether the request counts toward the server-wide limits; see [`turns`].
     is_load: bool,
@@ -255,6 +260,7 @@ impl Clients {
             attaching: PageMap::new(),
             revalidating: SortedMap::new(),
             abandoned: AbandonedRequests::default(),
+            closing: SortedMap::new(),
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
@@ -289,6 +295,7 @@ impl Clients {
         self.attaching.clear();
         self.revalidating.clear();
         self.abandoned = AbandonedRequests::default();
+        self.closing.clear();
         self.watches = WatchTable::default();
         self.outstanding = 0;
         self.turns = Turns::default();
@@ -342,6 +349,7 @@ impl Clients {
             sasl: Exchange::default(),
             session_state: SessionState::New,
             waiting: VecDeque::new(),
+            deferred: DeferredOutput::default(),
             backpressure: Backpressure::default(),
             awaits_turn: false,
             received: 0,
@@ -356,6 +364,7 @@ impl Clients {
     /// Removes a closed connection. Its session stays alive until it times out.
     pub fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
         let Some(connection) = self.connections.remove(&conn) else { return };
+        self.closing.remove(&conn);
         let address = remote_host(&connection.remote);
         match self.by_address.get_mut(address) {
             Some(same @ 2..) => *same -= 1,
@@ -423,12 +432,18 @@ impl Clients {
     }
 
     fn send(&mut self, ctx: &mut ClientContext, conn: ConnId, message: impl Into<Message>) {
-        let message = message.into();
+        if self.connections.get(&conn).is_some() {
+            ctx.stats.packets_sent += 1;
+            self.push_output(conn, message.into(), ctx.out);
+        }
+    }
+
+    /// Passes a message to the driver. The caller counts it in the server's statistics.
+    fn push_output(&mut self, conn: ConnId, message: Message, out: &mut Output<Effect>) {
         if let Some(connection) = self.connections.get_mut(&conn) {
             connection.sent += 1;
             connection.backpressure.on_sent(message.size());
-            ctx.stats.packets_sent += 1;
-            ctx.out.push(Effect::Send { conn, message });
+            out.push(Effect::Send { conn, message });
         }
     }
 

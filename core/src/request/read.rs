@@ -3,24 +3,24 @@
 //! Request ordering and watch management are in [`super::clients`]. Source: ZooKeeper's
 //! `FinalRequestProcessor`.
 
+mod old_revisions;
+
 use alloc::sync::Arc;
 use alloc::vec::Vec;
-use bytes::Bytes;
 
 use crate::config::FeatureFlags;
 use crate::limits::{REPLY_BYTES_MAX, ZNODE_WORK};
 use crate::request::acl::{AclChecker, client_info};
 use crate::tree::acl_cache::READ;
 use crate::tree::{Database, Watch, Znode};
-use crate::txn::{Acl, Id};
+use crate::txn::Id;
 use crate::types::{Path, SessionId};
 use crate::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
 #[doc(hidden)]
+pub use self::old_revisions::estimate_reply_size;
+#[doc(hidden)]
 pub use crate::compat::request_read::*;
-
-/// The assumed length of a child name when estimating the size of a reply, in bytes.
-const ESTIMATED_NAME_LEN: usize = 32;
 
 /// The session and identities of the client that issued a read.
 #[derive(Clone, Copy, Debug)]
@@ -202,6 +202,39 @@ fn ephemerals(
     collect_within_limit(all.filter(|path| is_all || path.starts_with(prefix)).cloned())
 }
 
+/// Returns whether a read may take much memory or time. The data of a single znode takes neither,
+/// because the response shares it with the tree.
+pub(crate) fn is_costly(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::GetAcl { .. }
+            | Request::GetChildren { .. }
+            | Request::GetChildren2 { .. }
+            | Request::GetAllChildrenNumber { .. }
+            | Request::GetEphemerals { .. }
+            | Request::WhoAmI
+            | Request::MultiRead(_)
+    )
+}
+
+/// Returns the child watch that a read sets, without listing the children. No other
+/// [costly](is_costly) read sets a watch.
+pub(crate) fn child_watch(
+    request: &Request,
+    context: &ReadContext<'_>,
+    database: &Database,
+) -> Option<Watch> {
+    match request {
+        Request::GetChildren { path, watch: true }
+        | Request::GetChildren2 { path, watch: true }
+            if context.readable_znode(database, path).is_ok() =>
+        {
+            Some(Watch::Child(path.clone()))
+        }
+        _ => None,
+    }
+}
+
 /// Returns the cost of a read in addition to its reply size; see
 /// [`CLIENT_WORK_BUDGET`](crate::limits::CLIENT_WORK_BUDGET).
 pub fn read_cost(request: &Request, database: &Database) -> u64 {
@@ -211,32 +244,6 @@ pub fn read_cost(request: &Request, database: &Database) -> u64 {
         _ => 0,
     };
     looked_at * ZNODE_WORK
-}
-
-/// Estimates the reply size of a queued read in bytes, including its processing cost.
-pub fn estimate_reply_size(request: &Request, database: &Database) -> u64 {
-    let data_len = |znode: &Znode| znode.data.as_ref().map_or(0, Bytes::len);
-    let names_len = |znode: &Znode| znode.children as usize * ESTIMATED_NAME_LEN;
-    let acl_len = |znode: &Znode| database.tree.acls().get(znode.acl).map_or(0, Acl::list_len);
-    let of = |path: &Path, len: &dyn Fn(&Znode) -> usize| {
-        database.tree.get(path).map_or(0, |znode| len(znode) as u64)
-    };
-
-    match request {
-        Request::GetData { path, .. } => of(path, &data_len),
-        Request::GetChildren { path, .. } | Request::GetChildren2 { path, .. } => {
-            of(path, &names_len)
-        }
-        Request::GetAcl { path } => of(path, &acl_len),
-        Request::MultiRead(ops) => {
-            let lens = ops.iter().map(|op| match op {
-                ReadOp::GetData { path, .. } => of(path, &data_len),
-                ReadOp::GetChildren { path, .. } => of(path, &names_len),
-            });
-            lens.sum()
-        }
-        other => read_cost(other, database),
-    }
 }
 
 /// Looks up a znode. The empty path denotes the root in snapshots, but not in requests.

@@ -1,6 +1,6 @@
 //! Tests of client backpressure: read throttling and the limits on buffered replies.
 
-use zablab_core::limits::{CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, REPLY_BYTES_MAX};
+use zablab_core::limits::{CLIENT_UNREAD_MAX, REPLY_BYTES_MAX};
 use zablab_core::trace::Event;
 use zablab_core::wire::client::{MultiOp, ReadOp};
 
@@ -82,24 +82,6 @@ fn sends_replies_at_rate_client_reads_them() {
     }
     assert_eq!(answered, wanted);
     assert!(xids(&server.bytes(CLIENT, get_large(502))) == [502], "reads should resume");
-}
-
-/// The replies to the queued reads are all sent at once when the write is durable.
-#[test]
-fn reads_queued_after_write_count_against_buffer_limit() {
-    let (mut server, _) = with_large_znode();
-    let mut chunk = encode_request(Xid(2), &create("/a")).to_vec();
-    (3..503).for_each(|xid| chunk.extend_from_slice(&get_large(xid)));
-    let written = server.bytes(CLIENT, chunk.into());
-    assert!(is_paused(&written));
-    let waiting = server.endpoint.view().clients[0].outstanding;
-    assert!(
-        waiting <= CLIENT_WAITING_BYTES_MAX / LARGE as u64 + 2,
-        "{waiting} requests are queued"
-    );
-    let answered = xids(&server.sync_disk(&written));
-    assert_eq!(answered.len() as u64, waiting, "only queued requests should be answered");
-    assert!(answered.iter().copied().zip(2..).all(|(xid, expected)| xid == expected));
 }
 
 /// The client's pings are queued after its requests, and this driver does not report them.

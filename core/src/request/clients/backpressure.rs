@@ -45,6 +45,11 @@ impl Backpressure {
         self.work_since_drain = self.work_since_drain.saturating_add(work);
     }
 
+    /// Returns whether the client must read before more work is done for it.
+    pub(super) fn is_output_full(&self) -> bool {
+        self.unread_bytes() >= CLIENT_UNREAD_MAX || self.work_since_drain >= CLIENT_WORK_BUDGET
+    }
+
     fn unread_bytes(&self) -> u64 {
         self.sent - self.drained
     }
@@ -62,13 +67,14 @@ impl Connection {
         matches!(self.session_state, SessionState::Creating(_) | SessionState::Revalidating(_))
     }
 
-    /// Returns whether the connection has reached its work budget or `1 / divisor` of a queue
-    /// limit.
+    /// Returns whether the connection has deferred output, or has reached its work budget or
+    /// `1 / divisor` of a queue limit.
     fn exceeds_limits(&self, divisor: u64) -> bool {
         self.waiting.len() as u64 >= CLIENT_OUTSTANDING_MAX as u64 / divisor
             || self.backpressure.pending_bytes >= CLIENT_WAITING_BYTES_MAX / divisor
             || self.backpressure.unread_bytes() >= CLIENT_UNREAD_MAX / divisor
             || self.backpressure.work_since_drain >= CLIENT_WORK_BUDGET
+            || !self.deferred.is_empty()
     }
 }
 
@@ -115,11 +121,15 @@ impl Clients {
         let connection = self.connections.get_mut(&conn)?;
         connection.backpressure.drained = through.min(connection.backpressure.sent);
         connection.backpressure.work_since_drain = 0;
-        if !connection.backpressure.paused {
+        let is_paused = connection.backpressure.paused;
+        let params = connection.open_session();
+
+        if !connection.deferred.is_empty() {
+            self.send_deferred(now, conn, out);
+        }
+        if !is_paused {
             return None;
         }
-
-        let params = connection.open_session();
         self.resume(conn, out);
         self.touch(now, params?)
     }

@@ -6,9 +6,8 @@ use bytes::Bytes;
 
 use super::{
     ClientContext, Clients, NO_ZXID, PendingRequest, RefusalCause, SessionParams, UpstreamAction,
-    WaitReason, local,
+    WaitReason, local, old_revisions,
 };
-use crate::request::read::estimate_reply_size;
 use crate::request::{Origin, Request};
 use crate::trace::Event;
 use crate::txn::Id;
@@ -112,10 +111,8 @@ impl Clients {
 
         let is_load = self.is_load(connection, body.len());
         let mut size = body.len() as u64;
-        if let WaitReason::EarlierRequests(Ok(request)) = &wait_reason
-            && !self.is_idle(connection)
-        {
-            size += estimate_reply_size(request, ctx.database);
+        if old_revisions::estimates_queued_replies(self.revision) && !self.is_idle(connection) {
+            size += old_revisions::queued_reply_size(&wait_reason, ctx.database);
         }
 
         let mut for_leader = None;

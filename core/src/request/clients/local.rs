@@ -27,13 +27,16 @@ impl Clients {
         self.service == ServiceLevel::ReadOnly
     }
 
-    /// Returns the earliest time at which a local session may expire.
+    /// Returns the earliest time at which a local session may expire, or the connection of a closed
+    /// session may time out.
     pub fn deadline(&self) -> Option<MonoTime> {
-        self.local.deadline()
+        self.closing.values().copied().chain(self.local.deadline()).min()
     }
 
-    /// Expires the local sessions that have timed out and returns their ids.
+    /// Runs the timers of [`Clients::deadline`]. Returns the local sessions that have expired.
     pub fn expire_local(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<SessionId> {
+        self.close_timed_out(now, out);
+
         let expired = self.local.expire(now);
         for session in expired.iter().copied() {
             self.local.remove(session);
@@ -99,7 +102,7 @@ impl Clients {
         let session = self.session_of(conn);
         self.local.remove(session);
         ctx.out.event(|| Event::LocalSessionEnded { session, expired: false });
-        self.disconnect(conn, ctx.out);
+        self.close_after_output(ctx.now.mono, conn, ctx.out);
     }
 }
 

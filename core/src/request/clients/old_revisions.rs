@@ -2,7 +2,10 @@
 //!
 //! Each condition here is false in a real server.
 
+use super::WaitReason;
 use crate::config::Revision;
+use crate::request::read::estimate_reply_size;
+use crate::tree::Database;
 
 /// A closed connection's writes and syncs were forgotten, although the leader executed them.
 pub(super) fn forgets_abandoned_requests(revision: Revision) -> bool {
@@ -12,4 +15,18 @@ pub(super) fn forgets_abandoned_requests(revision: Revision) -> bool {
 /// A session expired while the server was not reading its pings.
 pub(super) fn expires_paused_sessions(revision: Revision) -> bool {
     !revision.matches_zookeeper()
+}
+
+/// The reads behind a write were all answered at once. To limit them, [`queued_reply_size`] counted
+/// toward the size of each.
+pub(super) fn estimates_queued_replies(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}
+
+/// Returns the size that the reply to a queued read would have now, or 0 for any other request.
+pub(super) fn queued_reply_size(wait_reason: &WaitReason, database: &Database) -> u64 {
+    match wait_reason {
+        WaitReason::EarlierRequests(Ok(request)) => estimate_reply_size(request, database),
+        WaitReason::EarlierRequests(Err(_)) | WaitReason::Commit | WaitReason::Sync(_) => 0,
+    }
 }

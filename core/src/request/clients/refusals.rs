@@ -53,6 +53,8 @@ pub enum RefusalCause {
     SessionExpired,
     /// The client has reconnected to another server.
     SessionMoved,
+    /// The client has not read its watch events, which have reached their limit.
+    UnreadEvents,
     /// The server cannot serve this client now, for the given reason.
     Unavailable(String),
 }

@@ -2,14 +2,43 @@
 //!
 //! A write is answered when its transaction is applied, and a read when no earlier request waits.
 
+use alloc::boxed::Box;
+
 use super::{ClientContext, Clients, PendingRequest, RefusalCause, WaitReason};
-use crate::request::read::{ReadContext, ReadOutcome, read, read_cost};
+use crate::process::{Effect, Output};
+use crate::request::read::{ReadContext, ReadOutcome, child_watch, is_costly, read, read_cost};
 use crate::trace::Event;
+use crate::tree::Database;
 use crate::tree::apply::Applied;
 use crate::txn::TxnHeader;
-use crate::types::{ConnId, SessionId, Xid};
+use crate::types::{ConnId, SessionId, Xid, Zxid};
 use crate::view::Stats;
 use crate::wire::client::{self, ErrorCode, OpCode, Response, XID_PING, reply_message};
+
+/// The reply to a request, before it is encoded.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Reply {
+    xid: Xid,
+    op: i32,
+    zxid: Zxid,
+    body: ReplyBody,
+}
+
+#[derive(Clone, Debug, Hash)]
+enum ReplyBody {
+    /// The response, or the error code.
+    Ready(Result<Response, i32>),
+    /// A read that is executed when its reply is sent.
+    Unexecuted(Box<UnexecutedRead>),
+}
+
+#[derive(Clone, Debug, Hash)]
+struct UnexecutedRead {
+    request: client::Request,
+    identity_count: usize,
+    /// The state at the read's position among the transactions.
+    database: Database,
+}
 
 impl Clients {
     /// Fires the watches of an applied transaction, then replies to the requesting client.
@@ -42,7 +71,7 @@ impl Clients {
         let asked = self.complete(session, conn, |it| is_write_of(it, header, applied));
         let Some(conn) = conn else { return };
 
-        if let Some(waiting) = asked {
+        if let Some(waiting) = &asked {
             // On SessionMoved, close the old connection without replying.
             if applied.error == ErrorCode::SessionMoved.to_wire() {
                 self.record_refusal(conn, RefusalCause::SessionMoved);
@@ -52,14 +81,16 @@ impl Clients {
             if let Some(connection) = self.connections.get_mut(&conn) {
                 connection.last_zxid = header.zxid;
             }
-            self.reply(ctx, conn, &waiting, write_response(applied));
+            self.reply(ctx, conn, waiting, write_response(applied));
         }
 
-        if applied.op == OpCode::CloseSession {
+        if applied.op != OpCode::CloseSession {
+            self.answer_reads(ctx, session, conn);
+        } else if asked.is_some() {
+            self.close_after_output(ctx.now.mono, conn, ctx.out);
+        } else {
             self.disconnect(conn, ctx.out);
-            return;
         }
-        self.answer_reads(ctx, session, conn);
     }
 
     /// Replies to the session's oldest sync, once all transactions committed before it are applied.
@@ -106,19 +137,26 @@ impl Clients {
             && let Some(waiting) = self.dequeue(conn, PendingRequest::is_read)
         {
             let WaitReason::EarlierRequests(request) = &waiting.wait_reason else { break };
-            if let (Ok(request), Some(connection)) = (request, self.connections.get_mut(&conn)) {
-                connection.backpressure.on_work(read_cost(request, ctx.database));
+            let must_defer = self.must_defer_read(conn);
+            let body = match request {
+                Ok(request) if must_defer && is_costly(request) => {
+                    self.postpone_read(ctx, conn, request, waiting.identity_count)
+                }
+                Ok(request) => {
+                    let result = self.execute_local(ctx, conn, request, waiting.identity_count);
+                    ReplyBody::Ready(result.map_err(ErrorCode::to_wire))
+                }
+                Err(code) => ReplyBody::Ready(Err(code.to_wire())),
+            };
+
+            let reply = self.make_reply(ctx, conn, &waiting, body);
+            if must_defer {
+                self.defer_reply(conn, reply);
+            } else {
+                self.send_reply(conn, reply, ctx.out);
             }
 
-            let response = match request {
-                Ok(request) => self
-                    .read(ctx, conn, request, waiting.identity_count)
-                    .map_err(ErrorCode::to_wire),
-                Err(code) => Err(code.to_wire()),
-            };
-            let closes = matches!(request, Ok(client::Request::CloseSession));
-            self.reply(ctx, conn, &waiting, response);
-            if closes {
+            if matches!(request, Ok(client::Request::CloseSession)) {
                 self.close_local_session(ctx, conn);
                 return;
             }
@@ -127,7 +165,7 @@ impl Clients {
     }
 
     /// Executes a request that needs no leader, with the identities that it arrived with.
-    fn read(
+    fn execute_local(
         &mut self,
         ctx: &mut ClientContext,
         conn: ConnId,
@@ -141,17 +179,52 @@ impl Clients {
             return Ok(Response::Empty);
         }
 
-        let session = self.session_of(conn);
-        let auth = self.identities_at_enqueue(conn, identity_count);
-        let context = ReadContext { session, auth: &auth, rules: self.features };
-        let ReadOutcome { result, watches } = read(request, &context, ctx.database);
+        let ReadOutcome { result, watches } =
+            self.read(conn, request, identity_count, ctx.database);
         for watch in watches {
             self.watches.add(watch, conn);
         }
         result
     }
 
-    /// Sends the reply to a request, and updates the statistics.
+    /// Sets a read's watch now, and keeps the state from which the read is answered later.
+    fn postpone_read(
+        &mut self,
+        ctx: &ClientContext,
+        conn: ConnId,
+        request: &client::Request,
+        identity_count: usize,
+    ) -> ReplyBody {
+        let auth = self.identities_at_enqueue(conn, identity_count);
+        let context =
+            ReadContext { session: self.session_of(conn), auth: &auth, rules: self.features };
+        if let Some(watch) = child_watch(request, &context, ctx.database) {
+            self.watches.add(watch, conn);
+        }
+
+        let request = request.clone();
+        let database = ctx.database.clone();
+        ReplyBody::Unexecuted(Box::new(UnexecutedRead { request, identity_count, database }))
+    }
+
+    /// Reads from `database`, and charges that work to the connection.
+    fn read(
+        &mut self,
+        conn: ConnId,
+        request: &client::Request,
+        identity_count: usize,
+        database: &Database,
+    ) -> ReadOutcome {
+        if let Some(connection) = self.connections.get_mut(&conn) {
+            connection.backpressure.on_work(read_cost(request, database));
+        }
+
+        let session = self.session_of(conn);
+        let auth = self.identities_at_enqueue(conn, identity_count);
+        read(request, &ReadContext { session, auth: &auth, rules: self.features }, database)
+    }
+
+    /// Sends the reply to a write or a sync, or queues it behind the deferred output.
     fn reply(
         &mut self,
         ctx: &mut ClientContext,
@@ -159,27 +232,57 @@ impl Clients {
         waiting: &PendingRequest,
         response: Result<Response, i32>,
     ) {
-        let zxid = self.inject_stale_header_zxid(ctx, conn).unwrap_or(ctx.last_processed);
-        let xid = waiting.xid;
-        let op = waiting.op;
-        let (error, body) = match response {
-            Ok(body) => (0, body),
-            Err(code) => (code, Response::Empty),
-        };
-        let session = self.session_of(conn);
-        ctx.out.event(|| Event::Replied { session, xid, op, zxid, error });
+        let reply = self.make_reply(ctx, conn, waiting, ReplyBody::Ready(response));
+        if self.has_deferred(conn) {
+            self.defer_reply(conn, reply);
+        } else {
+            self.send_reply(conn, reply, ctx.out);
+        }
+    }
 
-        let took_us = ctx.now.mono.0.saturating_sub(waiting.received_at.0);
+    /// Gives a reply its header, and counts it in the statistics.
+    fn make_reply(
+        &mut self,
+        ctx: &mut ClientContext,
+        conn: ConnId,
+        waiting: &PendingRequest,
+        body: ReplyBody,
+    ) -> Reply {
+        let zxid = self.inject_stale_header_zxid(ctx, conn).unwrap_or(ctx.last_processed);
+        let PendingRequest { xid, op, received_at, .. } = *waiting;
+
+        let took_us = ctx.now.mono.0.saturating_sub(received_at.0);
         if xid != XID_PING {
             record_latency(ctx.stats, took_us);
         }
         if let Some(connection) = self.connections.get_mut(&conn) {
+            ctx.stats.packets_sent += 1;
             connection.stats.record_reply(xid, op, ctx.now.mono, took_us);
             connection.last_xid = xid;
             connection.last_zxid = zxid;
         }
+        Reply { xid, op, zxid, body }
+    }
 
-        self.send(ctx, conn, reply_message(xid, zxid, error, &body));
+    /// Encodes and sends a reply.
+    pub(super) fn send_reply(&mut self, conn: ConnId, reply: Reply, out: &mut Output<Effect>) {
+        let Reply { xid, op, zxid, body } = reply;
+        let result = match body {
+            ReplyBody::Ready(result) => result,
+            // Its watch has been set already, and may have fired since.
+            ReplyBody::Unexecuted(it) => {
+                let outcome = self.read(conn, &it.request, it.identity_count, &it.database);
+                outcome.result.map_err(ErrorCode::to_wire)
+            }
+        };
+        let (error, response) = match result {
+            Ok(response) => (0, response),
+            Err(code) => (code, Response::Empty),
+        };
+
+        let session = self.session_of(conn);
+        out.event(|| Event::Replied { session, xid, op, zxid, error });
+        self.push_output(conn, reply_message(xid, zxid, error, &response), out);
     }
 }
 

@@ -38,7 +38,7 @@ impl Clients {
             if self.acl_checker(conn).check_acl(acl.as_deref().unwrap_or_default(), READ).is_ok() {
                 let session = self.session_of(conn);
                 ctx.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
-                self.send(ctx, conn, frame.clone());
+                self.send_event(ctx, conn, frame.clone());
             }
         }
     }
@@ -89,7 +89,7 @@ impl Clients {
             let may_read = |znode| self.acl_checker(conn).check(tree, znode, READ).is_ok();
             if tree.get(&path).is_none_or(may_read) {
                 // A missed watch event may cover several transactions, so it carries no zxid.
-                self.send(ctx, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
+                self.send_event(ctx, conn, encode_event(NO_ZXID, &WatcherEvent::new(kind, path)));
             }
         }
         Some(Ok(Response::Empty))

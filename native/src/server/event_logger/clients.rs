@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 
 use tracing::{info, warn};
 use zablab_core::config::Config;
-use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
+use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, HANDSHAKE_MESSAGE_MAX};
 use zablab_core::request::clients::{Refusal, RefusalCause};
 use zablab_core::types::{ConnId, SessionId};
 
@@ -26,6 +26,7 @@ pub fn log_refusal(refusal: &Refusal, remote: Option<SocketAddr>, config: &Confi
         RefusalCause::LaterZxid { .. } => warn!("{line}"),
         RefusalCause::FrameLength { .. } => warn!("{line}"),
         RefusalCause::Malformed | RefusalCause::UnknownOperation(_) => warn!("{line}"),
+        RefusalCause::UnreadEvents => warn!("{line}"),
         RefusalCause::Unavailable(_) => warn!("{line}"),
         _ => info!("{line}"),
     }
@@ -75,6 +76,9 @@ fn explain(refusal: &Refusal, config: &Config) -> String {
         RefusalCause::UnknownOperation(op) => format!("a request has the unknown type {op}"),
         RefusalCause::SessionExpired => "the session has expired or was closed".into(),
         RefusalCause::SessionMoved => "the session has moved to another server".into(),
+        RefusalCause::UnreadEvents => format!(
+            "it reads too slowly; more than {CLIENT_QUEUE_BYTES_MAX} bytes of watch events are waiting"
+        ),
         RefusalCause::Unavailable(why) => why.clone(),
         other => format!("{other:?}"),
     }
