@@ -102,6 +102,7 @@ impl Standalone {
     pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         for session in self.pipeline.sessions.expire(ctx.now.mono) {
             ctx.milestone(Event::SessionExpired { session });
+            ctx.clients.on_expired(session);
             self.submit(ctx, &Request::expire_session(session))?;
         }
         while let Some(request) = self.pipeline.next_reap_request(ctx.now, ctx.store.database()) {

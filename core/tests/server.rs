@@ -2,6 +2,7 @@
 //! effects.
 
 mod auth;
+mod expiry;
 mod pace;
 mod queued_reads;
 mod reconnects;

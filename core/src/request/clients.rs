@@ -165,6 +165,8 @@ struct Connection {
     waiting: VecDeque<PendingRequest>,
     deferred: DeferredOutput,
     backpressure: Backpressure,
+    /// Whether this server has expired the session, whose closeSession is not applied yet.
+    is_expired: bool,
     /// Whether the connection is in the queue of [`Turns`].
     awaits_turn: bool,
     received: u64,
@@ -351,6 +353,7 @@ impl Clients {
             waiting: VecDeque::new(),
             deferred: DeferredOutput::default(),
             backpressure: Backpressure::default(),
+            is_expired: false,
             awaits_turn: false,
             received: 0,
             sent: 0,
@@ -413,7 +416,22 @@ impl Clients {
             SessionState::New => self.on_connect(ctx, conn, frame),
             // Frames are held back until the session is established.
             SessionState::Creating(_) | SessionState::Revalidating(_) => Vec::new(),
+            SessionState::Open(_) if connection.is_expired => Vec::new(),
             SessionState::Open(params) => self.on_request(ctx, conn, params, frame),
+        }
+    }
+
+    /// Drops the further requests of a session that this server has just expired, as ZooKeeper's
+    /// `ZooKeeperServer.submitRequestNow` does. The followers may delete its ephemeral znodes long
+    /// before this server's tree shows that.
+    pub(crate) fn on_expired(&mut self, session: SessionId) {
+        if old_revisions::answers_expired_sessions(self.revision) {
+            return;
+        }
+        if let Some(conn) = self.by_session.get(&session)
+            && let Some(connection) = self.connections.get_mut(conn)
+        {
+            connection.is_expired = true;
         }
     }
 

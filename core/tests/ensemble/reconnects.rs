@@ -98,6 +98,20 @@ fn leader_answers_reused_xid_with_its_own_result() {
 }
 
 #[test]
+fn expiry_does_not_answer_a_write_with_xid_zero() {
+    let (mut server, leader) = Server::following();
+    let client = server.resume_on_follower(leader);
+    server.bytes(client, create(0, "/a"));
+
+    let header = TxnHeader { session: SESSION, cxid: Xid(0), zxid: SECOND, time: WallMs(0) };
+    let expiry = txn::encode(&header, &Txn::CloseSession { paths: None }, None);
+    server.packet(leader, PacketKind::Proposal, SECOND, Some(expiry));
+    let effects = server.packet(leader, PacketKind::Commit, SECOND, None);
+    assert_eq!(replies(&effects, client), []);
+    assert_eq!(closed_connections(&effects), [client]);
+}
+
+#[test]
 fn follower_answers_reused_xid_with_its_own_result() {
     let (mut server, leader) = Server::following();
     let old = server.resume_on_follower(leader);

@@ -67,16 +67,3 @@ fn writes_that_commit_without_a_connection_block_nothing() {
     server.resume(OTHER, &session);
     assert_eq!(results(&server.pipeline(OTHER, &[exists("/a")]), OTHER), [(1, 0)]);
 }
-
-#[test]
-fn expiry_does_not_answer_a_write_with_xid_zero() {
-    let mut server = Server::start();
-    server.connect();
-    server.now.mono = MonoTime(20_000_000);
-    server.handle_input(Input::Tick);
-    let written = server.bytes(CLIENT, encode_request(Xid(0), &create("/a")));
-
-    let effects = server.sync_disk(&written);
-    assert_eq!(results(&effects, CLIENT), []);
-    assert!(is_disconnected(&effects, CLIENT));
-}

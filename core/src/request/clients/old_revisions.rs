@@ -17,6 +17,11 @@ pub(super) fn expires_paused_sessions(revision: Revision) -> bool {
     !revision.matches_zookeeper()
 }
 
+/// A session's requests were answered until its expiry had been applied.
+pub(super) fn answers_expired_sessions(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}
+
 /// The reads behind a write were all answered at once. To limit them, [`queued_reply_size`] counted
 /// toward the size of each.
 pub(super) fn estimates_queued_replies(revision: Revision) -> bool {

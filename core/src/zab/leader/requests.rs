@@ -190,6 +190,7 @@ impl Broadcast {
     ) -> Result<(), RoleExitReason> {
         for session in self.pipeline.sessions.expire(ctx.now.mono) {
             ctx.milestone(Event::SessionExpired { session });
+            ctx.clients.on_expired(session);
             self.submit(ctx, learners, &Request::expire_session(session), None)?;
         }
         while let Some(request) = self.pipeline.next_reap_request(ctx.now, ctx.store.database()) {
