@@ -1,5 +1,5 @@
-//! The runs and recordings of release 1ab33d82. Those that meet a fault which has since been
-//! corrected in revision 4 are rerun, and all others replay step for step.
+//! The runs and recordings of releases 1ab33d82 and 56064f86. Those that meet a fault which has
+//! since been corrected in revision 4 are rerun, and all others replay step for step.
 
 use std::fs;
 use std::path::PathBuf;
@@ -19,9 +19,9 @@ fn released(name: &str) -> PathBuf {
     repository("tests/released/1ab33d82").join(name)
 }
 
-/// Returns the stored runs, and whether each meets a corrected fault.
-fn runs() -> Vec<(String, RecordedRun, bool)> {
-    let runs = links(released("corrections.txt"));
+/// Returns a release's stored runs, and whether each meets a corrected fault.
+fn runs(release: &str) -> Vec<(String, RecordedRun, bool)> {
+    let runs = links(repository("tests/released").join(release).join("corrections.txt"));
     assert_eq!(runs.len(), 7);
     let classify = |(name, run): (String, _)| {
         let is_affected = !name.starts_with("unaffected");
@@ -40,7 +40,7 @@ fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
 
 #[test]
 fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
-    for (name, stored, is_affected) in runs() {
+    for (name, stored, is_affected) in [runs("1ab33d82"), runs("56064f86")].concat() {
         assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
@@ -56,7 +56,7 @@ fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
 
 #[test]
 fn after_the_cursor_the_version_tells_an_old_run_from_a_new_one() {
-    for (name, stored, is_affected) in runs() {
+    for (name, stored, is_affected) in runs("1ab33d82") {
         let today = rerun::convert_run(&stored).unwrap_or(stored);
         let new = rewind(today.clone(), env!("CARGO_PKG_VERSION"));
         assert_eq!(rerun::convert_run(&new), None, "{name}");
@@ -71,6 +71,7 @@ fn a_script_is_rerun_only_if_a_line_fails_after_a_corrected_fault() {
     };
     let old = text(released("blocked-quorum-port.txt"));
     assert!(is_rerun(&old));
+    assert!(is_rerun(&text(repository("tests/released/56064f86/paused-leader.txt"))));
 
     let new = text(repository("lessons/scenarios/availability/blocked-quorum-port.txt"));
     assert!(!is_rerun(&new));

@@ -217,7 +217,10 @@ impl ServerHistory {
     }
 }
 
-fn core_events(sid: ServerId, events: &[TraceEvent]) -> impl Iterator<Item = &Event> + Clone {
+pub(super) fn core_events(
+    sid: ServerId,
+    events: &[TraceEvent],
+) -> impl Iterator<Item = &Event> + Clone {
     events.iter().filter_map(move |event| match &event.what {
         EventKind::Core(core) if event.host == Some(Host::Server(sid)) => Some(core),
         _ => None,
@@ -236,10 +239,10 @@ fn commits(event: &Event) -> bool {
     matches!(event, Event::Committed { .. })
 }
 
-fn is_reply_to(event: &Event, asking: SessionId) -> bool {
+pub(super) fn is_reply_to(event: &Event, asking: SessionId) -> bool {
     matches!(event, Event::Replied { session, .. } if *session == asking)
 }
 
-fn is_read(op: i32) -> bool {
+pub(super) fn is_read(op: i32) -> bool {
     OpCode::from_wire(op).is_some_and(|op| !op.is_write() && op != OpCode::Sync)
 }

@@ -1,10 +1,11 @@
 //! Converts stored scripts, links and `.zlab` files: their keywords and messages, and the runs that
 //! depend on a deleted protocol rule or on behavior that has been corrected.
 //!
-//! This module is frozen, because it describes released formats. Only the code that reads those
-//! formats imports it, which `cargo xtask tidy` checks.
+//! This module changes only with a correction, because it describes released formats. Only the code
+//! that reads those formats imports it, which `cargo xtask tidy` checks.
 
 pub(crate) mod corrections;
+pub(crate) mod corrections_since_0_3;
 pub(crate) mod deleted_rules;
 mod joiners;
 pub mod keywords;

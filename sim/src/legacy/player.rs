@@ -3,6 +3,7 @@
 use zablab_core::sorted::{SortedMap, SortedSet};
 
 use super::corrections::CorrectionDetector;
+use super::corrections_since_0_3;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
 use crate::formats::trace_json::TraceHash;
@@ -26,10 +27,13 @@ pub(super) struct Replay {
     detector: Detector,
     joiners: JoinerDetector,
     corrections: CorrectionDetector,
+    corrections_since_0_3: corrections_since_0_3::Detector,
     /// The strongest evidence of a deleted rule since this field was last reset.
     pub(super) evidence: Evidence,
     /// The same for behavior that has been corrected.
     pub(super) corrected: Evidence,
+    /// The part of `corrected` that release 0.3.0 had too.
+    pub(super) corrected_since_0_3: Evidence,
     /// Whether an action could not be executed as it was stored.
     pub(super) has_altered_action: bool,
     pub(super) hash: TraceHash,
@@ -51,8 +55,10 @@ impl Player {
             detector: Detector::new(&world),
             joiners: JoinerDetector::new(&world),
             corrections: CorrectionDetector::default(),
+            corrections_since_0_3: corrections_since_0_3::Detector::default(),
             evidence: Evidence::None,
             corrected: Evidence::None,
+            corrected_since_0_3: Evidence::None,
             has_altered_action: false,
             scheduler,
         };
@@ -88,7 +94,9 @@ impl StepObserver for Replay {
             if has_proposal_in_election(world) {
                 self.evidence = self.evidence.max(Evidence::Possible);
             }
-            self.corrected = self.corrected.max(self.corrections.observe(events));
+            let since_0_3 = self.corrections_since_0_3.observe(world, events);
+            self.corrected_since_0_3 = self.corrected_since_0_3.max(since_0_3);
+            self.corrected = self.corrected.max(since_0_3).max(self.corrections.observe(events));
         }
         self.evidence = self.evidence.max(self.joiners.observe(world, events));
         self.hash = self.hash.with(events);

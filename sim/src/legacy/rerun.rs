@@ -9,6 +9,7 @@
 use zablab_core::config::Revision;
 
 use super::corrections::{CorrectionDetector, is_uncorrected};
+use super::corrections_since_0_3;
 use super::deleted_rules::Evidence;
 use super::player::{Player, Visit, actions, walk};
 use super::retime::retime;
@@ -56,8 +57,9 @@ pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
 /// Returns whether [`convert_run`] may convert a run although it replays with its stored hash. For
 /// any other run, a caller saves time by trying the replay first.
 pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
+    let is_older = is_uncorrected(&run.core) || corrections_since_0_3::is_uncorrected(&run.core);
     may_depend_on_deleted_rule(&run.given, actions(run))
-        || has_current_rules(&run.given) && is_uncorrected(&run.core) && has_unhashed_moves(run)
+        || has_current_rules(&run.given) && is_older && has_unhashed_moves(run)
 }
 
 fn has_unhashed_moves(run: &RecordedRun) -> bool {
@@ -85,6 +87,9 @@ fn depends_on_correction(run: &RecordedRun, found: &Findings) -> bool {
     }
     if found.has_altered_action {
         return up_to_cursor.max(elsewhere) > Evidence::None;
+    }
+    if corrections_since_0_3::is_uncorrected(&run.core) {
+        return found.corrected_since_0_3.elsewhere == Evidence::Certain;
     }
     is_uncorrected(&run.core) && elsewhere == Evidence::Certain
 }
@@ -176,8 +181,12 @@ pub(crate) fn has_affected_branches(run: &RecordedRun, timeline: &Timeline) -> b
 
     let meets_correction = |branch: BranchId| {
         let mut detector = CorrectionDetector::default();
-        timeline.replay(branch, 0, usize::MAX, |_, _, events| _ = detector.observe(events));
-        detector.has_found()
+        let mut since_0_3 = corrections_since_0_3::Detector::default();
+        timeline.replay(branch, 0, usize::MAX, |world, _, events| {
+            detector.observe(events);
+            since_0_3.observe(world, events);
+        });
+        detector.has_found() || since_0_3.has_found()
     };
     revision.matches_zookeeper() && meets_correction(BranchId(run.cursor.branch))
 }
@@ -226,6 +235,8 @@ struct Findings {
     has_altered_action: bool,
     deleted: Places,
     corrected: Places,
+    /// The part of `corrected` that release 0.3.0 had too.
+    corrected_since_0_3: Places,
 }
 
 /// The strongest evidence in each part of a run.
@@ -278,6 +289,8 @@ fn examine(run: &RecordedRun) -> Result<Findings, Failure> {
                 player.play(unit)?;
                 found.deleted.add(std::mem::take(&mut player.observer.evidence), left > 0);
                 found.corrected.add(std::mem::take(&mut player.observer.corrected), left > 0);
+                let since_0_3 = std::mem::take(&mut player.observer.corrected_since_0_3);
+                found.corrected_since_0_3.add(since_0_3, left > 0);
                 found.has_altered_action |= player.observer.has_altered_action;
                 left = left.saturating_sub(1);
             }

@@ -5,6 +5,7 @@ use zablab_core::types::ServerId;
 use super::markers::Markers;
 use super::stop::Stop;
 use crate::legacy::corrections::CorrectionDetector;
+use crate::legacy::corrections_since_0_3;
 use crate::step::Step;
 use crate::timeline::{BranchId, Timeline};
 use crate::trace::TraceEvent;
@@ -33,12 +34,19 @@ pub(super) struct Head {
     pub(super) stored: usize,
     /// Explains a divergence of a recording that an earlier release has made.
     pub(super) corrections: CorrectionDetector,
+    pub(super) corrections_since_0_3: corrections_since_0_3::Detector,
 }
 
 impl Head {
     pub(super) fn new(world: World) -> Head {
-        let corrections = CorrectionDetector::default();
-        Head { world, silent: Vec::new(), operations: 0, stored: 0, corrections }
+        Head {
+            world,
+            silent: Vec::new(),
+            operations: 0,
+            stored: 0,
+            corrections: CorrectionDetector::default(),
+            corrections_since_0_3: corrections_since_0_3::Detector::default(),
+        }
     }
 
     /// Returns true if the timeline must forget steps before another record is replayed.
@@ -65,7 +73,8 @@ impl Follower<'_> {
 
     /// Runs an operation. If it emits trace events, it ends a step.
     pub(super) fn run(&mut self, operation: Operation) -> Result<(), Stop> {
-        let Head { world, silent, operations, stored, corrections } = &mut *self.head;
+        let Head { world, silent, operations, stored, corrections, corrections_since_0_3 } =
+            &mut *self.head;
 
         // The timeline forgets steps only between records, so the last one may overfill it.
         if self.timeline.len(BranchId::ROOT) as u64 >= 2 * STEPS_MAX {
@@ -87,6 +96,7 @@ impl Follower<'_> {
             (self.visit)(world, &step, &events);
             self.markers.on_step(world, &events);
             corrections.observe(&events);
+            corrections_since_0_3.observe(world, &events);
             *stored += silent.len();
             self.timeline.push_recorded(step, std::mem::take(silent).into(), world);
         }

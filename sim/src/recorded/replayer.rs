@@ -13,7 +13,7 @@ use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
 use crate::ids::Host;
-use crate::legacy::corrections;
+use crate::legacy::{corrections, corrections_since_0_3};
 use crate::simulation::fault::Fault;
 use crate::timeline::{BranchId, Timeline};
 use crate::world::World;
@@ -126,7 +126,8 @@ impl Replayer {
                 ..
             })) if time_us <= TIME_MAX => {
                 self.started_us = time_us;
-                self.is_uncorrected = corrections::is_uncorrected(&release);
+                self.is_uncorrected = corrections::is_uncorrected(&release)
+                    || corrections_since_0_3::is_uncorrected(&release);
                 ensemble::initial_world(&configs, revision, WallMs((time_us / 1000) as i64))
             }
             Ok(Some(_)) => Err(Stop::damaged("the first record is invalid")),
@@ -191,6 +192,7 @@ impl Replayer {
                 // The events do not show every case in which an earlier release throttled clients.
                 let has_changed = self.announcements.has_deleted_rule
                     || head.corrections.has_found()
+                    || head.corrections_since_0_3.has_found()
                     || self.is_uncorrected;
                 let stop = match stop.reason {
                     StopReason::Diverged if has_changed => {
