@@ -1,4 +1,4 @@
-//! TLS on the client port: `zablab cli`, invalid key stores and certificate renewal.
+//! TLS: `zablab cli`, invalid stores and certificate renewal.
 
 use std::fs;
 use std::process::Command;
@@ -92,4 +92,49 @@ fn renewed_certificates_are_used_without_a_restart() {
     }
     assert!(wait_until(TIMEOUT, || is_served(&new)), "new certificates are loaded");
     assert!(!is_served(&old), "the old root CA should no longer be trusted");
+}
+
+/// Returns three servers that use TLS between them, and reload their stores.
+fn ensemble_with_quorum_tls(certificates: &Certificates) -> Ensemble {
+    let stores = certificates.server_lines().replace("ssl.", "ssl.quorum.");
+    Ensemble::configured(3, &format!("sslQuorum=true\nsslQuorumReloadCertFiles=true\n{stores}"))
+}
+
+#[test]
+fn missing_stores_are_logged_and_do_not_prevent_a_failover() {
+    let certificates = issue_test_certificates();
+    let mut ensemble = ensemble_with_quorum_tls(&certificates);
+    let leader = ensemble.leader();
+    let others: Vec<u16> = ensemble.ids().filter(|id| *id != leader).collect();
+    let rename = |from: &str, to: &str| {
+        let [from, to] = [from, to].map(|name| certificates.path().join(name));
+        fs::rename(from, to).expect("directory is writable");
+    };
+
+    rename("root.crt", "root.old");
+    rename("server.pem", "server.old");
+    for &id in &others {
+        ensemble.wait_for_line(id, "keeping the previous trusted certificates");
+        ensemble.wait_for_line(id, "keeping the previous key and certificate");
+    }
+    ensemble.crash(leader);
+    let leader = ensemble.leader_among(&others);
+
+    rename("root.old", "root.crt");
+    ensemble.wait_for_line(leader, "ssl.quorum.trustStore is valid again");
+    assert_eq!(ensemble.log(leader).matches("keeping the previous trusted").count(), 1);
+}
+
+#[test]
+fn servers_warn_about_a_reloaded_trust_store_that_would_prevent_a_failover() {
+    let certificates = issue_test_certificates();
+    let ensemble = ensemble_with_quorum_tls(&certificates);
+    let leader = ensemble.leader();
+    let root = certificates.path().join("root.crt");
+    let original = fs::read(&root).expect("the file exists");
+
+    fs::copy(Certificates::new().path().join("root.crt"), &root).expect("directory is writable");
+    ensemble.wait_for_line(leader, "peers that use this trust store will reject the certificate");
+    fs::write(&root, original).expect("directory is writable");
+    ensemble.wait_for_line(leader, "the warnings about TLS between servers no longer apply");
 }

@@ -15,6 +15,7 @@ use zablab_core::wire::election::InitialMessage;
 
 use super::connect::{Attempt, BindObserver, Opened};
 use super::liveness::{Liveness, REACHABILITY_TIMEOUT};
+use super::tls::Monitor;
 use super::{Connector, HANDSHAKE_TIMEOUT, Resolver, Stream, handshake_timed_out, sasl};
 use crate::server::inbox::{Event, Inbox};
 
@@ -31,6 +32,7 @@ pub struct Dialer {
     pub(super) resolver: &'static Resolver,
     pub(super) liveness: Liveness,
     pub(super) connector: Option<Arc<Connector>>,
+    pub(super) tls_monitor: Option<Arc<Monitor>>,
     pub(super) login: Option<Login>,
     /// The core's first message on this port, which must be sent before SASL authentication.
     pub(super) initial_message: Option<InitialMessage>,
@@ -110,6 +112,10 @@ impl Dialer {
 
     async fn handshake(&self, socket: TcpStream, host: &str) -> io::Result<Stream> {
         self.liveness.apply(&socket)?;
+        if let Some(monitor) = &self.tls_monitor {
+            monitor.set_source(socket.local_addr()?.ip().to_canonical());
+        }
+
         let stream = match &self.connector {
             Some(connector) => connector.connect(socket, host).await?,
             None => socket.into(),

@@ -19,7 +19,7 @@ use super::limiter::ConnectionLimiter;
 use super::listener::Listener;
 use super::liveness::Liveness;
 use super::resolver::Resolver;
-use super::tls::{AcceptMode, Acceptor, Connector};
+use super::tls::{AcceptMode, Acceptor, Connector, Monitor, PeerStores};
 use crate::common::descriptors::Budget;
 
 /// The settings and shared state for accepting and opening connections.
@@ -32,6 +32,7 @@ pub struct Network {
     /// The accept mode of the quorum and election ports.
     peer_accept_mode: AcceptMode,
     connector: Option<Arc<Connector>>,
+    tls_monitor: Option<Arc<Monitor>>,
     auth: Option<Arc<QuorumAuth>>,
     limiter: Arc<ConnectionLimiter>,
     next_conn_id: Arc<AtomicU64>,
@@ -51,25 +52,35 @@ impl Network {
     ) -> Result<Network, String> {
         let budget = Budget::new(config, descriptors)?;
 
-        let acceptor = |context| Acceptor::load(context).map(Arc::new);
         let client_tls = match &config.tls {
-            Some(tls) => Some((tls.clone(), acceptor(&tls.context)?)),
+            Some(tls) => Some((tls.clone(), Arc::new(Acceptor::load(&tls.context)?))),
             None => None,
         };
-        let peer_accept_mode = match &config.quorum_tls {
-            Some(tls) if tls.is_unified => AcceptMode::Unified(acceptor(&tls.context)?),
-            Some(tls) => AcceptMode::Tls(acceptor(&tls.context)?),
-            None => AcceptMode::Plain,
-        };
-        let calling = config.quorum_tls.as_ref().filter(|tls| tls.calls);
-        let connector = calling.map(|tls| Connector::for_peers(&tls.context)).transpose()?;
+
+        let mut peer_accept_mode = AcceptMode::Plain;
+        let mut connector = None;
+        let mut tls_monitor = None;
+        if let Some(tls) = &config.quorum_tls {
+            let stores = PeerStores::load(tls)?;
+            let acceptor = Arc::new(Acceptor::for_peers(&tls.context, &stores)?);
+            peer_accept_mode = if tls.is_unified {
+                AcceptMode::Unified(acceptor)
+            } else {
+                AcceptMode::Tls(acceptor)
+            };
+            if tls.calls {
+                connector = Some(Arc::new(Connector::for_peers(&tls.context, &stores)?));
+            }
+            tls_monitor = Some(Monitor::new(&tls.context, stores).start(&handshake_runtime));
+        }
 
         Ok(Network {
             sockets: config.sockets,
             is_multi_address: config.core.rules.multi_address,
             client_tls,
             peer_accept_mode,
-            connector: connector.map(Arc::new),
+            connector,
+            tls_monitor,
             auth: config.quorum_auth.clone().map(Arc::new),
             limiter: ConnectionLimiter::new(budget.for_clients, budget.for_servers),
             next_conn_id: Arc::new(AtomicU64::new(1)),
@@ -100,8 +111,11 @@ impl Network {
     }
 
     /// Starts a lookup of every member, so that its address is known if the name service fails
-    /// before the next connection to it.
+    /// before the next connection to it. Also gives the TLS monitor this server's entry.
     pub fn look_up_members(&self, members: &Membership) {
+        if let (Some(monitor), Some(own)) = (&self.tls_monitor, &members.own) {
+            monitor.set_own_entry(own);
+        }
         for ensemble in members.ensemble.iter().chain(&members.next) {
             for addr in ensemble.servers.values().flat_map(ServerEntry::quorum_addrs) {
                 Resolver::system().look_up(addr);
@@ -144,6 +158,7 @@ impl Network {
             resolver: Resolver::system(),
             liveness: self.peer_liveness(port),
             connector: self.connector.clone(),
+            tls_monitor: self.tls_monitor.clone(),
             login: self.auth.as_ref().and_then(|auth| auth.login.clone()),
             initial_message,
             observer: None,

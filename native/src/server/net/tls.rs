@@ -9,8 +9,10 @@ mod checks;
 mod client;
 mod context;
 mod host;
+mod monitor;
 mod names;
 mod path;
+mod peer_stores;
 mod reload;
 mod server;
 mod store;
@@ -18,6 +20,8 @@ mod trust;
 
 pub use checks::require_valid_dates;
 pub use client::{ClientFiles, Connector};
+pub(crate) use monitor::Monitor;
+pub(crate) use peer_stores::PeerStores;
 pub use server::{AcceptMode, Acceptor, verify_client_chain};
 
 #[cfg(test)]

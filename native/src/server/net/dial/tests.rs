@@ -19,6 +19,7 @@ fn dialer(resolver: &'static Resolver, addrs: &[HostPort]) -> Dialer {
         resolver,
         liveness: Liveness::default(),
         connector: None,
+        tls_monitor: None,
         login: None,
         initial_message: None,
         observer: None,

@@ -1,12 +1,14 @@
-//! Startup checks for TLS problems that would otherwise surface only as handshake failures.
+//! Checks for TLS problems that would otherwise surface only as handshake failures.
 
 use rustls::pki_types::{CertificateDer, UnixTime};
+use rustls::sign::CertifiedKey;
 use tracing::warn;
 use zablab_core::config::{TlsContext, TlsSide};
 
 use super::certificate::{Certificate, Role, is_unsupported};
 use super::context::{self, store_error};
 use super::store;
+use super::trust::TrustVerifier;
 use crate::server::net::tls_error::{date, describe_certificate_error};
 
 /// A certificate that expires within this many seconds causes a warning.
@@ -23,14 +25,22 @@ pub struct DateProblem {
 
 /// Checks the dates of all certificates in both stores. A store that cannot be read is skipped.
 pub fn date_problems(tls: &TlsContext, now: UnixTime) -> Vec<DateProblem> {
-    let mut problems = Vec::new();
     let chain = store::identity(&tls.key_store).map(|it| it.cert).unwrap_or_default();
     let trusted = tls.trust_store.as_ref().and_then(|it| store::certificates(it).ok());
+    date_problems_in(tls, &chain, &trusted.unwrap_or_default(), now)
+}
+
+fn date_problems_in(
+    tls: &TlsContext,
+    chain: &[CertificateDer<'_>],
+    trusted: &[CertificateDer<'_>],
+    now: UnixTime,
+) -> Vec<DateProblem> {
+    let mut problems = Vec::new();
     let stores = [("keyStore", Some(&tls.key_store)), ("trustStore", tls.trust_store.as_ref())];
-    for ((key, store), certificates) in stores.into_iter().zip([chain, trusted.unwrap_or_default()])
-    {
+    for ((key, store), certificates) in stores.into_iter().zip([chain, trusted]) {
         let Some(store) = store else { continue };
-        let certificates = parse_all(&certificates);
+        let certificates = parse_all(certificates);
 
         for (index, certificate) in certificates.iter().enumerate() {
             let Some(problem) = describe_dates(certificate, now) else { continue };
@@ -85,21 +95,37 @@ pub fn log_warnings(tls: &TlsContext) {
     }
 }
 
-/// Returns the warnings that [`log_warnings`] logs.
+/// Returns the warnings that [`log_warnings`] logs. A store that cannot be read is skipped.
 pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
-    let mut warnings = context::suite_warnings(tls);
-    warnings.extend(date_problems(tls, now).into_iter().map(|problem| problem.message));
-    if let (Ok(trust), Some(store)) = (context::load_trust_store(tls), &tls.trust_store) {
-        let unusable = trust.unsupported_key_errors().iter();
-        warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
-    }
+    let identity = context::identity(tls).ok();
+    let trust = context::load_trust_store(tls).ok();
+    warnings_about(tls, identity.as_ref(), trust.as_ref(), now)
+}
 
-    // Client certificates are probably issued like the server's, so they would be rejected too.
-    if tls.side == TlsSide::Client
-        && let Some((reason, true)) = own_certificate_error(tls, Role::Server, now)
-    {
-        warnings
-            .push(format!("{reason}; client certificates with the same defect will be rejected"));
+/// Returns the warnings about loaded stores, which may differ from the files.
+pub(super) fn warnings_about(
+    tls: &TlsContext,
+    identity: Option<&CertifiedKey>,
+    trust: Option<&TrustVerifier>,
+    now: UnixTime,
+) -> Vec<String> {
+    let mut warnings = identity.map(|it| context::suite_warnings(tls, it)).unwrap_or_default();
+
+    let chain = identity.map(|it| it.cert.as_slice()).unwrap_or_default();
+    let trusted = trust.map(TrustVerifier::certificates).unwrap_or_default();
+    let problems = date_problems_in(tls, chain, trusted, now);
+    warnings.extend(problems.into_iter().map(|problem| problem.message));
+
+    let (Some(trust), Some(store)) = (trust, &tls.trust_store) else { return warnings };
+    let unusable = trust.unsupported_key_errors().iter();
+    warnings.extend(unusable.map(|reason| store_error(tls, "trustStore", store, reason)));
+
+    match (tls.side, own_certificate_error(tls, chain, trust, now)) {
+        (TlsSide::Quorum, Some((reason, _))) => warnings.push(reason),
+        // Client certificates are probably issued like the server's, so they would be rejected too.
+        (TlsSide::Client, Some((reason, true))) => warnings
+            .push(format!("{reason}; client certificates with the same defect will be rejected")),
+        (_, None) | (TlsSide::Client, Some((_, false))) => {}
     }
     warnings
 }
@@ -109,25 +135,31 @@ pub fn warnings(tls: &TlsContext, now: UnixTime) -> Vec<String> {
 /// # Errors
 /// Fails if the certificate requires a feature that only Java supports. Other defects cause only a
 /// warning, because ZooKeeper starts despite them and peers may have different trust stores.
-pub fn check_own_certificate(tls: &TlsContext) -> Result<(), String> {
-    let now = UnixTime::now();
-    match own_certificate_error(tls, Role::Server, now)
-        .or_else(|| own_certificate_error(tls, Role::Client, now))
-    {
-        Some((reason, true)) => return Err(reason),
-        Some((reason, false)) => warn!("{reason}"),
-        None => {}
+pub(super) fn require_supported_certificate(
+    tls: &TlsContext,
+    identity: &CertifiedKey,
+) -> Result<(), String> {
+    let Ok(trust) = context::load_trust_store(tls) else { return Ok(()) };
+    match own_certificate_error(tls, &identity.cert, &trust, UnixTime::now()) {
+        Some((reason, true)) => Err(reason),
+        Some((_, false)) | None => Ok(()),
     }
-    Ok(())
 }
 
 /// Returns why the local trust store rejects the local certificate, and whether Java might accept
 /// it.
-fn own_certificate_error(tls: &TlsContext, role: Role, now: UnixTime) -> Option<(String, bool)> {
-    let identity = context::identity(tls).ok()?;
-    let trust = context::load_trust_store(tls).ok()?;
-    let (leaf, intermediates) = identity.cert.split_first()?;
-    let error = trust.validate(leaf, intermediates, now, role).err()?;
+fn own_certificate_error(
+    tls: &TlsContext,
+    chain: &[CertificateDer<'_>],
+    trust: &TrustVerifier,
+    now: UnixTime,
+) -> Option<(String, bool)> {
+    let roles: &[Role] = match tls.side {
+        TlsSide::Client => &[Role::Server],
+        TlsSide::Quorum => &[Role::Server, Role::Client],
+    };
+    let (leaf, intermediates) = chain.split_first()?;
+    let error = roles.iter().find_map(|it| trust.validate(leaf, intermediates, now, *it).err())?;
     let reason = describe_certificate_error(&error);
     let reason = format!("peers that use this trust store will reject the certificate: {reason}");
     Some((store_error(tls, "keyStore", &tls.key_store, &reason), is_unsupported(&error)))

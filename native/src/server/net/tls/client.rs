@@ -15,9 +15,10 @@ use tokio::time::timeout;
 use zablab_core::config::{ClientTls, Store, TlsContext};
 
 use super::host::HostCheck;
+use super::peer_stores::PeerStores;
 use super::reload::Reloadable;
 use super::trust::TrustVerifier;
-use super::{checks, context, store};
+use super::{context, store};
 use crate::server::net::stream::Stream;
 use crate::server::net::{HANDSHAKE_TIMEOUT, handshake_timed_out};
 
@@ -86,14 +87,10 @@ impl Connector {
     /// Creates a server's connector for connections to its peers.
     ///
     /// # Errors
-    /// The error names the invalid file or configuration key.
-    pub fn for_peers(tls: &TlsContext) -> Result<Connector, String> {
+    /// The error names the invalid configuration key.
+    pub fn for_peers(tls: &TlsContext, stores: &PeerStores) -> Result<Connector, String> {
         let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
-        let trust = Reloadable::load(tls, context::load_trust_store)?;
-        let identity = Reloadable::load(tls, |tls| {
-            checks::check_own_certificate(tls)?;
-            context::identity(tls)
-        })?;
+        let PeerStores { identity, trust } = stores.clone();
         let host_check = HostCheck::for_servers(tls);
         Ok(Connector { builder, trust, identity: Some(identity), host_check })
     }

@@ -21,7 +21,7 @@ pub fn builder<S: ConfigSide>(
     begin: fn(Arc<CryptoProvider>) -> ConfigBuilder<S, WantsVersions>,
 ) -> Result<ConfigBuilder<S, WantsVerifier>, String> {
     let [protocols, suites] = ["enabledProtocols", "ciphersuites"].map(|name| tls.side.key(name));
-    let provider = provider(tls.cipher_suites.as_deref());
+    let provider = provider(tls);
     let provider = provider.map_err(|error| format!("{suites}: {error}"))?;
     let versions: Vec<&SupportedProtocolVersion> =
         tls.versions.iter().map(protocol_version).collect();
@@ -34,6 +34,13 @@ pub fn builder<S: ConfigSide>(
 pub fn identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
     store::identity(&tls.key_store)
         .map_err(|error| store_error(tls, "keyStore", &tls.key_store, &error))
+}
+
+/// Loads the key store, and checks that a server can complete a handshake with its key.
+pub(super) fn server_identity(tls: &TlsContext) -> Result<CertifiedKey, String> {
+    let identity = identity(tls)?;
+    check_suites(tls, &identity)?;
+    Ok(identity)
 }
 
 /// Returns a certificate resolver that always presents `identity`.
@@ -62,10 +69,10 @@ pub fn protocol_version(version: &TlsVersion) -> &'static SupportedProtocolVersi
     }
 }
 
-/// Returns the crypto provider, restricted to the named cipher suites if any are given.
-fn provider(names: Option<&[String]>) -> Result<CryptoProvider, String> {
+/// Returns the crypto provider, restricted to the configured cipher suites if there are any.
+fn provider(tls: &TlsContext) -> Result<CryptoProvider, String> {
     let mut provider = ring::default_provider();
-    if let Some(names) = names {
+    if let Some(names) = &tls.cipher_suites {
         let all: Vec<String> = provider.cipher_suites.iter().map(java_name).collect();
         if !names.iter().any(|name| all.contains(name)) {
             return Err(format!("no supported suite; expected one of {}", all.join(", ")));
@@ -88,7 +95,7 @@ fn unsupported_suites(tls: &TlsContext) -> Vec<&str> {
 
 /// Returns the enabled TLS versions for which no configured suite works with this key.
 fn versions_without_suite(tls: &TlsContext, identity: &CertifiedKey) -> Vec<TlsVersion> {
-    let suites = provider(tls.cipher_suites.as_deref()).map(|it| it.cipher_suites);
+    let suites = provider(tls).map(|it| it.cipher_suites);
     let suites = suites.unwrap_or_default();
     let algorithm = identity.key.algorithm();
     let has_suite = |version: &TlsVersion| {
@@ -100,7 +107,7 @@ fn versions_without_suite(tls: &TlsContext, identity: &CertifiedKey) -> Vec<TlsV
 }
 
 /// Checks that a server with this key can complete a handshake with the configured suites.
-pub fn check_suites(tls: &TlsContext, identity: &CertifiedKey) -> Result<(), String> {
+fn check_suites(tls: &TlsContext, identity: &CertifiedKey) -> Result<(), String> {
     if versions_without_suite(tls, identity).len() < tls.versions.len() {
         return Ok(());
     }
@@ -111,7 +118,7 @@ pub fn check_suites(tls: &TlsContext, identity: &CertifiedKey) -> Result<(), Str
 }
 
 /// Returns warnings about unsupported suites and about TLS versions left without a suite.
-pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
+pub fn suite_warnings(tls: &TlsContext, identity: &CertifiedKey) -> Vec<String> {
     let key = tls.side.key("ciphersuites");
     let unsupported = unsupported_suites(tls).join(", ");
     if unsupported.is_empty() {
@@ -119,8 +126,7 @@ pub fn suite_warnings(tls: &TlsContext) -> Vec<String> {
     }
 
     let mut warnings = vec![format!("{key}: unsupported suites are ignored: {unsupported}")];
-    let lost = identity(tls).map(|it| versions_without_suite(tls, &it)).unwrap_or_default();
-    warnings.extend(lost.into_iter().map(|version| {
+    warnings.extend(versions_without_suite(tls, identity).into_iter().map(|version| {
         let name = if version == TlsVersion::V1_2 { "TLSv1.2" } else { "TLSv1.3" };
         format!("{key}: {name} is unusable: no enabled cipher suite matches the key")
     }));

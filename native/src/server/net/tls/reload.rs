@@ -11,7 +11,7 @@ use std::{fs, iter, thread};
 use rustls::sign::CertifiedKey;
 use tokio::sync::watch;
 use tracing::{error, info, warn};
-use zablab_core::config::{Store, TlsContext};
+use zablab_core::config::{Store, TlsContext, TlsSide};
 
 use super::checks;
 use super::trust::TrustVerifier;
@@ -27,6 +27,8 @@ type Contents = Vec<Option<Vec<u8>>>;
 pub trait FromStore: Sized + Send + Sync + 'static {
     /// The store's name in configuration keys.
     const NAME: &str;
+    /// What the value consists of, for the log.
+    const CONTENTS: &str;
 
     /// Returns the store that the value is loaded from.
     fn store(tls: &TlsContext) -> Option<&Store>;
@@ -37,6 +39,7 @@ pub trait FromStore: Sized + Send + Sync + 'static {
 
 impl FromStore for CertifiedKey {
     const NAME: &str = "keyStore";
+    const CONTENTS: &str = "key and certificate";
 
     fn store(tls: &TlsContext) -> Option<&Store> {
         Some(&tls.key_store)
@@ -49,14 +52,19 @@ impl FromStore for CertifiedKey {
 
 impl FromStore for TrustVerifier {
     const NAME: &str = "trustStore";
+    const CONTENTS: &str = "trusted certificates";
 
     fn store(tls: &TlsContext) -> Option<&Store> {
         tls.trust_store.as_ref()
     }
 
-    /// Trusts nobody, because the change may have been meant to remove a certificate.
     fn fallback(tls: &TlsContext) -> Option<TrustVerifier> {
-        Some(TrustVerifier::empty().with_client_auth(tls.client_auth))
+        match tls.side {
+            // The change may have been meant to remove a certificate.
+            TlsSide::Client => Some(TrustVerifier::empty().with_client_auth(tls.client_auth)),
+            // An election needs new connections, so trusting nobody would prevent a failover.
+            TlsSide::Quorum => None,
+        }
     }
 }
 
@@ -95,6 +103,12 @@ impl<T: FromStore> Reloadable<T> {
     }
 }
 
+impl<T> Clone for Reloadable<T> {
+    fn clone(&self) -> Reloadable<T> {
+        Reloadable(self.0.clone())
+    }
+}
+
 /// Keeps a [`Reloadable`] up to date.
 pub struct Watcher<T> {
     tls: TlsContext,
@@ -129,14 +143,19 @@ impl<T: FromStore> Watcher<T> {
     }
 
     fn accept(&mut self, loaded: T) {
-        self.failures = 0;
+        let was_reported = std::mem::take(&mut self.failures) > 1;
         self.latest.send_replace(Arc::new(loaded));
+
         let key = self.tls.side.key(T::NAME);
-        if self.tls.reloads {
-            info!("{key} has changed and was reloaded");
+        let change = if was_reported { "is valid again" } else { "has changed" };
+        if !self.tls.reloads {
+            return info!("{key} {change}; without client.certReload, only removals apply");
+        }
+        info!("{key} {change} and was reloaded");
+
+        // Between servers, the monitor checks the new value.
+        if self.tls.side == TlsSide::Client {
             checks::log_warnings(&self.tls);
-        } else {
-            info!("{key} has changed; without client.certReload, only removals apply");
         }
     }
 
@@ -152,7 +171,7 @@ impl<T: FromStore> Watcher<T> {
                 self.latest.send_replace(Arc::new(fallback));
                 error!("{error}; rejecting all certificates until the store is valid");
             }
-            None => warn!("{error}; keeping the previous key and certificate"),
+            None => warn!("{error}; keeping the previous {}", T::CONTENTS),
         }
     }
 }

@@ -9,10 +9,11 @@ use rustls::server::NoServerSessionStorage;
 use rustls::sign::CertifiedKey;
 use rustls::{ConfigBuilder, ServerConfig, ServerConnection, WantsVerifier};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, Store, TlsContext, TlsSide};
+use zablab_core::config::{ClientAuth, Store, TlsContext};
 
 use super::certificate::{Certificate, Role};
 use super::host::HostCheck;
+use super::peer_stores::PeerStores;
 use super::reload::Reloadable;
 use super::trust::TrustVerifier;
 use super::{checks, context, store};
@@ -83,7 +84,7 @@ impl AcceptMode {
 }
 
 impl Acceptor {
-    /// Loads the configured key store and trust store.
+    /// Creates the acceptor of a port for clients, and loads its key store and trust store.
     ///
     /// # Errors
     /// The error names the invalid file or configuration key.
@@ -92,12 +93,8 @@ impl Acceptor {
         let verifies = tls.client_auth != ClientAuth::None;
         let trust =
             if verifies { Some(Reloadable::load(tls, context::load_trust_store)?) } else { None };
-        let identity = Reloadable::load(tls, |tls| {
-            let identity = context::identity(tls)?;
-            context::check_suites(tls, &identity).map(|()| identity)
-        })?;
-        let is_watched = verifies && tls.side == TlsSide::Client && !tls.reloads;
-        let latest_trust = if is_watched {
+        let identity = Reloadable::load(tls, context::server_identity)?;
+        let latest_trust = if verifies && !tls.reloads {
             Some(Reloadable::watch(tls, context::load_trust_store)?)
         } else {
             None
@@ -106,6 +103,21 @@ impl Acceptor {
         checks::log_warnings(tls);
         let host_check = HostCheck::for_clients(tls);
         Ok(Acceptor { builder, identity, trust, latest_trust, host_check })
+    }
+
+    /// Creates the acceptor of the quorum and election ports.
+    ///
+    /// # Errors
+    /// The error names the invalid configuration key.
+    pub(crate) fn for_peers(tls: &TlsContext, stores: &PeerStores) -> Result<Acceptor, String> {
+        let verifies = tls.client_auth != ClientAuth::None;
+        Ok(Acceptor {
+            builder: context::builder(tls, ServerConfig::builder_with_provider)?,
+            identity: stores.identity.clone(),
+            trust: if verifies { Some(stores.trust.clone()) } else { None },
+            latest_trust: None,
+            host_check: HostCheck::for_clients(tls),
+        })
     }
 
     /// Returns the configuration for one connection, with the current contents of both stores.

@@ -2,6 +2,7 @@
 
 mod fixtures;
 mod host_names;
+mod monitor;
 mod reload;
 mod stores;
 mod transfer;

@@ -70,6 +70,11 @@ impl TrustVerifier {
         TrustVerifier { is_mandatory: client_auth != ClientAuth::Want, ..self }
     }
 
+    /// Returns the certificates of the store.
+    pub(super) fn certificates(&self) -> &[CertificateDer<'static>] {
+        &self.certificates
+    }
+
     /// Returns an error message for each certificate in the store whose key is not supported.
     pub fn unsupported_key_errors(&self) -> &[String] {
         &self.unusable

@@ -13,12 +13,14 @@ use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
 use tokio::net::{TcpListener, TcpStream};
-use zablab_core::config::{ClientAuth, Password, Store, TlsContext, TlsSide, TlsVersion};
+use zablab_core::config::{
+    ClientAuth, Password, QuorumTls, Store, TlsContext, TlsSide, TlsVersion,
+};
 
 use crate::common::testing::TempDir;
 use crate::server::net::Stream;
 use crate::server::net::tls::context::protocol_version;
-use crate::server::net::tls::{AcceptMode, Acceptor, Connector};
+use crate::server::net::tls::{AcceptMode, Acceptor, Connector, PeerStores};
 
 /// A certificate authority for tests.
 pub(super) struct Authority {
@@ -76,6 +78,11 @@ impl Authority {
         let trust_store = self.file("roots.pem", &self.pem);
         let key_store = self.file("server.pem", &self.identity("server", "127.0.0.1"));
         with_stores(key_store, trust_store)
+    }
+
+    /// Returns the same as [`Authority::server`], for connections between servers.
+    pub(super) fn quorum(&self) -> TlsContext {
+        TlsContext { side: TlsSide::Quorum, ..self.server() }
     }
 
     /// Returns a client configuration with an optional client certificate.
@@ -180,7 +187,20 @@ pub(super) async fn connect_peers(
     to: &TlsContext,
     host: &str,
 ) -> Result<String, String> {
-    handshake(&Connector::for_peers(from).expect("invalid stores"), &tls_mode(to), host).await
+    handshake(&peer(from).0, &peer(to).1, host).await
+}
+
+/// Loads the stores of a server with `sslQuorum`.
+pub(super) fn peer_stores(tls: &TlsContext) -> Result<PeerStores, String> {
+    PeerStores::load(&QuorumTls { calls: true, is_unified: false, context: tls.clone() })
+}
+
+/// Returns what a server uses for outgoing and for incoming connections.
+pub(super) fn peer(tls: &TlsContext) -> (Connector, AcceptMode) {
+    let stores = peer_stores(tls).expect("invalid stores");
+    let acceptor = Acceptor::for_peers(tls, &stores).expect("invalid settings");
+    let connector = Connector::for_peers(tls, &stores).expect("invalid settings");
+    (connector, AcceptMode::Tls(Arc::new(acceptor)))
 }
 
 pub(super) async fn handshake(

@@ -8,7 +8,7 @@ use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, UnixTime};
 use zablab_core::config::{TlsContext, TlsVersion};
 
-use super::fixtures::{Authority, accept_one, handshake, probe_client, tls_mode};
+use super::fixtures::{Authority, accept_one, handshake, peer, probe_client, tls_mode};
 use crate::server::net::tls::reload::Watcher;
 use crate::server::net::tls::{AcceptMode, Connector, certificate, context};
 
@@ -42,7 +42,7 @@ fn reloads_store_only_when_fully_written() {
 }
 
 #[test]
-fn an_invalid_trust_store_rejects_every_certificate() {
+fn an_invalid_trust_store_rejects_every_client() {
     let authority = Authority::new();
     let bob = authority.identity("bob", "10.0.0.1");
     let bob = CertificateDer::from_pem_slice(bob.as_bytes()).expect("invalid PEM");
@@ -65,18 +65,47 @@ fn an_invalid_trust_store_rejects_every_certificate() {
     }
 }
 
+#[test]
+fn an_invalid_trust_store_keeps_the_last_valid_one_between_servers() {
+    let [first, second] = [(); 2].map(|()| Authority::new());
+    let watched = Watcher::new(&first.quorum(), context::load_trust_store);
+    let (mut watcher, current) = watched.expect("invalid stores");
+    let trusts = |issuer: &Authority| {
+        let pem = issuer.identity("peer", "10.0.0.1");
+        let leaf = CertificateDer::from_pem_slice(pem.as_bytes()).expect("invalid PEM");
+        current.get().validate(&leaf, &[], UnixTime::now(), certificate::Role::Client).is_ok()
+    };
+
+    first.file("roots.pem", &second.pem);
+    watcher.poll();
+    let truncated = format!("{}{}", first.pem, &second.pem[..100]);
+    for invalid in [Some(""), Some("corrupt"), Some(&truncated), None] {
+        let path = first.file("roots.pem", invalid.unwrap_or_default()).location;
+        if invalid.is_none() {
+            fs::remove_file(path).expect("the file exists");
+        }
+        for _ in 0..3 {
+            watcher.poll();
+            assert!(trusts(&second) && !trusts(&first), "{invalid:?}");
+        }
+    }
+
+    first.file("roots.pem", &first.pem);
+    watcher.poll();
+    assert!(trusts(&first) && !trusts(&second));
+}
+
 #[tokio::test]
 async fn an_invalid_key_store_does_not_block_a_removal_in_either_direction() {
     let [kept, removed] = [(); 2].map(|()| Authority::new());
-    let ours = TlsContext { reloads: true, ..kept.server() };
-    let theirs = removed.server();
+    let ours = TlsContext { reloads: true, ..kept.quorum() };
+    let theirs = removed.quorum();
     for authority in [&kept, &removed] {
         authority.file("roots.pem", &format!("{}{}", kept.pem, removed.pem));
     }
 
-    let side = |tls| (Connector::for_peers(tls).expect("invalid stores"), tls_mode(tls));
-    let ours = side(&ours);
-    let theirs = side(&theirs);
+    let ours = peer(&ours);
+    let theirs = peer(&theirs);
     let connects = async |from: &(Connector, _), to: &(_, AcceptMode)| {
         handshake(&from.0, &to.1, "127.0.0.1").await.is_ok()
     };

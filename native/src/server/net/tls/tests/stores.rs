@@ -6,8 +6,8 @@ use rcgen::CertificateParams;
 use rustls::pki_types::UnixTime;
 use zablab_core::config::{Store, TlsContext, TlsVersion};
 
-use super::fixtures::{Authority, test_store, with_stores};
-use crate::server::net::tls::{Acceptor, Connector, checks};
+use super::fixtures::{Authority, peer_stores, test_store, with_stores};
+use crate::server::net::tls::{Acceptor, checks};
 
 /// 2000-01-01T00:00:00Z in seconds since the Unix epoch.
 const YEAR_2000_SECS: i64 = 946_684_800;
@@ -142,7 +142,7 @@ fn expiry_is_reported_with_file_subject_and_date() {
 #[test]
 fn unsupported_algorithms_fail_startup() {
     let sha512 = with_stores(test_store("ecdsa-sha512.pem"), test_store("ecdsa-sha512-root.pem"));
-    let error = Connector::for_peers(&sha512).expect_err("no other server would accept it");
+    let error = peer_stores(&sha512).expect_err("no other server would accept it");
     assert!(error.contains("signature algorithm ecdsa-with-SHA512 is not supported"), "{error}");
     let p521 = with_stores(test_store("version-1.pem"), test_store("p521-root.pem"));
     let error = Acceptor::load(&p521).expect_err("no client would be accepted");
