@@ -101,6 +101,12 @@ impl Stream {
         self.session().and_then(|it| it.peer_certificates().map(Vec::from)).unwrap_or_default()
     }
 
+    /// Returns the negotiated cipher suite.
+    #[cfg(test)]
+    pub(super) fn cipher_suite(&self) -> Option<rustls::SupportedCipherSuite> {
+        self.session()?.negotiated_cipher_suite()
+    }
+
     /// Sets the subject of the client's certificate.
     pub fn with_subject(mut self, subject: String) -> Stream {
         if let Some(tls) = &mut self.tls {

@@ -13,6 +13,7 @@ mod monitor;
 mod names;
 mod path;
 mod peer_stores;
+mod peer_suites;
 mod reload;
 mod server;
 mod store;

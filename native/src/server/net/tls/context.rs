@@ -9,8 +9,9 @@ use rustls::{
     ConfigBuilder, ConfigSide, SupportedCipherSuite, SupportedProtocolVersion, WantsVerifier,
     WantsVersions, version,
 };
-use zablab_core::config::{Store, TlsContext, TlsVersion};
+use zablab_core::config::{Store, TlsContext, TlsSide, TlsVersion};
 
+use super::peer_suites::peer_suites;
 use super::store;
 use super::trust::TrustVerifier;
 
@@ -72,6 +73,9 @@ pub fn protocol_version(version: &TlsVersion) -> &'static SupportedProtocolVersi
 /// Returns the crypto provider, restricted to the configured cipher suites if there are any.
 fn provider(tls: &TlsContext) -> Result<CryptoProvider, String> {
     let mut provider = ring::default_provider();
+    if tls.side == TlsSide::Quorum {
+        provider.cipher_suites = peer_suites();
+    }
     if let Some(names) = &tls.cipher_suites {
         let all: Vec<String> = provider.cipher_suites.iter().map(java_name).collect();
         if !names.iter().any(|name| all.contains(name)) {

@@ -9,7 +9,7 @@ use rustls::server::NoServerSessionStorage;
 use rustls::sign::CertifiedKey;
 use rustls::{ConfigBuilder, ServerConfig, ServerConnection, WantsVerifier};
 use tokio::net::TcpStream;
-use zablab_core::config::{ClientAuth, Store, TlsContext};
+use zablab_core::config::{ClientAuth, Store, TlsContext, TlsSide};
 
 use super::certificate::{Certificate, Role};
 use super::host::HostCheck;
@@ -35,6 +35,7 @@ pub struct Acceptor {
     /// every client, so removing a certificate takes effect without a restart.
     latest_trust: Option<Reloadable<TrustVerifier>>,
     host_check: HostCheck,
+    side: TlsSide,
 }
 
 /// The kinds of connection that a port accepts.
@@ -102,7 +103,7 @@ impl Acceptor {
 
         checks::log_warnings(tls);
         let host_check = HostCheck::for_clients(tls);
-        Ok(Acceptor { builder, identity, trust, latest_trust, host_check })
+        Ok(Acceptor { builder, identity, trust, latest_trust, host_check, side: tls.side })
     }
 
     /// Creates the acceptor of the quorum and election ports.
@@ -117,6 +118,7 @@ impl Acceptor {
             trust: if verifies { Some(stores.trust.clone()) } else { None },
             latest_trust: None,
             host_check: HostCheck::for_clients(tls),
+            side: tls.side,
         })
     }
 
@@ -132,6 +134,8 @@ impl Acceptor {
         // would reset its connection before its initial message is read.
         config.session_storage = Arc::new(NoServerSessionStorage {});
         config.send_tls13_tickets = 0;
+        // See `peer_suites` for the order between servers.
+        config.ignore_client_order = self.side == TlsSide::Quorum;
         config
     }
 

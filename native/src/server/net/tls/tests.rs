@@ -3,6 +3,7 @@
 mod fixtures;
 mod host_names;
 mod monitor;
+mod peer_suites;
 mod reload;
 mod stores;
 mod transfer;
