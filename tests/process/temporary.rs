@@ -63,6 +63,22 @@ fn successful_command_reaches_the_ensemble_and_leaves_nothing() {
 }
 
 #[test]
+fn cli_and_bench_default_to_the_temporary_ensemble() {
+    // If the variable were ignored, the script would end before its first write.
+    let script = r#"set -e
+        ZABLAB_SERVERS=host:port zablab cli help 2>&1 | grep -o 'ZABLAB_SERVERS:'
+        zablab cli create /a
+        zablab bench sessions --count 1
+        servers=$ZABLAB_SERVERS; export ZABLAB_SERVERS=host:port
+        zablab bench sessions 2>&1 | grep -o 'ZABLAB_SERVERS:'
+        zablab cli --server "$servers" ls /; zablab cli -server "$servers" ls /"#;
+    let (code, stdout, stderr) = run(&TempDir::new(), &["--", "sh", "-c", script]);
+    assert_eq!(code, Some(0), "{stdout}{stderr}");
+    assert_eq!(stdout.matches("ZABLAB_SERVERS:").count(), 2, "{stdout}");
+    assert_eq!(stdout.matches("[a, zookeeper]").count(), 2, "{stdout}");
+}
+
+#[test]
 fn command_gets_the_connect_string_where_it_asks_for_it() {
     let script = r#"echo "$ZABLAB_SERVERS $ZK_URL $1""#;
     let variable = "ZK_URL=zk://{servers}/app";

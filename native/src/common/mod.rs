@@ -1,6 +1,7 @@
 //! Helpers that the server, the tools and the local ensemble share. They import none of the three.
 
 pub mod date;
+pub(crate) mod default_servers;
 pub mod descriptors;
 pub mod failure;
 pub mod file_system;

@@ -12,9 +12,8 @@ use clap::Args;
 use tokio::process::Command;
 
 use super::fault::CONTROL_VARIABLE;
+use crate::common::default_servers::SERVERS_VARIABLE;
 
-/// The environment variable that always holds the connect string.
-const SERVERS_VARIABLE: &str = "ZABLAB_SERVERS";
 /// The variables that every command gets, and that `--env` therefore cannot set.
 const RESERVED_VARIABLES: [&str; 3] = [SERVERS_VARIABLE, CONTROL_VARIABLE, "PATH"];
 const PLACEHOLDER: &str = "{servers}";

@@ -28,8 +28,9 @@ const OPTIONAL_PHASE: DurationParser = PHASE.at_least(Duration::ZERO);
 #[command(next_help_heading = "Options of all workloads")]
 pub struct BenchArgs {
     /// Connect string, with an optional parent path for the test znodes: host:port,host:port/path.
-    #[arg(long, global = true, value_name = "HOSTS", default_value = "localhost:2181")]
-    pub server: String,
+    /// Default: $ZABLAB_SERVERS, or localhost:2181.
+    #[arg(long, global = true, value_name = "HOSTS")]
+    pub server: Option<String>,
     /// Number of concurrent connections, spread evenly across the servers.
     #[arg(long, global = true, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = value_parser!(u32).range(1..=CONNECTIONS_MAX))]

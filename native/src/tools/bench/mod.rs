@@ -32,6 +32,7 @@ use zablab_core::client::ConnectString;
 use zablab_core::types::Path;
 use zablab_core::wire::client::{CreateMode, Response};
 
+use crate::common::default_servers::default_servers;
 use crate::common::descriptors;
 use crate::common::failure::Failure;
 use crate::common::session_timeout;
@@ -84,7 +85,8 @@ async fn run_benchmark(args: &BenchArgs) -> Result<(), Failure> {
 }
 
 async fn prepare(args: &BenchArgs) -> Result<(Arc<Run>, UnboundedReceiver<()>), Failure> {
-    let hosts = ConnectString::parse(&args.server);
+    let server = args.server.clone().map_or_else(default_servers, Ok).map_err(Failure::config)?;
+    let hosts = ConnectString::parse(&server);
     let hosts = hosts.map_err(|error| Failure::config(format!("--server: {error}")))?;
     let pids = Vec::from_iter(BTreeSet::from_iter(args.pids.iter().copied()));
     if let Some(pid) = pids.iter().find(|pid| Usage::for_processes(&[**pid]).is_none()) {

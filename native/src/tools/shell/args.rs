@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 
 use super::ShellOptions;
+use crate::common::default_servers::default_servers;
 use crate::common::session_timeout;
 use crate::server::config_file;
 use crate::server::net::{ClientFiles, Connector};
@@ -35,8 +36,9 @@ The exit code is that of the last command other than quit: 0 success, 1 server e
 #[derive(Debug, Args)]
 pub struct ClientArgs {
     /// Connect string, with an optional chroot path: host:port,host:port/path.
-    #[arg(long, value_name = "HOSTS", default_value = "localhost:2181")]
-    pub server: String,
+    /// Default: $ZABLAB_SERVERS, or localhost:2181.
+    #[arg(long, value_name = "HOSTS")]
+    pub server: Option<String>,
     /// Requested session timeout. A bare number means milliseconds.
     #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
     #[arg(default_value = "30s", value_parser = session_timeout::PARSER)]
@@ -90,7 +92,7 @@ impl ClientArgs {
         };
 
         Ok(ShellOptions {
-            server: self.server,
+            server: self.server.map_or_else(default_servers, Ok)?,
             timeout_ms: session_timeout::to_millis(self.timeout).unsigned_abs(),
             read_only: self.read_only,
             wait_for_connection: self.wait_for_connection,
@@ -106,7 +108,7 @@ impl ClientArgs {
         let mut words = std::mem::take(&mut self.command).into_iter().peekable();
         while let Some(option) = words.next_if(|word| ZK_CLI_OPTIONS.contains(&word.as_str())) {
             match option.as_str() {
-                "-server" => self.server = words.next().ok_or("-server requires host:port")?,
+                "-server" => self.server = Some(words.next().ok_or("-server requires host:port")?),
                 "-timeout" => {
                     let value = words.next().ok_or("-timeout requires a duration")?;
                     self.timeout = session_timeout::PARSER
