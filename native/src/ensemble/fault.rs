@@ -33,7 +33,7 @@ Actions:
   partition SERVERS from SERVERS  Block the links between two groups; clients are not affected
   partition 'A->B'                Block one direction
   isolate SERVERS                 Partition from all other servers
-  heal                            Unblock all links and sessions (or: heal SERVERS from SERVERS,
+  heal                            End partitions and isolations (or: heal SERVERS from SERVERS,
                                   heal 'A->B')
   wait                            Wait until a leader serves, and all running servers that can
                                   reach it have caught up

@@ -1,6 +1,7 @@
 //! Tests of the actions that affect clients, with connections that never retry.
 
 mod orders;
+mod overlaps;
 
 use std::fs;
 use std::io::ErrorKind;

@@ -8,6 +8,7 @@ use zablab_core::recording::Content;
 
 use super::action::{Action, Links, ProcessAction, Servers};
 use super::api::ApiError;
+use super::effects::{Effect, Effects, Owner};
 use super::partition::{BlockedLinks, Link};
 use super::supervisor::{self, Observation, ProcessState};
 use super::{Live, ServerSpec, client_faults, wait};
@@ -46,17 +47,97 @@ pub async fn execute(live: &Arc<Live>, action: Action) -> Result<Outcome, ApiErr
             let links = Links::Between(Servers::from_ids(&these), Servers::from_ids(&others));
             ensemble.partition(&links).await?
         }
-        Action::Heal(links) => {
-            let healed = ensemble.heal(links.as_ref()).await?;
-            if links.is_none() {
-                client_faults::execute::heal(live, deadline).await?;
-            }
-            healed
-        }
+        Action::Heal(Some(links)) => ensemble.heal(&links).await?,
+        Action::Heal(None) => ensemble.heal_all(deadline).await?,
         Action::Wait => (action, wait::wait(live, deadline).await?),
         Action::Client(fault) => client_faults::execute::execute(live, fault, deadline).await?,
     };
     Ok(Outcome { action, message })
+}
+
+/// Blocks a link on behalf of a rule.
+///
+/// # Errors
+/// Fails if a running server does not confirm the change.
+pub(super) async fn block_link(live: &Live, link: Link, owner: Owner) -> Result<(), ApiError> {
+    let _lock = live.action_lock.lock().await;
+    live.on_action(&Action::Partition(one_way(link)));
+    live.faults().effects.add(Effect::Blocked(link), owner);
+    apply_blocked_links(live).await
+}
+
+/// Takes the selected effects from their owners. Undoes and returns those that no other fault owns.
+///
+/// # Errors
+/// Fails if a running server does not confirm a change, or if a server does not start.
+pub(super) async fn end_effects(
+    live: &Live,
+    is_selected: impl Fn(Effect, Owner) -> bool,
+) -> Result<Vec<Effect>, ApiError> {
+    // Most rules own nothing, and must not wait for another action.
+    if !live.faults().effects.iter().any(|(effect, owner)| is_selected(effect, owner)) {
+        return Ok(Vec::new());
+    }
+    let _lock = live.action_lock.lock().await;
+    let ended = release(live, is_selected);
+
+    let mut has_healed = false;
+    let mut down = Vec::new();
+    for effect in &ended {
+        match *effect {
+            Effect::Blocked(link) => {
+                live.on_action(&Action::Heal(Some(one_way(link))));
+                has_healed = true;
+            }
+            Effect::Isolated(_) => drop(client_faults::execute::publish_policy(live)),
+            Effect::Down(id) if live.supervisor.process_state(id) == ProcessState::Down => {
+                down.push(id);
+            }
+            // The server was started by hand.
+            Effect::Down(_) => {}
+        }
+    }
+
+    if has_healed {
+        apply_blocked_links(live).await?;
+    }
+    if !down.is_empty() {
+        let ensemble = Ensemble { live, servers: live.supervisor.observe_all().await };
+        let deadline = Instant::now() + ACTION_TIMEOUT;
+        ensemble.control(ProcessAction::Start, &Servers::from_ids(&down), deadline).await?;
+    }
+    Ok(ended)
+}
+
+/// Releases effects, and records the end of the last isolation. A recording cannot end only one.
+fn release(live: &Live, is_selected: impl Fn(Effect, Owner) -> bool) -> Vec<Effect> {
+    let mut state = live.faults();
+    let had_isolations = !state.isolations().is_empty();
+    let ended = state.effects.release(is_selected);
+    if had_isolations && state.isolations().is_empty() {
+        live.on_action(&Action::Heal(None));
+    }
+    ended
+}
+
+/// Makes the servers block the links that any fault owns. The caller holds the action lock.
+async fn apply_blocked_links(live: &Live) -> Result<(), ApiError> {
+    let blocked = live.faults().effects.blocked_links();
+
+    // The recording shows a link as blocked only while it really is.
+    let heals = blocked.0.is_subset(&live.supervisor.blocked().0);
+    if heals {
+        live.record_links(&blocked);
+    }
+    let result = live.supervisor.set_blocked(blocked.clone()).await;
+    if !heals {
+        live.record_links(&blocked);
+    }
+    result
+}
+
+fn one_way(Link { from, to }: Link) -> Links {
+    Links::OneWay(Servers::from_ids(&[from]), Servers::from_ids(&[to]))
 }
 
 /// Stops all servers, heals all partitions, and starts the servers again on their data, with a new
@@ -71,7 +152,7 @@ pub async fn restart(live: &Arc<Live>) -> Result<(), ApiError> {
     live.recording().end();
     live.supervisor.stop_all().await;
     live.supervisor.set_blocked(BlockedLinks::default()).await?;
-    live.faults().isolated.clear();
+    live.faults().effects = Effects::default();
 
     live.start_recording();
     for server in live.servers() {
@@ -105,9 +186,22 @@ impl Ensemble<'_> {
             ProcessAction::Resume => (&[Paused], "resumed"),
         };
 
+        // After `kill` or `start`, the end of an outage leaves the server alone.
+        let selected = self.resolve(servers)?;
+        let is_taken_over = |effect, _| {
+            matches!(action, ProcessAction::Kill | ProcessAction::Start)
+                && matches!(effect, Effect::Down(id) if selected.contains(&id))
+        };
+        let was_in_outage = !self.live.faults().effects.release(is_taken_over).is_empty();
+
         let state_of = |id: u16| self.servers[usize::from(id) - 1].process;
         let (ids, unchanged): (Vec<u16>, Vec<u16>) =
-            self.resolve(servers)?.into_iter().partition(|id| applies_to.contains(&state_of(*id)));
+            selected.iter().partition(|id| applies_to.contains(&state_of(**id)));
+        if ids.is_empty() && was_in_outage && action == ProcessAction::Kill {
+            let ids = Servers::from_ids(&selected);
+            let message = format!("the end of the outage will not start {ids}");
+            return Ok((Action::Process(action, ids), message));
+        }
         if ids.is_empty() {
             let state = |id: &u16| format!("server {id} is {}", state_of(*id).name());
             let states: Vec<String> = unchanged.iter().map(state).collect();
@@ -150,42 +244,46 @@ impl Ensemble<'_> {
             Links::Between(..) => format!("partitioned {resolved}"),
             Links::OneWay(..) => format!("blocked the link {resolved}"),
         };
-        let mut blocked = self.live.supervisor.blocked();
-        blocked.0.extend(links.0);
-        self.set_blocked(Action::Partition(resolved), blocked, message).await
+
+        let action = Action::Partition(resolved);
+        self.live.on_action(&action);
+        for link in links.0 {
+            self.live.faults().effects.add(Effect::Blocked(link), Owner::Action);
+        }
+        apply_blocked_links(self.live).await?;
+        Ok((action, message))
     }
 
-    async fn heal(&self, links: Option<&Links>) -> Result<(Action, String), ApiError> {
-        let Some(links) = links else {
-            let message = "healed all partitions".into();
-            return self.set_blocked(Action::Heal(None), BlockedLinks::default(), message).await;
-        };
+    async fn heal(&self, links: &Links) -> Result<(Action, String), ApiError> {
         let (resolved, links) = self.resolve_links(links)?;
         let message = match &resolved {
             Links::Between(these, those) => format!("healed the links between {these} and {those}"),
             Links::OneWay(..) => format!("healed the link {resolved}"),
         };
-        let blocked = BlockedLinks(&self.live.supervisor.blocked().0 - &links.0);
-        self.set_blocked(Action::Heal(Some(resolved)), blocked, message).await
+
+        let action = Action::Heal(Some(resolved));
+        self.live.on_action(&action);
+        self.live.faults().effects.release(|effect, owner| {
+            owner == Owner::Action && matches!(effect, Effect::Blocked(it) if links.0.contains(&it))
+        });
+        apply_blocked_links(self.live).await?;
+        Ok((action, message))
     }
 
-    async fn set_blocked(
-        &self,
-        action: Action,
-        blocked: BlockedLinks,
-        message: String,
-    ) -> Result<(Action, String), ApiError> {
+    /// Ends all partitions and isolations. A lag continues, like the other delays.
+    async fn heal_all(&self, deadline: Instant) -> Result<(Action, String), ApiError> {
+        let action = Action::Heal(None);
         self.live.on_action(&action);
-        // The recording shows a link as blocked only while it really is.
-        let heals = matches!(action, Action::Heal(_));
-        if heals {
-            self.live.record_links(&blocked);
+        let isolations = self.live.faults().isolations();
+        self.live.faults().effects.release(|effect, owner| {
+            owner == Owner::Action || isolations.contains(&(effect, owner))
+        });
+
+        apply_blocked_links(self.live).await?;
+        if !isolations.is_empty() {
+            client_faults::execute::apply_policy(self.live, deadline).await?;
         }
-        let result = self.live.supervisor.set_blocked(blocked.clone()).await;
-        if !heals {
-            self.live.record_links(&blocked);
-        }
-        result.map(|()| (action, message))
+        Ok((action, "healed all partitions".into()))
     }
 
     /// Returns the links with server ids in place of names, and as a set.

@@ -9,6 +9,7 @@ pub mod api;
 mod auth;
 pub mod client_faults;
 mod connection;
+mod effects;
 mod execute;
 pub mod files;
 mod gateway;
@@ -223,12 +224,11 @@ impl Live {
             Notice::Traffic { conn, session, traffic, at } => {
                 self.faults().on_traffic(session, (server, conn), traffic, at);
             }
-            // Dropping the sender wakes the rule.
-            Notice::Withheld { conn } => drop(self.faults().withheld.remove(&(server, conn))),
+            Notice::Withheld { conn } => self.faults().awaited.on_withheld((server, conn)),
             Notice::Stalled { conn } => {
                 let mut faults = self.faults();
                 faults.log(LogEntry::Stalled((server, conn)));
-                faults.withheld.remove(&(server, conn));
+                faults.awaited.on_stalled((server, conn));
             }
         }
     }

@@ -11,6 +11,7 @@ use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep_until};
 use zablab_core::types::SessionId;
 
+use super::effects::Effect;
 use super::partition::BlockedLinks;
 use super::recording::RecordingStatus;
 use super::supervisor::{self, Observation, ProcessState};
@@ -102,7 +103,8 @@ pub async fn current(live: &Live) -> Status {
     let reports: Vec<(u16, &Report)> =
         alive.filter_map(|server| Some((server.id, server.report.as_deref()?))).collect();
     let rules = live.faults().pending().map(ToString::to_string).collect();
-    let isolated = live.faults().isolated.iter().map(|id| SessionId(*id).into()).collect();
+    let isolated = live.faults().effects.isolated_sessions();
+    let isolated = isolated.into_iter().map(|id| SessionId(id).into()).collect();
 
     Status {
         v: VERSION,
@@ -131,7 +133,7 @@ pub async fn list_sessions(live: &Live) -> String {
         let id = session.id.0.cast_signed();
         let name = state.name(id).map_or("-".into(), |name| name.to_string());
         let place = match server {
-            _ if state.isolated.contains(&id) => "isolated".to_owned(),
+            _ if state.effects.contains(Effect::Isolated(id)) => "isolated".to_owned(),
             Some(server) => format!("on server {server}"),
             None => "disconnected".to_owned(),
         };

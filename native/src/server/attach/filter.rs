@@ -4,6 +4,8 @@
 //! connection's input until `up` has decided whether the rule fires here. Only `up` can decide
 //! that, because clients of other servers may match the same rule at the same time.
 
+mod delayed_output;
+
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
@@ -15,6 +17,7 @@ use zablab_core::wire::client::{
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::message::Message;
 
+use self::delayed_output::DelayedOutput;
 use super::pattern::{Loss, Pattern};
 use super::request::{Operation, RequestSummary};
 use super::traffic::{Traffic, TrafficDecoder};
@@ -84,13 +87,22 @@ pub enum SendVerdict {
     Withhold,
     /// The message follows the lost reply, or its session is isolated.
     Drop,
-    /// The filter keeps the message for later. If it is the first, the driver must notify `up`.
+    /// The filter keeps the message. If a delay begins with it, the driver must notify `up`.
     Delay { is_first: bool },
 }
 
-/// The message from which a connection's output is delayed.
+/// Where one rule's delay of a connection's output starts.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
-pub enum DelayStart {
+pub struct DelayStart {
+    /// The index of the rule that owns the delay.
+    pub(crate) rule: usize,
+    /// The first message to hold, or `None` to end the delay.
+    pub(crate) message: Option<DelayedMessage>,
+}
+
+/// The message from which a connection's output is delayed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum DelayedMessage {
     /// The reply to the held request.
     Reply,
     /// The next watch notification.
@@ -133,10 +145,7 @@ pub struct Filter {
     /// Whether a request has been reported to `up`, which names the session from it.
     has_announced: bool,
     decoder: TrafficDecoder,
-    /// The xid of the message from which the output will be delayed.
-    delay_from: Option<Xid>,
-    /// The delayed output. The core's backpressure limits its size.
-    delayed: Vec<Message>,
+    delayed: DelayedOutput,
 }
 
 impl Filter {
@@ -152,8 +161,7 @@ impl Filter {
             is_new_session: false,
             has_announced: false,
             decoder: TrafficDecoder::default(),
-            delay_from: None,
-            delayed: Vec::new(),
+            delayed: DelayedOutput::default(),
         }
     }
 
@@ -251,20 +259,22 @@ impl Filter {
         steps
     }
 
-    /// Delays a future message and all after it, until [`Filter::release_output`].
-    pub fn delay_output(&mut self, start: DelayStart) {
-        self.delay_from = match (start, &self.state) {
-            (DelayStart::Notification, _) => Some(XID_EVENT),
-            (DelayStart::Reply, State::Asking { xid, .. }) => Some(*xid),
-            (DelayStart::Reply, _) => None,
-        };
+    /// Delays a future message and all after it, or ends that delay.
+    pub fn delay_output(&mut self, DelayStart { rule, message }: DelayStart) {
+        match (message, &self.state) {
+            (Some(DelayedMessage::Notification), _) => self.delayed.add_delay(rule, XID_EVENT),
+            (Some(DelayedMessage::Reply), State::Asking { xid, .. }) => {
+                self.delayed.add_delay(rule, *xid)
+            }
+            (Some(DelayedMessage::Reply), _) => {}
+            (None, _) => self.delayed.end_delay(rule),
+        }
     }
 
-    /// Ends the delay, and returns the messages to send, in their original order.
+    /// Returns the messages whose delays have all ended, in their original order.
     pub fn release_output(&mut self) -> Vec<Message> {
-        self.delay_from = None;
-        let delayed = std::mem::take(&mut self.delayed);
-        if self.state == State::Silent { Vec::new() } else { delayed }
+        let released = self.delayed.release();
+        if self.state == State::Silent { Vec::new() } else { released }
     }
 
     /// Decides whether a message from the core reaches the client. Also returns the entry for the
@@ -276,15 +286,7 @@ impl Filter {
                 verdict
             }
             State::Lost | State::Silent => SendVerdict::Drop,
-            _ => {
-                let is_first = self.delay_from.take_if(|xid| is_reply_to(message, *xid)).is_some();
-                if is_first || !self.delayed.is_empty() {
-                    self.delayed.push(message.clone());
-                    SendVerdict::Delay { is_first }
-                } else {
-                    SendVerdict::Send
-                }
-            }
+            _ => self.delayed.intercept(message),
         };
 
         let is_lost = !matches!(verdict, SendVerdict::Send | SendVerdict::Delay { .. });

@@ -58,9 +58,9 @@ pub enum Command {
     Close { conn: u64 },
     /// Answers [`Notice::Request`] with the message to lose, if any.
     Decide { conn: u64, loss: Option<Loss> },
-    /// Delays a connection's output from a future message on.
+    /// Delays a connection's output from a future message on, or ends that delay.
     DelayOutput { conn: u64, start: DelayStart },
-    /// Sends the delayed output.
+    /// Sends the output whose delays have all ended.
     ReleaseOutput { conn: u64 },
     /// Asks for the first ephemeral znodes.
     ListEphemerals,

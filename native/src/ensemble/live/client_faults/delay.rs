@@ -10,16 +10,17 @@ use tokio::time::{Instant, sleep, timeout};
 use zablab_core::types::SessionId;
 
 use super::activity::wait_until_idle;
+use super::awaited::Awaited;
 use super::execute::find;
 use super::held_request::{HeldRequest, millis};
 use super::hold::{Hold, Subject};
 use super::log::{Link, LogEntry};
-use super::rule::{Delayed, Rule, Trigger};
-use crate::ensemble::live::action::{Action, Links, Servers};
+use super::rule::{Delayed, Trigger};
 use crate::ensemble::live::api::ApiError;
-use crate::ensemble::live::execute::{ACTION_TIMEOUT, execute};
-use crate::ensemble::live::{supervisor, wait};
-use crate::server::attach::filter::DelayStart;
+use crate::ensemble::live::effects::{Effect, Owner};
+use crate::ensemble::live::execute::{ACTION_TIMEOUT, block_link};
+use crate::ensemble::live::{partition, supervisor, wait};
+use crate::server::attach::filter::{DelayStart, DelayedMessage};
 use crate::server::attach::protocol::Command;
 use crate::server::attach::session::SessionSelector;
 
@@ -28,12 +29,13 @@ use crate::server::attach::session::SessionSelector;
 const DELAY_MAX: Duration = Duration::from_secs(5);
 
 /// Delays a message until the request `until` has been executed, or the clients are idle.
+/// `rule` is the index of the rule that has fired.
 ///
 /// # Errors
 /// Fails, without a decision about the request, if the session to delay has no connection.
 pub async fn delay(
     held: &HeldRequest,
-    rule: &Rule,
+    rule: usize,
     message: &Delayed,
     until: Option<&Trigger>,
 ) -> Result<(), ApiError> {
@@ -42,18 +44,18 @@ pub async fn delay(
     let (label, output) = match message {
         Delayed::Request => (held.label(), None),
         Delayed::Reply => {
-            (format!("the reply to {}", held.label()), Some((held.link, DelayStart::Reply)))
+            (format!("the reply to {}", held.label()), Some((held.link, DelayedMessage::Reply)))
         }
         Delayed::Notification(target) => {
             let (link, id, target_timeout) = connection_of(held, target).await?;
             session = Some(id);
             session_timeout = target_timeout;
-            (format!("{target}'s notification"), Some((link, DelayStart::Notification)))
+            (format!("{target}'s notification"), Some((link, DelayedMessage::Notification)))
         }
     };
 
-    if let Some((link, start)) = output
-        && !stall_output(held, rule, link, start).await
+    if let Some((link, message)) = output
+        && !stall_output(held, rule, link, message).await
     {
         return Ok(());
     }
@@ -63,7 +65,7 @@ pub async fn delay(
     finish(held, ended, session_timeout, format!("{label} arrives")).await;
 
     match output {
-        Some(((server, conn), _)) => held.send_to(server, Command::ReleaseOutput { conn }),
+        Some((link, _)) => release_output(held, rule, link),
         None => {
             held.log();
             held.decide(None);
@@ -74,15 +76,21 @@ pub async fn delay(
 
 /// Releases the request, and waits until a connection holds back its output. Returns false, and
 /// leaves the rule listed as failed, if the message to delay is never sent.
-async fn stall_output(held: &HeldRequest, rule: &Rule, link: Link, start: DelayStart) -> bool {
+async fn stall_output(
+    held: &HeldRequest,
+    rule: usize,
+    link: Link,
+    message: DelayedMessage,
+) -> bool {
     let live = &held.live;
     let (server, conn) = link;
-    let (sender, stalled) = oneshot::channel();
-    let failure = (rule.clone(), "the message to delay was not sent".to_owned());
-    live.faults().withheld.insert(link, sender);
+    let stalled = live.faults().awaited.add(rule, link, Awaited::Delayed(message));
+    let failure =
+        (live.faults().rules[rule].rule.clone(), "the message to delay was not sent".to_owned());
     live.faults().failed.push(failure.clone());
 
     if let Some(connection) = live.supervisor.connection(server) {
+        let start = DelayStart { rule, message: Some(message) };
         // Another server may execute the request, so this one must be ready first.
         let _ = timeout(DELAY_MAX, connection.send(Command::DelayOutput { conn, start })).await;
     }
@@ -90,12 +98,21 @@ async fn stall_output(held: &HeldRequest, rule: &Rule, link: Link, start: DelayS
 
     let has_stalled = timeout(ACTION_TIMEOUT, stalled).await.is_ok();
     if has_stalled {
-        live.faults().failed.retain(|other| *other != failure);
+        // An identical rule may be listed too.
+        let failed = &mut live.faults().failed;
+        if let Some(position) = failed.iter().rposition(|other| *other == failure) {
+            failed.remove(position);
+        }
     } else {
-        live.faults().withheld.remove(&link);
-        held.send_to(server, Command::ReleaseOutput { conn });
+        release_output(held, rule, link);
     }
     has_stalled
+}
+
+/// Ends a rule's delay. The connection then sends the messages that no other delay holds back.
+fn release_output(held: &HeldRequest, rule: usize, (server, conn): Link) {
+    held.send_to(server, Command::DelayOutput { conn, start: DelayStart { rule, message: None } });
+    held.send_to(server, Command::ReleaseOutput { conn });
 }
 
 /// Blocks the link from the leader to a session's server, until that server needs the leader to
@@ -103,7 +120,11 @@ async fn stall_output(held: &HeldRequest, rule: &Rule, link: Link, start: DelayS
 ///
 /// # Errors
 /// Fails, without a decision about the request, unless the session is on a learner of its own.
-pub async fn lag(held: &HeldRequest, target: &SessionSelector) -> Result<(), ApiError> {
+pub async fn lag(
+    held: &HeldRequest,
+    owner: Owner,
+    target: &SessionSelector,
+) -> Result<(), ApiError> {
     let live = &held.live;
     let reserved = live.faults().reserved_follower;
     let server = match reserved {
@@ -124,19 +145,19 @@ pub async fn lag(held: &HeldRequest, target: &SessionSelector) -> Result<(), Api
             "session {target} is on the leader or on the sender's server"
         ))
     })?;
-    if !live.supervisor.blocked().connects(leader, server) {
+    let link = partition::Link { from: leader, to: server };
+    let is_partitioned = [link, partition::Link { from: server, to: leader }]
+        .into_iter()
+        .any(|it| live.faults().effects.is_owned_by(Effect::Blocked(it), Owner::Action));
+    if is_partitioned {
         return Err(ApiError::not_possible(format!("server {server} is already partitioned")));
     }
 
-    let link = || Links::OneWay(Servers::from_ids(&[leader]), Servers::from_ids(&[server]));
-    execute(live, Action::Partition(link())).await?;
+    block_link(live, link, owner).await?;
     let label = format!("{} on server {server}", held.label());
     let ended = begin(held, Subject::Server(server), label, None);
     held.decide(None);
     finish(held, ended, held.session_timeout(), format!("server {server} catches up")).await;
-
-    // A server that does not confirm the change still applies it when it runs again.
-    let _ = execute(live, Action::Heal(Some(link()))).await;
     Ok(())
 }
 

@@ -11,6 +11,7 @@ use super::log::LogEntry;
 use super::syntax::ClientFault;
 use crate::ensemble::live::action::Action;
 use crate::ensemble::live::api::ApiError;
+use crate::ensemble::live::effects::{Effect, Owner};
 use crate::ensemble::live::supervisor::{self, ProcessState};
 use crate::ensemble::live::{Live, status, wait};
 use crate::server::attach::protocol::{Command, Reply};
@@ -59,9 +60,7 @@ pub async fn execute(
         ClientFault::Sessions => Ok((Action::Client(fault), status::list_sessions(live).await)),
         ClientFault::Isolate(selector) => {
             let id = find(live, &selector, deadline).await?.id;
-            let action = announce(ClientFault::Isolate(SessionSelector::Id(id)));
-            live.faults().isolated.insert(id);
-            apply_policy(live, deadline).await?;
+            let action = isolate(live, id, Owner::Action, deadline).await?;
             Ok((action, format!("isolated session {}", SessionId(id))))
         }
         ClientFault::Disconnect(selector) => {
@@ -109,52 +108,42 @@ async fn close_connections(live: &Live, session: i64, deadline: Instant) -> Resu
     collect(live, pending, deadline).await.map(drop)
 }
 
-/// Closes a session's connection, and keeps its client from reconnecting until `work` is done.
-///
-/// # Errors
-/// Fails if `work` fails, or if a running server does not respond before the deadline.
-pub(super) async fn while_disconnected<T>(
-    live: &Live,
-    session: i64,
-    deadline: Instant,
-    work: impl Future<Output = Result<T, ApiError>>,
-) -> Result<T, ApiError> {
-    if !live.faults().isolated.insert(session) {
-        // An earlier `isolate` lasts until `heal`.
-        return work.await;
-    }
-
-    let result = async {
-        apply_policy(live, deadline).await?;
-        ask_running(live, &Command::Disconnect { session }, deadline).await?;
-        work.await
-    };
-    let result = result.await;
-
-    live.faults().isolated.remove(&session);
-    publish_policy(live);
-    result
-}
-
-/// Ends the isolation of one session.
-pub fn end_isolation(live: &Live, session: i64) {
-    let mut state = live.faults();
-    if state.isolated.remove(&session) && state.isolated.is_empty() {
-        live.on_action(&Action::Heal(None));
-    }
-    drop(state);
-    publish_policy(live);
-}
-
-/// Ends the isolation of all sessions.
+/// Isolates a session on behalf of `owner`, and returns the action that it has recorded.
 ///
 /// # Errors
 /// Fails if a running server does not respond before the deadline.
-pub async fn heal(live: &Live, deadline: Instant) -> Result<(), ApiError> {
-    if std::mem::take(&mut live.faults().isolated).is_empty() {
+pub(super) async fn isolate(
+    live: &Live,
+    session: i64,
+    owner: Owner,
+    deadline: Instant,
+) -> Result<Action, ApiError> {
+    let action = Action::Client(ClientFault::Isolate(SessionSelector::Id(session)));
+    live.on_action(&action);
+    live.faults().effects.add(Effect::Isolated(session), owner);
+    apply_policy(live, deadline).await?;
+    Ok(action)
+}
+
+/// Closes a session's connection, and keeps its client from reconnecting until `owner` has ended.
+///
+/// # Errors
+/// Fails if a running server does not respond before the deadline.
+pub(super) async fn keep_disconnected(
+    live: &Live,
+    session: i64,
+    owner: Owner,
+    deadline: Instant,
+) -> Result<(), ApiError> {
+    let is_isolated = live.faults().effects.contains(Effect::Isolated(session));
+    live.faults().effects.add(Effect::Isolated(session), owner);
+    if is_isolated {
+        // An isolated client must notice nothing.
         return Ok(());
     }
-    apply_policy(live, deadline).await
+
+    apply_policy(live, deadline).await?;
+    ask_running(live, &Command::Disconnect { session }, deadline).await.map(drop)
 }
 
 /// Publishes the policy, and waits until the running servers apply it.
@@ -166,7 +155,7 @@ pub async fn apply_policy(live: &Live, deadline: Instant) -> Result<(), ApiError
 }
 
 /// Sends the policy to every attached server. A server that attaches later is welcomed with it.
-pub(super) fn publish_policy(live: &Live) -> PendingReplies {
+pub(in crate::ensemble::live) fn publish_policy(live: &Live) -> PendingReplies {
     let attached = |id| Some((id, live.supervisor.connection(id)?));
     let connections: Vec<_> = live.servers().iter().filter_map(|it| attached(it.id)).collect();
     // The lock orders concurrent updates, so the last policy that a server receives is current.

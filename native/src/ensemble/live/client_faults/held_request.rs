@@ -7,6 +7,7 @@ use zablab_core::types::SessionId;
 
 use super::log::{Link, LogEntry, Race, RequestId};
 use crate::ensemble::live::Live;
+use crate::ensemble::live::connection::ServerConnection;
 use crate::server::attach::filter::Arrival;
 use crate::server::attach::pattern::Loss;
 use crate::server::attach::protocol::Command;
@@ -17,12 +18,22 @@ pub struct HeldRequest {
     pub live: Arc<Live>,
     pub link: Link,
     pub arrival: Arrival,
+    /// The process that holds the request. After a restart, another client has the connection's id.
+    process: Option<Arc<ServerConnection>>,
 }
 
 impl HeldRequest {
-    /// Sends a command to the request's server.
+    /// Wraps a request that has arrived at a running server.
+    pub(super) fn new(live: &Arc<Live>, link: Link, arrival: Arrival) -> HeldRequest {
+        let process = live.supervisor.connection(link.0);
+        HeldRequest { live: Arc::clone(live), link, arrival, process }
+    }
+
+    /// Sends a command to the process that holds the request, unless it has ended.
     pub fn send(&self, command: Command) {
-        self.send_to(self.link.0, command);
+        if let Some(process) = &self.process {
+            drop(process.send(command));
+        }
     }
 
     /// Sends a command to a server, unless it is down.

@@ -7,6 +7,7 @@
 
 pub mod activity;
 mod added_rule;
+mod awaited;
 pub mod containers;
 mod delay;
 pub(super) mod execute;
@@ -16,6 +17,7 @@ mod held_request;
 mod hold;
 pub mod log;
 pub mod order;
+mod outage;
 pub mod rule;
 pub mod scheduler;
 pub mod state;

@@ -4,15 +4,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, SystemTime};
 
-use tokio::sync::{mpsc, oneshot};
+use tokio::sync::mpsc;
 use tokio::time::Instant;
 
 use super::activity::Activity;
 use super::added_rule::AddedRule;
+use super::awaited::AwaitedMessages;
 use super::containers::Containers;
 use super::hold::Hold;
 use super::log::{Candidate, Link, LogEntry, RequestId, TrafficLog};
 use super::rule::{Fault, Rule};
+use crate::ensemble::live::effects::{Effect, Effects, Owner};
 use crate::server::attach::filter::{Arrival, Policy};
 use crate::server::attach::request::{Marker, RequestSummary};
 use crate::server::attach::session::{SessionName, SessionSelector};
@@ -46,15 +48,15 @@ pub struct OutageState {
     pub ended: Option<Instant>,
 }
 
-/// The state of the client faults of one ensemble.
+/// The state of the faults of one ensemble.
 #[derive(Debug, Default)]
 pub struct FaultState {
     /// All rules so far, oldest first.
     pub rules: Vec<AddedRule>,
     /// The indices of the rules that still wait for their request.
     pub pending: BTreeSet<usize>,
-    /// The number of rules that have fired, and whose fault has not ended.
-    pub injecting: usize,
+    /// The indices of the rules that have fired, and whose fault has not ended.
+    pub injecting: BTreeSet<usize>,
     /// The rules whose request arrived, but whose fault could not be injected, and the reasons.
     pub failed: Vec<(Rule, String)>,
     /// The session ids, indexed by [`SessionName`].
@@ -64,9 +66,8 @@ pub struct FaultState {
     open: BTreeSet<SessionName>,
     pub exempt: BTreeSet<SessionName>,
     pub are_faults_off: bool,
-    pub isolated: BTreeSet<i64>,
-    /// The rules that wait until a connection withholds or delays a message.
-    pub withheld: BTreeMap<Link, oneshot::Sender<()>>,
+    pub(crate) effects: Effects,
+    pub(crate) awaited: AwaitedMessages,
     pub log: Option<TrafficLog>,
     /// The sessions in the traffic log, oldest first.
     pub opened: Vec<i64>,
@@ -128,10 +129,20 @@ impl FaultState {
             || self.pending().any(|rule| rule.fault.only_reorders());
         Policy {
             patterns: self.pending().map(|rule| rule.trigger.pattern.clone()).collect(),
-            isolated: self.isolated.iter().copied().collect(),
+            isolated: self.effects.isolated_sessions().into_iter().collect(),
             logs_traffic: holds_all || self.log.is_some(),
             holds_all,
         }
+    }
+
+    /// Returns the isolations that `isolate` has caused, as an action or as a rule. The short one
+    /// before an expiry is a part of `expire`, which `heal` does not affect.
+    pub(crate) fn isolations(&self) -> Vec<(Effect, Owner)> {
+        let is_isolate = |(effect, owner): &(Effect, Owner)| match owner {
+            Owner::Action => matches!(effect, Effect::Isolated(_)),
+            Owner::Rule(index) => matches!(self.rules[*index].rule.fault, Fault::Isolate(_)),
+        };
+        self.effects.iter().filter(is_isolate).collect()
     }
 
     /// Returns the name of a session that has sent a request.
@@ -221,8 +232,8 @@ impl FaultState {
         }
     }
 
-    /// Counts a request, or applies its marker. Removes and returns the oldest rule that fires.
-    pub fn on_request(&mut self, session: Option<i64>, request: &RequestSummary) -> Option<Rule> {
+    /// Counts a request, or applies its marker. Returns the index of the oldest rule that fires.
+    pub fn on_request(&mut self, session: Option<i64>, request: &RequestSummary) -> Option<usize> {
         let sender = match session {
             Some(session) if request.is_on_session() => self.name(session),
             Some(session) => Some(self.assign_name(session)),
@@ -260,7 +271,7 @@ impl FaultState {
         session: Option<i64>,
         sender: Option<SessionName>,
         request: &RequestSummary,
-    ) -> Option<Rule> {
+    ) -> Option<usize> {
         let is_exempt = sender.is_some_and(|name| self.exempt.contains(&name));
         if let (Some(log), Some(sender)) = (&mut self.log, sender) {
             let targets = self.open.iter().rev().filter(|name| !self.exempt.contains(name));
@@ -286,18 +297,19 @@ impl FaultState {
             }
         }
 
-        let added = &mut self.rules[self.pending.take(&due?)?];
+        let index = self.pending.take(&due?)?;
+        let added = &mut self.rules[index];
         let owner = sender.map_or("the".into(), |name| format!("{name}'s"));
         added.hit = Some(format!("{owner} {request}"));
         let rule = added.rule.clone();
 
-        self.injecting += 1;
+        self.injecting.insert(index);
         self.reordering += usize::from(rule.fault.only_reorders());
         if rule.may_end_a_session() {
             self.containers.on_session_loss();
         }
         self.last_delayed = delayed_session(&rule).or(self.last_delayed);
-        Some(rule)
+        Some(index)
     }
 }
 
@@ -326,7 +338,8 @@ mod tests {
         let send = |(session, path): &(i64, &str)| {
             let request = Request::Exists { path: (*path).into(), watch: false };
             let request = RequestSummary::new(&request).expect("it has a path");
-            state.on_request(Some(*session), &request).map(|it| it.to_string()).unwrap_or_default()
+            let index = state.on_request(Some(*session), &request);
+            index.map(|index| state.rules[index].rule.to_string()).unwrap_or_default()
         };
         requests.iter().map(send).collect()
     }

@@ -6,12 +6,13 @@ use std::time::{Duration, SystemTime};
 
 use tokio::time::{Instant, sleep};
 
-use crate::ensemble::live::action::{Action, Links, ProcessAction, Servers};
+use crate::ensemble::live::action::{Action, ProcessAction, Servers};
 use crate::ensemble::live::api::ApiError;
-use crate::ensemble::live::client_faults::execute::{apply_policy, end_isolation};
+use crate::ensemble::live::client_faults::execute::apply_policy;
 use crate::ensemble::live::client_faults::log::TrafficLog;
-use crate::ensemble::live::execute::{ACTION_TIMEOUT, execute};
-use crate::ensemble::live::partition::{BlockedLinks, Link};
+use crate::ensemble::live::client_faults::rule::Fault;
+use crate::ensemble::live::effects::{Effect, Effects, Owner};
+use crate::ensemble::live::execute::{ACTION_TIMEOUT, end_effects, execute};
 use crate::ensemble::live::supervisor::ProcessState;
 use crate::ensemble::live::{Live, wait};
 
@@ -28,9 +29,11 @@ pub struct Checkpoint {
     /// The number of rules whose fault could not be injected.
     pub(super) failed: usize,
     are_faults_off: bool,
-    isolated: BTreeSet<i64>,
+    /// The indices of the earlier rules whose fault was in progress.
+    injecting: BTreeSet<usize>,
+    effects: Effects,
+    /// The servers that were running, or down only until the end of an outage.
     running: Vec<u16>,
-    blocked: BlockedLinks,
 }
 
 impl Checkpoint {
@@ -44,9 +47,12 @@ impl Checkpoint {
             apply_policy(live, Instant::now() + ACTION_TIMEOUT).await?;
         }
 
-        let is_running = |id: &u16| live.supervisor.process_state(*id) == ProcessState::Running;
+        let effects = live.faults().effects.clone();
+        let is_running = |id: &u16| {
+            effects.contains(Effect::Down(*id))
+                || live.supervisor.process_state(*id) == ProcessState::Running
+        };
         let running = live.servers().iter().map(|it| it.id).filter(is_running).collect();
-        let blocked = live.supervisor.blocked();
         let state = live.faults();
         Ok(Checkpoint {
             time: SystemTime::now(),
@@ -54,9 +60,9 @@ impl Checkpoint {
             pending: state.pending.clone(),
             failed: state.failed.len(),
             are_faults_off: state.are_faults_off,
-            isolated: state.isolated.clone(),
+            injecting: state.injecting.clone(),
+            effects,
             running,
-            blocked,
         })
     }
 
@@ -66,20 +72,19 @@ impl Checkpoint {
         live: &Arc<Live>,
         deadline: Instant,
     ) -> Result<(), ApiError> {
-        self.end_client_faults(live, deadline).await?;
-        self.heal_links(live).await?;
+        self.end_faults(live, deadline).await?;
         self.run_servers(live).await?;
 
         // With earlier faults, the ensemble may be unable to recover.
         let voters = live.servers().iter().filter(|it| !it.observer);
         let has_quorum = voters.filter(|it| self.running.contains(&it.id)).count() >= live.quorum();
-        if has_quorum && self.blocked.0.is_empty() {
+        if has_quorum && live.supervisor.blocked().0.is_empty() {
             wait::wait(live, deadline).await?;
         }
         Ok(())
     }
 
-    async fn end_client_faults(&self, live: &Live, deadline: Instant) -> Result<(), ApiError> {
+    async fn end_faults(&self, live: &Live, deadline: Instant) -> Result<(), ApiError> {
         let failed = {
             let mut state = live.faults();
             state.pending.retain(|index| *index < self.first_rule);
@@ -89,19 +94,18 @@ impl Checkpoint {
 
         // A rule that has fired may still isolate a session, or kill or start servers.
         loop {
-            let is_idle = live.faults().injecting == 0;
-            let isolated = &live.faults().isolated - &self.isolated;
-            for session in isolated {
-                end_isolation(live, session);
-            }
+            let is_idle = !self.must_wait(live);
+            end_effects(live, |effect, owner| self.is_ended_early(effect, owner)).await?;
             if is_idle {
                 break;
             }
             if Instant::now() >= deadline {
                 return Err(ApiError::timeout("timed out: the fault of a rule has not ended"));
             }
-            // Wakes the rules that wait for a message.
-            live.faults().withheld.clear();
+            let fired = &live.faults().injecting - &self.injecting;
+            for rule in fired {
+                live.faults().awaited.wake(rule);
+            }
             sleep(POLL_INTERVAL).await;
         }
 
@@ -110,12 +114,21 @@ impl Checkpoint {
         apply_policy(live, deadline).await
     }
 
-    async fn heal_links(&self, live: &Arc<Live>) -> Result<(), ApiError> {
-        for Link { from, to } in &live.supervisor.blocked().0 - &self.blocked.0 {
-            let link = Links::OneWay(Servers::from_ids(&[from]), Servers::from_ids(&[to]));
-            execute(live, Action::Heal(Some(link))).await?;
+    /// Returns whether a rule that fired during the test, or any outage, is still in progress.
+    fn must_wait(&self, live: &Live) -> bool {
+        let state = live.faults();
+        state.injecting.iter().any(|index| {
+            !self.injecting.contains(index) || state.rules[*index].rule.fault == Fault::Outage
+        })
+    }
+
+    /// Returns whether an effect belongs to the test. An outage runs to its end.
+    fn is_ended_early(&self, effect: Effect, owner: Owner) -> bool {
+        match (effect, owner) {
+            (Effect::Down(_), _) => false,
+            (_, Owner::Action) => !self.effects.is_owned_by(effect, owner),
+            (_, Owner::Rule(index)) => !self.injecting.contains(&index),
         }
-        Ok(())
     }
 
     async fn run_servers(&self, live: &Arc<Live>) -> Result<(), ApiError> {

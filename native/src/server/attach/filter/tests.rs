@@ -130,16 +130,38 @@ fn lost_reply_spares_earlier_replies_and_further_rules() {
 #[test]
 fn no_message_passes_a_delayed_one() {
     let output = [1, XID_EVENT.0, 2, XID_PING.0, XID_EVENT.0, 3].map(|xid| sync(xid, "/a"));
-    for (start, passing) in [(DelayStart::Notification, 1), (DelayStart::Reply, 2)] {
+    for (message, passing) in [(DelayedMessage::Notification, 1), (DelayedMessage::Reply, 2)] {
         let mut filter = asking();
-        filter.delay_output(start);
+        filter.delay_output(DelayStart { rule: 0, message: Some(message) });
         filter.decide(None, &policy());
         let mut sent = output.to_vec();
         sent.retain(|it| filter.send(&it.clone().into(), &policy()).0 == SendVerdict::Send);
         assert_eq!(sent.len(), passing);
+        filter.delay_output(DelayStart { rule: 0, message: None });
         sent.extend(filter.release_output().into_iter().map(Message::into_bytes));
         assert_eq!(sent, output);
         assert_eq!(filter.send(&output[1].clone().into(), &policy()).0, SendVerdict::Send);
+    }
+}
+
+#[test]
+fn end_of_one_delay_leaves_the_messages_of_another() {
+    let output = [XID_EVENT.0, 2, 3].map(|xid| sync(xid, "/a"));
+    for (first, last, released) in [(1, 0, 0), (0, 1, 1)] {
+        let mut filter = asking();
+        filter.delay_output(DelayStart { rule: 0, message: Some(DelayedMessage::Notification) });
+        filter.delay_output(DelayStart { rule: 1, message: Some(DelayedMessage::Reply) });
+        filter.decide(None, &policy());
+        for message in &output {
+            filter.send(&message.clone().into(), &policy());
+        }
+
+        let mut release = |rule| {
+            filter.delay_output(DelayStart { rule, message: None });
+            Vec::from_iter(filter.release_output().into_iter().map(Message::into_bytes))
+        };
+        assert_eq!(release(first), output[..released]);
+        assert_eq!(release(last), output[released..]);
     }
 }
 
