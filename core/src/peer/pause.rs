@@ -31,8 +31,8 @@ impl Peer {
     /// Expires the sessions that timed out during a pause. Must be called before every input, which
     /// may be a heartbeat that has waited in its socket.
     ///
-    /// ZooKeeper's `SessionTrackerImpl` has its own thread, which likewise wakes up and expires
-    /// them before their heartbeats have passed through the others.
+    /// In ZooKeeper, the thread of `SessionTrackerImpl` races with those that read heartbeats. It
+    /// nearly always wins against learners, which report them only after the leader's next ping.
     pub(crate) fn expire_overdue_sessions(&mut self, ctx: &mut Context) {
         let global = self.session_tracker().and_then(|sessions| sessions.deadline());
         let Some(deadline) = earlier(global, ctx.clients.deadline()) else { return };
