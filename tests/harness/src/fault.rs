@@ -1,6 +1,7 @@
 //! The faults of real servers, named after the keywords of simulator scripts.
 
 use std::fmt;
+use std::time::Duration;
 
 /// A fault or its repair. As in a script, it applies to a list of servers.
 ///
@@ -29,12 +30,18 @@ pub enum Fault {
     Partition,
     /// Blocks the links of each server in one direction, and unblocks them in the other.
     PartitionOneWay(Direction),
+    /// Drops the packets of each server in one direction, as a firewall rule does. TCP then stalls
+    /// in the other direction too, after one flight of data. Scripts have no such action.
+    Firewall(Direction),
     /// Unblocks all links of each server.
     Heal,
     /// Closes the servers' connections to their peers, and drops the data in flight.
     Reset,
     /// Deletes all data of stopped servers, except `myid`.
     Wipe,
+    /// Delays each fsync of running servers by this time, or ends the delay if it is zero. This
+    /// needs `strace`, and the permission to attach it.
+    SlowDisk(Duration),
     /// Takes the free space of each server's disk, which must be a mount of its own.
     FillDisk {
         /// The number of bytes that stay free.
@@ -71,9 +78,12 @@ impl fmt::Display for Fault {
             Fault::Partition => "partition",
             Fault::PartitionOneWay(Direction::Incoming) => "partition (incoming)",
             Fault::PartitionOneWay(Direction::Outgoing) => "partition (outgoing)",
+            Fault::Firewall(Direction::Incoming) => "firewall (incoming)",
+            Fault::Firewall(Direction::Outgoing) => "firewall (outgoing)",
             Fault::Heal => "heal",
             Fault::Reset => "reset",
             Fault::Wipe => "wipe",
+            Fault::SlowDisk(_) => "slow-disk",
             Fault::FillDisk { free_len: 0 } => "fill-disk",
             Fault::FillDisk { .. } => "fill-disk (partly)",
             Fault::FreeDisk => "free-disk",

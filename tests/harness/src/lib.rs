@@ -16,6 +16,7 @@ pub mod power;
 mod raw_session;
 pub mod requests;
 mod servers;
+mod slow_disk;
 mod standalone;
 pub mod txnlog;
 mod up;

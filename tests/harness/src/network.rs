@@ -1,7 +1,8 @@
 //! TCP proxies between the servers, used to simulate network partitions.
 //!
 //! As in a real partition, no connection is closed. Data sent over a blocked link is delivered late
-//! or never.
+//! or never. A one-way firewall rule blocks both directions, except for one flight of data on each
+//! connection in the direction that it allows.
 
 use std::collections::BTreeMap;
 use std::io::{self, Read, Write};
@@ -28,6 +29,9 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(1);
 const QUORUM_RETRIES: (u32, Duration) = (25, Duration::from_millis(20));
 /// How often a forwarding thread checks whether its connection was reset.
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
+/// How long TCP sends new data without an acknowledgment. After this retransmission timeout, which
+/// is Linux's minimum, it only repeats its oldest segment.
+const FLIGHT_DURATION: Duration = Duration::from_millis(200);
 
 /// All links between servers, keyed by (source id, destination id).
 #[derive(Clone, Default)]
@@ -87,6 +91,8 @@ struct Link {
     unblocked: Condvar,
     /// The number of resets. Connections opened before the latest reset are closed.
     resets: AtomicU64,
+    /// When a firewall rule began to drop the acknowledgments of this link's data, if one does.
+    unacknowledged_since: Mutex<Option<Instant>>,
 }
 
 impl Network {
@@ -213,7 +219,23 @@ impl Network {
             let blocks_sender = ids.contains(from) && directions.contains(&Direction::Outgoing);
             let blocks_receiver = ids.contains(to) && directions.contains(&Direction::Incoming);
             *lock_ignoring_poison(&way.blocked) = blocks_sender || blocks_receiver;
+            *lock_ignoring_poison(&way.unacknowledged_since) = None;
             way.unblocked.notify_all();
+        }
+    }
+
+    /// Drops all packets of the servers `ids` in `direction`, including TCP's acknowledgments of
+    /// the data that flows the other way.
+    pub(crate) fn drop_packets(&self, ids: &[u16], direction: Direction) {
+        self.block(ids, &[Direction::Incoming, Direction::Outgoing]);
+        for ((from, to), way) in self.links.iter() {
+            let is_allowed = match direction {
+                Direction::Incoming => ids.contains(from) && !ids.contains(to),
+                Direction::Outgoing => ids.contains(to) && !ids.contains(from),
+            };
+            if is_allowed {
+                *lock_ignoring_poison(&way.unacknowledged_since) = Some(Instant::now());
+            }
         }
     }
 
@@ -227,6 +249,7 @@ impl Network {
             .collect();
         for ((from, to), way, blocked) in &mut links {
             **blocked = side.contains(from) != side.contains(to);
+            *lock_ignoring_poison(&way.unacknowledged_since) = None;
             way.unblocked.notify_all();
         }
     }
@@ -243,6 +266,14 @@ impl Network {
 }
 
 impl Link {
+    /// Returns true if data that a connection sends now belongs to its first flight under a
+    /// firewall rule. `flight_began` is when that connection's latest such flight began.
+    fn is_first_flight(&self, flight_began: &mut Option<Instant>) -> bool {
+        let Some(since) = *lock_ignoring_poison(&self.unacknowledged_since) else { return false };
+        flight_began.take_if(|began| *began < since);
+        flight_began.get_or_insert_with(Instant::now).elapsed() < FLIGHT_DURATION
+    }
+
     /// Waits until the link is unblocked. Returns false if the connection was reset in the
     /// meantime.
     fn wait_until_unblocked(&self, resets: u64) -> bool {
@@ -301,6 +332,7 @@ fn pump(
     mut edit: impl FnMut(u8, Bytes) -> Bytes,
 ) {
     let mut indices = 0..2;
+    let mut flight_began = None;
     let mut buffer = vec![0; 64 * 1024];
     let _ = to.set_nodelay(true);
     let _ = from.set_read_timeout(Some(POLL_INTERVAL));
@@ -308,7 +340,12 @@ fn pump(
     loop {
         let len = match from.read(&mut buffer) {
             Ok(len) if len > 0 => len,
-            Err(error) if is_timeout(error.kind()) => 0,
+            Err(error) if is_timeout(error.kind()) => {
+                if way.resets.load(Ordering::SeqCst) != resets {
+                    break;
+                }
+                continue;
+            }
             // A close is also forwarded only after the link is unblocked.
             Ok(_) | Err(_) => {
                 way.wait_until_unblocked(resets);
@@ -317,11 +354,9 @@ fn pump(
         };
 
         let chunk = &buffer[..len];
-        let index = if len > 0 { indices.next() } else { None };
-        let edited = index.map(|index| edit(index, Bytes::copy_from_slice(chunk)));
-        if !way.wait_until_unblocked(resets)
-            || to.write_all(edited.as_deref().unwrap_or(chunk)).is_err()
-        {
+        let edited = indices.next().map(|index| edit(index, Bytes::copy_from_slice(chunk)));
+        let may_pass = way.is_first_flight(&mut flight_began) || way.wait_until_unblocked(resets);
+        if !may_pass || to.write_all(edited.as_deref().unwrap_or(chunk)).is_err() {
             break;
         }
     }
@@ -329,4 +364,41 @@ fn pump(
     // Shutting down the sockets wakes the thread for the other direction.
     let _ = from.shutdown(Shutdown::Both);
     let _ = to.shutdown(Shutdown::Both);
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ports::loopback;
+    use crate::wait::STARTUP_TIMEOUT;
+
+    fn receive(stream: &mut TcpStream, limit: Duration) -> Option<u8> {
+        let mut byte = [0];
+        stream.set_read_timeout(Some(limit)).expect("the socket is open");
+        stream.read_exact(&mut byte).ok().map(|()| byte[0])
+    }
+
+    #[test]
+    fn a_firewall_rule_stalls_the_other_direction_after_one_flight() -> io::Result<()> {
+        let listener = TcpListener::bind(loopback(0))?;
+        let network = Network::new(&[1, 2]);
+        let port = network.open(1, 2, Port::Quorum, listener.local_addr()?)?;
+        network.open(2, 1, Port::Election, listener.local_addr()?)?;
+        let mut first = TcpStream::connect(loopback(port))?;
+        let (mut second, _) = listener.accept()?;
+
+        network.drop_packets(&[2], Direction::Outgoing);
+        second.write_all(b"x")?;
+        first.write_all(b"a")?;
+        assert_eq!(receive(&mut second, STARTUP_TIMEOUT), Some(b'a'));
+        assert_eq!(receive(&mut first, 2 * FLIGHT_DURATION), None);
+        first.write_all(b"b")?;
+        assert_eq!(receive(&mut second, FLIGHT_DURATION), None);
+
+        network.block(&[2], &[]);
+        assert_eq!(receive(&mut second, STARTUP_TIMEOUT), Some(b'b'));
+        assert_eq!(receive(&mut first, STARTUP_TIMEOUT), Some(b'x'));
+        network.close();
+        Ok(())
+    }
 }

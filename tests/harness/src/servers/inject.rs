@@ -51,9 +51,13 @@ impl Servers {
             }
             Fault::Partition => self.network()?.partition(ids),
             Fault::PartitionOneWay(direction) => self.network()?.block(ids, &[direction]),
+            Fault::Firewall(direction) => self.network()?.drop_packets(ids, direction),
             Fault::Heal => self.network()?.block(ids, &[]),
             Fault::Reset => self.network()?.reset(ids),
             Fault::Wipe => each.try_for_each(|id| self.wipe(id))?,
+            Fault::SlowDisk(delay) => {
+                each.try_for_each(|id| self.server_mut(id).set_fsync_delay(delay))?;
+            }
             Fault::FillDisk { free_len } => each.try_for_each(|id| self.fill_disk(id, free_len))?,
             Fault::FreeDisk => each.try_for_each(|id| self.free_disk(id))?,
             Fault::BackupDisk => each.try_for_each(|id| self.back_up(id))?,

@@ -8,6 +8,7 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use crate::child::ChildProcess;
+use crate::slow_disk::delay_fsyncs;
 use crate::zookeeper::ZooKeeper;
 
 /// The timeout for a graceful shutdown.
@@ -41,6 +42,9 @@ pub(super) struct Server {
     /// The parent of the data directory.
     pub disk: PathBuf,
     pub address: SocketAddr,
+    /// The process that delays the server's fsyncs. It is dropped first, because it can keep a
+    /// killed server from exiting.
+    tracer: Option<ChildProcess>,
     pub process: Option<ChildProcess>,
     pub is_paused: bool,
     pub stop_status: Option<ExitStatus>,
@@ -56,6 +60,7 @@ impl Server {
             disk: folder.clone(),
             folder,
             address,
+            tracer: None,
             process: None,
             is_paused: false,
             stop_status: None,
@@ -95,6 +100,7 @@ impl Server {
     }
 
     pub fn kill(&mut self) {
+        self.tracer = None;
         self.process = None;
         self.is_paused = false;
     }
@@ -111,6 +117,16 @@ impl Server {
             process.signal(if is_paused { "STOP" } else { "CONT" });
             self.is_paused = is_paused;
         }
+    }
+
+    pub fn set_fsync_delay(&mut self, delay: Duration) -> io::Result<()> {
+        self.tracer = None;
+        if let Some(process) = &self.process
+            && !delay.is_zero()
+        {
+            self.tracer = Some(delay_fsyncs(process.id(), delay)?);
+        }
+        Ok(())
     }
 
     pub fn take_exit(&mut self, id: u16) -> Option<Exit> {
