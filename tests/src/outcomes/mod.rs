@@ -4,9 +4,12 @@
 //! [`Ensemble`]: the simulator, Zablab servers or ZooKeeper servers. The result is a transcript of
 //! each step and the state in which the servers settled. `tests/transcripts` stores ZooKeeper's
 //! transcripts, and `src/bin/soak/real_outcomes` runs the real servers.
+//!
+//! The sequences of [`sessions`] also have clients whose sessions can expire.
 
 mod generator;
 pub mod lessons;
+pub mod sessions;
 mod simulated;
 mod state;
 mod step;
@@ -19,12 +22,13 @@ use zablab_core::config::{PeerRole, Revision};
 use zablab_sim::{SimConfig, Timing};
 
 use generator::Generator;
+use sessions::Clients;
 pub use simulated::Simulated;
 pub use state::{Outcome, Role, State, Topology, tree_checksum};
 pub use step::{Step, Write};
 
-/// The timeout of every session. No session expires, because its expiry would be a transaction at
-/// an arbitrary time.
+/// The timeout of a writer's session. It never expires, because its expiry would be a transaction
+/// at an arbitrary time.
 pub const SESSION_TIMEOUT: Duration = Duration::from_secs(3600);
 /// The longest wait for a step to settle. A LOOKING server may resend its vote only once a minute.
 const SETTLE_LIMIT: Duration = Duration::from_secs(150);
@@ -56,7 +60,7 @@ pub trait Ensemble {
 /// An initial state and the steps to apply to it.
 #[derive(Clone)]
 pub struct Sequence {
-    /// `seed N`, or the path of a script in `lessons`.
+    /// `seed N`, `sessions N`, or the path of a script in `lessons`.
     pub name: String,
     /// The servers, all stopped, with their settings and disks.
     pub config: SimConfig,
@@ -68,6 +72,8 @@ enum Steps {
     /// Each step depends on the previous outcome, so equal outcomes lead to equal steps.
     Generated(Generator),
     Listed(Vec<Step>),
+    /// These steps have their own runner, which also observes the clients.
+    Sessions(sessions::Generator),
 }
 
 impl Sequence {
@@ -76,6 +82,18 @@ impl Sequence {
         let generator = Generator::new(seed);
         let config = SimConfig::with_voters(generator.servers().into(), seed);
         Sequence::new(format!("seed {seed}"), config, Steps::Generated(generator))
+    }
+
+    /// Returns the random sequence of `seed` in which sessions can expire.
+    pub fn with_sessions(seed: u64) -> Sequence {
+        let config = SimConfig::with_voters(sessions::SERVERS.len() as _, seed);
+        let steps = Steps::Sessions(sessions::Generator::new(seed));
+        let mut sequence = Sequence::new(format!("sessions {seed}"), config, steps);
+
+        let timing = &mut sequence.config.timing;
+        timing.init_limit = sessions::INIT_LIMIT_TICKS;
+        timing.sync_limit = sessions::SYNC_LIMIT_TICKS;
+        sequence
     }
 
     fn new(name: String, mut config: SimConfig, steps: Steps) -> Sequence {
@@ -101,12 +119,20 @@ impl Sequence {
         servers.map(|(id, _)| id.0 as u16).collect()
     }
 
+    /// Returns true if the simulator has all of the sequence's faults. It lacks firewall rules.
+    pub fn can_be_simulated(&self) -> bool {
+        !matches!(&self.steps, Steps::Sessions(generator) if generator.has_firewall())
+    }
+
     /// Applies the steps to `ensemble` and returns the transcript. Each line has a step and the
     /// servers whose state it changed.
     ///
     /// # Errors
     /// Fails if a step cannot be performed, or a tree cannot be read.
-    pub fn run(&self, ensemble: &mut impl Ensemble) -> Result<String, String> {
+    pub fn run(&self, ensemble: &mut (impl Ensemble + Clients)) -> Result<String, String> {
+        if let Steps::Sessions(generator) = &self.steps {
+            return sessions::run(generator.clone(), ensemble);
+        }
         self.run_to_end(ensemble).map(|(transcript, _)| transcript)
     }
 
@@ -123,8 +149,9 @@ impl Sequence {
             let Some(next) = settle(servers, &topology).map_err(failed)? else {
                 return Ok((format!("{text}{step} | does not settle\n"), None));
             };
+            let changes = state::describe_changes(&outcome, &next, State::to_string);
             // Writing to a string cannot fail.
-            let _ = writeln!(text, "{step}{}", state::describe_changes(&outcome, &next));
+            let _ = writeln!(text, "{step}{changes}");
             outcome = next;
         }
         Ok((text, Some(outcome)))
@@ -145,12 +172,33 @@ impl Steps {
             Steps::Generated(generator) => generator.next(topology, outcome),
             Steps::Listed(steps) if steps.is_empty() => None,
             Steps::Listed(steps) => Some(steps.remove(0)),
+            Steps::Sessions(_) => unreachable!("`sessions::run` takes these steps"),
         }
     }
 }
 
-/// Waits until two consecutive observations are equal and final, and then reads the trees.
+/// Waits until the servers have settled, and then reads the trees.
 fn settle(ensemble: &mut impl Ensemble, topology: &Topology) -> Result<Option<Outcome>, String> {
+    let Some(mut outcome) = wait_until_stable(ensemble, |it| observe(it, topology)) else {
+        return Ok(None);
+    };
+    for (id, state) in outcome.iter_mut().filter(|(_, it)| it.role != Role::Looking) {
+        state.tree = ensemble.tree(*id)?;
+    }
+    Ok(Some(outcome))
+}
+
+/// Returns the servers' states without their trees, or `None` unless they are final.
+fn observe(ensemble: &mut impl Ensemble, topology: &Topology) -> Option<Outcome> {
+    let states = topology.awake().map(|id| Some((id, ensemble.state(id)?)));
+    states.collect::<Option<Outcome>>().filter(|it| topology.is_final(it))
+}
+
+/// Waits until `observe` returns the same value twice in a row, for up to [`SETTLE_LIMIT`].
+fn wait_until_stable<E: Ensemble, T: PartialEq>(
+    ensemble: &mut E,
+    mut observe: impl FnMut(&mut E) -> Option<T>,
+) -> Option<T> {
     let (shortest, longest) = POLL_INTERVALS;
     let mut waited = Duration::ZERO;
     let mut previous = None;
@@ -159,15 +207,11 @@ fn settle(ensemble: &mut impl Ensemble, topology: &Topology) -> Result<Option<Ou
             if previous.is_some() { shortest } else { (waited / 3).clamp(shortest, longest) };
         ensemble.wait(pause);
         waited += pause;
-        let states = topology.awake().map(|id| Some((id, ensemble.state(id)?)));
-        let current = states.collect::<Option<Outcome>>().filter(|it| topology.is_final(it));
-        if let Some(mut outcome) = previous.filter(|it| Some(it) == current.as_ref()) {
-            for (id, state) in outcome.iter_mut().filter(|(_, it)| it.role != Role::Looking) {
-                state.tree = ensemble.tree(*id)?;
-            }
-            return Ok(Some(outcome));
+        let current = observe(ensemble);
+        if current.is_some() && current == previous {
+            return current;
         }
         previous = current;
     }
-    Ok(None)
+    None
 }

@@ -14,10 +14,13 @@ use zablab_sim::bugs::BugSet;
 use zablab_sim::op::ClientOp;
 use zablab_sim::{ClientId, CrashOutcome, EventKind, Fault, Host, SimConfig, TraceEvent, World};
 
+use super::sessions::{Action, Clients, Dump, Owner, SERVERS, Status};
 use super::{Ensemble, Role, SESSION_TIMEOUT, State, Step, Write, tree_checksum};
 
 /// The longest wait for a connection or a reply.
 const CLIENT_LIMIT: Duration = Duration::from_secs(30);
+/// The latency of an fsync in the default simulation.
+const FSYNC_LATENCY: Duration = Duration::from_millis(1);
 
 /// A simulated ensemble.
 pub struct Simulated {
@@ -137,6 +140,10 @@ impl Ensemble for Simulated {
             Step::Inject(ServerFault::Wipe, ids) => {
                 self.inject(ids, |server| Fault::WipeDisk { server })
             }
+            Step::Inject(ServerFault::SlowDisk(delay), ids) => {
+                let sync_us = (*delay + FSYNC_LATENCY).as_micros() as u64;
+                self.inject(ids, |server| Fault::SlowDisk { server, sync_us });
+            }
             Step::Partition(ids, _) => {
                 let all = self.world.nodes().map(|(id, _)| id.0 as u16);
                 for other in all.filter(|id| !ids.contains(id)).collect::<Vec<_>>() {
@@ -190,5 +197,46 @@ impl Ensemble for Simulated {
         let znodes = database.tree.walk();
         let znodes = znodes.map(|(path, it)| (path.to_string(), (it.data.clone(), it.stat())));
         Ok(Some(tree_checksum(znodes.collect())))
+    }
+}
+
+impl Clients for Simulated {
+    fn perform(&mut self, owner: Owner, action: Action) {
+        let client = ClientId(owner.number());
+        let servers = SERVERS.map(sid).to_vec();
+        let timeout_ms = owner.timeout().as_millis() as u32;
+        let connect = ClientOp::Connect { servers, timeout_ms, read_only: false };
+        match action {
+            Action::Open => self.act(client, connect),
+            Action::Send(request) => self.act(client, ClientOp::Request(request)),
+            Action::Reconnect => {
+                self.act(client, ClientOp::Disconnect);
+                self.act(client, connect);
+            }
+            Action::Close => self.act(client, ClientOp::Close),
+        }
+    }
+
+    fn status(&self, owner: Owner) -> Status {
+        let Some(client) = self.world.client(ClientId(owner.number())) else {
+            return Status::Ended;
+        };
+        match client.state() {
+            Some(SessionState::Connected { session, server }) if client.pending() == 0 => {
+                let server = client.server(server).expect("the client has a list of servers");
+                Status::Idle { session, server: server.0 as u16 }
+            }
+            Some(SessionState::Expired | SessionState::Closed) | None => Status::Ended,
+            Some(_) => Status::Busy,
+        }
+    }
+
+    fn dump(&self, id: u16) -> Option<Dump> {
+        let database = self.world.node(sid(id))?.process()?.database();
+        let ephemerals = database.tree.walk().filter(|(_, it)| it.stat().ephemeral_owner.0 != 0);
+        Some(Dump {
+            sessions: database.sessions.iter().map(|(session, _)| *session).collect(),
+            ephemerals: ephemerals.map(|(path, _)| path.to_string()).collect(),
+        })
     }
 }

@@ -47,10 +47,18 @@ pub struct State {
     pub learners: BTreeSet<u16>,
 }
 
+impl State {
+    /// Returns the role and `currentEpoch`, with which the state's text begins.
+    pub(super) fn role_and_epoch(&self) -> String {
+        let State { role, epochs: [_, current], .. } = self;
+        format!("{role:?} e{current}").to_lowercase()
+    }
+}
+
 impl fmt::Display for State {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let State { role, epochs: [accepted, current], zxid, nodes, .. } = self;
-        write!(f, "{} e{current}", format!("{role:?}").to_lowercase())?;
+        f.write_str(&self.role_and_epoch())?;
         if accepted != current {
             write!(f, "/{accepted}")?;
         }
@@ -65,13 +73,17 @@ impl fmt::Display for State {
     }
 }
 
-/// Lists the servers whose state has changed. Servers in the same state share an entry.
-pub(super) fn describe_changes(before: &Outcome, after: &Outcome) -> String {
+/// Lists the servers whose description has changed. Servers with the same one share an entry.
+pub(super) fn describe_changes(
+    before: &Outcome,
+    after: &Outcome,
+    describe: fn(&State) -> String,
+) -> String {
     let mut entries: Vec<(Vec<u16>, String)> = Vec::new();
     for (id, state) in after {
-        let state = state.to_string();
+        let state = describe(state);
         match entries.iter_mut().find(|(_, other)| *other == state) {
-            _ if before.get(id).is_some_and(|old| old.to_string() == state) => {}
+            _ if before.get(id).is_some_and(|old| describe(old) == state) => {}
             Some((ids, _)) => ids.push(*id),
             None => entries.push((vec![*id], state)),
         }
@@ -121,8 +133,10 @@ impl Topology {
             }
             Step::Inject(Fault::Pause, ids) => self.paused.extend(ids),
             Step::Inject(Fault::Resume, ids) => self.paused.retain(|id| !ids.contains(id)),
-            Step::Partition(ids, _) => self.side.clone_from(ids),
-            Step::Heal => self.side.clear(),
+            Step::Partition(ids, _) | Step::Inject(Fault::Firewall(_), ids) => {
+                self.side.clone_from(ids)
+            }
+            Step::Heal | Step::Inject(Fault::Heal, _) => self.side.clear(),
             Step::Inject(..) | Step::Write(_) => {}
         }
     }

@@ -9,7 +9,7 @@ use zablab_sim::ClientId;
 /// An action after which the ensemble settles. The servers of one step act simultaneously.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Step {
-    /// Starts, crashes, pauses, resumes or wipes these servers.
+    /// Applies a fault or its repair to these servers.
     Inject(Fault, Vec<u16>),
     /// Separates these servers from the others. The write reaches its server directly afterwards,
     /// so that a leader logs it without a quorum.
@@ -31,9 +31,9 @@ pub struct Write {
     pub requests: Vec<Request>,
 }
 
-/// Joins server ids with commas.
-pub(super) fn list(ids: &[u16]) -> String {
-    ids.iter().map(u16::to_string).collect::<Vec<_>>().join(",")
+/// Joins server ids or names with commas.
+pub(super) fn list(items: impl IntoIterator<Item: fmt::Display>) -> String {
+    items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(",")
 }
 
 impl fmt::Display for Step {

@@ -8,6 +8,8 @@ use std::path::PathBuf;
 pub const SEEDS: &str = "seeds.txt";
 /// The file of the sequences that are derived from `lessons`.
 pub const LESSONS: &str = "lessons.txt";
+/// The file of the random sequences in which sessions can expire.
+pub const SESSIONS: &str = "sessions.txt";
 /// Stands for the transcript of a sequence on which ZooKeeper disagreed with itself.
 pub const LEFT_OUT: &str = "left out: two runs of ZooKeeper differed\n";
 

@@ -5,7 +5,9 @@ use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use zablab_core::client::{CallError, CallId, Effect, Input, Session, SessionState, Settings};
+use zablab_core::client::{
+    CallError, CallId, ClientSessionView, Effect, Input, Session, SessionState, Settings,
+};
 use zablab_core::process::{Output, Process};
 use zablab_core::types::{ConnId, MonoTime, Now, WallMs, Zxid};
 use zablab_core::wire::client::{Request, Response};
@@ -68,10 +70,7 @@ impl Client {
             self.open_new_session();
         }
 
-        self.last_call += 1;
-        let call = CallId(self.last_call);
-        self.input(Input::Submit { call, request });
-
+        let call = self.submit(request);
         let give_up = Instant::now() + REPLY_TIMEOUT;
         while Instant::now() < give_up {
             if let Some((answered, answer)) = self.answer.take()
@@ -84,6 +83,26 @@ impl Client {
 
         self.open_new_session();
         Answer { zxid: Zxid::ZERO, result: Err(CallError::ConnectionLoss) }
+    }
+
+    /// Sends `request` in the current session, without waiting for the reply.
+    pub fn submit(&mut self, request: Request) -> CallId {
+        self.last_call += 1;
+        let call = CallId(self.last_call);
+        self.input(Input::Submit { call, request });
+        call
+    }
+
+    /// Returns the state of the current session.
+    pub fn view(&self) -> ClientSessionView {
+        self.session.view()
+    }
+
+    /// Drops the connection, if there is one, so that the session moves to the next server.
+    pub fn drop_connection(&mut self) {
+        if let Some((conn, _)) = self.link {
+            self.on_connection_lost(conn);
+        }
     }
 
     /// Returns the number of sessions opened so far. Ordering guarantees do not carry over to a new
@@ -100,9 +119,14 @@ impl Client {
         }
     }
 
+    /// Closes the session, without waiting for the server to confirm.
+    pub fn begin_close(&mut self) {
+        self.input(Input::Close);
+    }
+
     /// Closes the session and, if connected, waits for the server to confirm.
     pub fn close(mut self) {
-        self.input(Input::Close);
+        self.begin_close();
         let give_up = Instant::now() + CONNECT_TIMEOUT;
         while !self.is_session_closed() && self.link.is_some() && Instant::now() < give_up {
             self.poll(give_up);

@@ -25,6 +25,15 @@ pub enum Plan {
     Outcomes,
 }
 
+/// The random sequences of the `outcomes` plan.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Family {
+    /// Compares roles, zxids, synchronization modes and trees. No session expires.
+    Replication,
+    /// Compares which sessions and ephemeral znodes survive.
+    Sessions,
+}
+
 /// The parsed command-line options.
 #[derive(Clone, Debug)]
 pub struct Options {
@@ -62,6 +71,8 @@ pub struct Options {
     pub results: Option<PathBuf>,
     /// The path prefix of the scripts that the `outcomes` plan runs instead of seeds.
     pub lessons: Option<String>,
+    /// The random sequences that the `outcomes` plan runs.
+    pub family: Family,
 }
 
 /// The usage text, printed for `--help` and for invalid arguments.
@@ -72,7 +83,7 @@ usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clien
        cargo xtask soak --plan operator|surroundings [--sequences N] [--seed N] [--jobs N]
                         [--attempts N] [--reference PATH] [--results DIR]
        cargo xtask outcomes [--sequences N] [--seed N] [--lessons all|PREFIX] [--jobs N]
-                            [--attempts N] [--reference PATH]
+                            [--family replication|sessions] [--attempts N] [--reference PATH]
 
 Runs local servers under load and faults. The scenario is determined by --seed (default 1).
 
@@ -89,7 +100,8 @@ surroundings
           iproute2, nftables and faketime
 outcomes  applies --sequences, or those derived from --lessons, to Zablab servers, and compares
           each settled step with ZooKeeper's transcript in tests/transcripts; with --reference,
-          records the transcripts that are missing or differ from the simulator's
+          records the transcripts that are missing or differ from the simulator's; --family sessions
+          selects the sequences in which sessions can expire, whose slow disks need strace
 
 --zookeeper 2,3 runs Apache ZooKeeper as servers 2 and 3. PATH is an extracted binary release, a
 directory of jars, or a script that takes a zoo.cfg and execs a server; the default is the class
@@ -131,6 +143,7 @@ impl Options {
             reference: None,
             results: None,
             lessons: None,
+            family: Family::Replication,
         };
 
         let mut reference = None;
@@ -157,6 +170,7 @@ impl Options {
                 "--reference" => reference = Some(value),
                 "--results" => options.results = Some(value.into()),
                 "--lessons" => options.lessons = Some(value),
+                "--family" => options.family = parse_family(&value)?,
                 "--folder" => options.folder = value.into(),
                 "--binary" => options.binary = value.into(),
                 _ => return Err(format!("unknown option {option}")),
@@ -181,6 +195,11 @@ impl Options {
         }
         if self.lessons.is_some() && self.plan != Plan::Outcomes {
             return Err("--lessons requires --plan outcomes".to_owned());
+        }
+        if self.family == Family::Sessions
+            && (self.plan != Plan::Outcomes || self.lessons.is_some())
+        {
+            return Err("--family requires --plan outcomes, without --lessons".to_owned());
         }
 
         let count = self.servers;
@@ -237,6 +256,14 @@ fn parse_plan(name: &str) -> Result<Plan, String> {
     }
 }
 
+fn parse_family(name: &str) -> Result<Family, String> {
+    match name {
+        "replication" => Ok(Family::Replication),
+        "sessions" => Ok(Family::Sessions),
+        _ => Err(format!("unknown family '{name}': expected replication or sessions")),
+    }
+}
+
 fn servers(count: &str) -> Result<u16, String> {
     match count {
         "3" => Ok(3),
@@ -285,6 +312,8 @@ mod tests {
             ("--zookeeper 1=missing", "cannot find ZooKeeper at missing"),
             ("--zookeeper 1=/ --plan growth", "requires --plan faults"),
             ("--lessons all", "requires --plan outcomes"),
+            ("--family sessions", "requires --plan outcomes"),
+            ("--plan outcomes --family disks", "unknown family 'disks'"),
             ("--reference /", "require --plan operator"),
             ("--plan operator --reference / --servers 5", "requires 3 servers, found 5"),
             ("--plan operator --reference none", "cannot find ZooKeeper at none"),

@@ -8,12 +8,18 @@ use std::time::{Duration, Instant};
 use zablab_core::config::PeerRole;
 use zablab_core::types::{SessionId, Zxid};
 use zablab_core::wire::client::{Request, Response};
-use zablab_harness::{Fault, Network, RawSession, Servers, Session, Timeouts, ZooKeeper, txnlog};
-use zablab_sim::ClientId;
+use zablab_harness::{
+    Fault, Network, RawSession, Servers, Session, Timeouts, ZooKeeper, four_letter, txnlog,
+};
+use zablab_sim::{ClientId, Timing};
+use zablab_tests::outcomes::sessions::{Action, Clients, Dump, Owner, Status};
 use zablab_tests::outcomes::{
     Ensemble, Role, SESSION_TIMEOUT, Sequence, Simulated, State, Step, Write, tree_checksum,
 };
 
+use super::background_client::BackgroundClient;
+use super::dump;
+use super::stalls::StallDetector;
 use crate::options::Options;
 use crate::setup::create_servers;
 
@@ -33,7 +39,11 @@ pub struct Real {
     network: Network,
     /// One side of the partition, or nothing.
     side: Vec<u16>,
+    /// The sessions of the writers.
     sessions: BTreeMap<ClientId, SessionId>,
+    owners: BTreeMap<Owner, BackgroundClient>,
+    /// Runs from the first session that can expire. Until then, no delay affects the outcomes.
+    stalls: Option<StallDetector>,
 }
 
 impl Real {
@@ -57,8 +67,10 @@ impl Real {
             percent => f64::from(percent) / 100.0,
         };
         let timeout = SESSION_TIMEOUT.as_millis();
+        let Timing { init_limit, sync_limit, .. } = config.timing;
         let lines = format!(
-            "standaloneEnabled=false\nmaxSessionTimeout={timeout}\nsnapshotSizeFactor={factor}\n{padding}"
+            "standaloneEnabled=false\ninitLimit={init_limit}\nsyncLimit={sync_limit}\n\
+             maxSessionTimeout={timeout}\nsnapshotSizeFactor={factor}\n{padding}"
         );
 
         let options = Options { zookeeper, ..options.clone() };
@@ -80,15 +92,50 @@ impl Real {
         }
 
         let sessions = config.clients.iter().map(|(id, client)| (*id, client.session)).collect();
-        Ok(Real { servers, network, side: Vec::new(), sessions })
+        Ok(Real {
+            servers,
+            network,
+            side: Vec::new(),
+            sessions,
+            owners: BTreeMap::new(),
+            stalls: None,
+        })
     }
 
-    fn perform(&mut self, step: &Step) -> io::Result<()> {
+    /// Returns true if the test itself was held up while sessions could expire.
+    pub fn has_stalled(&self) -> bool {
+        self.stalls.as_ref().is_some_and(StallDetector::has_stalled)
+    }
+
+    /// Checks that no server has exited on its own, which must not be recorded as an outcome.
+    ///
+    /// # Errors
+    /// Returns the last line that such a server has logged.
+    pub fn check_exits(&mut self) -> Result<(), String> {
+        match self.servers.take_exited().pop() {
+            Some(exit) => Err(format!("server {} exited: {}", exit.id, exit.line)),
+            None => Ok(()),
+        }
+    }
+
+    fn check_delay(&self, began: Instant, expected: Duration) {
+        if let Some(stalls) = &self.stalls {
+            stalls.check(began, expected);
+        }
+    }
+
+    fn execute(&mut self, step: &Step) -> io::Result<()> {
         match step {
             Step::Inject(Fault::Start, ids) => self.start(ids)?,
             Step::Inject(Fault::Crash, ids) => {
                 self.servers.inject(Fault::Crash, ids)?;
                 self.servers.inject(Fault::Reset, ids)?;
+            }
+            Step::Inject(fault @ (Fault::Pause | Fault::Resume), ids) => {
+                // A signal is sent by a child process, whose start can be slow.
+                let began = Instant::now();
+                self.servers.inject(*fault, ids)?;
+                self.check_delay(began, Duration::ZERO);
             }
             Step::Inject(fault, ids) => self.servers.inject(*fault, ids)?,
             Step::Partition(ids, None) => self.partition(ids.clone())?,
@@ -125,9 +172,8 @@ impl Real {
 
         let give_up = Instant::now() + LIMIT;
         while !ids.iter().all(|id| self.servers.responds(*id)) {
-            if let Some(exit) = self.servers.take_exited().pop() {
-                return Err(io::Error::other(format!("server {} exited: {}", exit.id, exit.line)));
-            } else if Instant::now() > give_up {
+            self.check_exits().map_err(io::Error::other)?;
+            if Instant::now() > give_up {
                 return Err(io::Error::other("a server does not start"));
             }
             std::thread::sleep(POLL_INTERVAL);
@@ -191,11 +237,16 @@ impl Real {
 
 impl Ensemble for Real {
     fn apply(&mut self, step: &Step) -> Result<(), String> {
-        self.perform(step).map_err(|error| error.to_string())
+        if self.has_stalled() {
+            return Err("the test has stalled".to_owned());
+        }
+        self.execute(step).map_err(|error| error.to_string())
     }
 
     fn wait(&mut self, time: Duration) {
+        let began = Instant::now();
         std::thread::sleep(time);
+        self.check_delay(began, time);
     }
 
     fn state(&mut self, id: u16) -> Option<State> {
@@ -230,5 +281,25 @@ impl Ensemble for Real {
 
     fn tree(&mut self, id: u16) -> Result<Option<u32>, String> {
         self.read_tree(id).map_err(|error| format!("cannot read the tree of server {id}: {error}"))
+    }
+}
+
+impl Clients for Real {
+    fn perform(&mut self, owner: Owner, action: Action) {
+        if matches!(action, Action::Open) {
+            let stalls = self.stalls.get_or_insert_with(StallDetector::start).clone();
+            let client = BackgroundClient::open(owner, self.servers.addresses(), stalls);
+            self.owners.insert(owner, client);
+        } else if let Some(client) = self.owners.get(&owner) {
+            client.act(action);
+        }
+    }
+
+    fn status(&self, owner: Owner) -> Status {
+        self.owners.get(&owner).map_or(Status::Ended, BackgroundClient::status)
+    }
+
+    fn dump(&self, id: u16) -> Option<Dump> {
+        dump::parse(&four_letter(self.servers.ports(id).client, "dump")?)
     }
 }

@@ -1,37 +1,39 @@
 //! The `outcomes` plan: records ZooKeeper's transcripts, or compares those of Zablab servers with
 //! them. See [`zablab_tests::outcomes`].
 
+mod background_client;
+mod dump;
 mod ensemble;
+mod stalls;
 
 use std::fs;
 use std::io;
 use std::sync::Mutex;
+use std::time::Duration;
 
 use zablab_harness::{ZooKeeper, lock_ignoring_poison};
-use zablab_tests::outcomes::stored::{self, LEFT_OUT, LESSONS, SEEDS};
+use zablab_tests::outcomes::stored::{self, LEFT_OUT, LESSONS, SEEDS, SESSIONS};
 use zablab_tests::outcomes::{Sequence, lessons};
 
-use crate::options::Options;
+use crate::options::{Family, Options};
 use crate::report::Report;
 use ensemble::Real;
 
 /// How often ZooKeeper runs a sequence on which the simulator differs. A race may end in the same
 /// way several times.
 const DISPUTED_RUNS: u64 = 8;
+/// How often a run may be discarded because the test itself stalled.
+const STALLS_MAX: u64 = 10;
+/// The time between the first starts of two jobs with timed sequences. Many JVMs that start
+/// together would starve the first ones that have clients.
+const JOB_INTERVAL: Duration = Duration::from_secs(3);
 
 /// Records the selected sequences if the options name a ZooKeeper, and otherwise checks them.
 ///
 /// # Errors
 /// Fails if the stored transcripts cannot be read.
 pub fn run(options: &Options, report: &Report) -> io::Result<()> {
-    let (file, sequences): (_, Vec<Sequence>) = match &options.lessons {
-        Some(prefix) => (LESSONS, select_lessons(prefix, report)),
-        None => {
-            let seeds = (0..options.sequences).map(|index| options.seed.wrapping_add(index));
-            (SEEDS, seeds.map(Sequence::from_seed).collect())
-        }
-    };
-
+    let (file, sequences) = select(options, report);
     let mut transcripts = stored::load(file)?;
     if options.reference.is_some() && options.lessons.as_deref() == Some("all") {
         transcripts.retain(|(name, _)| sequences.iter().any(|it| it.name == *name));
@@ -44,7 +46,7 @@ pub fn run(options: &Options, report: &Report) -> io::Result<()> {
         let known = lock_ignoring_poison(&transcripts).iter().find(|it| it.0 == *name).cloned();
         match (&options.reference, known) {
             (_, Some((_, text))) if text == LEFT_OUT => report.count("sequences left out"),
-            (Some(_), Some((_, text))) if is_simulated(sequence, &text) => {
+            (Some(_), Some((_, text))) if !is_disputed(sequence, &text) => {
                 report.count("sequences already stored");
             }
             (Some(zookeeper), _) => {
@@ -53,10 +55,10 @@ pub fn run(options: &Options, report: &Report) -> io::Result<()> {
                 transcripts.retain(|it| it.0 != *name);
                 transcripts.push((name.clone(), transcript));
                 // Seeds sort by number, and lessons by path.
-                if file == SEEDS {
-                    transcripts.sort_by_key(|(name, _)| (name.len(), name.clone()));
-                } else {
+                if file == LESSONS {
                     transcripts.sort_by(|a, b| a.0.cmp(&b.0));
+                } else {
+                    transcripts.sort_by_key(|(name, _)| (name.len(), name.clone()));
                 }
                 stored::save(file, &transcripts).map_err(|error| error.to_string())?;
             }
@@ -80,9 +82,22 @@ pub fn run(options: &Options, report: &Report) -> io::Result<()> {
     std::thread::scope(|scope| {
         for _ in 0..options.jobs {
             scope.spawn(work);
+            if options.family == Family::Sessions {
+                std::thread::sleep(JOB_INTERVAL);
+            }
         }
     });
     Ok(())
+}
+
+/// Returns the file of the transcripts, and the sequences that `options` select.
+fn select(options: &Options, report: &Report) -> (&'static str, Vec<Sequence>) {
+    let seeds = (0..options.sequences).map(|index| options.seed.wrapping_add(index));
+    match (&options.lessons, options.family) {
+        (Some(prefix), _) => (LESSONS, select_lessons(prefix, report)),
+        (None, Family::Replication) => (SEEDS, seeds.map(Sequence::from_seed).collect()),
+        (None, Family::Sessions) => (SESSIONS, seeds.map(Sequence::with_sessions).collect()),
+    }
 }
 
 /// Returns the sequences of the scripts whose path starts with `prefix`, and counts the others.
@@ -101,9 +116,13 @@ fn select_lessons(prefix: &str, report: &Report) -> Vec<Sequence> {
     scripts.into_iter().flat_map(count).collect()
 }
 
-/// Returns true if the simulator agrees with `transcript`.
-fn is_simulated(sequence: &Sequence, transcript: &str) -> bool {
-    sequence.simulate().is_ok_and(|it| stored::judge(&sequence.name, transcript, &it).is_none())
+/// Returns true if the simulator can run `sequence`, and disagrees with `transcript`.
+fn is_disputed(sequence: &Sequence, transcript: &str) -> bool {
+    if !sequence.can_be_simulated() {
+        return false;
+    }
+    let simulated = sequence.simulate().unwrap_or_else(|why| why);
+    stored::judge(&sequence.name, transcript, &simulated).is_some()
 }
 
 /// Returns ZooKeeper's transcript, or [`LEFT_OUT`] if two of its runs differ.
@@ -113,10 +132,10 @@ fn record(
     sequence: &Sequence,
     report: &Report,
 ) -> Result<String, String> {
-    let first = run_once(options, Some(zookeeper), sequence, 1)?;
-    let runs = if is_simulated(sequence, &first) { 2 } else { DISPUTED_RUNS };
+    let first = run_once(options, Some(zookeeper), sequence, 1, report)?;
+    let runs = if is_disputed(sequence, &first) { DISPUTED_RUNS } else { 2 };
     for attempt in 2..=runs {
-        let next = run_once(options, Some(zookeeper), sequence, attempt)?;
+        let next = run_once(options, Some(zookeeper), sequence, attempt, report)?;
         let Some(difference) = stored::difference(&first, &next) else { continue };
         report.log(format!("{}: ZooKeeper disagrees with itself\n{difference}", sequence.name));
         report.count("sequences left out");
@@ -139,7 +158,8 @@ fn check(
     report: &Report,
 ) -> Result<(), String> {
     for attempt in 1..=options.attempts {
-        let transcript = run_once(options, None, sequence, attempt).unwrap_or_else(|why| why);
+        let transcript =
+            run_once(options, None, sequence, attempt, report).unwrap_or_else(|why| why);
         let Some(difference) = stored::judge(&sequence.name, expected, &transcript) else {
             let result = match (transcript == expected, attempt) {
                 (false, _) => "documented departure",
@@ -159,17 +179,31 @@ fn check(
     Err(format!("Zablab (+) differs from ZooKeeper (-) in {} runs", options.attempts))
 }
 
+/// Returns the transcript of one run. A run in which the test stalled is discarded and repeated,
+/// whatever its outcomes are.
 fn run_once(
     options: &Options,
     zookeeper: Option<&ZooKeeper>,
     sequence: &Sequence,
     attempt: u64,
+    report: &Report,
 ) -> Result<String, String> {
     let folder = folder(options, sequence).join(format!("run-{attempt}"));
-    // The directory must not contain the data of an earlier invocation.
-    let _ = fs::remove_dir_all(&folder);
-    let servers = Real::new(&Options { folder, ..options.clone() }, zookeeper, sequence);
-    sequence.run(&mut servers.map_err(|error| error.to_string())?)
+    let options = Options { folder, ..options.clone() };
+    for _ in 0..STALLS_MAX {
+        // The directory must not contain the data of an earlier run.
+        let _ = fs::remove_dir_all(&options.folder);
+        let mut servers =
+            Real::new(&options, zookeeper, sequence).map_err(|error| error.to_string())?;
+        let transcript = sequence.run(&mut servers);
+        servers.check_exits()?;
+        if !servers.has_stalled() {
+            return transcript;
+        }
+        report.log(format!("{}: repeating a run in which the test stalled", sequence.name));
+        report.count("stalled runs");
+    }
+    Err(format!("the test stalled in {STALLS_MAX} runs: use fewer --jobs"))
 }
 
 fn folder(options: &Options, sequence: &Sequence) -> std::path::PathBuf {
