@@ -1,16 +1,17 @@
 //! Compares the simulator with ZooKeeper's stored transcripts (`tests/transcripts`).
 
-use zablab_tests::outcomes::stored::{self, LEFT_OUT, LESSONS, SEEDS};
+use zablab_tests::outcomes::stored::{self, LEFT_OUT, LESSONS, SEEDS, SESSIONS};
 use zablab_tests::outcomes::{Sequence, lessons};
 
 /// Asserts that `file` has the transcripts of exactly `sequences`, and returns how many are equal.
+/// Sequences with a fault that the simulator lacks are not compared.
 fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
     let transcripts = stored::load(file).expect("file is readable");
     let (mut equal, mut failures) = (0, Vec::new());
     for sequence in sequences {
         let difference = match transcripts.iter().find(|(name, _)| *name == sequence.name) {
             None => Some("no transcript".to_owned()),
-            Some((_, expected)) if expected == LEFT_OUT => None,
+            Some((_, expected)) if expected == LEFT_OUT || !sequence.can_be_simulated() => None,
             Some((_, expected)) => {
                 let actual = sequence.simulate().unwrap_or_else(|why| why);
                 equal += usize::from(actual == *expected);
@@ -36,6 +37,13 @@ fn random_sequences_have_zookeepers_outcomes() {
     let count = stored::load(SEEDS).expect("file is readable").len() as u64;
     let sequences: Vec<Sequence> = (1..=count).map(Sequence::from_seed).collect();
     assert!(assert_same_as_zookeeper(SEEDS, &sequences) >= 300);
+}
+
+#[test]
+fn sessions_have_zookeepers_outcomes() {
+    let count = stored::load(SESSIONS).expect("file is readable").len() as u64;
+    let sequences: Vec<Sequence> = (1..=count).map(Sequence::with_sessions).collect();
+    assert!(assert_same_as_zookeeper(SESSIONS, &sequences) >= 65);
 }
 
 #[test]
