@@ -214,3 +214,12 @@ fn deposed_leader_cannot_expire_session() {
 fn expiry_may_race_with_report_of_follower() {
     assert_converges(include_bytes!("schedules/expiry-races-with-report.zlab"));
 }
+
+/// Server 2 has lost a write, and a server with its id then forwards another with the same xid.
+#[test]
+fn a_write_through_a_wrong_myid_is_not_taken_for_a_lost_one() {
+    let path = crate::rerun::repository("sim/tests/wrong-myid-reuses-xid.zlab");
+    let opened = script::open(&crate::rerun::schedule(path)).expect("run opens");
+    assert!(opened.same);
+    assert_eq!(opened.played.timeline.world().violations(), []);
+}

@@ -117,6 +117,11 @@ impl OriginTracker {
     pub(super) fn on_excluded_event(&mut self, event: &Event) {
         if let Event::Requested { session, .. } = event {
             self.unobserved.insert(*session);
+            // A server with a wrong `myid` forwards under another's id, so its write must not be
+            // taken for an earlier one that the owner of that id has lost.
+            for writes in self.forwarded.values_mut() {
+                writes.retain(|write| write.session != *session);
+            }
         }
     }
 
