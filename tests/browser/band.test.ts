@@ -3,7 +3,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { Dice } from "../../www/tests/support/wander";
-import { freePlayScript } from "../../www/src/engine/model/free-play";
+import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
 import { prepare, reach } from "./core";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";

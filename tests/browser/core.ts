@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
+import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import "./reader";
 
 /** Waits until a predicate is true at the cursor. */

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
+import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { test } from "./fixtures";
 import { axeFindings, SIZES, waitFor } from "./harness";
 import { openPanel, opened, state } from "./reader";

@@ -7,7 +7,7 @@ import type { Page } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 
 import { STORIES } from "../../www/src/manual/stories";
-import { ALL_BUGS } from "../../www/src/engine/model/bugs";
+import { ALL_BUGS } from "../../www/src/engine/model/setups/bugs";
 import { DRILL_NAMES } from "../../www/src/course/outline/drills";
 import { encodePlaylist } from "../../www/src/teach/playlist/playlist-format";
 import { sweepOf } from "../../www/tests/support/part";

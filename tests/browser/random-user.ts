@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 
 import type { Dialog, FileChooser, Page, Request } from "playwright-core";
 
-import { SPEED_MAX } from "../../www/src/engine/model/playback-speed";
+import { SPEED_MAX } from "../../www/src/engine/model/playback/playback-speed";
 import { PATIENCE_MS } from "./harness";
 import { assertNoPageErrors, reportPageError } from "./page-errors";
 import { type Control, installRandomControls, type Point } from "./random-controls";

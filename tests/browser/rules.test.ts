@@ -1,7 +1,7 @@
 // The listings in the lab and on paper, and the drills that use them.
 import { expect } from "vitest";
 
-import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
+import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { test } from "./fixtures";
 import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
 import { openPanel, opened } from "./reader";

@@ -3,7 +3,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { SCRIPT_HEADER } from "../../www/src/engine/model/presets";
+import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { runFor } from "./clock";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";

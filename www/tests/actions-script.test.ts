@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import { quoted } from "../src/engine/model/script-text";
+import { quoted } from "../src/engine/model/setups/script-text";
 import {
   commandLine,
   isTooLong,

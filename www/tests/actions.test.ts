@@ -12,7 +12,7 @@ import { commandLine, EXAMPLES } from "../src/lab/actions/script-lines";
 import { EXAMPLES as RUNS } from "../src/app/example-runs";
 import { isKey } from "../src/i18n/t.svelte";
 import type { Lab } from "../src/engine/model/lab.svelte";
-import type { Selection } from "../src/engine/model/picture";
+import type { Selection } from "../src/engine/model/picture/picture";
 import { item, frame } from "./support/frames";
 import { loadCore } from "./support/real";
 import { ACKING, labAfter, pictureOf, PROPOSING, SERVING, stepUntil } from "./support/scripted";

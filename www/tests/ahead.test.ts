@@ -7,9 +7,9 @@ import known from "virtual:first-run";
 import { ahead } from "../src/engine/prerecorded-responses";
 import type { FromWorker, Port, ToWorker } from "../src/engine/worker-client";
 import init, { Core } from "../src/engine/wasm/zablab_wasm.js";
-import { FREE_PLAY, freePlayScript } from "../src/engine/model/free-play";
+import { FREE_PLAY, freePlayScript } from "../src/engine/model/setups/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 
 beforeAll(async () => {
   const module = new URL("../src/engine/wasm/zablab_wasm_bg.wasm", import.meta.url);

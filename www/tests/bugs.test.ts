@@ -2,12 +2,12 @@
 import { readdir, readFile } from "node:fs/promises";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import { bugSetup } from "../src/engine/model/bug-setups";
-import { ALL_BUGS } from "../src/engine/model/bugs";
+import { bugSetup } from "../src/engine/model/setups/bug-setups";
+import { ALL_BUGS } from "../src/engine/model/setups/bugs";
 import { openBug, scriptOfBug } from "../src/lab/bugs/scripts";
 import { bugSentence } from "../src/i18n/bugs";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

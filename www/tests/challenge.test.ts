@@ -21,7 +21,7 @@ import {
   replyOf,
 } from "../src/course/lesson/parse-text";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { parseAttempts, SOLVED, withoutPlayback } from "../tools/check-attempts";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";

@@ -15,9 +15,9 @@ import type { Box, Scene } from "../src/stage/znodes/scene";
 import { TreeSource } from "../src/stage/znodes/tree-source.svelte";
 import { statFields } from "../src/stage/znodes/stat";
 import { type Write, ZnodeWriter } from "../src/stage/znodes/znode-writer.svelte";
-import type { Tree } from "../src/engine/model/data-history";
+import type { Tree } from "../src/engine/model/record/data-history";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 const DESKTOP = { width: 1060, height: 560 };

@@ -11,15 +11,15 @@ import { reservedTime, scaleToFit, startOfWindow } from "../src/stage/diagram/fi
 import { type Label, LANE_CLEARANCE, placeLabels } from "../src/stage/diagram/label-placement";
 import { latest, type Note, notesOf } from "../src/stage/diagram/notes";
 import { isText, type Piece } from "../src/stage/pieces/marks";
-import type { BranchRecord } from "../src/engine/model/branch-record";
-import { between, factsOf } from "../src/engine/model/diagram-facts";
+import type { BranchRecord } from "../src/engine/model/record/branch-record";
+import { between, factsOf } from "../src/engine/model/diagram/diagram-facts";
 import { called, sidOf } from "../src/engine/model/hosts";
 import { formatZxid } from "../src/i18n/format";
 import { figureLayout, hostsOf, type LaneLayout, layoutLanes } from "../src/stage/diagram/layout";
 import { type Plot, plotOf } from "../src/stage/diagram/plot";
 import { DEFAULT_SCALES, Zoom } from "../src/stage/diagram/zoom.svelte";
 import { diagramRanges } from "../src/lab/export/diagram-ranges";
-import { groupCuts } from "../src/engine/model/partition-periods";
+import { groupCuts } from "../src/engine/model/record/partition-periods";
 import type { Lab } from "../src/engine/model/lab.svelte";
 import { defined } from "./support/defined";
 import { recordOf } from "./support/moments";

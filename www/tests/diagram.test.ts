@@ -4,10 +4,10 @@ import { hostName } from "../src/engine/model/hosts";
 import { AXIS_HEIGHT, layoutLanes } from "../src/stage/diagram/layout";
 import { rowOf } from "../src/stage/diagram/event-rows";
 import { EventSearch } from "../src/stage/diagram/event-search.svelte";
-import { densityOf } from "../src/engine/model/diagram-density";
-import { eventsOf } from "../src/engine/model/diagram-events";
+import { densityOf } from "../src/engine/model/diagram/diagram-density";
+import { eventsOf } from "../src/engine/model/diagram/diagram-events";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 /** The default run, up to its first commit. */

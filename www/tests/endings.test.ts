@@ -3,15 +3,15 @@ import { readdir, readFile } from "node:fs/promises";
 
 import { afterEach, beforeAll, expect, test } from "vitest";
 
-import { CauseSearch } from "../src/engine/model/cause-search.svelte";
+import { CauseSearch } from "../src/engine/model/reruns/cause-search.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { PairedPlayback } from "../src/engine/model/paired-playback.svelte";
-import { SIDES } from "../src/engine/model/paired-runs";
-import { pictureAt } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
-import { pairWithOriginal, requestWithout } from "../src/engine/model/run-without";
-import { spareCore } from "../src/engine/model/spare-simulator";
-import { selectedWait } from "../src/engine/model/why-waiting";
+import { PairedPlayback } from "../src/engine/model/reruns/paired-playback.svelte";
+import { SIDES } from "../src/engine/model/reruns/paired-runs";
+import { pictureAt } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
+import { pairWithOriginal, requestWithout } from "../src/engine/model/reruns/run-without";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
+import { selectedWait } from "../src/engine/model/picture/why-waiting";
 import { captionOf } from "../src/i18n/caption";
 import { differenceRoute } from "../src/i18n/differences";
 import { fullCaptionOf, statedEnding } from "../src/i18n/ending";

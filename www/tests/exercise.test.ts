@@ -11,7 +11,7 @@ import {
 } from "../src/lab/exercise/script-lines";
 import { isCorrect } from "../src/lab/exercise/wording";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 const SCRIPT = `${SCRIPT_HEADER}

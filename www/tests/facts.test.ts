@@ -1,11 +1,11 @@
 // The facts that the page reads from the model, with the real simulator behind it.
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 
-import { linkToFile, readTextFile } from "../src/engine/model/run-file";
+import { linkToFile, readTextFile } from "../src/engine/model/storage/run-file";
 import { Lab } from "../src/engine/model/lab.svelte";
-import type { Picture } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
-import { restoreRun, storeRun } from "../src/engine/model/restore-after-reload.svelte";
+import type { Picture } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
+import { restoreRun, storeRun } from "../src/engine/model/storage/restore-after-reload.svelte";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

@@ -1,9 +1,9 @@
 // Free play on a virtual clock: how it opens, how long its captions stay, and where it rests.
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import { freePlayScript, freePlaySizeOf } from "../src/engine/model/free-play";
+import { freePlayScript, freePlaySizeOf } from "../src/engine/model/setups/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SERVERS_MAX } from "../src/engine/model/presets";
+import { SERVERS_MAX } from "../src/engine/model/setups/presets";
 import { fullCaptionOf } from "../src/i18n/ending";
 import { suggestionFor } from "../src/lab/actions/suggestion";
 import { WORKBENCH_PLAYBACK } from "../src/lab/workbench/playback-options";

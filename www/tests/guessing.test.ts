@@ -17,7 +17,7 @@ import { DRILL_NAMES } from "../src/course/outline/drills";
 import { isDrill, loadTemplate, type Topic, TOPICS } from "../src/course/problem/topics";
 import type { WorkerClient } from "../src/engine/worker-client";
 import { groupBy } from "../src/engine/model/group-by";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import type { Playlist } from "../src/teach/playlist/playlist-format";
 import { loadReleasedProblems } from "../src/teach/playlist/released/questions";
 import { VariantSolver } from "../src/teach/playlist/variant-solver";

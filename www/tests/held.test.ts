@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { Lab } from "../src/engine/model/lab.svelte";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

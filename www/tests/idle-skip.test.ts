@@ -1,7 +1,7 @@
 // The caption's note on skipped idle time.
 import { expect, test } from "vitest";
 
-import type { Picture } from "../src/engine/model/picture";
+import type { Picture } from "../src/engine/model/picture/picture";
 import { createSkipNotice, skippedSeconds } from "../src/ui/idle-skip-notice";
 
 const folds = [{ story: 500, from_us: 1_000_000, length_us: 9_400_000, until: 40 }];

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { foldRepeats, groupsAt } from "../src/lab/inspector/events/group-and-fold";
-import { phaseSpans, type PhaseState } from "../src/engine/model/phases-and-outages";
+import { phaseSpans, type PhaseState } from "../src/engine/model/record/phases-and-outages";
 
 const fold = (letters: string): string[] =>
   foldRepeats([...letters].map((text) => ({ text }))).map(

@@ -4,11 +4,11 @@ import { describe, expect, test } from "vitest";
 
 import type { LogEntry, ServerFrame, ServerState, Zxid } from "../src/engine/types";
 import { formatZxid } from "../src/i18n/format";
-import { uncommittedInTree } from "../src/engine/model/uncommitted-writes";
+import { uncommittedInTree } from "../src/engine/model/picture/uncommitted-writes";
 import { listEntries } from "../src/lab/inspector/details/logs";
 import { truncatedAt } from "../src/lab/inspector/details/truncated";
 import { tallyRows } from "../src/lab/inspector/details/votes";
-import { BranchRecord } from "../src/engine/model/branch-record";
+import { BranchRecord } from "../src/engine/model/record/branch-record";
 import election from "./fixtures/election.txt?raw";
 import { frame, server } from "./support/frames";
 import { playedFrames } from "./support/real";

@@ -6,7 +6,7 @@ import { INVARIANTS } from "../src/engine/types";
 import { invariantGroups } from "../src/lab/inspector/checks/invariants";
 import { violationsOf } from "../src/lab/inspector/checks/violations";
 import { ballotsAt } from "../src/lab/inspector/details/ballots";
-import { foldFrames } from "../src/engine/model/fold-frames";
+import { foldFrames } from "../src/engine/model/record/fold-frames";
 import { corruptAction, listEntries, syncsAt } from "../src/lab/inspector/details/logs";
 import { isDamaged } from "../src/stage/logs/entries";
 import { type SessionRow, sessionRows } from "../src/lab/inspector/details/sessions";
@@ -15,8 +15,8 @@ import { firedWatchesAt, watchRows } from "../src/lab/inspector/details/watches"
 import { sections } from "../src/lab/inspector/sections.svelte";
 import { openTarget } from "../src/lab/inspector/targets";
 import { Lab } from "../src/engine/model/lab.svelte";
-import type { Picture } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import type { Picture } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { frame } from "./support/frames";
 import { loadCore, realPort } from "./support/real";
 

@@ -1,7 +1,7 @@
 // Links must avoid other hosts and their labels in every layout, whichever hosts are connected.
 import { expect, test } from "vitest";
 
-import { SERVERS_MAX } from "../src/engine/model/presets";
+import { SERVERS_MAX } from "../src/engine/model/setups/presets";
 import { layOut, type LayoutInput } from "../src/stage/ensemble/layout";
 import { siteSupport } from "../src/stage/ensemble/sites";
 import { COLOR_BUTTONS } from "../src/stage/ensemble/sizes";

@@ -9,7 +9,7 @@ import { nameClients } from "../src/real/live/stage/client-names";
 import { CLIENTS_SHOWN, statusPicture } from "../src/real/live/stage/picture";
 import { parseZxid, type ServerStatus, type Status } from "../src/real/live/status-types";
 import { splitToken } from "../src/real/live/access-token";
-import type { Selection } from "../src/engine/model/picture";
+import type { Selection } from "../src/engine/model/picture/picture";
 import { hostName } from "../src/stage/ensemble/accessible-names";
 import { logsTable } from "../src/stage/logs/align-by-zxid";
 import { repairsOf } from "../src/stage/logs/diff-trunc-snap";

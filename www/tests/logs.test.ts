@@ -8,8 +8,8 @@ import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
 import { drawScene } from "../src/stage/logs/scene";
 import { baseSpans, logsTable, type Table } from "../src/stage/logs/align-by-zxid";
 import { isGroup } from "../src/stage/pieces/marks";
-import type { FlightNow, Picture } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import type { FlightNow, Picture } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { played, type Played, playedFile } from "./support/played";
 
 const ROOM = { width: 1000, height: 500 };

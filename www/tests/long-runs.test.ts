@@ -2,11 +2,11 @@
 // and cost little.
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 
-import { isOmitted, UNABRIDGED_STEPS } from "../src/engine/model/abridged-steps";
+import { isOmitted, UNABRIDGED_STEPS } from "../src/engine/model/record/abridged-steps";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { type Drawn, pictureAt } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
-import { BranchRecord } from "../src/engine/model/branch-record";
+import { type Drawn, pictureAt } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
+import { BranchRecord } from "../src/engine/model/record/branch-record";
 import type { Done, Request } from "../src/engine/types";
 import { Core } from "../src/engine/wasm/zablab_wasm.js";
 import type { Port } from "../src/engine/worker-client";

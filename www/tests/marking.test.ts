@@ -4,7 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vi
 import { loadLesson } from "../src/course/lesson/catalogue";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { findAssignments } from "../src/teach/marking/assignments";
 import { rowsOf } from "../src/teach/marking/find-codes-in-rows";
 import { commonMistakes } from "../src/teach/marking/common-mistakes";

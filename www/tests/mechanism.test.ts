@@ -2,9 +2,9 @@
 import { beforeAll, describe, expect, test } from "vitest";
 
 import { phasesOf, writeLines } from "../src/lab/actions/quick-write";
-import { drainRate, isRunningOut, nextDeadline } from "../src/engine/model/timer-deadlines";
-import type { Picture } from "../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { drainRate, isRunningOut, nextDeadline } from "../src/engine/model/picture/timer-deadlines";
+import type { Picture } from "../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { writtenValue } from "../src/stage/pieces/plain-message";
 import { stepPanels, timerPanel } from "../src/stage/ensemble/dock/arrange";
 import { buildScene } from "../src/stage/ensemble/scene";

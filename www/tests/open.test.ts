@@ -5,8 +5,8 @@ import { beforeAll, beforeEach, expect, test } from "vitest";
 import { openRun } from "../src/app/open-file-or-paste";
 import { editScript, runScript } from "../src/lab/editor/simulator-requests";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { ensembleSetup } from "../src/engine/model/presets";
-import { linkToFile } from "../src/engine/model/run-file";
+import { ensembleSetup } from "../src/engine/model/setups/presets";
+import { linkToFile } from "../src/engine/model/storage/run-file";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;

@@ -5,7 +5,7 @@ import { readingTime } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
 import { setLanguage } from "../src/i18n/t.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

@@ -6,8 +6,8 @@ import {
   paxosActions,
   paxosScript,
   supportsPreset,
-} from "../src/engine/model/paxos-presets";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+} from "../src/engine/model/setups/paxos-presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { familyOf, proposalOf } from "../src/stage/pieces/paxos-messages";
 
 describe("Paxos messages", () => {

@@ -5,7 +5,7 @@ import { captionFor, captionOf, readingTime } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
 import { setLanguage } from "../src/i18n/t.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 

@@ -8,8 +8,8 @@ import {
   SPEED_MAX,
   SPEED_MIN,
   wantsMore,
-} from "../src/engine/model/playback-speed";
-import { SILENCE_US, SILENCES_MAX, Story } from "../src/engine/model/story";
+} from "../src/engine/model/playback/playback-speed";
+import { SILENCE_US, SILENCES_MAX, Story } from "../src/engine/model/record/story";
 
 const number = fc.double({ min: 0, max: 5_000, noNaN: true });
 

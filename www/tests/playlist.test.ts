@@ -7,9 +7,9 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vi
 import { isCorrect } from "../src/lab/exercise/wording";
 import { isLesson, loadLesson } from "../src/course/lesson/catalogue";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
-import { readTextFile } from "../src/engine/model/run-file";
+import { readTextFile } from "../src/engine/model/storage/run-file";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { armor } from "../src/teach/playlist/code-encoding";
 import { formatCsv } from "../src/teach/marking/csv-encoding";
 import {

@@ -6,7 +6,7 @@ import { LESSONS, topicOf } from "../src/course/lesson/catalogue";
 import { generatePractice, solvePractice } from "../src/course/lesson/generate-problem";
 import { clearProgress, recordResult, recordVisit } from "../src/course/lesson/saved-progress";
 import { pickSeed, recordSeed, setupOf } from "../src/course/lesson/problem-seeds";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { loadTemplate, type Topic, TOPICS } from "../src/course/problem/topics";
 import { parsePractice, practiceAddress } from "../src/course/review/route";
 import { nextTopic, type Scope, standings } from "../src/course/review/choose-next-topic";

@@ -4,7 +4,7 @@ import { EXAMPLE_NAMES, EXAMPLES } from "../src/app/example-runs";
 import { Launcher } from "../src/app/launcher.svelte";
 import { REVISION } from "../src/engine/types";
 import { TEMPLATES } from "../src/lab/editor/templates";
-import { bugSetup } from "../src/engine/model/bug-setups";
+import { bugSetup } from "../src/engine/model/setups/bug-setups";
 import { Lab } from "../src/engine/model/lab.svelte";
 import {
   actionsOf,
@@ -14,7 +14,7 @@ import {
   SCRIPT_HEADER,
   scriptOf,
   SERVERS_MAX,
-} from "../src/engine/model/presets";
+} from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

@@ -1,7 +1,7 @@
 // The pair of quorums of a run, and the exercise with movable sets.
 import { expect, test } from "vitest";
 
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { canSeparate, MAJORITIES, outcomeOf, resize } from "../src/stage/quorum/exercise";
 import {
   hasQuorumPair,

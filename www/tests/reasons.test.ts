@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { disclose } from "../src/course/lesson/introduced-parts";
-import type { Picture } from "../src/engine/model/picture";
+import type { Picture } from "../src/engine/model/picture/picture";
 import type { Mark } from "../src/stage/pieces/marks";
 import { MESSAGE_FORMS, messageName, messagePill } from "../src/stage/pieces/message";
 import { stepPanels, timerPanel } from "../src/stage/ensemble/dock/arrange";

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ClientFrame, Frame, ServerFrame } from "../src/engine/types";
-import { pictureAt } from "../src/engine/model/picture";
-import { BranchRecord, GapError } from "../src/engine/model/branch-record";
+import { pictureAt } from "../src/engine/model/picture/picture";
+import { BranchRecord, GapError } from "../src/engine/model/record/branch-record";
 import election from "./fixtures/election.txt?raw";
 import { delivered, flight, frame, lost, server, shown } from "./support/frames";
 import { playedFrames } from "./support/real";

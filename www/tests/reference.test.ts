@@ -5,7 +5,7 @@ import { beforeAll, expect, test } from "vitest";
 import protocol from "../src/i18n/messages/en/protocol.json";
 import { isLesson, LESSONS } from "../src/course/lesson/catalogue";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { addressOf, ENTRIES, describeEntry } from "../src/manual/index-entries";
 import { openScenario } from "../src/manual/open-scenario";
 import { LIBRARIES, excerptOf, EXAMPLES } from "../src/manual/recipes";

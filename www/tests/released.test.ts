@@ -7,7 +7,7 @@ import { currentStep } from "../src/teach/embed/released-runs";
 import { isLesson, LESSONS, loadLesson } from "../src/course/lesson/catalogue";
 import { markedQuestions } from "../src/course/lesson/steps";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/spare-simulator";
+import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { restoreRow, rowsOf, type StoredRow } from "../src/teach/marking/find-codes-in-rows";
 import { Gradebook } from "../src/teach/marking/gradebook";
 import type { HandIn } from "../src/teach/playlist/hand-in-code";

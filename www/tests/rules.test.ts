@@ -3,8 +3,8 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "vitest";
 
 import { isKey } from "../src/i18n/t.svelte";
-import { ALL_BUGS } from "../src/engine/model/bugs";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { ALL_BUGS } from "../src/engine/model/setups/bugs";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { changeOf } from "../src/lab/rules/bug-lines";
 import { hitsOf, stepsOf } from "../src/lab/rules/executed-lines";
 import { linesOf, LISTING_NAMES, type ListingName, LISTINGS } from "../src/lab/rules/listings";

@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { annotationsOf } from "../src/lab/timeline/phase-and-outage-labels";
 import { scenarioActions } from "../src/lab/timeline/scenario-actions";
 import { placeLabels, spreadApart } from "../src/lab/timeline/scenario-layout";

@@ -7,7 +7,7 @@ import {
   unwrapSavedPage,
   withoutTeachersPart,
   withRoute,
-} from "../src/engine/model/saved-page";
+} from "../src/engine/model/storage/saved-page";
 import { isHosted } from "../src/ui/share-link-and-embed-code";
 import { link } from "../tools/single-file/link";
 import shell from "../tools/single-file/shell.html?raw";

@@ -2,11 +2,11 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { thinOut } from "../src/stage/diagram/layout";
-import { causesOf, orderOf, type Point, sendingOf } from "../src/engine/model/causality";
+import { causesOf, orderOf, type Point, sendingOf } from "../src/engine/model/diagram/causality";
 import { Lab } from "../src/engine/model/lab.svelte";
-import type { Life } from "../src/engine/model/branch-record";
-import { type Span, spanOf } from "../src/engine/model/diagram-span";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import type { Life } from "../src/engine/model/record/branch-record";
+import { type Span, spanOf } from "../src/engine/model/diagram/diagram-span";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);

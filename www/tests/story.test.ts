@@ -9,7 +9,7 @@ import {
   LEAD_MIN_MS,
   SILENCE_US,
   Story,
-} from "../src/engine/model/story";
+} from "../src/engine/model/record/story";
 
 /** Random gaps between steps, and whether each step is a stop. */
 const steps = fc.array(

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 
-import type { Span } from "../src/engine/model/phases-and-outages";
+import type { Span } from "../src/engine/model/record/phases-and-outages";
 import { actionLabel } from "../src/lab/timeline/action-label";
 import {
   annotationsOf,

@@ -2,15 +2,15 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { BUG_DEFINITIONS } from "../src/engine/bug-definitions";
-import { ALL_BUGS, type Bug } from "../src/engine/model/bugs";
+import { ALL_BUGS, type Bug } from "../src/engine/model/setups/bugs";
 import { scriptOfBug } from "../src/lab/bugs/scripts";
-import { onlyIn } from "../src/engine/model/comparison";
+import { onlyIn } from "../src/engine/model/reruns/comparison";
 import { Lab } from "../src/engine/model/lab.svelte";
-import type { BranchRecord } from "../src/engine/model/branch-record";
-import { parseSchedule, varied, type Variant } from "../src/engine/model/run-schedule";
-import { rescue, spareCore } from "../src/engine/model/spare-simulator";
-import { TwinRun } from "../src/engine/model/twin-run";
-import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/presets";
+import type { BranchRecord } from "../src/engine/model/record/branch-record";
+import { parseSchedule, varied, type Variant } from "../src/engine/model/reruns/run-schedule";
+import { rescue, spareCore } from "../src/engine/model/reruns/spare-simulator";
+import { TwinRun } from "../src/engine/model/reruns/twin-run";
+import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { defined } from "./support/defined";
 import { thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";

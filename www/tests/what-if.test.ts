@@ -2,9 +2,9 @@
 import { beforeAll, describe, expect, test, vi } from "vitest";
 
 import { Lab } from "../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../src/engine/model/presets";
-import { Sweep } from "../src/engine/model/sweep.svelte";
-import { whatIfOf } from "../src/engine/model/what-if.svelte";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
+import { Sweep } from "../src/engine/model/reruns/sweep.svelte";
+import { whatIfOf } from "../src/engine/model/reruns/what-if.svelte";
 import { isMovable } from "../src/lab/timeline/action-label";
 import { placeStepLabels, stepScale } from "../src/lab/what-if/moment-layout";
 import { labeledPoints, timeTicks, valueAxis } from "../src/lab/what-if/plot-layout";

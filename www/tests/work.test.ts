@@ -10,9 +10,9 @@ import {
 } from "../src/lab/editor/saved-drafts";
 import { currentAnswer, firstAnswer, recordAnswer } from "../src/lab/exercise/saved-answers";
 import { clearProgress, lessonAddress, recordVisit } from "../src/course/lesson/saved-progress";
-import { linkQuery, parseLinkQuery } from "../src/engine/model/share-link-query";
-import { readStored } from "../src/engine/model/browser-storage";
-import { keepWork, readWork } from "../src/engine/model/student-work";
+import { linkQuery, parseLinkQuery } from "../src/engine/model/storage/share-link-query";
+import { readStored } from "../src/engine/model/storage/browser-storage";
+import { keepWork, readWork } from "../src/engine/model/storage/student-work";
 import { fileName } from "../src/ui/download";
 import { embedCode } from "../src/ui/share-link-and-embed-code";
 import { openTab, switchTo, type Tab } from "./support/tabs";

@@ -3,7 +3,7 @@ import type { Frame, MessageFrame, TimelineMark } from "../src/engine/types";
 import type { Part } from "../src/course/lesson/directives";
 import type { Clip } from "../src/course/lesson/playback-pace";
 import { type Passage, plainText } from "../src/course/lesson/parse-text";
-import type { BranchRecord } from "../src/engine/model/branch-record";
+import type { BranchRecord } from "../src/engine/model/record/branch-record";
 
 /** The simulator's markers, and the parts of the stage that each make them visible. */
 const MARKED: Partial<Record<TimelineMark, readonly Part[]>> = {

@@ -3,7 +3,7 @@
 import { DOOR_SCRIPT } from "../src/lab/toy/run";
 import type { Known } from "../src/engine/prerecorded-responses";
 import { lessonOf } from "../src/course/lesson/steps";
-import { FREE_PLAY, freePlayScript } from "../src/engine/model/free-play";
+import { FREE_PLAY, freePlayScript } from "../src/engine/model/setups/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { readLessonFiles } from "./lesson-files";
 import { simulatorPort } from "./simulator-port";

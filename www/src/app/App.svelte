@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onMount } from "svelte";
 
-  import { canStore } from "../engine/model/browser-storage";
+  import { canStore } from "../engine/model/storage/browser-storage";
   import { preloadIndex } from "../manual/search/preload";
   import { acceptLogs } from "../real/logs/intake";
   import { acceptFiles } from "../ui/file-drop.svelte";

@@ -5,10 +5,10 @@
   import { ahead } from "../engine/prerecorded-responses";
   import { startWorker } from "../engine/worker-client";
   import { t } from "../i18n/t.svelte";
-  import { FREE_PLAY, type FreePlaySize } from "../engine/model/free-play";
+  import { FREE_PLAY, type FreePlaySize } from "../engine/model/setups/free-play";
   import { Lab } from "../engine/model/lab.svelte";
-  import { keepRun } from "../engine/model/restore-after-reload.svelte";
-  import { whatIfOf } from "../engine/model/what-if.svelte";
+  import { keepRun } from "../engine/model/storage/restore-after-reload.svelte";
+  import { whatIfOf } from "../engine/model/reruns/what-if.svelte";
   import { takeWaitingFiles } from "../ui/file-drop.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";

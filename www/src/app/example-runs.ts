@@ -1,6 +1,6 @@
 // Short runs that the scenario menu offers.
-import { paxosSetup } from "../engine/model/paxos-presets";
-import { ensembleSetup, type RunSetup } from "../engine/model/presets";
+import { paxosSetup } from "../engine/model/setups/paxos-presets";
+import { ensembleSetup, type RunSetup } from "../engine/model/setups/presets";
 
 export type Example = RunSetup & {
   /** Applied one by one before playback. The run proceeds until it is quiet, before and after each. */

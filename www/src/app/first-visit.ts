@@ -1,5 +1,5 @@
 // Remembers across visits that the user has gone past the front door.
-import { storedKeys, writeText } from "../engine/model/browser-storage";
+import { storedKeys, writeText } from "../engine/model/storage/browser-storage";
 
 const STORAGE_KEY = "zablab.first";
 

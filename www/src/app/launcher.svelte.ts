@@ -7,8 +7,12 @@ import {
   freePlayScript,
   type FreePlaySize,
   freePlaySizeOf,
-} from "../engine/model/free-play";
-import { restoreRun, storedRun, storedView } from "../engine/model/restore-after-reload.svelte";
+} from "../engine/model/setups/free-play";
+import {
+  restoreRun,
+  storedRun,
+  storedView,
+} from "../engine/model/storage/restore-after-reload.svelte";
 import { type Guide, openAddress } from "../manual/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
 

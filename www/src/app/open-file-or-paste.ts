@@ -3,7 +3,7 @@ import { readInput, sizeError } from "../lab/editor/detect-format";
 import type { EditorStart } from "../lab/editor/initial-content";
 import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
-import { unwrapSavedPage } from "../engine/model/saved-page";
+import { unwrapSavedPage } from "../engine/model/storage/saved-page";
 import { isLog, openLogs } from "../real/logs/intake";
 import { findAddress } from "../teach/playlist/read-paste-or-file";
 import { openInLab } from "../ui/file-drop.svelte";

@@ -1,5 +1,5 @@
 // Descriptions of the known bugs. The `bugs` bundle must be loaded.
-import { originOf } from "../engine/model/bugs";
+import { originOf } from "../engine/model/setups/bugs";
 import { t, tOptional } from "./t.svelte";
 
 export function bugSentence(bug: string): string {

@@ -2,8 +2,8 @@
 import type { Host, MessageFrame, Narration } from "../engine/types";
 import { groupBy } from "../engine/model/group-by";
 import { called } from "../engine/model/hosts";
-import type { Picture } from "../engine/model/picture";
-import { messagesOf } from "../engine/model/branch-record";
+import type { Picture } from "../engine/model/picture/picture";
+import { messagesOf } from "../engine/model/record/branch-record";
 import { mostImportant } from "./caption-priority";
 import { type Context, narrate, type Sentence } from "./narrate";
 import { captionPauseMs, phaseMs } from "./reading-time";

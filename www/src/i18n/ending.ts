@@ -1,5 +1,5 @@
 // The words of an ending. Most runs have none, so its messages are not part of the first view.
-import type { Picture } from "../engine/model/picture";
+import type { Picture } from "../engine/model/picture/picture";
 import type { EndingFrame } from "../engine/types";
 import { captionFor, captionOf, foldedSentences, joinSentences, type Scene } from "./caption";
 import { isKey, requestMessages } from "./t.svelte";

@@ -1,5 +1,5 @@
 // Reads and stores the preferred language. The early script uses this module, so it has no Svelte.
-import { readText, writeText } from "../engine/model/browser-storage";
+import { readText, writeText } from "../engine/model/storage/browser-storage";
 import { chooseLanguage, type Language } from "./language";
 
 const STORAGE_KEY = "zablab.lang";

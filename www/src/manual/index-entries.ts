@@ -3,7 +3,7 @@ import type { Frame, SentenceKey, ServerFrame, LogEntryState, ZnodeFrame } from 
 import { isKey, t } from "../i18n/t.svelte";
 import type { Target } from "../lab/inspector/targets";
 import { sidOf } from "../engine/model/hosts";
-import type { Selection } from "../engine/model/picture";
+import type { Selection } from "../engine/model/picture/picture";
 
 export type Entry = {
   /** The last segment of the entry's URL, such as `packet.SYNC`. */

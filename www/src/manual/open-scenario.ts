@@ -2,8 +2,8 @@
 import type { WorkerClient } from "../engine/worker-client";
 import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
-import type { Selection } from "../engine/model/picture";
-import { spareCore } from "../engine/model/spare-simulator";
+import type { Selection } from "../engine/model/picture/picture";
+import { spareCore } from "../engine/model/reruns/spare-simulator";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";

@@ -1,7 +1,7 @@
 // Parses the texts of a topic's scenarios, `lessons/scenarios/TOPIC/{en,zh-CN}.md`. The format is
 // described in docs/reference/lessons.md.
-import { type DeclaredTopic, parseTopic } from "../engine/model/parse-topic";
-import { NO_PATH } from "../engine/model/selection-state.svelte";
+import { type DeclaredTopic, parseTopic } from "../engine/model/reruns/parse-topic";
+import { NO_PATH } from "../engine/model/commands/selection-state.svelte";
 import type { Sid } from "../engine/types";
 import type { Language } from "../i18n/language";
 import type { ChosenEvidence } from "../lab/band/chosen-evidence";

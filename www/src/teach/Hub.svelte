@@ -1,7 +1,7 @@
 <!-- The top of the teachers' page: the ready lectures, new playlists, marking and the drafts. -->
 <script lang="ts">
   import { t } from "../i18n/t.svelte";
-  import { FILE_SIZE_MAX } from "../engine/model/run-file";
+  import { FILE_SIZE_MAX } from "../engine/model/storage/run-file";
   import { openInLab } from "../ui/file-drop.svelte";
   import Icon from "../ui/Icon.svelte";
   import { restoreAssigned, restoreLecture } from "./playlist/assigned";

@@ -3,7 +3,7 @@
   import { onMount } from "svelte";
 
   import { isLesson } from "../course/lesson/catalogue";
-  import { FILE_SIZE_MAX } from "../engine/model/run-file";
+  import { FILE_SIZE_MAX } from "../engine/model/storage/run-file";
   import { t } from "../i18n/t.svelte";
   import { loadScenarioTexts } from "../manual/load-scenario-texts";
   import type { Article } from "../manual/texts";

@@ -1,6 +1,6 @@
 <!-- `#/learn/teach` with its `add/RUN`, `edit/DRAFT[/homework]` and `notes/NAME`, and `#/learn/handout/NAME`. -->
 <script lang="ts">
-  import { parseLinkQuery } from "../engine/model/share-link-query";
+  import { parseLinkQuery } from "../engine/model/storage/share-link-query";
   import { t } from "../i18n/t.svelte";
   import "../manual/reference.css";
   import { loadScenarioTexts } from "../manual/load-scenario-texts";

@@ -1,6 +1,10 @@
 <!-- Saves the whole page as one HTML file that opens at a route. -->
 <script lang="ts">
-  import { ROUTE_LENGTH_MAX, withoutTeachersPart, withRoute } from "../engine/model/saved-page";
+  import {
+    ROUTE_LENGTH_MAX,
+    withoutTeachersPart,
+    withRoute,
+  } from "../engine/model/storage/saved-page";
   import { t } from "../i18n/t.svelte";
   import { download, fileName } from "./download";
   import Icon from "./Icon.svelte";

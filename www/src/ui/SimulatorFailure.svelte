@@ -4,9 +4,9 @@
 
   import { t } from "../i18n/t.svelte";
   import type { LabView } from "../engine/model/api";
-  import { rescue } from "../engine/model/spare-simulator";
-  import { storeRun } from "../engine/model/restore-after-reload.svelte";
-  import { linkToFile } from "../engine/model/run-file";
+  import { rescue } from "../engine/model/reruns/spare-simulator";
+  import { storeRun } from "../engine/model/storage/restore-after-reload.svelte";
+  import { linkToFile } from "../engine/model/storage/run-file";
   import { download } from "./download";
 
   let { lab }: { lab: LabView } = $props();

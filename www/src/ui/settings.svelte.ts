@@ -1,5 +1,5 @@
 // User preferences, saved in local storage if it is available. See also i18n/language-preference.ts.
-import { readText, removeStored, writeText } from "../engine/model/browser-storage";
+import { readText, removeStored, writeText } from "../engine/model/storage/browser-storage";
 
 export const THEMES = ["auto", "light", "dark"] as const;
 export type Theme = (typeof THEMES)[number];

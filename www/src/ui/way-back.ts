@@ -1,5 +1,5 @@
 // The places that the user has left for a detour, oldest first. Each tab has its own.
-import { readStored, writeStored } from "../engine/model/browser-storage";
+import { readStored, writeStored } from "../engine/model/storage/browser-storage";
 
 /** `address` names the current step. Only a lesson has a `number`. */
 export type Place = {

@@ -1,6 +1,6 @@
 // Compares the moments of a scenario's text with its run.
 import { hostName, serverHost } from "../../src/engine/model/hosts";
-import type { Picture } from "../../src/engine/model/picture";
+import type { Picture } from "../../src/engine/model/picture/picture";
 import type { Frame } from "../../src/engine/types";
 import { formatZxid } from "../../src/i18n/format";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";

@@ -1,8 +1,8 @@
 // Plays scripts in the simulator and returns pictures of their key moments.
 import type { WorkerClient } from "../../src/engine/worker-client";
 import type { Frame } from "../../src/engine/types";
-import { pictureAt, type Picture } from "../../src/engine/model/picture";
-import { BranchRecord } from "../../src/engine/model/branch-record";
+import { pictureAt, type Picture } from "../../src/engine/model/picture/picture";
+import { BranchRecord } from "../../src/engine/model/record/branch-record";
 
 /** Longer scenarios only repeat one request. */
 const STEPS_MAX = 1500;

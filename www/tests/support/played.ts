@@ -1,9 +1,9 @@
 // A script that has been played to its end, for tests that read its pictures.
 import { readFile } from "node:fs/promises";
 
-import type { Frames } from "../../src/engine/model/fold-frames";
-import { type Picture, pictureAt } from "../../src/engine/model/picture";
-import { BranchRecord } from "../../src/engine/model/branch-record";
+import type { Frames } from "../../src/engine/model/record/fold-frames";
+import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
+import { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { playedFrames } from "./real";
 
 /** `pictures` has the picture at the start of each step. */

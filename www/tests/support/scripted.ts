@@ -1,7 +1,7 @@
 // Opens a lab on the real simulator at a state given in the script language.
 import { Lab } from "../../src/engine/model/lab.svelte";
-import type { Picture } from "../../src/engine/model/picture";
-import { SCRIPT_HEADER } from "../../src/engine/model/presets";
+import type { Picture } from "../../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { realPort } from "./real";
 
 /** S3 leads, and C1 has a session on S1. */

@@ -21,7 +21,7 @@ import { siteSupport } from "../../src/stage/ensemble/sites";
 import { COLOR_BUTTONS } from "../../src/stage/ensemble/sizes";
 import { statusOf } from "../../src/stage/ensemble/quorum-status";
 import { hiddenLength } from "../../src/stage/ensemble/vote-arrows";
-import type { Picture } from "../../src/engine/model/picture";
+import type { Picture } from "../../src/engine/model/picture/picture";
 import { needsTallStage } from "../../src/lab/band/size";
 import { labelDefects, routeDefects } from "./link-defects";
 import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";

@@ -5,8 +5,8 @@ import {
   PAXOS_PRESETS,
   paxosActions,
   paxosScript,
-} from "../../src/engine/model/paxos-presets";
-import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/presets";
+} from "../../src/engine/model/setups/paxos-presets";
+import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
 
 export class Dice {
   #state: number;

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 
 import { writeLines } from "../../src/lab/actions/quick-write";
 import { DOOR_SCRIPT } from "../../src/lab/toy/run";
-import { COLOR_PATH, COLORS } from "../../src/engine/model/value-colors";
+import { COLOR_PATH, COLORS } from "../../src/engine/model/picture/value-colors";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { SCRIPT_HEADER } from "../../src/engine/model/presets";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { realPort } from "../support/real";
 import { pictureOf } from "../support/scripted";
 import { Dice, randomAction } from "../support/wander";

@@ -1,10 +1,10 @@
 // Runs a scenario up to the moments that its card shows.
 import { readFile } from "node:fs/promises";
 
-import { BranchingRun } from "../../src/engine/model/branching-run";
-import type { Tree } from "../../src/engine/model/data-history";
-import { foldFrames } from "../../src/engine/model/fold-frames";
-import { type Picture, pictureAt } from "../../src/engine/model/picture";
+import { BranchingRun } from "../../src/engine/model/record/branching-run";
+import type { Tree } from "../../src/engine/model/record/data-history";
+import { foldFrames } from "../../src/engine/model/record/fold-frames";
+import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { QuorumProgress, Sid } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
 import {

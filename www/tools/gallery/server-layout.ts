@@ -1,6 +1,6 @@
 // Places the servers of a card: in a ring, on both sides of a partition, or by site.
 import { serverHost } from "../../src/engine/model/hosts";
-import type { Picture } from "../../src/engine/model/picture";
+import type { Picture } from "../../src/engine/model/picture/picture";
 import type { ServerFrame } from "../../src/engine/types";
 import { COVER } from "../../src/manual/gallery/cards";
 import { boundaryMarks, sidesOf } from "../../src/stage/ensemble/partition-boundary";

@@ -1,5 +1,5 @@
 // A card's picture of the data tree: its first znodes, or the Stat or the history of its only znode.
-import type { Tree } from "../../src/engine/model/data-history";
+import type { Tree } from "../../src/engine/model/record/data-history";
 import type { ZnodeFrame } from "../../src/engine/types";
 import { t } from "../../src/i18n/t.svelte";
 import { COVER } from "../../src/manual/gallery/cards";

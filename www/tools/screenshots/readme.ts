@@ -3,7 +3,7 @@ import { join } from "node:path";
 
 import type { Locator } from "playwright-core";
 
-import { SCRIPT_HEADER } from "../../src/engine/model/presets.ts";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets.ts";
 import { IMAGES } from "./paths.ts";
 import { Recorder } from "./recorder.ts";
 import type { LabWindow, OpenTab, Tab } from "./tab.ts";

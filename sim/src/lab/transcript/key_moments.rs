@@ -1,7 +1,7 @@
 //! Collects the steps that the frames summarize, and the quiet periods between them.
 //!
 //! The frames decide which steps those are. The rules for quiet periods and for simultaneous
-//! moments must agree with the page's, in `www/src/engine/model/key-moments.ts`.
+//! moments must agree with the page's, in `www/src/engine/model/record/key-moments.ts`.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::MonoTime;

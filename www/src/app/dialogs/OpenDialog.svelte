@@ -4,7 +4,7 @@
   import type { EditorStart } from "../../lab/editor/initial-content";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { FILE_SIZE_MAX } from "../../engine/model/run-file";
+  import { FILE_SIZE_MAX } from "../../engine/model/storage/run-file";
   import Dialog from "../../ui/Dialog.svelte";
   import OpenFileButton from "../../ui/OpenFileButton.svelte";
   import { openRun } from "../open-file-or-paste";

@@ -6,12 +6,12 @@
   import type { DiagramRange } from "../../lab/export/diagram-ranges";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Export, LabWith } from "../../engine/model/api";
-  import { linkToFile } from "../../engine/model/run-file";
+  import { linkToFile } from "../../engine/model/storage/run-file";
   import {
     addToPlaylistAddress,
     LINK_TITLE_MAX,
     linkQuery,
-  } from "../../engine/model/share-link-query";
+  } from "../../engine/model/storage/share-link-query";
   import Dialog from "../../ui/Dialog.svelte";
   import { download, fileName } from "../../ui/download";
   import Icon from "../../ui/Icon.svelte";

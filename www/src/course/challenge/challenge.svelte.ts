@@ -10,7 +10,7 @@ import { ClipPlayer } from "../lesson/clip-player.svelte";
 import type { LessonContent, LessonRun, Step, Task } from "../lesson/steps";
 import { replyOf, type Section, sectionOf } from "../lesson/parse-text";
 import type { LabWith } from "../../engine/model/api";
-import { spareCore } from "../../engine/model/spare-simulator";
+import { spareCore } from "../../engine/model/reruns/spare-simulator";
 import { repeatCorrectly } from "./replay-without-bug";
 
 /**

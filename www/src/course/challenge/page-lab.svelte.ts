@@ -3,7 +3,7 @@ import { onDestroy } from "svelte";
 
 import { t } from "../../i18n/t.svelte";
 import type { Lab } from "../../engine/model/lab.svelte";
-import { linkQuery } from "../../engine/model/share-link-query";
+import { linkQuery } from "../../engine/model/storage/share-link-query";
 
 /** Ties a simulator to the component that is initializing. Call it after the component's `onDestroy`. */
 export function ownLab(lab: Lab, isReduced: () => boolean): void {

@@ -1,8 +1,8 @@
 // Repeats the actions of a run, at the same simulated times, on servers without bugs.
 import type { WorkerClient } from "../../engine/worker-client";
 import type { LabWith } from "../../engine/model/api";
-import { parseSchedule, varied } from "../../engine/model/run-schedule";
-import { TwinRun } from "../../engine/model/twin-run";
+import { parseSchedule, varied } from "../../engine/model/reruns/run-schedule";
+import { TwinRun } from "../../engine/model/reruns/twin-run";
 
 /** How long the repeated run continues beyond the cursor, so that a late effect is seen. */
 const AFTERMATH_US = 1_000_000;

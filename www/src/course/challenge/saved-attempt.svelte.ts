@@ -1,6 +1,6 @@
 // Keeps the attempt and the answers of a challenge, for a reload and for a later visit.
 import { followAttempt } from "../lesson/saved-step.svelte";
-import { keepWork, readWork, workKey } from "../../engine/model/student-work";
+import { keepWork, readWork, workKey } from "../../engine/model/storage/student-work";
 import type { Challenge, SavedChallenge } from "./challenge.svelte";
 
 export const savedChallenge = (id: string): SavedChallenge | undefined =>

@@ -1,6 +1,6 @@
 <!-- The real API call of a step, in zkCli, Java and Python. -->
 <script module lang="ts">
-  import { readText, writeText } from "../../engine/model/browser-storage";
+  import { readText, writeText } from "../../engine/model/storage/browser-storage";
 
   const STORAGE_KEY = "zablab.api";
 

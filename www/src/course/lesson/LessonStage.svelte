@@ -9,7 +9,7 @@
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabWith } from "../../engine/model/api";
   import { sidOf } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import type { StagePart } from "../../stage/ensemble/detail-levels";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import Stage from "../../stage/ensemble/Stage.svelte";

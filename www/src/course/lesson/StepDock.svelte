@@ -3,7 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { Host } from "../../engine/types";
   import { hostName } from "../../engine/model/hosts";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { tallyOf } from "../../stage/ensemble/dock/content";
   import Dock from "../../stage/ensemble/dock/Dock.svelte";
   import { formatDuration } from "../../stage/ensemble/flags";

@@ -3,7 +3,7 @@
   import type { ComponentProps } from "svelte";
 
   import { serverHost } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import type { Host } from "../../engine/types";
   import { actorsOf } from "./caption-cues";
   import { hostLookup } from "./host-names.svelte";

@@ -1,7 +1,7 @@
 <!-- The sweep that a step names with `@try`, over the whole of the step's run. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
-  import type { Topic } from "../../engine/model/what-if.svelte";
+  import type { Topic } from "../../engine/model/reruns/what-if.svelte";
   import SweepView from "../../lab/what-if/SweepView.svelte";
   import { hiddenParts } from "./introduced-parts";
   import type { Lesson } from "./lesson.svelte";

@@ -1,7 +1,7 @@
 // Plays a part of a run at a lesson's pace, and keeps it for review. It replaces the lab's playback.
 import type { LabWith, LabView } from "../../engine/model/api";
-import type { Cursor } from "../../engine/model/cursor";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { Cursor } from "../../engine/model/record/cursor";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 import type { Cue } from "./caption-cues";
 import type { Pace } from "./layout";
 import { type Clip, planClip, type Segment } from "./playback-pace";

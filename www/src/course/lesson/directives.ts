@@ -1,5 +1,5 @@
 // The `@` lines of a lesson's English text, which say what a step shows and how it plays.
-import { type DeclaredTopic, parseTopic } from "../../engine/model/parse-topic";
+import { type DeclaredTopic, parseTopic } from "../../engine/model/reruns/parse-topic";
 import { ACTION_ICONS, type ActionId } from "../../lab/actions/available-actions";
 import { type Target, TARGETS } from "../../lab/inspector/targets";
 import { STAGE_VIEWS, type StageView } from "../../ui/views";

@@ -1,7 +1,7 @@
 // Limits the stage to the parts that a lesson has introduced, and adds a step's labels.
 import type { ClientFrame, Host, QuorumKind } from "../../engine/types";
 import { called, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
 import { isGroup, type Mark, type Piece, sized } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";

@@ -1,4 +1,4 @@
-import { spareCore } from "../../engine/model/spare-simulator";
+import { spareCore } from "../../engine/model/reruns/spare-simulator";
 import type { Variables } from "../../engine/types";
 
 /** Returns the link of the same run, with its cursor just before its first fault. */

@@ -1,8 +1,8 @@
 // Decides how long each part of a lesson's run takes on screen.
 import type { MessageFrame } from "../../engine/types";
 import { readingMs } from "../../i18n/reading-time";
-import type { BranchRecord, Life } from "../../engine/model/branch-record";
-import { gapMs, type Story } from "../../engine/model/story";
+import type { BranchRecord, Life } from "../../engine/model/record/branch-record";
+import { gapMs, type Story } from "../../engine/model/record/story";
 import { type Cue, cuesOf, cueText } from "./caption-cues";
 import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
 import type { Pace, Speed } from "./layout";

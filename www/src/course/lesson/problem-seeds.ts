@@ -1,9 +1,9 @@
 // Picks the seed of the next generated problem, and avoids near repeats: problems with the same
 // set-up and the same answer as a recent one.
 import type { WorkerClient } from "../../engine/worker-client";
-import { spareCore } from "../../engine/model/spare-simulator";
-import { readStored, writeStored } from "../../engine/model/browser-storage";
-import { digest, workKey } from "../../engine/model/student-work";
+import { spareCore } from "../../engine/model/reruns/spare-simulator";
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
+import { digest, workKey } from "../../engine/model/storage/student-work";
 import { type Drawn, generatePractice, seedBase, solvePractice } from "./generate-problem";
 
 /** The seeds of a template differ in four digits, which can be read out in class. */

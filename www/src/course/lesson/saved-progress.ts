@@ -3,8 +3,8 @@ import { untrack } from "svelte";
 import { on } from "svelte/events";
 import { createSubscriber } from "svelte/reactivity";
 
-import { readText, writeText } from "../../engine/model/browser-storage";
-import { clearWork } from "../../engine/model/student-work";
+import { readText, writeText } from "../../engine/model/storage/browser-storage";
+import { clearWork } from "../../engine/model/storage/student-work";
 import { currentId } from "../../ui/old-ids";
 import { type LessonId, LESSONS, topicOf } from "./catalogue";
 import { END } from "./steps";

@@ -1,7 +1,7 @@
 // Keeps the answer or the attempt of a lesson's current step, for a reload and the Back button.
 import { untrack } from "svelte";
 
-import { keepWork, readWork, workKey } from "../../engine/model/student-work";
+import { keepWork, readWork, workKey } from "../../engine/model/storage/student-work";
 import type { TaskAttempt, SavedAttempt } from "./task-attempt.svelte";
 import type { LessonId } from "./catalogue";
 import type { Lesson } from "./lesson.svelte";

@@ -1,10 +1,10 @@
 // Finds the tally, comparison and timers that decided a step. The servers have discarded them by
 // the time the explanation appears, so they are taken from earlier positions of the run.
 import type { Host } from "../../engine/types";
-import { START } from "../../engine/model/cursor";
-import { type Picture, pictureAt, type Selection } from "../../engine/model/picture";
-import type { BranchRecord } from "../../engine/model/branch-record";
-import { type Deadline, notableDeadlines } from "../../engine/model/timer-deadlines";
+import { START } from "../../engine/model/record/cursor";
+import { type Picture, pictureAt, type Selection } from "../../engine/model/picture/picture";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import { type Deadline, notableDeadlines } from "../../engine/model/picture/timer-deadlines";
 import { comparisonOf, tallyOf } from "../../stage/ensemble/dock/content";
 import type { Part } from "./directives";
 import { disclose, hiddenInDock } from "./introduced-parts";

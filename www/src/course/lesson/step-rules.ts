@@ -1,6 +1,6 @@
 // Chooses the listings behind "Show the rule", and remembers whether the user wants to see them.
 import type { LabView } from "../../engine/model/api";
-import { readText, writeText } from "../../engine/model/browser-storage";
+import { readText, writeText } from "../../engine/model/storage/browser-storage";
 import { latestExecution } from "../../lab/rules/latest-execution";
 import { isListingName, listingOf, type ListingName } from "../../lab/rules/listings";
 import { listingsIn } from "../../lab/rules/rule-at-step";

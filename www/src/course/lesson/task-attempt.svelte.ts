@@ -2,7 +2,7 @@
 // The simulator judges every step against the goal and the task's `fail` and `advise` lines.
 import type { ActionId } from "../../lab/actions/available-actions";
 import type { HistoryEntry, LabWith, ViewState } from "../../engine/model/api";
-import { digest } from "../../engine/model/student-work";
+import { digest } from "../../engine/model/storage/student-work";
 import { keywordOf } from "./caption-cues";
 import type { Pace } from "./layout";
 import type { ClipPlayer } from "./clip-player.svelte";

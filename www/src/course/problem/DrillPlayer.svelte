@@ -7,7 +7,7 @@
   import styles from "../drills/drills.css?url";
   import DrillView from "../drills/DrillView.svelte";
   import { recordSeed } from "../lesson/problem-seeds";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import Styled from "../../ui/Styled.svelte";

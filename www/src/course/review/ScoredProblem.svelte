@@ -4,8 +4,8 @@
 
   import { recordResult } from "../lesson/saved-progress";
   import { PRACTICE } from "../lesson/steps";
-  import { readStored, writeStored } from "../../engine/model/browser-storage";
-  import { workKey } from "../../engine/model/student-work";
+  import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
+  import { workKey } from "../../engine/model/storage/student-work";
   import Problem from "../problem/Problem.svelte";
   import type { Topic } from "../problem/topics";
   import type { Settings } from "../../ui/settings.svelte";

@@ -3,8 +3,8 @@ import { DRILLS } from "../outline/drills";
 import { type LessonId, topicOf } from "../lesson/catalogue";
 import { isPath, PATHS, pathsOf } from "../lesson/course-paths";
 import { finished, outcomes, results, scoreOf } from "../lesson/saved-progress";
-import { readStored, writeStored } from "../../engine/model/browser-storage";
-import { workKey } from "../../engine/model/student-work";
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
+import { workKey } from "../../engine/model/storage/student-work";
 import { isDrill, type Topic, TOPICS } from "../problem/topics";
 
 export const GROUPS = ["all", "finished", ...PATHS] as const;

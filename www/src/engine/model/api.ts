@@ -2,19 +2,19 @@
 import type { Lab } from "./lab.svelte";
 import type { LabView } from "./lab-view";
 
-export type { Lane } from "./branches";
-export type { OpenExercise } from "./branching-run";
-export type { Outline } from "./outline";
-export type { Narrates } from "./picture";
-export type { Outage, PhaseSpan } from "./phases-and-outages";
-export type { Fold } from "./story";
-export type { ActionAt } from "./branch-record";
-export type { ViewState } from "./run-commands.svelte";
+export type { Lane } from "./record/branches";
+export type { OpenExercise } from "./record/branching-run";
+export type { Outline } from "./record/outline";
+export type { Narrates } from "./picture/picture";
+export type { Outage, PhaseSpan } from "./record/phases-and-outages";
+export type { Fold } from "./record/story";
+export type { ActionAt } from "./record/branch-record";
+export type { ViewState } from "./commands/run-commands.svelte";
 export type { LabView } from "./lab-view";
-export type { Export } from "./simulator-queries";
-export type { Refusal } from "./simulator-session.svelte";
-export type { StepBy } from "./step-targets";
-export type { HistoryEntry } from "./undo-stack.svelte";
+export type { Export } from "./commands/simulator-queries";
+export type { Refusal } from "./commands/simulator-session.svelte";
+export type { StepBy } from "./playback/step-targets";
+export type { HistoryEntry } from "./commands/undo-stack.svelte";
 
 type Commands = Exclude<keyof Lab, keyof LabView | "backend" | "dispose">;
 

@@ -1,21 +1,21 @@
 // The read-only view of a lab's run. Every property is reactive.
 import type { Frame, Host, Request } from "../types";
-import type { ActionAt, Arrival, BranchRecord, Moment } from "./branch-record";
-import type { Lane } from "./branches";
-import type { OpenExercise } from "./branching-run";
-import type { Cursor } from "./cursor";
-import type { RunOutline } from "./outline";
-import type { Outage, PhaseSpan } from "./phases-and-outages";
-import type { Picture, Selection } from "./picture";
-import type { Playback, Wait } from "./playback.svelte";
-import type { LabState, Replay, RunBackend } from "./run-backend";
-import type { RunCommands } from "./run-commands.svelte";
-import type { SelectionState } from "./selection-state.svelte";
-import type { LinkView } from "./share-link-query";
-import type { Refusal, SimulatorSession, Status } from "./simulator-session.svelte";
-import type { Fold, Story } from "./story";
-import type { MarkAt, TimelineData } from "./timeline-data.svelte";
-import type { TimelineRange } from "./timeline-range.svelte";
+import type { ActionAt, Arrival, BranchRecord, Moment } from "./record/branch-record";
+import type { Lane } from "./record/branches";
+import type { OpenExercise } from "./record/branching-run";
+import type { Cursor } from "./record/cursor";
+import type { RunOutline } from "./record/outline";
+import type { Outage, PhaseSpan } from "./record/phases-and-outages";
+import type { Picture, Selection } from "./picture/picture";
+import type { Playback, Wait } from "./playback/playback.svelte";
+import type { LabState, Replay, RunBackend } from "./commands/run-backend";
+import type { RunCommands } from "./commands/run-commands.svelte";
+import type { SelectionState } from "./commands/selection-state.svelte";
+import type { LinkView } from "./storage/share-link-query";
+import type { Refusal, SimulatorSession, Status } from "./commands/simulator-session.svelte";
+import type { Fold, Story } from "./record/story";
+import type { MarkAt, TimelineData } from "./playback/timeline-data.svelte";
+import type { TimelineRange } from "./playback/timeline-range.svelte";
 
 export class LabView {
   readonly #session: SimulatorSession;

@@ -1,18 +1,23 @@
 // A lab: the read-only view of a run, and the groups of commands that work on it.
 import { type Port, startWorker } from "../worker-client";
-import { BranchingRun } from "./branching-run";
-import type { Selection } from "./picture";
-import { Playback, type PlaybackOptions } from "./playback.svelte";
-import { Player } from "./player";
-import { type BackendFactory, type LabState, type RunBackend, SIMULATED } from "./run-backend";
-import { RunCommands } from "./run-commands.svelte";
-import { RunEdits } from "./run-edits";
-import { RunOpener } from "./run-opener";
+import { BranchingRun } from "./record/branching-run";
+import type { Selection } from "./picture/picture";
+import { Playback, type PlaybackOptions } from "./playback/playback.svelte";
+import { Player } from "./playback/player";
+import {
+  type BackendFactory,
+  type LabState,
+  type RunBackend,
+  SIMULATED,
+} from "./commands/run-backend";
+import { RunCommands } from "./commands/run-commands.svelte";
+import { RunEdits } from "./commands/run-edits";
+import { RunOpener } from "./commands/run-opener";
 import { LabView } from "./lab-view";
-import { SelectionState } from "./selection-state.svelte";
-import { SimulatorQueries } from "./simulator-queries";
-import { SimulatorSession } from "./simulator-session.svelte";
-import { TimelineData } from "./timeline-data.svelte";
+import { SelectionState } from "./commands/selection-state.svelte";
+import { SimulatorQueries } from "./commands/simulator-queries";
+import { SimulatorSession } from "./commands/simulator-session.svelte";
+import { TimelineData } from "./playback/timeline-data.svelte";
 
 export type LabOptions<Backend extends RunBackend = RunBackend> = Partial<PlaybackOptions> & {
   /** Keeps an exercise at its question, even if its author has left the later steps visible. */

@@ -4,7 +4,7 @@
 
   import { hostName } from "../../engine/model/hosts";
   import { t } from "../../i18n/t.svelte";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";

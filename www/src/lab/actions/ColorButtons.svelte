@@ -1,6 +1,6 @@
 <!-- One button for each color that a client can write. Their width is `--swatch`. -->
 <script lang="ts">
-  import { type Color, COLORS } from "../../engine/model/value-colors";
+  import { type Color, COLORS } from "../../engine/model/picture/value-colors";
   import { t } from "../../i18n/t.svelte";
   import Marks from "../../stage/pieces/Marks.svelte";
   import { colorSymbol } from "../../stage/pieces/value";

@@ -1,8 +1,8 @@
 <!-- Changes the number of servers and clients: with buttons, or on a phone with a menu. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
-  import { FREE_PLAY, type FreePlaySize } from "../../engine/model/free-play";
-  import { SERVERS_MAX } from "../../engine/model/presets";
+  import { FREE_PLAY, type FreePlaySize } from "../../engine/model/setups/free-play";
+  import { SERVERS_MAX } from "../../engine/model/setups/presets";
   import { t } from "../../i18n/t.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";

@@ -3,7 +3,7 @@
   import type { Sid } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import { hostName, serverHost } from "../../engine/model/hosts";
-  import type { Picture } from "../../engine/model/picture";
+  import type { Picture } from "../../engine/model/picture/picture";
   import Icon from "../../ui/Icon.svelte";
   import { hasKeyboard } from "../../ui/detect-keyboard.svelte";
   import type { ActionController } from "./action-controller.svelte";

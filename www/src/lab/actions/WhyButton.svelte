@@ -3,7 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
   import { sidOf } from "../../engine/model/hosts";
-  import { selectedWait, stuckHost } from "../../engine/model/why-waiting";
+  import { selectedWait, stuckHost } from "../../engine/model/picture/why-waiting";
   import type { Tab } from "../../ui/views";
 
   type Props = {

@@ -1,9 +1,9 @@
 // Questions about the current picture that decide which actions apply.
 import type { ClientFrame, Host, MessageFrame } from "../../engine/types";
 import { isolate } from "../../i18n/format";
-import { blockedPorts } from "../../engine/model/blocked-ports";
+import { blockedPorts } from "../../engine/model/picture/blocked-ports";
 import { hostName, serverHost } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 
 export const isPaxos = ({ servers }: Picture): boolean => servers.some(({ paxos }) => paxos);
 

@@ -3,10 +3,10 @@ import { tick } from "svelte";
 
 import type { Host, Sid } from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";
-import { homeOrder } from "../../engine/model/free-play";
-import { COLOR_PATH } from "../../engine/model/value-colors";
+import { homeOrder } from "../../engine/model/setups/free-play";
+import { COLOR_PATH } from "../../engine/model/picture/value-colors";
 import { isUp, scriptHost, serverHost } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
 import { readLines, writeLines } from "./quick-write";
 import { type Effect, findAction, type Form, requestEffect } from "./available-actions";

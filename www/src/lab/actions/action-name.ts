@@ -1,6 +1,6 @@
 import type { Args } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import type { ActionId } from "./available-actions";
 
 /** The name of an action. Two have other names on real servers, where they work differently. */

@@ -2,7 +2,7 @@
 import { FORMS } from "../../engine/action-definitions";
 import type { FaultsFrame, Host } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { PORTS } from "../../engine/model/blocked-ports";
+import { PORTS } from "../../engine/model/picture/blocked-ports";
 import {
   hostName,
   isUp,
@@ -11,7 +11,7 @@ import {
   serverHost,
   sidOf,
 } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 import { healLines } from "./available-actions";
 
 export type ActiveFault = {

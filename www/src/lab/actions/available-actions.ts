@@ -1,5 +1,5 @@
 // Lists the actions that apply to a selection, and what each of them does.
-import { quoted } from "../../engine/model/script-text";
+import { quoted } from "../../engine/model/setups/script-text";
 import type {
   ClientFrame,
   Host,
@@ -10,8 +10,8 @@ import type {
 } from "../../engine/types";
 import type { Args } from "../../i18n/format";
 import { isUp, scriptHost, scriptName, serverHost, sidOf } from "../../engine/model/hosts";
-import type { FlightNow, Picture, Selection } from "../../engine/model/picture";
-import type { Color } from "../../engine/model/value-colors";
+import type { FlightNow, Picture, Selection } from "../../engine/model/picture/picture";
+import type { Color } from "../../engine/model/picture/value-colors";
 import type { IconName } from "../../ui/icons";
 import type { ConsoleRequest } from "./open-console.svelte";
 import type { FaultName } from "./faults/catalog";

@@ -1,6 +1,6 @@
 // Handles the lab's keyboard shortcuts. keyboard-shortcuts.ts defines which key means which command.
 import type { LabWith, StepBy } from "../../engine/model/api";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 import { type ActionId, findAction } from "./available-actions";
 import { type Command, commandFor, type PageCommand } from "./keyboard-shortcuts";
 import { showNotice } from "./notice.svelte";

@@ -1,5 +1,5 @@
 // Playback commands shared by the keyboard and the timeline. Each either moves or shows a notice.
-import { SPEEDS } from "../../engine/model/playback-speed";
+import { SPEEDS } from "../../engine/model/playback/playback-speed";
 import type { LabWith, StepBy } from "../../engine/model/api";
 import { clearNotice, showNotice } from "./notice.svelte";
 

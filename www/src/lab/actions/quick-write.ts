@@ -1,9 +1,9 @@
 // One-click writes and reads, and the phases at which a write can be interrupted.
-import { quoted } from "../../engine/model/script-text";
+import { quoted } from "../../engine/model/setups/script-text";
 import type { ClientFrame, MessageFrame } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
-import { type Color, colorAfter } from "../../engine/model/value-colors";
-import type { Picture } from "../../engine/model/picture";
+import { type Color, colorAfter } from "../../engine/model/picture/value-colors";
+import type { Picture } from "../../engine/model/picture/picture";
 import { needsConnect } from "./action-conditions";
 import { connectLine } from "./script-lines";
 

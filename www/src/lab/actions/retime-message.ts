@@ -1,7 +1,7 @@
 // Changes when a message arrives. The original arrival times come from the simulator's look-ahead.
 import type { MessageFrame } from "../../engine/types";
-import type { Picture } from "../../engine/model/picture";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { Picture } from "../../engine/model/picture/picture";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 import { canReorder } from "./action-conditions";
 
 /**

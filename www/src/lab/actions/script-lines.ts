@@ -1,5 +1,5 @@
 // Builds the script lines that actions send to the simulator (docs/reference/scripts.md).
-import { SCRIPT_LINE_MAX } from "../../engine/model/script-text";
+import { SCRIPT_LINE_MAX } from "../../engine/model/setups/script-text";
 import type { ClientFrame, Sid } from "../../engine/types";
 
 export const isTooLong = (line: string): boolean => [...line].length > SCRIPT_LINE_MAX;

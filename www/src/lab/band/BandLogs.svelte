@@ -1,7 +1,7 @@
 <!-- The left half of the band: the aligned logs, or the state of the Paxos acceptors. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
-  import type { Picture } from "../../engine/model/picture";
+  import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import { logsTable } from "../../stage/logs/align-by-zxid";

@@ -1,7 +1,7 @@
 <!-- The deadlines that are running out, as bars on one time axis. -->
 <script lang="ts">
-  import type { Picture } from "../../engine/model/picture";
-  import { notableDeadlines } from "../../engine/model/timer-deadlines";
+  import type { Picture } from "../../engine/model/picture/picture";
+  import { notableDeadlines } from "../../engine/model/picture/timer-deadlines";
   import { describeDeadlines } from "../../stage/ensemble/dock/content";
   import { deadlineBars } from "../../stage/ensemble/dock/panels";
   import Figure from "./Figure.svelte";

@@ -4,8 +4,12 @@ import { captionItems } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
 import { sidOf } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
-import { type Deadline, nextDeadline, notableDeadlines } from "../../engine/model/timer-deadlines";
+import type { Picture } from "../../engine/model/picture/picture";
+import {
+  type Deadline,
+  nextDeadline,
+  notableDeadlines,
+} from "../../engine/model/picture/timer-deadlines";
 import { deduplicator } from "../../stage/ensemble/cache";
 import { buffered } from "../../ui/buffered.svelte";
 import { chosenCards, type ChosenEvidence, electionCards } from "./chosen-evidence";

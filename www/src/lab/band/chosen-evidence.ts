@@ -3,7 +3,7 @@
 import type { Sid } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
-import { pictureAt } from "../../engine/model/picture";
+import { pictureAt } from "../../engine/model/picture/picture";
 import { type Card, type Context, decisionCards, lastRuleCard, visiblePart } from "./evidence";
 import { electionsAt } from "./last-election";
 

@@ -3,9 +3,9 @@
 import type { Frame, Host } from "../../engine/types";
 import { captionItems } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
-import type { Frames } from "../../engine/model/fold-frames";
+import type { Frames } from "../../engine/model/record/fold-frames";
 import { serverHost } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 import {
   type Comparison,
   comparisonOf,

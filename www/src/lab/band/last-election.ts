@@ -1,6 +1,6 @@
 // Finds the step at which each server's last election was decided.
 import type { Sid } from "../../engine/types";
-import { foldFrames } from "../../engine/model/fold-frames";
+import { foldFrames } from "../../engine/model/record/fold-frames";
 
 type Elections = {
   looking: ReadonlySet<Sid>;

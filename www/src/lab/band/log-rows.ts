@@ -2,7 +2,7 @@
 import type { LogEntry, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { colorOf } from "../../engine/model/value-colors";
+import { colorOf } from "../../engine/model/picture/value-colors";
 import { memoized } from "../../stage/ensemble/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
 import { baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";

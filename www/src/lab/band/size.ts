@@ -1,6 +1,6 @@
 // The height of the band. It depends only on which servers exist, so that nothing moves in a run.
 import type { ServerFrame } from "../../engine/types";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 
 /** In sixteenths of a rem, like all sizes of the band. */
 const LEAST_HEIGHT = 152;

@@ -1,7 +1,7 @@
 <!-- Labels an injected bug as a reported ZooKeeper bug or as a rule that was changed on purpose. -->
 <script lang="ts">
   import { bugOrigin } from "../../i18n/bugs";
-  import { originOf } from "../../engine/model/bugs";
+  import { originOf } from "../../engine/model/setups/bugs";
   import Icon from "../../ui/Icon.svelte";
 
   /** With `linked`, a reported bug links to its issue. */

@@ -6,7 +6,7 @@
   import { bugDescription } from "../../i18n/bugs";
   import { t } from "../../i18n/t.svelte";
   import { BUG_DEFINITIONS, SUBJECTS } from "../../engine/bug-definitions";
-  import { type Bug, bugsAbout } from "../../engine/model/bugs";
+  import { type Bug, bugsAbout } from "../../engine/model/setups/bugs";
   import BugLabel from "./BugLabel.svelte";
 
   type Props = {

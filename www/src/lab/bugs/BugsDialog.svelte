@@ -1,8 +1,8 @@
 <!-- Lists the known bugs. Each opens as a script that triggers it, or as an ensemble to experiment with. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import { bugSetup } from "../../engine/model/bug-setups";
-  import type { RunSetup } from "../../engine/model/presets";
+  import { bugSetup } from "../../engine/model/setups/bug-setups";
+  import type { RunSetup } from "../../engine/model/setups/presets";
   import Dialog from "../../ui/Dialog.svelte";
   import Icon from "../../ui/Icon.svelte";
   import BugList from "./BugList.svelte";

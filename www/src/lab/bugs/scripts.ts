@@ -1,8 +1,8 @@
 // The scripts of lessons/ that trigger a known bug.
 import { loadMessages, t } from "../../i18n/t.svelte";
 import type { LabWith } from "../../engine/model/api";
-import { bugSetup } from "../../engine/model/bug-setups";
-import { type Bug, findBug } from "../../engine/model/bugs";
+import { bugSetup } from "../../engine/model/setups/bug-setups";
+import { type Bug, findBug } from "../../engine/model/setups/bugs";
 
 const SCRIPTS = Object.values(
   import.meta.glob<string>(

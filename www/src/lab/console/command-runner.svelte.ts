@@ -1,5 +1,5 @@
 // Sends the entered commands one at a time, and plays the run until each one has finished.
-import { quoted } from "../../engine/model/script-text";
+import { quoted } from "../../engine/model/setups/script-text";
 import { isTooLong } from "../actions/script-lines";
 import type { Frame, Host } from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";

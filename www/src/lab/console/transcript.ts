@@ -1,6 +1,6 @@
 // Reads a client's console from the recorded steps.
 import type { ConsoleEntry, Host } from "../../engine/types";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 
 export type Transcript = {
   entries: ConsoleEntry[];

@@ -6,8 +6,8 @@
   import { readSettings, writeSettings } from "../exercise/script-lines";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { freePlaySizeOf } from "../../engine/model/free-play";
-  import { ensembleSetup } from "../../engine/model/presets";
+  import { freePlaySizeOf } from "../../engine/model/setups/free-play";
+  import { ensembleSetup } from "../../engine/model/setups/presets";
   import Header from "../../ui/Header.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";

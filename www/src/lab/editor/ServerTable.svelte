@@ -5,7 +5,7 @@
   import type { Change, Issue, Setup } from "../../engine/types";
   import { formatZxid, formatZxidHex } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
-  import { SERVERS_MAX } from "../../engine/model/presets";
+  import { SERVERS_MAX } from "../../engine/model/setups/presets";
   import Icon from "../../ui/Icon.svelte";
   import type { Draft } from "./draft.svelte";
   import { fixLabel, issueText } from "./error-messages";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Setup, SiteLatency } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
-  import { ELECTIONS } from "../../engine/model/presets";
+  import { ELECTIONS } from "../../engine/model/setups/presets";
   import type { Draft } from "./draft.svelte";
   import ServerTable from "./ServerTable.svelte";
   import Switch from "./Switch.svelte";

@@ -1,7 +1,7 @@
 // Recognizes a file or pasted text: a link, a script or a `zoo.cfg`.
 import { t } from "../../i18n/t.svelte";
 import type { LabWith } from "../../engine/model/api";
-import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/run-file";
+import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/storage/run-file";
 import { editScript, identify } from "./simulator-requests";
 import { issueText } from "./error-messages";
 

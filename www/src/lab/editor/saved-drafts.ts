@@ -5,8 +5,8 @@ import {
   storedKeys,
   writeStored,
   writeText,
-} from "../../engine/model/browser-storage";
-import { digest } from "../../engine/model/student-work";
+} from "../../engine/model/storage/browser-storage";
+import { digest } from "../../engine/model/storage/student-work";
 
 export type SavedDraft = { script: string; zooCfg: string; savedAt: number };
 

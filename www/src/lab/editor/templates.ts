@@ -1,6 +1,10 @@
 // The scripts that a new scenario can start from.
-import { PAXOS_PRESETS, type PaxosPreset, paxosSetup } from "../../engine/model/paxos-presets";
-import { SCRIPT_HEADER } from "../../engine/model/presets";
+import {
+  PAXOS_PRESETS,
+  type PaxosPreset,
+  paxosSetup,
+} from "../../engine/model/setups/paxos-presets";
+import { SCRIPT_HEADER } from "../../engine/model/setups/presets";
 
 export const NEW_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n\nstart all\nc1: connect 1,2,3\n`;
 export const ESTABLISHED_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\ngiven established\n\nc1: connect 1,2,3\n`;

@@ -4,7 +4,7 @@
 
   import { Refused } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import ExerciseForm from "./ExerciseForm.svelte";
   import { createPreview } from "./preview.svelte";
   import { askAfter, commandsOf, DEFAULTS, readSettings, writeSettings } from "./script-lines";

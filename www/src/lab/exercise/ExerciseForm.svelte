@@ -4,7 +4,10 @@
 
   import { shorten } from "../../engine/model/shorten";
   import type { Exercise } from "../../engine/types";
-  import { addToPlaylistAddress, LINK_TITLE_MAX } from "../../engine/model/share-link-query";
+  import {
+    addToPlaylistAddress,
+    LINK_TITLE_MAX,
+  } from "../../engine/model/storage/share-link-query";
   import { t } from "../../i18n/t.svelte";
   import LinkField from "../../ui/LinkField.svelte";
   import { isHosted, linkTo } from "../../ui/share-link-and-embed-code";

@@ -5,7 +5,7 @@
   import { formatSeconds } from "../../i18n/format";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { readStored, writeStored } from "../../engine/model/browser-storage";
+  import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
   import { actionLabel } from "../timeline/action-label";
   import LinkField from "../../ui/LinkField.svelte";
   import { embedCode, linkTo } from "../../ui/share-link-and-embed-code";

@@ -1,6 +1,11 @@
 // The stored answers to exercises, by link. An answer is null if the question is open-ended.
-import { type Area, readStored, writeStored, writeText } from "../../engine/model/browser-storage";
-import { digest, workKey } from "../../engine/model/student-work";
+import {
+  type Area,
+  readStored,
+  writeStored,
+  writeText,
+} from "../../engine/model/storage/browser-storage";
+import { digest, workKey } from "../../engine/model/storage/student-work";
 
 type Answer = string | null;
 

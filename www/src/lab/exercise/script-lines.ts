@@ -1,6 +1,6 @@
 // Reads and writes the exercise lines of a script (docs/reference/scripts.md), and keeps
 // the other lines.
-import { quoted } from "../../engine/model/script-text";
+import { quoted } from "../../engine/model/setups/script-text";
 
 /** The kinds of `given answer`, and what each one names. `open` stands for no such line. */
 export const SUBJECTS = {

@@ -3,7 +3,7 @@
   import type { Host } from "../../engine/types";
   import { truncatedAt } from "../inspector/details/truncated";
   import type { LabView } from "../../engine/model/api";
-  import type { Picture } from "../../engine/model/picture";
+  import type { Picture } from "../../engine/model/picture/picture";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import type { Look } from "../../stage/ensemble/export-appearance";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";

@@ -7,7 +7,7 @@ import { fullCaptionOf } from "../../i18n/ending";
 import { formatSeconds } from "../../i18n/format";
 import { currentLanguage } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { lookOf } from "../../stage/ensemble/export-appearance";
 import type { StageView } from "../../ui/views";
 import { createPaint, type Paint } from "./colors";

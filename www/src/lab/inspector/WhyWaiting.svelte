@@ -5,7 +5,7 @@
   import { differenceRoute, routeToDifferences } from "../../i18n/differences";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { selectedWait } from "../../engine/model/why-waiting";
+  import { selectedWait } from "../../engine/model/picture/why-waiting";
   import DifferenceLink from "../../ui/DifferenceLink.svelte";
   import TimeLink from "./details/TimeLink.svelte";
 

@@ -2,7 +2,7 @@
 import type { Hex, MessageFrame, Sid, Zxid } from "../../engine/types";
 import { formatSeconds, formatZxid } from "../../i18n/format";
 import { hostName } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { messageName } from "../../stage/pieces/message";
 
 export type Hosts = Pick<Picture, "servers" | "clients">;

@@ -2,7 +2,7 @@
 import { createContext } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 
 /** Gives the components in a tab access to the element that scrolls. */
 export const [getPanel, setPanel] = createContext<() => HTMLElement | undefined>();

@@ -1,6 +1,6 @@
 // The places in the inspector that lessons, scenarios and keyboard shortcuts can open.
 import type { LabView } from "../../engine/model/api";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 import type { Tab } from "../../ui/views";
 import { sections } from "./sections.svelte";
 

@@ -1,6 +1,6 @@
 // Finds the last step, up to a position, in which a listing ran.
 import type { Host } from "../../engine/types";
-import { foldFrames, type Frames } from "../../engine/model/fold-frames";
+import { foldFrames, type Frames } from "../../engine/model/record/fold-frames";
 import { hitsOf, type ServerHit, type Servers, stepOf } from "./executed-lines";
 import { listingOf, type ListingName } from "./listings";
 

@@ -1,7 +1,7 @@
 // What the rule component shows at one step.
 import type { Host } from "../../engine/types";
-import type { Frames } from "../../engine/model/fold-frames";
-import type { Picture } from "../../engine/model/picture";
+import type { Frames } from "../../engine/model/record/fold-frames";
+import type { Picture } from "../../engine/model/picture/picture";
 import { latestExecution } from "./latest-execution";
 import { LISTING_NAMES, listingOf, type ListingName } from "./listings";
 import { type Row, rowsOf } from "./rows";

@@ -1,6 +1,6 @@
 <!-- Marks the time in which a harm lasted that is not an outage, such as two holders of one lock. -->
 <script lang="ts">
-  import type { HarmSpan } from "../../engine/model/timeline-range.svelte";
+  import type { HarmSpan } from "../../engine/model/playback/timeline-range.svelte";
   import { isKey, t } from "../../i18n/t.svelte";
   import { type Measure, placeBands } from "./label-layout";
   import { formatDuration } from "./phase-and-outage-labels";

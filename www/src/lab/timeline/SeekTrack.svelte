@@ -5,8 +5,8 @@
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { causeSearchOf } from "../../engine/model/cause-search.svelte";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import { causeSearchOf } from "../../engine/model/reruns/cause-search.svelte";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import { buffered } from "../../ui/buffered.svelte";
   import { glide } from "../../ui/glide";
   import { remInPixels } from "../../ui/breakpoints.svelte";

@@ -1,6 +1,6 @@
 <!-- The playback speed, and the commands that jump through time. -->
 <script lang="ts">
-  import { SPEEDS } from "../../engine/model/playback-speed";
+  import { SPEEDS } from "../../engine/model/playback/playback-speed";
   import { advanceBy, runUntilQuiet } from "../actions/playback-commands";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";

@@ -5,7 +5,7 @@
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith, Lane } from "../../engine/model/api";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import { buffered } from "../../ui/buffered.svelte";
   import Icon from "../../ui/Icon.svelte";
   import BranchMenu from "./BranchMenu.svelte";

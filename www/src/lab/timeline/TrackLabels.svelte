@@ -2,8 +2,8 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
-  import type { Outage, Span } from "../../engine/model/phases-and-outages";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import type { Outage, Span } from "../../engine/model/record/phases-and-outages";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import { textWidth } from "../../stage/pieces/text";
   import CauseNumber from "../../ui/CauseNumber.svelte";
   import {

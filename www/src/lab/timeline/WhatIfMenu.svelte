@@ -1,6 +1,6 @@
 <!-- Opens "Try every moment" or "Try every value", for the last fault up to the cursor. -->
 <script lang="ts">
-  import type { WhatIf } from "../../engine/model/what-if.svelte";
+  import type { WhatIf } from "../../engine/model/reruns/what-if.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";

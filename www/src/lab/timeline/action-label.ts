@@ -4,7 +4,7 @@ import { shortPath } from "../../i18n/format-fields";
 import { formatZxid } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
 import { hostName } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 
 type Names = Pick<Picture, "servers"> & Partial<Pick<Picture, "clients">>;
 

@@ -1,6 +1,6 @@
 import { t } from "../../i18n/t.svelte";
 import type { Lane } from "../../engine/model/api";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { actionLabel, capitalize, isAutomatic } from "./action-label";
 
 /** Returns the user's name for a branch, or else a name after the action that created it. */

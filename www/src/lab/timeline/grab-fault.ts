@@ -1,4 +1,4 @@
-import type { WhatIf } from "../../engine/model/what-if.svelte";
+import type { WhatIf } from "../../engine/model/reruns/what-if.svelte";
 
 /** A pointer that moves less than this makes a click. */
 const DRAG_MIN_PX = 6;

@@ -1,6 +1,6 @@
 // Selects the actions that a scenario's track labels, and joins the simultaneous ones.
 import type { ActionAt } from "../../engine/model/api";
-import type { RunOutline } from "../../engine/model/outline";
+import type { RunOutline } from "../../engine/model/record/outline";
 import { isAutomatic, isRequest } from "./action-label";
 
 /** A script uses these only to arrange the order of messages. */

@@ -10,10 +10,10 @@
   import { startWorker } from "../../engine/worker-client";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
-  import { type Color, COLOR_PATH } from "../../engine/model/value-colors";
-  import { isRunningOut } from "../../engine/model/timer-deadlines";
+  import { type Color, COLOR_PATH } from "../../engine/model/picture/value-colors";
+  import { isRunningOut } from "../../engine/model/picture/timer-deadlines";
   import { Lab } from "../../engine/model/lab.svelte";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import type { Point } from "../../stage/pieces/marks";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import { linePath } from "../../stage/ensemble/geometry";

@@ -1,8 +1,8 @@
 // Describes the state of the front door's run in one sentence, without the protocol's terms.
 import type { ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { COLOR_PATH, colorOf } from "../../engine/model/value-colors";
-import type { Picture } from "../../engine/model/picture";
+import { COLOR_PATH, colorOf } from "../../engine/model/picture/value-colors";
+import type { Picture } from "../../engine/model/picture/picture";
 
 const colorName = (value: string | null | undefined): string =>
   t(`door.color.${colorOf(value) ?? "cyan"}`);

@@ -1,9 +1,9 @@
 // The front door's arrangement of the stage, its large pawn, and its count of stored copies.
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { colorOf } from "../../engine/model/value-colors";
+import { colorOf } from "../../engine/model/picture/value-colors";
 import { serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
 import { client as pawn, clientLook } from "../../stage/pieces/client";
 import type { Piece, Point, Size } from "../../stage/pieces/marks";

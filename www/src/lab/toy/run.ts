@@ -1,6 +1,6 @@
 // The run behind the front door: three servers, one client and one znode that holds a color.
-import { COLOR_PATH } from "../../engine/model/value-colors";
-import { SCRIPT_HEADER } from "../../engine/model/presets";
+import { COLOR_PATH } from "../../engine/model/picture/value-colors";
+import { SCRIPT_HEADER } from "../../engine/model/setups/presets";
 
 /**
  * The run opens at the end of this script, where a write begins. The latency makes each hop take

@@ -3,8 +3,8 @@
   import type { Snippet } from "svelte";
 
   import type { LabView } from "../../engine/model/api";
-  import type { Sweep } from "../../engine/model/sweep.svelte";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import type { SweepResult } from "../../engine/types";
   import { joinSentences, type Scene } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";

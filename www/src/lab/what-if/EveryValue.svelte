@@ -3,7 +3,7 @@
   import type { Snippet } from "svelte";
 
   import { groupBy } from "../../engine/model/group-by";
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import { joinSentences, type Scene } from "../../i18n/caption";
   import { phraseText } from "../../i18n/phrase";

@@ -1,6 +1,6 @@
 <!-- Exchanges the kind of the fault, and its server. -->
 <script lang="ts">
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import type { Scene } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
 
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import { t } from "../../i18n/t.svelte";
   import { textWidth } from "../../stage/pieces/text";
   import Icon from "../../ui/Icon.svelte";

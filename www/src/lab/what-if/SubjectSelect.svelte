@@ -1,8 +1,8 @@
 <!-- Chooses the fault to move, or the number to vary. -->
 <script lang="ts">
-  import type { SweepChoice } from "../../engine/model/branching-run";
-  import { valueChoice } from "../../engine/model/sweep-choice";
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { SweepChoice } from "../../engine/model/record/branching-run";
+  import { valueChoice } from "../../engine/model/reruns/sweep-choice";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { Scene } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { phraseText } from "../../i18n/phrase";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
 
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import { captionFor, joinSentences, type Scene } from "../../i18n/caption";
   import { phraseText } from "../../i18n/phrase";

@@ -1,7 +1,7 @@
 <!-- Shows a sweep over moments or values, or why there is none. It fills its parent. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { Scene } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import type { StagePart } from "../../stage/ensemble/detail-levels";

@@ -3,8 +3,8 @@
   import { onMount, untrack } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
-  import { Sweep } from "../../engine/model/sweep.svelte";
-  import type { Topic } from "../../engine/model/what-if.svelte";
+  import { Sweep } from "../../engine/model/reruns/sweep.svelte";
+  import type { Topic } from "../../engine/model/reruns/what-if.svelte";
   import type { StagePart } from "../../stage/ensemble/detail-levels";
   import SweepPanel from "./SweepPanel.svelte";
   import { sceneOf } from "./wording";

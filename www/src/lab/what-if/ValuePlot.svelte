@@ -1,6 +1,6 @@
 <!-- Plots one measure over the values. Each point is a run, and its shape gives the outcome. -->
 <script lang="ts">
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import { textWidth } from "../../stage/pieces/text";

@@ -1,6 +1,6 @@
 <!-- The values of the plot as a table. Neighboring runs with the same outcome share its cell. -->
 <script lang="ts">
-  import type { Sweep } from "../../engine/model/sweep.svelte";
+  import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import OutcomeShape from "./OutcomeShape.svelte";

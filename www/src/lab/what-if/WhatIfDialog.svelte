@@ -3,8 +3,8 @@
   import { onMount, untrack } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
-  import { Sweep } from "../../engine/model/sweep.svelte";
-  import type { Topic } from "../../engine/model/what-if.svelte";
+  import { Sweep } from "../../engine/model/reruns/sweep.svelte";
+  import type { Topic } from "../../engine/model/reruns/what-if.svelte";
   import { t } from "../../i18n/t.svelte";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
   import Dialog from "../../ui/Dialog.svelte";

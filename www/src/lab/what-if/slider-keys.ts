@@ -1,4 +1,4 @@
-import type { Sweep } from "../../engine/model/sweep.svelte";
+import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
 
 /** An arrow key selects the next point, and with Shift the nearest point of the next band. */
 export function handleSliderKey(event: KeyboardEvent, sweep: Sweep): void {

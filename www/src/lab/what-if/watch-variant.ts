@@ -1,5 +1,5 @@
 import type { LabWith } from "../../engine/model/api";
-import type { Sweep } from "../../engine/model/sweep.svelte";
+import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
 import { sceneOf, variantName } from "./wording";
 
 /** Makes the selected run the lab's, and plays it from where it becomes interesting. */

@@ -1,6 +1,6 @@
 // The texts of a sweep. The simulator supplies the outcomes; this module only joins them.
 import type { LabView } from "../../engine/model/api";
-import type { Sweep } from "../../engine/model/sweep.svelte";
+import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
 import type { Band, Phrase, SweepResult } from "../../engine/types";
 import { captionFor, joinSentences, type Scene } from "../../i18n/caption";
 import { phraseText } from "../../i18n/phrase";

@@ -3,8 +3,8 @@
   import { onMount, type Snippet, untrack } from "svelte";
 
   import type { LabView } from "../../engine/model/api";
-  import { PairedPlayback } from "../../engine/model/paired-playback.svelte";
-  import { type PairedRuns, SIDES } from "../../engine/model/paired-runs";
+  import { PairedPlayback } from "../../engine/model/reruns/paired-playback.svelte";
+  import { type PairedRuns, SIDES } from "../../engine/model/reruns/paired-runs";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { Level } from "../../stage/ensemble/detail-levels";

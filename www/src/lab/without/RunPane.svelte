@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
 
   import type { LabView } from "../../engine/model/api";
-  import type { PairedRuns, Side } from "../../engine/model/paired-runs";
+  import type { PairedRuns, Side } from "../../engine/model/reruns/paired-runs";
   import { captionOf } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";

@@ -3,8 +3,12 @@
   import { onMount, untrack } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
-  import { type Omission, pairWithOriginal, requestWithout } from "../../engine/model/run-without";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import {
+    type Omission,
+    pairWithOriginal,
+    requestWithout,
+  } from "../../engine/model/reruns/run-without";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { phraseText } from "../../i18n/phrase";
   import { t } from "../../i18n/t.svelte";
   import type { Level } from "../../stage/ensemble/detail-levels";

@@ -1,5 +1,5 @@
 // The words over each of two paired runs.
-import type { PairedRuns, Side } from "../../engine/model/paired-runs";
+import type { PairedRuns, Side } from "../../engine/model/reruns/paired-runs";
 import { endingText } from "../../i18n/ending";
 import { t, tOptional } from "../../i18n/t.svelte";
 

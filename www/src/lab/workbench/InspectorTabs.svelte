@@ -1,8 +1,8 @@
 <!-- The inspector with a first tab for Why?, while the run has an ending or the selection is waiting. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
-  import { causeSearchOf } from "../../engine/model/cause-search.svelte";
-  import { selectedWait } from "../../engine/model/why-waiting";
+  import { causeSearchOf } from "../../engine/model/reruns/cause-search.svelte";
+  import { selectedWait } from "../../engine/model/picture/why-waiting";
   import Causes from "../inspector/causes/Causes.svelte";
   import Inspector from "../inspector/Inspector.svelte";
   import WhyWaiting from "../inspector/WhyWaiting.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Host } from "../../engine/types";
   import type { LabWith } from "../../engine/model/api";
-  import { causeSearchOf } from "../../engine/model/cause-search.svelte";
+  import { causeSearchOf } from "../../engine/model/reruns/cause-search.svelte";
   import Band from "../band/Band.svelte";
   import { PRESENT_ZOOM } from "../band/size";
   import CauseSummary from "../inspector/causes/CauseSummary.svelte";

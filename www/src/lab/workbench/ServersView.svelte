@@ -3,7 +3,7 @@
   import type { Host } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import type { Corners } from "../../stage/ensemble/layout";

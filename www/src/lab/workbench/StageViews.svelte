@@ -7,9 +7,9 @@
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import type { FreePlaySize } from "../../engine/model/free-play";
+  import type { FreePlaySize } from "../../engine/model/setups/free-play";
   import { serverHost } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { textWidth } from "../../stage/pieces/text";
   import { setLook } from "../../stage/ensemble/export-appearance";
   import type { Corners } from "../../stage/ensemble/layout";

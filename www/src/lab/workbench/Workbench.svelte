@@ -8,7 +8,7 @@
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import type TimelineComponent from "../timeline/Timeline.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";

@@ -1,6 +1,6 @@
 <!-- The known bugs. A bug's demo is its scenario, if it has one. -->
 <script lang="ts">
-  import type { Bug } from "../../engine/model/bugs";
+  import type { Bug } from "../../engine/model/setups/bugs";
   import { t } from "../../i18n/t.svelte";
   import BugList from "../../lab/bugs/BugList.svelte";
   import { scriptOfBug } from "../../lab/bugs/scripts";

@@ -6,7 +6,7 @@ import englishReference from "../../i18n/messages/en/reference.json";
 import chineseProtocol from "../../i18n/messages/zh-CN/protocol.json";
 import chineseReference from "../../i18n/messages/zh-CN/reference.json";
 import { cardOf, type LessonId, LESSONS } from "../../course/lesson/catalogue";
-import { originOf } from "../../engine/model/bugs";
+import { originOf } from "../../engine/model/setups/bugs";
 import { formerIds } from "../../ui/old-ids";
 import { addressOf, describeEntry, ENTRIES } from "../index-entries";
 import { EXAMPLE_ROUTES } from "../examples";

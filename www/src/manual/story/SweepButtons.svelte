@@ -2,8 +2,8 @@
   cannot replace its run. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
-  import type { DeclaredTopic } from "../../engine/model/parse-topic";
-  import { whatIfOf } from "../../engine/model/what-if.svelte";
+  import type { DeclaredTopic } from "../../engine/model/reruns/parse-topic";
+  import { whatIfOf } from "../../engine/model/reruns/what-if.svelte";
   import { t } from "../../i18n/t.svelte";
   import Dialog from "../../ui/Dialog.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";

@@ -1,6 +1,6 @@
 // Finds the hosts, log entries and znodes that a moment's text names, so that the lab can mark them.
 import { hostName, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import type { Spotlight } from "../../lab/band/spotlight";
 import type { MomentText } from "../scenario-text";
 

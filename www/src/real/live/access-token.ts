@@ -1,5 +1,5 @@
 // The token that authorizes requests to `zablab up`. Only this tab keeps it.
-import { readText, writeText } from "../../engine/model/browser-storage";
+import { readText, writeText } from "../../engine/model/storage/browser-storage";
 
 const STORAGE_KEY = "zablab.liveToken";
 /** `zablab up` listens only on the loopback interface, so no other host may see the token. */

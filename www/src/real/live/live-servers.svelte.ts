@@ -1,8 +1,8 @@
 // The servers of `zablab up` as the live page shows them at the present, and the actions on them.
 import type { Frame, Hex, ZnodeFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import type { Action } from "../../engine/model/branching-run";
-import type { Picture } from "../../engine/model/picture";
+import type { Action } from "../../engine/model/record/branching-run";
+import type { Picture } from "../../engine/model/picture/picture";
 import { BrowserReads } from "./recording/browser-reads";
 import type { RecordedServers } from "./recording/recorded-backend.svelte";
 import type { RecordedLab } from "./recording/recorded-lab";

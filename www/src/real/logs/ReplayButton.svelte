@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
 
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { t } from "../../i18n/t.svelte";
   import type { Replay } from "./types";
 

@@ -1,8 +1,8 @@
 <!-- The current branch. If it does not fit, the lanes scroll past the cursor. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
-  import type { Selection } from "../../engine/model/picture";
-  import type { Arrow } from "../../engine/model/diagram-span";
+  import type { Selection } from "../../engine/model/picture/picture";
+  import type { Arrow } from "../../engine/model/diagram/diagram-span";
   import type { Size } from "../../ui/measure";
   import { startOfWindow } from "./fit";
   import LaneHeads from "./LaneHeads.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
-  import type { Life } from "../../engine/model/branch-record";
+  import type { Life } from "../../engine/model/record/branch-record";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Legend from "./Legend.svelte";
   import type { MessageSelection } from "./message-selection.svelte";

@@ -6,11 +6,11 @@
   import { untrack } from "svelte";
 
   import type { LabWith, Lane } from "../../engine/model/api";
-  import { Comparison } from "../../engine/model/comparison";
-  import { outcomeOf, pairZnodes, writesOf } from "../../engine/model/run-outcome";
-  import type { Selection } from "../../engine/model/picture";
-  import { parseSchedule, type Schedule, varied } from "../../engine/model/run-schedule";
-  import type { Arrow } from "../../engine/model/diagram-span";
+  import { Comparison } from "../../engine/model/reruns/comparison";
+  import { outcomeOf, pairZnodes, writesOf } from "../../engine/model/record/run-outcome";
+  import type { Selection } from "../../engine/model/picture/picture";
+  import { parseSchedule, type Schedule, varied } from "../../engine/model/reruns/run-schedule";
+  import type { Arrow } from "../../engine/model/diagram/diagram-span";
   import { t } from "../../i18n/t.svelte";
   import { measure, type Size, UNMEASURED } from "../../ui/measure";
   import { type BranchPair, choosePair } from "./branch-pair";

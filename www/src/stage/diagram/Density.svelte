@@ -1,7 +1,7 @@
 <!-- In the overview, bars on each lane show how many messages the host sends. -->
 <script lang="ts">
   import type { Host, MessageFrame } from "../../engine/types";
-  import { densityOf } from "../../engine/model/diagram-density";
+  import { densityOf } from "../../engine/model/diagram/diagram-density";
   import type { Track } from "./layout";
 
   type Props = {

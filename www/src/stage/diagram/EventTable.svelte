@@ -4,8 +4,8 @@
 
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { type Event, eventAt } from "../../engine/model/diagram-events";
-  import type { Life } from "../../engine/model/branch-record";
+  import { type Event, eventAt } from "../../engine/model/diagram/diagram-events";
+  import type { Life } from "../../engine/model/record/branch-record";
   import { rem, type Size } from "../../ui/measure";
   import type { MessageSelection } from "./message-selection.svelte";
   import { rowOf } from "./event-rows";

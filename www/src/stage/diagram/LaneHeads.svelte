@@ -5,7 +5,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import { hostName, sidOf } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import EpochChip from "../pieces/EpochChip.svelte";
   import ServerPiece from "../pieces/ServerPiece.svelte";

@@ -8,7 +8,7 @@
   import { hostName } from "../../engine/model/hosts";
   import type { Host, MessageFrame, MessageId } from "../../engine/types";
   import type { Fold, LabView } from "../../engine/model/api";
-  import type { Arrow } from "../../engine/model/diagram-span";
+  import type { Arrow } from "../../engine/model/diagram/diagram-span";
   import { band } from "../pieces/lane-band";
   import Marks from "../pieces/Marks.svelte";
   import { buffered } from "../../ui/buffered.svelte";

@@ -4,7 +4,7 @@
 
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
-  import type { Difference } from "../../engine/model/comparison";
+  import type { Difference } from "../../engine/model/reruns/comparison";
   import { formatTime } from "./names";
   import type { OutcomeRow } from "./outcome-rows";
   import { narrationText } from "./event-rows";

@@ -1,6 +1,6 @@
 <!-- Two runs on a common time axis. Both show the same window, and their hosts at the same time. -->
 <script lang="ts" module>
-  import type { Difference } from "../../engine/model/comparison";
+  import type { Difference } from "../../engine/model/reruns/comparison";
   import type { Track } from "./layout";
 
   /** The first side is the lab's current branch. */
@@ -16,8 +16,8 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import type { Fold, LabView } from "../../engine/model/api";
-  import type { Selection } from "../../engine/model/picture";
-  import { type Arrow, nearestSending } from "../../engine/model/diagram-span";
+  import type { Selection } from "../../engine/model/picture/picture";
+  import { type Arrow, nearestSending } from "../../engine/model/diagram/diagram-span";
   import { measure, type Size, UNMEASURED } from "../../ui/measure";
   import LaneHeads from "./LaneHeads.svelte";
   import Lanes from "./Lanes.svelte";

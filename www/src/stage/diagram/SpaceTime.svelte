@@ -4,8 +4,8 @@
 
   import type { MessageId } from "../../engine/types";
   import type { LabWith, Lane } from "../../engine/model/api";
-  import { eventAt } from "../../engine/model/diagram-events";
-  import type { Selection } from "../../engine/model/picture";
+  import { eventAt } from "../../engine/model/diagram/diagram-events";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";

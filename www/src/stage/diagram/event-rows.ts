@@ -5,8 +5,8 @@ import { sentencesFor } from "../../i18n/caption";
 import { formatZxidHex } from "../../i18n/format";
 import { currentLanguage, t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
-import type { Event } from "../../engine/model/diagram-events";
-import type { Life } from "../../engine/model/branch-record";
+import type { Event } from "../../engine/model/diagram/diagram-events";
+import type { Life } from "../../engine/model/record/branch-record";
 import { describeMessage, formatTime, messageTitle } from "./names";
 
 export type Row = { time: string; host: string; event: string; result: string };

@@ -1,7 +1,7 @@
 import type { Host, MessageCategory, MessageFrame } from "../../engine/types";
 import { currentLanguage } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
-import { type Event, eventAt, eventsOf } from "../../engine/model/diagram-events";
+import { type Event, eventAt, eventsOf } from "../../engine/model/diagram/diagram-events";
 import { searchableText } from "./event-rows";
 
 export type HostFilter = "all" | `only ${Host}` | `not ${Host}`;

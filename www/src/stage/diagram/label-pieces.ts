@@ -1,5 +1,5 @@
 // The drawings of the diagram's labels. The origin is the top left corner.
-import type { StateChange } from "../../engine/model/diagram-facts";
+import type { StateChange } from "../../engine/model/diagram/diagram-facts";
 import { serverHost } from "../../engine/model/hosts";
 import { numberChip, zxidChip } from "../pieces/chip";
 import { type Piece, sized } from "../pieces/marks";

@@ -1,7 +1,7 @@
 // The wording of the diagram's labels. A list of texts runs from the longest to the shortest.
 import type { Host, MessageFrame } from "../../engine/types";
-import type { Decision } from "../../engine/model/diagram-facts";
-import type { Tally } from "../../engine/model/diagram-tallies";
+import type { Decision } from "../../engine/model/diagram/diagram-facts";
+import type { Tally } from "../../engine/model/diagram/diagram-tallies";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { messageName } from "../pieces/message";

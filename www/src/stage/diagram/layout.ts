@@ -1,8 +1,8 @@
 // The geometry of the space-time diagram. Lengths are layout units.
 import type { Host, PaxosFrame } from "../../engine/types";
-import type { Times } from "../../engine/model/comparison";
+import type { Times } from "../../engine/model/reruns/comparison";
 import { serverHost } from "../../engine/model/hosts";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 
 /** A branch and the positions of its steps on the time axis. */
 export type Track = { record: BranchRecord; times: Times };

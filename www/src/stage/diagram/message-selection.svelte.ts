@@ -1,7 +1,13 @@
 import type { MessageId } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
-import { causesOf, type Order, orderOf, type Point, sendingOf } from "../../engine/model/causality";
-import type { Life } from "../../engine/model/branch-record";
+import {
+  causesOf,
+  type Order,
+  orderOf,
+  type Point,
+  sendingOf,
+} from "../../engine/model/diagram/causality";
+import type { Life } from "../../engine/model/record/branch-record";
 
 export type MessageOrder = {
   order: Order | "unknown";

@@ -4,7 +4,7 @@ import { zxidText } from "../../i18n/format-fields";
 import { formatSeconds } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { hostName } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { messageName } from "../pieces/message";
 
 export type Hosts = Pick<Picture, "servers" | "clients"> | null;

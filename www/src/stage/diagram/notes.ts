@@ -1,7 +1,7 @@
 // What the diagram wants to write beside its lanes. `placeLabels` decides which notes have room.
 import type { Host, MessageFrame, MessageId } from "../../engine/types";
-import { between, type Decision, factsOf } from "../../engine/model/diagram-facts";
-import type { Tally } from "../../engine/model/diagram-tallies";
+import { between, type Decision, factsOf } from "../../engine/model/diagram/diagram-facts";
+import type { Tally } from "../../engine/model/diagram/diagram-tallies";
 import { groupBy } from "../../engine/model/group-by";
 import { serverHost } from "../../engine/model/hosts";
 import { t } from "../../i18n/t.svelte";

@@ -1,10 +1,10 @@
 import type { WorkerClient } from "../../engine/worker-client";
 import type { LabWith } from "../../engine/model/api";
-import { Continuation } from "../../engine/model/continuation";
-import type { BranchRecord } from "../../engine/model/branch-record";
-import { type Schedule, type Variant, varied } from "../../engine/model/run-schedule";
-import { spareCore } from "../../engine/model/spare-simulator";
-import { TwinRun } from "../../engine/model/twin-run";
+import { Continuation } from "../../engine/model/reruns/continuation";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import { type Schedule, type Variant, varied } from "../../engine/model/reruns/run-schedule";
+import { spareCore } from "../../engine/model/reruns/spare-simulator";
+import { TwinRun } from "../../engine/model/reruns/twin-run";
 
 /** Another branch of the lab's run, or a replay of its actions with other settings. */
 export type Rival = { branch: number } | { schedule: Schedule; variant: Variant };

@@ -1,7 +1,7 @@
 // The text of the table that compares the outcomes of two runs.
 import { formatSeconds } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import type { Outcome, ZnodePair } from "../../engine/model/run-outcome";
+import type { Outcome, ZnodePair } from "../../engine/model/record/run-outcome";
 import { ellipsize } from "../pieces/text";
 import { formatTime } from "./names";
 

@@ -1,7 +1,7 @@
 // The shapes and names of partitions and blocked links in the diagram.
 import type { Host } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import type { Cuts } from "../../engine/model/partition-periods";
+import type { Cuts } from "../../engine/model/record/partition-periods";
 import { textWidth } from "../pieces/text";
 import type { Extent } from "./box";
 import { CUT_BAR_HEIGHT, DECISION_BAR_HEIGHT, type LaneLayout } from "./layout";

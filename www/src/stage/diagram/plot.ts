@@ -1,9 +1,9 @@
 // Converts a time range of a branch to the shapes of the diagram.
 import type { Host, MessageFrame } from "../../engine/types";
-import { type Cuts, groupCuts } from "../../engine/model/partition-periods";
-import { type Sign, signsOf } from "../../engine/model/diagram-density";
+import { type Cuts, groupCuts } from "../../engine/model/record/partition-periods";
+import { type Sign, signsOf } from "../../engine/model/diagram/diagram-density";
 import { serverHost } from "../../engine/model/hosts";
-import { type Arrow, type Span, spanOf } from "../../engine/model/diagram-span";
+import { type Arrow, type Span, spanOf } from "../../engine/model/diagram/diagram-span";
 import { isEqual } from "../ensemble/cache";
 import { type Box, boxAround, type Extent, type Point } from "./box";
 import type { LaneLayout, Track } from "./layout";

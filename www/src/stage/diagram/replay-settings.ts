@@ -1,9 +1,9 @@
 // The settings with which a run's actions can be replayed, and their names.
 import { bugDescription } from "../../i18n/bugs";
 import { t } from "../../i18n/t.svelte";
-import { bugsFor } from "../../engine/model/bugs";
-import { DEFAULT, type Election, ELECTIONS } from "../../engine/model/presets";
-import type { Variant } from "../../engine/model/run-schedule";
+import { bugsFor } from "../../engine/model/setups/bugs";
+import { DEFAULT, type Election, ELECTIONS } from "../../engine/model/setups/presets";
+import type { Variant } from "../../engine/model/reruns/run-schedule";
 
 const electionOf = (given: readonly string[]): Election =>
   ELECTIONS.find((algorithm) => given.includes(`election-alg ${algorithm}`)) ?? DEFAULT.election;

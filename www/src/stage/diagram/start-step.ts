@@ -1,7 +1,7 @@
 // Chooses the step at which a diagram of the latest events begins.
 import type { Host, MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 
 /** A step at which a diagram can begin: a client's request, or an action such as a crash. */
 export type Start = { position: number } & (

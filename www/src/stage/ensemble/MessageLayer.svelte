@@ -1,6 +1,6 @@
 <!-- Draws the messages. Each is its own element, so that moving it repaints nothing else. -->
 <script lang="ts">
-  import type { FlightNow } from "../../engine/model/picture";
+  import type { FlightNow } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../../ui/glide";

@@ -3,10 +3,10 @@
   import { type Snippet, untrack } from "svelte";
 
   import type { Host, MessageFrame } from "../../engine/types";
-  import { isRunningOut } from "../../engine/model/timer-deadlines";
+  import { isRunningOut } from "../../engine/model/picture/timer-deadlines";
   import { t } from "../../i18n/t.svelte";
   import { serverHost } from "../../engine/model/hosts";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Point } from "../pieces/marks";
   import { disc } from "../pieces/outlines";

@@ -1,8 +1,8 @@
 <!-- Draws what changes between steps: the rings of the timers, and the pulses of heartbeats. -->
 <script lang="ts">
   import type { Host } from "../../engine/types";
-  import { isRunningOut } from "../../engine/model/timer-deadlines";
-  import type { Picture } from "../../engine/model/picture";
+  import { isRunningOut } from "../../engine/model/picture/timer-deadlines";
+  import type { Picture } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Mark, Point } from "../pieces/marks";
   import { ringLabel, ringMarks, TIME_SLOT, timeLeftText } from "../pieces/timer-ring";

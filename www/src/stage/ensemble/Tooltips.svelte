@@ -7,7 +7,7 @@
   import Tooltip from "../tooltips/Tooltip.svelte";
   import { explain, explainHost, type Explanation } from "../tooltips/texts";
   import { t } from "../../i18n/t.svelte";
-  import type { Picture, Selection } from "../../engine/model/picture";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
   import type { Box } from "../pieces/marks";
   import { distance } from "./geometry";
   import { type Hit, isSame } from "./hit-test";

@@ -3,7 +3,7 @@ import type { ClientFrame, Host, ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { called, hasStarted, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { roleOf } from "../pieces/server";
 import { faultFlags, serverFlags } from "./flags";
 import { formatBallot, paxosActivity, paxosRole, paxosRows } from "./paxos-figure";

@@ -1,6 +1,6 @@
 // The layer under the pieces: highlights, links and partition boundaries.
 import type { Host } from "../../engine/types";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 import type { Mark } from "../pieces/marks";
 import { disc } from "../pieces/outlines";
 import { linePath } from "./geometry";

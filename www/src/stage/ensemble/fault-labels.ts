@@ -1,7 +1,7 @@
 // Places the labels of a partition and of the links with a fault. A label covers no other link. If
 // it has no room on its own line, it stands aside and points at it.
 import { called, sidOf } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { type Box, explained, type Piece, type Point } from "../pieces/marks";

@@ -1,9 +1,9 @@
 // The flags of a host: facts that only the viewer knows, injected faults and transient states.
 import type { FaultsFrame, Host, ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { PORTS } from "../../engine/model/blocked-ports";
+import { PORTS } from "../../engine/model/picture/blocked-ports";
 import { isVoter, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import type { FlagTone } from "../pieces/chip";
 import type { IconName } from "../pieces/icons";
 

@@ -1,6 +1,6 @@
 // Finds what is at a point of the stage.
 import type { Host } from "../../engine/types";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 import { isGroup, type Box, type Mark, type Point } from "../pieces/marks";
 import { centered, distanceToBox, distanceToLine, moved } from "./geometry";
 import type { Item, Scene } from "./scene-items";

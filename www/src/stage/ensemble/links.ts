@@ -1,9 +1,9 @@
 // The links that are drawn: connections, links that carry messages, and links with a fault.
 import type { Host, LinkDirection } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { type Color, colorOf } from "../../engine/model/value-colors";
+import { type Color, colorOf } from "../../engine/model/picture/value-colors";
 import { called, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { icon } from "../pieces/icons";
 import { fix, sized, type Mark, type Piece } from "../pieces/marks";

@@ -6,7 +6,7 @@
 // - A message waits in front of an obstacle, and then jumps past it. Notes are obstacles for every
 //   message. Figures and other links are obstacles only for a message with a label.
 // - The paths of two messages never overlap if either has a label. The less important one stops.
-import type { FlightNow } from "../../engine/model/picture";
+import type { FlightNow } from "../../engine/model/picture/picture";
 import type { Box } from "../pieces/marks";
 import { isClear, moved, overlaps, union } from "./geometry";
 import { coversLine, type Lines } from "./label-placement";

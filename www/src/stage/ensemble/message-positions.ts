@@ -5,7 +5,7 @@
 // message that is placed away from its link gets a pointer: a thin line to its true position.
 import type { MessageFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import type { FlightNow } from "../../engine/model/picture";
+import type { FlightNow } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";

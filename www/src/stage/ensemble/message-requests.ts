@@ -1,6 +1,6 @@
 // Where each message in flight belongs on its link, and how important it is to show it in full.
 import type { Host } from "../../engine/types";
-import type { FlightNow } from "../../engine/model/picture";
+import type { FlightNow } from "../../engine/model/picture/picture";
 import type { Box, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
 import { distanceToBox } from "./geometry";

@@ -1,7 +1,7 @@
 // Finds network partitions, and traces the boundaries between their sides.
 import type { Host, LinkDirection } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import type { Box, Mark, Point } from "../pieces/marks";
 import { cachePer } from "./cache";
 import {

@@ -1,7 +1,7 @@
 // The line that says how many voters are up, and how many form a quorum.
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 
 /** The frames report the size of a correct quorum, which servers with bug M30 do not use. */
 const hasWrongQuorum = (bugs: readonly string[] = []): boolean => bugs.includes("M30");

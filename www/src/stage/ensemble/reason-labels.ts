@@ -3,10 +3,10 @@
 import type { ClientFrame, Host, ServerFrame, SyncForecast, ZnodeFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import type { Tree } from "../../engine/model/data-history";
-import { type Deadline, imminentDeadlines } from "../../engine/model/timer-deadlines";
+import type { Tree } from "../../engine/model/record/data-history";
+import { type Deadline, imminentDeadlines } from "../../engine/model/picture/timer-deadlines";
 import { serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { flag, syncChip } from "../pieces/chip";
 import { at, explained, type Piece, sized } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";

@@ -2,8 +2,8 @@
 import { untrack } from "svelte";
 
 import type { ServerFrame } from "../../engine/types";
-import { imminentDeadlines } from "../../engine/model/timer-deadlines";
-import type { FlightNow, Picture } from "../../engine/model/picture";
+import { imminentDeadlines } from "../../engine/model/picture/timer-deadlines";
+import type { FlightNow, Picture } from "../../engine/model/picture/picture";
 import { isEqual } from "./cache";
 
 /** How often to check whether the picture is still. */

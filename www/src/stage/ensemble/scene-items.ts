@@ -1,6 +1,6 @@
 // The parts of a scene.
 import type { Host, ServerFrame } from "../../engine/types";
-import type { Selection } from "../../engine/model/picture";
+import type { Selection } from "../../engine/model/picture/picture";
 import type { Box, Mark, Point } from "../pieces/marks";
 import type { Layout } from "./layout";
 import type { Link } from "./links";

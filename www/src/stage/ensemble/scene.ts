@@ -4,7 +4,7 @@ import type { Host, LogEntry, ServerFrame, Sid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { hasStarted, serverHost } from "../../engine/model/hosts";
-import type { Picture, Selection } from "../../engine/model/picture";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
 import type { Box, Point, Size } from "../pieces/marks";
 import { memoized } from "./cache";
 import { clientFigure } from "./client-figure";

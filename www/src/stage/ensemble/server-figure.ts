@@ -3,9 +3,9 @@
 import type { LogEntry, ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { colorOf } from "../../engine/model/value-colors";
-import type { Read } from "../../engine/model/data-history";
-import { awaitsCommit } from "../../engine/model/uncommitted-writes";
+import { colorOf } from "../../engine/model/picture/value-colors";
+import type { Read } from "../../engine/model/record/data-history";
+import { awaitsCommit } from "../../engine/model/picture/uncommitted-writes";
 import { epochChip } from "../pieces/chip";
 import { at, explained, sized, type Mark, type Piece } from "../pieces/marks";
 import { box } from "../pieces/outlines";

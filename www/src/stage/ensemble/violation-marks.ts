@@ -3,7 +3,7 @@
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import type { Mark } from "../pieces/marks";
 import { disc } from "../pieces/outlines";
 import { grown, outline } from "./geometry";

@@ -3,7 +3,7 @@
   import { formatZxid } from "../../i18n/format";
   import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import Marks from "../pieces/Marks.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";

@@ -1,5 +1,5 @@
 // The logs as a table, with one row per server and one column per zxid.
-import type { ShownServer } from "../../engine/model/picture";
+import type { ShownServer } from "../../engine/model/picture/picture";
 import { isSameZxid } from "../../engine/model/zxid";
 import type { EnsembleFrame, LogEntry, ServerFrame, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";

@@ -9,9 +9,9 @@ import type {
   SyncFrame,
   Zxid,
 } from "../../engine/types";
-import { foldFrames, type Frames } from "../../engine/model/fold-frames";
+import { foldFrames, type Frames } from "../../engine/model/record/fold-frames";
 import { sidOf } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
+import type { Picture } from "../../engine/model/picture/picture";
 import { divergentEntries, FRAME_ENTRIES } from "./entries";
 import { extendLog, type Log } from "./earlier-entries";
 

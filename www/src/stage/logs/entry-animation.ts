@@ -2,7 +2,7 @@
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { sidOf } from "../../engine/model/hosts";
-import type { FlightNow } from "../../engine/model/picture";
+import type { FlightNow } from "../../engine/model/picture/picture";
 import { isClear, moved as movedBox } from "../ensemble/geometry";
 import { icon } from "../pieces/icons";
 import { at, type Box, type Ink, type Mark, type Piece } from "../pieces/marks";

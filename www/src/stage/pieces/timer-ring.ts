@@ -1,6 +1,6 @@
 // A timer as a ring that drains, centered on the origin.
 import { t } from "../../i18n/t.svelte";
-import { type Deadline, isRunningOut, shareLeft } from "../../engine/model/timer-deadlines";
+import { type Deadline, isRunningOut, shareLeft } from "../../engine/model/picture/timer-deadlines";
 import { fix, type Mark } from "./marks";
 import { arc, box, disc } from "./outlines";
 import { label, textWidth } from "./text";

@@ -1,5 +1,5 @@
 // A znode's value, centered on the origin: one of three colors with its symbol, or a short text.
-import { type Color, colorOf } from "../../engine/model/value-colors";
+import { type Color, colorOf } from "../../engine/model/picture/value-colors";
 import { icon } from "./icons";
 import type { Mark, Piece } from "./marks";
 import { disc, square, star, triangle } from "./outlines";

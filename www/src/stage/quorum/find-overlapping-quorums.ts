@@ -12,7 +12,7 @@ import type {
 } from "../../engine/types";
 import { isOutOfView } from "../logs/entries";
 import type { LabView } from "../../engine/model/api";
-import { foldFrames, type Frames, traceEvents } from "../../engine/model/fold-frames";
+import { foldFrames, type Frames, traceEvents } from "../../engine/model/record/fold-frames";
 import { sidOf } from "../../engine/model/hosts";
 
 type Sets = { first: readonly Sid[]; second: readonly Sid[] };

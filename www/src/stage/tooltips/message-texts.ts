@@ -2,7 +2,7 @@
 import type { Host, MessageFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
-import type { FlightNow } from "../../engine/model/picture";
+import type { FlightNow } from "../../engine/model/picture/picture";
 import { fieldOf } from "../pieces/paxos-messages";
 
 /** The epoch of the zxid -1. */

@@ -3,10 +3,10 @@
 import type { ClientFrame, Host, Role, ServerFrame } from "../../engine/types";
 import { formatZxid, formatZxidHex } from "../../i18n/format";
 import { isKey, t } from "../../i18n/t.svelte";
-import { blockedPorts } from "../../engine/model/blocked-ports";
+import { blockedPorts } from "../../engine/model/picture/blocked-ports";
 import { called, hostName, isVoter, serverHost } from "../../engine/model/hosts";
-import type { Picture } from "../../engine/model/picture";
-import { isUncommitted } from "../../engine/model/uncommitted-writes";
+import type { Picture } from "../../engine/model/picture/picture";
+import { isUncommitted } from "../../engine/model/picture/uncommitted-writes";
 import { messageName } from "../pieces/message";
 import { roleOf } from "../pieces/server";
 import { shownState } from "../pieces/tile";

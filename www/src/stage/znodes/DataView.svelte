@@ -4,7 +4,7 @@
   import { SvelteMap } from "svelte/reactivity";
 
   import type { LabView } from "../../engine/model/api";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
   import { fitOf, layoutTree, NATURAL_FIT } from "./layout";

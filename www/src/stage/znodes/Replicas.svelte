@@ -1,6 +1,6 @@
 <!-- The value of a znode on each server. Servers that agree share a row. -->
 <script lang="ts">
-  import { isUncommitted } from "../../engine/model/uncommitted-writes";
+  import { isUncommitted } from "../../engine/model/picture/uncommitted-writes";
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import { dataPreview } from "./paths-and-search";

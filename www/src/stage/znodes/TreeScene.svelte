@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ClientFrame } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { rem } from "../../ui/measure";

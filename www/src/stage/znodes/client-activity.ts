@@ -1,6 +1,6 @@
 // A client's recent calls and watch notifications, merged in the order in which it saw them.
 import type { CallFrame, ClientFrame, NotificationFrame, Host } from "../../engine/types";
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 
 export type Activity = { call: CallFrame } | { notification: NotificationFrame };
 

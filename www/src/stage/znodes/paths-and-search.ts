@@ -1,6 +1,6 @@
 // Znode paths: parsing, display names and search.
 import type { ZnodeFrame } from "../../engine/types";
-import type { Tree } from "../../engine/model/data-history";
+import type { Tree } from "../../engine/model/record/data-history";
 
 export const ROOT = "/";
 /** The subtree that ZooKeeper reserves for itself. */

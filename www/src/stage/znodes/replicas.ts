@@ -1,5 +1,5 @@
 import type { Sid, ZnodeFrame } from "../../engine/types";
-import type { Tree } from "../../engine/model/data-history";
+import type { Tree } from "../../engine/model/record/data-history";
 
 /** Servers that store the same state of a znode. `znode` is null if they do not have it. */
 export type Replica = { sids: Sid[]; znode: ZnodeFrame | null };

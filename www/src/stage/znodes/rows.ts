@@ -1,6 +1,6 @@
 // Flattens a tree into the rows of the Znodes tab.
 import { childrenOf, ROOT, SYSTEM_PATH } from "./paths-and-search";
-import type { Tree } from "../../engine/model/data-history";
+import type { Tree } from "../../engine/model/record/data-history";
 
 export type Row = {
   path: string;

@@ -1,7 +1,7 @@
 import type { ClientFrame, Frame, Host, ServerFrame, Sid } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
-import type { Tree } from "../../engine/model/data-history";
-import { uncommittedInTree } from "../../engine/model/uncommitted-writes";
+import type { Tree } from "../../engine/model/record/data-history";
+import { uncommittedInTree } from "../../engine/model/picture/uncommitted-writes";
 import { formatZxid } from "../../i18n/format";
 import { parentOf } from "./paths-and-search";
 

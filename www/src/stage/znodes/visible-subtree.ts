@@ -1,7 +1,7 @@
 // Chooses the part of a data tree to draw, and attaches owners and watchers to its znodes.
 import type { ClaimFrame, ClientFrame, ZnodeFrame } from "../../engine/types";
 import { childrenOf, isAncestor, parentOf, ROOT, shortName, SYSTEM_PATH } from "./paths-and-search";
-import type { Tree } from "../../engine/model/data-history";
+import type { Tree } from "../../engine/model/record/data-history";
 
 export type ZnodeItem = {
   kind: "znode";

@@ -2,7 +2,7 @@
 import type { CallFrame, ClientFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { LabWith } from "../../engine/model/api";
-import { quoted, SCRIPT_LINE_MAX } from "../../engine/model/script-text";
+import { quoted, SCRIPT_LINE_MAX } from "../../engine/model/setups/script-text";
 
 export type Write =
   | { op: "create"; path: string; data: string; ephemeral: boolean; sequential: boolean }

@@ -5,7 +5,7 @@
   import { firstAnswer } from "../../lab/exercise/saved-answers";
   import { t } from "../../i18n/t.svelte";
   import { shorten } from "../../engine/model/shorten";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import type { Article } from "../../manual/texts";
   import SiteHeader from "../../ui/SiteHeader.svelte";
   import LoadError from "../../ui/LoadError.svelte";

@@ -9,7 +9,7 @@
   import Feedback from "../../course/drills/Feedback.svelte";
   import { choiceName } from "../../course/drills/wording";
   import type { DrillName } from "../../course/outline/drills";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { t } from "../../i18n/t.svelte";
   import LoadError from "../../ui/LoadError.svelte";
   import Styled from "../../ui/Styled.svelte";

@@ -2,10 +2,10 @@
 <script lang="ts">
   import { Refused } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
-  import { parseLinkQuery } from "../../engine/model/share-link-query";
+  import { parseLinkQuery } from "../../engine/model/storage/share-link-query";
   import { shorten } from "../../engine/model/shorten";
-  import { spareCore } from "../../engine/model/spare-simulator";
-  import { storedRun } from "../../engine/model/restore-after-reload.svelte";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
+  import { storedRun } from "../../engine/model/storage/restore-after-reload.svelte";
   import FileButton from "../playlist/FileButton.svelte";
   import { readFiles } from "../playlist/read-paste-or-file";
   import { type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "../playlist/playlist-format";

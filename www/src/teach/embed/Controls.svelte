@@ -1,6 +1,6 @@
 <!-- The timeline and speed of an embed, and its keys, which include those of a presenter remote. -->
 <script lang="ts">
-  import { SPEEDS } from "../../engine/model/playback-speed";
+  import { SPEEDS } from "../../engine/model/playback/playback-speed";
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";

@@ -10,7 +10,7 @@
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import type { Selection } from "../../engine/model/picture";
+  import type { Selection } from "../../engine/model/picture/picture";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";

@@ -1,7 +1,7 @@
 import { start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
 import type { LabApi } from "../../engine/model/api";
-import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/presets";
+import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
 import { type Guide, openAddress } from "../../manual/open-address";
 import type { Theme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";

@@ -1,5 +1,5 @@
 // The step number in an embed refers to the first release that had its lesson, scenario or bug.
-import { findBug } from "../../engine/model/bugs";
+import { findBug } from "../../engine/model/setups/bugs";
 import { currentId } from "../../ui/old-ids";
 import { changedSince } from "../../course/lesson/lesson-editions";
 

@@ -4,7 +4,7 @@
 
   import { t } from "../../i18n/t.svelte";
   import { groupBy } from "../../engine/model/group-by";
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import type { Article } from "../../manual/texts";
   import { download, fileName } from "../../ui/download";
   import AssignmentMarks from "./AssignmentMarks.svelte";

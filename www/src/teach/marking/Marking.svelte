@@ -2,9 +2,14 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { FILE_SIZE_MAX } from "../../engine/model/run-file";
+  import { FILE_SIZE_MAX } from "../../engine/model/storage/run-file";
   import { groupBy } from "../../engine/model/group-by";
-  import { readStored, readText, writeStored, writeText } from "../../engine/model/browser-storage";
+  import {
+    readStored,
+    readText,
+    writeStored,
+    writeText,
+  } from "../../engine/model/storage/browser-storage";
   import { t } from "../../i18n/t.svelte";
   import { loadScenarioTexts } from "../../manual/load-scenario-texts";
   import Lazy from "../../ui/Lazy.svelte";

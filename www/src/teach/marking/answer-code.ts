@@ -7,7 +7,7 @@ import {
   scoreOf,
   serializeResult,
 } from "../../course/lesson/saved-progress";
-import { checksum as fnv } from "../../engine/model/checksum";
+import { checksum as fnv } from "../../engine/model/storage/checksum";
 import { currentId } from "../../ui/old-ids";
 import { type Located, offsetAfter } from "../playlist/code-encoding";
 

@@ -1,5 +1,5 @@
 // Turns marks into points, with the weights and the points for written answers that the teacher enters.
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import { type MarkedItem, type MarkedStudent, NO_ANSWER } from "./student-marks";
 import { roundPoints, weightOf } from "../playlist/mark-answer";
 import { idOf, isPoints, type Playlist } from "../playlist/playlist-format";

@@ -1,7 +1,7 @@
 // Reads the rows of the files that a teacher adds: text, tables, documents and archives of them.
-import { readTextFile } from "../../engine/model/run-file";
+import { readTextFile } from "../../engine/model/storage/run-file";
 import { groupBy } from "../../engine/model/group-by";
-import { unwrapSavedPage } from "../../engine/model/saved-page";
+import { unwrapSavedPage } from "../../engine/model/storage/saved-page";
 import { t } from "../../i18n/t.svelte";
 import {
   SizeBudget,

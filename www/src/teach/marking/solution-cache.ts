@@ -1,6 +1,6 @@
 // Keeps the simulator's answers for as long as the tab is open, so that a reload does not repeat them.
 import { version } from "../../../package.json";
-import { readStored, writeStored } from "../../engine/model/browser-storage";
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
 import type { Solutions } from "../playlist/variant-solver";
 
 const KEY = `zablab.solutions.${version}`;

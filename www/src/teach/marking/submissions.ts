@@ -1,5 +1,5 @@
 // Lists what each row hands in, and finds the student who sent it.
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import { groupBy } from "../../engine/model/group-by";
 import type { HandIn } from "../playlist/hand-in-code";
 import { expectedIdsOf, newStudent, type Roster, type Student } from "./class-roster";

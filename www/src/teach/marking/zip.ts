@@ -1,7 +1,7 @@
 // Lists a ZIP archive without unpacking it. This build of zip.js uses the browser's decompressor.
 import { BlobReader, type Entry, ZipReader } from "@zip.js/zip.js/lib/zip-core-custom.js";
 
-import { readTextFile } from "../../engine/model/run-file";
+import { readTextFile } from "../../engine/model/storage/run-file";
 
 /** A folder's name ends with a slash. `read` fails as soon as the content exceeds `size`. */
 export type Member = { name: string; size: number; read(): Promise<Blob> };

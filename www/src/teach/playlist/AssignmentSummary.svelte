@@ -1,6 +1,6 @@
 <!-- What an assignment contains, how long it takes, and what it is worth. -->
 <script lang="ts">
-  import { spareCore } from "../../engine/model/spare-simulator";
+  import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { t } from "../../i18n/t.svelte";
   import type { Article } from "../../manual/texts";
   import { itemTitle } from "./items";

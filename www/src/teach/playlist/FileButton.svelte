@@ -1,6 +1,6 @@
 <!-- Chooses files. Files that are dropped anywhere on the page count as chosen, except a recording. -->
 <script lang="ts">
-  import { unwrapSavedPage } from "../../engine/model/saved-page";
+  import { unwrapSavedPage } from "../../engine/model/storage/saved-page";
   import { isRecordingDrop } from "../../ui/file-drop.svelte";
   import Icon from "../../ui/Icon.svelte";
 

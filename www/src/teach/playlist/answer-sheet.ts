@@ -1,6 +1,6 @@
 // A student's work on an assignment, as this browser stores it.
 import { version as release } from "../../../package.json";
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import type { Answer, HandIn } from "./hand-in-code";
 import { type Item, originOf, type Playlist } from "./playlist-format";
 import { storedKey } from "./withheld-results-key";

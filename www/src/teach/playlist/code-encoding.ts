@@ -1,6 +1,6 @@
 // Encodes JSON as one word that survives mail and chat programs: a prefix, a format version, and
 // Base32 of length, checksum and UTF-8 text. Reading ignores case, width and all other characters.
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 
 const FORMAT = "1";
 const ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";

@@ -2,7 +2,7 @@
 import { untrack } from "svelte";
 
 import { watchStorage } from "../../course/lesson/saved-progress";
-import { readText, storedKeys, writeText } from "../../engine/model/browser-storage";
+import { readText, storedKeys, writeText } from "../../engine/model/storage/browser-storage";
 
 /** The values that the browser refused to store, until the page is closed. */
 let unsaved = $state.raw<Readonly<Record<string, string | null>>>({});

@@ -1,5 +1,5 @@
 // Finds the key moments of a run that has no written ones.
-import type { BranchRecord } from "../../engine/model/branch-record";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
 
 /** Returns the positions `from` and `to`, and the phases between them, or the markers in Paxos. */
 export function keyMoments(record: BranchRecord | undefined, from: number, to: number): number[] {

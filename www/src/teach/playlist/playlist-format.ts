@@ -1,6 +1,6 @@
 // A playlist, which serves as a lecture or as an assignment, and its link.
 // See docs/reference/teaching.md.
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import { armor, findArmored, type Found, locateArmored, type Located } from "./code-encoding";
 
 /** `points` is what an item is worth in an assignment. `weightOf` has the defaults. */

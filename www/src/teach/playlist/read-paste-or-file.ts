@@ -1,6 +1,6 @@
 // Reads pasted text and files. The size is checked before anything else.
 import { t } from "../../i18n/t.svelte";
-import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/run-file";
+import { FILE_SIZE_MAX, readTextFile } from "../../engine/model/storage/run-file";
 import type { Found } from "./code-encoding";
 import { addressOf, findPlaylists } from "./playlist-format";
 

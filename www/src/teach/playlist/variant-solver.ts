@@ -24,7 +24,7 @@ import {
 } from "../../course/lesson/generate-problem";
 import { type LessonTexts, markedQuestions, PRACTICE } from "../../course/lesson/steps";
 import { labelOf, plainText, sectionOf } from "../../course/lesson/parse-text";
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import { isDrill, isTopic, loadTemplate, type Topic } from "../../course/problem/topics";
 import { currentId } from "../../ui/old-ids";
 import type { Answer } from "./hand-in-code";

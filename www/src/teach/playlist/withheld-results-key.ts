@@ -1,6 +1,6 @@
 // The key to an assignment's withheld results. The playlist contains only its digest. The key stops
 // a student from using the marking page to check answers. It is not encryption.
-import { checksum } from "../../engine/model/checksum";
+import { checksum } from "../../engine/model/storage/checksum";
 import type { Playlist } from "./playlist-format";
 import { readStored, writeStored } from "./cross-tab-storage.svelte";
 

@@ -4,7 +4,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import { type Place, type Progress, setPresentation } from "../../course/lesson/lecture-context";
-  import { readText, writeText } from "../../engine/model/browser-storage";
+  import { readText, writeText } from "../../engine/model/storage/browser-storage";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Article } from "../../manual/texts";
   import Dialog from "../../ui/Dialog.svelte";

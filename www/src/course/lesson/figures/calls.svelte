@@ -4,7 +4,7 @@
   import { clientName } from "../../../stage/znodes/labels";
   import { t } from "../../../i18n/t.svelte";
   import type { LabView } from "../../../engine/model/api";
-  import { foldFrames } from "../../../engine/model/fold-frames";
+  import { foldFrames } from "../../../engine/model/record/fold-frames";
 
   type Interval = { client: string; call: CallFrame; from: number; to: number };
 

@@ -1,7 +1,7 @@
 // Groups the messages between a follower and its leader by the phase that the follower reports.
 import type { Phase, Sid } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
-import type { BranchRecord } from "../../../engine/model/branch-record";
+import type { BranchRecord } from "../../../engine/model/record/branch-record";
 
 export type PhaseMessage = { kind: string; toLeader: boolean };
 

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
 
   import { t, tOptional } from "../../../i18n/t.svelte";
-  import type { Picture, Selection } from "../../../engine/model/picture";
+  import type { Picture, Selection } from "../../../engine/model/picture/picture";
   import { DURATION_RANGE, takesDuration, withDuration } from "../script-lines";
   import type { FaultName } from "./catalog";
   import { type Choice, faultLine, type Field, fieldsOf, validate } from "./field-validation";

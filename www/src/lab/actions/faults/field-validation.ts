@@ -2,9 +2,9 @@
 import { FORMS } from "../../../engine/action-definitions";
 import type { ClientFrame, ServerFrame } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
-import { blockedPorts } from "../../../engine/model/blocked-ports";
+import { blockedPorts } from "../../../engine/model/picture/blocked-ports";
 import { hostName, isUp, scriptHost, scriptName, serverHost } from "../../../engine/model/hosts";
-import type { Picture, Selection } from "../../../engine/model/picture";
+import type { Picture, Selection } from "../../../engine/model/picture/picture";
 import { canHeal, hasFault, hasSession, isPaxos } from "../action-conditions";
 import { type FaultName, FAULTS, type Requirement, type ServerCondition } from "./catalog";
 

@@ -5,7 +5,7 @@
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
   import { hostName, serverHost } from "../../../engine/model/hosts";
-  import type { Picture } from "../../../engine/model/picture";
+  import type { Picture } from "../../../engine/model/picture/picture";
   import type { Form } from "../available-actions";
   import { connectLine, newClientName, startingAt } from "../script-lines";
   import { submitLines } from "./submit";

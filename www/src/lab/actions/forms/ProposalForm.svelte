@@ -2,11 +2,11 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import { quoted } from "../../../engine/model/script-text";
+  import { quoted } from "../../../engine/model/setups/script-text";
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
   import { scriptHost, serverHost } from "../../../engine/model/hosts";
-  import type { Picture } from "../../../engine/model/picture";
+  import type { Picture } from "../../../engine/model/picture/picture";
   import type { Form } from "../available-actions";
   import { submitLines } from "./submit";
 

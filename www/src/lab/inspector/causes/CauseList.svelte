@@ -1,9 +1,9 @@
 <!-- What to learn from an ending, its numbered causes, and the actions that made no difference. -->
 <script lang="ts">
   import type { LabView } from "../../../engine/model/api";
-  import type { CauseSearch } from "../../../engine/model/cause-search.svelte";
-  import type { Omission } from "../../../engine/model/run-without";
-  import { whatIfOf } from "../../../engine/model/what-if.svelte";
+  import type { CauseSearch } from "../../../engine/model/reruns/cause-search.svelte";
+  import type { Omission } from "../../../engine/model/reruns/run-without";
+  import { whatIfOf } from "../../../engine/model/reruns/what-if.svelte";
   import type { Explanation, Suspect } from "../../../engine/types";
   import type { Scene } from "../../../i18n/caption";
   import { formatSeconds } from "../../../i18n/format";

@@ -1,8 +1,8 @@
 <!-- The causes of an ending in the band, one per line. The side panel has the details. -->
 <script lang="ts">
-  import type { CauseSearch } from "../../../engine/model/cause-search.svelte";
-  import type { Picture } from "../../../engine/model/picture";
-  import type { Omission } from "../../../engine/model/run-without";
+  import type { CauseSearch } from "../../../engine/model/reruns/cause-search.svelte";
+  import type { Picture } from "../../../engine/model/picture/picture";
+  import type { Omission } from "../../../engine/model/reruns/run-without";
   import type { Explanation, Suspect } from "../../../engine/types";
   import { joinSentences } from "../../../i18n/caption";
   import { endingText, statedEnding } from "../../../i18n/ending";

@@ -1,10 +1,10 @@
 <!-- Answers "why?" for the ending of a run, by having the simulator run again without each action. -->
 <script lang="ts">
   import type { LabWith } from "../../../engine/model/api";
-  import { causeSearchOf } from "../../../engine/model/cause-search.svelte";
+  import { causeSearchOf } from "../../../engine/model/reruns/cause-search.svelte";
   import { hostName } from "../../../engine/model/hosts";
-  import type { Omission } from "../../../engine/model/run-without";
-  import { selectedWait } from "../../../engine/model/why-waiting";
+  import type { Omission } from "../../../engine/model/reruns/run-without";
+  import { selectedWait } from "../../../engine/model/picture/why-waiting";
   import { endingText } from "../../../i18n/ending";
   import { t } from "../../../i18n/t.svelte";
   import type { Show } from "../../../ui/views";

@@ -1,5 +1,5 @@
 // Starts the search for causes whenever the cursor reaches a new ending.
-import type { CauseSearch } from "../../../engine/model/cause-search.svelte";
+import type { CauseSearch } from "../../../engine/model/reruns/cause-search.svelte";
 
 /** While a script plays or the user drags the timeline, most searches would be replaced at once. */
 const SEARCH_DELAY_MS = 150;

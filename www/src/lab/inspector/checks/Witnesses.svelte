@@ -3,7 +3,7 @@
   import { formatSeconds, formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
-  import type { Selection } from "../../../engine/model/picture";
+  import type { Selection } from "../../../engine/model/picture/picture";
   import { messageRoute, messageTitle, serverName } from "../names";
   import { goTo } from "../navigation";
   import type { Violation } from "./violations";

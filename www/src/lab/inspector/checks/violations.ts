@@ -11,7 +11,7 @@ import type {
 } from "../../../engine/types";
 import type { LabView } from "../../../engine/model/api";
 import { serverHost } from "../../../engine/model/hosts";
-import type { BranchRecord, Life } from "../../../engine/model/branch-record";
+import type { BranchRecord, Life } from "../../../engine/model/record/branch-record";
 
 /** A message and the step that sent it. `arrived` marks the one that the violating step delivered. */
 export type WitnessMessage = {

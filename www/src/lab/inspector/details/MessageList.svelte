@@ -4,7 +4,7 @@
 
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
-  import type { FlightNow } from "../../../engine/model/picture";
+  import type { FlightNow } from "../../../engine/model/picture/picture";
   import { familyInk } from "../../../stage/pieces/message-token";
   import { familyOf } from "../../../stage/pieces/paxos-messages";
   import { messageRoute, messageTitle } from "../names";

@@ -4,7 +4,7 @@
   import { formatZxid } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
-  import { uncommittedInTree } from "../../../engine/model/uncommitted-writes";
+  import { uncommittedInTree } from "../../../engine/model/picture/uncommitted-writes";
   import Icon from "../../../ui/Icon.svelte";
   import { serverName } from "../names";
   import EntrySummary from "./EntrySummary.svelte";

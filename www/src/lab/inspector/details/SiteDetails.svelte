@@ -4,7 +4,7 @@
   import { isolate } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
   import { called, serverHost } from "../../../engine/model/hosts";
-  import type { Picture } from "../../../engine/model/picture";
+  import type { Picture } from "../../../engine/model/picture/picture";
   import { formatDuration } from "../../../stage/ensemble/flags";
   import Section from "../Section.svelte";
   import Heading from "./Heading.svelte";

@@ -1,7 +1,7 @@
 // The ballots of a Paxos run, with each acceptor's responses.
 import type { Ballot, Host, Proposal } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
-import { foldFrames, traceEvents } from "../../../engine/model/fold-frames";
+import { foldFrames, traceEvents } from "../../../engine/model/record/fold-frames";
 
 export type Responses = {
   promised?: true;

@@ -2,7 +2,7 @@
 import type { LogEntry, ServerFrame, SyncFrame } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
 import { byLabel, entriesOf } from "../../../stage/logs/entries";
-import { foldFrames } from "../../../engine/model/fold-frames";
+import { foldFrames } from "../../../engine/model/record/fold-frames";
 import type { Truncated } from "./truncated";
 
 /** Returns a server's entries, oldest first, including those that it last truncated. */

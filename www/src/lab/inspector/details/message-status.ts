@@ -1,7 +1,7 @@
 // The status of a message, and the quorum that it contributes to.
 import type { MessageFrame, QuorumKind, QuorumProgress, ServerFrame } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
-import type { FlightNow } from "../../../engine/model/picture";
+import type { FlightNow } from "../../../engine/model/picture/picture";
 
 export type MessageStatus = "lost" | "held" | "blocked" | "inFlight";
 

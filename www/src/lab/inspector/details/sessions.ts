@@ -2,8 +2,8 @@
 import { isSentence } from "../../../engine/sentences";
 import type { ClientFrame, Host, Sid } from "../../../engine/types";
 import { sidOf } from "../../../engine/model/hosts";
-import type { Picture } from "../../../engine/model/picture";
-import { foldFrames, type Frames, traceEvents } from "../../../engine/model/fold-frames";
+import type { Picture } from "../../../engine/model/picture/picture";
+import { foldFrames, type Frames, traceEvents } from "../../../engine/model/record/fold-frames";
 
 /** The expiry time that a server has set for a session, and the time at which it did so. */
 export type Deadline = { sid: Sid; since_us: number; due_us: number };

@@ -3,7 +3,7 @@
 import type { Frame, LogEntry, Sid } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
 import type { LabView } from "../../../engine/model/api";
-import type { Frames } from "../../../engine/model/fold-frames";
+import type { Frames } from "../../../engine/model/record/fold-frames";
 
 export type Truncated = ReadonlyMap<Sid, readonly LogEntry[]>;
 

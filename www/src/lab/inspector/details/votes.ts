@@ -1,6 +1,6 @@
 // The votes that a server knows, by candidate. The simulator does the counting.
 import type { Frame, QuorumSlotState, ServerFrame, ServerState, Sid } from "../../../engine/types";
-import { foldFrames } from "../../../engine/model/fold-frames";
+import { foldFrames } from "../../../engine/model/record/fold-frames";
 
 /** `outside`: the voter is already leading or following. `changed`: it has since switched its vote. */
 export type SlotState = QuorumSlotState | "outside" | "changed";

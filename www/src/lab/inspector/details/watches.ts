@@ -2,7 +2,7 @@
 import type { ClientFrame, Host, WatchType, Zxid } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
 import { isZxid } from "../names";
-import { foldFrames, traceEvents } from "../../../engine/model/fold-frames";
+import { foldFrames, traceEvents } from "../../../engine/model/record/fold-frames";
 
 export type WatchRow = { path: string; kind: WatchType; hosts: Host[] };
 

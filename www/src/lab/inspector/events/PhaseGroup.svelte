@@ -2,7 +2,7 @@
 <script lang="ts">
   import { formatSeconds } from "../../../i18n/format";
   import { t } from "../../../i18n/t.svelte";
-  import type { BranchRecord } from "../../../engine/model/branch-record";
+  import type { BranchRecord } from "../../../engine/model/record/branch-record";
   import { foldRepeats } from "./group-and-fold";
   import { eventRow, isRoutine } from "./row-text";
 

@@ -1,6 +1,6 @@
 // Groups the narrated steps of a branch by phase, and folds repeated ones.
 import type { Epoch, Sid } from "../../../engine/types";
-import type { PhaseSpan } from "../../../engine/model/phases-and-outages";
+import type { PhaseSpan } from "../../../engine/model/record/phases-and-outages";
 
 /** A phase as far as it has run at the cursor. */
 export type EventGroup = {

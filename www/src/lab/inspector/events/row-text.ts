@@ -3,7 +3,11 @@ import type { Narration } from "../../../engine/types";
 import { captionFor, type Scene, sentencesFor } from "../../../i18n/caption";
 import { Importance, mostImportant } from "../../../i18n/caption-priority";
 import { currentLanguage } from "../../../i18n/t.svelte";
-import { type BranchRecord, messagesOf, type Moment } from "../../../engine/model/branch-record";
+import {
+  type BranchRecord,
+  messagesOf,
+  type Moment,
+} from "../../../engine/model/record/branch-record";
 
 export type EventRow = {
   position: number;

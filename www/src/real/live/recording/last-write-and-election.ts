@@ -1,8 +1,8 @@
 // Finds the last write, the last election and the last result of a recording.
 import { isSentence } from "../../../engine/sentences";
 import type { Narration } from "../../../engine/types";
-import type { PhaseSpan } from "../../../engine/model/phases-and-outages";
-import type { BranchRecord, Moment } from "../../../engine/model/branch-record";
+import type { PhaseSpan } from "../../../engine/model/record/phases-and-outages";
+import type { BranchRecord, Moment } from "../../../engine/model/record/branch-record";
 
 /** Bounds the search for the request that led to a proposal. */
 const MOMENTS_SEARCHED = 2_000;

@@ -2,17 +2,17 @@
 // every other branch is simulated.
 import type { Frame, Host, Marker, RecordingWindow } from "../../../engine/types";
 import type { ViewState } from "../../../engine/model/api";
-import type { RunSource } from "../../../engine/model/branching-run";
-import { type Cursor, START } from "../../../engine/model/cursor";
+import type { RunSource } from "../../../engine/model/record/branching-run";
+import { type Cursor, START } from "../../../engine/model/record/cursor";
 import { sidOf } from "../../../engine/model/hosts";
-import type { Picture } from "../../../engine/model/picture";
+import type { Picture } from "../../../engine/model/picture/picture";
 import type {
   LabState,
   RealServers,
   Replay,
   ReplayMode,
   RunBackend,
-} from "../../../engine/model/run-backend";
+} from "../../../engine/model/commands/run-backend";
 import { fromBase64 } from "../base64";
 import { RecordingFollower, type FollowerHooks, type Stop } from "./recording-follower.svelte";
 import { lastResult } from "./last-write-and-election";

@@ -1,7 +1,7 @@
 // A run whose first branch replays a recording. That branch grows only with the recording's bytes:
 // the simulator neither extends it nor discards its steps.
 import type { Done, Frame, RecordingOutline, RecordingView, Request } from "../../../engine/types";
-import { BranchingRun } from "../../../engine/model/branching-run";
+import { BranchingRun } from "../../../engine/model/record/branching-run";
 import { toBase64 } from "../base64";
 
 /** The number of steps per response. The page indexes them in one task, so this bounds input lag. */

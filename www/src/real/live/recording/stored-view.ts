@@ -1,6 +1,6 @@
 // Remembers the cursor and the simulated branches for a reload. It stores no znode data or
 // credentials: the recording is as secret as the servers' data, and is read again from `zablab up`.
-import { writeText } from "../../../engine/model/browser-storage";
+import { writeText } from "../../../engine/model/storage/browser-storage";
 import type { Request } from "../../../engine/types";
 import type { ViewState } from "../../../engine/model/api";
 

@@ -2,8 +2,8 @@
 import type { Marker, MarkerKind } from "../../../engine/types";
 import { shorten } from "../../../i18n/format-fields";
 import { t } from "../../../i18n/t.svelte";
-import type { Replay } from "../../../engine/model/run-backend";
-import type { PhaseSpan } from "../../../engine/model/phases-and-outages";
+import type { Replay } from "../../../engine/model/commands/run-backend";
+import type { PhaseSpan } from "../../../engine/model/record/phases-and-outages";
 import { markerText } from "./wording";
 
 const LABELED: readonly MarkerKind[] = ["mark", "expire", "expired", "race"];

@@ -2,7 +2,7 @@
 import type { ClientFrame, Hex, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { serverHost } from "../../../engine/model/hosts";
-import type { Picture } from "../../../engine/model/picture";
+import type { Picture } from "../../../engine/model/picture/picture";
 import { FOOTER_HEIGHT } from "../../../stage/ensemble/server-figure";
 import { moved } from "../../../stage/ensemble/geometry";
 import type { Item, Scene } from "../../../stage/ensemble/scene-items";

@@ -7,9 +7,9 @@ import type {
   LogEntry,
   ServerState,
 } from "../../../engine/types";
-import { DataHistory } from "../../../engine/model/data-history";
+import { DataHistory } from "../../../engine/model/record/data-history";
 import { serverHost } from "../../../engine/model/hosts";
-import type { Picture, Selection, ShownServer } from "../../../engine/model/picture";
+import type { Picture, Selection, ShownServer } from "../../../engine/model/picture/picture";
 import { parseZxid, type ReportedState, type ServerStatus, type Status } from "../status-types";
 
 /** The stage has room for this many clients. The Details tab lists the others. */

@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Host } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
-  import { notableDeadlines } from "../../../engine/model/timer-deadlines";
-  import type { Picture, Selection } from "../../../engine/model/picture";
+  import { notableDeadlines } from "../../../engine/model/picture/timer-deadlines";
+  import type { Picture, Selection } from "../../../engine/model/picture/picture";
   import Marks from "../../pieces/Marks.svelte";
   import { remInPixels } from "../../../ui/breakpoints.svelte";
   import { buffered } from "../../../ui/buffered.svelte";

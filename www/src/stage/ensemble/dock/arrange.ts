@@ -1,6 +1,6 @@
 // Arranges the dock: a column with all panels, or a strip with the most important ones.
-import { notableDeadlines } from "../../../engine/model/timer-deadlines";
-import type { Picture, Selection } from "../../../engine/model/picture";
+import { notableDeadlines } from "../../../engine/model/picture/timer-deadlines";
+import type { Picture, Selection } from "../../../engine/model/picture/picture";
 import type { Piece, Point, Size } from "../../pieces/marks";
 import type { StagePart } from "../detail-levels";
 import { comparisonOf, describeComparison, describeCount, tallyOf } from "./content";

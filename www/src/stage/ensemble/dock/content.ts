@@ -3,8 +3,8 @@ import type { QuorumProgress, ServerFrame, VoteComparison } from "../../../engin
 import { formatZxid } from "../../../i18n/format";
 import { t } from "../../../i18n/t.svelte";
 import { called, hostName, serverHost } from "../../../engine/model/hosts";
-import type { Picture, Selection } from "../../../engine/model/picture";
-import { notableDeadlines } from "../../../engine/model/timer-deadlines";
+import type { Picture, Selection } from "../../../engine/model/picture/picture";
+import { notableDeadlines } from "../../../engine/model/picture/timer-deadlines";
 import { countedIn } from "../../pieces/slot";
 import { deadlineEffect, timeLeftText } from "../../pieces/timer-ring";
 import { VOTE_FIELDS, type VoteField } from "../../pieces/vote";

@@ -1,7 +1,11 @@
 // Draws the panels of the dock and the band. Each fits the space that it is given, or is null.
 import type { ClientFrame, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
-import { type Deadline, isRunningOut, nextDeadline } from "../../../engine/model/timer-deadlines";
+import {
+  type Deadline,
+  isRunningOut,
+  nextDeadline,
+} from "../../../engine/model/picture/timer-deadlines";
 import { hostName } from "../../../engine/model/hosts";
 import { flag } from "../../pieces/chip";
 import { icon } from "../../pieces/icons";

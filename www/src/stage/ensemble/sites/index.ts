@@ -2,7 +2,7 @@
 import type { SiteFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { called, serverHost } from "../../../engine/model/hosts";
-import type { Picture } from "../../../engine/model/picture";
+import type { Picture } from "../../../engine/model/picture/picture";
 import { explained, sized, type Box, type Mark, type Piece, type Point } from "../../pieces/marks";
 import { box as outline } from "../../pieces/outlines";
 import { ellipsize, label, textWidth } from "../../pieces/text";

@@ -1,0 +1,315 @@
+// The commands that change the run: opening, actions, undo, redo and switching branches.
+//
+// They run one at a time, and each starts at the cursor that the previous one left.
+import type { BranchLabel } from "../record/branches";
+import type { Cursor } from "../record/cursor";
+import { EMPTY_HISTORY, UndoStack, type HistoryState } from "./undo-stack.svelte";
+import { reach, runUntilQuiet } from "../playback/seek-and-step";
+import type { Playback } from "../playback/playback.svelte";
+import { AHEAD_US, CHUNK_STEPS } from "../playback/playback-speed";
+import type {
+  Action,
+  OpenExercise,
+  BranchingRun,
+  OtherRunRequest,
+  RunSource,
+} from "../record/branching-run";
+import type { SelectionState } from "./selection-state.svelte";
+import type { LinkView } from "../storage/share-link-query";
+import type { Refusal, SimulatorSession } from "./simulator-session.svelte";
+
+/** The state of a run that its link does not contain. It can be stored as JSON. */
+export type ViewState = {
+  cursor: Cursor;
+  labels: BranchLabel[];
+  history: HistoryState;
+  source?: string | null;
+  title?: string | null;
+  /** The exercise, once it has been answered. The link then holds only its solution. */
+  answered?: OpenExercise;
+};
+
+export class RunCommands {
+  readonly history = new UndoStack();
+  /** The number of opened runs, actions, undos and redos. */
+  editCount = $state(0);
+  runCount = $state(0);
+  /** The link of the previous run. */
+  previousRun = $state.raw<string | null>(null);
+  /** The script that the run was opened from. */
+  source = $state.raw<string | null>(null);
+  title = $state.raw<string | null>(null);
+  /** The view that the last opened link asks for. */
+  linkView = $state.raw<LinkView | null>(null);
+  /** The cursor just after the last action. */
+  afterAction = $state.raw<Cursor | null>(null);
+
+  readonly #session: SimulatorSession;
+  readonly #playback: Playback;
+  readonly #selection: SelectionState;
+  /** The last cursor on each branch that the user has switched away from. */
+  #lastCursors: Record<number, Cursor | undefined> = {};
+  /** Whether the run contains work that opening another run should preserve. */
+  #isModified = false;
+  #previous: Pick<RunCommands, "source" | "title"> = { source: null, title: null };
+  /** The last queued command, until it has finished. */
+  #queue: Promise<boolean> | null = null;
+
+  constructor(session: SimulatorSession, playback: Playback, selection: SelectionState) {
+    this.#session = session;
+    this.#playback = playback;
+    this.#selection = selection;
+  }
+
+  open(source: RunSource, actions: readonly string[] = []): Promise<boolean> {
+    const session = this.#session;
+    const playback = this.#playback;
+    playback.pause();
+    // If the first link of a visit is invalid, its error stays visible over the fallback run.
+    let notice = session.isOpen ? null : session.problem;
+    const command = async (run: BranchingRun): Promise<void> => {
+      try {
+        const previous = await this.#linkToKeep(run);
+        const opened = await run.open(source, (preview) => {
+          playback.placeholder = { preview, previous: playback.picture };
+        });
+        if (previous !== null) {
+          this.previousRun = previous;
+          this.#previous = { source: this.source, title: this.title };
+        }
+        if (!("answered" in source)) {
+          this.source = "played" in source ? source.played : null;
+          this.title = null;
+        }
+        if (opened.change) notice = { kind: opened.change, message: "" };
+        await this.#begin(run, source, opened.cursor, actions);
+      } finally {
+        playback.placeholder = null;
+      }
+    };
+    return this.#enqueue(command, () => notice);
+  }
+
+  async openPrevious(): Promise<boolean> {
+    if (this.previousRun === null) return false;
+    const { source, title } = this.#previous;
+    this.#isModified = true;
+    const opened = await this.open({ zlab: this.previousRun });
+    if (opened) [this.source, this.title] = [source, title];
+    return opened;
+  }
+
+  /** Sets the script that the user wrote for the open run, which makes the run worth keeping. */
+  setSource(script: string | null): void {
+    this.source = script;
+    this.#isModified = true;
+  }
+
+  viewState(): ViewState {
+    const { branches, exercise } = this.#session.run;
+    return {
+      cursor: this.#playback.cursor,
+      labels: branches.labels(),
+      history: this.history.state,
+      source: this.source,
+      title: this.title,
+      ...(exercise?.guess !== undefined && { answered: exercise }),
+    };
+  }
+
+  /** Restores the state that the open link does not contain. */
+  restore({ cursor, labels, history, source = null }: ViewState): Promise<boolean> {
+    this.source = source;
+    const playback = this.#playback;
+    return this.#enqueue(async (run) => {
+      if (!run.branches.has(cursor.branch) || !(await run.load(cursor.branch))) return;
+      run.branches.restoreLabels(labels);
+      this.history.state = history;
+      const linked = Math.min(cursor.position, run.branches.length(cursor.branch));
+      playback.move({ branch: cursor.branch, position: linked, fraction: 0 });
+      // The user may have played beyond the end of the link, which the scheduler repeats.
+      await reach(playback, cursor.position);
+      const position = Math.min(cursor.position, (playback.record?.length ?? 1) - 1);
+      await simulateAhead(run, { ...cursor, position });
+      playback.move({ ...cursor, position });
+    });
+  }
+
+  act(action: Action): Promise<boolean> {
+    return this.#enqueue((run) => this.#perform(run, action));
+  }
+
+  /** A single command, so that other commands cannot run between its actions. */
+  prepare(settled: readonly string[], started: readonly string[]): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      await runUntilQuiet(this.#playback);
+      for (const line of settled) {
+        await this.#perform(run, { line });
+        await runUntilQuiet(this.#playback);
+      }
+      for (const line of started) await this.#perform(run, { line });
+    });
+  }
+
+  undo(): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      const entry = this.history.nextUndo;
+      if (!entry) return;
+      let { before } = entry;
+      await run.load(before.branch);
+      // An action at the end of a branch did not fork it, so the branch without it is new.
+      if (before.branch === entry.after.branch)
+        before = await run.forkUnchanged(before, entry.line);
+      this.history.undo({ ...entry, before });
+      this.editCount += 1;
+      this.#lastCursors[this.#playback.branch] = undefined;
+      this.#playback.moveWithin(before, entry.at_us);
+    });
+  }
+
+  redo(): Promise<boolean> {
+    return this.#enqueue(async (run) => {
+      const entry = this.history.nextRedo;
+      if (!entry) return;
+      await run.load(entry.after.branch);
+      this.history.redo(entry);
+      this.editCount += 1;
+      this.#lastCursors[this.#playback.branch] = undefined;
+      this.#playback.move(entry.after);
+    });
+  }
+
+  switchBranch(id: number, { atFork = false } = {}): Promise<boolean> {
+    const playback = this.#playback;
+    return this.#enqueue(async (run) => {
+      if (id === playback.branch || !run.branches.has(id) || !(await run.load(id))) return;
+      const from = playback.cursor;
+      this.#lastCursors[from.branch] = from;
+      const fork = { position: run.branches.shared(from.branch, id), fraction: 0 };
+      const shared = from.position < fork.position ? from : fork;
+      const last = this.#lastCursors[id] ?? run.branches.seen(id);
+      const { position, fraction } = atFork ? shared : last;
+      playback.move({ branch: id, position, fraction });
+    });
+  }
+
+  /** Shows a changed run on a new branch. With other settings, it replaces the open run. */
+  async showOtherRun(request: OtherRunRequest, name: string): Promise<boolean> {
+    const playback = this.#playback;
+    playback.pause();
+    let link = null as string | null;
+    const succeeded = await this.#enqueue(async (run) => {
+      const other = await run.otherRun(request);
+      this.#isModified = true;
+      link = other.link;
+      if (link !== null) return;
+
+      const end = other.cursor;
+      await run.load(end.branch);
+      run.branches.rename(end.branch, name);
+      this.#lastCursors[playback.branch] = playback.cursor;
+      await simulateAhead(run, end);
+      playback.move(end);
+    });
+    if (!succeeded || (link !== null && !(await this.open({ zlab: link })))) return false;
+    if (link !== null) this.title = name;
+    playback.narrateSituation();
+    return true;
+  }
+
+  /** Resolves when no command is queued. */
+  async idle(): Promise<void> {
+    while (this.#queue) await this.#queue;
+  }
+
+  /** Pauses, and moves the cursor once the queued commands have finished. */
+  async navigate(move: () => Promise<boolean>): Promise<boolean> {
+    this.#playback.pause();
+    if (this.#queue) await this.idle();
+    return move();
+  }
+
+  async #perform(run: BranchingRun, action: Action): Promise<void> {
+    const playback = this.#playback;
+    const before = playback.cursor;
+    const at_us = playback.story?.time(before);
+    run.branches.see(before.branch, before);
+    const after = await run.act(before, action, at_us);
+    const line = "line" in action ? action.line : action.step;
+    if (after.branch === before.branch) run.branches.replaceUndoLabel(before, line);
+    else run.branches.relabel(after.branch, { step: line });
+    this.#lastCursors[before.branch] = undefined;
+    this.#isModified = true;
+    this.history.push({ line, at_us: at_us ?? 0, before, after });
+    this.editCount += 1;
+    await simulateAhead(run, after);
+    playback.move(after);
+    this.afterAction = after;
+    playback.linger();
+    if (playback.pauseOnViolation(before.position)) return;
+    // Show the action's effect, unless the user has paused.
+    if (playback.resting || playback.waits.length > 0) playback.play();
+  }
+
+  async #begin(
+    run: BranchingRun,
+    source: RunSource,
+    start: Cursor,
+    actions: readonly string[],
+  ): Promise<void> {
+    const playback = this.#playback;
+    this.#isModified = "zlab" in source && !run.exercise;
+    playback.isLesson = "prepared" in source || ("played" in source && source.from > 0);
+    this.#session.isOpen = true;
+    this.history.state = EMPTY_HISTORY;
+    this.#lastCursors = {};
+    const selected = this.#selection.current;
+    this.#selection.reset();
+    // In live mode, a server can be selected before its recording has loaded.
+    if ("recording" in source && selected?.kind === "server") this.#selection.select(selected);
+    let cursor = start;
+    try {
+      for (const line of actions) cursor = await run.act(cursor, { line });
+      await simulateAhead(run, cursor);
+    } finally {
+      this.#session.invalidate();
+      playback.placeholder = null;
+      playback.move(cursor);
+      this.editCount += 1;
+      this.runCount += 1;
+      playback.linger(true);
+    }
+  }
+
+  /** Returns the link of the open run, unless it is unmodified and would replace another. */
+  async #linkToKeep(run: BranchingRun): Promise<string | null> {
+    if (!this.#session.isOpen || (this.previousRun !== null && !this.#isModified)) return null;
+    // The run may be too long for a link.
+    return run.exportAs(this.#playback.cursor, "zlab").catch(() => null);
+  }
+
+  /** Queues a command. On success, `problem` becomes the result of `notice`. */
+  #enqueue(
+    command: (run: BranchingRun) => Promise<void>,
+    notice: () => Refusal | null = () => null,
+  ): Promise<boolean> {
+    const previous = this.#queue;
+    const result = this.#playback.during(async () => {
+      if (previous) await previous;
+      const succeeded = await this.#session.request(command);
+      if (succeeded) this.#session.problem = notice();
+      return succeeded;
+    });
+    const queued = result.finally(() => {
+      if (this.#queue === queued) this.#queue = null;
+    });
+    this.#queue = queued;
+    return queued;
+  }
+}
+
+/** Simulates beyond a cursor before it is shown, so that its messages have arrival times. */
+async function simulateAhead(run: BranchingRun, { branch, position }: Cursor): Promise<void> {
+  const at_us = run.branches.record(branch)?.frame(position)?.at_us ?? 0;
+  await run.extend(branch, at_us + 2 * AHEAD_US, CHUNK_STEPS);
+}

@@ -1,0 +1,155 @@
+// The commands that replace the run with another one.
+import { untrack } from "svelte";
+
+import type { Frame } from "../../types";
+import type { Outline } from "../record/outline";
+import type { Playback } from "../playback/playback.svelte";
+import type { LabState } from "./run-backend";
+import type { RunCommands, ViewState } from "./run-commands.svelte";
+import { reach } from "../playback/seek-and-step";
+import type { SelectionState } from "./selection-state.svelte";
+import { parseLinkQuery } from "../storage/share-link-query";
+import type { SimulatorSession } from "./simulator-session.svelte";
+
+export class RunOpener {
+  readonly #session: SimulatorSession;
+  readonly #playback: Playback;
+  readonly #selection: SelectionState;
+  readonly #commands: RunCommands;
+  #pendingOpenings = 0;
+
+  constructor(state: LabState) {
+    this.#session = state.session;
+    this.#playback = state.playback;
+    this.#selection = state.selection;
+    this.#commands = state.commands;
+  }
+
+  /** Opens a script's initial state and performs `actions`, which cannot be undone. */
+  open(script: string, actions: readonly string[] = []): Promise<boolean> {
+    return this.#commands.open({ script }, actions);
+  }
+
+  /** Opens a link (`#/lab/z1.…`), and restores `view` if it is given. */
+  openLink(link: string, view?: ViewState): Promise<boolean> {
+    if (!view) return this.#openLink(link);
+    return this.whileOpening(() => this.#openLink(link, view));
+  }
+
+  /**
+   * Runs a script to its end and opens it at a position, as a prepared run. Steps that match
+   * `isRoutine` are shown only when heartbeats are.
+   */
+  openPlayed(script: string, from = 0, isRoutine?: (frame: Frame) => boolean): Promise<boolean> {
+    return this.#commands.open({ played: script, from, isRoutine });
+  }
+
+  /** Opens a script at its end, where it rests until the user acts. */
+  async openAtRest(script: string): Promise<boolean> {
+    if (!(await this.openPlayed(script, Infinity))) return false;
+    this.#playback.isLesson = false;
+    // A resting run plays at the next action, which reduced motion rules out.
+    if (this.#playback.reducedMotion) this.#playback.narrateSituation();
+    else this.#playback.rest();
+    return true;
+  }
+
+  /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
+  openPrepared(link: string, from: number): Promise<boolean> {
+    return this.#commands.open({ prepared: link, from });
+  }
+
+  /** Swaps the current run and the previous one. */
+  openPreviousRun(): Promise<boolean> {
+    return this.#commands.openPrevious();
+  }
+
+  /** Replaces the run with the exercise's solution, at the question. */
+  async answerExercise(guess: string | null): Promise<boolean> {
+    const { exercise } = this.#session.run;
+    if (!exercise) return false;
+    const { solution: prepared, position: from } = exercise;
+    return this.#commands.open({ prepared, from, answered: { ...exercise, guess } });
+  }
+
+  /**
+   * Runs a function that opens a run and then moves to where it should start. Until it has finished,
+   * the lab shows `picture`, so that the states on the way are not mistaken for that start.
+   */
+  async whileOpening<T>(
+    open: () => Promise<T>,
+    picture = untrack(() => (this.#playback.standIn ?? this.#playback).picture),
+  ): Promise<T> {
+    this.#pendingOpenings += 1;
+    this.#playback.standIn = { picture };
+    try {
+      return await open();
+    } finally {
+      this.#pendingOpenings -= 1;
+      if (this.#pendingOpenings === 0) this.#playback.standIn = null;
+    }
+  }
+
+  /**
+   * Makes the timeline show the whole scripted run, until another run opens. It resolves once the
+   * setup is loaded. The rest of a long run loads in the background.
+   */
+  async setOutline({ setupEnd, moments }: Outline): Promise<void> {
+    const { run } = this.#session;
+    const scriptEnd = run.preparedSteps || this.#beforeUserActions();
+    run.scriptOutline = { setupEnd, moments, scriptEnd };
+    this.#session.invalidate();
+
+    // Switching to the first branch loads all of it.
+    if (this.#playback.branch !== 0) return;
+    await reach(this.#playback, setupEnd);
+    if (!this.#playback.frameAt(scriptEnd)) void this.#session.request(() => run.load(0));
+  }
+
+  /** Returns to a state of the open run. */
+  restoreView(view: ViewState): Promise<boolean> {
+    return this.#commands.restore(view);
+  }
+
+  /** Names the open scenario's znode. With null, it is the one that a client last read or wrote. */
+  setScenarioPath(path: string | null): void {
+    this.#selection.scenarioPath = path;
+  }
+
+  /** Sets the previous run from an earlier visit, unless there already is one. */
+  setPreviousRun(link: string): void {
+    this.#commands.previousRun ??= link;
+  }
+
+  setTitle(title: string): void {
+    this.#commands.title = title;
+  }
+
+  /** Sets the script that the user wrote for the open run. */
+  setSource(script: string): void {
+    this.#commands.setSource(script);
+  }
+
+  /** A link does not say where its script ends, but the undo stack has the user's own actions. */
+  #beforeUserActions(): number {
+    const { done, undone } = this.#commands.history.state;
+    const appended = [...done, ...undone].filter(({ after }) => after.branch === 0);
+    const positions = appended.map(({ before }) => before.position);
+    return Math.min(this.#session.run.branches.length(0), ...positions);
+  }
+
+  async #openLink(link: string, view?: ViewState): Promise<boolean> {
+    const answered = view?.answered;
+    const opened = await this.#commands.open({ zlab: link, ...(answered && { answered }) });
+    const { problem } = this.#session;
+    if (!opened && problem) this.#session.problem = { ...problem, kind: "link" };
+    if (!opened) return false;
+    const query = parseLinkQuery(link);
+    this.#commands.title = view?.title ?? query.title;
+    this.#commands.linkView = query.view;
+    // The stored positions are meaningless if the trace has changed.
+    if (view && problem?.kind !== "trace" && problem?.kind !== "rerun")
+      await this.restoreView(view);
+    return true;
+  }
+}

@@ -1,0 +1,150 @@
+// Requests to the simulator that change neither the steps of the run nor the cursor.
+import type {
+  Allowance,
+  CauseSearchProgress,
+  CommandLine,
+  EditorReply,
+  EditorTask,
+  Exercise,
+  ExportFormat as AnyExportFormat,
+  Frame,
+  OtherRun,
+  SweepProgress,
+  TaskRange,
+  Variables,
+} from "../../types";
+import type { BranchRecord } from "../record/branch-record";
+import type { OtherRunRequest, SweepChoice } from "../record/branching-run";
+import type { Position } from "../record/cursor";
+import type { Playback } from "../playback/playback.svelte";
+import type { LabState } from "./run-backend";
+import type { RunCommands, ViewState } from "./run-commands.svelte";
+import type { SimulatorSession } from "./simulator-session.svelte";
+
+/** The formats that are text. */
+export type ExportFormat = Exclude<AnyExportFormat, "recording">;
+
+/** An exported file. */
+export type Export = { name: string; type: string; text: string };
+
+const FILES: Record<ExportFormat, Omit<Export, "text">> = {
+  zlab: { name: "run.txt", type: "text/plain" },
+  script: { name: "script.txt", type: "text/plain" },
+  jsonl: { name: "trace.jsonl", type: "application/x-ndjson" },
+  schedule: { name: "schedule.json", type: "application/json" },
+};
+
+export class SimulatorQueries {
+  readonly #session: SimulatorSession;
+  readonly #playback: Playback;
+  readonly #commands: RunCommands;
+
+  constructor(state: LabState) {
+    this.#session = state.session;
+    this.#playback = state.playback;
+    this.#commands = state.commands;
+  }
+
+  exportAs(format: ExportFormat): Promise<Export | null> {
+    return this.#playback.during(async () => {
+      await this.#commands.idle();
+      const text = await this.#session.query<string | null>(
+        (run) => run.exportAs(this.#playback.cursor, format),
+        null,
+      );
+      return text === null ? null : { ...FILES[format], text };
+    });
+  }
+
+  /** The state of the run that an exported link does not contain. */
+  viewState(): ViewState {
+    return this.#commands.viewState();
+  }
+
+  /** Loads another branch, and returns the last position that it shares with the current one. */
+  async loadBranch(id: number): Promise<{ record: BranchRecord; fork: number } | null> {
+    const { branches } = this.#session.run;
+    await this.#session.request((run) => run.load(id));
+    const record = branches.record(id);
+    return record ? { record, fork: branches.shared(this.#playback.branch, id) } : null;
+  }
+
+  /** Evaluates a `predict` line from a position, on a copy of the run. Null if it has no answer. */
+  predict(line: string, place: Position): Promise<string | null> {
+    return this.#session.query((run) => run.predict(place, line), null);
+  }
+
+  /** Evaluates a script predicate at a position. */
+  check(predicate: string, place: Position): Promise<boolean> {
+    return this.#session.query((run) => run.check(place, predicate), false);
+  }
+
+  /** For each predicate of a task, returns the positions at which its value changes. */
+  judge(range: TaskRange): Promise<number[][] | null> {
+    return this.#session.query((run) => run.judge(range), null);
+  }
+
+  /** Limits actions to an `allow` line from a position on, and returns their use up to the cursor. */
+  restrict(allow: string, from: number): Promise<Allowance[] | undefined> {
+    return this.#session.query(
+      (run) => run.restrict(this.#playback.cursor, allow, from),
+      undefined,
+    );
+  }
+
+  /** Completes a zkCli command: the text before its last word, then one candidate per line. */
+  complete(client: string, line: string): Promise<string | undefined> {
+    return this.#session.query(
+      (run) => run.complete(this.#playback.cursor, client, line),
+      undefined,
+    );
+  }
+
+  /** Finds the zkCli commands in typed or pasted text. Returns null if that fails. */
+  readCommands(text: string): Promise<CommandLine[] | null> {
+    return this.#session.query((run) => run.readCommands(text), null);
+  }
+
+  /** Takes one slice of the search for the causes of an ending. It changes no record. */
+  findCauses(place: Position, resume: boolean): Promise<CauseSearchProgress> {
+    return this.#session.run.findCauses(place, resume);
+  }
+
+  /** Repeats the run with a change. The request must ask for a link. */
+  otherRun(request: OtherRunRequest): Promise<OtherRun> {
+    return this.#session.run.otherRun(request);
+  }
+
+  /** Lists what a sweep can vary in the run that ends at a position. */
+  variables(end: Position): Promise<Variables> {
+    return this.#session.run.variables(end);
+  }
+
+  /** Takes one slice of a sweep. It changes no record. */
+  vary(end: Position, choice: SweepChoice, resume: boolean): Promise<SweepProgress> {
+    return this.#session.run.vary(end, choice, resume);
+  }
+
+  /** Returns the state just after the fault, in one run of the last sweep. */
+  variantFrame(point: number): Promise<Frame | undefined> {
+    return this.#session.run.variantFrame(point);
+  }
+
+  /** Returns the link of one run of the last sweep, or null if that fails. */
+  variantLink(point: number): Promise<string | null> {
+    return this.#session.query(
+      async (run) => (await run.otherRun({ do: "variant", point, as: "link" })).link,
+      null,
+    );
+  }
+
+  /** Creates an exercise from a branch. `settings` are its `given` lines without that keyword. */
+  createExercise(settings: string[], place: Position): Promise<Exercise | null> {
+    return this.#session.query((run) => run.createExercise(place, settings), null);
+  }
+
+  /** Executes a task of the scenario editor, which leaves the run unchanged. */
+  editorTask(task: EditorTask): Promise<EditorReply | null> {
+    return this.#session.query((run) => run.editorTask(this.#playback.cursor, task), null);
+  }
+}

@@ -1,0 +1,150 @@
+// The contents of the space-time diagram for a range of story time: host lines and messages.
+import type { Host, LinkDirection, MessageFrame } from "../../types";
+import type { Times } from "../reruns/comparison";
+import { cutPeriods } from "../record/partition-periods";
+import { serverHost } from "../hosts";
+import type { BranchRecord, Life } from "../record/branch-record";
+import { gapMs } from "../record/story";
+
+/** A part of a host's line with one role. */
+export type Band = { role: string; from: number; to: number };
+/** `writes` are the intervals in which the host's disk is syncing. */
+export type Line = { host: Host; bands: Band[]; writes: { from: number; to: number }[] };
+export type Arrow = {
+  flight: MessageFrame;
+  /** The position of the step that sent it. */
+  sent: number;
+  /** The position of the step that delivered or lost it, if that is recorded. */
+  end: number | null;
+  from: number;
+  to: number;
+  lost: boolean;
+  /** True if the message was held at any time. */
+  held: boolean;
+  /** True if its link was blocked at any time. */
+  blocked: boolean;
+};
+export type Span = {
+  /** The first and the last step of the range. */
+  positions: [number, number];
+  lines: Line[];
+  arrows: Arrow[];
+  /** The periods in which links are blocked. */
+  cuts: { from: number; to: number; directions: LinkDirection[] }[];
+  moments: { story: number; at_us: number }[];
+};
+
+/** The travel time assumed for a message whose end is not recorded. */
+const EXPECTED_MS = gapMs(10_000);
+/** The role of a client. */
+const NO_ROLE = "";
+
+/** Lays out a range. With `far`, individual messages and disk writes are omitted. */
+export function spanOf(
+  record: BranchRecord,
+  story: Times,
+  from: number,
+  to: number,
+  heartbeats: boolean,
+  far = false,
+): Span {
+  const first = story.place(Math.max(0, from)).position;
+  // Steps after the last stop share its story time.
+  const last = to >= story.end.story ? record.length - 1 : story.place(to).position + 1;
+  const servers = record.sids.map((sid): Line => {
+    const roles = record.rolesBetween(sid, first, last);
+    const bands = roles.map(({ position, state }, index): Band => {
+      const next = roles[index + 1];
+      return {
+        role: state,
+        from: Math.max(from, story.at(position)),
+        to: next ? story.at(next.position) : to,
+      };
+    });
+    return {
+      host: serverHost(sid),
+      bands,
+      writes: far ? [] : writesOf(record, story, sid, first, last, to),
+    };
+  });
+  const clients = record.clientHosts.map((host): Line => ({
+    host,
+    bands: [{ role: NO_ROLE, from: Math.max(0, from), to }],
+    writes: [],
+  }));
+  const seen = far
+    ? []
+    : inFlightBetween(record, first, last).filter(({ flight }) => heartbeats || !flight.quiet);
+  return {
+    positions: [first, last],
+    lines: [...servers, ...clients],
+    arrows: seen.map((life) => arrowOf(life, story)),
+    cuts: cutPeriods(record, first, last)
+      .map((period) => ({
+        directions: period.directions,
+        from: Math.max(from, story.at(period.from)),
+        to: period.to === null ? to : story.at(period.to),
+      }))
+      .filter((period) => period.to > period.from),
+    moments: record
+      .momentsBetween(first, last, heartbeats)
+      .map(({ position, at_us }) => ({ story: story.at(position), at_us })),
+  };
+}
+
+/** The disk writes between two positions. An unfinished one lasts until `end`. */
+function writesOf(
+  record: BranchRecord,
+  story: Times,
+  sid: number,
+  first: number,
+  last: number,
+  end: number,
+): Line["writes"] {
+  const writes = [];
+  let open: { from: number; to: number } | null = null;
+  for (const { position, state: isWriting } of record.writesBetween(sid, first, last)) {
+    if (isWriting && !open) {
+      open = { from: story.at(Math.max(first, position)), to: end };
+      writes.push(open);
+    } else if (!isWriting && open) {
+      open.to = story.at(position);
+      open = null;
+    }
+  }
+  return writes;
+}
+
+/** The messages in flight at any time between two positions, in the order sent. */
+const inFlightBetween = (record: BranchRecord, from: number, to: number): Life[] => [
+  ...record.around(from).filter(({ sent, end }) => sent < from && (end === null || end >= from)),
+  ...record.sentBetween(from, to),
+];
+
+/**
+ * If no message is in flight during a range, returns the step that sends the next one up to `seen`,
+ * or else the previous one. Otherwise returns null.
+ */
+export function nearestSending(
+  record: BranchRecord,
+  story: Times,
+  { from, to, seen }: { from: number; to: number; seen: number },
+  heartbeats: boolean,
+): number | null {
+  const { lives } = record;
+  const isShown = ({ flight }: Life): boolean => heartbeats || !flight.quiet;
+  const first = story.place(Math.max(0, from)).position;
+  const last = story.place(to).position;
+  const isDrawn = (life: Life): boolean => isShown(life) && arrowOf(life, story).to > from;
+  if (inFlightBetween(record, first, last).some(isDrawn)) return null;
+  const next = lives.find((life) => life.sent > last && isShown(life));
+  if (next && story.at(next.sent) <= seen) return next.sent;
+  return lives.findLast((life) => life.sent <= last && isShown(life))?.sent ?? null;
+}
+
+function arrowOf({ flight, sent, end, lost, holds, cuts, expected }: Life, story: Times): Arrow {
+  const from = story.at(sent);
+  const to =
+    end !== null && end <= story.end.position ? story.at(end) : from + (expected ?? EXPECTED_MS);
+  return { flight, sent, end, from, to, lost, held: holds.length > 0, blocked: cuts.length > 0 };
+}

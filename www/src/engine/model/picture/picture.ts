@@ -1,0 +1,371 @@
+// The picture: everything that is drawn at one cursor. It depends only on the branch and the
+// cursor.
+import type {
+  ClientFrame,
+  MessageFrame,
+  Frame,
+  ServerFrame,
+  FaultsFrame,
+  ViolationFrame,
+  LinkDirection,
+  EndingFrame,
+  EnsembleFrame,
+  Host,
+  Narration,
+  SituationFrame,
+  VoteDecision,
+} from "../../types";
+import { isOmitted } from "../record/abridged-steps";
+import type { Cursor } from "../record/cursor";
+import type { DataSnapshot } from "../record/data-history";
+import { type Deadline, sessionDeadlines } from "./timer-deadlines";
+import { isSameCaption, SETTLED_US } from "../record/key-moments";
+import { type Heard, withLearnedCommits } from "./host-knowledge";
+import { oldVoteAge } from "./old-votes";
+import { type Pulse, pulsesAt } from "./heartbeat-pulses";
+import type { BranchRecord, Hold, Life, Moment } from "../record/branch-record";
+import { gapMs, type Story } from "../record/story";
+
+export type { Cursor };
+
+export type FlightNow = {
+  flight: MessageFrame;
+  /** From 0 at the sender to 1 at the receiver. */
+  progress: number;
+  held: boolean;
+  /** True if its link is blocked, so that it stops at the partition. */
+  cut: boolean;
+  /** True if it was just lost. It remains visible briefly. */
+  lost: boolean;
+  /** The age of its vote, if the sender has left that election or role. */
+  voteAge_us?: number | undefined;
+};
+
+export type ShownServer = ServerFrame & {
+  /** True if the log is unknown: the status has no current state of this real server. */
+  isUnknown?: boolean;
+};
+
+export type Picture = {
+  cursor: Cursor;
+  at_us: number;
+  servers: ShownServer[];
+  clients: ClientFrame[];
+  cuts: LinkDirection[];
+  /** The active faults and the fault tolerance. */
+  faults: FaultsFrame | null;
+  /** The phase, the leader, the last commit, "n of m up, quorum q", and the working Paxos links. */
+  ensemble: EnsembleFrame | null;
+  /** The data trees. The object changes only when a tree changes. */
+  data: DataSnapshot;
+  /** The last vote switch of each LOOKING server in its current election, by server id. */
+  voteSwitches: ReadonlyMap<number, VoteDecision>;
+  /** The age of the vote that this step delivered, if it is an old one. */
+  deliveredVoteAge_us?: number | undefined;
+  /** For each client with `expired_unaware`, the time at which its session expired, in µs. */
+  expiredAt: ReadonlyMap<Host, number>;
+  /** The first server that each client contacts on this branch, even after the cursor. */
+  firstServers: ReadonlyMap<Host, number>;
+  deadlines: readonly Deadline[];
+  /** Returns the id of the last call that a client completed before its current session. */
+  callBeforeSession?: (host: Host) => string | undefined;
+  /** For each host that has ever run, whether it is running. */
+  running: ReadonlyMap<Host, boolean>;
+  /** Returns a host's last contact with a peer. */
+  heard: (host: Host, peer: Host) => Heard | undefined;
+  /** Returns the recent heartbeats, unless they are among `flights`. */
+  pulses: () => Pulse[];
+  /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
+  flights: FlightNow[];
+  /** The last narrated step, or the last key moment while phases are narrated. */
+  moment: Moment | null;
+  /** The state of the service, and what the hosts are waiting for. */
+  situation?: SituationFrame | null;
+  /** While phases are narrated, the caption's sentences. Without any, `moment` is the caption. */
+  summary?: readonly Narration[];
+  /** How the run has gone wrong. */
+  ending?: EndingFrame | null;
+  /** False if the caption only states the situation, or narrates a step that is long past. */
+  hasNews?: boolean;
+  /** The frame at the cursor. */
+  frame: Frame;
+  /** All invariant violations so far. */
+  broken: ViolationFrame[];
+  /** True if this is the present of a live ensemble, so that actions affect real processes. */
+  real?: boolean;
+  /** True if this shows a live ensemble's status, to which the recorded frames do not lead. */
+  isFromStatus?: boolean;
+};
+
+/** The selected object. `flight` is a message, and `way` the link between two hosts. */
+export type Selection =
+  | { kind: "server"; sid: number }
+  | { kind: "client"; host: string }
+  | { kind: "flight"; id: string }
+  | { kind: "way"; a: string; b: string }
+  | { kind: "znode"; path: string }
+  | { kind: "partition" }
+  | { kind: "site"; name: string }
+  | null;
+
+/** How long a lost message stays visible, in story ms. */
+export const LOST_MS = 400;
+/** The travel time assumed for a message whose end is not recorded. */
+const EXPECTED_MS = gapMs(10_000);
+/** Such a message moves evenly up to `EVEN`, and then only approaches `NEAREST`. */
+const EVEN = 0.8;
+const NEAREST = 0.95;
+/** The minimum progress of a held message, so that it is visible beside its sender. */
+const HELD_MIN = 0.12;
+/** The progress from which a blocked message continues when the partition heals. */
+const AT_PARTITION = 0.5;
+
+/** What a caption describes. */
+export type Narrates = "step" | "phase" | "situation";
+
+/** The options for drawing a picture. */
+export type Drawn = {
+  heartbeats: boolean;
+  reducedMotion: boolean;
+  /** The default is the step. */
+  narrates?: Narrates;
+  /** True while idle time plays in real time instead of story time. */
+  isRealTime?: boolean;
+};
+
+/** Returns the picture at a cursor, or null if that position is not recorded. */
+export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): Picture | null {
+  const { position } = cursor;
+  const frame = record.frame(position);
+  if (!frame) return null;
+  const story = record.story(drawn.heartbeats);
+  const now = story.of(cursor);
+  const { state, voteAges } = stateAt(record, frame);
+  const at_us = story.time(cursor);
+  const pulses = (): Pulse[] => {
+    if (drawn.heartbeats) return [];
+    if (!drawn.isRealTime) return pulsesAt(record, (step) => story.at(step), position, now);
+    return pulsesAt(record, (step) => story.timeAt(step) / 1000, position, at_us / 1000);
+  };
+  const atCursor = {
+    cursor,
+    at_us,
+    flights: flightsAt(record, story, position, now, drawn, voteAges),
+    pulses,
+    frame,
+    broken: record.broken(position),
+    ending: record.ending(position),
+  };
+  // With a spread, V8 can give each picture its own hidden class, which slows every reader.
+  return Object.assign(atCursor, state, narrationAt(record, position, drawn));
+}
+
+function narrationAt(
+  record: BranchRecord,
+  position: number,
+  { narrates = "step", heartbeats }: Drawn,
+): Pick<Picture, "moment" | "situation" | "summary" | "hasNews"> {
+  const situation = record.situation(position);
+  const key = narrates === "step" ? undefined : record.keyMoment(position);
+  const { action, summary, at_us = 0 } = record.frame(position) ?? {};
+  // Part of a compound action is not a key moment, but it can contradict the previous one.
+  if (narrates === "phase" && action && summary && key?.position !== position)
+    return { moment: record.lastMoment(position, heartbeats), situation, summary, hasNews: true };
+  const moment = record.lastMoment(key?.position ?? position, heartbeats);
+  if (situation && narrates === "situation")
+    return { moment, situation, summary: situation.outcome };
+  if (!key || !situation)
+    return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
+  if (key.kind !== null) return { moment, situation, summary: key.sentences, hasNews: true };
+  // The details would flicker during each new attempt to elect or join a leader.
+  const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {
+    const then = record.situation(record.story(false).positionAt(at_us + offset));
+    return isSameCaption(situation.outcome, then?.outcome);
+  });
+  return { moment, situation, summary: lasts ? situation.outcome : [situation.service] };
+}
+
+type State = Pick<
+  Picture,
+  | "servers"
+  | "clients"
+  | "cuts"
+  | "faults"
+  | "ensemble"
+  | "data"
+  | "voteSwitches"
+  | "deliveredVoteAge_us"
+  | "expiredAt"
+  | "firstServers"
+  | "deadlines"
+  | "running"
+  | "callBeforeSession"
+  | "heard"
+>;
+type VoteAges = ReadonlyMap<Life, number | undefined>;
+type Step = { frame: Frame; state: State; voteAges: VoteAges };
+/** Caches the last state, so that its objects keep their identity between two steps. */
+const states = new WeakMap<BranchRecord, Step>();
+
+function stateAt(record: BranchRecord, frame: Frame): Step {
+  const last = states.get(record);
+  if (last?.frame === frame) return last;
+  const { position } = frame;
+  const servers = record.sids
+    .flatMap((sid) => record.server(sid, position) ?? [])
+    .map((server) => withLearnedCommits(server, record.informed(server.sid, position)))
+    .map((server) => withReachedQuorum(server, frame));
+  const clients = record.clientHosts
+    .flatMap((host) => record.client(host, position) ?? [])
+    .filter(({ gone }) => !gone);
+  const ensemble = record.ensemble(position);
+  const delivered = frame.compared && record.around(position).find(({ end }) => end === position);
+  const votes = record
+    .around(position)
+    .filter(
+      ({ flight, sent, end }) => flight.vote && sent <= position && (end ?? position) >= position,
+    );
+  const voteAges = new Map(votes.map((life) => [life, oldVoteAge(record, life, position)]));
+  const state: State = {
+    servers,
+    clients,
+    deadlines: knownDeadlines(record, frame, clients),
+    running: record.running(position),
+    callBeforeSession: (host) => record.callBeforeSession(host, position),
+    heard: (host, peer) => record.heard(host, peer, position),
+    cuts: record.cuts(position),
+    faults: record.faults(position),
+    ensemble,
+    data: record.data(position),
+    voteSwitches: record.voteSwitches(position),
+    deliveredVoteAge_us: delivered && voteAges.get(delivered),
+    firstServers: record.firstServers,
+    expiredAt: record.expiries(position),
+  };
+  const step = { frame, state, voteAges };
+  states.set(record, step);
+  return step;
+}
+
+/** In an idle period that is not loaded, only the deadlines that it does not renew are known. */
+function knownDeadlines(record: BranchRecord, frame: Frame, clients: ClientFrame[]): Deadline[] {
+  const deadlinesAt = (position: number): Deadline[] => {
+    const servers = record.sids.flatMap((sid) => record.server(sid, position) ?? []);
+    const sessionOf = (host: Host): string | undefined => record.lastSession(host, position);
+    const sessions = sessionDeadlines(servers, clients, record.ensemble(position), sessionOf);
+    return [...record.deadlines(position), ...sessions];
+  };
+  const deadlines = deadlinesAt(frame.position);
+  if (!isOmitted(frame)) return deadlines;
+
+  const later = deadlinesAt(record.afterIdling(frame.position));
+  return deadlines.filter(({ host, due_us }) =>
+    later.some((other) => other.host === host && other.due_us === due_us),
+  );
+}
+
+/** Shows the quorum that this step completed, although the server no longer waits for it. */
+function withReachedQuorum(server: ServerFrame, frame: Frame): ServerFrame {
+  const filled = frame.filled.find(({ sid }) => sid === server.sid);
+  return filled && server.up ? { ...server, up: { ...server.up, tray: filled.tray } } : server;
+}
+
+function flightsAt(
+  record: BranchRecord,
+  story: Story,
+  position: number,
+  now: number,
+  drawn: Drawn,
+  voteAges: VoteAges,
+): FlightNow[] {
+  const flights: FlightNow[] = [];
+  for (const life of record.around(position)) {
+    if (life.sent > position || (life.flight.quiet && !drawn.heartbeats)) continue;
+    if (life.end === null || life.end > position) {
+      flights.push({
+        flight: life.flight,
+        progress: snap(progressOf(life, story, position, now), drawn),
+        held: isIn(life.holds, position),
+        cut: isIn(life.cuts, position),
+        lost: false,
+        voteAge_us: voteAges.get(life),
+      });
+    } else if (life.lost && now - story.at(life.end) < LOST_MS) {
+      // A datagram that is dropped when sent on a blocked link is shown at the partition.
+      const cut = isIn(life.cuts, life.end);
+      const progress = cut
+        ? NEAREST
+        : Math.max(HELD_MIN, progressOf(life, story, life.end, story.at(life.end)));
+      flights.push({
+        flight: life.flight,
+        progress: snap(progress, drawn),
+        held: false,
+        cut,
+        lost: true,
+      });
+    }
+  }
+  return flights;
+}
+
+/**
+ * A message's progress: linear from sending to arrival, and constant while it is held. A blocked
+ * message keeps moving, because only the stage knows where the partition is drawn.
+ */
+export function progressOf(life: Life, story: Story, position: number, now: number): number {
+  let start = 0;
+  let since = story.at(life.sent);
+  const after = (story: number): number =>
+    start + (1 - start) * estimate(story - since, life.expected);
+  // These segments ignore the arrival time, which must not affect the message before it is stopped.
+  for (const { from, to, blocked } of stopsOf(life)) {
+    if (from > position) return after(now);
+    const inside = to === null || to > position;
+    if (blocked && inside) return after(now);
+    start =
+      blocked && to !== null
+        ? Math.min(AT_PARTITION, after(story.at(to)))
+        : Math.max(HELD_MIN, after(story.at(from)));
+    if (inside) return start;
+    since = story.at(to);
+  }
+  // A lost message must not be seen to arrive, and an end after the last stop has no story time.
+  const end =
+    life.end !== null && life.end <= story.end.position && !life.lost ? story.at(life.end) : since;
+  return end <= since
+    ? after(now)
+    : start + (1 - start) * Math.min(1, (now - since) / (end - since));
+}
+
+const NO_STOPS: readonly (Hold & { blocked: boolean })[] = [];
+
+/** The ranges in which a message is held or blocked, in order. */
+function stopsOf({ holds, cuts }: Life): readonly (Hold & { blocked: boolean })[] {
+  if (holds.length + cuts.length === 0) return NO_STOPS;
+  const all = [
+    ...holds.map((one) => ({ ...one, blocked: false })),
+    ...cuts.map((one) => ({ ...one, blocked: true })),
+  ];
+  return all.sort((a, b) => a.from - b.from);
+}
+
+/** The progress of a message whose end is not recorded. */
+function estimate(elapsed: number, expected: number | null): number {
+  const share = elapsed / (expected ?? EXPECTED_MS);
+  if (share <= EVEN) return Math.max(0, share);
+  const rest = NEAREST - EVEN;
+  return EVEN + rest * (1 - Math.exp(-(share - EVEN) / rest));
+}
+
+const isIn = (all: readonly Hold[], position: number): boolean =>
+  all.some(({ from, to }) => from <= position && (to === null || to > position));
+
+/** The positions of a message with reduced motion, clear of the hosts at both ends. */
+const FIXED = { start: HELD_MIN, middle: 0.5, end: 1 - HELD_MIN } as const;
+
+/** With reduced motion, snaps progress to the start, middle or end. */
+function snap(progress: number, drawn: Drawn): number {
+  if (!drawn.reducedMotion) return progress;
+  if (progress < 0.25) return FIXED.start;
+  return progress < 0.75 ? FIXED.middle : FIXED.end;
+}

@@ -1,0 +1,53 @@
+// The arithmetic and limits of playback.
+import type { FaultsFrame } from "../../types";
+import { SILENCE_US, SILENCES_MAX, type Story } from "../record/story";
+
+export const SPEEDS = [0.25, 0.5, 1, 2, 4];
+export const SPEED_MIN = Math.min(...SPEEDS);
+export const SPEED_MAX = Math.max(...SPEEDS);
+/** More steps are requested when less story time than this remains, at speed 1. */
+export const AHEAD_MS = 3_000;
+/** How far the simulator may run ahead of the cursor. */
+export const AHEAD_STEPS = 2_000;
+export const AHEAD_US = 10_000_000;
+/** The number of steps per request. */
+export const CHUNK_STEPS = 500;
+/** A run is quiet after this long without narration, which exceeds the default session timeouts. */
+export const QUIET_US = SILENCES_MAX * SILENCE_US;
+/** On request, idle time plays at this many simulated µs per ms: in real time. */
+export const REAL_TIME_RATE = 1_000;
+/** It stops after this many frames without news, which only servers that retry forever produce. */
+export const IDLE_FRAMES_MAX = 20_000;
+/** The most time that one animation frame covers, so that a hidden page does not jump ahead. */
+export const LEAP_MS = 100;
+
+export type Play = { playing: boolean; speed: number; story: number };
+
+/** Advances playback by wall-clock time. At `end` it waits for more steps, or stops if `done`. */
+export function advance(play: Play, dt_ms: number, end: number, done: boolean): Play {
+  if (!play.playing) return play;
+  const moved = play.story + Math.min(Math.max(0, dt_ms), LEAP_MS) * play.speed;
+  const story = Math.max(play.story, Math.min(moved, end));
+  return { ...play, story, playing: story < end || !done };
+}
+
+export function clampSpeed(speed: number): number {
+  return Number.isFinite(speed) ? Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) : 1;
+}
+
+/** Whether the simulator should run further ahead. */
+export function wantsMore(story: Story, position: number, now: number, speed: number): boolean {
+  const { story: end } = story.end;
+  if (end - now >= AHEAD_MS * Math.max(1, speed)) return false;
+  if (story.length - position >= AHEAD_STEPS) return false;
+  const ahead = story.lastTime - story.time({ position, fraction: 0 });
+  return ahead < AHEAD_US;
+}
+
+export const hasScheduledFaults = (faults: FaultsFrame | null): boolean =>
+  faults !== null && (faults.trouble || faults.ends !== undefined);
+
+/** Whether playback has passed enough silences to stop. `since` is the stop count at its start. */
+export function allSilent(story: Story, since: number): boolean {
+  return Math.min(story.silentTail, story.stopCount - since) >= SILENCES_MAX;
+}

@@ -1,0 +1,581 @@
+// The cursor and its picture. Plays the run, and keeps the simulator ahead of the cursor.
+import { untrack } from "svelte";
+
+import type { Frame } from "../../types";
+import { type Cursor, START } from "../record/cursor";
+import { drainRate } from "../picture/timer-deadlines";
+import { AnimationLoop } from "./animation-loop";
+import { HeartbeatLoader } from "../record/heartbeat-loader.svelte";
+import { SETTLED_US } from "../record/key-moments";
+import { phaseRate, stepBeforeSilence } from "./phase-pace";
+import { type Drawn, type Narrates, type Picture, pictureAt } from "../picture/picture";
+import {
+  advance,
+  AHEAD_US,
+  allSilent,
+  CHUNK_STEPS,
+  hasScheduledFaults,
+  IDLE_FRAMES_MAX,
+  LEAP_MS,
+  QUIET_US,
+  REAL_TIME_RATE,
+  wantsMore,
+} from "./playback-speed";
+import type { BranchRecord } from "../record/branch-record";
+import type { SimulatorSession } from "../commands/simulator-session.svelte";
+import type { Story } from "../record/story";
+
+/** A reason to suspend playback: a selected or held message, a prompt or a dialog. */
+export type Wait = "message" | "held" | "fault" | "page";
+
+export type PlaybackOptions = {
+  /** The time for which playback lingers on a caption, in ms at speed 1. */
+  readingTime: (picture: Picture) => number;
+  /** The highest speed at which idle time is skipped, in simulated µs per ms. */
+  idleRate: number;
+  /**
+   * Makes playback rest as soon as nothing more will happen, instead of after a minute of silence.
+   * From there, Play continues in real time.
+   */
+  restsEarly: boolean;
+  /** If true, nothing is animated, and messages are drawn at three fixed points. */
+  reducedMotion: boolean;
+  /**
+   * Makes Play and the long steps go by key moments, with one caption per phase. This has no effect
+   * on a Paxos run, or while heartbeats are shown.
+   */
+  byPhase: boolean;
+  /** Whether heartbeats are shown as steps. */
+  heartbeats: boolean;
+};
+
+/** Playback towards a position. `rate` is in story ms per ms, and `cursor` is its last move. */
+type Target = { position: number; rate: number; cursor: Cursor; done: (reached: boolean) => void };
+
+export class Playback {
+  speed = $state(1);
+  /** What the view shows instead of the run during `RunOpener.whileOpening`. */
+  standIn = $state.raw<{ picture: Picture | null } | null>(null);
+  /** Replaces the picture while another run is loading: its preview, or the old picture. */
+  placeholder = $state.raw<{ preview: BranchRecord | null; previous: Picture | null } | null>(null);
+  /** A lesson decides itself where playback stops on its prepared branch. */
+  isLesson = false;
+  /** If set, it moves the cursor during playback. */
+  driver: ((ms: number) => void) | null = null;
+
+  readonly #session: SimulatorSession;
+  readonly #frames = new AnimationLoop((dt) => this.#tick(dt));
+  readonly #loader: HeartbeatLoader;
+  #cursor = $state.raw(START);
+  /** In the cleanup of an effect, state has its previous value, which may be of another run. */
+  #latestCursor = START;
+  // Not derived from the cursor, because Svelte would then visit all their readers on every frame.
+  #branch = $state(START.branch);
+  #position = $state(START.position);
+  #playing = $state(false);
+  /** Why playback stopped by itself: nothing more happens, or it has reached its target. */
+  #rest = $state<"idle" | "target" | null>(null);
+  /** While idle time plays in real time, the number of recorded frames when that began. */
+  #idlingSince = $state<number | null>(null);
+  #followsMessages = false;
+  #waits = $state.raw<readonly Wait[]>([]);
+  #heartbeats = $state(false);
+  #reducedMotion = $state(false);
+  #byPhase = $state(false);
+  #idleRate = Infinity;
+  #restsEarly = false;
+  /** True from the user's Play until the next event. Only then does idle time play. */
+  #playsIdleTime = false;
+  /** What the last command has asked the caption to describe. */
+  #narrates = $state<Narrates>("step");
+  /** Overrides `#narrates` at the current step, even if playback does not go by phases. */
+  #pinnedNarration = $state<Narrates | null>(null);
+  /** The remaining reading time of the current caption, in ms at speed 1. */
+  #reading = 0;
+  #readingTime: (picture: Picture) => number = () => 0;
+  #fetching = false;
+  /** The number of pending commands. The cursor does not advance while there is one. */
+  #commands = 0;
+  /** The number of stops when playback began. Only later silence ends it. */
+  #stopsAtStart = 0;
+  #timeAtStart = 0;
+  #target: Target | null = null;
+
+  readonly #picture = $derived.by(() => this.#draw(this.#cursor));
+  readonly #stepPicture = $derived.by(() =>
+    this.#draw({ branch: this.#branch, position: this.#position, fraction: 0 }),
+  );
+
+  constructor(session: SimulatorSession) {
+    this.#session = session;
+    this.#loader = new HeartbeatLoader(session, () => ({
+      branch: this.#branch,
+      position: this.#position,
+      isPlaying: this.#playing,
+      isWide: this.#heartbeats || this.#followsMessages,
+    }));
+  }
+
+  get cursor(): Cursor {
+    return this.#cursor;
+  }
+
+  /** The cursor's branch. Its readers are not notified of moves within the branch. */
+  get branch(): number {
+    return this.#branch;
+  }
+
+  get position(): number {
+    return this.#position;
+  }
+
+  get picture(): Picture | null {
+    return this.#picture;
+  }
+
+  get stepPicture(): Picture | null {
+    return this.#stepPicture;
+  }
+
+  get record(): BranchRecord | null {
+    return this.#session.run.branches.record(this.#branch) ?? null;
+  }
+
+  /** Unlike those of `record`, its readers are notified when heartbeats have been loaded. */
+  frameAt(position: number): Frame | undefined {
+    const { record } = this;
+    if (record?.isIdle(position)) void this.#loader.revision;
+    return record?.frame(position);
+  }
+
+  get story(): Story | null {
+    return this.record?.story(this.#heartbeats) ?? null;
+  }
+
+  /** The story time of the cursor. */
+  get now(): number {
+    return this.story?.of(this.#cursor) ?? 0;
+  }
+
+  get playing(): boolean {
+    return this.#playing;
+  }
+
+  get resting(): boolean {
+    return this.#rest !== null;
+  }
+
+  get idle(): boolean {
+    return this.#rest === "idle" || this.#idlingSince !== null;
+  }
+
+  get waits(): readonly Wait[] {
+    return this.#waits;
+  }
+
+  get atEnd(): boolean {
+    const isLastStop = this.story?.stopAfter(this.#position) === null;
+    return isLastStop && this.#session.run.finished(this.#branch);
+  }
+
+  get heartbeats(): boolean {
+    return this.#heartbeats;
+  }
+
+  get reducedMotion(): boolean {
+    return this.#reducedMotion;
+  }
+
+  configure(options: Partial<PlaybackOptions>): void {
+    this.#readingTime = options.readingTime ?? this.#readingTime;
+    this.#idleRate = options.idleRate ?? this.#idleRate;
+    this.#restsEarly = options.restsEarly ?? this.#restsEarly;
+    this.#reducedMotion = options.reducedMotion ?? this.#reducedMotion;
+    this.#byPhase = options.byPhase ?? this.#byPhase;
+    if (options.heartbeats !== undefined) this.#showHeartbeats(options.heartbeats);
+  }
+
+  /** Heartbeats add stops, so the cursor's fraction changes to keep its simulated time. */
+  #showHeartbeats(on: boolean): void {
+    const cursor = this.#latestCursor;
+    const record = this.#session.run.branches.record(cursor.branch);
+    const at_us = record?.story(this.#heartbeats).time(cursor);
+    this.#heartbeats = on;
+    // While another run is loading, the cursor still belongs to the previous one.
+    if (at_us !== undefined && !this.placeholder) this.moveWithin(cursor, at_us);
+  }
+
+  /** Set while a view follows chains of messages, which may lead through hidden heartbeats. */
+  set followsMessages(on: boolean) {
+    this.#followsMessages = on;
+    void this.loadHeartbeats();
+  }
+
+  /** Resolves when the steps of idle periods are loaded, as far as they are needed at the cursor. */
+  loadHeartbeats(): Promise<void> {
+    return untrack(() => this.#loader.update());
+  }
+
+  get #hasPhases(): boolean {
+    return this.#byPhase && !this.#heartbeats && !!this.record?.situation(0);
+  }
+
+  /** Switches the caption between phases and steps. Returns true if it describes phases now. */
+  narratePhases(on: boolean): boolean {
+    this.#pinnedNarration = null;
+    this.#narrates = on ? "phase" : "step";
+    return on && this.#hasPhases;
+  }
+
+  /** Lets the caption state the situation, until the next step. */
+  narrateSituation(): void {
+    this.#narrates = "situation";
+  }
+
+  pinNarration(narrates: Narrates): void {
+    this.#pinnedNarration = narrates;
+  }
+
+  play(): void {
+    if (this.#playing || !this.#session.isOpen || this.#session.isDisposed) return;
+    if (this.narratePhases(true)) this.linger(true);
+    this.#timeAtStart = this.story?.time(this.#cursor) ?? 0;
+    this.#stopsAtStart = this.story?.stopCount ?? 0;
+    this.#playing = true;
+    this.#rest = null;
+    this.#waits = [];
+    this.#frames.run();
+    this.#prefetch();
+  }
+
+  /** Like `play`, but also if nothing is left to happen. */
+  playOnRequest(): void {
+    this.#playsIdleTime = true;
+    this.play();
+  }
+
+  /** Stops until the next action. */
+  rest(): void {
+    this.pause();
+    this.#rest = "idle";
+    this.narrateSituation();
+  }
+
+  playTo(position: number, ms: number): Promise<boolean> {
+    const distance = (this.story?.at(position) ?? 0) - this.now;
+    const rate = this.speed * Math.max(1, distance / ms);
+    this.pause();
+    this.play();
+    return new Promise((done) => (this.#target = { position, rate, cursor: this.#cursor, done }));
+  }
+
+  pause(): void {
+    this.#endTarget(false);
+    this.#playing = false;
+    this.#idlingSince = null;
+    this.#rest = null;
+    this.#waits = [];
+    this.#reading = 0;
+    this.#frames.stop();
+  }
+
+  wait(reason: Wait, on: boolean): void {
+    const before = this.#waits;
+    if (on === before.includes(reason) || !(this.#playing || before.length > 0)) return;
+    this.pause();
+    this.#waits = on ? [...before, reason] : before.filter((other) => other !== reason);
+    if (this.#waits.length === 0) this.play();
+  }
+
+  move(cursor: Cursor): void {
+    this.#session.run.branches.see(cursor.branch, cursor);
+    // A command, such as an action, is news.
+    if (this.#commands > 0) this.#endIdling();
+    const isNewStep = cursor.position !== this.#position && this.#idlingSince === null;
+    if (this.#narrates === "situation" && isNewStep) this.#narrates = "phase";
+    const staysAtStep = cursor.branch === this.#branch && cursor.position === this.#position;
+    if (!staysAtStep || this.#commands > 0) this.#pinnedNarration = null;
+    this.#cursor = cursor;
+    this.#latestCursor = cursor;
+    this.#branch = cursor.branch;
+    this.#position = cursor.position;
+    this.#prefetch();
+  }
+
+  /** Moves to a position, and from there towards a simulated time without taking another step. */
+  moveWithin({ branch, position }: Cursor, at_us: number): void {
+    const story = this.#session.run.branches.record(branch)?.story(this.#heartbeats);
+    this.move({ branch, position, fraction: story?.fractionAt(position, at_us) ?? 0 });
+  }
+
+  /** Holds the cursor while a command runs. */
+  async during<T>(command: () => Promise<T>): Promise<T> {
+    this.#commands += 1;
+    try {
+      return await command();
+    } finally {
+      this.#commands -= 1;
+      this.#stopsAtStart = this.story?.stopCount ?? 0;
+      if (this.#playing) this.#frames.run();
+      this.#prefetch();
+    }
+  }
+
+  get stopsAtViolations(): boolean {
+    return !this.isLesson || this.#branch !== 0;
+  }
+
+  /** Returns the first step in a range that violates an invariant and should stop the cursor. */
+  violationBetween(after: number, until: number): number | null {
+    if (!this.stopsAtViolations) return null;
+    return this.record?.firstViolation(after, until) ?? null;
+  }
+
+  /** Pauses if an invariant was violated between a position and the cursor. */
+  pauseOnViolation(after: number): boolean {
+    const isViolated = this.violationBetween(after, this.#cursor.position) !== null;
+    if (!isViolated) return false;
+    this.pause();
+    this.narratePhases(false);
+    return true;
+  }
+
+  /** Holds the picture for the reading time of its caption, if the caption is new. */
+  linger(isNew = this.#picture?.moment?.position === this.#cursor.position): void {
+    const picture = this.#picture;
+    this.#reading = picture && isNew ? this.#readingTime(picture) : 0;
+  }
+
+  /**
+   * Requests the next steps of the current branch, up to `until_us` if that is further than usual.
+   * Returns false if there are none.
+   */
+  async extend(until_us = 0): Promise<boolean> {
+    const { story, cursor } = this;
+    if (!story) return false;
+    const until = Math.max(until_us, story.time(cursor) + 2 * AHEAD_US, story.lastTime + AHEAD_US);
+    this.#fetching = true;
+    const grew = await this.#session.query<boolean | null>(
+      (run) => run.extend(cursor.branch, until, CHUNK_STEPS),
+      null,
+    );
+    this.#fetching = false;
+    if (grew !== null) this.#prefetch();
+    return grew === true;
+  }
+
+  #draw(cursor: Cursor): Picture | null {
+    const options: Drawn = {
+      narrates: this.#pinnedNarration ?? (this.#hasPhases ? this.#narrates : "step"),
+      heartbeats: this.#heartbeats,
+      reducedMotion: this.#reducedMotion,
+      isRealTime: this.#idlingSince !== null,
+    };
+    void this.#loader.revision;
+    const { placeholder, record } = this;
+    if (placeholder?.preview) return pictureAt(placeholder.preview, START, options);
+    if (placeholder) return placeholder.previous;
+    return record && this.#session.isOpen ? pictureAt(record, cursor, options) : null;
+  }
+
+  /** Advances by one animation frame. Returns true if another frame is needed. */
+  #tick(dt_ms: number): boolean {
+    const { story } = this;
+    if (!story || !this.#playing || this.#commands > 0) return false;
+    if (this.#target?.cursor === this.#cursor) return this.#approach(this.#target, story, dt_ms);
+    this.#endTarget(false);
+    if (this.driver) {
+      this.driver(Math.min(dt_ms, LEAP_MS) * this.speed);
+      return this.#playing;
+    }
+    if (
+      this.#hasPhases &&
+      this.#narrates === "phase" &&
+      this.#reading <= 0 &&
+      this.record &&
+      stepBeforeSilence(this.record, this.#position) === this.#position
+    ) {
+      this.narrateSituation();
+      this.linger(true);
+    }
+    const outlook = this.#restsEarly ? this.#outlook(story) : "eventful";
+    if (outlook === "unknown") {
+      if (!this.#fetching) void this.extend(story.time(this.#cursor) + QUIET_US);
+      return true;
+    }
+    if (outlook === "calm" && !this.#playsIdleTime) {
+      this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
+      if (this.#reading <= 0) this.rest();
+      return this.#playing;
+    }
+    if (this.#restsEarly) this.#updateIdling(outlook === "calm");
+    const rate = this.#rate(story);
+    this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
+    if (rate === 0) {
+      this.#prefetch();
+      return true;
+    }
+    const { branch, position } = this.#cursor;
+    // One frame never passes a stop, because its caption must be shown.
+    const next = story.stopAfter(position);
+    const key = this.#hasPhases ? this.record?.keyMomentAfter(position)?.position : undefined;
+    const done =
+      next === null && (this.#session.run.finished(branch) || this.#endsInSilence(story));
+    const before = { playing: true, speed: this.speed * rate, story: this.now };
+    const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
+    const hasArrived = next !== null && after.story >= story.at(next);
+    if (hasArrived || after.story !== before.story) {
+      const place = story.place(after.story);
+      if (this.#stopAtLastMoment(place.position)) return false;
+      this.move({ branch, ...place });
+    }
+    if (this.pauseOnViolation(position)) return false;
+    if (key !== undefined && this.#position >= key) this.linger(true);
+    else if (!this.#hasPhases && this.#position === next) this.linger();
+    const isReading = this.#hasPhases && this.#reading > 0;
+    this.#playing = isReading || (after.playing && !this.#givesUp(story));
+    if (!this.#playing) {
+      this.#rest = "idle";
+      this.#idlingSince = null;
+      this.narrateSituation();
+    }
+    this.#prefetch();
+    return this.#playing;
+  }
+
+  /** Rests at the outline's last moment, if moving to a position would reach it. */
+  #stopAtLastMoment(until: number): boolean {
+    const { branch, position } = this.#cursor;
+    const last = branch === 0 ? this.#session.run.scriptOutline?.moments.at(-1) : undefined;
+    if (last === undefined || last <= position || last > until) return false;
+    this.move({ branch, position: last, fraction: 0 });
+    if (this.pauseOnViolation(position)) return true;
+    this.pause();
+    if (!this.#reducedMotion) this.#rest = "target";
+    return true;
+  }
+
+  /** The rate of playback at speed 1, in story ms per ms. */
+  #rate(story: Story): number {
+    const { record, position, now } = this;
+    if (!record || !this.#hasPhases)
+      return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(story));
+    const isSituation = this.#narrates === "situation" || !record.keyMoment(position)?.kind;
+    const rate = phaseRate(record, story, { position, now, isSituation }, this.#reading);
+    // The user needs time to release a held message.
+    const isHeld = this.#picture?.flights.some(({ held }) => held);
+    return Math.min(rate, isHeld ? 1 : Infinity, this.#rateLimit(story));
+  }
+
+  /** The position of the last recorded event. Hosts that repeat their attempts make stops, but no key moments. */
+  #lastNews(story: Story): number {
+    return this.#hasPhases ? (this.record?.keyMoment(Infinity)?.position ?? 0) : story.lastEvent;
+  }
+
+  /** Whether a script or a schedule of faults has more to do. */
+  get #hasPlan(): boolean {
+    const { record, position } = this;
+    const isPrepared = this.#branch === 0 && position < this.#session.run.preparedSteps;
+    return isPrepared || hasScheduledFaults(record?.faults(position) ?? null);
+  }
+
+  /** Whether nothing new has happened for a long time, and nothing new is known to follow. */
+  #isUneventful(story: Story): boolean {
+    const since = Math.max(this.#timeAtStart, story.timeAt(this.#lastNews(story)));
+    return story.time(this.#cursor) - since > QUIET_US && !this.#hasPlan;
+  }
+
+  /** Whether anything happens after the cursor. `unknown`: the simulator must first look further ahead. */
+  #outlook(story: Story): "eventful" | "calm" | "unknown" {
+    const { record, position } = this;
+    if (!record || this.#hasPlan) return "eventful";
+    const news_us = story.timeAt(this.#lastNews(story));
+    const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
+    const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
+    if (!isSettled || hasNewEnding) return "eventful";
+    const isKnown =
+      story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
+    return isKnown ? "calm" : "unknown";
+  }
+
+  #updateIdling(isCalm: boolean): void {
+    if (isCalm && this.#playsIdleTime) {
+      this.#idlingSince ??= this.record?.frameCount ?? 0;
+      this.narrateSituation();
+    } else if (!isCalm) {
+      if (this.#idlingSince !== null) this.narratePhases(true);
+      this.#endIdling();
+    }
+  }
+
+  #endIdling(): void {
+    this.#idlingSince = null;
+    this.#playsIdleTime = false;
+  }
+
+  /** Whether playback should rest although further steps follow. */
+  #givesUp(story: Story): boolean {
+    if (!this.#restsEarly) return this.#hasPhases && this.#isUneventful(story);
+    if (this.#idlingSince === null) return false;
+    return (this.record?.frameCount ?? 0) - this.#idlingSince > IDLE_FRAMES_MAX;
+  }
+
+  /** The highest rate at which a timer that runs out is seen to drain. */
+  #rateLimit(story: Story): number {
+    const picture = this.#picture;
+    const next = story.stopAfter(this.#position);
+    if (!picture || next === null) return 1;
+    const idleRate = this.#idlingSince === null ? this.#idleRate : REAL_TIME_RATE;
+    const limit = Math.min(idleRate, drainRate(picture.deadlines, picture.at_us));
+    const left_us = story.time({ position: next, fraction: 0 }) - picture.at_us;
+    return (left_us > 0 && (limit * (story.at(next) - this.now)) / left_us) || Infinity;
+  }
+
+  /** Advances towards a target without lingering on captions. */
+  #approach(target: Target, story: Story, dt_ms: number): boolean {
+    const { branch, position } = this.#cursor;
+    const next = this.now + dt_ms * target.rate;
+    const hasArrived = this.#reducedMotion || next >= story.at(target.position);
+    const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
+    // An outlined run may explain what follows a violation.
+    const isToMoment =
+      branch === 0 && this.#session.run.scriptOutline?.moments.includes(target.position);
+    const violation = isToMoment ? null : this.violationBetween(position, place.position);
+    if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
+    else if (place.position >= position) this.move({ branch, ...place });
+    target.cursor = this.#cursor;
+    if (violation === null && !hasArrived) return true;
+    this.#endTarget(violation === null);
+    this.pause();
+    // A resting run plays again at the next action, which reduced motion rules out.
+    this.#rest = violation === null && !this.#reducedMotion ? "target" : null;
+    return false;
+  }
+
+  #endTarget(reached: boolean): void {
+    this.#target?.done(reached);
+    this.#target = null;
+  }
+
+  /** Whether playback ends because nothing is narrated any more, and no random fault is scheduled. */
+  #endsInSilence(story: Story): boolean {
+    if (this.#restsEarly) return false;
+    const hasFaults = this.record?.faults(story.end.position)?.trouble === true;
+    return allSilent(story, this.#stopsAtStart) && !hasFaults;
+  }
+
+  /** Simulates ahead if the cursor is near the end of the record. */
+  #prefetch(): void {
+    const { story, cursor } = this;
+    if (this.#commands > 0 || !story || this.#session.status === "failed") return;
+    untrack(() => this.#loader.follow());
+    if (this.#fetching) return;
+
+    // Without the silence check, the record would keep growing and playback would never rest.
+    if (this.#session.run.finished(cursor.branch)) return;
+    if (this.#playing && this.#endsInSilence(story)) return;
+    // The pace of a phase depends on where it ends.
+    const speed = this.#hasPhases ? Infinity : this.speed;
+    if (wantsMore(story, cursor.position, this.now, speed)) void this.extend();
+  }
+}

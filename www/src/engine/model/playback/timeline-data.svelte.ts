@@ -1,0 +1,90 @@
+// The timeline's data. It covers only what the user has seen, although the simulator runs ahead.
+// The exception is the track of a run with an outline, which covers the whole script.
+import type { Frame, TimelineMark } from "../../types";
+import type { Lane } from "../record/branches";
+import { outlineUntil, type RunOutline } from "../record/outline";
+import type { PhaseSpan } from "../record/phases-and-outages";
+import type { Playback } from "./playback.svelte";
+import type { SimulatorSession } from "../commands/simulator-session.svelte";
+import type { Fold, Place } from "../record/story";
+import { TimelineRange } from "./timeline-range.svelte";
+
+/** A marker on the timeline, and the step that produced it. */
+export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
+
+export class TimelineData {
+  readonly seen: TimelineRange;
+
+  readonly #outlined: TimelineRange;
+  readonly #session: SimulatorSession;
+  readonly #playback: Playback;
+
+  /** The furthest place that the cursor has reached on the current branch. */
+  readonly end: Place = $derived.by(() =>
+    this.#session.run.branches.seen(this.#playback.cursor.branch),
+  );
+  /** The position of `end`, which only a step can change. */
+  readonly #position = $derived.by(() => {
+    void this.#playback.position;
+    return this.#session.run.branches.seen(this.#playback.branch).position;
+  });
+  // Most steps add no marker, and the list takes long to build in a long run.
+  readonly #lastMark = $derived.by(
+    () => this.#playback.record?.lastChange("marks", this.#position) ?? -1,
+  );
+  readonly #story = $derived.by(() => this.#playback.story?.of(this.end) ?? 0);
+
+  readonly duration: number = $derived.by(() => Math.max(this.#story, this.#playback.now));
+  readonly folds: Fold[] = $derived.by(() => this.#playback.story?.folds(this.#story) ?? []);
+
+  readonly lanes: Lane[] = $derived.by(() => {
+    // The current lane includes the seen position.
+    void this.#position;
+    return this.#session.run.branches.lanes(this.#playback.branch, this.#playback.heartbeats);
+  });
+
+  readonly marks: MarkAt[] = $derived.by(() => {
+    const { record, story } = this.#playback;
+    if (!record || !story) return [];
+    return record.marks(this.#lastMark).map(({ position, mark }) => ({
+      position,
+      mark,
+      story: story.at(position),
+      frame: record.frame(position) ?? null,
+    }));
+  });
+
+  /** The part of the run's outline that the current branch shares and has loaded. */
+  readonly outline: RunOutline | null = $derived.by(() => {
+    const { scriptOutline: outline, branches } = this.#session.run;
+    const { branch, record } = this.#playback;
+    if (!outline || !record) return null;
+    return outlineUntil(outline, Math.min(branches.shared(0, branch), record.length - 1));
+  });
+  readonly #scriptEnd = $derived(this.outline?.scriptEnd ?? 0);
+  readonly #scriptStory = $derived.by(() => this.#playback.story?.at(this.#scriptEnd) ?? 0);
+
+  constructor(session: SimulatorSession, playback: Playback) {
+    this.#session = session;
+    this.#playback = playback;
+    this.seen = new TimelineRange(playback, () => this.#position);
+    this.#outlined = new TimelineRange(playback, () => Math.max(this.#position, this.#scriptEnd));
+  }
+
+  get phases(): readonly PhaseSpan[] {
+    return this.seen.phases;
+  }
+
+  get track(): TimelineRange {
+    return this.outline ? this.#outlined : this.seen;
+  }
+
+  get trackEnd(): Place {
+    if (this.end.position >= this.#scriptEnd) return this.end;
+    return { position: this.#scriptEnd, fraction: 0 };
+  }
+
+  get trackDuration(): number {
+    return Math.max(this.duration, this.#scriptStory);
+  }
+}

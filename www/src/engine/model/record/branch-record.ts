@@ -1,0 +1,637 @@
+// The recorded steps of one branch, indexed so that the state at any position is a lookup.
+//
+// A record only grows at its end, or is truncated there. Of the idle periods in a long run, it keeps
+// only the times. Their frames are available while they are in its window of heartbeats.
+import type {
+  ClientFrame,
+  ConsoleFrame,
+  EndingFrame,
+  EnsembleFrame,
+  FaultsFrame,
+  Frame,
+  Host,
+  IdlePeriod,
+  LinkDirection,
+  MessageFrame,
+  Narration,
+  ServerFrame,
+  Sid,
+  SituationFrame,
+  ViolationFrame,
+  VoteDecision,
+} from "../../types";
+import { omittedFrame, type Steps } from "./abridged-steps";
+import { DataHistory, type DataSnapshot } from "./data-history";
+import type { Deadline } from "../picture/timer-deadlines";
+import { endingAt, endingStart, type HarmPeriod, harmPeriods } from "./endings";
+import type { HeartbeatWindow } from "./heartbeat-window";
+import { isSuperseded, type KeyMoment, keyMomentOf, SETTLED_US } from "./key-moments";
+import type { Heard } from "../picture/host-knowledge";
+import { type Hold, type Life, MessageIndex } from "./message-index";
+import type { PhaseState } from "./phases-and-outages";
+import { shareOnce } from "../../deduplicate-frames";
+import { lastNotAfterBy, Story } from "./story";
+import {
+  type ActionAt,
+  addState,
+  type Arrival,
+  createTracks,
+  type Marker,
+  type Moment,
+  type Period,
+  type Tracks,
+} from "./record-tracks";
+import type { Track } from "./track";
+
+export type { ActionAt, Arrival, Hold, Life, Moment };
+
+/** Thrown for a frame that does not directly follow the last one. */
+export class GapError extends Error {}
+
+/** The story time from the previous stop to an action, without and with heartbeats. */
+export type Lead = { plain: number; withHeartbeats: number };
+
+const NONE: never[] = [];
+
+/** Keyed by narration, so that a sentence can name a message that is no longer in flight. */
+const disturbedMessages = new WeakMap<readonly Narration[], readonly MessageFrame[]>();
+
+/** Returns the messages that were lost or held in the step with this narration. */
+export const messagesOf = (narration: readonly Narration[]): readonly MessageFrame[] =>
+  disturbedMessages.get(narration) ?? NONE;
+
+export class BranchRecord {
+  /** The frames of some idle periods. */
+  heartbeats: HeartbeatWindow | null = null;
+
+  #frames: (Frame | undefined)[] = [];
+  #tracks = createTracks();
+  #messages = new MessageIndex();
+  readonly #data = new DataHistory();
+  #story = new Story();
+  /** Whether each step is a stop while heartbeats are shown. */
+  #routineStops: boolean[] = [];
+  /** Built on first use, because nearly every step is one of its stops. */
+  #storyWithHeartbeats: Story | null = null;
+  #closed = false;
+  #truncations = 0;
+  /** The last stand-in that `frame` returned. Caches rely on its identity. */
+  #omitted: Frame | null = null;
+  #merged: { own: number; heartbeats: readonly Life[]; count: number; lives: Life[] } | null = null;
+
+  /** The number of positions, which are 0 to `length - 1`. */
+  get length(): number {
+    return this.#frames.length;
+  }
+
+  /** The number of steps that have a frame of their own. */
+  get frameCount(): number {
+    return this.length - (this.#tracks.periods.at(Infinity)?.omitted ?? 0);
+  }
+
+  /** True if the simulator has nothing scheduled after the last step. */
+  get closed(): boolean {
+    return this.#closed;
+  }
+
+  /** Increases whenever recorded steps are discarded. */
+  get truncations(): number {
+    return this.#truncations;
+  }
+
+  /** The server ids, ascending. */
+  get sids(): Sid[] {
+    return this.#tracks.servers.keys().sort((a, b) => a - b);
+  }
+
+  get clientHosts(): Host[] {
+    return this.#tracks.clients.keys();
+  }
+
+  /** The first server that each client contacts, at any recorded position. */
+  get firstServers(): Map<Host, Sid> {
+    return this.#tracks.firstServers.valuesAt(Infinity);
+  }
+
+  /** All messages in the order sent, apart from the heartbeats that are not loaded. */
+  get lives(): readonly Life[] {
+    const own = this.#messages.all;
+    const heartbeats = this.heartbeats?.lives;
+    if (!heartbeats) return own;
+
+    const merged = this.#merged;
+    const isCurrent =
+      merged?.heartbeats === heartbeats &&
+      merged.count === heartbeats.length &&
+      merged.own === own.length;
+    if (isCurrent) return merged.lives;
+    const lives = inOrderSent(own, heartbeats);
+    this.#merged = { own: own.length, heartbeats, count: heartbeats.length, lives };
+    return lives;
+  }
+
+  /** The part of `lives` that was sent between two positions, inclusive. */
+  sentBetween(from: number, to: number): Life[] {
+    const own = sentIn(this.#messages.all, from, to);
+    const heartbeats = sentIn(this.heartbeats?.lives ?? NONE, from, to);
+    return heartbeats.length === 0 ? own : inOrderSent(own, heartbeats);
+  }
+
+  /** For a step of an idle period that is not loaded, this is an `OmittedFrame`. */
+  frame(position: number): Frame | undefined {
+    const frame = this.#frames[position] ?? this.#windowAt(position)?.frame(position);
+    if (frame) return frame;
+    const period = this.#periodAt(position);
+    if (!period) return undefined;
+    if (this.#omitted?.position !== position) {
+      this.#omitted = omittedFrame(position, this.timeAt(position), period.from);
+    }
+    return this.#omitted;
+  }
+
+  /** The simulated time after a step, or 0 if the step is not recorded. */
+  timeAt(position: number): number {
+    return this.#story.timeAt(position);
+  }
+
+  /** True if a step belongs to an idle period, whether it is loaded or not. */
+  isIdle(position: number): boolean {
+    return this.#periodAt(position) !== undefined;
+  }
+
+  /** True if a range has steps of idle periods that are not loaded. */
+  lacksSteps(from: number, to: number): boolean {
+    return this.#tracks.periods.between(from, to).some(({ state: period }) => {
+      const first = Math.max(from, period.from + 1);
+      const last = Math.min(to, period.to);
+      return first <= last && !(this.heartbeats?.has(first) && this.heartbeats.has(last));
+    });
+  }
+
+  /** The position after the idle period that a step belongs to, or else its own. */
+  afterIdling(position: number): number {
+    return (this.#periodAt(position)?.to ?? position - 1) + 1;
+  }
+
+  /** The position before the idle period that a step belongs to, or else its own. */
+  beforeIdling(position: number): number {
+    return this.#periodAt(position)?.from ?? position;
+  }
+
+  server(sid: Sid, position: number): ServerFrame | undefined {
+    return (
+      this.#windowAt(position)?.server(sid, position) ?? this.#tracks.servers.get(sid)?.at(position)
+    );
+  }
+
+  client(host: Host, position: number): ClientFrame | undefined {
+    return this.#tracks.clients.get(host)?.at(position);
+  }
+
+  /** The position of the server's last role change, or -1. */
+  roleChanged(sid: Sid, position: number): number {
+    return this.#tracks.roles.get(sid)?.changed(position) ?? -1;
+  }
+
+  /** The deadlines of the servers. */
+  deadlines(position: number): Deadline[] {
+    return this.sids.flatMap((sid) => this.deadline(sid, position) ?? []);
+  }
+
+  deadline(sid: Sid, position: number): Deadline | null {
+    const window = this.#windowAt(position);
+    if (window) return window.deadline(sid, position);
+    return this.#tracks.deadlines.get(sid)?.at(position) ?? null;
+  }
+
+  /** A server's last state in which it learned of commits, unless it has stopped since. */
+  informed(sid: Sid, position: number): ServerFrame | null {
+    return this.#tracks.informed.get(sid)?.at(position) ?? null;
+  }
+
+  /** A host's last contact with a peer, unless the host has stopped since. */
+  heard(host: Host, peer: Host, position: number): Heard | undefined {
+    const heard = this.#recordedContact(host, peer, position);
+
+    const contacts = this.#periodAt(position)?.contacts ?? NONE;
+    if (!contacts.some(({ from, to }) => from === peer && to === host)) return heard;
+    const window = this.#windowAt(position);
+    const loaded = window?.heardAt(host, peer, position) ?? 0;
+    // Heartbeats continue throughout the period, so one has arrived shortly before the window.
+    const unloaded = window?.from ?? position;
+    const assumed = loaded === 0 && unloaded > this.beforeIdling(position);
+    const at_us = Math.max(heard?.at_us ?? 0, assumed ? this.timeAt(unloaded) : loaded);
+    return { at_us, message: heard?.message ?? null };
+  }
+
+  /** The id of the last call that a client completed before its latest session began. */
+  callBeforeSession(host: Host, position: number): string | undefined {
+    const began = this.#tracks.sessions.get(host)?.changed(position) ?? -1;
+    return began > 0 ? this.client(host, began - 1)?.done.at(-1)?.call : undefined;
+  }
+
+  /** For each host that has ever run, whether it is running. */
+  running(position: number): Map<Host, boolean> {
+    return this.#tracks.running.valuesAt(position);
+  }
+
+  /** A client's current session, or the one that it had when it crashed. */
+  lastSession(host: Host, position: number): string | undefined {
+    return this.#tracks.sessions.get(host)?.at(position);
+  }
+
+  /** The blocked link directions. */
+  cuts(position: number): LinkDirection[] {
+    return this.#tracks.cuts.at(position) ?? NONE;
+  }
+
+  /** The changes to the blocked links in a range, beginning with the last one up to `from`. */
+  cutsBetween(from: number, to: number): { position: number; state: LinkDirection[] }[] {
+    return this.#tracks.cuts.between(from, to);
+  }
+
+  faults(position: number): FaultsFrame | null {
+    return this.#tracks.faults.at(position) ?? null;
+  }
+
+  ensemble(position: number): EnsembleFrame | null {
+    return this.#tracks.ensemble.at(position) ?? null;
+  }
+
+  data(position: number): DataSnapshot {
+    return this.#data.at(this.#frames, position);
+  }
+
+  /** For each LOOKING server, the switch that produced its current vote. */
+  voteSwitches(position: number): Map<Sid, VoteDecision> {
+    return this.#tracks.voteSwitches.valuesAt(position);
+  }
+
+  /** For each client that does not know that its session has expired, the time of the expiry. */
+  expiries(position: number): Map<Host, number> {
+    return this.#tracks.expiries.valuesAt(position);
+  }
+
+  /** The phase changes up to a position. */
+  phases(until: number): { position: number; state: PhaseState }[] {
+    return this.#tracks.phases.between(0, until);
+  }
+
+  /** The znode that a client last read or wrote. */
+  subject(position: number): string | null {
+    return this.#tracks.subjects.at(position) ?? null;
+  }
+
+  actions(until: number): ActionAt[] {
+    return this.#tracks.actions.newest(until, Infinity);
+  }
+
+  /** The position of the last entry of a list up to a position, or -1. */
+  lastChange(list: "marks" | "actions" | "phases" | "endings", until: number): number {
+    return this.#tracks[list].changed(until);
+  }
+
+  actionCount(until: number): number {
+    return this.#tracks.actions.count(until);
+  }
+
+  /** The changes to all consoles up to a position. */
+  consoles(until: number): ConsoleFrame[] {
+    return this.#tracks.consoles.newest(until, Infinity);
+  }
+
+  /** The last narrated step up to a position. `routine` includes heartbeats and the like. */
+  lastMoment(position: number, routine: boolean): Moment | null {
+    return this.moments(position, 1, routine)[0] ?? null;
+  }
+
+  /** The last `limit` narrated steps up to a position, oldest first. */
+  moments(position: number, limit: number, routine: boolean): Moment[] {
+    const own = this.#moments(routine).newest(position, limit);
+    if (!routine || !this.heartbeats) return own;
+    return inOrder(own, this.heartbeats.moments.newest(position, limit)).slice(-limit);
+  }
+
+  /** The narrated steps in a range, beginning with the last one up to `from`. */
+  momentsBetween(from: number, to: number, routine: boolean): Moment[] {
+    const statesOf = (track: Track<Moment>): Moment[] =>
+      track.between(from, to).map(({ state }) => state);
+    const own = statesOf(this.#moments(routine));
+    if (!routine || !this.heartbeats) return own;
+    const all = inOrder(own, statesOf(this.heartbeats.moments));
+    const first = all.findLastIndex(({ position }) => position <= from);
+    return all.slice(Math.max(0, first));
+  }
+
+  /** Null in a Paxos run, which has no key moments either. */
+  situation(position: number): SituationFrame | null {
+    return this.#tracks.situations.at(position) ?? null;
+  }
+
+  /** How the run has gone wrong at a position, if it has. */
+  ending(position: number): EndingFrame | null {
+    return endingAt(this.#tracks.endings, position);
+  }
+
+  harmPeriods(until: number): HarmPeriod[] {
+    return harmPeriods(this.#tracks.endings, until);
+  }
+
+  endingStart(position: number): number {
+    return endingStart(this.#tracks.endings, position);
+  }
+
+  /** The last key moment up to a position. */
+  keyMoment(position: number): KeyMoment | undefined {
+    const track = this.#tracks.keyMoments;
+    let moment = track.at(position);
+    while (moment && isSuperseded(track, moment)) moment = track.at(moment.position - 1);
+    return moment;
+  }
+
+  keyMomentAfter(position: number): KeyMoment | undefined {
+    const track = this.#tracks.keyMoments;
+    let moment = track.after(position);
+    while (moment && isSuperseded(track, moment)) moment = track.after(moment.position);
+    return moment;
+  }
+
+  /** The last `limit` key moments up to a position, oldest first. */
+  keyMoments(until: number, limit = Infinity): KeyMoment[] {
+    const track = this.#tracks.keyMoments;
+    return track.newest(until, limit).filter((moment) => !isSuperseded(track, moment));
+  }
+
+  /** The last `limit` notifications that a host received up to a position, oldest first. */
+  notifications(host: Host, position: number, limit: number): Arrival[] {
+    return this.#tracks.notifications.get(host)?.newest(position, limit) ?? [];
+  }
+
+  /** All invariant violations up to a position. */
+  broken(position: number): ViolationFrame[] {
+    return this.#tracks.violations.at(position) ?? NONE;
+  }
+
+  /** The first violation after `after` and up to `until`, unless it has the previous one's ending. */
+  firstViolation(after: number, until: number): number | null {
+    const changes = this.#tracks.violations.between(after, until);
+    const first = changes.find(({ position }, index) => {
+      const previous = changes[index - 1];
+      return position > after && (!previous || this.endingStart(position) > previous.position);
+    });
+    return first?.position ?? null;
+  }
+
+  marks(until = Infinity): readonly Marker[] {
+    return this.#tracks.marks.newest(until, Infinity);
+  }
+
+  /** The markers in a range, beginning with the last one up to `from`. */
+  marksBetween(from: number, to: number): Marker[] {
+    return this.#tracks.marks.between(from, to).map(({ state }) => state);
+  }
+
+  /** A server's roles in a range, beginning with the one at `from`. */
+  rolesBetween(sid: Sid, from: number, to: number): { position: number; state: string }[] {
+    return this.#tracks.roles.get(sid)?.between(from, to) ?? [];
+  }
+
+  /** When a server's disk begins and ends a sync in a range, beginning with its state at `from`. */
+  writesBetween(sid: Sid, from: number, to: number): { position: number; state: boolean }[] {
+    return this.#tracks.writes.get(sid)?.between(from, to) ?? [];
+  }
+
+  /** A superset of the messages in flight or recently lost at a position, in the order sent. */
+  around(position: number): readonly Life[] {
+    const own = this.#messages.around(position);
+    return this.heartbeats?.has(position) ? own.concat(this.heartbeats.around(position)) : own;
+  }
+
+  /** The message, or a message on the half-connection, that an exact step names. */
+  messageNamedBy(step: string, position: number): MessageFrame | null {
+    const name = /^(?:hold|drop|deliver|release|duplicate|retime) (\S+)/.exec(step)?.[1];
+    if (name === undefined) return null;
+    const lives = this.around(position).filter(({ sent }) => sent <= position);
+    const isOnLane = ({ flight, end }: Life): boolean =>
+      flight.lane === name && (end ?? Infinity) > position;
+    return (lives.find(({ flight }) => flight.id === name) ?? lives.find(isOnLane))?.flight ?? null;
+  }
+
+  /** The mapping to story time. With `heartbeats`, routine steps are stops too. */
+  story(heartbeats: boolean): Story {
+    if (!heartbeats) return this.#story;
+    if (!this.#storyWithHeartbeats) {
+      this.#storyWithHeartbeats = new Story();
+      for (const [position, isStop] of this.#routineStops.entries()) {
+        const wasHeld = (this.#tracks.held.at(position - 1)?.length ?? 0) > 0;
+        this.#storyWithHeartbeats.append(this.timeAt(position), isStop, null, wasHeld);
+      }
+    }
+    return this.#storyWithHeartbeats;
+  }
+
+  /** Adds frames, skipping those that are already recorded. `lead` applies to the first new one. */
+  append(frames: readonly Frame[], lead: Lead | null = null): void {
+    let first = lead;
+    for (const frame of frames) {
+      if (frame.position < this.#frames.length) continue;
+      if (frame.position > this.#frames.length) {
+        throw new GapError(`frame ${frame.position} after ${this.#frames.length - 1}`);
+      }
+      this.#add(frame, first);
+      first = null;
+    }
+  }
+
+  /** Like `append`, for steps that directly follow the record and may include idle periods. */
+  appendSteps({ frames, periods }: Steps, lead: Lead | null = null): void {
+    if (periods.length === 0) return this.append(frames, lead);
+    let next = 0;
+    for (const frame of frames) {
+      const period = periods[next];
+      if (period?.from === this.length - 1) {
+        this.#addPeriod(period);
+        next += 1;
+      }
+      this.append([frame]);
+    }
+  }
+
+  /** Marks the last step as the end of the branch. Returns true if that adds a stop. */
+  close(): boolean {
+    const before = this.#story.stopCount;
+    this.#closed = true;
+    this.#story.close();
+    this.#routineStops[this.length - 1] = true;
+    this.#storyWithHeartbeats?.close();
+    return this.#story.stopCount > before;
+  }
+
+  /** Discards the steps after a position, and all of an idle period that it lies in. */
+  truncate(wanted: number): void {
+    if (wanted >= this.#frames.length - 1) return;
+    const position = this.beforeIdling(wanted);
+    this.#closed = false;
+    this.#truncations += 1;
+    this.#omitted = null;
+    this.heartbeats = null;
+    this.#frames.length = position + 1;
+    this.#routineStops.length = position + 1;
+    this.#messages.truncate(position, this.#story);
+    this.#storyWithHeartbeats?.truncate(position);
+    for (const part of [...Object.values(this.#tracks), this.#story, this.#data]) {
+      part.truncate(position);
+    }
+  }
+
+  /** Returns an independent record of the steps that `truncate` would keep. */
+  fork(wanted: number): BranchRecord {
+    const position = this.beforeIdling(wanted);
+    const child = new BranchRecord();
+    const tracks = Object.entries(this.#tracks).map(([name, track]) => [
+      name,
+      track.fork(position),
+    ]);
+    child.#frames = this.#frames.slice(0, position + 1);
+    child.#tracks = Object.fromEntries(tracks) as Tracks;
+    child.#messages = this.#messages.fork(position, this.#story);
+    child.#story = this.#story.fork(position);
+    child.#routineStops = this.#routineStops.slice(0, position + 1);
+    child.#storyWithHeartbeats = this.#storyWithHeartbeats?.fork(position) ?? null;
+    return child;
+  }
+
+  #moments(routine: boolean): Track<Moment> {
+    return routine ? this.#tracks.allMoments : this.#tracks.moments;
+  }
+
+  /** Like `heard`, without the heartbeats of an idle period that contains the position. */
+  #recordedContact(host: Host, peer: Host, position: number): Heard | undefined {
+    const track = this.#tracks.heard.get(`${host} ${peer}`);
+    const contact = track?.at(position);
+    if (!track || !contact) return undefined;
+
+    const changed = track.changed(position);
+    const started = this.#tracks.running.get(host)?.changed(position) ?? 0;
+    if (changed < started) return undefined;
+    return "kind" in contact ? { at_us: this.timeAt(changed), message: contact } : contact;
+  }
+
+  #periodAt(position: number): Period | undefined {
+    if (this.#frames[position]) return undefined;
+    const period = this.#tracks.periods.at(position);
+    return period && position <= period.to ? period : undefined;
+  }
+
+  /** The window, if it must supply the step at a position. */
+  #windowAt(position: number): HeartbeatWindow | null {
+    return this.heartbeats?.has(position) && !this.#frames[position] ? this.heartbeats : null;
+  }
+
+  #addPeriod({ from, gaps_us, silent, contacts }: IdlePeriod): void {
+    const tracks = this.#tracks;
+    const to = from + gaps_us.length;
+    const omitted = this.length - this.frameCount + gaps_us.length;
+    tracks.periods.push(from + 1, { from, to, omitted, contacts });
+
+    let at_us = this.timeAt(from);
+    let silentIndex = 0;
+    for (const gap_us of gaps_us) {
+      at_us += gap_us;
+      const isSilent = silent[silentIndex] === this.#frames.length;
+      if (isSilent) silentIndex += 1;
+      this.#frames.push(undefined);
+      this.#story.append(at_us, false);
+      this.#routineStops.push(!isSilent);
+      this.#storyWithHeartbeats?.append(at_us, !isSilent);
+    }
+
+    // The situation is constant, so only the first step after it has settled can state it.
+    const last = tracks.keyMoments.at(from);
+    const settled = last ? this.#story.positionAt(last.at_us + SETTLED_US - 1) + 1 : 0;
+    const position = Math.max(from + 1, settled);
+    if (position <= to) this.#addKeyMoment(omittedFrame(position, this.timeAt(position), from));
+
+    for (const contact of contacts) {
+      const message = this.heard(contact.to, contact.from, from)?.message ?? null;
+      const track = tracks.heard.of(`${contact.to} ${contact.from}`);
+      track.push(to + 1, { at_us: contact.at_us, message });
+    }
+  }
+
+  #addKeyMoment(frame: Frame): void {
+    const { position } = frame;
+    const track = this.#tracks.keyMoments;
+    const situation = this.situation(position);
+    const keyMoment = situation && keyMomentOf(frame, situation, track.at(position));
+    if (keyMoment) track.push(position, keyMoment);
+  }
+
+  #add(frame: Frame, lead: Lead | null): void {
+    shareOnce(frame);
+
+    const { position, at_us, noise, action } = frame;
+    const tracks = this.#tracks;
+    const held = tracks.held.at(position) ?? NONE;
+    this.#closed = false;
+    this.#frames.push(frame);
+    addState(tracks, frame);
+
+    const network = { cuts: this.cuts(position), faults: this.faults(position) };
+    const messages = this.#messages.add(frame, network, held);
+    if (frame.narration.length > 0 && messages.disturbed.length > 0) {
+      // Equal narration is shared between steps, so the key must be a copy.
+      frame.narration = [...frame.narration];
+      disturbedMessages.set(frame.narration, messages.disturbed);
+    }
+
+    const { narration } = frame;
+    for (const flight of messages.delivered) {
+      const contact = flight.quiet
+        ? { at_us, message: this.heard(flight.to, flight.from, position)?.message ?? null }
+        : flight;
+      tracks.heard.of(`${flight.to} ${flight.from}`).push(position, contact);
+      if (flight.kind !== "NOTIFICATION") continue;
+      tracks.notifications.of(flight.to).push(position, { position, at_us, narration, flight });
+    }
+
+    // A frame has the fields of a moment, and a copy per step would add up in a long run.
+    if (narration.length > 0) tracks.allMoments.push(position, frame);
+    if (narration.length > 0 && !noise) tracks.moments.push(position, frame);
+    this.#addKeyMoment(frame);
+    if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
+    if (frame.broken.length > 0) {
+      tracks.violations.push(position, [...this.broken(position), ...frame.broken]);
+    }
+    if (action !== undefined) {
+      const message = this.messageNamedBy(action, position - 1);
+      tracks.actions.push(position, { position, line: action, message });
+    }
+
+    const isStop =
+      (narration.length > 0 && !noise) || frame.mark !== null || frame.broken.length > 0;
+    // A step that ends an idle period may deliver a heartbeat that the index does not know.
+    const endsHeartbeat = frame.ended.length > 0 && this.isIdle(position - 1);
+    const isRoutineStop = isStop || noise || messages.hasQuiet || endsHeartbeat;
+    this.#story.append(at_us, isStop, lead?.plain ?? null, held.length > 0);
+    this.#routineStops.push(isRoutineStop);
+    this.#storyWithHeartbeats?.append(
+      at_us,
+      isRoutineStop,
+      lead?.withHeartbeats ?? null,
+      held.length > 0,
+    );
+  }
+}
+
+function sentIn(lives: readonly Life[], from: number, to: number): Life[] {
+  const countUpTo = (position: number): number =>
+    lastNotAfterBy(lives, position, ({ sent }) => sent) + 1;
+  return lives.slice(countUpTo(from - 1), countUpTo(to));
+}
+
+const inOrderSent = (some: readonly Life[], others: readonly Life[]): Life[] =>
+  some.concat(others).sort((a, b) => a.sent - b.sent);
+
+const inOrder = (some: Moment[], others: Moment[]): Moment[] =>
+  some.concat(others).sort((a, b) => a.position - b.position);

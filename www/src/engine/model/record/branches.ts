@@ -1,0 +1,221 @@
+// The branches of a run: their records, their labels, and how far the user has seen each.
+import type { BranchView, Frame, MessageFrame, Parent } from "../../types";
+import type { Position } from "./cursor";
+import { BranchRecord } from "./branch-record";
+import type { Place } from "./story";
+
+/** The number of branches that are listed. Older ones are omitted. */
+export const BRANCHES_MAX = 32;
+
+/** What identifies a branch to the user. */
+export type BranchLabel = {
+  id: number;
+  /** The name that the user gave it. */
+  name: string | null;
+  /** The step that began it, such as `crash 3`. Empty if none did; null on the first branch. */
+  step: string | null;
+  /** The message that this step applies to, if known. */
+  message: MessageFrame | null;
+  /** The action that was undone, in script syntax, if Undo created the branch. */
+  undone: string | null;
+};
+
+export type Lane = BranchLabel & {
+  /** The fork point, or null for the first branch. Its time is null until the branch is loaded. */
+  parent: { branch: number; position: number; story: number; at_us: number | null } | null;
+  /** The number of steps from the start of the run, and how many of them the user has seen. */
+  length: number;
+  seen: number;
+  current: boolean;
+};
+
+export class Branches {
+  #views: BranchView[] = [];
+  readonly #loaded = new Map<number, { record: BranchRecord; seen: Place }>();
+  /** The parts of the labels that the simulator does not report. */
+  readonly #labels = new Map<number, Partial<BranchLabel>>();
+  /** The number of branches that came with a link. They count as seen to their ends. */
+  #linked = 0;
+
+  /** The ids of the branches that have a record. */
+  get loaded(): number[] {
+    return [...this.#loaded.keys()];
+  }
+
+  /** Takes the simulator's current list of branches. */
+  update(views: BranchView[]): void {
+    this.#views = views;
+  }
+
+  has(branch: number): boolean {
+    return branch in this.#views;
+  }
+
+  record(branch: number): BranchRecord | undefined {
+    return this.#loaded.get(branch)?.record;
+  }
+
+  /** The number of steps that the simulator has of a branch. */
+  length(branch: number): number {
+    return this.#views[branch]?.length ?? 0;
+  }
+
+  parent(branch: number): Parent | null {
+    return this.#views[branch]?.parent ?? null;
+  }
+
+  /** Creates the first record of a run. */
+  begin(branch: number, frames: readonly Frame[], isLink: boolean): BranchRecord {
+    const record = new BranchRecord();
+    record.append(frames);
+    this.#linked = isLink ? this.#views.length : 0;
+    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
+    return record;
+  }
+
+  /** Returns a branch's record. A new one has only the steps shared with a loaded branch. */
+  recordOrFork(branch: number): BranchRecord | null {
+    const existing = this.record(branch);
+    if (existing) return existing;
+    let best: { from: BranchRecord; shared: number } | null = null;
+    for (const [other, { record }] of this.#loaded) {
+      const shared = Math.min(this.shared(branch, other), record.length - 1);
+      if (shared > (best?.shared ?? -1)) best = { from: record, shared };
+    }
+    if (best === null) return null;
+    const record = best.from.fork(best.shared);
+    this.#loaded.set(branch, { record, seen: this.#initiallySeen(branch) });
+    return record;
+  }
+
+  /** The furthest place that the user has seen on a branch. */
+  seen(branch: number): Place {
+    return this.#loaded.get(branch)?.seen ?? this.#initiallySeen(branch);
+  }
+
+  see(branch: number, { position, fraction }: Place): void {
+    const loaded = this.#loaded.get(branch);
+    if (loaded && (position - loaded.seen.position || fraction - loaded.seen.fraction) > 0) {
+      loaded.seen = { position, fraction };
+    }
+  }
+
+  /** Discards the recorded steps of a branch after a position. */
+  truncate(branch: number, position: number): void {
+    const loaded = this.#loaded.get(branch);
+    if (!loaded) return;
+    loaded.record.truncate(position);
+    if (loaded.seen.position >= position) loaded.seen = { position, fraction: 0 };
+  }
+
+  /** Overrides parts of a branch's label. */
+  relabel(branch: number, label: Partial<BranchLabel>): void {
+    this.#labels.set(branch, { ...this.#labels.get(branch), ...label });
+  }
+
+  /** Names a branch that Undo created after the first action on it. */
+  replaceUndoLabel({ branch, position }: Position, step: string): void {
+    if (!this.#labels.get(branch)?.undone) return;
+    const message = this.record(branch)?.messageNamedBy(step, position) ?? null;
+    this.relabel(branch, { step, message, undone: null });
+  }
+
+  rename(branch: number, name: string): void {
+    this.relabel(branch, { name: name === "" ? null : name });
+  }
+
+  labels(): BranchLabel[] {
+    return this.#views.map((_, id) => this.#label(id));
+  }
+
+  restoreLabels(labels: readonly BranchLabel[]): void {
+    for (const label of labels) this.relabel(label.id, label);
+  }
+
+  /** Lists the current branch, its ancestors, and the newest other branches. */
+  lanes(current: number, heartbeats: boolean): Lane[] {
+    const listed = new Set([...this.#ancestry(current)].map(([branch]) => branch));
+    for (let id = this.#views.length - 1; id >= 0 && listed.size < BRANCHES_MAX; id -= 1) {
+      listed.add(id);
+    }
+    return [...listed].sort((a, b) => a - b).map((id) => this.#lane(id, current, heartbeats));
+  }
+
+  /** The last position that two branches have in common, or -1. */
+  shared(one: number, other: number): number {
+    const path = new Map(this.#ancestry(one));
+    let shared = -1;
+    for (const [branch, until] of this.#ancestry(other)) {
+      shared = Math.max(shared, Math.min(path.get(branch) ?? -1, until));
+    }
+    return shared;
+  }
+
+  #lane(id: number, current: number, heartbeats: boolean): Lane {
+    const parent = this.parent(id);
+    const fork = parent && this.#recordAtFork(id, parent)?.story(heartbeats).at(parent.at);
+    return {
+      ...this.#label(id),
+      parent: parent && {
+        branch: parent.branch,
+        position: parent.at,
+        story: fork ?? 0,
+        at_us: this.#forkTime(id, parent),
+      },
+      length: this.length(id),
+      seen: this.seen(id).position,
+      current: id === current,
+    };
+  }
+
+  /** The time of the first step that differs, which may be long after the last shared one. */
+  #forkTime(id: number, parent: Parent): number | null {
+    const timeOn = (branch: number) => this.record(branch)?.frame(parent.at + 1)?.at_us;
+    const own = timeOn(id);
+    return own === undefined ? null : Math.min(own, timeOn(parent.branch) ?? own);
+  }
+
+  #label(id: number): BranchLabel {
+    const { step = null, parent = null } = this.#views[id] ?? {};
+    const stored = this.#labels.get(id);
+    const record = parent && this.#recordAtFork(id, parent);
+    const named = stored?.step ?? (parent && this.#partitionAt(id, parent.at)) ?? step;
+    const message =
+      stored?.message ?? (named && parent ? record?.messageNamedBy(named, parent.at) : null);
+    return { id, name: null, undone: null, ...stored, step: named, message: message ?? null };
+  }
+
+  /** The partition that begins a branch. The simulator names only its first pair of servers. */
+  #partitionAt(id: number, fork: number): string | null {
+    const record = this.record(id);
+    if (!record) return this.#views[id]?.step?.startsWith("partition ") ? "partition" : null;
+    for (let position = fork + 1; ; position += 1) {
+      const { step, action } = record.frame(position) ?? {};
+      if (!step || !/^(partition|wait) /.test(step)) return null;
+      if (action !== undefined) return action;
+    }
+  }
+
+  /** Any record that reaches a branch's fork point. */
+  #recordAtFork(id: number, { at }: Parent): BranchRecord | undefined {
+    const sharing = this.record(id)
+      ? id
+      : this.loaded.find((other) => this.shared(id, other) >= at);
+    return sharing === undefined ? undefined : this.record(sharing);
+  }
+
+  #initiallySeen(branch: number): Place {
+    const position = branch < this.#linked ? this.length(branch) : (this.parent(branch)?.at ?? 0);
+    return { position, fraction: 0 };
+  }
+
+  /** Yields a branch and its ancestors, each with the last position that the branch inherits. */
+  *#ancestry(branch: number): Iterable<[number, number]> {
+    let until = this.length(branch);
+    yield [branch, until];
+    for (let parent = this.parent(branch); parent; parent = this.parent(parent.branch)) {
+      until = Math.min(until, parent.at);
+      yield [parent.branch, until];
+    }
+  }
+}

@@ -1,0 +1,109 @@
+// What has come of a run by some step: its leader, the data that survives, and its outages.
+import type { EnsembleFrame, Sid, ZnodeFrame } from "../../types";
+import type { Tree } from "./data-history";
+import { outageSpans, type Point } from "./phases-and-outages";
+import type { BranchRecord } from "./branch-record";
+
+export type Outcome = {
+  ensemble: EnsembleFrame | null;
+  /** The time at which the ensemble's leader was elected. */
+  elected_us: number | null;
+  /** The other servers that are LEADING. */
+  rivals: Sid[];
+  /** The tree of the leader that can commit, or else the committed tree. */
+  tree: Tree;
+  /** The number of writes that clients have submitted, and of those that were answered with OK. */
+  writes: { submitted: number; acknowledged: number };
+  /** The time at which writes could first be committed. No outage begins before it. */
+  ready_us: number | null;
+  outage: { total_us: number; count: number; open: boolean };
+  /** The ids of the violated invariants. */
+  violated: string[];
+};
+
+const WRITE = /^(create|set$|setAcl|delete|multi|reconfig)/i;
+
+/** A client's write, with the positions of its submission and of its OK. */
+export type Write = { submitted: number; acknowledged: number };
+
+export function writesOf(record: BranchRecord): Write[] {
+  const writes = new Map<string, Write>();
+  for (let position = 0; position < record.length; position += 1) {
+    for (const { pending, done } of record.frame(position)?.clients ?? []) {
+      for (const { call, op, result } of [...pending, ...done]) {
+        if (!WRITE.test(op)) continue;
+        const write = writes.get(call) ?? { submitted: position, acknowledged: Infinity };
+        if (result === "OK") write.acknowledged = Math.min(write.acknowledged, position);
+        writes.set(call, write);
+      }
+    }
+  }
+  return [...writes.values()];
+}
+
+/** `at_us` is the time of interest, which lies at or after the step at `position`. */
+export function outcomeOf(
+  record: BranchRecord,
+  writes: readonly Write[],
+  position: number,
+  at_us: number,
+): Outcome {
+  const ensemble = record.ensemble(position);
+  const leader = ensemble?.leader ?? null;
+  const isLeading = (sid: Sid): boolean => record.server(sid, position)?.up?.role === "Leading";
+  const pointAt = (step: number): Point => ({
+    position: step,
+    at_us: record.frame(step)?.at_us ?? 0,
+    story: 0,
+  });
+  const changes = record
+    .phases(position)
+    .map((change) => ({ at: pointAt(change.position), state: change.state }));
+  const outages = outageSpans(changes, { position, at_us, story: 0 });
+  const data = record.data(position);
+  return {
+    ensemble,
+    elected_us:
+      leader !== null && isLeading(leader)
+        ? pointAt(record.roleChanged(leader, position)).at_us
+        : null,
+    rivals: record.sids.filter((sid) => sid !== leader && isLeading(sid)),
+    tree: ensemble?.available && leader !== null ? data.on(leader) : data.committed,
+    writes: {
+      submitted: writes.filter(({ submitted }) => submitted <= position).length,
+      acknowledged: writes.filter(({ acknowledged }) => acknowledged <= position).length,
+    },
+    ready_us: changes.find(({ state }) => state.available)?.at.at_us ?? null,
+    outage: {
+      total_us: outages.reduce((sum, { from, to }) => sum + to.at_us - from.at_us, 0),
+      count: outages.length,
+      open: outages.at(-1)?.open ?? false,
+    },
+    violated: [...new Set(record.broken(position).map(({ invariant }) => invariant))],
+  };
+}
+
+/** One path in two trees. */
+export type ZnodePair = {
+  path: string;
+  znodes: [ZnodeFrame | undefined, ZnodeFrame | undefined];
+  differs: boolean;
+};
+
+/** Pairs the znodes that clients have written, those that differ first. */
+export function pairZnodes(a: Tree, b: Tree): ZnodePair[] {
+  const paths = new Set(
+    [...a.all(), ...b.all()]
+      .filter(({ path, version }) => !/^\/zookeeper(\/|$)/.test(path) && (path !== "/" || version))
+      .map(({ path }) => path),
+  );
+  return [...paths]
+    .sort()
+    .map((path): ZnodePair => {
+      const one = a.get(path);
+      const other = b.get(path);
+      const differs = one?.data !== other?.data || one?.version !== other?.version;
+      return { path, znodes: [one, other], differs };
+    })
+    .sort((one, other) => Number(other.differs) - Number(one.differs));
+}

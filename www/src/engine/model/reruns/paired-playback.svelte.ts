@@ -1,0 +1,77 @@
+// Plays two paired runs from one key moment to the next.
+import { AnimationLoop } from "../playback/animation-loop";
+import { LEAP_MS } from "../playback/playback-speed";
+
+/** The time from one key moment to the next, at speed 1. */
+const MOMENT_MS = 2_200;
+/** The share of that time for which the pictures are paused, so that the captions can be read. */
+const STILL_SHARE = 0.45;
+/** Longer runs play faster. */
+const TOTAL_MS_MAX = 40_000;
+
+export class PairedPlayback {
+  readonly #length: number;
+  readonly #momentMs: number;
+  readonly #loop = new AnimationLoop((dt_ms) => this.#tick(dt_ms));
+  /** The playing time so far, in key moments. */
+  #elapsed = $state(0);
+  #playing = $state(false);
+
+  /** `length` is the progress at the end. */
+  constructor(length: number, speed: number) {
+    this.#length = length;
+    this.#momentMs = Math.min(MOMENT_MS, TOTAL_MS_MAX / length) / speed;
+  }
+
+  /** See `PairedRuns`. */
+  get progress(): number {
+    const moved = Math.max(0, (this.#elapsed % 1) - STILL_SHARE) / (1 - STILL_SHARE);
+    return Math.floor(this.#elapsed) + moved;
+  }
+
+  get playing(): boolean {
+    return this.#playing;
+  }
+
+  get atEnd(): boolean {
+    return this.#elapsed === this.#length;
+  }
+
+  /** At the end, it starts again. */
+  play(): void {
+    if (this.atEnd) this.#elapsed = 0;
+    this.#playing = true;
+    this.#loop.run();
+  }
+
+  pause(): void {
+    this.#playing = false;
+    this.#loop.stop();
+  }
+
+  toggle(): void {
+    if (this.#playing) this.pause();
+    else this.play();
+  }
+
+  /** Pauses at a key moment. */
+  seek(moment: number): void {
+    this.pause();
+    this.#elapsed = Math.min(Math.max(0, moment), this.#length);
+  }
+
+  stepForward(): void {
+    this.seek(Math.floor(this.progress) + 1);
+  }
+
+  stepBack(): void {
+    this.seek(Math.ceil(this.progress) - 1);
+  }
+
+  #tick(dt_ms: number): boolean {
+    const step = Math.min(dt_ms, LEAP_MS) / this.#momentMs;
+    this.#elapsed = Math.min(this.#elapsed + step, this.#length);
+    this.#playing = !this.atEnd;
+    return this.#playing;
+  }
+}

@@ -1,0 +1,148 @@
+// Two runs in step by simulated time, from where they part to where each was judged.
+//
+// Their common coordinate, the progress, counts the key moments of both. Its fraction lies between
+// two key moments, and gives each shown step the same share.
+import { type EndingFrame, Importance } from "../../types";
+import type { BranchRecord } from "../record/branch-record";
+import { onlyIn } from "./comparison";
+import { groupBy } from "../group-by";
+import { SETTLED_US } from "../record/key-moments";
+import { type Picture, pictureAt } from "../picture/picture";
+import type { Place } from "../record/story";
+
+/** A run up to the position at which it has this ending. */
+export type JudgedRun = {
+  record: BranchRecord;
+  end: number;
+  ending: EndingFrame | null;
+  bugs: readonly string[];
+};
+
+export type Side = 0 | 1;
+export const SIDES = [0, 1] as const;
+type Pair<T> = readonly [T, T];
+
+/** The step that is in effect in each run at one time. */
+type PairedMoment = { at_us: number; positions: Pair<number> };
+
+export class PairedRuns {
+  readonly runs: Pair<JudgedRun>;
+  readonly #moments: readonly PairedMoment[];
+  /** For each moment, the times of the shown steps up to the next one, including both ends. */
+  readonly #stepTimes: readonly number[][];
+
+  /** `fork` is the last position that the runs share. */
+  constructor(runs: Pair<JudgedRun>, fork: number) {
+    this.runs = runs;
+    const all = pairKeyMoments(runs, fork);
+    this.#moments = all.slice(lastCommonMoment(all, runs, fork));
+    this.#stepTimes = this.#moments.map((moment, index) =>
+      stepTimesBetween(runs, moment, this.#moments[index + 1] ?? moment),
+    );
+  }
+
+  /** The progress at which both runs have ended. */
+  get length(): number {
+    return this.#moments.length - 1;
+  }
+
+  /** The simulated time at a progress, in µs. */
+  timeAt(progress: number): number {
+    const times = this.#stepTimes[Math.floor(progress)] ?? [];
+    const steps = (progress % 1) * (times.length - 1);
+    const from = times[Math.floor(steps)] ?? 0;
+    const to = times[Math.ceil(steps)] ?? from;
+    return Math.floor(from + (steps % 1) * (to - from));
+  }
+
+  /** A run that ends before the other keeps its last picture. */
+  pictureAt(side: Side, progress: number, reducedMotion: boolean): Picture | null {
+    const { record, end } = this.runs[side];
+    const place = this.#placeAt(side, progress);
+    const quiet_us = record.timeAt(end) - (record.keyMoment(end)?.at_us ?? 0);
+    const narrates = place.position === end && quiet_us >= SETTLED_US ? "situation" : "phase";
+    const cursor = { branch: side, ...place };
+    return pictureAt(record, cursor, { heartbeats: false, reducedMotion, narrates });
+  }
+
+  #placeAt(side: Side, progress: number): Place {
+    const { record, end } = this.runs[side];
+    const story = record.story(false);
+    const at_us = this.timeAt(progress);
+    const last = this.#moments[Math.floor(progress)];
+
+    // Several key moments may have the same time, so the time alone does not select a step.
+    const position =
+      at_us === last?.at_us ? last.positions[side] : Math.min(end, story.positionAt(at_us));
+    return { position, fraction: position === end ? 0 : story.fractionAt(position, at_us) };
+  }
+}
+
+/**
+ * Merges the key moments of both runs. Those of one instant are paired from the last one backwards,
+ * so that the omitted action comes alone, and the actions after it come together.
+ */
+function pairKeyMoments(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
+  const byTime = runs.map((run) =>
+    groupBy(keyPositions(run, fork), (position) => run.record.timeAt(position)),
+  );
+  const times = new Set(byTime.flatMap((instants) => [...instants.keys()]));
+
+  function positionOf(side: Side, at_us: number, fromLast: number): number {
+    const { record, end } = runs[side];
+    const story = record.story(false);
+    const own = byTime[side]?.get(at_us);
+    if (!own) return Math.min(end, story.positionAt(at_us));
+    return own.at(-fromLast) ?? Math.max(fork, story.positionAt(at_us - 1));
+  }
+
+  const moments: PairedMoment[] = [{ at_us: runs[0].record.timeAt(fork), positions: [fork, fork] }];
+  for (const at_us of [...times].sort((a, b) => a - b)) {
+    const count = Math.max(...byTime.map((instants) => instants.get(at_us)?.length ?? 0));
+    for (let fromLast = count; fromLast > 0; fromLast -= 1) {
+      const positions = [positionOf(0, at_us, fromLast), positionOf(1, at_us, fromLast)] as const;
+      moments.push({ at_us, positions });
+    }
+  }
+  return moments;
+}
+
+/** The positions of a run's key moments after the fork, followed by its end. */
+function keyPositions({ record, end }: JudgedRun, fork: number): number[] {
+  const moments = record.situation(0) ? record.keyMoments(end) : paxosMilestones(record, end);
+  const positions = new Set([...moments.map(({ position }) => position), end]);
+  return [...positions].filter((position) => position > fork).sort((a, b) => a - b);
+}
+
+/** A Paxos run has no key moments, so its actions and major steps take their place. */
+function paxosMilestones(record: BranchRecord, end: number): { position: number }[] {
+  const major = record
+    .momentsBetween(0, end, false)
+    .filter(({ narration }) => narration.some(({ importance }) => importance >= Importance.Major));
+  return [...record.actions(end), ...major];
+}
+
+/** Runs with different settings share no step, but may look the same for a long time. */
+function lastCommonMoment(
+  moments: readonly PairedMoment[],
+  [one, other]: Pair<JudgedRun>,
+  fork: number,
+): number {
+  const own = onlyIn(one.record, other.record, fork, false)?.position ?? one.end;
+  const theirs = onlyIn(other.record, one.record, fork, false)?.position ?? other.end;
+  const index = moments.findLastIndex(
+    ({ positions }) => positions[0] < Math.min(own, one.end) && positions[1] < theirs,
+  );
+  return Math.max(0, index);
+}
+
+function stepTimesBetween(runs: Pair<JudgedRun>, from: PairedMoment, to: PairedMoment): number[] {
+  const times = new Set([from.at_us, to.at_us]);
+  for (const side of SIDES) {
+    const steps = runs[side].record.momentsBetween(from.positions[side], to.positions[side], false);
+    for (const { at_us } of steps) {
+      if (at_us > from.at_us) times.add(at_us);
+    }
+  }
+  return [...times].sort((a, b) => a - b);
+}

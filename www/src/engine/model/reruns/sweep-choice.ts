@@ -1,0 +1,34 @@
+// Finds what a topic names among the faults and values of a run.
+import type { Variables } from "../../types";
+import type { SweepChoice } from "../record/branching-run";
+import type { Topic } from "./what-if.svelte";
+
+/** Returns null if the run has no such fault or value. */
+export function choiceFor(topic: Topic, variables: Variables, cursor: number): SweepChoice | null {
+  // A fault at time 0 only sets the run up, so it is not the default.
+  const afterSetup = variables.faults.find(({ at_us }) => at_us > 0)?.first ?? 0;
+  const fault = faultIndex(variables, topic.fault ?? Math.max(cursor, afterSetup));
+  if (topic.value === undefined) return fault === null ? null : { fault };
+
+  const named = variables.values.filter(
+    ({ name }) => topic.value === "any" || topic.value === name,
+  );
+  const variable = named.find((one) => one.fault === fault) ?? named[0];
+  if (!variable) return null;
+  return { ...valueChoice(variable), ...(topic.measure && { measure: topic.measure }) };
+}
+
+export function valueChoice({ name, fault }: Variables["values"][number]): SweepChoice {
+  return fault === null ? { value: name } : { value: name, fault };
+}
+
+function faultIndex({ faults }: Variables, wanted: number | string): number | null {
+  if (typeof wanted === "string") {
+    const index = faults.findLastIndex(({ action }) => `${action} `.startsWith(`${wanted} `));
+    return index < 0 ? null : index;
+  }
+
+  if (faults.length === 0) return null;
+  const latest = faults.findLastIndex(({ first }) => first <= wanted);
+  return Math.max(0, latest);
+}

@@ -1,0 +1,47 @@
+// The run that the lab opens with: a healthy ensemble whose first client has written a color.
+import { DEFAULT, type EnsembleOptions, scriptOf } from "./presets";
+import { COLOR_PATH, COLORS } from "../picture/value-colors";
+
+export type FreePlaySize = Pick<EnsembleOptions, "servers" | "clients">;
+
+export const FREE_PLAY: FreePlaySize = { servers: 3, clients: 1 };
+
+/** From this size, S1 stands between other servers on the stage, which leaves no room for a client. */
+const LARGE_RING = 5;
+
+const CONNECT_WAIT = "advance 100ms";
+/** The last heartbeat must come late enough for playback to take the run as calm. */
+const WRITE_WAIT = "advance 1900ms";
+
+/** The order in which servers get clients: in a large ring, those at its sides come first. */
+export function homeOrder(sids: readonly number[]): number[] {
+  if (sids.length < LARGE_RING) return [...sids];
+  return [...new Set([...sids.slice(1, 2), ...sids.slice(-1), ...sids.slice(2), ...sids])];
+}
+
+export function freePlayScript(size: FreePlaySize): string {
+  const homes = homeOrder(Array.from({ length: size.servers }, (_, index) => index + 1));
+  const connects = Array.from({ length: size.clients }, (_, index) => {
+    const first = index % homes.length;
+    return `c${index + 1}: connect ${[...homes.slice(first), ...homes.slice(0, first)].join()}`;
+  });
+  return [
+    `${scriptOf({ ...DEFAULT, ...size })}given established`,
+    ...connects,
+    CONNECT_WAIT,
+    `c1: create ${COLOR_PATH} "${COLORS[0]}"`,
+    WRITE_WAIT,
+    "",
+  ].join("\n");
+}
+
+/** Returns the size that a script was generated for, or null if it is not that of free play. */
+export function freePlaySizeOf(script: string | null): FreePlaySize | null {
+  const servers = Number(script?.match(/^given servers (\d)$/m)?.[1] ?? 0);
+  const clients = script?.match(/: connect /g)?.length ?? 0;
+  // Earlier releases have stored the script with other waits.
+  const current = script
+    ?.replace("run for 200ms", CONNECT_WAIT)
+    .replace("run for 2500ms", WRITE_WAIT);
+  return current === freePlayScript({ servers, clients }) ? { servers, clients } : null;
+}

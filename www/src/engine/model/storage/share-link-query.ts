@@ -1,0 +1,26 @@
+// The query of a shared link, which carries what the run does not: `#/lab/z1.…?title=…&view=logs`.
+import { shorten } from "../shorten";
+
+/** `view` names a view of the lab. `detail` is the diagram's mode, or the host whose view is shown. */
+export type LinkView = { view: string; detail: string };
+
+export const LINK_TITLE_MAX = 120;
+
+/** The view comes last, because mail and chat programs may append punctuation to a link. */
+export function linkQuery(title: string, { view, detail }: LinkView): string {
+  const name = detail ? `${view}-${detail}` : view;
+  if (title === "" && name === "servers") return "";
+  return `?${new URLSearchParams({ ...(title && { title }), view: name }).toString()}`;
+}
+
+/** The route that adds the run of a link to a lecture or an assignment. */
+export const addToPlaylistAddress = (link: string, title: string): string =>
+  link.replace("#/lab/", "#/learn/teach/add/") + linkQuery(title, { view: "servers", detail: "" });
+
+/** `text` contains a link, and possibly other text. */
+export function parseLinkQuery(text: string): { title: string | null; view: LinkView | null } {
+  const query = new URLSearchParams(/\/z1\.[\w\s-]*\?(\S*)/.exec(text)?.[1]);
+  const [, view, detail = ""] = /^([a-z]+)(?:-(\w+))?/.exec(query.get("view") ?? "") ?? [];
+  const title = shorten(query.get("title")?.trim() ?? "", LINK_TITLE_MAX);
+  return { title: title || null, view: view ? { view, detail } : null };
+}
