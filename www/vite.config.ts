@@ -63,7 +63,7 @@ const V8_FLAGS = [
 // All URLs are relative, so that the output works under any path.
 export default defineConfig({
   base: "./",
-  server: { fs: { allow: [".", "../docs", "../lessons"] } },
+  server: { fs: { allow: [".", "../docs", "../lessons", "../messages"] } },
   plugins: [
     svelte(),
     supportedBrowsers(),

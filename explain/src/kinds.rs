@@ -591,7 +591,7 @@ mod tests {
 
     #[test]
     fn the_catalog_has_the_topics_of_the_table_and_no_others() {
-        let text = read("www/src/i18n/messages/en/findings.json");
+        let text = read("messages/en/findings.json");
         let catalog: BTreeMap<String, String> = serde_json::from_str(&text).expect("JSON");
 
         for part in [".title", ".text"] {

@@ -30,8 +30,8 @@ const DEFAULT_RUNS: u64 = 40;
 const REGRESSION_SEEDS: [u64; 6] = [1864, 316, 98, 333, 367, 4918];
 const DEFAULT_BAD_RUNS: u64 = 45;
 const ENGLISH: [&str; 2] = [
-    include_str!("../../www/src/i18n/messages/en/narration.json"),
-    include_str!("../../www/src/i18n/messages/en/endings.json"),
+    include_str!("../../messages/en/narration.json"),
+    include_str!("../../messages/en/endings.json"),
 ];
 
 /// Runs that once had a false or misleading caption, with the sentence that each must now have.

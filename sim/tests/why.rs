@@ -440,8 +440,8 @@ fn every_phrase_has_a_message_in_both_languages() {
     assert!(keys.len() > 60, "{keys:?}");
 
     for bundle in [
-        include_str!("../../www/src/i18n/messages/en/endings.json"),
-        include_str!("../../www/src/i18n/messages/zh-CN/endings.json"),
+        include_str!("../../messages/en/endings.json"),
+        include_str!("../../messages/zh-CN/endings.json"),
     ] {
         let messages: Value = serde_json::from_str(bundle).expect("JSON");
         for key in &keys {

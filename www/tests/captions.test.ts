@@ -12,7 +12,7 @@ import {
 } from "../src/engine/types";
 import { captionFor, type Scene, sentencesFor } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
-import messages from "../src/i18n/messages/en/narration.json";
+import messages from "../../messages/en/narration.json";
 import { setLanguage } from "../src/i18n/t.svelte";
 import { styleDefects } from "./support/captions";
 import { item } from "./support/frames";

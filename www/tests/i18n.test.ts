@@ -15,12 +15,12 @@ import { chooseLanguage, languageOf, LANGUAGES } from "../src/i18n/language";
 import { bugMessages } from "../tools/messages";
 
 type Catalogue = { readonly [key: string]: Message };
-const files = import.meta.glob<{ default: Catalogue }>("../src/i18n/messages/*/*.json", {
+const files = import.meta.glob<{ default: Catalogue }>("../../messages/*/*.json", {
   eager: true,
 });
 const catalogues = new Map(
   Object.entries(files).map(([path, file]) => {
-    return [path.replace("../src/i18n/messages/", "").replace(".json", ""), file.default];
+    return [path.replace("../../messages/", "").replace(".json", ""), file.default];
   }),
 );
 for (const language of LANGUAGES) catalogues.set(`${language}/bug-table`, bugMessages(language));

@@ -2,7 +2,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 
-import protocol from "../src/i18n/messages/en/protocol.json";
+import protocol from "../../messages/en/protocol.json";
 import { isLesson, LESSONS } from "../src/course/lesson/catalogue";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { spareCore } from "../src/engine/model/reruns/spare-simulator";

@@ -52,11 +52,11 @@ const SCOPE =
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), "utf8");
 const ENGLISH = new Map(
-  readdirSync(new URL("../src/i18n/messages/en", import.meta.url))
+  readdirSync(new URL("../../messages/en", import.meta.url))
     .filter((name) => name.endsWith(".json"))
     .flatMap((name) =>
       Object.entries(
-        JSON.parse(read(`../src/i18n/messages/en/${name}`)) as Record<string, unknown>,
+        JSON.parse(read(`../../messages/en/${name}`)) as Record<string, unknown>,
       ),
     )
     .filter(([key]) => SCOPE.test(key)),

@@ -10,7 +10,7 @@ import { BUG_MESSAGES } from "../src/engine/bug-definitions.ts";
 import type { Part } from "../src/i18n/fetch-messages.ts";
 import { type Language, LANGUAGES } from "../src/i18n/language.ts";
 
-const MESSAGES = fileURLToPath(new URL("../src/i18n/messages", import.meta.url));
+const MESSAGES = fileURLToPath(new URL("../../messages", import.meta.url));
 const PARTS: readonly Part[] = ["first-view", "remainder", "findings"];
 
 /** The messages of the stage and its captions, and of the pages that a visit begins with. */

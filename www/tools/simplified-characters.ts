@@ -7,7 +7,7 @@ import type { Plugin } from "vite";
 
 import { listFiles, readText } from "./manual/markdown.ts";
 
-const DIRECTORIES = ["docs", "lessons", "www/src"];
+const DIRECTORIES = ["docs", "lessons", "messages", "www/src"];
 const CHINESE_FILE = /zh-CN.*\.(md|json)$|\/search\/.+\.txt$/;
 
 function usedPairs(): [traditional: string, simplified: string][] {

@@ -168,7 +168,7 @@ fn an_earlier_synchronization_is_no_part_of_an_outage() {
 
 #[test]
 fn an_accepted_connection_does_not_identify_the_leader() {
-    let texts = include_str!("../../../www/src/i18n/messages/en/findings.json");
+    let texts = include_str!("../../../messages/en/findings.json");
     assert!(!texts.contains("connected to {leader}"));
 }
 

@@ -1,5 +1,5 @@
 //! Describes the actions and settings of a run. The wording is the message `why.KEY` in
-//! `www/src/i18n/messages`.
+//! `messages/`.
 
 use serde::Serialize;
 use zablab_core::sorted::SortedMap;

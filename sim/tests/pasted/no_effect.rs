@@ -32,7 +32,7 @@ const CASES: &[&str] = &[
 
 #[test]
 fn the_editor_and_the_runner_name_each_line_without_effect() {
-    let messages = include_str!("../../../www/src/i18n/messages/en/editor.json");
+    let messages = include_str!("../../../messages/en/editor.json");
     for lines in CASES {
         let start = if lines.contains("paxos") { "" } else { "given established\n" };
         let text = format!("given revision 4\n{start}{}\n", lines.replace("; ", "\n"));

@@ -3,10 +3,10 @@
 import type { Host, MessageFrame, Narration, SentenceArg } from "../engine/types";
 import { errorName, shortPath, zxidText } from "./format-fields";
 import { type Args, formatZxid } from "./format";
-import type endings from "./messages/zh-CN/endings.json";
-import type lesson from "./messages/zh-CN/lesson.json";
-import type narration from "./messages/zh-CN/narration.json";
-import type recording from "./messages/zh-CN/recording.json";
+import type endings from "../../../messages/zh-CN/endings.json";
+import type lesson from "../../../messages/zh-CN/lesson.json";
+import type narration from "../../../messages/zh-CN/narration.json";
+import type recording from "../../../messages/zh-CN/recording.json";
 import { t, tOptional } from "./t.svelte";
 
 /** `t` accepts only English keys, so a sentence that lacks either message is a type error. */

@@ -27,7 +27,7 @@ export type OpenTab = (address: string, options?: { hasMotion: boolean }) => Pro
 
 /** Reads all messages of a language. */
 export function readMessages(language: string): Record<Key, Message> {
-  const directory = join(WWW, "src/i18n/messages", language);
+  const directory = join(WWW, "../messages", language);
   const catalogues = readdirSync(directory)
     .filter((name) => name.endsWith(".json"))
     .map((name) => JSON.parse(readFileSync(join(directory, name), "utf8")) as object);

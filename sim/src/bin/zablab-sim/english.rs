@@ -11,11 +11,11 @@ use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::Phrase;
 
 const BUNDLES: [&str; 5] = [
-    include_str!("../../../../www/src/i18n/messages/en/outcomes.json"),
-    include_str!("../../../../www/src/i18n/messages/en/narration.json"),
-    include_str!("../../../../www/src/i18n/messages/en/endings.json"),
-    include_str!("../../../../www/src/i18n/messages/en/inspector.json"),
-    include_str!("../../../../www/src/i18n/messages/en/recording.json"),
+    include_str!("../../../../messages/en/outcomes.json"),
+    include_str!("../../../../messages/en/narration.json"),
+    include_str!("../../../../messages/en/endings.json"),
+    include_str!("../../../../messages/en/inspector.json"),
+    include_str!("../../../../messages/en/recording.json"),
 ];
 
 /// The zxid of a packet that has none.

@@ -1,10 +1,10 @@
 // Builds the search's documents from the files that the pages themselves show.
 import { CHALLENGES } from "../../course/outline/challenges";
 import { type Language, LANGUAGES } from "../../i18n/language";
-import englishProtocol from "../../i18n/messages/en/protocol.json";
-import englishReference from "../../i18n/messages/en/reference.json";
-import chineseProtocol from "../../i18n/messages/zh-CN/protocol.json";
-import chineseReference from "../../i18n/messages/zh-CN/reference.json";
+import englishProtocol from "../../../../messages/en/protocol.json";
+import englishReference from "../../../../messages/en/reference.json";
+import chineseProtocol from "../../../../messages/zh-CN/protocol.json";
+import chineseReference from "../../../../messages/zh-CN/reference.json";
 import { cardOf, type LessonId, LESSONS } from "../../course/lesson/catalogue";
 import { originOf } from "../../engine/model/setups/bugs";
 import { formerIds } from "../../ui/old-ids";

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_explain::{Arg, Finding, Incident, Message, Report, Row, Skipped};
 
 /// The page's messages, so that both say the same.
-const MESSAGES: &str = include_str!("../../../../../www/src/i18n/messages/en/findings.json");
+const MESSAGES: &str = include_str!("../../../../../messages/en/findings.json");
 
 pub(super) struct Wording {
     pub report: Report,

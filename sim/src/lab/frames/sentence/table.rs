@@ -1,7 +1,7 @@
 //! Every sentence of the narration, by subject.
 //!
 //! A row has the variant with its arguments, the message key, the [`Importance`] and the
-//! [`LessonCue`]. The wording is the message `step.KEY` in `www/src/i18n/messages`. Released keys
+//! [`LessonCue`]. The wording is the message `step.KEY` in `messages/`. Released keys
 //! and argument names are part of the worker's JSON, so they do not change.
 
 use zablab_core::paxos::Ballot;
