@@ -1,5 +1,5 @@
 // Plays every script of lessons/ in the WebAssembly module, and checks its result and its captions.
-// tests/tests/lessons.rs plays the same scripts natively.
+// tests/integration/lessons.rs plays the same scripts natively.
 import { beforeAll, expect, test } from "vitest";
 
 import { WorkerClient } from "../../src/engine/worker-client";

@@ -149,7 +149,8 @@ fn is_crate_root(path: &Path) -> bool {
         ["xtask" | "tests", _, "src", "main.rs"] | [_, "tests" | "examples", _, "main.rs"] => true,
         ["wasm" | "tests", _, "src", "lib.rs"] | ["xtask", _, "src", "bin", _] => true,
         // Other integration tests run only if they are modules of `main.rs`.
-        [_, "tests", file] => ["main.rs", "lessons.rs", "watch_memory.rs"].contains(&file),
+        [_, "tests", file] => ["main.rs", "watch_memory.rs"].contains(&file),
+        ["tests", "integration", file] => ["main.rs", "lessons.rs"].contains(&file),
         [_, "src", "bin", file]
         | [_, "benches" | "examples", file]
         | [_, "fuzz", "fuzz_targets", file] => file.ends_with(".rs"),
