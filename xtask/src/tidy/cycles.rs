@@ -11,7 +11,7 @@ use crate::shell::Result;
 
 /// The source directory of each crate.
 const CRATES: [&str; 10] = [
-    "cli/src",
+    "cli-common/src",
     "core/src",
     "native/src",
     "sim/src",

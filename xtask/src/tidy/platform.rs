@@ -3,7 +3,7 @@
 use std::path::Path;
 
 /// The directories of the portable crates.
-const PORTABLE: [&str; 6] = ["cli", "core", "explain", "sim", "wasm", "xtask"];
+const PORTABLE: [&str; 6] = ["cli-common", "core", "explain", "sim", "wasm", "xtask"];
 /// The module for platform-specific code, and this file, which lists the patterns.
 const EXEMPT: [&str; 2] = ["xtask/src/os.rs", "xtask/src/tidy/platform.rs"];
 const PATHS: [&str; 8] =

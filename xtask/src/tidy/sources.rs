@@ -24,7 +24,7 @@ const SKIPPED_DIRS: &[&str] = &["target", "node_modules", ".git", "zablab-data"]
 const TEXT_EXTENSIONS: &[&str] =
     &["rs", "toml", "md", "txt", "ts", "svelte", "js", "py", "html", "css", "json"];
 /// Crates that handle user data, in which every possible panic needs a stated reason.
-const PRODUCTION: &[&str] = &["cli", "core", "explain", "native", "sim"];
+const PRODUCTION: &[&str] = &["cli-common", "core", "explain", "native", "sim"];
 
 /// Returns the problems of all files under `root`.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
