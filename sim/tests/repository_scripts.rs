@@ -5,8 +5,16 @@ use std::path::{Path, PathBuf};
 
 use zablab_sim::script::spelling::current_keyword;
 
-const SCRIPT_DIRECTORIES: [&str; 8] =
-    ["docs", "lessons", "sim", "tests/browser", "tests/integration", "wasm", "www/src", "www/tests"];
+const SCRIPT_DIRECTORIES: [&str; 8] = [
+    "docs",
+    "lessons",
+    "sim",
+    "tests/browser",
+    "tests/integration",
+    "wasm",
+    "www/src",
+    "www/tests",
+];
 
 /// Adds the scripts below `path` to `scripts`, except those that earlier releases wrote.
 fn collect_scripts(path: &Path, scripts: &mut Vec<(PathBuf, String)>) {

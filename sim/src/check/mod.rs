@@ -29,8 +29,8 @@ use crate::link::Segment;
 use crate::op::ClientOp;
 use crate::sim_config::{SimConfig, Timing};
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 #[doc(hidden)]

@@ -17,7 +17,7 @@ use zablab_core::types::{MonoTime, ServerId};
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::legacy;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use decimal::Decimal;
 pub(crate) use writer::to_text;
 

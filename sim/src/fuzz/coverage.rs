@@ -16,7 +16,7 @@ use crate::node::Node;
 use crate::script::syntax::actions::DRAWN;
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 macro_rules! kinds {

@@ -12,7 +12,7 @@ use super::{Execution, Failure, targets};
 use crate::invariants::{NON_VOTER_JOIN_MS, TimeLimits};
 use crate::scheduler::{Fifo, Scheduler};
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// The number of steps between two recovery checks.

@@ -9,7 +9,7 @@ use zablab_core::types::ServerId;
 use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::link::Link;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// A step that does not depend on connection ids or sequence numbers.

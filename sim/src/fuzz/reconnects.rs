@@ -19,7 +19,7 @@ use super::workload::Workload;
 use crate::ids::{ClientId, Host};
 use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// Separates this generator's sequence from that of the run's main generator.

@@ -13,7 +13,7 @@ use crate::scheduler::{Fifo, Scheduler};
 use crate::script::ast::Given;
 use crate::script::syntax::actions::{Action, ClientNames, client_name};
 use crate::script::{Command, InitialState, Line, Script};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// An initial configuration and the steps to execute from it.

@@ -15,7 +15,7 @@ use super::{Execution, Failure, FuzzReport};
 use crate::ids::Host;
 use crate::script::ast::Given;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// The maximum number of replays while shrinking one schedule.

@@ -13,7 +13,7 @@ use crate::script::Action;
 use crate::script::ast::{Given, ServerSelector, SiteName};
 use crate::script::faults_of;
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// Separates this generator's sequence from that of the run's main generator.

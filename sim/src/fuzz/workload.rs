@@ -21,7 +21,7 @@ use crate::ids::ClientId;
 use crate::op::ClientOp;
 use crate::script::ast::Reconfig;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// Znodes with this prefix are created once and never deleted.

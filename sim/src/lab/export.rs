@@ -9,8 +9,8 @@ use crate::lab::messages::Problem;
 use crate::script::Action;
 use crate::script::HEADER;
 use crate::script::ast::Given;
-use crate::step::Step;
-use crate::timeline::BranchId;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::BranchId;
 
 /// Returns a share link with all branches and the cursor at the current position.
 pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {

@@ -5,8 +5,8 @@ use zablab_core::types::MonoTime;
 
 use super::interactive_run::InteractiveRun;
 use crate::ids::{HalfConnectionId, Host};
-use crate::step::Step;
-use crate::timeline::BranchId;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::BranchId;
 use crate::world::World;
 
 /// Consecutive steps that only exchange heartbeats and renew timers. No message is in flight before

@@ -22,9 +22,9 @@ use crate::script::{
     SchedulingState, ScratchRun, ScriptRunner, check_run_limits, execute_action,
 };
 use crate::simulation::heartbeats::heartbeats_sent;
-use crate::step::Step;
-use crate::timeline::{BranchId, Timeline};
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::{BranchId, Timeline};
+use crate::simulation::trace::TraceEvent;
 use crate::why::TakenStep;
 use crate::world::World;
 

@@ -8,8 +8,8 @@ use crate::script::events::FlatEvent;
 use crate::script::predicate::EvalContext;
 use crate::script::{parse_predicate, parse_predict};
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::timeline::BranchId;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::BranchId;
 
 /// Returns the correct answer to a `predict` line, starting from the current position.
 pub(super) fn answer_question(run: &InteractiveRun, line: &str) -> Result<String, Problem> {

@@ -22,7 +22,7 @@ use crate::invariants::Invariant;
 use crate::recorded::Replayer;
 use crate::script::ast::SchedulerKind;
 use crate::script::{MessageRules, SchedulingState, ScriptScheduler};
-use crate::timeline::BranchId;
+use crate::simulation::timeline::BranchId;
 use crate::world::recorded::REAL_CLIENTS_MAX;
 use saved_branches::SavedBranches;
 

@@ -36,8 +36,8 @@ use crate::lab::messages::{
     Short, View, decode_request,
 };
 use crate::script::Failure;
-use crate::step::Step;
-use crate::timeline::BranchId;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::BranchId;
 use crate::why::Search;
 use crate::why::sweep::Sweep;
 use abridged::Bookmark;

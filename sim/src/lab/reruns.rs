@@ -15,7 +15,7 @@ use crate::formats::zlab::Move;
 use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::{Action, MessageRules};
 use crate::simulation::fault::Fault;
-use crate::timeline::BranchId;
+use crate::simulation::timeline::BranchId;
 use crate::why::{Numbered, RecordedRerun, Source};
 
 /// These take a few milliseconds in a browser.

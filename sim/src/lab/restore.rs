@@ -6,7 +6,7 @@ use super::{Output, run_error};
 use crate::formats::zlab::{self, BranchPosition, Move};
 use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::{InitialState, MessageRules, STEPS_MAX, SchedulingState, ScriptScheduler};
-use crate::timeline::BranchId;
+use crate::simulation::timeline::BranchId;
 use crate::world::World;
 
 /// The position at which a unit of a branch ends, in steps from the start of the run.

@@ -17,7 +17,7 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::deleted_rules::Evidence;
 use crate::ids::Host;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The versions of the releases that lack the corrections.
 const UNCORRECTED_VERSIONS: [&str; 2] = ["0.1.0", "0.2.0"];

@@ -23,7 +23,7 @@ use crate::client::Client;
 use crate::ids::Host;
 use crate::io::SLOW_SYNC_US;
 use crate::node::Node;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The last release that lacks the corrections.

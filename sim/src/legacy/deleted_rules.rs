@@ -18,7 +18,7 @@ use zablab_core::types::{ServerId, Zxid};
 use crate::ids::{Host, Side};
 use crate::node::Node;
 use crate::simulation::fault::{CorruptionTarget, Fault};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// How surely an earlier release applied a deleted rule.

@@ -15,7 +15,7 @@ use super::deleted_rules::Evidence;
 use crate::ids::Host;
 use crate::io::{self, ConfigLoadError};
 use crate::node::Node;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// Follows one branch of a replay.

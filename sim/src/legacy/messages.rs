@@ -14,7 +14,7 @@ mod wordings;
 use zablab_core::reason::Reason;
 use zablab_core::trace::{Event, Phase, Role, RoleExitReason};
 
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 /// Returns the code of a message in a trace or a recording, whose formats have only the text.
 #[expect(deprecated, reason = "this reads stored messages")]

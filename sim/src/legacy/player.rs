@@ -13,8 +13,8 @@ use crate::script::{
     Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, ScriptScheduler,
     StepObserver, check_run_limits, execute_if_possible,
 };
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 
 /// Plays the moves of a stored run. It is copied where a branch forks.

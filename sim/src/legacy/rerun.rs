@@ -18,7 +18,7 @@ use crate::script::Action;
 use crate::script::Failure;
 use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::runner::{CompletedRun, LenientRun, play_leniently};
-use crate::timeline::{BranchId, Timeline};
+use crate::simulation::timeline::{BranchId, Timeline};
 
 /// The message for a run that has been converted.
 pub const NOTICE: &str = "this run meets behavior that has changed since an earlier release; it was \

@@ -6,9 +6,9 @@ use super::markers::Markers;
 use super::stop::Stop;
 use crate::legacy::corrections::CorrectionDetector;
 use crate::legacy::corrections_since_0_3;
-use crate::step::Step;
-use crate::timeline::{BranchId, Timeline};
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::{BranchId, Timeline};
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 use crate::world::recorded::Operation;
 

@@ -7,7 +7,7 @@ use zablab_core::wire::client::OpCode;
 
 use crate::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::simulation::fault::Fault;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The maximum number of markers. Beyond it, those in the middle are dropped.

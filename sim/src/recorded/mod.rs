@@ -15,8 +15,8 @@ mod servers;
 mod stop;
 
 use crate::formats::trace_json::TraceHash;
-use crate::timeline::{BranchId, Timeline};
-use crate::trace::TraceEvent;
+use crate::simulation::timeline::{BranchId, Timeline};
+use crate::simulation::trace::TraceEvent;
 
 pub use follower::STEPS_MAX;
 pub use markers::{Marker, MarkerKind};

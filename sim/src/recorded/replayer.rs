@@ -15,7 +15,7 @@ use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
 use crate::ids::Host;
 use crate::legacy::{corrections, corrections_since_0_3};
 use crate::simulation::fault::Fault;
-use crate::timeline::{BranchId, Timeline};
+use crate::simulation::timeline::{BranchId, Timeline};
 use crate::world::World;
 use crate::world::recorded::Operation;
 

@@ -9,7 +9,7 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use crate::ids::{HalfConnectionId, Host};
 
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 #[doc(hidden)]
 pub use crate::compat::event_queue::*;

@@ -5,8 +5,8 @@ use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
 use crate::ids::Host;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The size of a client's ping in bytes: a length, an xid and an opcode.
 const CLIENT_PING_BYTES: u64 = 12;

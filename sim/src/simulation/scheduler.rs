@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use zablab_core::prng::Prng;
 
 use crate::event_queue::{EventQueue, QueueEntry};
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 #[doc(hidden)]
 pub use crate::compat::scheduler::*;

@@ -14,8 +14,8 @@ use zablab_core::sorted::SortedMap;
 use crate::bugs::BugSet;
 use crate::io::InitialDiskError;
 use crate::sim_config::SimConfig;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 use crate::world::recorded::Operation;
 

@@ -51,8 +51,8 @@ use crate::node::Node;
 use crate::old_revisions;
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use committed::CommittedState;
 use history::History;
 

@@ -12,7 +12,7 @@ use super::strategy::{Set, union};
 use super::wording::{Class, Phrase};
 use crate::ids::Host;
 use crate::op::ClientOp;
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// One numbered cause.
 pub(super) struct Cause {

@@ -11,8 +11,8 @@ use crate::lab::frames::committing_leader;
 use crate::op::ClientOp;
 use crate::script::StepObserver;
 use crate::simulation::heartbeats::heartbeats_sent;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 #[derive(Clone, Debug, Default)]

@@ -15,7 +15,7 @@ use crate::ids::{ClientId, Host};
 use crate::invariants::TransactionId;
 use crate::script::ast::Given;
 use crate::script::{Action, ActionTarget, Failure, execute_action, message_action};
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// The most copies of the world that a plan keeps for reruns to start from.
 const CHECKPOINTS_MAX: usize = 64;

@@ -9,7 +9,7 @@ use crate::script::ast::Given;
 use crate::script::{
     ActionTarget, Failure, SchedulingState, check_run_limits, execute_if_possible, message_action,
 };
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// A rerun may take this many times the steps of the run, and some more. Without one action, the
 /// servers can get into a loop that takes thousands of steps per simulated second.

@@ -10,7 +10,7 @@ use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::{
     ActionTarget, Failure, InitialState, MessageRules, SchedulingState, ScratchRun, ScriptScheduler,
 };
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// A world with its scheduler and its message rules.

@@ -15,7 +15,7 @@ use crate::script::ast::{Direction, Given, HostName, MessageKind};
 use crate::script::parse_server_name;
 use crate::script::syntax::args::Duration;
 use crate::simulation::fault::{CorruptionTarget, Fault};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// The kind of an action or setting.

@@ -13,7 +13,7 @@ use super::decimal::Decimal;
 use super::text_buffer::TextBuffer;
 use super::{VERSION, host_name};
 use crate::fingerprint::Fnv;
-use crate::trace::TraceEvent;
+use crate::simulation::trace::TraceEvent;
 
 /// Serializes a value to a JSON string.
 pub(crate) fn to_text(value: &impl Serialize) -> String {

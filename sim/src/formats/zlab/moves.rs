@@ -10,7 +10,7 @@ use crate::ids::{HalfConnectionId, Host, LinkId};
 use crate::legacy::keywords::current_keyword;
 use crate::script::Action;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// One entry of a recorded run.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -18,7 +18,7 @@ use super::{Demand, Stage, crash, one_in, pick, start};
 use crate::fuzz::targets;
 use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The number of chains in one incident.

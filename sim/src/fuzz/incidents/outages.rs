@@ -15,7 +15,7 @@ use crate::ids::PeerPort;
 use crate::invariants::TimeLimits;
 use crate::script::ast::{Given, ServerSelector};
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The number of outages in one incident.

@@ -9,7 +9,7 @@ use crate::lab::messages::Problem;
 use crate::script::ast::{Command, Given, ServerSelector};
 use crate::script::runner::{LineOutcome, dry_run};
 use crate::script::{Action, HEADER, STEPS_MAX, parse};
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// Returns the script, and whether it reproduces the branch. It covers every action of the branch,
 /// also those after the cursor. Lines of `source` that the branch did not follow become comments.

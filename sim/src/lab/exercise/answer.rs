@@ -14,8 +14,8 @@ use crate::script::exercise::Query;
 use crate::script::predicate::EvalContext;
 use crate::script::value::Value;
 use crate::script::vocabulary::{ClientFn, NodeFn};
-use crate::timeline::BranchId;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::timeline::BranchId;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The most steps that are given as reasons. The latest ones are kept.

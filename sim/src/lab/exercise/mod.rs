@@ -17,7 +17,7 @@ use crate::formats::zlab::{self, Branch, BranchPosition, RecordedRun};
 use crate::script::ast::{Command, Given, Script};
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
 use crate::script::{HEADER, UncheckedRun, parse, play_unchecked};
-use crate::timeline::BranchId;
+use crate::simulation::timeline::BranchId;
 
 /// After the recorded steps, the run continues for at least this long before it is judged.
 const SETTLE_MIN_US: u64 = 60_000_000;

@@ -14,8 +14,8 @@ use crate::client::{Call, Client, Notification};
 use crate::ids::{ClientId, Host};
 use crate::op::ClientOp;
 use crate::script::syntax::actions::{ClientNames, client_name};
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// How many of the oldest pending calls a frame lists, and how many of the newest.

@@ -7,7 +7,7 @@ use zablab_core::quorum::Quorums;
 use zablab_core::types::{MonoTime, ServerId};
 
 use crate::ids::{Host, PeerPort};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 pub(super) use crate::world::availability::{can_communicate, is_running};
 

@@ -26,8 +26,8 @@ use super::{
 };
 use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 
 /// Builds frames from the last observed state of a run. It must see every step, or be recreated.

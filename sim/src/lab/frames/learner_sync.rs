@@ -8,7 +8,7 @@ use zablab_core::wire::quorum::QuorumPacket;
 use super::frame::{ServerFrame, SyncFrame};
 use super::sentence::{Sentence, SyncRange};
 use crate::ids::Host;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// Returns the synchronization choices made in a step, or `None` if there were none.

@@ -7,7 +7,7 @@ use super::frame::{MessageEnd, MessageFrame, MessageId, MessageOutcome};
 use super::message_decoder::{describe, describe_datagram, read_data};
 use crate::ids::{HalfConnectionId, Host, Side};
 use crate::link::{Link, Segment};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {

@@ -16,8 +16,8 @@ use super::step_context::StepContext;
 use super::votes::{first_difference, vote_for_self, vote_sort_key};
 use crate::ids::Host;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::history::{FaultKind, PendingWrite, WriteProgress};
 
 /// The most interrupted writes whose outcomes fit in one caption.

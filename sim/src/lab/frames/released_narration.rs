@@ -6,7 +6,7 @@ use zablab_core::types::Zxid;
 use super::sentence::{SentenceArg, Statement, trace_line};
 use crate::ids::Host;
 use crate::legacy::messages::stored_reason;
-use crate::trace::TraceEvent;
+use crate::simulation::trace::TraceEvent;
 
 /// One sentence of narration, as a message key with arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -16,7 +16,7 @@ use super::frame::{
 use super::quorum_progress::proposed_voters;
 use super::sentence::{Decimal, Group, Quorum};
 use crate::ids::{ClientId, Host};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// A disk or link counts as slow from this delay on, in µs.

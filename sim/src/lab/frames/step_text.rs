@@ -3,7 +3,7 @@
 use crate::formats::zlab::ExactStep;
 use crate::script::syntax::actions::{Action, ClientNames};
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// Formats a step as a script action or an exact step.
 pub fn step_text(step: &Step, names: &ClientNames) -> String {

@@ -5,7 +5,7 @@ use zablab_core::trace::Event;
 use super::frame::TimelineMark;
 use crate::ids::Host;
 use crate::simulation::fault::Fault;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// Returns a step's timeline marker. `grew` is true if the step committed a transaction.
 pub(super) fn mark_for_step(

@@ -11,7 +11,7 @@ use super::overview::{VoteComparison, VoteDecision, VoteField};
 use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::old_revisions;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 use crate::world::World;
 
 /// Compares a LOOKING server's vote with the best candidate that it beats, among the server itself

@@ -13,7 +13,7 @@ use crate::lab::messages::Problem;
 use crate::lab::{export, restore, run_error};
 use crate::legacy::rerun::has_affected_branches;
 use crate::script::ast::Given;
-use crate::timeline::BranchId;
+use crate::simulation::timeline::BranchId;
 
 /// Precedes the big-endian number of steps before the window, unless that is 0. The last byte is
 /// a version.

@@ -14,7 +14,7 @@ use crate::formats::trace_json;
 use crate::ids::Host;
 use crate::legacy;
 use crate::script::ast::{Pattern, Term};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 #[doc(hidden)]
 pub use crate::compat::script_events::*;

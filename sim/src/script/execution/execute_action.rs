@@ -20,7 +20,7 @@ use crate::script::syntax::args::{Direction, HostName, ServerSelector, parse_ser
 use crate::script::syntax::client_action::ClientAction;
 use crate::script::syntax::client_requests;
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// A simulation that actions can be executed on: a world, its clients and its message rules.

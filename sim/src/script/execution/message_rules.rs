@@ -13,8 +13,8 @@ use crate::script::syntax::actions::{Action, ClientNames, direction_between};
 use crate::script::syntax::args::MessageKind;
 use crate::script::vocabulary::eq_ignoring_separators;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// The active rules for holding and dropping messages as they are sent.

@@ -39,9 +39,9 @@ use crate::script::ast::{
 };
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::fault_budget::FaultBudget;
-use crate::step::Step;
-use crate::timeline::Timeline;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::timeline::Timeline;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 pub(crate) use dry_run::{LineOutcome, dry_run};
 pub(crate) use lenient::{LenientRun, play_leniently};

@@ -5,8 +5,8 @@ use zablab_core::sorted::SortedMap;
 use super::execute_action::ActionTarget;
 use super::message_rules::MessageRules;
 use crate::ids::ClientId;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 
 /// Receives each step of a [`ScratchRun`], with its events and the world after it.

@@ -7,8 +7,8 @@ use super::message_rules::{MessageRules, Rule};
 use crate::script::Action;
 use crate::script::ast::{Command, Line, Script};
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 use crate::world::World;
 
 /// A script line that is valid, but has no effect.

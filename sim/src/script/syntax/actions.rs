@@ -24,7 +24,7 @@ use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{Arg, is_direction_next};
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault, ServerSet};
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// The names of a run's clients, by id.
 pub type ClientNames = SortedMap<ClientId, String>;

@@ -12,7 +12,7 @@ use crate::script::parsing::error::{Expected, ParseError, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_client::client_action;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 const PARTITION: &str = "partition";
 

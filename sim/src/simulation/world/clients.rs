@@ -14,7 +14,7 @@ use crate::event_queue::QueueEntry;
 use crate::ids::{ClientId, Host};
 use crate::link::Arrival;
 use crate::op::ClientOp;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     /// Performs a client operation.

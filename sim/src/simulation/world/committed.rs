@@ -10,7 +10,7 @@ use zablab_core::types::{Epoch, ServerId, SessionId, Zxid};
 use crate::ids::{ClientId, Host};
 use crate::invariants::Checker;
 use crate::sim_config::SimConfig;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 /// The facts that an observer of all servers would know.
 #[derive(Clone, Debug)]

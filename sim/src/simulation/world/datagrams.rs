@@ -8,7 +8,7 @@ use zablab_core::types::ServerId;
 use super::World;
 use crate::ids::{HalfConnectionId, Host};
 use crate::link::{Datagram, SentDatagram};
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     /// Sends a datagram from one server to another.

@@ -3,7 +3,7 @@
 use super::World;
 use crate::io::InitialDiskError;
 use crate::scheduler::{Fifo, Scheduler};
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// The most steps that establishing may take. Nine servers need about a thousand.
 const STEPS_MAX: u64 = 20_000;

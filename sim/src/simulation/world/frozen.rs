@@ -11,8 +11,8 @@ use zablab_core::types::MonoTime;
 use super::World;
 use crate::fingerprint::Fnv;
 use crate::ids::Host;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 
 /// The frozen global time. It is large enough that advancing a server's clock cannot underflow.
 const FROZEN_AT: MonoTime = MonoTime(1 << 50);

@@ -14,7 +14,7 @@ use crate::client::{Client, Outcome};
 use crate::ids::{ClientId, Host};
 use crate::invariants::Exclusion;
 use crate::node::Node;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 impl World {
     pub(super) fn track_harms(&mut self, event: &TraceEvent) {

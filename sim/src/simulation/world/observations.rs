@@ -10,7 +10,7 @@ use super::World;
 use super::history::WriteProgress;
 use crate::client::Outcome;
 use crate::ids::{ClientId, Host};
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     pub(super) fn track_client(&mut self, id: ClientId, event: &EventKind) {

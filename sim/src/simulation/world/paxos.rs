@@ -13,7 +13,7 @@ use crate::disk::DiskFull;
 use crate::ids::Host;
 use crate::node::NodeProcess;
 use crate::paxos::{RecordIo, RunningPaxos};
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     /// Returns true if `sid` is a Paxos process, whether or not it is running.

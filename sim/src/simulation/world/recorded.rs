@@ -27,8 +27,8 @@ use crate::ids::{HalfConnectionId, Host, LinkId};
 use crate::io::{InitialDiskError, LogReadRequest};
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::TraceEvent;
+use crate::simulation::step::Step;
+use crate::simulation::trace::TraceEvent;
 
 use clients::RealClients;
 pub(crate) use clients::{ClientOperation, REAL_CLIENTS_MAX};

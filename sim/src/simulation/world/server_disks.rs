@@ -12,7 +12,7 @@ use crate::ids::Host;
 use crate::io::{self, ActiveIo, BatchKind};
 use crate::sim_config;
 use crate::simulation::fault::{CorruptionTarget, ServerSet};
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     /// Completes the write batch or read in progress on a server's disk.

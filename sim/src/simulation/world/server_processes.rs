@@ -17,7 +17,7 @@ use crate::node::{Node, NodeProcess, RunningServer};
 use crate::old_revisions;
 use crate::sim_config::Preset;
 use crate::simulation::fault::CrashOutcome;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 impl World {
     pub(super) fn start(&mut self, sid: ServerId) {

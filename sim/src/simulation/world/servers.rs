@@ -18,7 +18,7 @@ use crate::link::{Arrival, Drained};
 use crate::node::Node;
 use crate::old_revisions;
 use crate::sim_config;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 /// The duration of a snapshot as a multiple of the sync latency, since a snapshot is much larger.
 const SNAPSHOT_LATENCY_FACTOR: u64 = 5;

@@ -10,7 +10,7 @@ use crate::lab::frames::step_text;
 use crate::op::ClientOp;
 use crate::script::actions::ClientNames;
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::{Candidate, Moment, Plan, What};
 use crate::why::wording::Class;
 

@@ -12,8 +12,8 @@ use crate::lab::frames::{
 };
 use crate::script::ActionTarget;
 use crate::script::actions::ClientNames;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::why::plan::{Candidate, Plan};
 use crate::why::wording::Phrase;
 use crate::world::World;

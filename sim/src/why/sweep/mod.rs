@@ -21,7 +21,7 @@ use super::plan::{Plan, Planner};
 use super::{RecordedRerun, Source};
 use crate::op::ClientOp;
 use crate::script::{ActionTarget, Failure};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::world::World;
 use faults::PlannedFault;
 pub(crate) use faults::ServerFault;

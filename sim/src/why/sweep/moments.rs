@@ -10,7 +10,7 @@ use super::faults::{PlannedFault, ServerFault};
 use super::trial::Trial;
 use super::window::{Window, operations_before};
 use crate::script::{ActionTarget, Failure};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::{Operation, Plan, What};
 use crate::why::rerun::Rerun;
 

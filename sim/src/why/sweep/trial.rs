@@ -6,7 +6,7 @@ use zablab_core::types::ServerId;
 use crate::ids::Host;
 use crate::lab::frames::{committing_leader, has_messages_in_flight};
 use crate::script::ActionTarget;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::{Moment, Plan};
 use crate::why::readiness::Readiness;
 use crate::why::rerun::{Progress, Rerun};

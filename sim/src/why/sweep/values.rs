@@ -14,7 +14,7 @@ use crate::op::ClientOp;
 use crate::script::ast::Given;
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::Rerun;
 use crate::why::simulation::Simulation;

@@ -9,7 +9,7 @@ use crate::op::ClientOp;
 use crate::script::ast::{Given, ServerSelector};
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::Plan;
 use crate::why::wording::Phrase;
 

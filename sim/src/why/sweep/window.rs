@@ -8,7 +8,7 @@
 use super::trial::{QUIET_US, has_disk_work};
 use crate::op::ClientOp;
 use crate::script::{ActionTarget, Failure};
-use crate::step::Step;
+use crate::simulation::step::Step;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::{Progress, Rerun};
 

@@ -12,7 +12,7 @@ use crate::lab::frames::frame::{CallFrame, ClaimFrame, ClientState};
 use crate::lab::frames::sentence::{ErrorNumber, Operation, Sentence as S};
 use crate::lab::frames::step_context::StepContext;
 use crate::op::ClientOp;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Choice {
     let calls = scene.events.iter().any(|it| matches!(it.what, EventKind::ClientCalled { .. }));

@@ -10,7 +10,7 @@ use crate::ids::Host;
 use crate::lab::frames::frame::QuorumKind;
 use crate::lab::frames::sentence::{Comparison, Sentence as S};
 use crate::lab::frames::step_context::StepContext;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 /// The sender of a vote, its state when it sent the vote, and the vote.
 type Notification = (ServerId, PeerState, Vote);

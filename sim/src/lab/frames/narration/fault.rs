@@ -9,7 +9,7 @@ use crate::lab::frames::frame::MessageId;
 use crate::lab::frames::sentence::{Decimal, Direction, Sentence as S, Sides};
 use crate::lab::frames::step_context::StepContext;
 use crate::simulation::fault::{CorruptionTarget, Fault, FaultEffect};
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
     if !has_effect(scene, fault) {

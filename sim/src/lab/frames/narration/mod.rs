@@ -20,7 +20,7 @@ use super::frame::MessageId;
 use super::sentence::{Cause, Sentence, Statement};
 use super::step_context::StepContext;
 use crate::ids::Host;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The maximum number of characters of a value in a sentence.
 const VALUE_MAX: usize = 40;

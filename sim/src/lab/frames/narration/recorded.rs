@@ -11,7 +11,7 @@ use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::lab::frames::sentence::{Operation, Sentence as S};
 use crate::lab::frames::step_context::StepContext;
 use crate::simulation::fault::Fault;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// Returns the narration of an event, if it differs from that in a simulated run.

@@ -10,7 +10,7 @@ use crate::ids::Host;
 use crate::lab::frames::frame::QuorumKind;
 use crate::lab::frames::sentence::{Commit, ErrorNumber, Operation, Sentence as S};
 use crate::lab::frames::step_context::StepContext;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 fn is_committed(event: &Event) -> bool {
     matches!(event, Event::Committed { .. })

@@ -8,7 +8,7 @@ use zablab_core::reason::Reason;
 
 use crate::formats::trace_json;
 use crate::ids::Host;
-use crate::trace::TraceEvent;
+use crate::simulation::trace::TraceEvent;
 
 macro_rules! sentences {
     ($($subject:ident {$(

@@ -5,7 +5,7 @@ use crate::script::ast::{Command, Script};
 use crate::script::execution::failure::Failure;
 use crate::script::execution::warnings::Warning;
 use crate::script::initial_state::InitialState;
-use crate::step::Step;
+use crate::simulation::step::Step;
 
 /// What a script did, up to its end or its first failing line.
 #[derive(Debug, Default)]

@@ -15,8 +15,8 @@ use crate::io::locate_byte;
 use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::step::Step;
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
 
 /// Returns why applying `step` would have no effect, or `None` if it may have one.

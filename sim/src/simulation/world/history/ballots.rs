@@ -4,7 +4,7 @@ use zablab_core::paxos::Ballot;
 use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ballots {

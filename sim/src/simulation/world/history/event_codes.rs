@@ -2,7 +2,7 @@
 
 use zablab_core::reason::Reason;
 
-use crate::trace::TraceEvent;
+use crate::simulation::trace::TraceEvent;
 
 /// Each code is stored with the sequence number of its event.
 #[derive(Clone, Debug, Default)]

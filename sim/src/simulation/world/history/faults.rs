@@ -3,7 +3,7 @@
 use crate::ids::{Host, LinkId, PeerPort};
 use crate::link::Net;
 use crate::simulation::fault::Fault;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The effects of faults that can keep hosts from working together.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

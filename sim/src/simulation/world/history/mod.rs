@@ -26,7 +26,7 @@ use super::claims::Overlap;
 use super::committed::CommittedState;
 use crate::ids::{ClientId, Host};
 use crate::link::Net;
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use ballots::Ballots;
 use denials::Denials;
 use event_codes::EventCodes;

@@ -5,7 +5,7 @@ use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::Request;
 
 use crate::ids::ClientId;
-use crate::trace::EventKind;
+use crate::simulation::trace::EventKind;
 
 /// A shorter outage is a failover or a restart.
 const OUTAGE_MIN_US: u64 = 3_000_000;

@@ -8,7 +8,7 @@ use zablab_core::wire::client::{OpCode, Request};
 use zablab_core::wire::quorum::PacketKind;
 
 use crate::ids::{ClientId, Host};
-use crate::trace::{EventKind, TraceEvent};
+use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::committed::CommittedState;
 
 #[derive(Clone, Debug)]

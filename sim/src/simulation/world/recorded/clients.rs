@@ -24,8 +24,8 @@ use crate::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::link::{Arrival, EndState, Segment};
 use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
-use crate::step::Step;
-use crate::trace::EventKind;
+use crate::simulation::step::Step;
+use crate::simulation::trace::EventKind;
 use crate::world::World;
 
 /// The most real clients that a replay shows at once.

@@ -10,8 +10,8 @@ use super::Mismatch;
 use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::link::{self, Arrival, EndState, MessageChunks};
 use crate::node::Node;
-use crate::step::Step;
-use crate::trace::EventKind;
+use crate::simulation::step::Step;
+use crate::simulation::trace::EventKind;
 use crate::world::World;
 
 const NOT_SENT: Mismatch = "received bytes that no replayed server has sent";

@@ -9,8 +9,8 @@ use crate::disk::Disk;
 use crate::ids::Host;
 use crate::io::IoQueue;
 use crate::legacy;
-use crate::step::Step;
-use crate::trace::EventKind;
+use crate::simulation::step::Step;
+use crate::simulation::trace::EventKind;
 use crate::world::World;
 
 const NOT_REQUESTED: Mismatch = "completed a disk operation that the replay has not requested";

@@ -9,8 +9,8 @@ use crate::ids::Host;
 use crate::io;
 use crate::node::Node;
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::step::Step;
-use crate::trace::EventKind;
+use crate::simulation::step::Step;
+use crate::simulation::trace::EventKind;
 use crate::world::World;
 
 /// The largest difference in µs between a server's simulated clock and its recorded readings. The
