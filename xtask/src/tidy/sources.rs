@@ -16,6 +16,8 @@ const UNLIMITED: &[&str] = &[
     "www/src/engine/bug-definitions.ts",
     "www/src/engine/types.ts",
 ];
+/// Generated Rust code with one item per line, to which no rule applies.
+const RELEASED_API: &str = "tests/api/src/released.rs";
 /// The maximum line width. rustfmt does not enforce it for comments.
 const COLUMNS_MAX: usize = 100;
 /// Directories that contain no sources.
@@ -35,7 +37,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
     for path in paths {
         let extension = path.extension().unwrap_or_default().to_string_lossy().into_owned();
-        if !TEXT_EXTENSIONS.contains(&extension.as_str()) {
+        if !TEXT_EXTENSIONS.contains(&extension.as_str()) || path == Path::new(RELEASED_API) {
             continue;
         }
         let Ok(text) = read(root, &path) else { continue };
