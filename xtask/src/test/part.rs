@@ -11,6 +11,7 @@ pub const VARIABLE: &str = "ZABLAB_TEST_PART";
 const LONG_RUST_TESTS: &[&str] = &[
     "_have_zookeepers_outcomes",
     "config::table::tests::only_supported_keys",
+    "corrected_runs::a_link_is_rerun_only_if",
     "corrupted_recordings_do_not_panic",
     "every_scenario_passes",
     "fuzz::correct_ensemble_survives_incidents",
