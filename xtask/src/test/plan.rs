@@ -16,7 +16,7 @@ pub const LAYERS: [(&str, &str); 10] = [
     ("process", "real server processes"),
     ("browser", "the built page in Chromium, Firefox and WebKit"),
     ("format", "rustfmt, Oxfmt and Ruff"),
-    ("lint", "Clippy, rustdoc, ESLint, TypeScript, Ruff, mypy and `cargo xtask tidy`"),
+    ("lint", "Clippy, the released API, rustdoc, ESLint, TypeScript, Ruff, mypy and tidy"),
     ("release", "the wheel, and the published page, which `wasm` and `browser` then test too"),
     ("readme", "`cargo xtask up`, as the README gives it"),
     ("interop", "ZooKeeper, Curator, kazoo and the C and Rust clients"),
@@ -55,7 +55,7 @@ pub const TASKS: &[Task] = &[
         Part::Sample | Part::Rest => Ok(()),
         Part::Whole => install::rust_client(),
     }),
-    task("readme", "up", &["rust-tools", "curl"], readme::up),
+    task("readme", "up", &["curl"], readme::up),
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
@@ -64,7 +64,7 @@ pub const TASKS: &[Task] = &[
         Part::Sample | Part::Whole => page::bundle(it.page),
         Part::Rest => page::compress_local_edition(),
     }),
-    after_up(setup("build", &["rust-tools"], rust::build)),
+    after_up(setup("build", &[], rust::build)),
     after_up(setup("test-runner", &["module"], |_| wasm::build_test_runner())),
     // It fills the time in which the tests of real servers wait for timers.
     Task {
@@ -107,6 +107,11 @@ pub const TASKS: &[Task] = &[
     task("lint", "python-types", &["mypy"], python::types),
     task("lint", "tidy", &[], |_| tidy::tidy()),
     beside_interop(task("lint", "rustdoc", &["build"], rustdoc::check)),
+    // It holds cargo's lock, for which the tests of real servers would wait.
+    Task {
+        after: &["build", "process", "interop"],
+        ..task("lint", "clippy", &["rust-tools"], rust::clippy)
+    },
 ];
 
 type Names = &'static [&'static str];

@@ -32,7 +32,7 @@ pub fn workspace(subcommand: &str) -> Command {
     command
 }
 
-/// Compiles and lints every target. The sample leaves out the benchmarks, which no test runs.
+/// Compiles every target. The sample leaves out the benchmarks, which no test runs.
 pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
     build.args(["--bins", "--tests", "--examples", "--message-format=json-render-diagnostics"]);
@@ -41,21 +41,25 @@ pub fn build(context: &mut Context) -> Result {
     }
 
     let mut executables = Vec::new();
-    // Not `--deny=warnings`: `cargo xtask up` shares these builds, and must work with a newer
-    // compiler. Cargo repeats the warnings of crates that are up to date.
-    let mut has_warnings = false;
     run_merged(&mut build, |line| {
         if line.starts_with('{') {
             executables.extend(Executable::parse(line));
         } else {
-            has_warnings |= line.contains("warning");
             context.print(line);
         }
     })?;
 
     executables.sort_by(|a, b| (&a.package_dir, &a.name).cmp(&(&b.package_dir, &b.name)));
     EXECUTABLES.get_or_init(|| executables);
-    if has_warnings { Err("the compiler or Clippy reported warnings".into()) } else { Ok(()) }
+    Ok(())
+}
+
+/// Lints every target. This also checks the released API, by compiling `tests/api`.
+pub fn clippy(context: &mut Context) -> Result {
+    let mut clippy = cargo();
+    // With the profile of the tests, build scripts and procedural macros are already compiled.
+    clippy.args(["clippy", "--quiet", "--locked", "--profile", "ci", "--workspace"]);
+    context.run(clippy.args(["--all-targets", "--", "--deny=warnings"]))
 }
 
 fn executables(kind: Kind) -> impl Iterator<Item = &'static Executable> {
