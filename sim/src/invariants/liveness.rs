@@ -347,7 +347,7 @@ impl LivenessChecker {
     /// - The server's report is still in flight. A learner answers reads and pings without waiting
     ///   for the leader, so a request at the very end of the timeout races with the expiry.
     /// - The leader was paused, and has not read that report yet. As in ZooKeeper, it first expires
-    ///   the sessions that are overdue. The pause of any other host is no excuse.
+    ///   the sessions that are overdue. This does not apply if another host was paused.
     /// - The server is in another epoch. After a power failure of its followers, a deposed leader
     ///   keeps running without any partition. It may then propose to expire a live session, but can
     ///   never commit that proposal.

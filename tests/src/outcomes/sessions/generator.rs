@@ -134,7 +134,7 @@ impl Generator {
                 self.plan_temporary(Fault::Firewall(direction), vec![target], duration);
             }
             // A leader under a lasting rule would step down at the same time as its followers.
-            // Until then it could tell their reconnecting clients that their sessions have expired.
+            // Until then it could report the sessions of their reconnecting clients as expired.
             Kind::LastingFirewall => self.plan_lasting(Fault::Firewall(direction), follower),
         }
     }

@@ -62,7 +62,7 @@ impl FromStore for TrustVerifier {
         match tls.side {
             // The change may have been meant to remove a certificate.
             TlsSide::Client => Some(TrustVerifier::empty().with_client_auth(tls.client_auth)),
-            // An election needs new connections, so trusting nobody would prevent a failover.
+            // An election needs new connections, so an empty store would prevent a failover.
             TlsSide::Quorum => None,
         }
     }
