@@ -91,6 +91,7 @@ impl Connector {
     pub fn for_peers(tls: &TlsContext, stores: &PeerStores) -> Result<Connector, String> {
         let builder = context::builder(tls, ClientConfig::builder_with_provider)?;
         let PeerStores { identity, trust } = stores.clone();
+        let trust = trust.expect("a server that dials with TLS has loaded its trust store");
         let host_check = HostCheck::for_servers(tls);
         Ok(Connector { builder, trust, identity: Some(identity), host_check })
     }

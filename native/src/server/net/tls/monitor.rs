@@ -83,8 +83,8 @@ impl Monitor {
 
     fn store_warnings(&self, now: UnixTime) -> Vec<String> {
         let identity = self.stores.identity.get();
-        let trust = self.stores.trust.get();
-        checks::warnings_about(&self.tls, Some(&identity), Some(&trust), now)
+        let trust = self.stores.trust.as_ref().map(|trust| trust.get());
+        checks::warnings_about(&self.tls, Some(&identity), trust.as_deref(), now)
     }
 
     async fn host_warning(&self, certificate: &CertificateDer<'_>) -> Option<String> {

@@ -115,7 +115,7 @@ impl Acceptor {
         Ok(Acceptor {
             builder: context::builder(tls, ServerConfig::builder_with_provider)?,
             identity: stores.identity.clone(),
-            trust: if verifies { Some(stores.trust.clone()) } else { None },
+            trust: if verifies { stores.trust.clone() } else { None },
             latest_trust: None,
             host_check: HostCheck::for_clients(tls),
             side: tls.side,

@@ -4,10 +4,10 @@ use std::time::Duration;
 
 use rcgen::CertificateParams;
 use rustls::pki_types::UnixTime;
-use zablab_core::config::{Store, TlsContext, TlsVersion};
+use zablab_core::config::{ClientAuth, QuorumTls, Store, TlsContext, TlsVersion};
 
 use super::fixtures::{Authority, peer_stores, test_store, with_stores};
-use crate::server::net::tls::{Acceptor, checks};
+use crate::server::net::tls::{Acceptor, Monitor, PeerStores, checks};
 
 /// 2000-01-01T00:00:00Z in seconds since the Unix epoch.
 const YEAR_2000_SECS: i64 = 946_684_800;
@@ -40,6 +40,28 @@ fn reports_incomplete_key_store() {
     assert_eq!(key_store_error("nothing"), "no certificate found");
     assert!(key_store_error(&certificate).starts_with("no private key found"));
     assert_eq!(key_store_error(&key), "no certificate found");
+}
+
+#[test]
+fn a_server_needs_a_valid_trust_store_only_if_it_verifies_peers() {
+    let authority = Authority::new();
+    let trust_store = Some(authority.file("invalid.pem", "nothing"));
+    let invalid = TlsContext { trust_store, ..authority.quorum() };
+    let start = |calls, client_auth| {
+        let context = TlsContext { client_auth, ..invalid.clone() };
+        let stores =
+            PeerStores::load(&QuorumTls { calls, is_unified: true, context: context.clone() })?;
+        Acceptor::for_peers(&context, &stores)?;
+        Ok::<_, String>(Monitor::new(&context, stores))
+    };
+
+    start(false, ClientAuth::None).expect("the trust store is not used");
+    for (calls, client_auth) in
+        [(true, ClientAuth::None), (false, ClientAuth::Want), (false, ClientAuth::Need)]
+    {
+        let error = start(calls, client_auth).expect_err("the trust store is used");
+        assert!(error.starts_with("ssl.quorum.trustStore.location="), "{error}");
+    }
 }
 
 #[test]
