@@ -58,14 +58,15 @@ impl Run {
     pub fn collect(live: &Live, scenario: &Scenario, started: Instant, dir: PrivateDir) -> Run {
         let mut faults = live.faults();
         let log = faults.log.take().unwrap_or_default();
-        let mut history = History::new(&log, &faults.ids, &faults.exempt);
+        let mut history = History::new(&log, faults.sessions.ids(), faults.sessions.exempt());
         history.is_removal_visible = faults.containers.is_removal_visible;
 
         // The command may add rules and inject an outage of its own, which do not count here.
-        let unfired = faults.unfired().into_iter().find(|(rule, _)| scenario.rules.contains(rule));
-        let outage = match faults.outage.started {
+        let unfired =
+            faults.rules.unfired().into_iter().find(|(rule, _)| scenario.rules.contains(rule));
+        let outage = match faults.outages.started() {
             Some(crashed) if scenario.has(|fault| *fault == Fault::Outage) => Some(Outage {
-                downtime: faults.outage.ended.map(|ended| ended - crashed),
+                downtime: faults.outages.downtime(),
                 end: crashed.elapsed(),
                 has_exempt_expired: history.has_exempt_expired,
             }),
@@ -75,17 +76,17 @@ impl Run {
         Run {
             cause: None,
             not_reached: unfired.map(|(_, reason)| reason),
-            unmatched: faults.pending().cloned().collect(),
+            unmatched: faults.rules.pending().cloned().collect(),
             has_timed_out: false,
-            has_hit_exempt: scenario.rules.iter().any(|rule| hits(rule, &faults.exempt)),
+            has_hit_exempt: scenario.rules.iter().any(|rule| hits(rule, faults.sessions.exempt())),
             outage,
             duration: started.elapsed(),
             duration_with_start: log.elapsed(),
             history,
             ephemerals: Vec::new(),
-            opened: faults.opened.clone(),
+            opened: faults.search.opened().to_vec(),
             log,
-            sessions: faults.ids.clone(),
+            sessions: faults.sessions.ids().to_vec(),
             recording_problem: None,
             dir,
         }

@@ -237,13 +237,13 @@ impl Runner<'_> {
     fn add_faults(&self, live: &Live, scenario: &Scenario, setup: Setup) -> Result<(), Failure> {
         let mut faults = live.faults();
         faults.log = Some(TrafficLog::default());
-        faults.exempt.extend(&self.args.exempt);
-        faults.outage.control_delay = setup.control_delay;
+        faults.sessions.add_exempt(self.args.exempt.iter().copied());
+        faults.outages.set_control_delay(setup.control_delay);
         faults.containers.are_removed = scenario.removes_containers;
         faults.activity.idle_time = setup.timing.idle_time;
 
         for rule in &scenario.rules {
-            faults.add(rule.clone()).map_err(Failure::config)?;
+            faults.rules.add(rule.clone()).map_err(Failure::config)?;
         }
         Ok(())
     }

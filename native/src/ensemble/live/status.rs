@@ -102,7 +102,7 @@ pub async fn current(live: &Live) -> Status {
     let alive = servers.iter().filter(|server| server.process != ProcessState::Down);
     let reports: Vec<(u16, &Report)> =
         alive.filter_map(|server| Some((server.id, server.report.as_deref()?))).collect();
-    let rules = live.faults().pending().map(ToString::to_string).collect();
+    let rules = live.faults().rules.pending().map(ToString::to_string).collect();
     let isolated = live.faults().effects.isolated_sessions();
     let isolated = isolated.into_iter().map(|id| SessionId(id).into()).collect();
 
@@ -127,18 +127,18 @@ pub async fn current(live: &Live) -> Status {
 pub async fn list_sessions(live: &Live) -> String {
     let List { total, mut items } = sessions(&live.supervisor.observe_all().await);
     let state = live.faults();
-    items.sort_by_key(|item| state.name(item.session.id.0.cast_signed()));
+    items.sort_by_key(|item| state.sessions.name(item.session.id.0.cast_signed()));
 
     let describe = |SessionStatus { session, server, .. }: &SessionStatus| {
         let id = session.id.0.cast_signed();
-        let name = state.name(id).map_or("-".into(), |name| name.to_string());
+        let name = state.sessions.name(id).map_or("-".into(), |name| name.to_string());
         let place = match server {
             _ if state.effects.contains(Effect::Isolated(id)) => "isolated".to_owned(),
             Some(server) => format!("on server {server}"),
             None => "disconnected".to_owned(),
         };
         let mut line = format!("{name} {} {place}, timeout {} ms", session.id, session.timeout_ms);
-        if state.name(id).is_some_and(|name| state.exempt.contains(&name)) {
+        if state.sessions.is_exempt(id) {
             line += ", exempt";
         }
         if !session.paths.is_empty() {

@@ -119,7 +119,7 @@ async fn run(args: &UpArgs, members: &[Member], options: Options) -> Result<(), 
         result => result,
     };
 
-    let unfired = live.faults().unfired();
+    let unfired = live.faults().rules.unfired();
     for (rule, reason) in &unfired {
         print_line(args, format_args!("warning: the rule '{rule}' never fired: {reason}"));
     }

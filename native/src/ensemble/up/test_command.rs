@@ -100,7 +100,7 @@ fn check_outcome(args: &UpArgs, live: &Live, status: ExitStatus) -> Result<(), F
     if !status.success() {
         return Err(status.signal().map_or(exit_with(status.code()), ended_by));
     }
-    if args.fail_on_unfired && !live.faults().unfired().is_empty() {
+    if args.fail_on_unfired && !live.faults().rules.unfired().is_empty() {
         return Err(Failure::general("the command succeeded, but a rule never fired"));
     }
     Ok(())

@@ -85,9 +85,8 @@ async fn stall_output(
     let live = &held.live;
     let (server, conn) = link;
     let stalled = live.faults().awaited.add(rule, link, Awaited::Delayed(message));
-    let failure =
-        (live.faults().rules[rule].rule.clone(), "the message to delay was not sent".to_owned());
-    live.faults().failed.push(failure.clone());
+    let failure = "the message to delay was not sent";
+    live.faults().rules.add_failure(rule, failure);
 
     if let Some(connection) = live.supervisor.connection(server) {
         let start = DelayStart { rule, message: Some(message) };
@@ -98,11 +97,7 @@ async fn stall_output(
 
     let has_stalled = timeout(ACTION_TIMEOUT, stalled).await.is_ok();
     if has_stalled {
-        // An identical rule may be listed too.
-        let failed = &mut live.faults().failed;
-        if let Some(position) = failed.iter().rposition(|other| *other == failure) {
-            failed.remove(position);
-        }
+        live.faults().rules.remove_failure(rule, failure);
     } else {
         release_output(held, rule, link);
     }
@@ -126,7 +121,7 @@ pub async fn lag(
     target: &SessionSelector,
 ) -> Result<(), ApiError> {
     let live = &held.live;
-    let reserved = live.faults().reserved_follower;
+    let reserved = live.faults().search.reserved_follower();
     let server = match reserved {
         Some((_, place)) if live.faults().is_misplaced(target, place) => {
             return Err(ApiError::not_possible(format!("session {target} is on the leader")));
@@ -178,7 +173,7 @@ fn begin(
     until: Option<&Trigger>,
 ) -> oneshot::Receiver<()> {
     let (hold, ended) = Hold::new(subject, held.arrival.request.clone(), label, until.cloned());
-    held.live.faults().holds.push(hold);
+    held.live.faults().add_hold(hold);
     ended
 }
 

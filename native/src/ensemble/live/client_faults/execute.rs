@@ -40,7 +40,7 @@ pub async fn execute(
 
     match fault {
         ClientFault::Add(rule) => {
-            live.faults().add(rule.clone()).map_err(ApiError::not_possible)?;
+            live.faults().rules.add(rule.clone()).map_err(ApiError::not_possible)?;
             let message = format!("added the rule '{rule}'");
             let action = announce(ClientFault::Add(rule));
             apply_policy(live, deadline).await?;
@@ -48,7 +48,7 @@ pub async fn execute(
         }
         ClientFault::Clear => {
             let action = announce(ClientFault::Clear);
-            let count = live.faults().clear();
+            let count = live.faults().rules.clear();
             // A server that still has a rule asks before it fires, so there is nothing to wait for.
             publish_policy(live);
             Ok((action, format!("removed {count} rule{}", if count == 1 { "" } else { "s" })))
@@ -200,7 +200,7 @@ pub(super) async fn find(
     selector: &SessionSelector,
     deadline: Instant,
 ) -> Result<FoundSession, ApiError> {
-    let selector = live.faults().resolve(selector);
+    let selector = live.faults().sessions.resolve(selector);
     let mut lookups = Vec::new();
     for reply in ask_running(live, &Command::FindSession(selector), deadline).await? {
         if let Reply::Session(lookup) = reply {

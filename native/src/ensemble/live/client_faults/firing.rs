@@ -48,11 +48,11 @@ pub fn admit(live: &Arc<Live>, link: Link, arrival: Arrival) -> Option<RequestId
     }
 
     if held.arrival.request.operation != Operation::Reconnect {
-        live.faults().on_session_timeout(held.session_timeout());
+        live.faults().search.on_session_timeout(held.session_timeout());
     }
     let fired = if is_page { None } else { live.faults().on_request(session, request) };
     if let Some(index) = fired {
-        let rule = live.faults().rules[index].rule.clone();
+        let rule = live.faults().rules.get(index).clone();
         held.announce(&rule);
         if !matches!(rule.fault, Fault::Delay(Delayed::Request, _)) {
             held.log();
@@ -81,7 +81,7 @@ pub fn admit(live: &Arc<Live>, link: Link, arrival: Arrival) -> Option<RequestId
 
 /// Returns the name of a session. If traffic is logged, the recording gets each new name too.
 pub fn name_session(live: &Live, state: &mut FaultState, session: i64) -> SessionName {
-    let is_new = state.name(session).is_none();
+    let is_new = state.sessions.name(session).is_none();
     let name = state.assign_name(session);
     if is_new && state.log.is_some() {
         live.record_line(format!("name {} {name}", SessionId(session)));
@@ -120,15 +120,15 @@ impl HeldRequest {
         let _ = end_effects(live, |_, owner| owner == Owner::Rule(index)).await;
         live.faults().awaited.wake(index);
         if rule.fault.only_reorders() {
-            live.faults().reordering -= 1;
+            live.faults().rules.on_reordering_end();
             publish_policy(live);
         }
 
         if let Err(error) = result {
             self.decide(None);
-            live.faults().failed.push((rule, error.to_string()));
+            live.faults().rules.add_failure(index, &error.to_string());
         }
-        live.faults().injecting.remove(&index);
+        live.faults().rules.on_fault_end(index);
     }
 
     /// Injects the fault, and decides about the request unless that fails.
@@ -216,7 +216,7 @@ impl HeldRequest {
         // Let the followers delete the ephemeral znodes too.
         let _ = wait::wait(live, deadline).await;
         live.faults().on_session_end(session.id);
-        let name = live.faults().name(session.id);
+        let name = live.faults().sessions.name(session.id);
         let name = name.map_or(selector, SessionSelector::Name);
         self.note(format!("the servers have expired session {name}, but cannot tell its client"));
 

@@ -60,7 +60,8 @@ impl HeldRequest {
 
     /// Names the request with its sender, as in "B's setData /job".
     pub fn label(&self) -> String {
-        let name = self.arrival.session.and_then(|session| self.live.faults().name(session));
+        let name =
+            self.arrival.session.and_then(|session| self.live.faults().sessions.name(session));
         let owner = name.map_or("the".into(), |name| format!("{name}'s"));
         format!("{owner} {}", self.arrival.request)
     }

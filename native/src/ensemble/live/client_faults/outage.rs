@@ -27,12 +27,7 @@ const SPAWN_LEAD_TIME: Duration = Duration::from_secs(5);
 /// # Errors
 /// Fails if a server does not stop or start, or if no leader is elected afterwards.
 pub(super) async fn outage(held: &HeldRequest, owner: Owner) -> Result<(), ApiError> {
-    let control_delay = {
-        let outage = &mut held.live.faults().outage;
-        outage.started.get_or_insert_with(Instant::now);
-        outage.ended = None;
-        outage.control_delay
-    };
+    let control_delay = held.live.faults().outages.on_start();
     let Some(delay) = control_delay else { return stop_and_restart(held, owner).await };
     sleep(delay).await;
     held.decide(None);
@@ -109,7 +104,7 @@ async fn start_punctually(
     restart: Instant,
 ) -> Result<usize, ApiError> {
     sleep(restart.duration_since(Instant::now()).saturating_sub(SPAWN_LEAD_TIME)).await;
-    live.faults().outage.restart = Some(restart);
+    live.faults().outages.set_restart(restart);
     let ended = live.faults().effects.release(is_selected);
     let mut ids = Vec::new();
     for effect in ended {
@@ -131,5 +126,5 @@ async fn election(live: &Live) {
     while find_leader(live).await.is_none() {
         sleep(POLL_INTERVAL).await;
     }
-    live.faults().outage.ended = Some(Instant::now());
+    live.faults().outages.on_end();
 }

@@ -34,7 +34,7 @@ const WAIT_MAX: Duration = Duration::from_secs(3);
 /// turns. Without one, it only gives sessions that start together the same names in every run.
 pub fn start(live: &Arc<Live>, order: Option<&Order>) {
     let (sender, events) = mpsc::unbounded_channel();
-    live.faults().scheduler = Some(sender);
+    live.faults().search.set_scheduler(sender);
     let scheduler = Scheduler {
         live: Arc::clone(live),
         takes_turns: order.is_some(),
@@ -69,7 +69,7 @@ fn schedule(live: &Arc<Live>, link: Link, arrival: Arrival) {
         return;
     }
 
-    let scheduler = live.faults().scheduler.clone();
+    let scheduler = live.faults().search.scheduler().cloned();
     match scheduler.zip(arrival.session) {
         // The scheduler ends only with its run.
         Some((sender, session)) => {
@@ -134,11 +134,13 @@ impl Scheduler {
                     self.since = Instant::now();
                 }
                 let mut state = self.live.faults();
-                if !self.takes_turns && state.opened.len() <= state.ids.len() + 1 {
+                if !self.takes_turns
+                    && state.search.opened().len() <= state.sessions.ids().len() + 1
+                {
                     // No other session competes for the next name.
                     firing::name_session(&self.live, &mut state, session);
                 }
-                let name = state.name(session);
+                let name = state.sessions.name(session);
                 self.waiting.push(Waiting { link, session, name, arrival });
             }
         }
@@ -157,7 +159,9 @@ impl Scheduler {
             return *next == name && self.unanswered.is_none();
         }
         let state = self.live.faults();
-        self.waited >= WAIT_MAX || state.opened.len() == 1 || state.preferred() == Some(name)
+        self.waited >= WAIT_MAX
+            || state.search.opened().len() == 1
+            || state.rules.preferred_session() == Some(name)
     }
 
     fn admit(&mut self, index: usize) {
@@ -218,7 +222,7 @@ impl Scheduler {
             (
                 arrival.request.operation.name(),
                 path,
-                state.opened.iter().position(|it| it == session),
+                state.search.opened().iter().position(|it| it == session),
             )
         });
         for request in &mut self.waiting {

@@ -56,11 +56,11 @@ impl Checkpoint {
         let state = live.faults();
         Ok(Checkpoint {
             time: SystemTime::now(),
-            first_rule: state.rules.len(),
-            pending: state.pending.clone(),
-            failed: state.failed.len(),
-            are_faults_off: state.are_faults_off,
-            injecting: state.injecting.clone(),
+            first_rule: state.rules.added().len(),
+            pending: state.rules.pending_indices().clone(),
+            failed: state.rules.failures().len(),
+            are_faults_off: state.rules.are_off(),
+            injecting: state.rules.injecting_indices().clone(),
             effects,
             running,
         })
@@ -87,9 +87,9 @@ impl Checkpoint {
     async fn end_faults(&self, live: &Live, deadline: Instant) -> Result<(), ApiError> {
         let failed = {
             let mut state = live.faults();
-            state.pending.retain(|index| *index < self.first_rule);
-            state.are_faults_off = self.are_faults_off;
-            state.failed.len()
+            state.rules.clear_from(self.first_rule);
+            state.rules.set_off(self.are_faults_off);
+            state.rules.failures().len()
         };
 
         // A rule that has fired may still isolate a session, or kill or start servers.
@@ -102,7 +102,7 @@ impl Checkpoint {
             if Instant::now() >= deadline {
                 return Err(ApiError::timeout("timed out: the fault of a rule has not ended"));
             }
-            let fired = &live.faults().injecting - &self.injecting;
+            let fired = live.faults().rules.injecting_indices() - &self.injecting;
             for rule in fired {
                 live.faults().awaited.wake(rule);
             }
@@ -110,15 +110,15 @@ impl Checkpoint {
         }
 
         // A rule that was ended early here has still fired.
-        live.faults().failed.truncate(failed);
+        live.faults().rules.truncate_failures(failed);
         apply_policy(live, deadline).await
     }
 
     /// Returns whether a rule that fired during the test, or any outage, is still in progress.
     fn must_wait(&self, live: &Live) -> bool {
         let state = live.faults();
-        state.injecting.iter().any(|index| {
-            !self.injecting.contains(index) || state.rules[*index].rule.fault == Fault::Outage
+        state.rules.injecting_indices().iter().any(|index| {
+            !self.injecting.contains(index) || state.rules.get(*index).fault == Fault::Outage
         })
     }
 

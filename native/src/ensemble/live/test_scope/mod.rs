@@ -102,7 +102,7 @@ fn log_entry(state: &FaultState, action: &Action) -> Option<LogEntry> {
 
 fn session_fault(state: &FaultState, session: &SessionSelector, effect: &str) -> LogEntry {
     if let SessionSelector::Id(id) = session
-        && let Some(name) = state.name(*id)
+        && let Some(name) = state.sessions.name(*id)
     {
         return LogEntry::Fault(format!("session {name} {effect}"));
     }

@@ -37,36 +37,40 @@ impl Report {
 }
 
 fn unfired(state: &FaultState, start: &Checkpoint) -> Vec<String> {
-    let pending = state.pending.range(start.first_rule..).map(|index| &state.rules[*index]);
+    let pending = state
+        .rules
+        .pending_indices()
+        .range(start.first_rule..)
+        .map(|index| &state.rules.added()[*index]);
     let missed = pending.map(|added| (added.rule.clone(), added.describe_miss()));
-    let all = state.failed.iter().skip(start.failed).cloned().chain(missed);
+    let all = state.rules.failures().iter().skip(start.failed).cloned().chain(missed);
     all.map(|(rule, reason)| format!("the rule '{rule}' never fired: {reason}")).collect()
 }
 
 fn write_rules(text: &mut Text, state: &FaultState, start: &Checkpoint) {
-    let earlier = start.pending.iter().map(|index| &state.rules[*index]);
-    for added in earlier.chain(&state.rules[start.first_rule..]) {
+    let earlier = start.pending.iter().map(|index| &state.rules.added()[*index]);
+    for added in earlier.chain(&state.rules.added()[start.first_rule..]) {
         let outcome = match &added.hit {
             Some(request) => format!("hit {request}"),
             None => format!("never fired: {}", added.describe_miss()),
         };
         text.line(format_args!("  The rule '{}' {outcome}.", added.rule));
     }
-    for (rule, reason) in state.failed.iter().skip(start.failed) {
+    for (rule, reason) in state.rules.failures().iter().skip(start.failed) {
         text.line(format_args!("  The rule '{rule}' could not inject its fault: {reason}."));
     }
 }
 
 fn write_trace(text: &mut Text, state: &FaultState, start: &Checkpoint) {
     let Some(log) = &state.log else { return };
-    let lines = trace::excerpt_to_end(log.since(start.time), &state.ids);
+    let lines = trace::excerpt_to_end(log.since(start.time), state.sessions.ids());
     if lines.is_empty() {
         text.line("  The servers received no request on a znode.");
     }
     trace::write_table(text, &lines, 0);
 
     let mut sessions = Vec::new();
-    for (index, id) in state.ids.iter().enumerate() {
+    for (index, id) in state.sessions.ids().iter().enumerate() {
         let name = SessionName(index).to_string();
         if lines.iter().any(|line| line.session.as_ref() == Some(&name)) {
             sessions.push(format!("{name} = {}", SessionId(*id)));
