@@ -42,8 +42,7 @@
 //! use zablab_sim::script;
 //!
 //! let scenario = script::parse(
-//!     "zablab script 1\n\
-//!      given revision 4\n\
+//!     "zablab script 2\n\
 //!      given servers 3\n\
 //!      given jitter 5ms\n\
 //!      start 1,2\n\

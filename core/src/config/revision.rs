@@ -6,8 +6,8 @@
 /// A version of the protocol's behavior.
 ///
 /// A real server always runs [`Revision::LATEST`]. A stored simulation is a list of steps, which
-/// replays only with the behavior that recorded it. Scripts therefore default to revision 1, and
-/// select a later one with `given revision`.
+/// replays only with the behavior that recorded it. A script therefore names its revision, with
+/// its header or with `given revision`, and defaults to revision 1.
 ///
 /// A revision keeps its number when a rule is deleted from it or corrected. The simulator converts
 /// the stored runs that depend on such a change.

@@ -170,11 +170,11 @@ mod tests {
 
     use super::*;
     use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
-    use crate::script::{Command, parse, parse_action};
+    use crate::script::parse::parse_syntax;
+    use crate::script::{Command, parse_action};
 
     fn example() -> RecordedRun {
-        let given =
-            parse("zablab script 1\ngiven servers 5\ngiven seed 7\n").expect("valid script text");
+        let given = parse_syntax("given servers 5\ngiven seed 7\n").expect("valid script text");
         let given = given.lines.into_iter().filter_map(|line| match line.command {
             Command::Given(given) => Some(given),
             _ => None,

@@ -14,7 +14,7 @@ use super::{
     open, resolve_position, run_error,
 };
 use crate::formats::zlab::ExactStep;
-use crate::script::{Action, ActionTarget, FaultBudget};
+use crate::script::{Action, ActionTarget, FaultBudget, Version};
 
 impl Lab {
     /// Executes a request. After an error, the run is unchanged.
@@ -81,7 +81,7 @@ impl Lab {
             Request::Restrict { allow, from } => {
                 restrict(self.open_run()?, allow.as_deref(), from)?
             }
-            Request::Export { r#as: format } => Payload::Data(export_as(self.open_run()?, format)?),
+            Request::Export { r#as: format } => Payload::Data(self.export(format)?),
             Request::Commands { text } => console_input::find_commands(&text)?,
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,
@@ -89,6 +89,19 @@ impl Lab {
             Request::Vary(request) => self.vary(&request)?,
         };
         Ok(Output::without_frames(payload))
+    }
+
+    fn export(&mut self, format: ExportFormat) -> Result<String, Problem> {
+        // A program that expects the legacy keywords also expects the first version of scripts.
+        let version = if self.has_current_keywords { Version::LATEST } else { Version::One };
+        let run = self.open_run()?;
+        match format {
+            ExportFormat::Zlab => export::share_link(run),
+            ExportFormat::Script => export::export_script(run, version),
+            ExportFormat::Jsonl => Ok(export::trace_lines(run)),
+            ExportFormat::Schedule => Ok(export::export_schedule(run)),
+            ExportFormat::Recording => saved_branches::save(run),
+        }
     }
 
     fn open(&mut self, source: Source) -> Result<Output, Problem> {
@@ -199,14 +212,4 @@ fn restrict(run: &mut InteractiveRun, allow: Option<&str>, from: u64) -> Result<
     let budget = budget.map_err(|error| Problem::from(&error))?;
     let allowances = run.restrict(budget, usize::try_from(from).unwrap_or(usize::MAX))?;
     Ok(Payload::Budget(allowances))
-}
-
-fn export_as(run: &InteractiveRun, format: ExportFormat) -> Result<String, Problem> {
-    match format {
-        ExportFormat::Zlab => export::share_link(run),
-        ExportFormat::Script => export::export_script(run),
-        ExportFormat::Jsonl => Ok(export::trace_lines(run)),
-        ExportFormat::Schedule => Ok(export::export_schedule(run)),
-        ExportFormat::Recording => saved_branches::save(run),
-    }
 }

@@ -6,9 +6,8 @@ use crate::formats::trace_json;
 use crate::formats::zlab::{self, Branch, BranchPosition, Move};
 use crate::lab::frames::step_text;
 use crate::lab::messages::Problem;
-use crate::script::Action;
-use crate::script::HEADER;
 use crate::script::ast::Given;
+use crate::script::{Action, Version};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
 
@@ -70,17 +69,14 @@ fn recording(
 }
 
 /// Returns a script that reproduces the run up to the current position.
-pub(super) fn export_script(run: &InteractiveRun) -> Result<String, Problem> {
+pub(super) fn export_script(run: &InteractiveRun, version: Version) -> Result<String, Problem> {
     check_simulated(run)?;
     let timeline = &run.timeline;
     let branch = timeline.branch();
     let position = timeline.position();
     let steps = timeline.steps(branch).take(position);
     let moves = steps_to_moves(run, steps.zip(run.scheduled_flags(branch)))?;
-    let mut text = format!("{HEADER}\n");
-    for given in given_lines(run) {
-        text += &format!("given {given}\n");
-    }
+    let mut text = version.print_preamble(&given_lines(run));
     for step in moves {
         text += &match step {
             Move::Auto(steps) => format!("step {steps}\n"),

@@ -61,7 +61,8 @@ mod tests {
     use super::*;
     use crate::formats::zlab::ExactStep;
     use crate::fuzz::{FaultSet, Kind};
-    use crate::script::{Command, HEADER, parse};
+    use crate::script::Command;
+    use crate::script::parse::parse_line;
 
     /// One line for each entry of [`KEYWORDS`], with `_` in place of the keyword.
     const EXAMPLES: [&str; KEYWORDS.len()] = [
@@ -88,8 +89,7 @@ mod tests {
     ];
 
     fn command(line: &str) -> Command {
-        let mut script = parse(&format!("{HEADER}\n{line}")).expect(line);
-        script.lines.remove(0).command
+        parse_line(line).expect(line)
     }
 
     #[test]

@@ -40,6 +40,7 @@ pub use syntax::ast::{Command, Line, Predicate, Script, exercise};
 pub use syntax::fault_budget::{Allowance, FaultBudget, OverBudget};
 pub(crate) use syntax::random_args::RandomArgs;
 pub(crate) use syntax::request_budget::RequestBudget;
+pub(crate) use syntax::version::Version;
 pub use syntax::{ast, vocabulary};
 
 pub use crate::compat::action_conversion::parse_action;
@@ -49,7 +50,8 @@ pub use crate::compat::script::*;
 #[doc(hidden)]
 pub use crate::legacy::keywords as spelling;
 
-/// The optional first line of a script, which names the version of the format.
+/// The first line of a printed [`Script`], which names version 1 of the format. Begin a new script
+/// with `zablab script 2` instead, which selects the protocol of the real server.
 pub const HEADER: &str = "zablab script 1";
 /// Maximum script size in bytes, a few hundred times the longest lesson.
 pub const SCRIPT_LEN_MAX: usize = 256 << 10;

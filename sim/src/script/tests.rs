@@ -2,7 +2,8 @@
 
 use proptest::prelude::*;
 
-use super::{HEADER, ParseError, Script, parse, parse_action, parse_predicate, play, rewrite};
+use super::parse::parse_syntax;
+use super::{HEADER, Script, parse, parse_action, parse_predicate, play, rewrite};
 
 /// One example of each `given` line, in canonical form.
 const GIVEN: &[&str] = &[
@@ -182,7 +183,7 @@ fn script_of(lines: &[&str]) -> String {
 fn canonical_lines_round_trip() {
     for lines in [GIVEN, ACTIONS, CHECKS] {
         let text = script_of(lines);
-        let script = parse(&text).unwrap_or_else(|error| panic!("{error}"));
+        let script = parse_syntax(&text).unwrap_or_else(|error| panic!("{error}"));
         assert_eq!(script.to_string(), text);
     }
 }
@@ -205,7 +206,7 @@ fn abbreviations_print_in_canonical_form() {
 fn output_block_ends_at_blank_line() {
     let text =
         format!("{HEADER}\r\nstart 1 # first\n----\nS1 Elected\n  indented\n\nstep 1\n----\n");
-    let script = parse(&text).expect("the script is well formed");
+    let script = parse_syntax(&text).expect("the script is well formed");
     let blocks: Vec<_> = script.lines.iter().map(|l| l.expected.clone()).collect();
     let first = blocks[0].as_ref().expect("the first command has a block");
     assert_eq!((first.number, script.lines[1].number), (3, 7));
@@ -254,8 +255,49 @@ fn parse_errors_report_position_and_expectation() {
         assert_eq!((error.line, error.column), (line, column), "{text}: {error}");
         assert!(error.expected.starts_with(expected), "{text}: {error}");
     }
-    let found = parse("zablab script 2\n").map_err(|ParseError { found, .. }| found);
-    assert_eq!(found, Err("\"zablab script 2\"".into()));
+}
+
+#[test]
+fn the_header_selects_the_revision_unless_a_line_does() {
+    for (text, expected) in [
+        ("zablab script 2\nstart 1", Some(4)),
+        ("# A title\n\nZablab Script 2 # new\nstart 1", Some(4)),
+        ("zablab script 2\ngiven revision 3\nstart 1", Some(3)),
+        ("zablab script 1\ngiven revision 4\nstart 1", Some(4)),
+        ("zablab script 1\nstart 1", None),
+        ("start 1", None),
+    ] {
+        let script = parse_syntax(text).expect(text);
+        assert_eq!(script.revision().map(|it| it.number()), expected, "{text}");
+        assert_eq!(script.lines.len(), 1 + usize::from(expected.is_some()), "{text}");
+    }
+}
+
+#[test]
+fn version_2_is_printed_as_version_1_with_its_revision() {
+    let script = parse("zablab script 2\nstart 1\n").expect("the script is well formed");
+    assert_eq!(script.to_string(), "zablab script 1\ngiven revision 4\nstart 1\n");
+}
+
+#[test]
+fn an_unknown_version_is_rejected() {
+    let error = parse("# New\nzablab script 3\nstart 1").expect_err("version 3 does not exist");
+    assert_eq!(
+        error.to_string(),
+        "line 2, column 1: expected a supported version, \"zablab script 1\" or \
+         \"zablab script 2\", found \"zablab script 3\""
+    );
+}
+
+#[test]
+#[cfg(debug_assertions)]
+fn a_test_must_ask_for_an_old_revision() {
+    for text in ["start 1", "zablab script 1\nstart 1"] {
+        let error = parse(text).expect_err(text);
+        assert!(error.expected.ends_with("in a test"), "{error}");
+        assert_eq!(parse(&format!("{text}\n# default revision")), parse_syntax(text));
+    }
+    assert!(parse("given revision 1\nstart 1").is_ok());
 }
 
 #[test]
@@ -274,7 +316,7 @@ fn depth_is_limited() {
 
 /// Runs a script and returns its outputs or its error message.
 fn run_script(lines: &str) -> Result<Vec<Vec<String>>, String> {
-    let script = parse(&format!("{HEADER}\n{lines}")).map_err(|error| error.to_string())?;
+    let script = parse(&format!("zablab script 2\n{lines}")).map_err(|error| error.to_string())?;
     let run_script = play(&script, true).map_err(|error| error.to_string())?;
     Ok(run_script.outputs.into_values().collect())
 }
@@ -362,11 +404,11 @@ fn given_lines_set_initial_server_state() {
 
 #[test]
 fn rewrite_changes_only_output_blocks() {
-    let text = format!("{HEADER}\n\n# Why.\nstart 1\n----\nold\n\nexpect up(1)\n----\n\n# End.\n");
-    let script = parse(&text).expect("the script is well formed");
+    let text = "zablab script 2\n\n# Why.\nstart 1\n----\nold\n\nexpect up(1)\n----\n\n# End.\n";
+    let script = parse(text).expect("the script is well formed");
     let result = play(&script, false).expect("output is not compared");
     let expected = text.replace("old", "S1 VoteChanged reason=OwnVote vote=(1,(0,0))");
-    assert_eq!(rewrite(&text, &script, &result), expected);
+    assert_eq!(rewrite(text, &script, &result), expected);
 }
 
 fn any_line() -> impl Strategy<Value = String> {
@@ -390,8 +432,8 @@ proptest! {
     #[test]
     fn parser_never_panics(lines in prop::collection::vec(any_line(), 0..8)) {
         let text = lines.iter().fold(format!("{HEADER}\n"), |text, line| text + line + "\n");
-        if let Ok(script) = parse(&text) {
-            let again: Script = parse(&script.to_string()).expect("a printed script parses");
+        if let Ok(script) = parse_syntax(&text) {
+            let again: Script = parse_syntax(&script.to_string()).expect("a printed script parses");
             prop_assert_eq!(again.to_string(), script.to_string());
         }
     }
@@ -403,7 +445,7 @@ proptest! {
         checks in any_order(CHECKS),
     ) {
         let text = script_of(&[given, acts, checks].concat());
-        let script = parse(&text).expect("every line is well formed");
-        prop_assert_eq!(parse(&script.to_string()), Ok(script));
+        let script = parse_syntax(&text).expect("every line is well formed");
+        prop_assert_eq!(parse_syntax(&script.to_string()), Ok(script));
     }
 }

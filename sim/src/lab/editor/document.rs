@@ -23,7 +23,8 @@ struct SourceLine {
     /// The original line number, or 0 for a new line.
     number: u32,
     text: String,
-    /// `None` for blank lines, comments, the header and invalid lines.
+    /// `None` for blank lines, comments and invalid lines. The header has the setting that it
+    /// implies, if any.
     command: Option<Command>,
     block: Vec<String>,
 }
@@ -220,7 +221,8 @@ impl Document {
 
     fn first_given(&self) -> usize {
         let is_given = |line: &SourceLine| matches!(line.command, Some(Command::Given(_)));
-        self.lines.iter().position(is_given).unwrap_or_else(|| self.header_end())
+        let start = self.header_end();
+        start + self.lines[start..].iter().position(is_given).unwrap_or(0)
     }
 
     fn givens_end(&self) -> usize {

@@ -7,8 +7,9 @@ use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::script::ast::{Command, Given, ServerSelector};
+use crate::script::parse::parse_syntax;
 use crate::script::runner::{LineOutcome, dry_run};
-use crate::script::{Action, HEADER, STEPS_MAX, parse};
+use crate::script::{Action, STEPS_MAX, Version};
 use crate::simulation::step::Step;
 
 /// Returns the script, and whether it reproduces the branch. It covers every action of the branch,
@@ -42,7 +43,7 @@ pub(super) fn script_of(
 
     // The script's `hold` and `drop` rules may cause the steps that have no action.
     let is_exact = !moves.iter().any(|step| matches!(step, Move::Step(_)))
-        || parse(&script(false)).is_ok_and(|script| {
+        || parse_syntax(&script(false)).is_ok_and(|script| {
             dry_run(&script, STEPS_MAX).steps.iter().eq(steps[..end].iter().map(|(step, _)| *step))
         });
     Ok((script(!is_exact), is_exact))
@@ -58,8 +59,8 @@ struct SplitSource {
 
 impl SplitSource {
     fn generated(run: &InteractiveRun) -> SplitSource {
-        let givens: String = given_lines(run).iter().map(|it| format!("given {it}\n")).collect();
-        SplitSource { head: format!("{HEADER}\n{givens}\n"), position: 0, tail: String::new() }
+        let preamble = Version::LATEST.print_preamble(&given_lines(run));
+        SplitSource { head: preamble + "\n", position: 0, tail: String::new() }
     }
 }
 
@@ -70,7 +71,7 @@ fn split_source(
     source: &str,
     steps: &[(&Step, bool)],
 ) -> Option<SplitSource> {
-    let script = parse(source).ok()?;
+    let script = parse_syntax(source).ok()?;
     let givens = script.lines.iter().filter_map(|line| match &line.command {
         Command::Given(given) => Some(given),
         _ => None,

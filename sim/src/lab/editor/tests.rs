@@ -9,7 +9,7 @@ use crate::lab::Lab;
 use crate::lab::messages::{Payload, Request, Source};
 use crate::script::{parse, play};
 
-const NEW: &str = "zablab script 1\n# Exam 2\ngiven revision 4\ngiven servers 3 # the size\n\n\
+const NEW: &str = "zablab script 2\n# Exam 2\ngiven servers 3 # the size\n\n\
                    start all\nc1: connect 1,2,3\n";
 
 fn changed(script: &str, changes: impl IntoIterator<Item = Change>) -> Scenario {
@@ -47,9 +47,8 @@ fn an_exam_example_becomes_script_lines_and_keeps_comments() {
     let scenario =
         changed(NEW, [Change::Servers { count: 5 }].into_iter().chain(zxids).chain(down));
     expect![[r#"
-        zablab script 1
+        zablab script 2
         # Exam 2
-        given revision 4
         given servers 5 # the size
         given log 4,5: 1:1..1:8
         given log 1..3: 1:1..1:9
@@ -155,9 +154,8 @@ fn a_zoo_cfg_sets_servers_and_timing_and_reports_the_rest() {
     let before = changed(NEW, [setting("minSessionTimeout", "100")]);
     let scenario = changed(&before.script, [zoo_cfg(file)]);
     expect![[r#"
-        zablab script 1
+        zablab script 2
         # Exam 2
-        given revision 4
         given servers 4 # the size
         given observers 4
         given tick 500ms
@@ -197,7 +195,7 @@ fn each_fix_resolves_its_diagnostic() {
     ] {
         let scenario = edit(format!("{NEW}{lines}\n"), None);
         let [found] = &scenario.diagnostics[..] else { panic!("{:?}", scenario.diagnostics) };
-        assert_eq!((found.line, found.issue.code, found.is_error), (8, code, is_error));
+        assert_eq!((found.line, found.issue.code, found.is_error), (7, code, is_error));
         assert_eq!(changed(&scenario.script, found.fix.clone()).diagnostics, [], "{lines}");
     }
 }
@@ -215,24 +213,32 @@ fn a_script_without_a_revision_gets_a_warning_that_names_the_latest() {
 }
 
 #[test]
+fn settings_go_after_a_header_that_implies_the_revision() {
+    let changes = [setting("delay", "5"), Change::Servers { count: 5 }];
+    let scenario = changed("zablab script 2\nstart all\n", changes);
+    assert_eq!(scenario.script, "zablab script 2\ngiven servers 5\ngiven delay 5ms\nstart all\n");
+    assert_eq!(scenario.diagnostics, []);
+}
+
+#[test]
 fn limits_and_failures_have_their_own_messages() {
     for (script, code) in [
         (String::new(), IssueCode::Empty),
         ("heal\n".repeat(10_001), IssueCode::TooManyLines),
         ("#".repeat(300_000), IssueCode::TooLarge),
         (format!("start {}1", "1,".repeat(500)), IssueCode::LineTooLong),
-        ("zablab script 2\nstart all".into(), IssueCode::Version),
+        ("zablab script 3\nstart all".into(), IssueCode::Version),
         (
-            "given revision 4\ngiven tick 60m\ngiven sync-limit 4000000000\nstart 1".into(),
+            "zablab script 2\ngiven tick 60m\ngiven sync-limit 4000000000\nstart 1".into(),
             IssueCode::InitialState,
         ),
-        ("given revision 4\nstart site east".into(), IssueCode::NoSite),
+        ("zablab script 2\nstart site east".into(), IssueCode::NoSite),
         ("start 1\nwait 1s\nfly".into(), IssueCode::ShortWait),
         ("given tick 0ms".into(), IssueCode::ZeroTick),
-        ("given revision 4\ngiven established 1".into(), IssueCode::NotEstablished),
+        ("zablab script 2\ngiven established 1".into(), IssueCode::NotEstablished),
         ("given servers 5".into(), IssueCode::NothingStarts),
-        ("given revision 4\nstart 1\nrun until leads(1) within 1s".into(), IssueCode::Timeout),
-        ("given revision 4\nstart 1\nexpect leads(1)".into(), IssueCode::UnmetExpectation),
+        ("zablab script 2\nstart 1\nrun until leads(1) within 1s".into(), IssueCode::Timeout),
+        ("zablab script 2\nstart 1\nexpect leads(1)".into(), IssueCode::UnmetExpectation),
     ] {
         assert_eq!(edit(script, None).diagnostics[0].issue.code, code);
     }
@@ -240,7 +246,7 @@ fn limits_and_failures_have_their_own_messages() {
 
 #[test]
 fn an_exported_script_keeps_comments_and_unplayed_lines() {
-    let source = "# Why\nstart all\nrun until leads(3) within 5s # elected\n# Fail over\ncrash 3\n";
+    let source = "zablab script 2\n# Why\nstart all\nrun until leads(3) within 5s # elected\n# Fail over\ncrash 3\n";
     let mut lab = Lab::new();
     let mut export_after = |requests: Vec<Request>| {
         requests.into_iter().for_each(|request| drop(lab.handle(request).expect("valid")));
@@ -253,6 +259,7 @@ fn an_exported_script_keeps_comments_and_unplayed_lines() {
     assert_eq!(export_after(vec![Request::Open(Source::Played(source.to_owned()))]), source);
     let seek = Request::Seek { branch: 0, position: 10, forget: false };
     expect![[r#"
+        zablab script 2
         # Why
         start all
         step 7

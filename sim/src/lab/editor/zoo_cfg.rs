@@ -10,7 +10,7 @@ use crate::compat::issue_case::IssueCase;
 use crate::formats::zoo_cfg::{KEYS, PastedConfig, Remark};
 use crate::script::ast::Given;
 use crate::script::parse::parse_line;
-use crate::script::{DURATION_MAX_US, HEADER, SERVERS_MAX};
+use crate::script::{DURATION_MAX_US, SERVERS_MAX, Version};
 
 /// Applies the servers and settings of a file. A whole `zoo.cfg`, recognized by its `dataDir`, also
 /// resets the settings that it omits. An excerpt changes only the keys that it has.
@@ -32,7 +32,8 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     if setup::read(document).kind == SetupKind::Paxos {
         // Paxos commands mean nothing to ZooKeeper servers, so they remain only as comments.
         let comments: String = document.to_string().lines().map(|it| format!("# {it}\n")).collect();
-        *document = Document::parse(&format!("{HEADER}\n\nstart all\n\n{comments}"));
+        let header = Version::LATEST.header();
+        *document = Document::parse(&format!("{header}\n\nstart all\n\n{comments}"));
     }
 
     let has = |wanted: &str| file.keys.iter().any(|it| it.key == wanted);

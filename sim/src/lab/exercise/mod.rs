@@ -16,7 +16,8 @@ use super::{Output, export, restore, run_error};
 use crate::formats::zlab::{self, Branch, BranchPosition, RecordedRun};
 use crate::script::ast::{Command, Given, Script};
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
-use crate::script::{HEADER, UncheckedRun, parse, play_unchecked};
+use crate::script::parse::parse_syntax;
+use crate::script::{HEADER, UncheckedRun, play_unchecked};
 use crate::simulation::timeline::BranchId;
 
 /// After the recorded steps, the run continues for at least this long before it is judged.
@@ -35,7 +36,8 @@ pub(super) fn is_defined(given: &[Given]) -> bool {
 /// Returns the exercise that `settings` define at the current position. The run is unchanged.
 pub(super) fn create(run: &InteractiveRun, settings: &[String]) -> Result<Payload, Problem> {
     let lines: String = settings.iter().map(|setting| format!("given {setting}\n")).collect();
-    let script = parse(&format!("{HEADER}\n{lines}")).map_err(|error| Problem::from(&error))?;
+    let script =
+        parse_syntax(&format!("{HEADER}\n{lines}")).map_err(|error| Problem::from(&error))?;
 
     let mut file = export::current_branch(run)?;
     file.given.retain(|given| !matches!(given, Given::Exercise(_)));

@@ -7,7 +7,7 @@ use zablab_core::text::pasted;
 
 use super::keyword_list::{KeywordList, summarize};
 use crate::script::vocabulary::ValueType;
-use crate::script::{HEADER, LINE_LEN_MAX, LINES_MAX};
+use crate::script::{LINE_LEN_MAX, LINES_MAX};
 
 /// A syntax error in a script or a single line.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
@@ -53,7 +53,7 @@ impl SyntaxError {
 /// The input that the parser expected. A list of `words` is separated by spaces.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
 pub(crate) enum Expected {
-    #[error("\"{HEADER}\"")]
+    #[error("a supported version, \"zablab script 1\" or \"zablab script 2\"")]
     Header,
     #[error("at most {LINES_MAX} lines")]
     FewerLines,

@@ -4,15 +4,18 @@
 
 mod exercise;
 mod given;
+mod header;
 mod pasted;
+mod test_guard;
 
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::sorted::SortedSet;
-use zablab_core::text::pasted::{is_fence, split_lines, starts_comment, strip_markup, to_ascii};
+use zablab_core::text::pasted::{is_fence, split_lines, starts_comment};
 
 use crate::paxos::parse_process_name;
 
 use self::given::parse_given;
+use self::header::Header;
 use super::error::{Expected, Found, ParseError, SyntaxError};
 use super::keyword_list::KeywordList;
 use super::lexer::{Token, Tokens};
@@ -27,18 +30,28 @@ use crate::script::syntax::actions::{self, Action};
 use crate::script::syntax::args::{Duration, ServerSelector};
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::script::syntax::request_budget::RequestBudget;
+use crate::script::syntax::version::Version;
 use crate::script::{LINES_MAX, SCRIPT_LEN_MAX};
 
+pub(crate) use self::header::skip_header;
 pub(crate) use self::pasted::tokenize;
 pub use crate::compat::action_conversion::parse_action;
 #[doc(hidden)]
 pub use crate::compat::script_parse::*;
 
-/// Parses a script.
+/// Parses a script. The header `zablab script 2` becomes the line `given revision 4`, unless the
+/// script has a `given revision` line of its own.
 ///
 /// # Errors
 /// Returns the first syntax error or exceeded limit.
 pub fn parse(text: &str) -> Result<Script, ParseError> {
+    let script = parse_syntax(text)?;
+    test_guard::require_revision(text, &script)?;
+    Ok(script)
+}
+
+/// Like [`parse`], for a text that is not run, and so need not name its revision in a test.
+pub(crate) fn parse_syntax(text: &str) -> Result<Script, ParseError> {
     let (script, errors) = parse_recovering(text);
     errors.into_iter().next().map_or(Ok(script), |error| Err(error.into()))
 }
@@ -58,11 +71,12 @@ pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<SyntaxError>) {
     }
 
     let mut errors = Vec::new();
-    let mut at = skip_header(&lines).unwrap_or_else(|error| {
-        let after = error.line as usize;
+    let header = Header::parse(&lines).unwrap_or_else(|error| {
+        let end = error.line as usize;
         errors.push(error);
-        after
+        Header { end, version: Version::One }
     });
+    let mut at = header.end;
 
     let mut marks = SortedSet::from(["start".to_string()]);
     let mut budget = RequestBudget::default();
@@ -81,26 +95,13 @@ pub(crate) fn parse_recovering(text: &str) -> (Script, Vec<SyntaxError>) {
             }
         }
     }
-    (script, errors)
-}
 
-/// Returns the index of the line after the header, or 0 if the script has no header.
-pub(crate) fn skip_header(lines: &[&str]) -> Result<usize, SyntaxError> {
-    for (index, line) in lines.iter().enumerate() {
-        let plain: String = strip_markup(line).text.chars().map(to_ascii).collect();
-        let plain = plain.replace("//", "#").to_ascii_lowercase();
-        let plain = plain.split('#').next().unwrap_or_default();
-        match plain.split_whitespace().collect::<Vec<_>>()[..] {
-            [] => {}
-            ["zablab", "script", "1"] => return Ok(index + 1),
-            ["zablab", "script", ..] => {
-                let found = Found::Text(line.trim().to_owned());
-                return Err(SyntaxError::new(line_number(index), 1, Expected::Header, found));
-            }
-            _ => return Ok(0),
-        }
+    if let Some(implied) = header.implied_line()
+        && script.revision().is_none()
+    {
+        script.lines.insert(0, implied);
     }
-    Err(SyntaxError::new(1, 1, "a command", Found::EmptyScript))
+    (script, errors)
 }
 
 /// Parses the line that follows the lines in `before`. Returns `None` if it has no command.

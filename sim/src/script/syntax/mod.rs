@@ -10,4 +10,5 @@ mod print;
 pub(crate) mod random_args;
 pub(crate) mod reconfig;
 pub(crate) mod request_budget;
+pub(crate) mod version;
 pub mod vocabulary;

@@ -1,6 +1,7 @@
 //! Prints scripts in a form that parses back to the same syntax tree.
 //!
-//! The output is canonical: defaults are omitted, and paths and numbers have one spelling.
+//! The output is canonical: defaults are omitted, and paths and numbers have one spelling. A whole
+//! script is printed as version 1, with its revision in a `given` line.
 
 use std::fmt::{self, Display, Formatter};
 

@@ -48,7 +48,7 @@ mod tests {
 
     /// Returns the codes in a script's run, and checks that its stored trace has the same ones.
     fn reasons(script: &str) -> Vec<Reason> {
-        let script = parse(&format!("given revision 4\n{script}")).expect("the script is valid");
+        let script = parse(&format!("zablab script 2\n{script}")).expect("the script is valid");
         let timeline = play(&script, false).expect("the script runs").timeline;
         let mut world = timeline.origin().clone();
 
