@@ -4,6 +4,7 @@ import type { WorkerClient } from "../../engine/worker-client";
 import { spareCore } from "../../engine/model/reruns/spare-simulator";
 import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
 import { digest, workKey } from "../../engine/model/storage/student-work";
+import { asVersion1 } from "../../engine/model/storage/version-1-script";
 import { type Drawn, generatePractice, seedBase, solvePractice } from "./generate-problem";
 
 /** The seeds of a template differ in four digits, which can be read out in class. */
@@ -73,7 +74,7 @@ export async function leastRepeated(
   return best.seed;
 }
 
-const keyOf = (template: string): string => workKey("seeds", digest(template));
+const keyOf = (template: string): string => workKey("seeds", digest(asVersion1(template)));
 
 const recentSeeds = (template: string): number[] =>
   readStored<number[]>("browser", keyOf(template), (seeds) => seeds.every(Number.isInteger)) ?? [];

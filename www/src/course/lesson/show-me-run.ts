@@ -35,7 +35,8 @@ export function variantOf(
   }
 
   const isGiven = (line: string): boolean => line.startsWith("given ");
-  lines.splice(lines.findLastIndex(isGiven) + 1, 0, ...givens);
+  const isHeader = (line: string): boolean => line.startsWith("zablab script ");
+  lines.splice(lines.findLastIndex((line) => isHeader(line) || isGiven(line)) + 1, 0, ...givens);
   const changed = (some: string[]): string =>
     `${some.flatMap((line) => changes.get(line) ?? line).join("\n")}\n`;
 

@@ -3,6 +3,7 @@
 import type { ActionId } from "../../lab/actions/available-actions";
 import type { HistoryEntry, LabWith, ViewState } from "../../engine/model/api";
 import { digest } from "../../engine/model/storage/student-work";
+import { asVersion1 } from "../../engine/model/storage/version-1-script";
 import { keywordOf } from "./caption-cues";
 import type { Pace } from "./layout";
 import type { ClipPlayer } from "./clip-player.svelte";
@@ -167,13 +168,13 @@ export class TaskAttempt {
     }
     const view = { ...lab.queries.viewState(), source: null };
     const offered = [...this.#offered];
-    return { setup: digest(this.task.setup), link: this.#exported.link, view, offered };
+    return { setup: digest(asVersion1(this.task.setup)), link: this.#exported.link, view, offered };
   }
 
   /** Returns false if the task or the simulator has changed since the attempt was saved. */
   async #restore({ setup, link, view, offered }: SavedAttempt): Promise<boolean> {
     const lab = this.#lab;
-    if (setup !== digest(this.task.setup)) return false;
+    if (setup !== digest(asVersion1(this.task.setup))) return false;
     this.#offered = [...offered];
     return (
       (await lab.opener.openPrepared(link, Infinity)) &&

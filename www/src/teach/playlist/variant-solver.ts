@@ -25,6 +25,7 @@ import {
 import { type LessonTexts, markedQuestions, PRACTICE } from "../../course/lesson/steps";
 import { labelOf, plainText, sectionOf } from "../../course/lesson/parse-text";
 import { checksum } from "../../engine/model/storage/checksum";
+import { asVersion1 } from "../../engine/model/storage/version-1-script";
 import { isDrill, isTopic, loadTemplate, type Topic } from "../../course/problem/topics";
 import { currentId } from "../../ui/old-ids";
 import type { Answer } from "./hand-in-code";
@@ -357,7 +358,7 @@ export class VariantSolver {
     const { topic, template, seed } = drawn;
     const practice = generatePractice(template, seed);
     const { draw, setup, line } = practice;
-    const script = [describeDraw(draw), setup.replace(/^#.*\n/gm, ""), line].join("\n");
+    const script = [describeDraw(draw), asVersion1(setup).replace(/^#.*\n/gm, ""), line].join("\n");
 
     if (isDrill(topic)) {
       const outcomes = await this.#outcomes(topic, drawn);
@@ -391,7 +392,7 @@ export class VariantSolver {
   }
 
   #simulate<T>({ template, draw }: Drawn, solve: () => Promise<T>): Promise<T> {
-    const key = `${checksum(template).toString(36)} ${draw}`;
+    const key = `${checksum(asVersion1(template)).toString(36)} ${draw}`;
     return this.#once(key, async () => {
       if (!this.solutions.has(key)) this.solutions.set(key, await solve());
       return this.solutions.get(key) as T;

@@ -1,6 +1,7 @@
 // The run that the lab opens with: a healthy ensemble whose first client has written a color.
 import { DEFAULT, type EnsembleOptions, scriptOf } from "./presets";
 import { COLOR_PATH, COLORS } from "../picture/value-colors";
+import { asVersion1 } from "../storage/version-1-script";
 
 export type FreePlaySize = Pick<EnsembleOptions, "servers" | "clients">;
 
@@ -37,11 +38,12 @@ export function freePlayScript(size: FreePlaySize): string {
 
 /** Returns the size that a script was generated for, or null if it is not that of free play. */
 export function freePlaySizeOf(script: string | null): FreePlaySize | null {
-  const servers = Number(script?.match(/^given servers (\d)$/m)?.[1] ?? 0);
-  const clients = script?.match(/: connect /g)?.length ?? 0;
-  // Earlier releases have stored the script with other waits.
-  const current = script
-    ?.replace("run for 200ms", CONNECT_WAIT)
+  if (script === null) return null;
+  const servers = Number(script.match(/^given servers (\d)$/m)?.[1] ?? 0);
+  const clients = script.match(/: connect /g)?.length ?? 0;
+  // Earlier releases have stored the script as version 1, and with other waits.
+  const stored = asVersion1(script)
+    .replace("run for 200ms", CONNECT_WAIT)
     .replace("run for 2500ms", WRITE_WAIT);
-  return current === freePlayScript({ servers, clients }) ? { servers, clients } : null;
+  return stored === asVersion1(freePlayScript({ servers, clients })) ? { servers, clients } : null;
 }

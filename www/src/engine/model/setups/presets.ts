@@ -1,8 +1,7 @@
 // Turns the options of a new ensemble into a script. See docs/reference/scripts.md.
-import { REVISION } from "../../types";
 
-/** The first lines of every new script. Without its revision, a script runs the first protocol. */
-export const SCRIPT_HEADER = `zablab script 1\ngiven revision ${REVISION}`;
+/** The first line of every new script. Without it, a script runs the first protocol. */
+export const SCRIPT_HEADER = "zablab script 2";
 
 /** Which servers start: all, all but the last, or none. */
 export type Preset = "together" | "late" | "down";
