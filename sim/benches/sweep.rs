@@ -13,7 +13,7 @@ use zablab_sim::{Timeline, World, script};
 
 const ROUNDS: u32 = 50;
 const WRITE: &str =
-    "given revision 4\nstart all\nadvance 1s\nc1: connect 1\nadvance 1s\nc1: create /a\n";
+    "zablab script 2\nstart all\nadvance 1s\nc1: connect 1\nadvance 1s\nc1: create /a\n";
 
 fn ask(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = 1.into();

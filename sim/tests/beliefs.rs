@@ -30,9 +30,7 @@ impl Frames {
     fn of(script: &str) -> Frames {
         let mut lab = Lab::new();
         let mut handle = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}"));
-        let opened = handle(Request::Open(Source::Played(format!(
-            "zablab script 1\ngiven revision 4\n{script}"
-        ))));
+        let opened = handle(Request::Open(Source::Played(format!("zablab script 2\n{script}"))));
         let rest = handle(Request::Frames { branch: 0, from: 0, to: opened.view.length });
         Frames(opened.frames.into_iter().chain(rest.frames).collect())
     }
@@ -409,7 +407,7 @@ fn paxos_has_phases_and_working_links() {
 
 #[test]
 fn tick_below_one_millisecond_is_rejected() {
-    let script = "zablab script 1\ngiven servers 3\ngiven tick 0ms\n".to_owned();
+    let script = "zablab script 2\ngiven servers 3\ngiven tick 0ms\n".to_owned();
     let problem = Lab::new().handle(Request::Open(Source::Played(script))).expect_err("rejected");
     assert_eq!(problem.line, Some(3));
 }
@@ -446,7 +444,7 @@ fn narration_does_not_state_the_usual_reason_where_it_is_false() {
 
 #[test]
 fn narration_shows_an_ignored_truncation_and_no_vote_from_a_duplicate_id() {
-    let play = |text: &str| Frames::of(text.trim_start_matches("zablab script 1\n"));
+    let play = |text: &str| Frames::of(text.trim_start_matches("zablab script 2\n"));
     let ignored = play(include_str!("../../lessons/scenarios/storage/bug-trunc-error-ignored.txt"));
     assert_eq!(ignored.keys("truncation"), ["truncation.unwritten"]);
 

@@ -24,8 +24,7 @@ use zablab_sim::step::Step;
 use zablab_sim::world::World;
 
 /// A script with an initial election, a late joiner, a write and a leader crash.
-const ELECTION: &str = "zablab script 1
-given revision 4
+const ELECTION: &str = "zablab script 2
 given servers 3
 given clients c1
 start 1..2
@@ -45,8 +44,7 @@ run for 200ms
 
 /// A script with five servers, including an observer, and with an ephemeral znode, a watch, a
 /// partition and a torn write.
-const FIVE: &str = "zablab script 1
-given revision 4
+const FIVE: &str = "zablab script 2
 given servers 5
 given observers 5
 given clients c1 c2
@@ -76,7 +74,7 @@ run for 2s
 ";
 
 /// A Paxos script with held, duplicated and dropped datagrams, a partition and a crash.
-const PAXOS: &str = "zablab script 1
+const PAXOS: &str = "zablab script 2
 given paxos acceptors 3
 given paxos proposers 2
 given paxos learners 1
@@ -414,7 +412,7 @@ fn narration_items(filmed: &RecordedRun) -> Vec<&Statement> {
 
 #[test]
 fn manual_paxos_narrates_when_proposer_is_ready() {
-    let begin = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
+    let begin = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 2\n";
     let filmed = record_run(&format!(
         "{begin}P1: prepare \"v1\"\nrun for 1s\nP2: prepare \"v2\"\nrun for 1s\nP1: accept\n\
          run for 1s\n"
@@ -433,8 +431,7 @@ fn manual_paxos_narrates_when_proposer_is_ready() {
 #[test]
 fn lock_recipe_is_narrated_as_lock_operations() {
     let filmed = record_run(
-        "zablab script 1
-given revision 4
+        "zablab script 2
 given servers 3
 given clients c1 c2
 start 1..3
@@ -481,8 +478,7 @@ run for 1s
 }
 
 /// A script in which only server 1 has logged the last transaction.
-const UNREPLICATED_TXN: &str = "zablab script 1
-given revision 4
+const UNREPLICATED_TXN: &str = "zablab script 2
 given servers 3
 given log all: (1,1)
 given log 1: (1,2)
@@ -523,8 +519,7 @@ fn each_snap_reason_has_distinct_narration() {
     let cases =
         [(empty, "snap.empty"), (old, "snap.old"), (other, "snap.other"), (idle, "snap.idle")];
     for (script, code) in cases {
-        let filmed =
-            record_run(&format!("zablab script 1\ngiven revision 4\ngiven servers 3\n{script}"));
+        let filmed = record_run(&format!("zablab script 2\ngiven servers 3\n{script}"));
         let narration = narration_items(&filmed);
         let narration = narration.iter().filter(|item| key_of(item).starts_with("snap."));
         assert_eq!(narration.map(|item| key_of(item)).collect::<Vec<_>>(), [code]);
@@ -534,7 +529,7 @@ fn each_snap_reason_has_distinct_narration() {
 #[test]
 fn an_idle_leader_writes_a_snapshot_and_votes_with_the_start_of_its_epoch() {
     let filmed = record_run(
-        "zablab script 1\ngiven revision 4\ngiven log all: (1,1)\nstart 1,2\nrun for 1s\n\
+        "zablab script 2\ngiven log all: (1,1)\nstart 1,2\nrun for 1s\n\
          force-election\nrun for 5s\n",
     );
     let narration = narration_items(&filmed);
@@ -554,7 +549,7 @@ fn an_idle_leader_writes_a_snapshot_and_votes_with_the_start_of_its_epoch() {
 fn a_vote_that_finalize_wait_discards_is_narrated() {
     // S1's vote is from a newer round, but no better than the one for S3.
     let filmed = record_run(
-        "zablab script 1\ngiven revision 4\ngiven round 1: 5\nstart 2,3\n\
+        "zablab script 2\ngiven round 1: 5\nstart 2,3\n\
          run until event QuorumReached server=3 within 1s\nstart 1\nrun for 150ms\n",
     );
     let narration = narration_items(&filmed);
@@ -602,7 +597,7 @@ fn the_earliest_timer_of_a_server_is_the_one_that_fires() {
 #[test]
 fn frame_predicts_session_expiry_when_leader_started_late() {
     let filmed = record_run(
-        "zablab script 1\ngiven revision 4\ngiven servers 3\nstart 1\nrun for 700ms\nstart 2\n\
+        "zablab script 2\ngiven servers 3\nstart 1\nrun for 700ms\nstart 2\n\
          run until leads(2) within 20s\nc: connect 2 timeout 4s\n\
          run until state(c) == CONNECTED within 5s\nc: crash\nrun for 20s\n",
     );
@@ -616,7 +611,7 @@ fn frame_predicts_session_expiry_when_leader_started_late() {
 #[test]
 fn standalone_persistent_watch_satisfies_invariants() {
     let filmed = record_run(
-        "zablab script 1\ngiven revision 4\ngiven standalone\nstart 0\n\
+        "zablab script 2\ngiven standalone\nstart 0\n\
          c: connect 0\nc: add-watch /a\n\
          c: create /a\nc: delete /a\nrun until count(ClientNotified) == 2 within 5s\n",
     );
@@ -627,7 +622,7 @@ fn standalone_persistent_watch_satisfies_invariants() {
 #[test]
 fn quorum_progress_uses_active_configuration() {
     let filmed = record_run(
-        "zablab script 1\ngiven revision 4\ngiven servers 5\n\
+        "zablab script 2\ngiven servers 5\n\
          given observers 4,5\ngiven reconfig on\n\
          given skip-acl on\nstart all\nrun for 3s\nc: connect 3 timeout 40s\n\
          c: reconfig joining 4,5\nrun for 10s\nc: create /a\nrun until successes(c) == 2 within 9s\n",

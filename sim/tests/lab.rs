@@ -19,7 +19,7 @@ use zablab_sim::lab::messages::{
     StepSelection, TaskRange,
 };
 
-const SCRIPT: &str = "zablab script 1\ngiven revision 4\ngiven servers 3\ngiven clients c1 c2\n";
+const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven clients c1 c2\n";
 
 fn open_lab(script: &str) -> Lab {
     let mut lab = Lab::new();
@@ -242,7 +242,7 @@ fn failed_request_leaves_state_unchanged() {
 
 #[test]
 fn creates_client_on_first_use() {
-    let mut lab = lab_with_leader("zablab script 1\ngiven revision 4\ngiven servers 3\n");
+    let mut lab = lab_with_leader("zablab script 2\ngiven servers 3\n");
     let seen = act(&mut lab, "dave: connect 2");
     assert_eq!(seen.frames[0].clients[0].name, "dave");
     assert_eq!(seen.frames[0].step.as_deref(), Some("dave: connect 2"));
@@ -332,7 +332,7 @@ fn played_script_opens_at_position_zero() {
     let wrong = text.replace("crash 3", "run until leads(2) within 1ms");
     let problem =
         try_request(&mut lab, Request::Open(Source::Played(wrong))).expect_err("S3 leads");
-    assert_eq!((problem.kind, problem.line), (ProblemKind::Run, Some(8)));
+    assert_eq!((problem.kind, problem.line), (ProblemKind::Run, Some(7)));
     // The previous run is kept.
     assert_eq!(ask(&mut lab, Request::View { server: None }).view.length, end);
 }
@@ -353,7 +353,7 @@ fn failed_multi_is_narrated_as_failure() {
 #[test]
 fn judge_reports_where_predicates_change_and_counts_from_the_task() {
     let mut lab = Lab::new();
-    ask(&mut lab, Request::Open(Source::Script("zablab script 1\ngiven revision 4\n".into())));
+    ask(&mut lab, Request::Open(Source::Script("zablab script 2\n".into())));
     act(&mut lab, "start all");
     let start = act(&mut lab, "crash 1").view.position;
     let crashed = act(&mut lab, "crash 2").view.position;

@@ -26,7 +26,7 @@ fn run(arguments: &[&str]) -> (Option<i32>, String) {
 /// Narrates a script whose lines are separated by semicolons, and checks the exit code.
 #[track_caller]
 fn narrate(name: &str, parts: &[&str], exit_code: i32) -> String {
-    save(name, &format!("given revision 4; {}\n", parts.join("; ")).replace("; ", "\n"));
+    save(name, &format!("zablab script 2; {}\n", parts.join("; ")).replace("; ", "\n"));
     let (code, output) = run(&[name]);
     assert_eq!(code, Some(exit_code), "{output}");
     output

@@ -33,7 +33,7 @@ fn sid(name: &str) -> ServerId {
 
 impl Run {
     fn new(seed: u64, bugs: BugSet) -> Run {
-        let text = "zablab script 1\ngiven revision 4\ngiven paxos acceptors 3\ngiven paxos proposers 2\n\
+        let text = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 2\n\
                     given paxos learners 1\ngiven jitter 20ms\ngiven fsync-jitter 5ms\n";
         let script = script::parse(text).expect("script parses");
         let mut start = InitialState::from_script(&script).expect("valid setup");

@@ -22,7 +22,7 @@ const HOLD_MS: u64 = 200;
 /// follower and the leader, crashes two clients, and runs the script `rest`.
 fn play(act: impl Fn(u32) -> String, rest: &str) -> CompletedRun {
     let mut text = String::from(
-        "zablab script 1\ngiven revision 4\ngiven servers 3\ngiven seed 5\ngiven jitter 3ms\ngiven clients",
+        "zablab script 2\ngiven servers 3\ngiven seed 5\ngiven jitter 3ms\ngiven clients",
     );
     (1..=CLIENTS).for_each(|n| write!(text, " c{n}").expect("infallible"));
     text += "\nstart 1..3\nrun until leads(3) and all(s in 1..3: serving(s)) within 20s\n";

@@ -27,7 +27,8 @@ fn collect_scripts(path: &Path, scripts: &mut Vec<(PathBuf, String)>) {
         }
     } else if path.extension().is_some_and(|extension| extension == "txt" || extension == "zls") {
         let text = fs::read_to_string(path).expect("the file is UTF-8");
-        if text.lines().any(|line| line.starts_with("given ")) {
+        if text.lines().any(|line| line.starts_with("given ") || line.starts_with("zablab script"))
+        {
             scripts.push((path.to_owned(), text));
         }
     }
@@ -85,9 +86,9 @@ fn scripts_use_the_current_keywords() {
 }
 
 #[test]
-fn scripts_name_their_revision() {
+fn scripts_have_version_2() {
     for (path, text) in repository_scripts() {
-        let names_revision = text.lines().any(|line| line.starts_with("given revision "));
-        assert!(names_revision, "{} has no `given revision`", path.display());
+        let first = text.lines().find(|line| !line.starts_with('#'));
+        assert_eq!(first, Some("zablab script 2"), "{}", path.display());
     }
 }

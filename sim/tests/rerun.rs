@@ -208,7 +208,7 @@ fn runs_with_a_joiner_are_rerun_only_if_a_deleted_rule_changed_them() {
 
 #[test]
 fn a_script_that_restarts_a_joiner_is_rerun_unless_it_expects_the_refusal() {
-    let restart = "given revision 4\ngiven servers 4\ngiven reconfig on\ngiven joining 4\n\
+    let restart = "zablab script 2\ngiven servers 4\ngiven reconfig on\ngiven joining 4\n\
                    start all\nrun for 5s\ncrash 4\nstart 4\n";
     for (check, is_rerun) in [("", true), ("expect up(4)", true), ("expect not up(4)", false)] {
         let parsed = script::parse(&format!("{restart}{check}\n")).expect("the script is valid");
@@ -264,11 +264,11 @@ fn scripts_that_expect_deleted_events_run_to_their_end() {
 
 #[test]
 fn a_wait_for_a_deleted_event_times_out() {
-    let script = "given established\ncrash 1\nzoo-cfg 1 names 1\nstart 1\n\
+    let script = "given revision 1\ngiven established\ncrash 1\nzoo-cfg 1 names 1\nstart 1\n\
                   run until event PeerIgnored within 5s\ntorn-write 2\ndeliver 2->3 SNAP\npause 3\n";
     let parsed = script::parse(script).expect("the script is valid");
     let converted = rerun::convert_script(&parsed).expect("the lists differ");
-    assert_eq!(converted.failures.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [5, 6, 7]);
+    assert_eq!(converted.failures.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [6, 7, 8]);
     let (mut lab, done) = open(Source::Played(script.to_owned()));
     assert_eq!(done.view.length, converted.played.timeline.position() as u64);
     assert!(ends_with(&mut lab, &done, 0, "time() > 4000 and not up(2)"));
@@ -276,7 +276,7 @@ fn a_wait_for_a_deleted_event_times_out() {
 
 #[test]
 fn a_script_with_a_lone_server_is_rerun_although_its_checks_pass() {
-    let script = "given established\ncrash 1\nzoo-cfg 1 names 1\n\
+    let script = "given revision 1\ngiven established\ncrash 1\nzoo-cfg 1 names 1\n\
                   start 1\nrun for 1s\nexpect leads(1)\n";
     let converted = rerun::convert_script(&script::parse(script).expect("the script is valid"));
     assert!(converted.expect("the lists differ").failures.is_empty());

@@ -48,7 +48,7 @@ fn a_template_alone_is_a_usage_error() {
 fn an_ordinary_script_named_practice_is_played() {
     let directory = Path::new(env!("CARGO_TARGET_TMPDIR")).join("run-command");
     std::fs::create_dir_all(&directory).expect("the directory is created");
-    let script = "zablab script 1\ngiven revision 4\ngiven servers 3\nstart all\n";
+    let script = "zablab script 2\ngiven servers 3\nstart all\n";
     std::fs::write(directory.join("practice.txt"), script).expect("the script is written");
     let (code, output) = run(&[&directory.to_string_lossy()]);
     assert_eq!(code, Some(0), "{output}");
@@ -76,16 +76,16 @@ fn run_content(name: &str, content: &[u8]) -> (Option<i32>, String) {
 #[test]
 fn scripts_as_people_save_them_give_the_same_run() {
     // The expectation fails if the value is not decoded as written.
-    let body = "given revision 4\ngiven established\nc: connect 1\nc: create /a \"é\"\n\
+    let body = "given established\nc: connect 1\nc: create /a \"é\"\n\
                 advance 1s\nexpect data_length(2,/a) == 2 and last_logged(2) == 1:2\n";
-    let clean = format!("zablab script 1\n{body}");
+    let clean = format!("zablab script 2\n{body}");
     let expected = run_content("saved.txt", clean.as_bytes());
     assert_eq!(expected.0, Some(0), "{expected:?}");
     let marked = format!("\u{feff}{}", clean.replace('\n', "\r\n"));
     let full_width =
         clean.replace(':', "：").replace("\"é\"", "“é”").replace("== 2", "＝＝\u{3000}２");
     for saved in [
-        body.into(),
+        format!("given revision 4\n{body}").into(),
         format!("\n# Week 3\n\n  {clean}").into(),
         clean.replace('\n', "\r").into(),
         marked.clone().into(),
@@ -96,13 +96,14 @@ fn scripts_as_people_save_them_give_the_same_run() {
         assert_eq!(run_content("saved.txt", &saved), expected, "{saved:x?}");
     }
     let latin1: Vec<u8> = clean.chars().map(|c| c as u8).collect();
-    let notice = format!("line 5 is not UTF-8; reading Windows-1252\n{}", expected.1);
+    let notice = format!("line 4 is not UTF-8; reading Windows-1252\n{}", expected.1);
     assert_eq!(run_content("saved.txt", &latin1), (Some(0), notice));
 }
 
 #[test]
 fn a_link_opens_from_a_wrapped_and_quoted_email() {
-    let script = zablab_sim::script::parse("start all\nstep 20").expect("a valid script");
+    let script =
+        zablab_sim::script::parse("zablab script 2\nstart all\nstep 20").expect("a valid script");
     let played = zablab_sim::script::play(&script, true).expect("the script runs");
     let link = zablab_sim::formats::zlab::to_link(&zablab_sim::script::record(&script, &played));
     let link = link.expect("a short run");
@@ -151,7 +152,7 @@ fn a_closed_pipe_does_not_change_the_exit_code() {
 #[test]
 fn a_warning_names_its_line_and_keeps_the_exit_code() {
     for (last_line, code) in [("", 0), ("expect leads(1)", 1)] {
-        let script = format!("given revision 4\ngiven established\na: create /x\n{last_line}\n");
+        let script = format!("zablab script 2\ngiven established\na: create /x\n{last_line}\n");
         let (found, output) = run_content("warning.txt", script.as_bytes());
         assert_eq!(found, Some(code));
         assert!(
@@ -163,7 +164,7 @@ fn a_warning_names_its_line_and_keeps_the_exit_code() {
 
 #[test]
 fn a_script_without_a_revision_runs_the_first_one_with_a_warning() {
-    let commands = "start all\nrun until leads(3) within 5s\n";
+    let commands = "start all\nrun until leads(3) within 5s\n# default revision\n";
     let (code, output) = run_content("no-revision.txt", commands.as_bytes());
     let (warning, summary) = output.split_once('\n').expect("two lines");
     assert_eq!(code, Some(0));

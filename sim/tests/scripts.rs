@@ -306,7 +306,7 @@ fn slow_disks_do_not_time_out() {
 
 #[test]
 fn unidentified_learner_is_printed_as_none_and_stored_output_still_matches() {
-    let text = "given revision 4\ngiven established 2,3\nhold 1->3 FOLLOWERINFO\nstart 1\n\
+    let text = "zablab script 2\ngiven established 2,3\nhold 1->3 FOLLOWERINFO\nstart 1\n\
                 run until event LearnerRefused learner=none within 25s\n----\n\n";
     let script = script::parse(text).expect("script parses");
     let text = script::rewrite(text, &script, &script::play(&script, false).expect("script runs"));

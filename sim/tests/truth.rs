@@ -39,52 +39,49 @@ const REGRESSIONS: &[(&str, &str)] = &[
     ("elected.other.early", "given revision 3\nstart all\nrun for 1s"),
     (
         "client.expired.uncommitted",
-        "given revision 4\ngiven established\nc1: connect 1,2,3 timeout 6s\nrun for 1s\n\
+        "given established\nc1: connect 1,2,3 timeout 6s\nrun for 1s\n\
          isolate 3\nrun for 20s",
     ),
     (
         "vote.joined.outdated",
-        "given revision 4\ngiven established\ncrash 3\nrun until serving(2) and leads(2) within 9s\n\
+        "given established\ncrash 3\nrun until serving(2) and leads(2) within 9s\n\
          start 3\nrun for 1s",
     ),
     (
         "vote.news.outdated",
-        "given revision 4\nstart 2,3\nrun for 1s\nhold 2->1 NOTIFICATION\nstart 1\nrun for 1s\n\
+        "start 2,3\nrun for 1s\nhold 2->1 NOTIFICATION\nstart 1\nrun for 1s\n\
          crash 3\nrun for 1s\nrelease\nrun for 1s",
     ),
     (
         "trunc",
-        "given revision 4\ngiven log all: (5,1)..(5,3)\ngiven log 1: (5,4)..(5,5)\nstart 2,3\n\
+        "given log all: (5,1)..(5,3)\ngiven log 1: (5,4)..(5,5)\nstart 2,3\n\
          run for 1s\nstart 1\nrun for 1s",
     ),
-    (
-        "learner.unidentified",
-        "given revision 4\nstart 2,3\nrun for 1s\nhold 1->3 FOLLOWERINFO\nstart 1\nrun for 25s",
-    ),
+    ("learner.unidentified", "start 2,3\nrun for 1s\nhold 1->3 FOLLOWERINFO\nstart 1\nrun for 25s"),
     (
         "ack.queued.own",
-        "given revision 4\ngiven established\nc1: connect 1\nrun for 1s\nslow-disk 3 2s\n\
+        "given established\nc1: connect 1\nrun for 1s\nslow-disk 3 2s\n\
          c1: create /a\nrun for 5s",
     ),
     (
         "cause.ownFsync",
-        "given revision 4\ngiven established\nc1: connect 1\nrun for 1s\nslow-disk 1 2s\n\
+        "given established\nc1: connect 1\nrun for 1s\nslow-disk 1 2s\n\
          c1: create /a\nrun for 5s",
     ),
-    ("state.delayed", "given revision 4\ngiven established\ncrash 2\nslow-disk 1 7s"),
-    ("state.delayed", "given revision 4\ngiven established\ncrash 2\ndelay 1->3 3s"),
+    ("state.delayed", "given established\ncrash 2\nslow-disk 1 7s"),
+    ("state.delayed", "given established\ncrash 2\ndelay 1->3 3s"),
     ("client.noSession", "given established\nc1: connect 1\nc1: crash\nc1: unlock /l"),
     ("result.absent", "given established\nc1: connect 1\nc1: exists /a\nrun for 1s"),
     (
         "refused.removed",
-        "given revision 4\ngiven reconfig on\ngiven skip-acl on\ngiven established\n\
+        "given reconfig on\ngiven skip-acl on\ngiven established\n\
          c1: connect 1\nc1: reconfig members 1,2\nrun for 3s\ncrash 3\nstart 3",
     ),
     ("state.failing", "given established\nfill-disk 3"),
-    ("state.prompt", "given revision 4\ngiven established\nslow-disk 1 7s"),
+    ("state.prompt", "given established\nslow-disk 1 7s"),
     (
         "left.writing",
-        "given revision 4\ngiven established\nslow-disk 1 7s\nc1: connect 2\nrun for 1s\ncrash 3\n\
+        "given established\nslow-disk 1 7s\nc1: connect 2\nrun for 1s\ncrash 3\n\
          run for 1s",
     ),
 ];
@@ -345,7 +342,7 @@ fn the_endings_of_unmet_needs_are_true() {
 fn formerly_misleading_captions_are_true() {
     for (key, script) in REGRESSIONS {
         let mut checker = Checker::new();
-        checker.check_run(key, &format!("zablab script 1\n{script}\n"));
+        checker.check_run(key, &format!("zablab script 2\n{script}\n"));
         checker.assert_all_true();
         assert!(checker.reached.contains(key), "{key} is not among {:?}", checker.reached);
     }

@@ -11,7 +11,7 @@ fn escape(servers: u32, (tick_ms, init_limit): (u64, u64), late_ms: u64, seed: u
     let (first, quorum) = if servers == 3 { ("2,3", "1,2") } else { ("3,4,5", "1,3,4") };
     let limit_ms = tick_ms * init_limit + 5000;
     let text = format!(
-        "given revision 4\ngiven servers {servers}\ngiven seed {seed}\ngiven jitter 5ms\n\
+        "zablab script 2\ngiven servers {servers}\ngiven seed {seed}\ngiven jitter 5ms\n\
          given tick {tick_ms}ms\ngiven init-limit {init_limit}\n\
          block-port {servers} quorum\nstart {first}\nrun for {late_ms}ms\nstart 1\n\
          run until all(s in {quorum}: serving(s)) within {limit_ms}ms\n"

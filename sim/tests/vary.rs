@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use crate::why::script_of;
 
-const WRITE: &str = "given revision 4; given established; c1: connect 1; advance 1s; c1: create /a";
-const PAXOS: &str = "given revision 4; given paxos acceptors 3; given paxos proposers 2";
+const WRITE: &str = "zablab script 2; given established; c1: connect 1; advance 1s; c1: create /a";
+const PAXOS: &str = "zablab script 2; given paxos acceptors 3; given paxos proposers 2";
 
 /// Runs `zablab-sim vary` on a script, and returns its exit code and its output.
 fn vary(parts: &[&str], flags: &str) -> (Option<i32>, String) {
@@ -67,7 +67,7 @@ fn only_an_acknowledgment_before_fsync_gives_a_red_band() {
 
 #[test]
 fn the_leader_is_the_outcome_if_nothing_else_differs() {
-    let result = vary_json(&["given revision 4; start all; step 5; crash 3 for 2s"], "--line 4");
+    let result = vary_json(&["zablab script 2; start all; step 5; crash 3 for 2s"], "--line 4");
     let texts = column(&result["bands"], "text").to_string();
     assert!(texts.contains("S1 leads.") && texts.contains("S2 leads."), "{texts}");
 }
@@ -119,7 +119,7 @@ fn only_the_values_of_the_run_are_offered() {
         ([PAXOS, "crash 1"], "--setting sync-limit"),
         ([WRITE, "crash 1"], "--setting duration --fault 1"),
         ([WRITE, "isolate 1"], "--setting servers"),
-        (["given revision 4", "start all"], "--setting session-timeout"),
+        (["zablab script 2", "start all"], "--setting session-timeout"),
     ] {
         let (code, output) = vary(&parts, flags);
         assert_eq!(code, Some(2), "{output}");
@@ -147,7 +147,7 @@ fn a_pause_stops_writes_until_it_ends_or_sync_limit_passes() {
 
 #[test]
 fn a_write_takes_six_delays_and_one_fsync_however_slowly_the_ensemble_starts() {
-    let script = "given revision 4; start all; run until serving(1) and serving(2) within 9s; \
+    let script = "zablab script 2; start all; run until serving(1) and serving(2) within 9s; \
         c1: connect 1; run until state(c1) == CONNECTED within 9s; c1: create /a";
     for (setting, factor, rest) in [("delay", 6, 1), ("disk-latency", 1, 60)] {
         let result = vary_json(&[script], &format!("--setting {setting}"));
@@ -159,7 +159,7 @@ fn a_write_takes_six_delays_and_one_fsync_however_slowly_the_ensemble_starts() {
 
 #[test]
 fn it_takes_five_servers_to_tolerate_two_crashes() {
-    let script = "given revision 4; start 1..3; advance 2s; crash 1,2";
+    let script = "zablab script 2; start 1..3; advance 2s; crash 1,2";
     let values = &vary_json(&[script], "--setting servers")["values"];
     assert_eq!(column(values, "value"), json!([2, 3, 4, 5, 6, 7]));
     assert_eq!(column(values, "measure_ms"), json!([null, null, null, 0, 0, 0]));

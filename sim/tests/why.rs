@@ -15,13 +15,16 @@ use zablab_sim::why::{self, Verdict};
 
 use crate::frames::lessons;
 
-const THREE: &str = "given revision 4; given established; c1: connect 3; advance 1s";
+const THREE: &str = "zablab script 2; given established; c1: connect 3; advance 1s";
 const LOST_WRITE: &str = "delay 1->3 20ms; crash 1; c1: create /a \"x\"; advance 1s; crash 2,3; \
     wipe 2; start 1,2; advance 3s; start 3; advance 3s";
 
-/// Returns a script with the lines that semicolons separate.
+/// Returns a script with the lines that semicolons separate. The header can be in any part, so
+/// that settings can precede a shared beginning.
 pub fn script_of(parts: &[&str]) -> String {
-    parts.iter().flat_map(|part| part.split("; ")).map(|line| format!("{line}\n")).collect()
+    let mut lines: Vec<&str> = parts.iter().flat_map(|part| part.split("; ")).collect();
+    lines.sort_by_key(|line| !line.starts_with("zablab script"));
+    lines.iter().map(|line| format!("{line}\n")).collect()
 }
 
 /// Runs `zablab-sim why` on a text, and returns its exit code and its output.
@@ -94,10 +97,8 @@ const BAD_RUNS: &[BadRun] = &[
         &["wipe all"],
     ),
     (
-        &[
-            "given revision 4; given standalone; start 0; c1: connect 0; c1: create /a; advance 1s; \
-           crash 0; wipe 0; start 0; advance 1s",
-        ],
+        &["zablab script 2; given standalone; start 0; c1: connect 0; c1: create /a; advance 1s; \
+           crash 0; wipe 0; start 0; advance 1s"],
         "write-lost",
         "S0 began to serve on its own",
         &["wipe 0"],
@@ -115,29 +116,27 @@ const BAD_RUNS: &[BadRun] = &[
         &["fill-disk 1,2"],
     ),
     (
-        &["given revision 4; given servers 6; given group 1,2,3: 1; given group 4,5,6: 2; \
+        &["zablab script 2; given servers 6; given group 1,2,3: 1; given group 4,5,6: 2; \
            given established; crash 1,2; advance 5s"],
         "no-quorum",
         "cannot reach a majority in the group of S1, S2 and S3",
         &["given group 1,2,3: 1", "crash 1,2"],
     ),
     (
-        &["given revision 4; given group all: 1; given weight 3: 5; given established; crash 3; \
+        &["zablab script 2; given group all: 1; given weight 3: 5; given established; crash 3; \
            advance 5s"],
         "no-quorum",
         "can reach a weight of 2, but a quorum needs over half of 7",
         &["given weight 3: 5", "crash 3"],
     ),
     (
-        &[
-            "given revision 4; given accepted-epoch 2: 7; start 1,3; advance 1s; start 2; advance 1s",
-        ],
+        &["zablab script 2; given accepted-epoch 2: 7; start 1,3; advance 1s; start 2; advance 1s"],
         "retry-loop",
         "S2 promised epoch 7, but S3 leads the older epoch 1.",
         &["given accepted-epoch 2: 7"],
     ),
     (
-        &["given revision 4; given tick 100ms; given init-limit 2; given delay 150ms; start all; \
+        &["zablab script 2; given tick 100ms; given init-limit 2; given delay 150ms; start all; \
            advance 20s"],
         "retry-loop",
         "Synchronization does not finish within initLimit (0.2 s).",
@@ -163,7 +162,7 @@ const BAD_RUNS: &[BadRun] = &[
     ),
     (
         &[
-            "given revision 4; given read-only-mode on; given established; c1: connect 3; advance 1s; \
+            "zablab script 2; given read-only-mode on; given established; c1: connect 3; advance 1s; \
            isolate 3; advance 30s",
         ],
         "session-refused",
@@ -177,7 +176,7 @@ const BAD_RUNS: &[BadRun] = &[
         &["hold 1->3 ACK", "hold 2->3 ACK"],
     ),
     (
-        &["given revision 4; given servers 5; given established; c1: connect 1; advance 1s; \
+        &["zablab script 2; given servers 5; given established; c1: connect 1; advance 1s; \
            crash 4; advance 1s; slow-disk 3,5 10m; c1: create /a; advance 20s"],
         "request-stalled",
         "The leader cannot commit C1's create /a",
@@ -244,7 +243,7 @@ fn the_lab_finds_the_same_causes() {
 
 #[test]
 fn the_lab_separates_simultaneous_faults_of_which_only_some_matter() {
-    let text = script_of(&["given revision 4; given servers 4; given observers 4; \
+    let text = script_of(&["zablab script 2; given servers 4; given observers 4; \
         given established; crash 4; crash 1; crash 2; advance 2s"]);
     let mut lab = Lab::for_page();
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
@@ -273,7 +272,7 @@ fn runs_that_recover_have_no_ending() {
         "c1: create /a; c1: follow /a; advance 1s; c2: connect 1; c2: set /a \"1\" times 3; advance 5s",
         "c1: create /a; advance 1s; crash 1; wipe 1; start 1; advance 2s",
     ] {
-        let start = "given revision 4; given established; c1: connect 3,2,1; advance 1s";
+        let start = "zablab script 2; given established; c1: connect 3,2,1; advance 1s";
         let result = why_json(&script_of(&[start, actions]));
         assert_eq!((&result["ending"], &result["causes"]), (&Value::Null, &json!([])), "{actions}");
     }
@@ -333,7 +332,7 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
 fn a_search_that_reaches_its_limit_says_so() {
     let faults = vec!["jump-clock 1 1s; advance 1ms"; 600];
     let text =
-        script_of(&[&["given revision 4; given established; crash 1,2"], &faults[..]].concat());
+        script_of(&[&["zablab script 2; given established; crash 1,2"], &faults[..]].concat());
     let result = why_json(&text);
     assert_eq!(lines_in(&text, &result["causes"]), ["crash 1,2"]);
     assert!(result["caveats"][0].as_str().is_some_and(|it| it.contains("limit")), "{result:#}");
@@ -417,7 +416,7 @@ fn the_command_reads_links_and_reports_bad_input() {
     // A wait that times out is a common way for a bad run to end.
     let stuck = script_of(&[THREE, "crash 2,3; run until serving(1) and leads(1) within 5s"]);
     assert_eq!(why_json(&stuck)["ending"]["kind"], "no-quorum");
-    let (code, output) = why_command("given revision 4\ngiven servers 3\ncrash 9\n", &[]);
+    let (code, output) = why_command("zablab script 2\ngiven servers 3\ncrash 9\n", &[]);
     assert_eq!(code, Some(2));
     assert!(output.contains("server 9"), "{output}");
 }

@@ -44,7 +44,7 @@ test("a known bug is marked on every export, and its run comes back from a link 
   await drop(page, "notes.txt", "Buy milk.");
   await page.getByRole("alert").getByText("notes.txt").waitFor();
   expect((await state(page)).position).toBe(position);
-  await drop(page, "five.txt", "zablab script 1\ngiven revision 4\ngiven servers 5\nstart 1..4\n");
+  await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart 1..4\n");
   await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
   await warning.waitFor({ state: "detached" });
 
@@ -65,10 +65,7 @@ test("an image shows a truncated entry, as the stage does", async ({ lab }) => {
     const { lab } = window.zablab;
     const given = "given log all: (1,1)\ngiven log 1: (1,2)\n";
     const steps = "start 2,3\nrun for 1s\nstart 1\nrun for 1s\n";
-    await lab.opener.openPlayed(
-      `zablab script 1\ngiven revision 4\ngiven servers 3\n${given}${steps}`,
-      Infinity,
-    );
+    await lab.opener.openPlayed(`zablab script 2\ngiven servers 3\n${given}${steps}`, Infinity);
     lab.player.seekPosition(lab.marks.find(({ mark }) => mark === "truncated")?.position ?? 0);
   });
   await page
@@ -115,7 +112,7 @@ test("a file opens from a page that has no use for it", async ({ lab }) => {
     await expect.poll(() => page.title()).toContain(`${index}.zrec`);
   }
 
-  await drop(page, "five.txt", "zablab script 1\ngiven servers 5\nstart all\n");
+  await drop(page, "five.txt", "zablab script 2\ngiven servers 5\nstart all\n");
   await waitFor(page, () => window.zablab.lab.picture?.servers.length === 5);
   expect(page.url()).toMatch(/#\/lab$/);
   await close();

@@ -11,6 +11,7 @@ import { onTestFinished } from "vitest";
 import { installClock } from "./clock";
 import { assertNoPageErrors, reportPageError, watchBrowser, whileDiscarding } from "./page-errors";
 import { BLANK, serve } from "./server";
+import { watchRevisions } from "./watch-revisions";
 
 /** The headless shell uses about a fifth less CPU time than the full browser. */
 const CHROMIUM = process.env["CHROMIUM"] ?? "/usr/bin/chromium-headless-shell";
@@ -114,6 +115,7 @@ const newPage = async (
   context.setDefaultTimeout(PATIENCE_MS);
   await context.addInitScript(installClock);
   await context.addInitScript(countFrames);
+  await watchRevisions(context);
   // The service worker would download all files in the background.
   if (!keeps)
     await context.addInitScript(() => {

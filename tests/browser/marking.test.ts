@@ -9,7 +9,7 @@ import { test } from "./fixtures";
 import { axeFindings, picture, SIZES } from "./harness";
 
 const EXERCISE =
-  'given servers 3\ngiven question "Who?"\ngiven answer leader\ngiven hide-future off\nstart all\n';
+  'zablab script 2\ngiven servers 3\ngiven question "Who?"\ngiven answer leader\ngiven hide-future off\nstart all\n';
 const DRAFT: Playlist = {
   use: "assignment",
   title: "</script><img src=x onerror=alert(1)>",

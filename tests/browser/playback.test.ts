@@ -72,10 +72,7 @@ test("messages and the handle follow the cursor between two steps", async ({ lab
   await page.getByRole("slider").waitFor();
   const [start, later, back] = await page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.opener.open(
-      "zablab script 1\ngiven revision 4\ngiven servers 3\ngiven delay 150ms\n",
-      ["start all"],
-    );
+    await lab.opener.open("zablab script 2\ngiven servers 3\ngiven delay 150ms\n", ["start all"]);
     while (!lab.picture?.flights.length) await lab.player.stepForward();
     const { position } = lab;
     await lab.player.stepForward();
@@ -106,10 +103,7 @@ test("the stage shows the same after moving through steps as after a seek", asyn
       [...document.querySelectorAll("[data-stage] :is([data-item] text, [data-message])")]
         .map((element) => element.getAttribute("data-message") ?? element.textContent)
         .sort();
-    await lab.opener.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", [
-      "start all",
-      "c1: connect 1",
-    ]);
+    await lab.opener.open("zablab script 2\ngiven servers 3\n", ["start all", "c1: connect 1"]);
     await lab.player.runUntilQuiet();
     const positions = Array.from({ length: Math.min(lab.position, 120) }, (_, index) => index);
     let redrawn = 0;
@@ -141,7 +135,7 @@ test("the timeline shows no phase beyond what has been played", async ({ lab }) 
   await page.getByRole("slider").waitFor();
   const edges = await page.evaluate(async () => {
     const { lab } = window.zablab;
-    await lab.opener.open("zablab script 1\ngiven revision 4\ngiven servers 3\n", ["start all"]);
+    await lab.opener.open("zablab script 2\ngiven servers 3\n", ["start all"]);
     const edges = [];
     for (let step = 0; step < 16; step += 1) {
       await lab.player.stepForward();

@@ -15,6 +15,7 @@ import released from "../released/3e6f5fc/progress.json";
 import { startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
 import { SIZES, waitFor } from "./harness";
+import { allowError } from "./page-errors";
 import { Random, RandomUser } from "./random-user";
 import { drop } from "./reader";
 
@@ -44,7 +45,8 @@ const LESSONS = namesIn("lessons/course");
 const CHALLENGES = namesIn("lessons/challenges");
 const SCENARIOS = namesIn("lessons/scenarios").flatMap(scenariosOf);
 const RECORDINGS = ["failover", "observer", "race", "standalone", "synchronization"];
-const EXERCISE = 'given servers 3\ngiven question "Who?"\ngiven answer leader\nstart all\n';
+const EXERCISE =
+  'zablab script 2\ngiven servers 3\ngiven question "Who?"\ngiven answer leader\nstart all\n';
 const ASSIGNMENT = encodePlaylist({
   use: "assignment",
   title: "Homework",
@@ -169,6 +171,8 @@ for (let round = 1; round <= ROUNDS; round += 1) {
     const { size, language } = variant ?? VARIANTS[0];
 
     test(`${name} (${size}, ${language})`, async ({ lab }) => {
+      // A random user can run a script without a header.
+      allowError(/# default revision/);
       const seed = `${SEED} ${name}`;
       const random = new Random(seed);
       const address = routes === "live" ? await startLivePage() : { route: random.pick(routes) };

@@ -20,7 +20,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use zablab_core::config::Revision;
 use zablab_core::process::Process;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
@@ -38,6 +37,8 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 const LINK_LEN_MAX: usize = 2000;
 /// The distance between two backward seeks. Every position is still visited when replaying forward.
 const STRIDE: usize = 50;
+/// The first line of every lesson's script.
+const HEADER: &str = "zablab script 2\n";
 
 /// Returns all scripts and practice templates.
 fn script_files() -> Vec<PathBuf> {
@@ -145,11 +146,10 @@ fn check_rewind(mut played: CompletedRun) -> Result<(), String> {
 
 #[test]
 fn every_script_selects_the_revision_of_the_server() {
-    let wanted = format!("given revision {}", Revision::LATEST.number());
     for path in script_files() {
         let text = fs::read_to_string(&path).expect("the script can be read");
-        let found: Vec<&str> = text.lines().filter(|it| it.starts_with("given revision")).collect();
-        assert_eq!(found, [&wanted], "{}", path.display());
+        assert!(text.starts_with(HEADER), "{}", path.display());
+        assert!(!text.contains("given revision"), "{}", path.display());
     }
 }
 
@@ -157,7 +157,7 @@ fn every_script_selects_the_revision_of_the_server() {
 fn documented_example_script_passes() {
     let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/reference/scripts.md");
     let docs = fs::read_to_string(docs).expect("the reference is readable");
-    let example = docs.split("```text\n").find(|block| block.starts_with(script::HEADER));
+    let example = docs.split("```text\n").find(|block| block.starts_with(HEADER));
     let example = example.and_then(|block| block.split("```").next()).expect("example script");
     assert_eq!(play(Path::new(""), example, true).map(|_| ()), Ok(()));
 }

@@ -111,8 +111,7 @@ fn rejects_a_lost_write() {
 /// A client of an isolated leader syncs and reads, after the new leader has committed a write.
 fn check_deposed_leader(sync_quorum: &str) -> Verdict {
     let script = format!(
-        "zablab script 1
-        given revision 4
+        "zablab script 2
         given servers 5
         given sync-quorum {sync_quorum}
         start all

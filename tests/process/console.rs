@@ -53,7 +53,7 @@ fn real_output(input: &str) -> String {
 fn simulated_output(input: &str) -> String {
     let mut lab = Lab::new();
     let mut ask = |request| lab.handle(request).expect("the request is valid").frames;
-    let script = "zablab script 1\ngiven extended-types on\ngiven enforce-quota on\n";
+    let script = "zablab script 2\ngiven extended-types on\ngiven enforce-quota on\n";
     ask(Request::Open(Source::Script(script.into())));
     ask(Request::Act { line: "start all".into(), at_us: None });
     let mut frames = Vec::new();

@@ -61,7 +61,8 @@ fn counterexample_violates_same_invariant() {
 
 #[test]
 fn an_exported_script_runs() {
-    let script = script::parse(&text("paxos.txt")).expect("script parses");
+    let script =
+        script::parse(&(text("paxos.txt") + "# default revision\n")).expect("script parses");
     script::play(&script, true).expect("script passes");
 }
 
@@ -78,7 +79,8 @@ fn runs_keep_their_trace_hashes() {
 #[test]
 fn worker_responses_keep_the_legacy_keywords_unless_asked() {
     let respond = |mut lab: Lab| {
-        let script = "given servers 3\ngiven scheduler random\npartition 1 from 2,3\n";
+        let script =
+            "zablab script 2\ngiven servers 3\ngiven scheduler random\npartition 1 from 2,3\n";
         let requests = [
             Request::Open(Source::Played(script.into())),
             Request::Frames { branch: 0, from: 0, to: 2 },

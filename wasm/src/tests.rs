@@ -20,7 +20,7 @@ const SEEDS_HASH: &str = include_str!("../tests/seeds.hash");
 const SEEDS: u64 = 1000;
 
 /// A run whose ending has a cause: two of three servers are down.
-const LOST_QUORUM: &str = "zablab script 1\ngiven revision 4\ngiven servers 3\n\
+const LOST_QUORUM: &str = "zablab script 2\ngiven servers 3\n\
     start 1..3\nrun for 5s\ncrash 1\ncrash 2\nrun for 60s\n";
 
 /// Evaluates a JavaScript expression.
@@ -48,7 +48,7 @@ fn ask(core: &mut Core, mut request: Value) -> Value {
 #[cfg_attr(target_family = "wasm", wasm_bindgen_test)]
 fn opens_advances_and_rewinds_a_run() {
     let core = &mut Core::new();
-    let script = "zablab script 1\ngiven servers 3\ngiven observers 3\n";
+    let script = "zablab script 2\ngiven servers 3\ngiven observers 3\n";
     let opened = ask(core, json!({ "do": "open", "script": script }));
     assert_eq!(opened["frames"][0]["position"], 0);
     assert_eq!(opened["frames"][0]["servers"][2]["observer"], true);

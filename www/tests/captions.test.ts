@@ -137,7 +137,7 @@ describe("a step", () => {
 test("a power failure is captioned as one, and a candidate counts the votes for itself", async () => {
   await setLanguage("en");
   const frames = await playedFrames(
-    "given revision 4\nstart all\nrun for 1s\npower-off 1\nlose-sectors 2 1",
+    "zablab script 2\nstart all\nrun for 1s\npower-off 1\nlose-sectors 2 1",
   );
   for (const { narration } of frames.slice(-2))
     expect(captionFor(EMPTY, narration).text).toMatch(/^S[12] loses power/);

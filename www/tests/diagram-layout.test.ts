@@ -192,7 +192,7 @@ test("a window of a long run has the facts of the whole run, in any order of vis
   const round = ["crash 1", ...writes, "start 1", "run for 1s", ...writes];
   const frames = await playedFrames(
     [
-      "zablab script 1",
+      "zablab script 2",
       "given servers 3",
       "given established",
       "c1: connect 3",

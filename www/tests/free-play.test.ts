@@ -58,11 +58,12 @@ test("every size opens with all servers serving the first color", async () => {
   expect(freePlaySizeOf(null)).toBeNull();
 });
 
-test("free play waits with `advance`, and recognizes its stored script with `run for`", () => {
+test("free play waits with `advance`, and recognizes its stored script of version 1 with `run for`", () => {
   const size = { servers: 3, clients: 1 };
   const script = freePlayScript(size);
   expect(script).not.toContain("run for");
   const stored = script
+    .replace("zablab script 2", "zablab script 1\ngiven revision 4")
     .replace(/advance .*/, "run for 200ms")
     .replace(/advance .*/, "run for 2500ms");
   expect(freePlaySizeOf(stored)).toEqual(size);

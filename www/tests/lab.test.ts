@@ -34,7 +34,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 async function opened(core = new TinyCore()): Promise<Lab> {
   const lab = new Lab(portOf(core));
-  expect(await lab.opener.open("zablab script 1\n")).toBe(true);
+  expect(await lab.opener.open("zablab script 2\n")).toBe(true);
   await settle();
   return lab;
 }

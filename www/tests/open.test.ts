@@ -50,7 +50,7 @@ test.each(["crash 7", "run until role(1) == LEADING within 1ms", "fly 1"])(
   async (line) => {
     await exampleLink();
     const before = lab.cursor;
-    const script = `given revision 4\ngiven servers 3\n\nstart all # "all"\n${line}\n`;
+    const script = `zablab script 2\ngiven servers 3\n\nstart all # "all"\n${line}\n`;
     expect(await open(script)).toEqual({ script, notice: "" });
     expect((await editScript(lab, script))?.diagnostics).toMatchObject([
       { line: 5, is_error: true },
@@ -86,13 +86,14 @@ async function traceOf(content: BlobPart): Promise<string | undefined> {
 }
 
 const scriptWith = (value: string): string =>
-  `zablab script 1\nstart 1\nc1: create /a "${value}"\n`;
+  `zablab script 2\nstart 1\nc1: create /a "${value}"\n`;
 
 test("a script gives the same run however it was saved", async () => {
   const script = scriptWith("größer 你好");
   const expected = await traceOf(script);
   const typed = script.replace(":", "：").replace(/"(.*)"/, "“$1”");
-  for (const content of [...savedForms(script), typed, script.replace(/.*\n/, "")]) {
+  const headerless = script.replace("zablab script 2", "given revision 4");
+  for (const content of [...savedForms(script), typed, headerless]) {
     expect(await traceOf(content)).toBe(expected);
     expect(lab.problem).toBeNull();
   }
@@ -120,7 +121,7 @@ test("a zoo.cfg gives the same scenario however it was saved", async () => {
 });
 
 test("the comments of a script survive an action, a reload and another run", async () => {
-  const script = "# Fail-over\ngiven established\ncrash 3 # the leader\n";
+  const script = "# Fail-over\nzablab script 2\ngiven established\ncrash 3 # the leader\n";
   await open(script);
   await lab.player.stepForward();
   await lab.edits.act("start 3");

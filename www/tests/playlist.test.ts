@@ -261,7 +261,7 @@ test("a draft can be deleted while the storage is full", () => {
 test("the codes for an exercise link of an earlier release can be marked", async () => {
   const client = spareCore(realPort());
   const played =
-    'given servers 3\ngiven question "Who?"\ngiven answer leader\npartition 1->2\nstart all\n';
+    'given revision 1\ngiven servers 3\ngiven question "Who?"\ngiven answer leader\npartition 1->2\nstart all\n';
   const { link } = defined((await client.ask({ do: "open", played })).exercise);
   const file = Buffer.from(defined(link.split(".")[1]), "base64url");
   const content = inflateRawSync(file.subarray(9)).toString().replace("partition", "cut");

@@ -2,7 +2,6 @@ import { beforeAll, expect, test } from "vitest";
 
 import { EXAMPLE_NAMES, EXAMPLES } from "../src/app/example-runs";
 import { Launcher } from "../src/app/launcher.svelte";
-import { REVISION } from "../src/engine/types";
 import { TEMPLATES } from "../src/lab/editor/templates";
 import { bugSetup } from "../src/engine/model/setups/bug-setups";
 import { Lab } from "../src/engine/model/lab.svelte";
@@ -34,7 +33,7 @@ test("the options become a script", () => {
   );
 });
 
-// A Rust test checks that `REVISION` is the server's.
+// A Rust test checks that the header selects the server's revision.
 test("every new run uses the revision of the server, and its link records it", async () => {
   const { lab } = newLab();
   const setups = [ensembleSetup(), bugSetup("M01"), ...Object.values(EXAMPLES), ...TEMPLATES];
@@ -42,9 +41,9 @@ test("every new run uses the revision of the server, and its link records it", a
     expect(await lab.opener.openPlayed(script)).toBe(true);
     const link = await lab.queries.exportAs("zlab");
     expect(await lab.opener.openLink(link?.text ?? "")).toBe(true);
-    expect((await lab.queries.exportAs("script"))?.text).toContain(
-      `\ngiven revision ${REVISION}\n`,
-    );
+    const exported = (await lab.queries.exportAs("script"))?.text;
+    expect(exported?.split("\n")[0]).toBe(SCRIPT_HEADER);
+    expect(exported).not.toContain("given revision");
   }
 });
 

@@ -55,9 +55,7 @@ const ENGLISH = new Map(
   readdirSync(new URL("../../messages/en", import.meta.url))
     .filter((name) => name.endsWith(".json"))
     .flatMap((name) =>
-      Object.entries(
-        JSON.parse(read(`../../messages/en/${name}`)) as Record<string, unknown>,
-      ),
+      Object.entries(JSON.parse(read(`../../messages/en/${name}`)) as Record<string, unknown>),
     )
     .filter(([key]) => SCOPE.test(key)),
 );
@@ -106,7 +104,7 @@ function checkFrames(
   visit: Visitor,
   skips: (frame: Frame) => boolean = () => false,
 ): void {
-  const isCurrent = script.includes(`given revision ${REVISION}`);
+  const isCurrent = Number(/^given revision (\d+)/m.exec(script)?.[1] ?? REVISION) === REVISION;
   const hasGroups = /^given (group|weight)/m.test(script);
   const record = new BranchRecord();
   record.append(frames);
@@ -188,7 +186,7 @@ test("the sentences are true in lessons and scenarios", NO_TIMEOUT, async () => 
 test.each([3, REVISION])(
   "the sentences are true of an isolated or paused leader in revision %i",
   async (revision) => {
-    const start = `given revision ${revision}\nstart all\nadvance 1s\nc1: connect all timeout 6s\nc1: create /lock ephemeral\nc1: exists /a watch\nadvance 200ms`;
+    const start = `zablab script 2\ngiven revision ${revision}\nstart all\nadvance 1s\nc1: connect all timeout 6s\nc1: create /lock ephemeral\nc1: exists /a watch\nadvance 200ms`;
     for (const fault of ["isolate 3", "pause 3"])
       await checkScript(fault, `${start}\n${fault}\nadvance 22s`);
     expect(takeFalsehoods()).toEqual([]);
@@ -198,7 +196,7 @@ test.each([3, REVISION])(
 );
 
 test("the sentences are true of a read-only server with an uncommitted write", async () => {
-  const script = `given revision ${REVISION}
+  const script = `zablab script 2
 given read-only-mode on
 given established
 c1: connect 3

@@ -40,10 +40,10 @@ fn the_forecast_equals_the_later_choice() {
          run for 1s\nstart 1",
     ];
     let mut reasons = BTreeSet::new();
-    for settings in ["given revision 4", "given revision 4\ngiven log-diff 0", "given revision 3"] {
+    for settings in ["", "given log-diff 0", "given revision 3"] {
         for (log, join) in logs.iter().flat_map(|log| joins.map(|join| (log, join))) {
             reasons.extend(check_forecasts(&format!(
-                "zablab script 1\n{settings}\ngiven servers 3\ngiven commit-log-count 5\n\
+                "zablab script 2\n{settings}\ngiven servers 3\ngiven commit-log-count 5\n\
                  given log 2,3: (1,1)..(1,6)\ngiven log 2,3: (2,1)..(2,2)\ngiven log 1: {log}\n\
                  {join}\nrun until serving(1) within 60s\n"
             )));

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
 /// The pause ends in a timeout and an outage, which no event announces before they happen.
-const SCRIPT: &str = "zablab script 1\ngiven revision 4\ngiven servers 3\ngiven established\n\
+const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven established\n\
     c1: connect 1\nadvance 30s\nc1: create /a\nadvance 30s\npause 3\nadvance 40s\n\
     resume 3\nadvance 30s\ncrash 1\ncrash 2\nadvance 60s\n";
 

@@ -178,7 +178,7 @@ fn completes_commands_options_and_paths() {
 
 #[test]
 fn paxos_runs_have_no_console() {
-    let mut lab = open_lab("zablab script 1\ngiven paxos peers 3\n");
+    let mut lab = open_lab("zablab script 2\ngiven paxos peers 3\n");
     let request = Request::Act { line: "c1: cli \"ls /\"".into(), at_us: None };
     let problem = try_request(&mut lab, request).expect_err("there is no ZooKeeper server");
     assert!(problem.message.contains("ZooKeeper server"), "{}", problem.message);

@@ -4,8 +4,7 @@ use zablab_sim::lab::messages::Exercise;
 
 use super::*;
 
-const EXAM: &str = r#"zablab script 1
-given revision 4
+const EXAM: &str = r#"zablab script 2
 given title "作业 3 <b>"
 given question "Who \"leads\"?\nWhy?"
 given answer leader
@@ -95,8 +94,7 @@ fn answers_each_kind_of_question() {
         ("expires c1", "crash 2", Some("no")),
         ("predict q role(1) after leads(2) within 9s as FOLLOWING=f *=x", "crash 3", Some("f")),
     ] {
-        let head =
-            format!("zablab script 1\ngiven revision 4\ngiven title \"t\"\ngiven answer {query}\n");
+        let head = format!("zablab script 2\ngiven title \"t\"\ngiven answer {query}\n");
         let (_, exercise) = open(Source::Played(format!("{head}{RUNNING}{future}\n")));
         assert_eq!(exercise.answer.as_deref(), answer, "{query} after {future}");
         let is_offered = exercise.choices.iter().any(|choice| Some(&**choice) == answer);
@@ -106,7 +104,7 @@ fn answers_each_kind_of_question() {
 
 #[test]
 fn predict_line_sets_the_position_and_the_answer() {
-    let script = "zablab script 1\ngiven revision 4\ngiven question \"Who?\"\nstart 1,2\nstep 4\n\
+    let script = "zablab script 2\ngiven question \"Who?\"\nstart 1,2\nstep 4\n\
                   predict q leader(1) after serving(1) within 5s as 2=two 1=one\n";
     let (_, exercise) = open(Source::Played(script.into()));
     assert_eq!((exercise.position, exercise.answer.as_deref()), (6, Some("two")));

@@ -6,7 +6,7 @@ use zablab_sim::script::actions::FORMS;
 
 use super::*;
 
-const PAXOS: &str = "zablab script 1\ngiven paxos acceptors 3\ngiven paxos proposers 1\n";
+const PAXOS: &str = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 1\n";
 
 fn faults(done: &Done) -> FaultsFrame {
     done.frames.iter().rev().find_map(|frame| frame.faults.clone()).expect("a frame reports faults")
@@ -52,8 +52,7 @@ fn manual_documents_every_action() {
 
 #[test]
 fn crashed_paused_and_partitioned_servers_are_unavailable() {
-    let mut lab =
-        open_lab("zablab script 1\ngiven revision 4\ngiven servers 6\ngiven observers 6\n");
+    let mut lab = open_lab("zablab script 2\ngiven servers 6\ngiven observers 6\n");
     let mut after = |line| {
         let FaultsFrame { away, tolerated, quorum, .. } = faults(&act(&mut lab, line));
         (away.iter().map(|sid| sid.0).collect::<Vec<_>>(), tolerated, quorum)

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use zablab_sim::lab::Lab;
 
 /// The partition and the held messages take several steps for one move.
-const SCRIPT: &str = "given revision 4\ngiven servers 3\nmark cold\nhold 1->2 *\nstart all\n\
+const SCRIPT: &str = "zablab script 2\ngiven servers 3\nmark cold\nhold 1->2 *\nstart all\n\
     advance 1s\nmark question\npartition 3 from 1,2\nmark apart\nadvance 1s\nmark after\n";
 
 fn respond(lab: &mut Lab, mut request: Value) -> Value {
@@ -27,12 +27,13 @@ fn expected_mark(name: &str) -> Value {
 fn a_played_script_has_its_marks_in_order() {
     let expected = ["cold", "question", "apart", "after"].map(expected_mark);
     assert_eq!(play(SCRIPT)["marks"], json!(expected));
-    assert_eq!(play("given revision 4\nstart all\n")["marks"], json!([]));
+    assert_eq!(play("zablab script 2\nstart all\n")["marks"], json!([]));
 }
 
 #[test]
 fn an_exercise_has_no_marks_in_its_hidden_future() {
-    let response = play(&format!("given title \"Who leads?\"\n{SCRIPT}"));
+    let response =
+        play(&SCRIPT.replace("given servers", "given title \"Who leads?\"\ngiven servers"));
     assert_eq!(response["marks"], json!(["cold", "question"].map(expected_mark)), "{response}");
 }
 

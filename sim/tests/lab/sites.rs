@@ -6,7 +6,7 @@ use zablab_sim::script;
 
 use super::*;
 
-const SITES: &str = "zablab script 1\ngiven revision 4\ngiven servers 5\n\
+const SITES: &str = "zablab script 2\ngiven servers 5\n\
                      given site a: 1,2\ngiven site b: 3,4\n\
     given site \"上海\": 5\ngiven latency a b 12ms\ngiven latency b \"上海\" 90ms\n";
 

@@ -83,8 +83,8 @@ fn ambiguous_lines_are_unchanged_and_name_the_character() {
 
 #[test]
 fn a_stored_console_line_is_not_corrected() {
-    let script =
-        "given established\nc: cli \"create /a v # x\"\nadvance 1s\nexpect not exists(1,/a)";
+    let script = "given revision 1\ngiven established\nc: cli \"create /a v # x\"\n\
+                  advance 1s\nexpect not exists(1,/a)";
     play(&parse(script).expect("valid"), true).expect("the command fails, as it did when stored");
 }
 

@@ -64,7 +64,7 @@ const ELECT: &str = "start all\nadvance 1s\n";
 fn a_server_that_lacks_one_transaction_gets_a_diff() {
     for counter in [1000, 1001, 0x5e1, 0xa3f2c, u32::MAX - 1] {
         let scenario =
-            enter("given revision 4\n", &[(1, counter), (1, counter + 1), (1, counter + 1)]);
+            enter("zablab script 2\n", &[(1, counter), (1, counter + 1), (1, counter + 1)]);
         let modes = [1, 2].map(|sid| (ServerId(sid), SyncMode::Diff)).to_vec();
         assert_eq!(
             outcome(&scenario.script, ELECT),
@@ -79,10 +79,8 @@ fn logs_follow_the_settings_or_say_that_they_cannot() {
     let warnings =
         |it: &Scenario| it.diagnostics.iter().map(|it| case(&it.issue)).collect::<Vec<_>>();
     let first_mode = |scenario: &Scenario| outcome(&scenario.script, "\nadvance 1s").1[0].1;
-    let behind = enter(
-        "given revision 4\ngiven log-diff 0\nstart all\n",
-        &[(1, 1100), (1, 2200), (1, 2200)],
-    );
+    let behind =
+        enter("zablab script 2\ngiven log-diff 0\nstart all\n", &[(1, 1100), (1, 2200), (1, 2200)]);
     assert_eq!((first_mode(&behind), warnings(&behind)), (SyncMode::Snap, vec![]));
     let larger =
         edit(&behind.script, Some(Change::ZooCfg { text: "snapshotSizeFactor=0.33".into() }));
@@ -99,8 +97,7 @@ fn logs_follow_the_settings_or_say_that_they_cannot() {
     let fixed = edit(&released.script, released.diagnostics[0].fix.clone());
     assert_eq!((first_mode(&fixed), warnings(&fixed)), (SyncMode::Diff, vec![]));
 
-    let large =
-        |last| enter("given revision 4\nstart all\n", &[(1, 900_000), (1, last), (1, last)]);
+    let large = |last| enter("zablab script 2\nstart all\n", &[(1, 900_000), (1, last), (1, last)]);
     assert_eq!((first_mode(&large(902_000)), warnings(&large(902_000))), (SyncMode::Diff, vec![]));
     assert_eq!(warnings(&large(990_000)), ["logs-shortened"]);
     // No log file holds this many transactions.
@@ -130,7 +127,7 @@ proptest! {
         is_late in any::<bool>(),
     ) {
         let settings = format!(
-            "given revision 4\ngiven commit-log-count {window}\ngiven log-diff {percent}\n"
+            "zablab script 2\ngiven commit-log-count {window}\ngiven log-diff {percent}\n"
         );
         let start = if is_late { "start 1,2\nadvance 1s\nstart 3\nadvance 1s\n" } else { ELECT };
         let whole = outcome(&format!("{settings}{}", whole_logs(&rows)), start);

@@ -35,7 +35,7 @@ fn the_editor_and_the_runner_name_each_line_without_effect() {
     let messages = include_str!("../../../messages/en/editor.json");
     for lines in CASES {
         let start = if lines.contains("paxos") { "" } else { "given established\n" };
-        let text = format!("given revision 4\n{start}{}\n", lines.replace("; ", "\n"));
+        let text = format!("zablab script 2\n{start}{}\n", lines.replace("; ", "\n"));
         let expected: Vec<(u32, String)> = (1..)
             .zip(text.lines())
             .filter_map(|(number, line)| {

@@ -7,13 +7,15 @@ use zablab_sim::script::{Command, open, parse, play, record, rewrite};
 use super::{case, edit};
 
 fn commands(text: &str) -> Vec<Command> {
-    let script = parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let text = format!("{text}\n# default revision");
+    let script = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     script.lines.into_iter().map(|line| line.command).collect()
 }
 
 /// Checks the expectations, and that the saved run opens again.
 fn assert_holds(text: &str) {
-    let script = parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let text = format!("zablab script 2\n{text}");
+    let script = parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let played = play(&script, true).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert!(open(&record(&script, &played)).expect("the run opens").same);
 }
@@ -54,7 +56,7 @@ fn a_zkcli_session_gets_one_error_that_points_to_the_console() {
         let found: Vec<_> = diagnostics.iter().map(|it| (it.line, case(&it.issue))).collect();
         assert_eq!(found, [(line, "zkcli-session".to_owned())]);
     }
-    assert_eq!(edit("given revision 4\n[zk] start all", None).diagnostics, []);
+    assert_eq!(edit("zablab script 2\n[zk] start all", None).diagnostics, []);
 }
 
 #[test]
@@ -75,7 +77,7 @@ fn one_line_partitions_a_client_from_servers() {
     assert_holds(&format!("{start}partition a from 1..3\n{lost}"));
     assert_holds(&format!("{start}partition a from 1,2\n{kept}"));
     assert_holds(&format!("{start}isolate a\nheal a from 1\n{kept}"));
-    let typo = parse(&format!("{start}isolate leader")).expect("valid syntax");
+    let typo = parse(&format!("zablab script 2\n{start}isolate leader")).expect("valid syntax");
     assert!(play(&typo, true).expect_err("no such client").to_string().contains("client leader"));
     for line in ["isolate a for 1s", "heal a from all", "partition a from site \"x y\" for 1s"] {
         assert_eq!(commands(line)[0].to_string(), line);
@@ -84,7 +86,7 @@ fn one_line_partitions_a_client_from_servers() {
 
 #[test]
 fn a_rewritten_script_without_a_header_is_still_a_script() {
-    let text = "given servers 3\nstart all\nadvance 5s\n----\n\n";
+    let text = "given revision 4\nstart all\nadvance 5s\n----\n\n";
     let script = parse(text).expect("valid");
     let rewritten = rewrite(text, &script, &play(&script, false).expect("it runs"));
     assert!(rewritten.lines().count() > 10);
@@ -99,7 +101,7 @@ fn messages_name_the_character_and_list_no_keywords() {
         ("crash ①", "foreign-character", "①"),
         ("c: get /app\u{200b}", "path-character", "\u{200b}"),
     ] {
-        let scenario = edit(&format!("given revision 4\nstart all\nc: connect 1\n{line}"), None);
+        let scenario = edit(&format!("zablab script 2\nstart all\nc: connect 1\n{line}"), None);
         let issue = &scenario.diagnostics[0].issue;
         assert_eq!((&*case(issue), &*issue.args["character"]), (expected, character));
     }

@@ -126,7 +126,8 @@ fn invalid_requests_leave_the_run_unchanged() {
         assert_eq!(lab.handle(invalid).map_err(|it| it.kind).err(), Some(ProblemKind::Request));
     }
     assert_eq!(ask(&mut lab, request("")).view.recording, Some(view));
-    let script = ask(&mut lab, Request::Open(Source::Script("given servers 1\n".into())));
+    let script =
+        ask(&mut lab, Request::Open(Source::Script("zablab script 2\ngiven servers 1\n".into())));
     assert_eq!(script.view.recording, None);
     assert_eq!(lab.handle(request("")).expect_err("no recording").message, "no recording is open");
 }

@@ -82,7 +82,7 @@ fn generate(seed: u64, settings: &[&str], faults: &str, bug: &str) -> String {
         _ => "",
     };
     let mut text = format!(
-        "zablab script 1\ngiven revision 4\ngiven servers {servers}\ngiven clients c1 c2\n{bug}{mode}{}\
+        "zablab script 2\ngiven servers {servers}\ngiven clients c1 c2\n{bug}{mode}{}\
          start all\nrun for 500ms\nc1: connect 1,2,3 timeout 6s\nc2: connect 3,2,1\n\
          c1: multi {{ create /a \"0\"; create /l; create /q }}\nrun for 200ms\n",
         random.pick(settings)

@@ -55,7 +55,7 @@ fn generate(seed: u64) -> (String, String) {
     }
 
     let before = format!(
-        "given revision 4; given seed {seed}; {}; given established; c1: connect {} timeout 8s; \
+        "zablab script 2; given seed {seed}; {}; given established; c1: connect {} timeout 8s; \
          c1: create /b \"old\"; advance {}ms; c1: {}",
         random.pick(SETTINGS),
         random.pick(&["1,2", "2,3", "3,1"]),

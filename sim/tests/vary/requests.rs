@@ -109,7 +109,7 @@ fn a_sweep_does_not_outlive_its_run() {
     let beyond = ask(&mut lab, json!({ "do": "variant", "point": 999, "as": "branch" }));
     assert!(beyond.to_string().contains("no such variant"), "{beyond}");
 
-    ask(&mut lab, json!({ "do": "open", "script": "given servers 5" }));
+    ask(&mut lab, json!({ "do": "open", "script": "zablab script 2\ngiven servers 5" }));
     let stale = ask(&mut lab, json!({ "do": "variant", "point": 0, "as": "branch" }));
     assert!(stale.to_string().contains("no sweep"), "{stale}");
 }
@@ -117,7 +117,7 @@ fn a_sweep_does_not_outlive_its_run() {
 #[test]
 fn a_run_without_a_cause_has_the_ending_that_the_search_found() {
     let (mut lab, end) = open(&[
-        "given revision 4; given established; c1: connect 3; advance 1s; crash 1; c1: create /a",
+        "zablab script 2; given established; c1: connect 3; advance 1s; crash 1; c1: create /a",
         "advance 1s; crash 3; crash 2; wipe 2; start 2; start 1; advance 1s",
     ]);
     let explanation = search_in_lab(&mut lab, 0, &end);

@@ -6,9 +6,9 @@ use serde_json::{Value, json};
 use super::{BadRun, Lab, ask, script_of, search_in_lab, why_json};
 
 const START: &str =
-    "given revision 4; given established; a: connect 3,2,1; b: connect 1,2,3; advance 1s";
+    "zablab script 2; given established; a: connect 3,2,1; b: connect 1,2,3; advance 1s";
 const ZNODE: &str = "a: create /x \"old\"; advance 1s";
-const PAXOS: &str = "given revision 4; given paxos acceptors 3; given paxos proposers 2";
+const PAXOS: &str = "zablab script 2; given paxos acceptors 3; given paxos proposers 2";
 const IGNORED_COMMANDS: &str = "given paxos learners 1; L1: read; P2: accept; crash P2; P2: read";
 const WIPED_ACCEPTOR: &str = "crash A3; P1: propose \"x\"; advance 1s; crash A1; crash A2; \
     wipe A2; start A2; start A3; P2: propose \"y\"; advance 3s";
@@ -165,7 +165,7 @@ pub const RUNS: &[BadRun] = &[
     ),
     (
         &[
-            "given revision 4; given paxos peers 3",
+            "zablab script 2; given paxos peers 3",
             "isolate A3; A1: propose \"x\"; A3: read; advance 2s",
         ],
         "read-failed",
@@ -315,7 +315,7 @@ fn a_cause_that_breaks_an_assumption_is_marked_and_names_its_protocol() {
 
 #[test]
 fn the_first_start_is_not_needed_for_an_outage() {
-    let text = script_of(&["given revision 4; start all; advance 1s; crash 1,2; advance 1s"]);
+    let text = script_of(&["zablab script 2; start all; advance 1s; crash 1,2; advance 1s"]);
     assert_eq!(why_json(&text)["preconditions"], json!([]));
 }
 

@@ -20,7 +20,7 @@ const crowd = (tab: Tab, servers: number, messages: number): Promise<number> =>
             throw new Error("the stage does not fill");
       };
       await lab.opener.open(
-        `zablab script 1\ngiven revision 4\ngiven servers ${servers}\ngiven delay 150ms\ngiven jitter 40ms\n`,
+        `zablab script 2\ngiven servers ${servers}\ngiven delay 150ms\ngiven jitter 40ms\n`,
         [
           "start all",
           ...clients.map((client, index) => `${client}: connect ${index + 1} timeout 30s`),
@@ -42,7 +42,7 @@ const election = (tab: Tab, servers: number, revision = 4): Promise<number> =>
     async ({ servers, revision }) => {
       const { lab } = window.zablab;
       await lab.opener.open(
-        `zablab script 1\ngiven revision ${revision}\ngiven servers ${servers}\n`,
+        `zablab script 2\ngiven revision ${revision}\ngiven servers ${servers}\n`,
         ["start all", "c1: connect 1"],
       );
       return lab.cursor.position;

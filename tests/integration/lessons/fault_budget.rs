@@ -5,9 +5,10 @@ use zablab_sim::lab::messages::{Payload, ProblemKind, Request, Source};
 use zablab_sim::script::{parse, play};
 
 fn run(lines: &str) -> Result<(), String> {
-    let text = format!("zablab script 1\nstart all\nrun for 1s\n{lines}\n");
+    let text = format!("zablab script 2\nstart all\nrun for 1s\n{lines}\n");
     let script = parse(&text).map_err(|error| error.to_string())?;
-    assert_eq!(parse(&script.to_string()).as_ref(), Ok(&script));
+    let printed = script.to_string();
+    assert_eq!(parse(&printed).map(|again| again.to_string()).as_ref(), Ok(&printed));
     play(&script, true).map(|_| ()).map_err(|error| error.to_string())
 }
 
@@ -58,7 +59,7 @@ fn the_lab_refuses_actions_over_budget_and_refunds_on_going_back() {
         Ok(Payload::Budget(allowances)) => allowances.first().map(|crash| crash.used),
         _ => None,
     };
-    assert!(ask(Request::Open(Source::Script("zablab script 1\n".to_owned()))).is_ok());
+    assert!(ask(Request::Open(Source::Script("zablab script 2\n".to_owned()))).is_ok());
     assert!(ask(act("start all")).is_ok());
     assert_eq!(used(ask(restrict())), Some(0));
     assert_eq!(ask(act("pause 1")), Err(ProblemKind::Forbidden));

@@ -12,9 +12,8 @@ use zablab_sim::trace::TraceEvent;
 
 /// Runs a script at `revision` until it ends or fails, and returns its events.
 fn trace(text: &str, revision: u32) -> Vec<TraceEvent> {
-    let lines = text.lines().skip(1).filter(|line| !line.starts_with("given revision"));
-    let lines = lines.collect::<Vec<_>>().join("\n");
-    let text = format!("{}\ngiven revision {revision}\n{lines}\n", script::HEADER);
+    let (header, lines) = text.split_once('\n').expect("the script has a header");
+    let text = format!("{header}\ngiven revision {revision}\n{lines}");
     let run = script::play(&script::parse(&text).expect("the script parses"), false);
     run.map_or_else(|error| error.events, |run| run.events)
 }

@@ -72,7 +72,7 @@ fn simulate(text: &str) -> (Value, Vec<bool>) {
 fn shared_actions_mean_the_same_as_in_scripts() {
     let ensemble = Ensemble::supervised(3, &[]);
     let control = ensemble.control();
-    let mut text = "zablab script 1\ngiven servers 3\nstart all\n".to_owned();
+    let mut text = "zablab script 2\ngiven servers 3\nstart all\n".to_owned();
     for action in [
         "partition 1 from 2,3",
         "heal 3 from 1",

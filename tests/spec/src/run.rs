@@ -26,7 +26,7 @@ use crate::translate::translate;
 /// The highest epoch of a checked run. The specification keeps a set of leaders for every epoch.
 const EPOCH_MAX: Epoch = Epoch(1000);
 /// Reveals what each server has made durable by the end of a script.
-const POWER_FAILURE: &str = "crash all\nstart all\n";
+const POWER_FAILURE: [&str; 2] = ["crash all", "start all"];
 
 /// A description from which a run can be repeated.
 #[derive(Clone, Debug)]
@@ -134,9 +134,11 @@ impl Source {
 /// student's answer. A condition that never holds therefore only takes its time, and an action on a
 /// message that was never sent is left out.
 fn play(script: &Script) -> Result<Run, String> {
-    let ending = script::parse(POWER_FAILURE).map_err(|why| why.to_string())?;
-    let lines = script.lines.iter().chain(&ending.lines).filter(|line| has_effect(&line.command));
+    let lines = script.lines.iter().filter(|line| has_effect(&line.command));
     let mut commands: Vec<Command> = lines.map(|line| line.command.clone()).collect();
+    for line in POWER_FAILURE {
+        commands.push(Command::Act(script::parse_action(line).map_err(|why| why.to_string())?));
+    }
 
     loop {
         let script = script_of(commands.iter().cloned());

@@ -12,7 +12,7 @@ use crate::run::{NoTrace, Source};
 use crate::tlc::{Progress, TRACE_ZAB, Tlc, parse_output};
 use crate::trace::{EXTENSIONS, Trace};
 
-const ESTABLISHED: &str = "given revision 4\ngiven servers 3\nstart 2,3\n\
+const ESTABLISHED: &str = "zablab script 2\ngiven servers 3\nstart 2,3\n\
     run until leads(3) and serving(2) within 20s\nc: connect 3\nrun for 1s\n";
 
 fn repository(path: &str) -> PathBuf {
@@ -78,13 +78,14 @@ fn the_run_ends_with_what_survives_a_power_failure_and_with_all_invariants() {
 
 #[test]
 fn an_election_before_the_first_step_is_included() {
-    let steps = steps(&script("given revision 4\ngiven servers 3\ngiven established\n"));
+    let steps = steps(&script("zablab script 2\ngiven servers 3\ngiven established\n"));
     assert_includes(&steps, &["UpdateLeader(3)", "FollowerProcessCOMMITLD(1, 3)"]);
 }
 
 #[test]
 fn the_initial_history_includes_the_transactions_in_a_snapshot() {
-    let given = "given servers 2\ngiven log 1: (5,1)..(5,2)\ngiven snapshot 1: (5,2)\n";
+    let given =
+        "zablab script 2\ngiven servers 2\ngiven log 1: (5,1)..(5,2)\ngiven snapshot 1: (5,2)\n";
     let trace = translate(&script(given)).expect("the run has a trace");
     let disks: Vec<_> = trace.disks.values().map(ToString::to_string).collect();
     assert_eq!(disks, ["<<5, 5, <<<<<<5, 1>>, -2>>, <<<<5, 2>>, -3>>>>>>", "<<0, 0, <<>>>>"]);
@@ -104,7 +105,7 @@ fn a_leader_that_crashes_before_its_fsync_loses_the_proposal() {
 
 #[test]
 fn a_leader_that_crashes_while_it_writes_current_epoch_establishes_nothing() {
-    let text = "given revision 4\ngiven servers 3\nslow-disk 3 7s\nstart 2,3\nrun for 10s\n";
+    let text = "zablab script 2\ngiven servers 3\nslow-disk 3 7s\nstart 2,3\nrun for 10s\n";
     let steps = steps(&script(text));
     assert_includes(&steps, &["FollowerProcessNEWLEADER(2, 3)", "LoseCurrentEpoch(3, 0)"]);
     assert!(!steps.contains(&"LeaderProcessACKLD(3, 2)".to_owned()));
@@ -150,19 +151,21 @@ fn a_bug_is_passed_on_as_it_happened() {
 #[test]
 fn runs_outside_the_specification_are_skipped_with_a_reason() {
     for (text, why) in [
-        ("given servers 1\nstart 1\n", "a single voter"),
+        ("zablab script 2\ngiven servers 1\nstart 1\n", "a single voter"),
         (
             include_str!("../../../sim/tests/scripts/observer-raises-epoch.txt"),
             "an observer determines the new epoch",
         ),
-        ("given servers 3\ngiven counter all: 7\n", "a preset zxid counter"),
-        ("given revision 4\nlose-sectors 1 2\n", "a voter's synced data is damaged"),
-        ("given servers 3\nwipe 1\n", "a voter's synced data is damaged"),
+        ("zablab script 2\ngiven servers 3\ngiven counter all: 7\n", "a preset zxid counter"),
+        ("zablab script 2\nlose-sectors 1 2\n", "a voter's synced data is damaged"),
+        ("zablab script 2\ngiven servers 3\nwipe 1\n", "a voter's synced data is damaged"),
     ] {
         assert_eq!(translate(&script(text)).err(), Some(NoTrace::Skipped(why)), "{text}");
     }
-    assert!(translate(&script("given revision 4\nstart 1\nlose-sectors 1 2\n")).is_ok());
-    assert!(translate(&script("given servers 3\ngiven observers 3\nwipe 3\n")).is_ok());
+    assert!(translate(&script("zablab script 2\nstart 1\nlose-sectors 1 2\n")).is_ok());
+    assert!(
+        translate(&script("zablab script 2\ngiven servers 3\ngiven observers 3\nwipe 3\n")).is_ok()
+    );
 }
 
 #[test]

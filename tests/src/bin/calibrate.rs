@@ -70,7 +70,7 @@ fn compare(binary: &Path) -> Result<bool> {
 fn simulated_outage_ms(tick_ms: u32, action: &str) -> Result<f64> {
     let revision = Revision::LATEST.number();
     let script = format!(
-        "zablab script 1\ngiven revision {revision}\ngiven tick {tick_ms}ms\n\
+        "zablab script 2\ngiven revision {revision}\ngiven tick {tick_ms}ms\n\
          given init-limit {INIT_LIMIT}\ngiven sync-limit {SYNC_LIMIT}\nstart all\n\
          run until leads(3) and all(s in all: serving(s)) within 10s\nc: connect 1\nrun for 1s\n\
          c: create /a\nrun until successes(c) == 1 within 1s\n{action}\nrun for 30s\n"

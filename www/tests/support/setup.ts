@@ -1,6 +1,12 @@
 // Runs before each test file. The files share their modules, so it resets the page's global state.
+import { afterAll, afterEach } from "vitest";
+
 import { clearNotice } from "../../src/lab/actions/notice.svelte";
 import { loadMessages, setLanguage } from "../../src/i18n/t.svelte";
+import { assertRevisionsNamed } from "./watch-core";
+
+afterEach(assertRevisionsNamed);
+afterAll(assertRevisionsNamed);
 
 clearNotice();
 await setLanguage("en");
