@@ -369,7 +369,7 @@ fn task_conditions_follow_a_goal_and_count_from_it() {
 fn prediction_does_not_modify_the_run() {
     let question = "predict q role(2) after leads(2) within 5s as LEADING=wins *=loses";
     let outputs = run_script(&format!("start 1,2\n{question}\nexpect role(2) == LOOKING"));
-    assert_eq!(outputs.map(|lines| lines[1].clone()), Ok(vec!["q wins".to_owned()]));
+    assert_eq!(outputs.map(|lines| lines[2].clone()), Ok(vec!["q wins".to_owned()]));
 }
 
 #[test]
