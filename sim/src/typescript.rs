@@ -119,6 +119,8 @@ pub fn types() -> String {
     file.add::<TallyVote>();
     file.add::<QuorumProgress>();
     file.add::<QuorumKind>();
+    file.add::<crate::lab::frames::TallyFrame>();
+    file.add::<crate::lab::frames::ChosenValue>();
     file.add::<QuorumSlot>();
     file.add::<QuorumSlotState>();
     file.add::<LearnerFrame>();
@@ -138,6 +140,7 @@ pub fn types() -> String {
     file.add::<CallFrame>();
     file.add::<NotificationFrame>();
     file.add::<ClaimFrame>();
+    file.add::<crate::lab::frames::Resource>();
     file.add::<TreeFrame>();
     file.add::<ZnodeFrame>();
     file.add::<ZnodeKind>();
@@ -147,6 +150,8 @@ pub fn types() -> String {
     file.add::<MessageFrame>();
     file.add::<MessageCategory>();
     file.add::<PacketField>();
+    file.add::<crate::lab::frames::PaxosContent>();
+    file.add::<crate::lab::frames::NamedBallot>();
     file.add::<MessageEnd>();
     file.add::<SentenceArg>();
     file.add::<Subject>();

@@ -50,7 +50,7 @@ use std::hash::{Hash, Hasher};
 
 use zablab_core::client::{CallError, CallId};
 use zablab_core::config::{ElectionAlg, Membership};
-use zablab_core::paxos::{Ballot, DurableState, Value};
+use zablab_core::paxos::{Ballot, DurableState, Proposal, Value};
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedSet;
 use zablab_core::storage::{Recovered, Write};
@@ -294,6 +294,11 @@ impl Checker {
     /// Iterates over the ballots that a majority of Paxos acceptors has accepted, oldest first.
     pub fn chosen_ballots(&self) -> impl ExactSizeIterator<Item = Ballot> {
         self.paxos.chosen_ballots()
+    }
+
+    /// Iterates over the chosen proposals, oldest first, each with the number of its acceptors.
+    pub(crate) fn chosen_proposals(&self) -> impl Iterator<Item = (&Proposal, usize)> {
+        self.paxos.chosen_proposals()
     }
 
     /// Returns the first violation of each invariant, in order of detection.

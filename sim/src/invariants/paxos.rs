@@ -74,6 +74,11 @@ impl PaxosChecker {
         self.chosen.iter().map(|proposal| proposal.ballot)
     }
 
+    pub(super) fn chosen_proposals(&self) -> impl Iterator<Item = (&Proposal, usize)> {
+        let count = |proposal| self.accepted_by.get(proposal).map_or(0, SortedSet::len);
+        self.chosen.iter().map(move |proposal| (proposal, count(proposal)))
+    }
+
     /// Checks a starting process's durable state. At the first start, any accepted proposal on its
     /// disk counts as previously proposed and accepted.
     pub(super) fn on_start(

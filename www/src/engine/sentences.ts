@@ -2,9 +2,18 @@
 import type { Narration, SentenceArg, SentenceKey, SENTENCES, Subject } from "./types";
 
 type Table = typeof SENTENCES;
+/** An epoch is sent as a number. */
+type Variant<Kind> = Kind extends "epoch" ? "number" : Kind & string;
 type Typed<Kinds> = {
-  [Name in keyof Kinds]: Extract<SentenceArg, Record<Kinds[Name] & string, unknown>>;
+  [Name in keyof Kinds]: Extract<SentenceArg, Record<Variant<Kinds[Name]>, unknown>>;
 };
+
+/** The placeholders that have an argument of this kind in any sentence. */
+export type PlaceholderOf<Kind> = {
+  [K in SentenceKey]: keyof {
+    [Name in keyof Table[K][1] as Table[K][1][Name] extends Kind ? Name : never]: true;
+  };
+}[SentenceKey];
 
 export type KeyAbout<S extends Subject> = {
   [K in SentenceKey]: Table[K][0] extends S ? K : never;

@@ -131,6 +131,10 @@ clients: Array<ClientFrame>,
  */
 filled: Array<QuorumReached>, 
 /**
+ * The tallies that changed, and those for which a message was sent.
+ */
+tallies?: Array<TallyFrame>, 
+/**
  * The active faults and the fault tolerance, if they changed.
  */
 faults: FaultsFrame | null, 
@@ -162,6 +166,10 @@ syncs?: Array<SyncFrame>,
  * The Paxos ballots that were chosen in this step, even if no process has learned that yet.
  */
 chosen?: Array<Ballot>, 
+/**
+ * The values of those ballots, unless an earlier ballot has chosen them.
+ */
+chosen_values?: Array<ChosenValue>, 
 /**
  * The state of the ensemble as a whole, if it changed.
  */
@@ -665,6 +673,10 @@ leader: Sid,
  */
 learner: Sid, 
 /**
+ * The packet that starts the synchronization.
+ */
+mode: "DIFF" | "TRUNC" | "SNAP", 
+/**
  * The synchronization mode and the reason for it.
  */
 why: `diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` | `snap.${'empty' | 'requested' | 'idle' | 'unknown' | 'uncut' | 'old' | 'other'}`, 
@@ -917,6 +929,48 @@ need: number, };
  * The kind of quorum that a server is waiting for.
  */
 export type QuorumKind = "votes" | "promises" | "synced" | "acks";
+
+/**
+ * The answers that a server has to one request for a quorum.
+ */
+export type TallyFrame = { 
+/**
+ * The server that has asked.
+ */
+sid: Sid, 
+/**
+ * The `tally` of the messages with which it has asked.
+ */
+id: string, 
+/**
+ * The kind of the answers.
+ */
+of: QuorumKind | "PROMISE" | "ACCEPTED", 
+/**
+ * The servers that are counted. In Zab, the one that has asked can be among them.
+ */
+voters: Array<Sid>, 
+/**
+ * The size of a quorum. Null once the server has acted on one, or if weights decide.
+ */
+need: number | null, };
+
+/**
+ * A Paxos value, at the step in which it is first chosen.
+ */
+export type ChosenValue = { 
+/**
+ * The value, as text.
+ */
+value: string, 
+/**
+ * The number of acceptors that have accepted it in one ballot.
+ */
+have: number, 
+/**
+ * The number of all acceptors.
+ */
+all: number, };
 
 /**
  * One voter's contribution to a quorum.
@@ -1223,7 +1277,15 @@ request?: string,
 /**
  * The data, children or sequential name in a successful reply, formatted for display.
  */
-reply?: string, };
+reply?: string, 
+/**
+ * True if the request would change znodes or the configuration.
+ */
+is_write?: boolean, 
+/**
+ * True if the request is a read that sets a watch.
+ */
+sets_watch?: boolean, };
 
 /**
  * A watch notification that a client has received.
@@ -1250,6 +1312,10 @@ export type ClaimFrame = {
  * The recipe operation as written in scripts, such as `lock`, `acquire` or `run-for-master`.
  */
 verb: string, 
+/**
+ * What the operation asks for.
+ */
+resource: Resource, 
 /**
  * The recipe's znode path.
  */
@@ -1278,6 +1344,11 @@ waits_for?: Host,
  * True if the client believes that it holds the resource, but its znode has been deleted.
  */
 lost?: boolean, };
+
+/**
+ * What a recipe's operation asks for.
+ */
+export type Resource = "lock" | "lease" | "master" | "registration" | "other";
 
 /**
  * The changes to one server's data tree.
@@ -1423,13 +1494,29 @@ vote?: Vote,
  */
 path?: string, 
 /**
- * The data in a client request or reply, as text.
+ * The data in a client request, also a forwarded one, or in a reply, as text.
  */
 value?: string, 
 /**
  * For an ACK during synchronization: `NEWLEADER` or `UPTODATE`. Both have the same bytes.
  */
-acknowledges?: string, };
+acknowledges?: string, 
+/**
+ * In an election message, the state that its sender announces.
+ */
+state?: PeerState, 
+/**
+ * True for a connection request that names an existing session.
+ */
+resumes_session?: boolean, 
+/**
+ * The content of a Paxos message.
+ */
+paxos?: PaxosContent, 
+/**
+ * If the message asks for a quorum, the id of its sender's tally of the answers.
+ */
+tally?: string, };
 
 /**
  * The category of a message.
@@ -1448,6 +1535,40 @@ name: string,
  * The field's value as text.
  */
 value: string, };
+
+/**
+ * The ballots and the value in a Paxos message.
+ */
+export type PaxosContent = { 
+/**
+ * The ballot that the message asks about or answers. A read has none.
+ */
+ballot: NamedBallot | null, 
+/**
+ * In a NACK, the higher ballot that the acceptor has promised.
+ */
+promised: NamedBallot | null, 
+/**
+ * In PROMISE and STATE, the ballot of the last proposal that the acceptor has accepted.
+ */
+accepted: NamedBallot | null, 
+/**
+ * The value of that proposal, or else the one in ACCEPT or ACCEPTED.
+ */
+value: string | null, };
+
+/**
+ * A ballot, with the name of its proposer instead of the id.
+ */
+export type NamedBallot = { 
+/**
+ * The round, starting at 1.
+ */
+round: number, 
+/**
+ * The proposer's name in scripts, such as `P2`.
+ */
+proposer: string, };
 
 /**
  * The delivery or loss of a message.
@@ -1489,31 +1610,31 @@ export type Importance = (typeof Importance)[keyof typeof Importance];
 /** Each sentence's subject and arguments. The page uses only the type. */
 export const SENTENCES = {
   "vote.own": ["Election", {have: "number", need: "number", all: "number"}],
-  "vote.own.idle": ["Election", {zxid: "zxid", epoch: "number"}],
+  "vote.own.idle": ["Election", {zxid: "zxid", epoch: "epoch"}],
   "vote.initial": ["Election", {leader: "hosts", zxid: "zxid"}],
   "vote.none": ["Election", {}],
   "vote.candidate": ["Election", {from: "hosts", leader: "hosts"}],
   "vote.abstained": ["Election", {from: "hosts"}],
-  "vote.adopted.Sid": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.adopted.Zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.adopted.Epoch": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.adopted.Weight": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.reordered.zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.reordered.id": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.adopted.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
+  "vote.adopted.Sid": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.adopted.Zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.adopted.Epoch": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.adopted.Weight": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.reordered.zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.reordered.id": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.adopted.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
   "vote.changed": ["Election", {leader: "hosts", zxid: "zxid"}],
   "vote.same": ["Election", {from: "hosts", leader: "hosts"}],
   "vote.same.outdated": ["Election", {from: "hosts", leader: "hosts"}],
-  "vote.kept.Sid": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.kept.Zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.kept.Epoch": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.kept.Weight": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.kept.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
+  "vote.kept.Sid": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.kept.Zxid": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.kept.Epoch": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.kept.Weight": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.kept.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
   "vote.stale": ["Election", {from: "hosts", now: "hosts"}],
   "vote.discarded": ["Election", {from: "hosts"}],
-  "vote.joined": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.joined.own": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
-  "vote.joined.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "number", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "number", ownZxid: "zxid"}],
+  "vote.joined": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.joined.own": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
+  "vote.joined.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
   "round.joined": ["Election", {from: "hosts", round: "text"}],
   "round.older": ["Election", {from: "hosts", round: "text"}],
   "vote.recorded": ["Election", {from: "hosts", leader: "hosts"}],
@@ -1546,13 +1667,13 @@ export const SENTENCES = {
   "challenge.sent": ["OlderElection", {to: "hosts"}],
   "challenge.failed": ["OlderElection", {from: "hosts"}],
   "vote.acknowledged": ["OlderElection", {to: "hosts"}],
-  "report": ["Sync", {from: "hosts", epoch: "number"}],
-  "report.observer": ["Sync", {from: "hosts", epoch: "number"}],
-  "epoch.proposed": ["Sync", {epoch: "number", have: "number", need: "number", all: "number"}],
-  "epoch.chosen": ["Sync", {epoch: "number"}],
-  "epoch.accepted.leader": ["Sync", {epoch: "number", to: "hosts"}],
-  "epoch.accepted": ["Sync", {epoch: "number"}],
-  "epoch.accepted.unwritten": ["Sync", {epoch: "number"}],
+  "report": ["Sync", {from: "hosts", epoch: "epoch"}],
+  "report.observer": ["Sync", {from: "hosts", epoch: "epoch"}],
+  "epoch.proposed": ["Sync", {epoch: "epoch", have: "number", need: "number", all: "number"}],
+  "epoch.chosen": ["Sync", {epoch: "epoch"}],
+  "epoch.accepted.leader": ["Sync", {epoch: "epoch", to: "hosts"}],
+  "epoch.accepted": ["Sync", {epoch: "epoch"}],
+  "epoch.accepted.unwritten": ["Sync", {epoch: "epoch"}],
   "epoch.rejected": ["Sync", {}],
   "epoch.acked": ["Sync", {from: "hosts", last: "zxid"}],
   "epoch.acked.uncounted": ["Sync", {from: "hosts", last: "zxid"}],
@@ -1561,24 +1682,24 @@ export const SENTENCES = {
   "learner.ahead": ["Sync", {learner: "hosts"}],
   "count": ["Sync", {have: "number", need: "number", all: "number"}],
   "count.quorum": ["Sync", {have: "number", need: "number", all: "number"}],
-  "history.leader": ["Sync", {epoch: "number", last: "zxid"}],
-  "history.leader.empty": ["Sync", {epoch: "number", last: "zxid"}],
+  "history.leader": ["Sync", {epoch: "epoch", last: "zxid"}],
+  "history.leader.empty": ["Sync", {epoch: "epoch", last: "zxid"}],
   "received.diff": ["Sync", {from: "hosts", zxid: "zxid"}],
   "received.trunc": ["Sync", {from: "hosts", zxid: "zxid"}],
   "received.snap": ["Sync", {from: "hosts", zxid: "zxid"}],
   "truncated": ["Sync", {after: "zxid"}],
   "truncation.unwritten": ["Sync", {last: "zxid"}],
   "snapshot.installed": ["Sync", {zxid: "zxid"}],
-  "history.empty": ["Sync", {epoch: "number", last: "zxid"}],
-  "history.discarded": ["Sync", {epoch: "number", last: "zxid"}],
-  "history.same": ["Sync", {epoch: "number", last: "zxid"}],
-  "history.new": ["Sync", {epoch: "number", last: "zxid"}],
-  "epoch.current": ["Sync", {epoch: "number", to: "hosts"}],
-  "epoch.current.unwritten": ["Sync", {epoch: "number", to: "hosts"}],
+  "history.empty": ["Sync", {epoch: "epoch", last: "zxid"}],
+  "history.discarded": ["Sync", {epoch: "epoch", last: "zxid"}],
+  "history.same": ["Sync", {epoch: "epoch", last: "zxid"}],
+  "history.new": ["Sync", {epoch: "epoch", last: "zxid"}],
+  "epoch.current": ["Sync", {epoch: "epoch", to: "hosts"}],
+  "epoch.current.unwritten": ["Sync", {epoch: "epoch", to: "hosts"}],
   "synced": ["Sync", {from: "hosts"}],
-  "established": ["Sync", {epoch: "number", have: "number", need: "number", all: "number"}],
+  "established": ["Sync", {epoch: "epoch", have: "number", need: "number", all: "number"}],
   "established.plain": ["Sync", {have: "number", need: "number", all: "number"}],
-  "established.uncounted": ["Sync", {epoch: "number"}],
+  "established.uncounted": ["Sync", {epoch: "epoch"}],
   "uptodate": ["Sync", {from: "hosts"}],
   "log.unreadable": ["SyncMode", {learner: "hosts", last: "zxid"}],
   "log.read": ["SyncMode", {learner: "hosts", last: "zxid", count: "number"}],
@@ -1633,7 +1754,7 @@ export const SENTENCES = {
   "received.history": ["Role", {from: "hosts"}],
   "received.config": ["Role", {from: "hosts", zxid: "zxid"}],
   "received.unexpected": ["Role", {}],
-  "leader.deposed": ["Role", {old: "hosts", epoch: "number", oldEpoch: "number"}],
+  "leader.deposed": ["Role", {old: "hosts", epoch: "epoch", oldEpoch: "epoch"}],
   "leader.unreachable": ["Role", {}],
   "leader.disconnected": ["Role", {}],
   "leader.timeout": ["Role", {}],
@@ -1679,8 +1800,8 @@ export const SENTENCES = {
   "refused.removed": ["Disk", {}],
   "refused.full": ["Disk", {}],
   "write.failed": ["Disk", {}],
-  "persisted.accepted.epoch": ["Disk", {epoch: "number"}],
-  "persisted.current.epoch": ["Disk", {epoch: "number"}],
+  "persisted.accepted.epoch": ["Disk", {epoch: "epoch"}],
+  "persisted.current.epoch": ["Disk", {epoch: "epoch"}],
   "snapshot.written": ["Disk", {zxid: "zxid"}],
   "snapshot.leader": ["Disk", {zxid: "zxid"}],
   "client.rejected": ["Session", {why: "cause"}],
@@ -1830,11 +1951,11 @@ export const SENTENCES = {
   "phase.crash.writing": ["Phase", {client: "hosts", op: "op"}],
   "phase.election.closed": ["Phase", {leader: "hosts"}],
   "phase.election.timeout": ["Phase", {leader: "hosts"}],
-  "phase.win.epoch": ["Phase", {epoch: "number"}],
+  "phase.win.epoch": ["Phase", {epoch: "epoch"}],
   "phase.win.zxid": ["Phase", {zxid: "zxid", other: "hosts", second: "zxid"}],
   "phase.win.id": ["Phase", {}],
   "phase.win.tie": ["Phase", {zxid: "zxid", other: "hosts"}],
-  "phase.epoch": ["Phase", {epoch: "number"}],
+  "phase.epoch": ["Phase", {epoch: "epoch"}],
   "phase.sync.trunc": ["Phase", {servers: "hosts", count: "number"}],
   "phase.sync.trunc.committed": ["Phase", {servers: "hosts", count: "number", zxid: "zxid"}],
   "phase.sync.trunc.diverged": ["Phase", {servers: "hosts", count: "number"}],
@@ -1856,7 +1977,7 @@ export const SENTENCES = {
   "phase.reconfig.handover": ["Phase", {}],
   "phase.reconfig.designated": ["Phase", {}],
   "phase.reconfig.leaves": ["Phase", {}],
-  "state.all": ["Situation", {count: "number", epoch: "number"}],
+  "state.all": ["Situation", {count: "number", epoch: "epoch"}],
   "state.some": ["Situation", {servers: "hosts", count: "number"}],
   "state.prompt": ["Situation", {servers: "hosts", count: "number"}],
   "state.delayed": ["Situation", {}],
@@ -1915,7 +2036,7 @@ export const SENTENCES = {
   "cause.needsLeader": ["Situation", {client: "hosts"}],
   "cause.halted": ["Situation", {servers: "hosts", count: "number", why: "cause"}],
   "cause.refused": ["Situation", {servers: "hosts", count: "number", why: "cause"}],
-  "cause.promise": ["Situation", {leader: "hosts", promised: "number", epoch: "number"}],
+  "cause.promise": ["Situation", {leader: "hosts", promised: "epoch", epoch: "epoch"}],
   "cause.newerHistory": ["Situation", {leader: "hosts"}],
   "cause.unknownId": ["Situation", {leader: "hosts"}],
   "cause.newerConfig": ["Situation", {leader: "hosts"}],

@@ -1,13 +1,33 @@
 //! Compares a client's locks, leases and registrations with the committed tree.
 
+use zablab_core::recipes::Verb;
 use zablab_core::types::{Path, SessionId, Zxid};
 use zablab_core::wire::client::Response;
 
-use super::frame::ClaimFrame;
+use super::frame::{ClaimFrame, Resource};
 use super::znodes::{owning_client, sequence_number};
 use crate::client::{Client, RecipeClaim};
 use crate::world::World;
 use crate::world::claims::{ClaimZnode, Tenure, tenure};
+
+impl Resource {
+    fn of(verb: Verb) -> Resource {
+        match verb {
+            Verb::HerdLock
+            | Verb::HerdUnlock
+            | Verb::Lock
+            | Verb::Unlock
+            | Verb::ReadLock
+            | Verb::ReadUnlock
+            | Verb::WriteLock
+            | Verb::WriteUnlock => Resource::Lock,
+            Verb::Acquire => Resource::Lease,
+            Verb::Run => Resource::Master,
+            Verb::Register => Resource::Registration,
+            _ => Resource::Other,
+        }
+    }
+}
 
 /// Returns `None` if the client has released the resource and only the reply is outstanding.
 pub(super) fn claim_frame(
@@ -18,6 +38,7 @@ pub(super) fn claim_frame(
 ) -> Option<ClaimFrame> {
     let mut frame = ClaimFrame {
         verb: verb.name(),
+        resource: Resource::of(verb),
         path: recipe.to_string(),
         held,
         znode: None,

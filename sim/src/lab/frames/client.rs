@@ -171,6 +171,18 @@ fn call_frame(call: &Call) -> CallFrame {
         reply: outcome.and_then(|outcome| {
             api_calls::format_reply(&call.request, outcome.result.as_ref().ok()?)
         }),
+        is_write: call.request.op().is_write() && call.request != Request::CloseSession,
+        sets_watch: sets_watch(&call.request),
+    }
+}
+
+fn sets_watch(request: &Request) -> bool {
+    match request {
+        Request::Exists { watch, .. }
+        | Request::GetData { watch, .. }
+        | Request::GetChildren { watch, .. }
+        | Request::GetChildren2 { watch, .. } => *watch,
+        _ => false,
     }
 }
 

@@ -11,6 +11,9 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use super::console::ConsoleFrame;
 use super::faults::FaultsFrame;
+pub use super::message_frame::{
+    MessageCategory, MessageEnd, MessageFrame, MessageOutcome, PacketField,
+};
 pub use super::message_id::MessageId;
 use super::overview::{
     DeposedFrame, EnsembleFrame, LinkDirection, ProcessFrame, SituationFrame, VoteComparison,
@@ -18,8 +21,9 @@ use super::overview::{
 };
 use super::released_narration::{self, Narration};
 use super::sentence::Statement;
+use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
-use crate::ids::{HalfConnectionId, Host};
+use crate::ids::Host;
 
 /// The changes made by one step. Frame 0 contains the full initial state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -50,6 +54,10 @@ pub struct Frame {
     pub clients: Vec<ClientFrame>,
     /// The quorums that were reached in this step.
     pub filled: Vec<QuorumReached>,
+    /// The tallies that changed, and those for which a message was sent.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<TallyFrame>>", optional))]
+    pub tallies: Vec<TallyFrame>,
     /// The active faults and the fault tolerance, if they changed.
     pub faults: Option<FaultsFrame>,
     /// All blocked link directions, if they changed.
@@ -70,6 +78,10 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub chosen: Option<Vec<Ballot>>,
+    /// The values of those ballots, unless an earlier ballot has chosen them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<ChosenValue>>", optional))]
+    pub chosen_values: Vec<ChosenValue>,
     /// The state of the ensemble as a whole, if it changed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
@@ -177,6 +189,9 @@ pub struct SyncFrame {
     pub leader: ServerId,
     /// The learner being synchronized.
     pub learner: ServerId,
+    /// The packet that starts the synchronization.
+    #[cfg_attr(feature = "ts", ts(type = "\"DIFF\" | \"TRUNC\" | \"SNAP\""))]
+    pub mode: &'static str,
     /// The synchronization mode and the reason for it.
     #[cfg_attr(
         feature = "ts",
@@ -614,6 +629,14 @@ pub struct CallFrame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub reply: Option<String>,
+    /// True if the request would change znodes or the configuration.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub is_write: bool,
+    /// True if the request is a read that sets a watch.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub sets_watch: bool,
 }
 
 /// A recipe resource, such as a lock or lease, that a client has requested.
@@ -623,6 +646,8 @@ pub struct ClaimFrame {
     /// The recipe operation as written in scripts, such as `lock`, `acquire` or `run-for-master`.
     #[cfg_attr(feature = "ts", ts(type = "string"))]
     pub verb: &'static str,
+    /// What the operation asks for.
+    pub resource: Resource,
     /// The recipe's znode path.
     pub path: String,
     /// True once the client has acquired the resource.
@@ -649,6 +674,24 @@ pub struct ClaimFrame {
     pub lost: bool,
 }
 
+/// What a recipe's operation asks for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+#[non_exhaustive]
+pub enum Resource {
+    /// An exclusive or a shared lock.
+    Lock,
+    /// A lease of a semaphore.
+    Lease,
+    /// The role of the master.
+    Master,
+    /// The membership of a group.
+    Registration,
+    /// Anything else, such as the passage through a barrier.
+    Other,
+}
+
 /// A client's active watch.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -670,97 +713,4 @@ pub enum WatchType {
     Child,
     Persistent,
     Recursive,
-}
-
-/// A message in flight.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct MessageFrame {
-    /// The message id.
-    pub id: MessageId,
-    /// The half-connection id, such as `12a`.
-    #[cfg_attr(feature = "ts", ts(type = "string"))]
-    pub lane: HalfConnectionId,
-    /// The sender.
-    pub from: Host,
-    /// The receiver.
-    pub to: Host,
-    /// The message's category.
-    pub family: MessageCategory,
-    /// A label of at most three letters, such as `N`, `FI`, `P`, `cr` or `OK`.
-    pub letters: String,
-    /// The packet name, such as `NOTIFICATION`, `PROPOSAL`, `create` or `reply`.
-    pub kind: String,
-    /// True for replies, which the UI draws as outlines.
-    pub reply: bool,
-    /// True if the UI hides the message unless heartbeats are shown.
-    pub quiet: bool,
-    /// The zxid in the message, if it refers to a transaction or an epoch.
-    pub zxid: Option<Zxid>,
-    /// The proposed leader, if the message carries a vote.
-    pub ballot: Option<ServerId>,
-    /// The decoded fields for the inspector, named as in ZooKeeper.
-    pub fields: Vec<PacketField>,
-    /// The message size in bytes.
-    pub bytes: u64,
-    /// The vote, if the message carries one with an epoch.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub vote: Option<Vote>,
-    /// The znode path of a client request or watch notification.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub path: Option<String>,
-    /// The data in a client request or reply, as text.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub value: Option<String>,
-    /// For an ACK during synchronization: `NEWLEADER` or `UPTODATE`. Both have the same bytes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub acknowledges: Option<String>,
-}
-
-/// The category of a message.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the variant names are self-explanatory")]
-pub enum MessageCategory {
-    Election,
-    Sync,
-    Broadcast,
-    Client,
-    Heartbeat,
-    Link,
-}
-
-/// A field of a packet.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct PacketField {
-    /// The field's name in ZooKeeper.
-    pub name: String,
-    /// The field's value as text.
-    pub value: String,
-}
-
-/// The delivery or loss of a message.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct MessageEnd {
-    /// The message id.
-    pub id: MessageId,
-    /// Whether the message was delivered or lost.
-    pub how: MessageOutcome,
-}
-
-/// The outcome of a message.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-#[allow(missing_docs, reason = "the variant names are self-explanatory")]
-pub enum MessageOutcome {
-    Delivered,
-    Lost,
 }

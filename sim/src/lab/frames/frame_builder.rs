@@ -11,7 +11,7 @@ use super::console::Consoles;
 use super::ensemble::ensemble_frame;
 use super::faults::{self, FaultsFrame};
 use super::frame::{ClientFrame, ClientState, Frame, LogEntry, MessageId};
-use super::frame::{LogEntryState, ServerFrame, ViolationFrame};
+use super::frame::{LogEntryState, MessageFrame, QuorumReached, ServerFrame, ViolationFrame};
 use super::messages::{held_messages, in_flight_messages, message_changes};
 use super::overview::{EndingFrame, EnsembleFrame, LinkDirection, SituationFrame};
 use super::sentence::Statement;
@@ -19,10 +19,11 @@ use super::situation::{paxos_situation, situation};
 use super::step_context::{PreviousState, StepContext};
 use super::step_text::step_text;
 use super::sync_forecast::SyncForecaster;
+use super::tally_frame::TallyFrame;
 use super::znodes::{self, Trees};
 use super::{
     client, ending, learner_sync, log_entries, narration, phases, released_narration, server,
-    step_context, timeline_marks, violations, votes,
+    step_context, tallies, timeline_marks, violations, votes,
 };
 use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
@@ -48,6 +49,7 @@ pub struct FrameBuilder {
     faults: FaultsFrame,
     blocked_links: Vec<LinkDirection>,
     held_messages: Vec<MessageId>,
+    tallies: Vec<TallyFrame>,
     committed: usize,
     violations: usize,
     chosen: usize,
@@ -74,6 +76,7 @@ impl FrameBuilder {
             faults: faults::faults_frame(world),
             blocked_links: blocked_links(world),
             held_messages: held_messages(world),
+            tallies: Vec::new(),
             committed: world.checker().committed_count(),
             violations: world.violations().len(),
             chosen: world.checker().chosen_ballots().len(),
@@ -89,6 +92,7 @@ impl FrameBuilder {
         }
         builder.refresh_beliefs(world, &mut Vec::new());
         builder.ensemble = Some(builder.current_ensemble(world));
+        builder.tallies = tallies::open_tallies(world, &builder.servers);
         builder.trees = znodes::current_trees(world);
         let acted = world.clients().map(|(id, _)| id);
         for id in names.keys().copied().chain(acted).collect::<SortedSet<_>>() {
@@ -115,6 +119,7 @@ impl FrameBuilder {
             trees: znodes::full_trees(world),
             clients: self.clients.values().cloned().collect(),
             filled: Vec::new(),
+            tallies: self.tallies.clone(),
             faults: Some(self.faults.clone()),
             cuts: Some(self.blocked_links.clone()),
             sent: in_flight_messages(world),
@@ -123,6 +128,7 @@ impl FrameBuilder {
             broken: new_violation_frames(world, 0),
             syncs: None,
             chosen: chosen_ballots_if_changed(world, 0),
+            chosen_values: tallies::chosen_values(world, 0),
             ensemble: self.ensemble.clone(),
             committed: znodes::diff_committed(world, &mut DataTree::empty()),
             compared: None,
@@ -161,6 +167,7 @@ impl FrameBuilder {
         let broken = new_violation_frames(world, self.violations);
         self.violations += broken.len();
         let chosen = chosen_ballots_if_changed(world, self.chosen);
+        let chosen_values = tallies::chosen_values(world, self.chosen);
         self.chosen += chosen.as_ref().map_or(0, Vec::len);
         let (sent, ended) = message_changes(world, events);
 
@@ -177,6 +184,7 @@ impl FrameBuilder {
         let ensemble = update_if_changed(&mut self.ensemble, ensemble).flatten();
 
         let filled = step_context::quorums_reached(events, &before, &self.servers);
+        let tallies = self.changed_tallies(world, &sent, &filled);
         let context = self.step_context(world, events, &before);
         let context = StepContext {
             connected: &connected,
@@ -220,6 +228,7 @@ impl FrameBuilder {
             trees: znodes::diff_changed(world, &mut self.trees),
             clients,
             filled,
+            tallies,
             faults,
             cuts,
             sent,
@@ -228,6 +237,7 @@ impl FrameBuilder {
             broken,
             syncs: learner_sync::sync_frames(world, events, &self.servers),
             chosen,
+            chosen_values,
             ensemble,
             committed,
             compared,
@@ -391,6 +401,20 @@ impl FrameBuilder {
         }
         seen.extend(self.refresh_beliefs(world, beliefs));
         seen.iter().filter_map(|sid| self.servers.get(sid)).map(|it| self.copy_of(it)).collect()
+    }
+
+    /// Returns the tallies of a step, once the servers are up to date.
+    fn changed_tallies(
+        &mut self,
+        world: &World,
+        sent: &[MessageFrame],
+        filled: &[QuorumReached],
+    ) -> Vec<TallyFrame> {
+        let open = tallies::open_tallies(world, &self.servers);
+        let mut changed = tallies::changed_tallies(&self.tallies, &open, sent);
+        changed.extend(filled.iter().filter_map(|it| tallies::completed_tally(&self.servers, it)));
+        self.tallies = open;
+        changed
     }
 
     fn copy_of(&self, server: &ServerFrame) -> ServerFrame {

@@ -36,10 +36,20 @@ pub(super) fn sync_frames(
                     snap_reason(learner, last, committed_log(world, leader), to).key()
                 }
             };
-            all.push(SyncFrame { leader, learner, why, last, oldest, to, entries });
+            let mode = mode_name(mode);
+            all.push(SyncFrame { leader, learner, mode, why, last, oldest, to, entries });
         }
     }
     if all.is_empty() { None } else { Some(all) }
+}
+
+/// Returns the name of the packet that starts a synchronization.
+pub(super) fn mode_name(mode: SyncMode) -> &'static str {
+    match mode {
+        SyncMode::Diff => "DIFF",
+        SyncMode::Trunc => "TRUNC",
+        SyncMode::Snap => "SNAP",
+    }
 }
 
 /// Returns the first and the last zxid in a server's `committedLog`, unless it is empty.

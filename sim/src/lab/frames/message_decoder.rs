@@ -7,7 +7,7 @@ use zablab_core::paxos::message::Message;
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::process::PortKind;
 use zablab_core::txn::{LogRecord, Txn};
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, CreateTtlRequest, ErrorCode, EventType, OpCode,
     ReconfigRequest, ReplyHeader, Request, RequestHeader, SetWatches2, WatcherEvent, XID_EVENT,
@@ -23,6 +23,8 @@ use zablab_core::wire::quorum::{
 use zablab_core::wire::txn;
 
 use super::frame::{MessageCategory, PacketField};
+use super::paxos_message::PaxosContent;
+use super::tally_frame::TallyId;
 use super::znodes::display_text;
 use crate::datagram::DatagramPayload;
 use crate::ids::Side;
@@ -51,6 +53,10 @@ pub(super) struct MessageInfo {
     pub(super) vote: Option<Vote>,
     pub(super) path: Option<String>,
     pub(super) value: Option<String>,
+    pub(super) state: Option<PeerState>,
+    pub(super) resumes_session: bool,
+    pub(super) paxos: Option<Box<PaxosContent>>,
+    pub(super) tally: Option<TallyId>,
 }
 
 impl MessageInfo {
@@ -67,6 +73,10 @@ impl MessageInfo {
             vote: None,
             path: None,
             value: None,
+            state: None,
+            resumes_session: false,
+            paxos: None,
+            tally: None,
         }
     }
 
@@ -83,6 +93,11 @@ impl MessageInfo {
     fn with_zxid(mut self, zxid: Zxid) -> MessageInfo {
         self.zxid = Some(zxid);
         self.with("zxid", format_zxid(zxid))
+    }
+
+    fn with_state(mut self, state: PeerState) -> MessageInfo {
+        self.state = Some(state);
+        self.with("state", format!("{state:?}").to_ascii_uppercase())
     }
 
     fn with(mut self, name: &str, value: impl Into<String>) -> MessageInfo {
@@ -147,7 +162,7 @@ fn describe_poll_message(name: &str, poll: PollMessage) -> MessageInfo {
 fn describe_auth_fast_message(name: &str, push: AuthFastMessage) -> MessageInfo {
     let new = |letters, tag: u64, state: PeerState| {
         let info = MessageInfo::new(MessageCategory::Election, letters, name);
-        info.with("tag", tag.to_string()).with("state", format!("{state:?}").to_ascii_uppercase())
+        info.with("tag", tag.to_string()).with_state(state)
     };
     let voting = |info: MessageInfo, vote: Vote| {
         let info = with_candidate(info, vote.leader, vote.zxid);
@@ -174,7 +189,16 @@ fn describe_paxos_message(message: &Message) -> MessageInfo {
         }
         None => info.with("accepted", "none"),
     };
-    let new = |family, letters| MessageInfo::new(family, letters, message.name());
+    let tally = match message {
+        Message::Prepare { ballot } => Some(TallyId::PaxosPromises(*ballot)),
+        Message::Accept(proposal) => Some(TallyId::PaxosAcceptances(proposal.ballot)),
+        _ => None,
+    };
+    let new = |family, letters| MessageInfo {
+        paxos: Some(Box::new(PaxosContent::of(message))),
+        tally,
+        ..MessageInfo::new(family, letters, message.name())
+    };
     match message {
         Message::Prepare { ballot } => {
             new(MessageCategory::Election, "PR").with("ballot", number(ballot))
@@ -235,9 +259,12 @@ fn describe_notification(parts: &[Bytes]) -> Option<MessageInfo> {
     let info = MessageInfo::new(MessageCategory::Election, "N", "NOTIFICATION");
     // A leader or follower sends a notification only as a reply.
     let mut info = if state == PeerState::Looking { info } else { info.reply() };
-    info = info.with("state", format!("{state:?}").to_ascii_uppercase());
+    info = info.with_state(state);
     if vote.leader.is_valid() {
         info.vote = Some(vote);
+        if !info.reply {
+            info.tally = Some(TallyId::Votes(vote.leader, vote.election_epoch));
+        }
         info = with_candidate(info, vote.leader, vote.zxid);
         info = info.with("peerEpoch", vote.peer_epoch.to_string());
     }
@@ -264,6 +291,12 @@ fn describe_quorum_packet(parts: &[Bytes], to: Side) -> Option<MessageInfo> {
         _ => false,
     };
     info.quiet = packet.kind == PacketKind::Ping;
+    info.tally = match packet.kind {
+        PacketKind::LeaderInfo => Some(TallyId::Promises(packet.zxid.epoch())),
+        PacketKind::NewLeader => Some(TallyId::Synced(packet.zxid.epoch())),
+        PacketKind::Proposal => Some(TallyId::Acks(packet.zxid)),
+        _ => None,
+    };
     if packet.zxid != QuorumPacket::NO_ZXID && packet.kind != PacketKind::Sync {
         info = info.with_zxid(packet.zxid);
     }
@@ -327,7 +360,10 @@ fn packet_data(
                     .with("cxid", request.cxid.to_string())
                     .with("type", op_name(request.op));
                 match Request::decode(request.op, request.body) {
-                    Ok(request) => request_fields(described, &request),
+                    Ok(request) => MessageInfo {
+                        value: written_data(&request).map(|text| preview_text(text.as_bytes())),
+                        ..request_fields(described, &request)
+                    },
                     Err(_) => described,
                 }
             }
@@ -394,9 +430,10 @@ fn record_fields(info: MessageInfo, record: &LogRecord) -> MessageInfo {
 
 fn describe_connect_request(parts: &[Bytes]) -> Option<MessageInfo> {
     let asked = ConnectRequest::decode(frame_body(parts)?).ok()?;
-    let info = MessageInfo::new(MessageCategory::Client, "CN", "connect")
+    let mut info = MessageInfo::new(MessageCategory::Client, "CN", "connect")
         .with("sessionId", asked.session.to_string())
         .with("timeOut", asked.timeout_ms.to_string());
+    info.resumes_session = asked.session != SessionId(0);
     Some(info.with("lastZxidSeen", format_zxid(asked.last_zxid_seen)))
 }
 

@@ -5,6 +5,7 @@ use zablab_core::trace::Phase;
 
 use super::frame::{MessageEnd, MessageFrame, MessageId, MessageOutcome};
 use super::message_decoder::{describe, describe_datagram, read_data};
+use super::tally_frame::TallyId;
 use crate::ids::{HalfConnectionId, Host, Side};
 use crate::link::{Link, Segment};
 use crate::simulation::trace::{EventKind, TraceEvent};
@@ -132,5 +133,17 @@ fn message_frame(
         path: described.path,
         value,
         acknowledges,
+        state: described.state,
+        resumes_session: described.resumes_session,
+        paxos: described.paxos,
+        tally: described.tally.filter(|tally| is_own_tally(*tally, from)),
     })
+}
+
+/// A reader repairs an acceptor with another process's ballot, and waits for no quorum.
+fn is_own_tally(tally: TallyId, sender: Host) -> bool {
+    match tally {
+        TallyId::PaxosAcceptances(ballot) => Host::Server(ballot.proposer) == sender,
+        _ => true,
+    }
 }

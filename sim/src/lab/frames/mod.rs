@@ -21,10 +21,12 @@ mod frame_builder;
 mod learner_sync;
 mod log_entries;
 mod message_decoder;
+mod message_frame;
 mod message_id;
 mod messages;
 mod narration;
 mod overview;
+mod paxos_message;
 mod phases;
 mod quorum_progress;
 mod reconfig;
@@ -35,6 +37,8 @@ mod situation;
 mod step_context;
 pub(crate) mod step_text;
 mod sync_forecast;
+mod tallies;
+mod tally_frame;
 mod timeline_marks;
 mod violations;
 mod votes;
@@ -48,7 +52,7 @@ pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
     LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
     MessageOutcome, NotificationFrame, PacketField, PaxosFrame, PaxosState, QuorumKind,
-    QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState, ServerFrame, ServerState,
+    QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState, Resource, ServerFrame, ServerState,
     SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, ViolationFrame, ViolationMessage,
     WatchFrame, WatchType,
 };
@@ -60,8 +64,10 @@ pub use overview::{
     ReasonFrame, Severity, SituationFrame, SyncForecast, VoteComparison, VoteDecision, VoteField,
     WaitFrame,
 };
+pub use paxos_message::{NamedBallot, PaxosContent};
 pub use released_narration::{Narration, NarrationArg, NarrationItem};
 pub use step_text::step_text;
+pub use tally_frame::{ChosenValue, TallyFrame, TallyId};
 pub use znodes::{
     AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
 };

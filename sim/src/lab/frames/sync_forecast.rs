@@ -5,6 +5,7 @@ use zablab_core::trace::{Event, Phase, Role, SyncMode};
 use zablab_core::types::{ServerId, Zxid};
 
 use super::frame::ServerFrame;
+use super::learner_sync::mode_name;
 use super::overview::{EnsembleFrame, SyncForecast};
 use crate::ids::Host;
 use crate::simulation::io::{read_log, recoverable_zxid};
@@ -124,11 +125,9 @@ impl SyncForecaster {
 
 fn from_choice(event: &Event) -> Option<SyncForecast> {
     let Event::SyncChosen { learner, mode, entries, .. } = *event else { return None };
-    let mode = match mode {
-        SyncMode::Diff if entries == 0 => return None,
-        SyncMode::Diff => "DIFF",
-        SyncMode::Trunc => "TRUNC",
-        SyncMode::Snap => "SNAP",
-    };
+    if mode == SyncMode::Diff && entries == 0 {
+        return None;
+    }
+    let mode = mode_name(mode);
     Some(SyncForecast { learner, mode, entries })
 }

@@ -46,6 +46,7 @@ impl World {
             {
                 self.record(Some(to), EventKind::MessageDelivered { lane, seq, from });
                 if self.is_paxos(sid) {
+                    self.history.answers.on_datagram(sender, sid, &bytes);
                     self.paxos_input(sid, paxos::Input::Datagram { from: sender, bytes });
                 } else {
                     self.handle_server_input(sid, Input::Datagram { from: sender, bytes });

@@ -104,7 +104,6 @@ values! {
     Zxid => Zxid(*it),
     Operation => Op { code: it.0, path: it.1.clone() },
     u32 => Number(*it),
-    Epoch => Number(it.0),
     i64 => Text(it.to_string()),
     ElectionEpoch => Text(it.0.to_string()),
     Decimal => Text(it.text()),
@@ -115,6 +114,17 @@ values! {
     ErrorNumber => Error(it.0),
     StopCause => Cause { code: Some(it.code), text: it.code.to_owned() },
     Cause => Cause { code: it.reason.map(Reason::name), text: it.text.clone() },
+}
+
+/// An epoch is a number in JSON, so the web UI learns from the declaration that it is one.
+impl Argument for Epoch {
+    fn add_to(&self, args: &mut Args, name: &'static str) {
+        self.0.add_to(args, name);
+    }
+    #[cfg(feature = "ts")]
+    fn declare(name: &str) -> String {
+        format!("{name}: \"epoch\"")
+    }
 }
 
 /// Defines the structs that fill one placeholder per field.

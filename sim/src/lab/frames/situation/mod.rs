@@ -17,7 +17,7 @@ use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::world::World;
 pub(super) use obstacles::{Obstacles, why_down};
-pub(super) use quorum_rule::explain_quorum_rule;
+pub(super) use quorum_rule::{explain_quorum_rule, has_equal_votes};
 pub(super) use retry_loop::explain_loop;
 
 /// The most causes that fit in one caption.
@@ -80,7 +80,7 @@ pub(super) fn situation(
     let mut faults = Obstacles::new(scene, ensemble);
     let service = service(&mut faults);
     let outcome = outcome(&service, faults, waits.first(), best.0);
-    let has_weights = !quorum_rule::has_equal_votes(scene.world);
+    let has_weights = !has_equal_votes(scene.world);
     SituationFrame { service, outcome, waits, ending: None, has_weights }
 }
 

@@ -10,7 +10,7 @@ use crate::lab::frames::step_context::StepContext;
 use crate::world::World;
 
 /// Returns true if any majority of the voters is a quorum.
-pub(super) fn has_equal_votes(world: &World) -> bool {
+pub(in crate::lab::frames) fn has_equal_votes(world: &World) -> bool {
     let mut weights = world.checker().quorums().voter_weights().map(|(_, weight)| weight);
     let first = weights.next();
     weights.all(|weight| Some(weight) == first)

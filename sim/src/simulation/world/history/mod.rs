@@ -3,6 +3,7 @@
 //! The history is part of the world, so that a run which resumes from a checkpoint is narrated in
 //! the same way. It never affects a run.
 
+mod answers;
 mod ballots;
 mod denials;
 mod event_codes;
@@ -27,6 +28,7 @@ use super::committed::CommittedState;
 use crate::ids::{ClientId, Host};
 use crate::link::Net;
 use crate::simulation::trace::{EventKind, TraceEvent};
+use answers::Answers;
 use ballots::Ballots;
 use denials::Denials;
 use event_codes::EventCodes;
@@ -55,6 +57,7 @@ pub(crate) struct History {
     pub(crate) watches: Watches,
     pub(crate) service: Service,
     pub(crate) ballots: Ballots,
+    pub(crate) answers: Answers,
     /// The last time that each lock had too many holders, latest first.
     pub(crate) overlaps: Vec<Overlap>,
     /// The pending calls of recipes, which handle errors and stale results themselves.
@@ -178,6 +181,7 @@ impl History {
     pub(super) fn on_event(&mut self, event: &TraceEvent, net: &Net, committed: &CommittedState) {
         self.writes.on_event(event, committed);
         self.ballots.on_event(event);
+        self.answers.on_event(event);
         self.service.on_event(&event.what);
         self.faults.on_event(self.step, event, net);
         if let EventKind::FaultInjected(_) = event.what {
