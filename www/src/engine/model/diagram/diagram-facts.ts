@@ -11,6 +11,7 @@ import type {
   SyncFrame,
   Zxid,
 } from "../../types";
+import { isSentence } from "../../sentences";
 import type { BranchRecord } from "../record/branch-record";
 import { TallyIndex } from "./diagram-tallies";
 import { serverHost } from "../hosts";
@@ -39,7 +40,7 @@ export function factsOf(
   record: BranchRecord,
   [from, to]: readonly [number, number] = [0, record.length],
 ): DiagramFacts {
-  // What Paxos has chosen depends on all earlier ballots.
+  // Whether an acceptor's proposal is new depends on all earlier steps.
   const isPaxos = record.sids.some((sid) => record.server(sid, 0)?.paxos);
   const start = isPaxos ? 0 : Math.max(0, from - CONTEXT_STEPS);
   let facts = factsByRecord.get(record);
@@ -108,7 +109,9 @@ class DiagramFacts {
       else this.#addLogChanges(server, frame);
     }
 
-    for (const ballot of frame.chosen ?? []) this.#addChosen(ballot, frame);
+    for (const { value, have, all } of frame.chosen_values ?? []) {
+      this.decisions.push({ position: frame.position, is: "chosen", value, count: { have, all } });
+    }
     const decision = commitIn(frame) ?? electionIn(frame);
     if (decision) this.decisions.push(decision);
   }
@@ -126,7 +129,7 @@ class DiagramFacts {
     if (!up || up.role !== before?.role) return;
     const host = serverHost(sid);
     const sync = this.#lastSyncs.get(sid);
-    const truncation = sync?.why.startsWith("trunc") ? sync : undefined;
+    const truncation = sync?.mode === "TRUNC" ? sync : undefined;
 
     const isTruncated = narration.some((one) => one.key === "truncated" && one.host === host);
     if (isTruncated && truncation && isTransaction(truncation.last)) {
@@ -137,36 +140,23 @@ class DiagramFacts {
     const zxid = up.last_durable;
     const isOld = [before.last_durable, truncation?.to].some((old) => old && isSameZxid(old, zxid));
     if (isOld || !isTransaction(zxid)) return;
-    const isSnapshot = sync?.why.startsWith("snap") && isSameZxid(sync.to, zxid);
+    const isSnapshot = sync?.mode === "SNAP" && isSameZxid(sync.to, zxid);
     this.changes.push({ position, host, is: isSnapshot ? "snapshot" : "logged", zxid });
-  }
-
-  /** A later ballot that chooses the same value again decides nothing. */
-  #addChosen(ballot: Ballot, { position, servers }: Frame): void {
-    const acceptances = this.changes.flatMap((change) =>
-      change.is === "accepted" && isSameBallot(change.proposal.ballot, ballot) ? [change] : [],
-    );
-    // With a bug, one ballot can have two values. The acceptor of this step has the chosen one.
-    const deciding = acceptances.findLast(({ host }) =>
-      servers.some(({ sid }) => serverHost(sid) === host),
-    );
-    const value = (deciding ?? acceptances.at(-1))?.proposal.value;
-    if (value === undefined) return;
-    if (this.decisions.some((one) => one.is === "chosen" && one.value === value)) return;
-
-    const acceptors = acceptances.filter(({ proposal }) => proposal.value === value);
-    const have = new Set(acceptors.map(({ host }) => host)).size;
-    const all = this.#record.ensemble(position)?.voters;
-    const count = all === undefined ? null : { have, all };
-    this.decisions.push({ position, is: "chosen", value, count });
   }
 }
 
+const isCommit = isSentence(
+  "committed",
+  "committed.self",
+  "committed.unwritten",
+  "committed.uncounted",
+  "committed.error",
+);
+
 function commitIn({ position, narration }: Frame): Decision | null {
-  const sentence = narration.findLast(({ key }) => key.startsWith("committed"));
-  const zxid = sentence?.args["zxid"];
-  if (!sentence || !zxid || !("zxid" in zxid)) return null;
-  return { position, is: "committed", zxid: zxid.zxid, count: countIn(sentence) };
+  const sentence = narration.findLast(isCommit);
+  if (!sentence) return null;
+  return { position, is: "committed", zxid: sentence.args.zxid.zxid, count: countIn(sentence) };
 }
 
 function electionIn({ position, mark, narration }: Frame): Decision | null {
