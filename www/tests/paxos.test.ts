@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 
-import type { MessageFrame } from "../src/engine/types";
 import {
   PAXOS_DEFAULT,
   paxosActions,
@@ -11,38 +10,19 @@ import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { familyOf, proposalOf } from "../src/stage/pieces/paxos-messages";
 
 describe("Paxos messages", () => {
-  const flight = (kind: string, fields: Record<string, string>): MessageFrame => ({
-    id: "1a.0",
-    lane: "1a",
-    from: "s1",
-    to: "s11",
-    family: "election",
-    letters: "X",
-    kind,
-    reply: false,
-    quiet: false,
-    zxid: null,
-    ballot: null,
-    fields: Object.entries(fields).map(([name, value]) => ({ name, value })),
-    bytes: 1,
-  });
-
   it("belong to the family of their phase", () => {
-    expect(familyOf(flight("PROMISE", {}))).toBe("paxos1");
-    expect(familyOf(flight("ACCEPTED", {}))).toBe("paxos2");
-    expect(familyOf(flight("NOTIFICATION", {}))).toBe("election");
+    expect(familyOf({ kind: "PROMISE", family: "election" })).toBe("paxos1");
+    expect(familyOf({ kind: "ACCEPTED", family: "broadcast" })).toBe("paxos2");
+    expect(familyOf({ kind: "NOTIFICATION", family: "election" })).toBe("election");
   });
 
   it("show the accepted proposal, or else the requested ballot", () => {
-    expect(
-      proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "(1,P1)", value: "v1" })),
-    ).toEqual({ number: "1·P1", round: 1, value: "v1" });
-    expect(proposalOf(flight("PROMISE", { ballot: "(3,P2)", accepted: "none" }))).toEqual({
-      number: "3·P2",
-      round: 3,
-      value: "",
-    });
-    expect(proposalOf(flight("NOTIFICATION", { leader: "3" }))).toBeNull();
+    const ballot = { round: 3, proposer: "P2" };
+    const empty = { ballot, promised: null, accepted: null, value: null };
+    const reporting = { ...empty, accepted: { round: 1, proposer: "P1" }, value: "v1" };
+    expect(proposalOf({ paxos: reporting })).toEqual({ number: "1·P1", round: 1, value: "v1" });
+    expect(proposalOf({ paxos: empty })).toEqual({ number: "3·P2", round: 3, value: "" });
+    expect(proposalOf({})).toBeNull();
   });
 });
 

@@ -3,7 +3,6 @@ import { formatZxid } from "../../src/i18n/format";
 import { t } from "../../src/i18n/t.svelte";
 import { COVER } from "../../src/manual/gallery/cards";
 import { baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
-import { modeOf } from "../../src/stage/logs/diff-trunc-snap";
 import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";
 import { label } from "../../src/stage/pieces/text";
@@ -67,7 +66,7 @@ function modePiece({ repair }: Row, height: number): Piece | null {
   if (!sync || sync.why === "diff.same") return null;
   // The struck-out tiles already show a finished truncation.
   if (repair.isDone && repair.removed) return null;
-  const mode = modeOf(sync);
+  const { mode } = sync;
   const hasEntries = mode !== "SNAP" && sync.entries > 0;
   return packet(hasEntries ? `${mode} +${sync.entries}` : mode, "sync", height - 3);
 }

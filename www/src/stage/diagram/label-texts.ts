@@ -2,10 +2,11 @@
 import type { Host, MessageFrame } from "../../engine/types";
 import type { Decision } from "../../engine/model/diagram/diagram-facts";
 import type { Tally } from "../../engine/model/diagram/diagram-tallies";
+import { serverHost } from "../../engine/model/hosts";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { messageName } from "../pieces/message";
-import { fieldOf, proposalOf } from "../pieces/paxos-messages";
+import { fieldOf, messageName } from "../pieces/message";
+import { proposalOf } from "../pieces/paxos-messages";
 import { ellipsize } from "../pieces/text";
 import { voteText } from "../pieces/vote";
 import { messageTitle } from "./names";
@@ -56,10 +57,10 @@ function reportOf(message: MessageFrame): string[] | null {
   const proposal = message.reply ? proposalOf(message) : null;
   if (!proposal) return null;
   const { number } = proposal;
-  if (fieldOf(message, "promised")) {
+  if (message.paxos?.promised) {
     return [t("diagram.reply.promised", { number }), t("diagram.reply.refuses")];
   }
-  if (!fieldOf(message, "accepted").startsWith("(")) return null;
+  if (!message.paxos?.accepted) return null;
   const value = quoted(proposal.value);
   return [`${number} ${value}`, value].map((proposal) => t("diagram.reply.reports", { proposal }));
 }
@@ -68,8 +69,9 @@ function reportOf(message: MessageFrame): string[] | null {
 export function tallyTexts({ of, voters, need }: Tally, sender: Host, nameOf: NameOf): string[] {
   const tally = t(`diagram.tally.${of}`, { count: voters.length });
   if (need !== null) return [t("diagram.tally.needs", { tally, need })];
-  if (!voters.includes(sender) || voters.length > NAMED_VOTERS_MAX) return [tally];
-  return [t("diagram.tally.from", { tally, voters: voters.map(nameOf).join(", ") }), tally];
+  const hosts = voters.map(serverHost);
+  if (!hosts.includes(sender) || hosts.length > NAMED_VOTERS_MAX) return [tally];
+  return [t("diagram.tally.from", { tally, voters: hosts.map(nameOf).join(", ") }), tally];
 }
 
 export function decisionTexts(decision: Decision, nameOf: NameOf): string[] {

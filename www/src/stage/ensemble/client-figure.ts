@@ -5,6 +5,7 @@ import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { client as pawn, clientLook } from "../pieces/client";
 import { explained, type Piece } from "../pieces/marks";
+import { methodOf } from "../pieces/message";
 import { ellipsize, textWidth, type TextStyle } from "../pieces/text";
 import type { Flag } from "./flags";
 import { type Figure, textLine } from "./figure-rows";
@@ -18,11 +19,14 @@ const FLAG_TEXT: TextStyle = { size: 12, weight: 700, fill: "text" };
 export const mainClaim = ({ claims }: ClientFrame): ClaimFrame | undefined =>
   claims.find(({ lost }) => lost) ?? claims.find(({ held }) => held) ?? claims[0];
 
-function claimKind(verb: string): "master" | "lock" | "member" | "other" {
-  if (verb.includes("master")) return "master";
-  if (verb.includes("lock")) return "lock";
-  return verb === "register" ? "member" : "other";
-}
+/** The last word of the keys of a claim's texts. */
+const CLAIM_KINDS = {
+  lock: "lock",
+  master: "master",
+  registration: "member",
+  lease: "other",
+  other: "other",
+} as const;
 
 /** The client's most important state as a flag, with a shorter text for small clients. */
 function stateFlag(
@@ -30,7 +34,7 @@ function stateFlag(
   clients: readonly ClientFrame[],
 ): (Flag & { short: string }) | null {
   const claim = mainClaim(client);
-  const kind = claimKind(claim?.verb ?? "");
+  const kind = CLAIM_KINDS[claim?.resource ?? "other"];
   if (claim?.lost) {
     const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
     return { topic: "claim", text, short, tone: "viewer", icon: "eye" };
@@ -60,9 +64,6 @@ function stateFlag(
 /** For `exists`, NONODE is an answer and not an error. */
 export const isAbsence = ({ op, result }: CallFrame): boolean =>
   op === "exists" && result === "NONODE";
-
-/** The name that messages and the client API use, such as `getData` for a script's `get`. */
-const methodOf = ({ op, request }: CallFrame): string => request?.split(" ")[0] ?? op;
 
 /** The result of a call, or the state of a client that is not connected. */
 function outcome(

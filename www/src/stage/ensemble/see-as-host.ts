@@ -25,7 +25,7 @@ export function ownPicture(picture: Picture, host: Host): Picture {
   const believed = (client: ClientFrame): ClientFrame => ({
     ...client,
     expired_unaware: false,
-    claims: client.claims.map(({ verb, path, held }) => ({ verb, path, held })),
+    claims: client.claims.map(({ verb, resource, path, held }) => ({ verb, resource, path, held })),
   });
   return {
     ...picture,

@@ -15,8 +15,6 @@ import type { Picture } from "../../engine/model/picture/picture";
 import { divergentEntries, FRAME_ENTRIES } from "./entries";
 import { extendLog, type Log } from "./earlier-entries";
 
-export type Mode = "DIFF" | "TRUNC" | "SNAP";
-
 export type Repair = {
   leader: Sid;
   /** The last zxid that the learner reported. */
@@ -48,9 +46,6 @@ export type Repairs = {
   /** Each server's log when its current process was last in the broadcast phase. */
   broadcastLogs: ReadonlyMap<Sid, readonly LogEntry[]>;
 };
-
-export const modeOf = ({ why }: SyncFrame): Mode =>
-  why.startsWith("diff") ? "DIFF" : why.startsWith("trunc") ? "TRUNC" : "SNAP";
 
 export const isModePacket = ({ kind }: MessageFrame): boolean =>
   kind === "DIFF" || kind === "TRUNC" || kind === "SNAP";
@@ -119,7 +114,7 @@ export const repairsAt = foldFrames<Repairs>(NO_REPAIRS, (before, frame) => {
 function excludedBySnapshot(sync: SyncFrame, logs: Repairs["logs"]): LogEntry[] {
   const learner = logs.get(sync.learner);
   const leader = logs.get(sync.leader);
-  if (modeOf(sync) !== "SNAP" || !learner || !leader) return [];
+  if (sync.mode !== "SNAP" || !learner || !leader) return [];
   return divergentEntries(learner.log, leader.log, sync.oldest);
 }
 
@@ -161,7 +156,7 @@ function afterChange(
     const remains = log.some(({ zxid }) => excluded.some((entry) => isSameZxid(entry.zxid, zxid)));
     return remains ? next : { ...next, removed: { entries: excluded, position } };
   }
-  if (modeOf(sync) !== "TRUNC") return next;
+  if (sync.mode !== "TRUNC") return next;
   if (log.some(({ zxid }) => isSameZxid(zxid, last))) return next;
   const entries = previous.slice(previous.findIndex(({ zxid }) => isSameZxid(zxid, sync.to)) + 1);
   return { ...next, removed: { entries, position } };

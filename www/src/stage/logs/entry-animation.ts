@@ -10,7 +10,7 @@ import { box, disc } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { drawLanes, type Lane } from "./lanes";
 import type { Layout } from "./layout";
-import { carriesEntry, isModePacket, modeOf, type Repair } from "./diff-trunc-snap";
+import { carriesEntry, isModePacket, type Repair } from "./diff-trunc-snap";
 import { matchOf, serverName } from "./scene";
 import { bar, carriedTile, entryTile, packet, pin } from "./shapes";
 import type { Row, Table } from "./align-by-zxid";
@@ -161,7 +161,7 @@ function modePill(
   table: Table,
   layout: Layout,
 ): { piece: Piece; y: number } {
-  const mode = sync ? modeOf(sync) : "";
+  const mode = sync?.mode ?? "";
   const y = layout.yOf(sid);
   if (!layout.isNarrow) {
     const fits = table.columnOf(sync?.to) >= 0 && sync && formatZxid(sync.to).length <= 5;
@@ -200,7 +200,7 @@ function drawReport(
   // With an injected bug, a leader can choose DIFF for an entry that it does not have.
   const leader = table.rows.find((row) => row.server.sid === repair.leader);
   const isUnproven = sync?.why === "diff.window" && !leader?.cells.has(column);
-  const match = sync && !isUnproven ? matchOf(sync.why) : null;
+  const match = sync && !isUnproven ? matchOf(sync) : null;
   return hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
 }
 

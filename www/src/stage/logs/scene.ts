@@ -1,5 +1,5 @@
 // Draws everything that changes only from step to step.
-import type { Host, ServerFrame } from "../../engine/types";
+import type { Host, ServerFrame, SyncFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
@@ -10,7 +10,6 @@ import { roleOf, serverPiece } from "../pieces/server";
 import { ellipsize, label, textWidth } from "../pieces/text";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
-import { modeOf } from "./diff-trunc-snap";
 import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
 import { baseSpans, type Cell, type Row, type Table } from "./align-by-zxid";
 
@@ -241,7 +240,7 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
   const y = yOf(server.sid);
   const leaderY = yOf(sync.leader);
   const marks: Mark[] = [];
-  const match = matchOf(sync.why);
+  const match = matchOf(sync);
   if (slot && match) {
     const x = slot.x + slot.width / 2;
     const d = `M${x} ${leaderY + (Math.sign(y - leaderY) * tile.height) / 2}V${y}`;
@@ -282,7 +281,7 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
       ),
     );
   }
-  if (modeOf(sync) === "TRUNC" && repair.isAnnounced) {
+  if (sync.mode === "TRUNC" && repair.isAnnounced) {
     const kept = slotOf(table.columnOf(sync.to));
     const x = (kept ? kept.x + kept.width + gap : layout.left) - gap / 2;
     const reach = Math.min(layout.pitch / 2, tile.height / 2 + 16);
@@ -292,9 +291,9 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
 }
 
 /** Whether the leader's reason says that it has the reported entry. */
-export function matchOf(why: string): "same" | "other" | null {
-  if (why.startsWith("diff")) return "same";
-  return why.startsWith("trunc") || why === "snap.other" || why === "snap.uncut" ? "other" : null;
+export function matchOf({ mode, why }: SyncFrame): "same" | "other" | null {
+  if (mode === "DIFF") return "same";
+  return mode === "TRUNC" || why === "snap.other" || why === "snap.uncut" ? "other" : null;
 }
 
 function drawGap(slots: readonly Slot[], y: number, { tile, pitch }: Layout): Mark[] {

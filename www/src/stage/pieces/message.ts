@@ -1,8 +1,8 @@
 // A message as a pill with its name and payload, centered on the origin.
-import type { MessageFrame } from "../../engine/types";
+import type { CallFrame, MessageFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import { flag, numberChip, zxidChip } from "./chip";
-import { familyOf, fieldOf, proposalOf } from "./paxos-messages";
+import { familyOf, proposalOf } from "./paxos-messages";
 import { icon } from "./icons";
 import { at, sized, type Ink, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
@@ -22,11 +22,16 @@ export type MessageOptions = {
   small?: boolean;
 };
 
-/** The names of client requests in the ZooKeeper API. */
-const API_NAMES: { readonly [kind: string]: string } = {
+/** The methods of the client API whose names differ from the operations' in scripts. */
+const METHODS: { readonly [op: string]: string } = {
   get: "getData",
   set: "setData",
   children: "getChildren",
+};
+
+/** The names of client requests in the ZooKeeper API. */
+const API_NAMES: { readonly [kind: string]: string } = {
+  ...METHODS,
   close: "closeSession",
   reply: "Reply",
   "watch event": "WatchedEvent",
@@ -34,6 +39,12 @@ const API_NAMES: { readonly [kind: string]: string } = {
 
 export const messageName = ({ kind }: Pick<MessageFrame, "kind">): string =>
   API_NAMES[kind] ?? kind;
+
+export const methodOf = ({ op }: CallFrame): string => METHODS[op] ?? op;
+
+/** A field of a packet, to be shown as it is. Whatever has a meaning for the page is typed. */
+export const fieldOf = ({ fields }: Pick<MessageFrame, "fields">, name: string): string =>
+  fields.find((field) => field.name === name)?.value ?? "";
 
 const PAYLOAD_WIDTH = 116;
 

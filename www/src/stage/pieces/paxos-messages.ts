@@ -1,5 +1,5 @@
 // The displayed parts of Paxos messages.
-import type { MessageFrame } from "../../engine/types";
+import type { MessageFrame, NamedBallot } from "../../engine/types";
 import type { Family } from "./message-token";
 
 const PAXOS_PHASES: { readonly [kind: string]: Family } = {
@@ -14,17 +14,13 @@ const PAXOS_PHASES: { readonly [kind: string]: Family } = {
 export const familyOf = ({ kind, family }: Pick<MessageFrame, "kind" | "family">): Family =>
   PAXOS_PHASES[kind] ?? family;
 
-export const fieldOf = ({ fields }: Pick<MessageFrame, "fields">, name: string): string =>
-  fields.find((field) => field.name === name)?.value ?? "";
+export const ballotText = ({ round, proposer }: NamedBallot): string => `${round}·${proposer}`;
 
 export type ShownProposal = { number: string; round: number; value: string };
 
 /** The accepted proposal that a Paxos message reports, or else the ballot that it refers to. */
-export function proposalOf(message: Pick<MessageFrame, "fields">): ShownProposal | null {
-  const ballot = ["accepted", "promised", "ballot"]
-    .map((name) => fieldOf(message, name))
-    .find((text) => /^\(\d+,/.test(text));
+export function proposalOf({ paxos }: Pick<MessageFrame, "paxos">): ShownProposal | null {
+  const ballot = paxos?.accepted ?? paxos?.promised ?? paxos?.ballot;
   if (!ballot) return null;
-  const [round = "", proposer = ""] = ballot.slice(1, -1).split(",");
-  return { number: `${round}·${proposer}`, round: Number(round), value: fieldOf(message, "value") };
+  return { number: ballotText(ballot), round: ballot.round, value: paxos?.value ?? "" };
 }

@@ -3,7 +3,6 @@ import type { MessageFrame, ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
-import { fieldOf } from "./paxos-messages";
 import { icon } from "./icons";
 import type { Mark, Piece } from "./marks";
 import { box, disc } from "./outlines";
@@ -27,7 +26,7 @@ export function writtenValue(
   servers: readonly ServerFrame[],
 ): string | undefined {
   const { kind, value, zxid, from } = message;
-  if (kind === "REQUEST") return /^"(.*)"$/s.exec(fieldOf(message, "data"))?.[1];
+  if (kind === "REQUEST") return value;
   if (!Object.hasOwn(WRITES, kind) || !zxid || value !== undefined)
     return message.reply ? undefined : value;
   const log = servers.find(({ sid }) => serverHost(sid) === from)?.log;

@@ -16,7 +16,7 @@
 </script>
 
 {#snippet padlock()}
-  {#if claim?.verb.endsWith("lock")}<Icon name="lock" size={14} />{/if}
+  {#if claim?.resource === "lock"}<Icon name="lock" size={14} />{/if}
 {/snippet}
 
 {#if claim?.lost}

@@ -11,15 +11,10 @@ export function ordinal(rank: number): string {
   return t(isKey(key) ? key : "data.ordinal.other", { rank });
 }
 
-/** The recipe operations whose claim is not a lock. */
-const RESOURCES: Record<string, "lease" | "master" | "registration" | undefined> = {
-  acquire: "lease",
-  "run-for-master": "master",
-  register: "registration",
-};
-
-export function claimText({ verb }: ClaimFrame, state: "holds" | "holder" | "believes"): string {
-  return tOptional(`data.${state}.${RESOURCES[verb] ?? verb}`) ?? t(`data.${state}.lock`);
+/** Read and write locks have texts of their own. */
+export function claimText(claim: ClaimFrame, state: "holds" | "holder" | "believes"): string {
+  const subject = claim.resource === "lock" ? claim.verb : claim.resource;
+  return tOptional(`data.${state}.${subject}`) ?? t(`data.${state}.lock`);
 }
 
 /** Names the watch that `clients` have set on `path`, with its kind if they all agree. */

@@ -21,8 +21,6 @@ export type Outcome = {
   violated: string[];
 };
 
-const WRITE = /^(create|set$|setAcl|delete|multi|reconfig)/i;
-
 /** A client's write, with the positions of its submission and of its OK. */
 export type Write = { submitted: number; acknowledged: number };
 
@@ -30,8 +28,8 @@ export function writesOf(record: BranchRecord): Write[] {
   const writes = new Map<string, Write>();
   for (let position = 0; position < record.length; position += 1) {
     for (const { pending, done } of record.frame(position)?.clients ?? []) {
-      for (const { call, op, result } of [...pending, ...done]) {
-        if (!WRITE.test(op)) continue;
+      for (const { call, is_write, result } of [...pending, ...done]) {
+        if (!is_write) continue;
         const write = writes.get(call) ?? { submitted: position, acknowledged: Infinity };
         if (result === "OK") write.acknowledged = Math.min(write.acknowledged, position);
         writes.set(call, write);

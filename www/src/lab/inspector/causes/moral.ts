@@ -2,12 +2,22 @@
 import type { EndingFrame, Suspect } from "../../../engine/types";
 import { joinSentences, type Scene } from "../../../i18n/caption";
 import { phraseText } from "../../../i18n/phrase";
-import { tOptional } from "../../../i18n/t.svelte";
+import { type Key, tOptional } from "../../../i18n/t.svelte";
 
 /** `text` may be empty. */
 export type Moral = { text: string; lesson: string };
 
-const DISK_LOSS = /wipe|restore|loseSectors|corrupt/i;
+/** The phrases of the faults that destroy durable data. */
+const DISK_LOSSES = new Set<string>([
+  "why.wipe",
+  "why.wipe.stopped",
+  "why.restore",
+  "why.restore.stopped",
+  "why.loseSectors",
+  "why.corruptLog",
+  "why.corruptSnapshot",
+  "why.corruptEpoch",
+] satisfies Key[]);
 
 /** By the kind of the ending. */
 export const LESSONS: Record<string, string | undefined> = {
@@ -45,6 +55,7 @@ function lessonFor(scene: Scene, ending: EndingFrame, causes: readonly Suspect[]
   const keys = causes.map(({ phrase }) => phrase.key);
   if (scene.servers.some(({ paxos }) => paxos)) return "paxos";
   if (keys.includes("bug")) return "finding-bugs";
-  if (ending.breaks_guarantee && keys.some((key) => DISK_LOSS.test(key))) return "lost-disks";
+  const hasLostDisk = keys.some((key) => DISK_LOSSES.has(`why.${key}`));
+  if (ending.breaks_guarantee && hasLostDisk) return "lost-disks";
   return LESSONS[ending.kind] ?? "guarantees";
 }

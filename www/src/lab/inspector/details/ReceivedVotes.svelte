@@ -4,7 +4,7 @@
   import { sentencesFor } from "../../../i18n/caption";
   import { t } from "../../../i18n/t.svelte";
   import type { LabWith } from "../../../engine/model/api";
-  import { fieldOf } from "../../../stage/pieces/paxos-messages";
+  import { fieldOf } from "../../../stage/pieces/message";
   import { serverHost } from "../../../engine/model/hosts";
   import TimeLink from "./TimeLink.svelte";
   import VoteValue from "./VoteValue.svelte";

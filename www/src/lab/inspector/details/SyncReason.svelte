@@ -13,7 +13,6 @@
   const MAX_PACKETS = 12;
 
   const names = $derived({ leader: serverName(sync.leader), learner: serverName(sync.learner) });
-  const mode = $derived(sync.why.replace(/\..*/, "").toUpperCase());
   const servers = $derived(lab.picture?.servers ?? []);
   const ongoing = $derived(
     servers.some((server) => server.sid === sync.learner && isSyncing(server)),
@@ -31,7 +30,7 @@
 
 <div class="inspector-card" data-sync={sync.learner}>
   <div class="inspector-line">
-    <b>{t("inspector.sync.why", { ...names, mode })}</b>
+    <b>{t("inspector.sync.why", { ...names, mode: sync.mode })}</b>
     <TimeLink {lab} position={sync.position} />
   </div>
   <p>

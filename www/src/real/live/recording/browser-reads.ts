@@ -32,6 +32,6 @@ export class BrowserReads {
 
   #isRead(call: CallFrame | undefined): boolean {
     if (!call || this.#typed.has(call.path ?? "\0")) return false;
-    return UNWATCHED.includes(call.op) || call.request?.endsWith(" watch") === true;
+    return UNWATCHED.includes(call.op) || call.sets_watch === true;
   }
 }
