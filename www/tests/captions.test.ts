@@ -27,6 +27,7 @@ const EXAMPLES = {
   hosts: { hosts: ["s2"] },
   zxid: { zxid: { epoch: 1, counter: 2 } },
   op: { op: { code: 1, path: "/a" } },
+  epoch: { number: 1 },
   text: { text: "X" },
   session: { session: "0x1f" },
   message: { message: "12a.7" },
@@ -85,7 +86,7 @@ describe("a step", () => {
 
   test("has its most important item as the caption, and lists each sentence once", async () => {
     await setLanguage("en");
-    expect(captionFor(EMPTY, [switched, quorum])).toEqual({
+    expect(captionFor(EMPTY, [switched, quorum])).toMatchObject({
       text: "S1 switches its vote to S2: same epoch and zxid, higher server id.",
       hosts: ["s1", "s2"],
       message: null,
@@ -109,7 +110,7 @@ describe("a step", () => {
     const scene = { ...EMPTY, flights: [{ flight }] as Scene["flights"] };
     expect(
       captionFor(scene, [item("message.held", "s3", { args: { message: EXAMPLES.message } })]),
-    ).toEqual({
+    ).toMatchObject({
       text: "The network holds PROPOSAL 1:2 S3→S1 until it is released.",
       hosts: ["s3", "s1"],
       message: "12a.7",

@@ -5,9 +5,10 @@ import { called } from "../engine/model/hosts";
 import type { Picture } from "../engine/model/picture/picture";
 import { messagesOf } from "../engine/model/record/branch-record";
 import { mostImportant } from "./caption-priority";
-import { type Context, narrate, type Sentence } from "./narrate";
+import { type Context, hostList, narrate, type Sentence } from "./narrate";
+import { joinSentenceParts, textOf } from "./parts";
 import { captionPauseMs, phaseMs } from "./reading-time";
-import { t } from "./t.svelte";
+import { tParts } from "./t.svelte";
 
 export type { Sentence };
 
@@ -17,16 +18,17 @@ export type Scene = Pick<Picture, "servers" | "clients" | "flights">;
 /** Of more simultaneous events than this, the caption names the last ones. */
 const SENTENCES_MAX = 6;
 
-const EMPTY: Sentence = { text: "", hosts: [], message: null };
+const EMPTY: Sentence = { parts: [], text: "", hosts: [], message: null };
 
 /** Returns the caption at the cursor: the summary, or else that of the last narrated step. */
 export function captionOf(picture: Picture): Sentence {
   if (!picture.summary?.length) return captionFor(picture, picture.moment?.narration ?? []);
   const all = foldedSentences(picture, picture.summary);
-  const texts = [...new Set(all.map(({ text }) => text))];
-  const omitted = texts.splice(0, Math.max(0, texts.length - SENTENCES_MAX));
-  if (omitted.length > 0) texts.push(t("caption.more", { count: omitted.length }));
-  return { text: joinSentences(texts), hosts: all.at(-1)?.hosts ?? [], message: null };
+  const shown = withoutDuplicates(all).map(({ parts }) => parts);
+  const omitted = shown.splice(0, Math.max(0, shown.length - SENTENCES_MAX));
+  if (omitted.length > 0) shown.push(tParts("caption.more", { count: omitted.length }));
+  const parts = joinSentenceParts(shown);
+  return { parts, text: textOf(parts), hosts: all.at(-1)?.hosts ?? [], message: null };
 }
 
 /** Returns the sentences of some items. One that applies to several hosts is said only once. */
@@ -43,9 +45,9 @@ function narrateAlike([first, ...rest]: readonly Narration[], context: Context):
   const others = rest.filter((item) => narrate(item, context).text !== sentence.text);
   const hosts = [...new Set(others.flatMap(({ host }) => host ?? []))];
   if (hosts.length === 0) return sentence;
-  const likewise = t("caption.likewise", { hosts: hosts.map(context.name) });
-  const text = joinSentences([sentence.text, likewise]);
-  return { ...sentence, text, hosts: [...sentence.hosts, ...hosts] };
+  const likewise = tParts("caption.likewise", { hosts: hostList(hosts, context) });
+  const parts = joinSentenceParts([sentence.parts, likewise]);
+  return { ...sentence, parts, text: textOf(parts), hosts: [...sentence.hosts, ...hosts] };
 }
 
 /** Returns the items that the caption at the cursor consists of. */
@@ -55,9 +57,8 @@ export function captionItems({ summary, moment }: Picture): readonly Narration[]
   return item ? [item] : [];
 }
 
-/** Chinese has no space between sentences. */
 export const joinSentences = (sentences: readonly string[]): string =>
-  sentences.filter(Boolean).join(" ").replaceAll("。 ", "。");
+  textOf(joinSentenceParts(sentences.filter(Boolean).map((sentence) => [sentence])));
 
 /** Returns the caption of any step: the sentence of its most important item. */
 export function captionFor(scene: Scene, items: readonly Narration[]): Sentence {
@@ -68,7 +69,10 @@ export function captionFor(scene: Scene, items: readonly Narration[]): Sentence 
 /** Returns the sentences of all items of a step, in order and without duplicates. */
 export function sentencesFor(scene: Scene, items: readonly Narration[]): Sentence[] {
   const context = contextOf(scene, items);
-  const sentences = items.map((item) => narrate(item, context));
+  return withoutDuplicates(items.map((item) => narrate(item, context)));
+}
+
+function withoutDuplicates(sentences: readonly Sentence[]): Sentence[] {
   return [...new Map(sentences.map((sentence) => [sentence.text, sentence])).values()];
 }
 

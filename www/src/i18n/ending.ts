@@ -2,9 +2,16 @@
 import type { Picture } from "../engine/model/picture/picture";
 import type { EndingFrame } from "../engine/types";
 import { captionFor, captionOf, foldedSentences, joinSentences, type Scene } from "./caption";
+import { joinSentenceParts, type Part, textOf } from "./parts";
 import { isKey, requestMessages } from "./t.svelte";
 
-export type EndingText = { harm: string; mechanism: string; breaksGuarantee: boolean };
+export type EndingText = {
+  parts: { harm: readonly Part[]; mechanism: readonly Part[] };
+  /** The same as strings. */
+  harm: string;
+  mechanism: string;
+  breaksGuarantee: boolean;
+};
 
 /** Returns null until the messages have been loaded. */
 export function endingText(scene: Scene, ending: EndingFrame): EndingText | null {
@@ -12,9 +19,13 @@ export function endingText(scene: Scene, ending: EndingFrame): EndingText | null
     requestMessages();
     return null;
   }
+  const harm = captionFor(scene, [ending.harm]).parts;
+  const sentences = foldedSentences(scene, ending.mechanism);
+  const mechanism = joinSentenceParts(sentences.map(({ parts }) => parts));
   return {
-    harm: captionFor(scene, [ending.harm]).text,
-    mechanism: joinSentences(foldedSentences(scene, ending.mechanism).map(({ text }) => text)),
+    parts: { harm, mechanism },
+    harm: textOf(harm),
+    mechanism: textOf(mechanism),
     breaksGuarantee: ending.breaks_guarantee,
   };
 }

@@ -1,9 +1,11 @@
 // Formats messages, zxids and times. Pure functions: the caller supplies the language.
 import type { Zxid } from "../engine/types";
+import type { Part } from "./parts";
 
 /** A text with `{placeholders}`, or one such text per plural form of `count`. */
 export type Message = string | { readonly [form: string]: string };
 export type Args = { readonly [name: string]: string | number | readonly string[] };
+export type PartArgs = { readonly [name: string]: number | readonly Part[] };
 
 const PLACEHOLDER = /\{([a-z][A-Za-z0-9]*)\}/g;
 /** These look the same in all supported languages, so they skip `Intl`, which is slow. */
@@ -50,17 +52,44 @@ export function isolate(text: string): string {
 
 /** Fills in a message. Numbers and lists follow the language, and strings are isolated. */
 export function format(message: Message, args: Args, language: string): string {
-  const text = typeof message === "string" ? message : pluralForm(message, args["count"], language);
-  return partsOf(text).reduce(
+  return piecesOf(formOf(message, args["count"], language)).reduce(
     (done, part, at) =>
       done + (at % 2 === 0 ? part : formatArg(args[part] ?? `{${part}}`, language)),
   );
 }
 
+/** Like `format`, but the names in the arguments stay typed. */
+export function formatParts(message: Message, args: PartArgs, language: string): Part[] {
+  const parts: Part[] = [];
+  for (const [at, piece] of piecesOf(formOf(message, args["count"], language)).entries()) {
+    const value = at % 2 === 0 ? piece : (args[piece] ?? `{${piece}}`);
+    if (typeof value === "number") parts.push(formatNumber(value, language));
+    else if (typeof value !== "string") parts.push(...value.map(isolatePart));
+    else if (value !== "") parts.push(value);
+  }
+  return parts;
+}
+
+const isolatePart = (part: Part): Part =>
+  typeof part === "string" ? isolate(part) : { ...part, text: isolate(part.text) };
+
+/** Puts the commas and the conjunction of a list between its items. */
+export function formatList(items: readonly Part[], language: string): Part[] {
+  if (items.length < 2) return [...items];
+  const indexes = items.map((_, index) => String(index));
+  return listFormat(language)
+    .formatToParts(indexes)
+    .map(({ type, value }) => (type === "element" ? (items[Number(value)] ?? "") : value));
+}
+
+export function formatNumber(value: number, language: string): string {
+  return SMALL_INTEGER.test(String(value)) ? String(value) : numberFormat(language).format(value);
+}
+
 function formatArg(value: Args[string], language: string): string {
   if (typeof value === "string") return isolate(value);
   if (typeof value !== "number") return listFormat(language).format(value.map(isolate));
-  return SMALL_INTEGER.test(String(value)) ? String(value) : numberFormat(language).format(value);
+  return formatNumber(value, language);
 }
 
 /** Returns the names of a message's placeholders. */
@@ -72,7 +101,9 @@ export function placeholders(message: Message): Set<string> {
   return new Set(names);
 }
 
-function pluralForm(forms: Exclude<Message, string>, count: unknown, language: string): string {
+/** Returns a message's text, or its plural form for `count`. */
+function formOf(forms: Message, count: unknown, language: string): string {
+  if (typeof forms === "string") return forms;
   const exact = typeof count === "number" ? forms[`=${count}`] : undefined;
   const category = typeof count === "number" ? pluralRules(language).select(count) : "other";
   return exact ?? forms[category] ?? forms["other"] ?? "";
@@ -88,7 +119,7 @@ function memoize<T>(create: (key: string) => T): (key: string) => T {
 }
 
 /** The text between the placeholders, alternating with their names. */
-const partsOf = memoize((text) => text.split(PLACEHOLDER));
+const piecesOf = memoize((text) => text.split(PLACEHOLDER));
 const pluralRules = memoize((language) => new Intl.PluralRules(language));
 const numberFormat = memoize((language) => new Intl.NumberFormat(language));
 const listFormat = memoize((language) => new Intl.ListFormat(language));

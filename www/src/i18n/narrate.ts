@@ -1,18 +1,23 @@
 // Turns a narration item into a sentence. The simulator supplies the facts and the reasons
 // (sim/src/lab/frames/narration); this module only chooses the words.
-import type { Host, MessageFrame, Narration, SentenceArg } from "../engine/types";
+import { serverHost } from "../engine/model/hosts";
+import type { PlaceholderOf } from "../engine/sentences";
+import type { Host, MessageFrame, Narration, SentenceArg, Zxid } from "../engine/types";
 import { errorName, shortPath, zxidText } from "./format-fields";
-import { type Args, formatZxid } from "./format";
+import { type Args, formatList, formatNumber, formatZxid, type PartArgs } from "./format";
 import type endings from "../../../messages/zh-CN/endings.json";
 import type lesson from "../../../messages/zh-CN/lesson.json";
 import type narration from "../../../messages/zh-CN/narration.json";
 import type recording from "../../../messages/zh-CN/recording.json";
-import { t, tOptional } from "./t.svelte";
+import { isName, type Name, type Part, textOf } from "./parts";
+import { currentLanguage, t, tOptional, tParts } from "./t.svelte";
 
 /** `t` accepts only English keys, so a sentence that lacks either message is a type error. */
 type ChineseKey = keyof (typeof narration & typeof endings & typeof lesson & typeof recording);
 
 export type Sentence = {
+  parts: readonly Part[];
+  /** The parts as one string. */
   text: string;
   /** The hosts that the event involves, each once. The first is where it happened. */
   hosts: Host[];
@@ -27,50 +32,94 @@ export type Context = {
   message: (id: string) => MessageFrame | undefined;
 };
 
+/** The numbers in these placeholders are epochs. Its type requires all of them. */
+const EPOCHS: Record<PlaceholderOf<"epoch">, true> = {
+  epoch: true,
+  ownEpoch: true,
+  oldEpoch: true,
+  promised: true,
+};
+
 export function narrate(item: Narration, context: Context): Sentence {
-  const hosts = new Set<Host>();
-  const name = (host: Host): string => {
-    hosts.add(host);
-    return context.name(host);
-  };
-  const args: Record<string, Args[string]> = item.host ? { host: name(item.host) } : {};
+  const args: Record<string, PartArgs[string]> = {};
+  if (item.host) args["host"] = [hostPart(item.host, context)];
   let message = null;
   for (const [placeholder, arg] of Object.entries(item.args)) {
-    const value = formatArg(arg, { ...context, name });
-    args[placeholder] = placeholder === "path" ? shortPath(value) : value;
+    args[placeholder] = placeholderValue(placeholder, arg, context);
     if ("message" in arg) message = arg.message;
   }
+  const hosts = new Set(Object.values(args).flatMap(hostsIn));
+
   // A server can be its own candidate.
-  const { leader } = args;
-  if (leader) args["candidate"] = String(leader) === args["host"] ? t("word.itself") : leader;
-  return { text: t(`step.${item.key}` satisfies ChineseKey, args), hosts: [...hosts], message };
+  const { leader, host } = args;
+  if (leader) {
+    const isItself = host !== undefined && hostsIn(leader)[0] === hostsIn(host)[0];
+    args["candidate"] = isItself ? [t("word.itself")] : leader;
+  }
+
+  const parts = tParts(`step.${item.key}` satisfies ChineseKey, args);
+  return { parts, text: textOf(parts), hosts: [...hosts], message };
 }
 
-export function formatArg(
-  arg: SentenceArg,
-  { name, sessionOwner, message }: Context,
-): Args[string] {
-  if ("hosts" in arg) return arg.hosts.map(name);
-  if ("zxid" in arg) return formatZxid(arg.zxid);
-  if ("ballot" in arg) return `${arg.ballot.round}·${name(`s${arg.ballot.proposer}`)}`;
-  if ("cause" in arg) return tOptional(`reason.${arg.cause.code}`) ?? arg.cause.text;
+/** Words an argument for a text that has no typed names. */
+export function formatArg(arg: SentenceArg, context: Context): Args[string] {
+  if ("hosts" in arg) return arg.hosts.map(context.name);
+  const value = argValue(arg, context);
+  return typeof value === "number" ? value : textOf(value);
+}
+
+export function hostList(hosts: readonly Host[], context: Context): Part[] {
+  const names = hosts.map((host) => hostPart(host, context));
+  return formatList(names, currentLanguage());
+}
+
+/** The JSON of an argument does not tell an epoch from a count, or a path from other text. */
+function placeholderValue(name: string, arg: SentenceArg, context: Context): PartArgs[string] {
+  if ("text" in arg && name === "path") return [pathPart(arg.text)];
+  if ("number" in arg && Object.hasOwn(EPOCHS, name)) {
+    return [{ is: "epoch", epoch: arg.number, text: formatNumber(arg.number, currentLanguage()) }];
+  }
+  return argValue(arg, context);
+}
+
+function argValue(arg: SentenceArg, context: Context): PartArgs[string] {
+  if ("hosts" in arg) return hostList(arg.hosts, context);
+  if ("zxid" in arg) return [zxidPart(arg.zxid)];
+  if ("ballot" in arg) {
+    return [`${arg.ballot.round}·`, hostPart(serverHost(arg.ballot.proposer), context)];
+  }
+  if ("cause" in arg) return [tOptional(`reason.${arg.cause.code}`) ?? arg.cause.text];
   if ("op" in arg) {
     const operation = tOptional(`op.${arg.op.code}`) ?? t("op.other", { op: arg.op.code });
-    return [operation, shortPath(arg.op.path)].filter(Boolean).join(" ");
+    return arg.op.path ? [`${operation} `, pathPart(arg.op.path)] : [operation];
   }
   if ("error" in arg) {
     const code = errorName(arg.error);
-    return tOptional(`error.${code}`) ?? t("error.other", { code });
+    return [tOptional(`error.${code}`) ?? t("error.other", { code })];
   }
   if ("session" in arg) {
-    const owner = sessionOwner(arg.session);
-    return owner ? name(owner) : t("word.someClient");
+    const owner = context.sessionOwner(arg.session);
+    return [owner ? hostPart(owner, context) : t("word.someClient")];
   }
   if ("message" in arg) {
-    const found = message(arg.message);
-    if (!found) return t("word.someMessage");
-    const direction = `${name(found.from)}→${name(found.to)}`;
-    return [found.kind, zxidText(found.zxid), direction].filter(Boolean).join(" ");
+    const found = context.message(arg.message);
+    return found ? messageParts(found, context) : [t("word.someMessage")];
   }
-  return "number" in arg ? arg.number : arg.text;
+  return "number" in arg ? arg.number : [arg.text];
+}
+
+function messageParts({ kind, zxid, from, to }: MessageFrame, context: Context): Part[] {
+  const subject = zxid && zxidText(zxid) !== null ? [zxidPart(zxid), " "] : [];
+  return [`${kind} `, ...subject, hostPart(from, context), "→", hostPart(to, context)];
+}
+
+const hostPart = (host: Host, { name }: Context): Name => ({ is: "host", host, text: name(host) });
+
+const zxidPart = (zxid: Zxid): Name => ({ is: "zxid", zxid, text: formatZxid(zxid) });
+
+const pathPart = (path: string): Name => ({ is: "path", path, text: shortPath(path) });
+
+function hostsIn(value: PartArgs[string]): Host[] {
+  if (typeof value === "number") return [];
+  return value.filter(isName).flatMap((name) => (name.is === "host" ? [name.host] : []));
 }

@@ -3,10 +3,11 @@
 // A key is never returned as text. A part of the messages that fails to load is replaced by the
 // English one, and a message whose part is not loaded is empty until it has arrived.
 import { type Catalogue, fetchMessages, type Part } from "./fetch-messages";
-import { type Args, format } from "./format";
+import { type Args, format, formatParts, type PartArgs } from "./format";
 import type { Key } from "./keys";
 import type { Language } from "./language";
 import { rememberLanguage, wantedLanguage } from "./language-preference";
+import type { Part as TextPart } from "./parts";
 
 export type { Key };
 
@@ -33,6 +34,14 @@ export function t(key: Key, args: Args = {}): string {
   if (message !== undefined) return format(message, args, language);
   requestMessages();
   return "";
+}
+
+/** Like `t`, for a text whose names stay typed. */
+export function tParts(key: Key, args: PartArgs = {}): TextPart[] {
+  const message = isKey(key) ? messages[key] : undefined;
+  if (message !== undefined) return formatParts(message, args, language);
+  requestMessages();
+  return [];
 }
 
 /** Returns true if the key's message is loaded. Use it for keys that are computed at run time. */

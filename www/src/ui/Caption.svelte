@@ -6,6 +6,7 @@
   import { captionItems, captionOf, joinSentences } from "../i18n/caption";
   import { differenceRoute } from "../i18n/differences";
   import { type EndingText, endingText, keepsCaption, statedEnding } from "../i18n/ending";
+  import { isEmphasized, type Part, textOf } from "../i18n/parts";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabWith } from "../engine/model/api";
   import { viewport } from "./breakpoints.svelte";
@@ -27,13 +28,11 @@
   const SWIPE_PX = 48;
   /** A longer caption has several sentences, and needs a smaller font. */
   const LONG_CHARACTERS = { en: 95, "zh-CN": 52 };
-  /** Host names and zxids. The capture group makes `split` keep them, at the odd indexes. */
-  const EMPHASIZED = /(\b[SCPAL]\d+\b|\b\d+:\d+\b)/;
 
   type Content = {
     ending: EndingText | null;
     /** The caption of the step or phase. An ending replaces one that has nothing new to say. */
-    news: string;
+    news: readonly Part[];
     /** A past harm, while it gives way to news. */
     reminder: string;
     text: string;
@@ -57,7 +56,7 @@
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && endingFrame ? statedEnding(picture) : null;
     const hasNews = picture && (!ending || keepsCaption(picture));
-    const news = hasNews ? captionOf(picture).text : "";
+    const news = hasNews ? captionOf(picture).parts : [];
     const items = hasNews ? captionItems(picture) : [];
     const stated = ending && endingFrame ? [endingFrame.harm, ...endingFrame.mechanism] : [];
     const past = picture && endingFrame?.has_passed ? endingText(picture, endingFrame) : null;
@@ -65,7 +64,7 @@
       ending,
       news,
       reminder: past && !ending ? past.harm : "",
-      text: joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", news]),
+      text: joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", textOf(news)]),
       difference: differenceRoute([...stated, ...items]),
       at: moment?.position,
     };
@@ -126,9 +125,15 @@
   }
 </script>
 
-{#snippet emphasized(text: string)}
-  {#each text.split(EMPHASIZED) as part, index (index)}
-    {#if index % 2 === 1}<b>{part}</b>{:else}{part}{/if}
+{#snippet emphasized(parts: readonly Part[])}
+  {#each parts as part, index (index)}
+    {#if typeof part === "string"}
+      {part}
+    {:else if isEmphasized(part)}
+      <b>{part.text}</b>
+    {:else}
+      {part.text}
+    {/if}
   {/each}
 {/snippet}
 
@@ -144,9 +149,11 @@
     <strong class:text-danger={ending.breaksGuarantee} data-ending={endingFrame?.kind}>
       {ending.harm}
     </strong>
-    {#if hasMechanism}<span class="mechanism">{@render emphasized(ending.mechanism)}</span>{/if}
+    {#if hasMechanism}<span class="mechanism">
+        {@render emphasized(ending.parts.mechanism)}
+      </span>{/if}
     <DifferenceLink route={difference} />
-    {#if news}<span class="news muted">{@render emphasized(news)}</span>{/if}
+    {#if news.length > 0}<span class="news muted">{@render emphasized(news)}</span>{/if}
   {:else}
     <span class="text">{@render emphasized(news)}</span>
     <DifferenceLink route={difference} />

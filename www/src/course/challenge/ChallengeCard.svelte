@@ -3,6 +3,7 @@
   import { tick, untrack } from "svelte";
 
   import BugLabel from "../../lab/bugs/BugLabel.svelte";
+  import { textOf } from "../../i18n/parts";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Paragraphs from "../lesson/Paragraphs.svelte";
   import RichText from "../lesson/RichText.svelte";
@@ -36,6 +37,7 @@
       section,
   );
   const heading = $derived(harmHeading(lab, passage.heading));
+  const label = $derived(typeof heading === "string" ? heading : textOf(heading));
   const isReplay = $derived(phase === "safety" && entry.bug !== null);
   const verdict = $derived.by(() => {
     if (solved && !isReplay) return step.is === "task" ? "broken" : "right";
@@ -79,7 +81,7 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
-<section class="card flex-column" tabindex="0" aria-label={heading} bind:this={card}>
+<section class="card flex-column" tabindex="0" aria-label={label} bind:this={card}>
   {#if verdict}
     <Verdict {verdict} animated={!lab.reducedMotion} />
   {:else if status}

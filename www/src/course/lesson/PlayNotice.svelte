@@ -2,10 +2,11 @@
 <script lang="ts">
   import { captionOf } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
+  import { textOf } from "../../i18n/parts";
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
-  import { cueText } from "./caption-cues";
+  import { cueText, eventParts } from "./caption-cues";
   import type { ClipPlayer } from "./clip-player.svelte";
   import RichText from "./RichText.svelte";
 
@@ -33,11 +34,17 @@
   const { clip, skipsFrom_us } = $derived(player);
   const isPlaying = $derived(player.busy || player.isReviewing);
   const cue = $derived(isPlaying || lasting ? player.cue : null);
-  const text = $derived.by(() => {
+  const caption = $derived.by(() => {
     const record = lab.recording?.record;
-    if (cue && clip && record) return cueText(record, cue, clip.pace);
-    return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).text : "";
+    if (cue && clip && record) {
+      const { pace } = clip;
+      return cue.actions.length > 0
+        ? cueText(record, cue, pace)
+        : eventParts(record, cue, pace.view);
+    }
+    return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).parts : "";
   });
+  const text = $derived(typeof caption === "string" ? caption : textOf(caption));
 </script>
 
 <div class="notice" class:worded={skipsFrom_us !== null || text || idle} data-notice>
@@ -51,7 +58,7 @@
     </p>
   {:else if text}
     <p class:pill={cue?.actions.length} class:muted={cue && !isPlaying} data-caption>
-      <span><RichText {text} /></span>
+      <span><RichText text={caption} /></span>
     </p>
   {:else if idle}
     <p class="muted">{idle}</p>

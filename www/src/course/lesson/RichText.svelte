@@ -1,6 +1,9 @@
-<!-- Inline lesson text: code, bold terms and links. Host names and zxids are bold as well. -->
+<!-- Inline lesson text: code, bold terms and links. Host names and zxids are bold as well.
+  A string is an author's Markdown. A text that can quote the user must be a list of parts. -->
 <script lang="ts">
-  let { text }: { text: string } = $props();
+  import { isEmphasized, type RichPart } from "../../i18n/parts";
+
+  let { text }: { text: string | readonly RichPart[] } = $props();
 
   /** The capture group makes `split` keep the matches, at the odd indexes. */
   const MARKUP = /(`[^`]+`|\*\*.+?\*\*|\[[^\]]+\]\([^)\s]+\)|\b[SCAPL]\d\b|\b\d+:\d+\b)/;
@@ -39,7 +42,21 @@
   {/each}
 {/snippet}
 
-{@render inline(text)}
+{#snippet typed(parts: readonly RichPart[], emphasizes: boolean)}
+  {#each parts as part, index (index)}
+    {#if typeof part === "string"}
+      {part}
+    {:else if "text" in part}
+      {#if emphasizes && isEmphasized(part)}<b>{part.text}</b>{:else}{part.text}{/if}
+    {:else if part.is === "code"}
+      <code>{@render typed(part.parts, false)}</code>
+    {:else}
+      <strong>{@render typed(part.parts, true)}</strong>
+    {/if}
+  {/each}
+{/snippet}
+
+{#if typeof text === "string"}{@render inline(text)}{:else}{@render typed(text, true)}{/if}
 
 <style>
   b {

@@ -1,9 +1,11 @@
 // Chooses the events of a run that get a caption in a lesson, and folds those that repeat.
 import type { Frame, Host, Narration, SentenceKey, Topic } from "../../engine/types";
-import { captionFor } from "../../i18n/caption";
+import { captionFor, contextOf } from "../../i18n/caption";
 import { mostImportant } from "../../i18n/caption-priority";
-import { t } from "../../i18n/t.svelte";
-import { called } from "../../engine/model/hosts";
+import { hostList } from "../../i18n/narrate";
+import { isName, type Part as TextPart, textOf } from "../../i18n/parts";
+import { tParts } from "../../i18n/t.svelte";
+import { sidOf } from "../../engine/model/hosts";
 import { type Picture, pictureAt } from "../../engine/model/picture/picture";
 import type { ActionAt, BranchRecord } from "../../engine/model/record/branch-record";
 import { actionLabel, capitalize } from "../../lab/timeline/action-label";
@@ -41,8 +43,8 @@ const BURST_US = 50_000;
 /** The least number of one host's alike events that share a caption. */
 const REPEATS_MIN = 3;
 const ACTIONS_MAX = 4;
-/** Zxids and sequence numbers. */
-const COUNTERS = /\d+:\d+|\d{10}/g;
+/** The end of a sequential znode's path. */
+const SEQUENCE_NUMBER = /\d{10}$/;
 
 /** The keyword of a script action. For a client or a Paxos process, it is the operation. */
 export const keywordOf = (line: string): string => /^(?:[\w-]+:\s*)?([\w-]+)/.exec(line)?.[1] ?? "";
@@ -74,6 +76,27 @@ function plainKey(key: SentenceKey, parts: ReadonlySet<Part>): SentenceKey {
   return key === "result.zxid" && !parts.has("logs") ? "result.ok" : key;
 }
 
+/** One host's sentences may differ in their counters, and those of two hosts in their actor. */
+function saySame(scene: Picture, a: Narration, b: Narration): boolean {
+  const reduce = a.host === b.host ? withoutCounters : withoutActor;
+  const reduced = (item: Narration): string => textOf(reduce(captionFor(scene, [item]).parts));
+  return reduced(a) === reduced(b);
+}
+
+/** Leaves out zxids and the sequence numbers of znodes. */
+function withoutCounters(parts: readonly TextPart[]): TextPart[] {
+  return parts.map((part) => {
+    if (!isName(part)) return part;
+    if (part.is === "path") return part.text.replace(SEQUENCE_NUMBER, "");
+    return part.is === "zxid" ? "" : part;
+  });
+}
+
+function withoutActor(parts: readonly TextPart[]): readonly TextPart[] {
+  const [first = "", ...rest] = parts;
+  return isName(first) && first.is === "host" ? rest : parts;
+}
+
 /** Returns the cues after `from` and up to `to`. With `isOpened`, the one at `from` comes first. */
 export function cuesOf(
   record: BranchRecord,
@@ -84,13 +107,8 @@ export function cuesOf(
   const actions = new Map(record.actions(to).map((action) => [action.position, action]));
   const timeOf = ({ position }: { position: number }): number => record.frame(position)?.at_us ?? 0;
   const scene = sceneAt(record, to);
-  const textOf = ({ item }: Event): string => captionFor(scene, [item]).text;
-  const withoutActor = (event: Event): string => textOf(event).replace(/^\w+/, "");
   const isAlike = (a: Event, b: Event): boolean =>
-    timeOf(b) - timeOf(a) <= BURST_US &&
-    (a.item.host === b.item.host
-      ? textOf(a).replace(COUNTERS, "") === textOf(b).replace(COUNTERS, "")
-      : withoutActor(a) === withoutActor(b));
+    timeOf(b) - timeOf(a) <= BURST_US && saySame(scene, a.item, b.item);
 
   const cues: Cue[] = [];
   const captioned = new Set<string>();
@@ -137,20 +155,12 @@ export const actorsOf = (cue: Cue | null | undefined): Host[] => [
 /** An edit shortens the record before the cues of the old run are replaced. */
 const isStale = (record: BranchRecord, cue: Cue): boolean => !record.frame(cue.position);
 
-function actorNames(record: BranchRecord, cue: Cue): string[] {
-  if (isStale(record, cue)) return [];
-  const { servers, clients } = sceneAt(record, cue.position);
-  return actorsOf(cue).map(
-    (host) => clients.find((one) => one.host === host)?.name.toUpperCase() ?? called(host, servers),
-  );
-}
-
 /** Returns a cue's caption in the current language. A figure has its own labels instead. */
 export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string {
   if (view === "none" || isStale(record, cue)) return "";
 
-  const scene = sceneAt(record, cue.position);
   if (cue.actions.length > 0) {
+    const scene = sceneAt(record, cue.position);
     const labels = cue.actions.map(({ line, message }) => actionLabel(line, message, scene));
     const counted = [...new Set(labels)].map((label) => {
       const { length } = labels.filter((other) => other === label);
@@ -159,14 +169,31 @@ export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string 
     return counted.join(" · ");
   }
 
-  const [, ...others] = actorNames(record, cue);
-  const { item } = cue.events.at(others.length > 0 ? 0 : -1) as Event;
-  const sentence = captionFor(scene, [item]).text;
+  return textOf(eventParts(record, cue, view));
+}
+
+/** Returns the caption of a cue's events. It is empty for a cue of actions. */
+export function eventParts(
+  record: BranchRecord,
+  cue: Cue,
+  view: Pace["view"],
+): readonly TextPart[] {
+  const [, ...others] = actorsOf(cue);
+  const event = cue.events.at(others.length > 0 ? 0 : -1);
+  if (!event || view === "none" || isStale(record, cue)) return [];
+
+  const scene = sceneAt(record, cue.position);
+  const { parts } = captionFor(scene, [event.item]);
   // The data view does not draw a standalone server.
   const isUnseen = view === "data" && scene.servers.length === 1;
-  const text = isUnseen ? sentence.replace(/\bS1\b/g, "ZooKeeper") : sentence;
+  const text = isUnseen ? parts.map((part) => (isServer(part) ? "ZooKeeper" : part)) : parts;
 
-  if (others.length > 0) return t("lesson.likewise", { text, hosts: others });
+  if (others.length > 0) {
+    return tParts("lesson.likewise", { text, hosts: hostList(others, contextOf(scene, [])) });
+  }
   const count = cue.events.length - 1;
-  return count > 0 ? t("lesson.repeated", { text, count }) : text;
+  return count > 0 ? tParts("lesson.repeated", { text, count }) : text;
 }
+
+const isServer = (part: TextPart): boolean =>
+  isName(part) && part.is === "host" && sidOf(part.host) !== null;

@@ -3,6 +3,7 @@ import type { LabView } from "../../engine/model/api";
 import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
 import type { Band, Phrase, SweepResult } from "../../engine/types";
 import { captionFor, joinSentences, type Scene } from "../../i18n/caption";
+import { textOf, withoutFullStop } from "../../i18n/parts";
 import { phraseText } from "../../i18n/phrase";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
@@ -42,7 +43,7 @@ export const bandAt = (bands: readonly WordedBand[], point: number): WordedBand 
 
 function linesOf(scene: Scene, { ending, facts }: Band): string[] {
   const lines = facts.map((fact) => phraseText(scene, fact));
-  if (ending) lines.unshift(captionFor(scene, [ending]).text.replace(/[.。]$/, ""));
+  if (ending) lines.unshift(textOf(withoutFullStop(captionFor(scene, [ending]).parts)));
   return lines;
 }
 

@@ -1,0 +1,51 @@
+// A text as a list of parts, in which a run's hosts, zxids, epochs and paths are typed.
+import { sidOf } from "../engine/model/hosts";
+import type { Host, Zxid } from "../engine/types";
+
+/** `text` is how the name is written. */
+export type Name = { text: string } & (
+  | { is: "host"; host: Host }
+  | { is: "zxid"; zxid: Zxid }
+  | { is: "epoch"; epoch: number }
+  | { is: "path"; path: string }
+);
+
+/** A string is plain text, whatever it looks like. */
+export type Part = string | Name;
+
+/** An author's text also has code and bold terms. */
+export type RichPart = Part | { is: "code" | "strong"; parts: readonly Part[] };
+
+const partText = (part: Part): string => (typeof part === "string" ? part : part.text);
+
+export const textOf = (parts: readonly Part[]): string => parts.map(partText).join("");
+
+export const isName = (part: Part): part is Name => typeof part !== "string";
+
+/** The usual names of clients. Any other one is the user's own word. */
+const NUMBERED_CLIENT = /^C\d+$/;
+
+/** Whether a name is bold in a sentence. */
+export function isEmphasized(name: Name): boolean {
+  if (name.is === "host") return sidOf(name.host) !== null || NUMBERED_CLIENT.test(name.text);
+  return name.is === "zxid";
+}
+
+/** Chinese has no space between sentences. */
+export function joinSentenceParts(sentences: readonly (readonly Part[])[]): Part[] {
+  const joined: Part[] = [];
+  for (const sentence of sentences) {
+    if (sentence.length === 0) continue;
+    const last = joined.at(-1);
+    if (last !== undefined && !partText(last).endsWith("。")) joined.push(" ");
+    joined.push(...sentence);
+  }
+  return joined;
+}
+
+/** Removes the full stop with which the message of a sentence ends. */
+export function withoutFullStop(parts: readonly Part[]): readonly Part[] {
+  const last = parts.at(-1);
+  if (typeof last !== "string") return parts;
+  return [...parts.slice(0, -1), last.replace(/[.。]$/, "")];
+}
