@@ -22,6 +22,7 @@ import {
 import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
+import { stories } from "./tools/stories/plugin.ts";
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
 const CHECKS = { bundlerTimings: false, pluginTimings: false };
@@ -75,6 +76,7 @@ export default defineConfig({
     pagePreloads,
     firstViews,
     gallery,
+    stories,
     manual(),
     messages,
     simplifiedCharacters,

@@ -1,14 +1,17 @@
 // The form of the scenarios' texts. sweeps/scenarios.test.ts compares them with the runs.
 import { describe, expect, test } from "vitest";
 
+import type { RichPart } from "../src/i18n/parts";
 import { loadTopicTexts } from "../src/manual/load-scenario-texts";
-import { parseScenarioTexts } from "../src/manual/scenario-text";
 import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../src/manual/scenarios";
 import { marksOf, scriptOf } from "../src/manual/scripts";
 import { STORIES, TOUR } from "../src/manual/stories";
-import { namedIn } from "../src/manual/story/named";
 import type { Article } from "../src/manual/texts";
+import { parseScenarioTexts } from "../tools/stories/parse-texts";
+import { resolverOf } from "../tools/stories/run-names";
+import { candidatesIn, richPartsOf, subjectsIn } from "../tools/stories/split-names";
 import { defined } from "./support/defined";
+import { frame, server } from "./support/frames";
 
 const wordsIn = (text: string) => text.split(/\s+/).length;
 
@@ -34,6 +37,12 @@ function expectTranslated({ key, en, "zh-CN": zh }: Article) {
   expect(chinese, key).not.toMatch(/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u);
 }
 
+/** The words that have the form of a name, but are not one. An epoch may be hypothetical. */
+function unresolvedIn(part: RichPart): string[] {
+  if (typeof part !== "string") return "parts" in part ? part.parts.flatMap(unresolvedIn) : [];
+  return candidatesIn(part).flatMap(({ is, text }) => (is === "epoch" ? [] : text));
+}
+
 describe.each(TOPIC_NAMES)("%s", (topic) => {
   const scenarios = SCENARIOS.filter((scenario) => scenario.topic === topic);
 
@@ -41,6 +50,14 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
     const texts = await loadTopicTexts(topic);
     expect(texts.map(({ key }) => key).sort()).toEqual(scenarios.map(({ id }) => id).sort());
     texts.flatMap((text) => [text, ...text.moments]).forEach(expectTranslated);
+  });
+
+  test("names only the hosts, zxids and paths that its runs have", async () => {
+    const unresolved = (await loadTopicTexts(topic)).flatMap(({ key, moments }) => {
+      const parts = moments.flatMap((moment) => Object.values(moment.parts).flat());
+      return parts.flatMap(unresolvedIn).map((word) => `${key}: ${word}`);
+    });
+    expect(unresolved).toEqual([]);
   });
 
   test.each(scenarios)("$id has its moments at marks that the script checks", async (scenario) => {
@@ -75,13 +92,30 @@ test("the tour has no question, and at most 900 words", async () => {
 });
 
 test("a text names hosts, zxids and paths", () => {
-  expect([...namedIn("S3's 1:4 and/or P1 reach `/a/b-1`. C2 sends 1·P2 at 10 s to /c.")]).toEqual([
-    "S3",
-    "1:4",
-    "P1",
-    "/a/b-1",
-    "C2",
-    "/c",
+  const words = subjectsIn("S3's 1:4 and/or P1 reach `/a/b-1`. C2 sends 1·P2 at 10 s to /c.");
+  expect(words.map(({ text }) => text)).toEqual(["S3", "1:4", "P1", "/a/b-1", "C2", "/c"]);
+});
+
+test("only what the run has becomes a name", () => {
+  const zxid = { epoch: 1, counter: 4 };
+  const leader = {
+    ...server(1, [{ zxid, op: "create", path: "/a", state: "disk" }]),
+    current_epoch: 1,
+  };
+  const resolve = resolverOf([frame(0, 0, { servers: [leader] })]);
+  expect(
+    richPartsOf("S1 has 1:4 for `/a` in epoch 1. **S2** lacks 2:2888, /b and epoch 2.", resolve),
+  ).toEqual([
+    { is: "host", text: "S1", host: "s1" },
+    " has ",
+    { is: "zxid", text: "1:4", zxid },
+    " for ",
+    { is: "code", parts: [{ is: "path", text: "/a", path: "/a" }] },
+    " in epoch ",
+    { is: "epoch", text: "1", epoch: 1 },
+    ". ",
+    { is: "strong", parts: ["S2"] },
+    " lacks 2:2888, /b and epoch 2.",
   ]);
 });
 

@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { normalizePath, type Rolldown } from "vite";
 
 import { manualChunk } from "./manual/plugin.ts";
+import { topicOf } from "./stories/plugin.ts";
 
 /** Returns the id of a module in `src`. Throws if a rename has removed the file. */
 function moduleId(path: string): string {
@@ -84,7 +85,7 @@ function challengeChunk(id: string): string | null {
 
 /** One file for the texts of each topic's scenarios, in both languages. */
 function topicChunk(id: string): string | null {
-  const topic = /\/lessons\/scenarios\/([\w-]+)\/[\w-]+\.md\?raw/.exec(id)?.[1];
+  const topic = topicOf(id);
   return topic ? `${topic}-scenarios` : null;
 }
 

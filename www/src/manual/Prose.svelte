@@ -1,8 +1,14 @@
 <!-- An article's paragraphs, followed by its Markdown table if it has one. -->
 <script lang="ts">
   import RichText from "../course/lesson/RichText.svelte";
+  import type { RichPart } from "../i18n/parts";
 
-  let { paragraphs }: { paragraphs: readonly string[] } = $props();
+  type Props = {
+    paragraphs: readonly string[];
+    /** Replaces the paragraphs outside the table. */
+    parts?: readonly RichPart[] | undefined;
+  };
+  let { paragraphs, parts }: Props = $props();
 
   const isRow = (line: string): boolean => line.startsWith("|");
   const [head, , ...rows] = $derived(
@@ -17,7 +23,11 @@
   const wordsOf = (cell: string): string[] => cell.split(/(?<=[a-z])(?=[A-Z])/);
 </script>
 
-{#each paragraphs.filter((line) => !isRow(line)) as text (text)}<p><RichText {text} /></p>{/each}
+{#if parts}
+  <p><RichText text={parts} /></p>
+{:else}
+  {#each paragraphs.filter((line) => !isRow(line)) as text (text)}<p><RichText {text} /></p>{/each}
+{/if}
 {#if head}
   <table>
     <thead>

@@ -53,7 +53,10 @@
     {#if point}
       <div class="point" class:shown={player.shown} data-moment={point.key}>
         <h3>{point[currentLanguage()].title}</h3>
-        <Prose paragraphs={point[currentLanguage()].paragraphs} />
+        <Prose
+          paragraphs={point[currentLanguage()].paragraphs}
+          parts={point.parts[currentLanguage()]}
+        />
       </div>
     {/if}
   </div>

@@ -6,7 +6,7 @@ import { formatZxid } from "../../src/i18n/format";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import type { MomentText } from "../../src/manual/scenario-text";
-import { namedIn } from "../../src/manual/story/named";
+import { subjectsIn } from "../../tools/stories/split-names";
 import { momentAt, recordOf } from "./moments";
 
 function hostsIn(picture: Picture, { look }: MomentText) {
@@ -32,8 +32,8 @@ export function momentDefects(
     const { columns } = logsTable(picture.servers, picture.ensemble, repairsAt(source, position));
     const shown = [...hostsIn(picture, moment), ...columns.map((zxid) => zxid && formatZxid(zxid))];
     // A text may say that a znode does not exist.
-    return [...namedIn(moment.en.paragraphs.join(" "))]
-      .filter((name) => !name.startsWith("/") && !shown.includes(name))
-      .map((name) => `${moment.key} names ${name}, which is not shown`);
+    return subjectsIn(moment.en.paragraphs.join(" "))
+      .filter(({ is, text }) => (is === "host" || is === "zxid") && !shown.includes(text))
+      .map(({ text }) => `${moment.key} names ${text}, which is not shown`);
   });
 }

@@ -3,9 +3,9 @@ import { type Language, LANGUAGES } from "../../src/i18n/language";
 import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
 import type { Card, CardRow, StoryCards } from "../../src/manual/gallery/cards";
-import type { ScenarioText } from "../../src/manual/scenario-text";
 import { STORY_ROWS, TOUR } from "../../src/manual/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
+import type { WrittenScenario } from "../stories/parse-texts";
 import { drawCover } from "./cover";
 import { coverMomentsOf } from "./cover-moments";
 
@@ -71,7 +71,7 @@ async function cardOf({ path, example }: Entry): Promise<Card> {
 }
 
 /** The number of a story's moments, and its first sweep. */
-function noteOf({ moments, sweeps: [sweep] }: ScenarioText): string {
+function noteOf({ moments, sweeps: [sweep] }: WrittenScenario): string {
   const count = t("gallery.moments", { count: moments.length });
   return sweep ? `${count} · ${t(`story.try.${sweep.value ?? "moment"}`)}` : count;
 }

@@ -7,18 +7,15 @@ import { foldFrames } from "../../src/engine/model/record/fold-frames";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { QuorumProgress, Sid } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
-import {
-  type Look,
-  type MomentText,
-  parseScenarioTexts,
-  type ScenarioText,
-} from "../../src/manual/scenario-text";
+import type { Look } from "../../src/manual/scenario-text";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
 import { scriptPrefix } from "../../src/manual/scripts";
-import { namedIn } from "../../src/manual/story/named";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { simulatorPort } from "../simulator-port";
+import type { WrittenMoment, WrittenScenario } from "../stories/parse-texts";
+import { readTopic } from "../stories/resolve-texts";
+import { subjectsIn } from "../stories/split-names";
 
 export type CoverMoment = {
   picture: Picture;
@@ -34,7 +31,7 @@ export type CoverMoment = {
   named: ReadonlySet<string>;
 };
 
-type Covers = { text: ScenarioText; moments: CoverMoment[] };
+type Covers = { text: WrittenScenario; moments: CoverMoment[] };
 
 const ignore = (): void => undefined;
 
@@ -58,10 +55,7 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
   const scenario = findScenario(id);
   if (!scenario) throw new Error("scenario-topics.ts does not list it");
   const directory = `lessons/scenarios/${scenario.topic}`;
-  const text = parseScenarioTexts({
-    en: await read(`${directory}/en.md`),
-    "zh-CN": await read(`${directory}/zh-CN.md`),
-  }).find(({ key }) => key === id);
+  const text = (await readTopic(scenario.topic)).find(({ key }) => key === id);
   if (!text?.moments.length) throw new Error(`${directory}/en.md has no moment for it`);
 
   const script = await read(fileOf(scenario));
@@ -74,7 +68,7 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
   return { text, moments };
 }
 
-async function runUntil(script: string, { key, look, en }: MomentText): Promise<CoverMoment> {
+async function runUntil(script: string, { key, look, en }: WrittenMoment): Promise<CoverMoment> {
   const prefix = scriptPrefix(script, key);
   if (!prefix) throw new Error(`its script has no mark "${key}"`);
 
@@ -101,6 +95,6 @@ async function runUntil(script: string, { key, look, en }: MomentText): Promise<
     quorums: quorumsAt(frames, cursor.position),
     look,
     text,
-    named: namedIn(text),
+    named: new Set(subjectsIn(text).map((word) => word.text)),
   };
 }

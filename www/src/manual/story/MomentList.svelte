@@ -36,7 +36,7 @@
   bind:clientHeight={height}
 >
   {#each player.moments as moment, index (moment.text.key)}
-    {@const { title, paragraphs } = moment.text[currentLanguage()]}
+    {@const { title } = moment.text[currentLanguage()]}
     {@const isCurrent = index === player.index}
     <li
       class:shown={moment === player.shown}
@@ -54,7 +54,7 @@
       {#if isCurrent}
         <p class="text" data-moment={moment.text.key}>
           {#if hasAnswer && player.isFinished}<strong>{t("story.answer")}</strong>{/if}
-          <RichText text={paragraphs.join(" ")} />
+          <RichText text={moment.text.parts[currentLanguage()]} />
         </p>
       {/if}
     </li>

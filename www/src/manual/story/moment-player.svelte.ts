@@ -8,7 +8,7 @@ import type { Spotlight } from "../../lab/band/spotlight";
 import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
 import type { Look, MomentText } from "../scenario-text";
-import { spotlightOf, zxidsIn } from "./named";
+import { spotlightOf } from "./moment-spotlight";
 
 export type Moment = { text: MomentText; position: number };
 
@@ -65,14 +65,13 @@ export class MomentPlayer {
     const { view, evidence } = this.look ?? {};
     if (evidence?.kind !== "none") return null;
     const text = this.moments[this.#target ?? this.index]?.text;
-    const namesEntries = text !== undefined && zxidsIn(text).length > 0;
+    const namesEntries = text?.names.some((name) => name.is === "zxid");
     return view === "logs" || (view === "data" && !namesEntries) ? view : null;
   });
 
-  readonly spotlight: Spotlight | null = $derived.by(() => {
-    const picture = this.shown && this.#lab.stepPicture;
-    return this.shown && picture ? spotlightOf(this.shown.text, picture) : null;
-  });
+  readonly spotlight: Spotlight | null = $derived.by(() =>
+    this.shown && this.#lab.stepPicture ? spotlightOf(this.shown.text) : null,
+  );
 
   constructor(lab: Lab, plan: Plan) {
     this.#lab = lab;

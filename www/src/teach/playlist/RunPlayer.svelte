@@ -55,7 +55,8 @@
     script !== null && (script.edits !== lab.editCount || script.branch !== lab.cursor.branch),
   );
   const player = $derived(isOpening ? undefined : scenario?.player);
-  const passage = $derived((player?.moments[player.index] ?? scenario)?.text[currentLanguage()]);
+  const momentText = $derived(player?.moments[player.index]?.text);
+  const passage = $derived((momentText ?? scenario?.text)?.[currentLanguage()]);
   const question = $derived(scenario?.text.question?.[currentLanguage()]);
   let view = $state<StageView>("servers");
 
@@ -219,7 +220,7 @@
       {passage.title}
       {#if question}<small class="muted">{question}</small>{/if}
     </h2>
-    <Prose paragraphs={passage.paragraphs} />
+    <Prose paragraphs={passage.paragraphs} parts={momentText?.parts[currentLanguage()]} />
     {#if player?.isFinished && scenario?.text.sweeps.length}
       <SweepButtons {lab} sweeps={scenario.text.sweeps} />
     {/if}

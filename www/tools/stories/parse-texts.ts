@@ -1,0 +1,132 @@
+// Parses the texts of a topic's scenarios, `lessons/scenarios/TOPIC/{en,zh-CN}.md`. The format is
+// described in docs/reference/lessons.md.
+import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
+import { parseTopic } from "../../src/engine/model/reruns/parse-topic";
+import type { Language } from "../../src/i18n/language";
+import type { Look, ScenarioText } from "../../src/manual/scenario-text";
+import type { Article, Content } from "../../src/manual/texts";
+import { STAGE_VIEWS } from "../../src/ui/views";
+
+/** A moment whose names have not been resolved. */
+export type WrittenMoment = Article & { look: Look };
+export type WrittenScenario = Omit<ScenarioText, "moments"> & { moments: WrittenMoment[] };
+
+const TRY = "@try ";
+const CAPTIONS = ["step", "phase", "situation"] as const;
+const EVIDENCE_KINDS = [
+  "tally",
+  "comparison",
+  "election",
+  "deadline",
+  "rule",
+  "calls",
+  "timeouts",
+  "none",
+] as const;
+
+type Section = Content & { key: string; question: string | null; directives: string[] };
+
+const DEFAULT_LOOK: Look = {
+  view: "servers",
+  server: null,
+  path: null,
+  evidence: null,
+  caption: "step",
+  isCover: false,
+};
+
+/** Throws if a file is malformed, or if the two do not have the same sections. */
+export function parseScenarioTexts(files: Record<Language, string>): WrittenScenario[] {
+  const english = scenariosIn(files.en);
+  const chinese = scenariosIn(files["zh-CN"]);
+  const keysOf = (sections: Section[] = []): string => sections.map(({ key }) => key).join(", ");
+
+  return [...new Set([...english.keys(), ...chinese.keys()])].map((id) => {
+    const [en, ...moments] = english.get(id) ?? [];
+    const [zh, ...translations] = chinese.get(id) ?? [];
+    if (!en || !zh || keysOf(moments) !== keysOf(translations)) {
+      throw new Error(
+        `en.md has "${keysOf(english.get(id))}", but zh-CN.md has "${keysOf(chinese.get(id))}"`,
+      );
+    }
+    if (!en.question !== !zh.question) throw new Error(`${id} has a question in only one language`);
+
+    const sweepLines = en.directives.filter((line) => line.startsWith(TRY));
+    const directives = en.directives.filter((line) => !sweepLines.includes(line));
+    const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
+    return {
+      ...articleOf(en, zh),
+      question: en.question && zh.question ? { en: en.question, "zh-CN": zh.question } : null,
+      look,
+      sweeps: sweepLines.map((line) => parseTopic(line.slice(TRY.length))),
+      moments: moments.map((moment, index) => ({
+        ...articleOf(moment, translations[index] ?? moment),
+        look: lookOf(moment, look),
+      })),
+    };
+  });
+}
+
+/** Returns the introduction and the moments of each scenario, by its id. */
+function scenariosIn(file: string): Map<string, Section[]> {
+  const scenarios = file.replace(/^\ufeff/, "").split(/^## /m);
+  const sections = scenarios.slice(1).map((scenario) => scenario.split(/^### /m).map(sectionOf));
+  return new Map(sections.map((all) => [all[0]?.key ?? "", all]));
+}
+
+function sectionOf(text: string): Section {
+  const [head = "", ...lines] = text.trim().split(/\s*\n\s*/);
+  const [, key, title] = /^([\w-]+): (.+)$/.exec(head) ?? [];
+  if (!key || !title) throw new Error(`expected a heading "key: title", found "${head}"`);
+  return {
+    key,
+    title,
+    question: lines.find((line) => line.startsWith("? "))?.slice(2) ?? null,
+    directives: lines.filter((line) => line.startsWith("@")),
+    paragraphs: lines.filter((line) => !/^(@|\? )/.test(line)),
+  };
+}
+
+function articleOf(en: Section, zh: Section): Article {
+  const contentOf = ({ title, paragraphs }: Section): Content => ({ title, paragraphs });
+  return { key: en.key, en: contentOf(en), "zh-CN": contentOf(zh) };
+}
+
+function lookOf({ key, directives }: Section, inherited: Look): Look {
+  const look = { ...inherited };
+  for (const line of directives) {
+    const settings = readDirective(line);
+    if (!settings) throw new Error(`invalid directive "${line}" in "${key}"`);
+    Object.assign(look, settings);
+  }
+  return look;
+}
+
+/** Returns null for an invalid line. */
+function readDirective(line: string): Partial<Look> | null {
+  const [, name, word = "", sid] = /^@(\w+)(?: (\S+))?(?: S(\d))?$/.exec(line) ?? [];
+  const server = sid === undefined ? null : Number(sid);
+  const among = <T extends string>(words: readonly T[]): T | undefined =>
+    words.find((known) => known === word);
+
+  switch (name) {
+    case "view": {
+      const view = among([...STAGE_VIEWS, "quorum"]);
+      return view ? { view, server } : null;
+    }
+    case "evidence": {
+      const kind = among(EVIDENCE_KINDS);
+      return kind ? { evidence: { kind, server } } : null;
+    }
+    case "caption": {
+      const caption = among(CAPTIONS);
+      return caption ? { caption } : null;
+    }
+    case "path":
+      return word.startsWith("/") || word === NO_PATH ? { path: word } : null;
+    case "cover":
+      return { isCover: true };
+    default:
+      return null;
+  }
+}

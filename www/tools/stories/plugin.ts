@@ -1,0 +1,62 @@
+// Provides the texts of each topic's scenarios as the module `stories:TOPIC`, and their loaders as
+// `stories:index`. A topic is resolved when it is first requested.
+import { readdir } from "node:fs/promises";
+import { isAbsolute, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+import { svelte } from "@sveltejs/vite-plugin-svelte";
+import { type Plugin, runnerImport } from "vite";
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+const SCENARIOS = here("../../../lessons/scenarios");
+const PREFIX = "\0stories:";
+
+const importResolver = () =>
+  runnerImport<typeof import("./resolve-texts")>(here("resolve-texts.ts"), {
+    configFile: false,
+    root: here("../.."),
+    plugins: [svelte()],
+  });
+
+let resolver: ReturnType<typeof importResolver> | undefined;
+
+/** Returns the topic whose texts a module has, if any. */
+export function topicOf(id: string): string | null {
+  return id.startsWith(PREFIX) && id !== `${PREFIX}index` ? id.slice(PREFIX.length) : null;
+}
+
+async function indexModule(): Promise<string> {
+  const entries = await readdir(SCENARIOS, { withFileTypes: true });
+  const topics = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  const loaders = topics.map((topic) => `"${topic}": () => import("stories:${topic}")`);
+  return `export default { ${loaders.join(", ")} };`;
+}
+
+export const stories: Plugin = {
+  name: "stories",
+  watchChange: () => void (resolver = undefined),
+  resolveId: { filter: { id: /^stories:/ }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: /^.stories:/ },
+    async handler(id) {
+      const topic = topicOf(id);
+      if (topic === null) return indexModule();
+
+      const { module, dependencies } = await (resolver ??= importResolver());
+      const sources = await readdir(join(SCENARIOS, topic));
+      for (const name of sources) this.addWatchFile(join(SCENARIOS, topic, name));
+      // Virtual modules cannot be watched.
+      for (const file of dependencies.filter((id) => isAbsolute(id))) this.addWatchFile(file);
+
+      // While a scenario is being written, the development server still shows the others.
+      const { texts, errors } = await module.resolveTopic(topic);
+      const report = errors.join("\n");
+      if (report && this.environment.mode === "build") this.error(report);
+      if (report) this.warn(report);
+
+      // Browsers parse JSON faster than the equivalent object literal.
+      return `export default JSON.parse(${JSON.stringify(JSON.stringify(texts))});`;
+    },
+  },
+};

@@ -1,0 +1,89 @@
+// Reads the texts of a topic's scenarios, and resolves the names in their moments against the runs.
+import { readFile } from "node:fs/promises";
+
+import type { Frame } from "../../src/engine/types";
+import { WorkerClient } from "../../src/engine/worker-client";
+import type { MomentText, ScenarioText } from "../../src/manual/scenario-text";
+import { scriptPrefix } from "../../src/manual/scripts";
+import type { Content } from "../../src/manual/texts";
+import { simulatorPort } from "../simulator-port";
+import { parseScenarioTexts, type WrittenMoment, type WrittenScenario } from "./parse-texts";
+import { resolverOf } from "./run-names";
+import { candidatesIn, type Resolve, richPartsOf, subjectsIn } from "./split-names";
+
+/** The moments of a scenario that cannot be played have no names, and an entry in `errors`. */
+export type ResolvedTopic = { texts: ScenarioText[]; errors: string[] };
+
+const ignore = (): void => undefined;
+
+const read = (topic: string, file: string): Promise<string> =>
+  readFile(new URL(`../../../lessons/scenarios/${topic}/${file}`, import.meta.url), "utf8");
+
+export async function readTopic(topic: string): Promise<WrittenScenario[]> {
+  return parseScenarioTexts({
+    en: await read(topic, "en.md"),
+    "zh-CN": await read(topic, "zh-CN.md"),
+  });
+}
+
+export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
+  const listeners = { loading: ignore, ready: ignore, failed: ignore };
+  const simulator = new WorkerClient(await simulatorPort(), listeners);
+  const resolved: ResolvedTopic = { texts: [], errors: [] };
+  for (const text of await readTopic(topic)) {
+    let states: Frame[] = [];
+    try {
+      states = await statesAt(simulator, await read(topic, `${text.key}.txt`), text.moments);
+    } catch (cause) {
+      resolved.errors.push(`cannot resolve the names in ${topic}/${text.key}: ${String(cause)}`);
+    }
+    const resolve = resolverOf(states);
+    const moments = text.moments.map((moment) => resolveMoment(moment, resolve));
+    resolved.texts.push({ ...text, moments });
+  }
+  simulator.close();
+  return resolved;
+}
+
+/** Returns a script's initial state, and its states at the moments if their texts need them. */
+async function statesAt(
+  simulator: WorkerClient,
+  script: string,
+  moments: readonly WrittenMoment[],
+): Promise<Frame[]> {
+  const last = moments.at(-1);
+  if (!last) return [];
+
+  // The initial state has all hosts, and some scripts take seconds to play.
+  const contents = moments.flatMap((moment) => [moment.en, moment["zh-CN"]]);
+  const words = contents.flatMap((content) => candidatesIn(wholeText(content)));
+  if (words.every(({ is }) => is === "host")) {
+    return (await simulator.ask({ do: "open", script })).frames;
+  }
+
+  const played = scriptPrefix(script, last.key);
+  if (!played) throw new Error(`its script has no mark "${last.key}"`);
+  const { frames, marks } = await simulator.ask({ do: "open", played });
+  const positions = new Map(marks);
+  for (const { key } of moments) {
+    const at = positions.get(key) ?? 0;
+    const request = { do: "frames", branch: 0, from: at, to: at, with_state: true } as const;
+    frames.push(...(await simulator.ask(request)).frames);
+  }
+  return frames;
+}
+
+function resolveMoment(moment: WrittenMoment, resolve: Resolve): MomentText {
+  const parts = {
+    en: richPartsOf(proseOf(moment.en), resolve),
+    "zh-CN": richPartsOf(proseOf(moment["zh-CN"]), resolve),
+  };
+  const names = subjectsIn(wholeText(moment.en)).flatMap(({ is, text }) => resolve(is, text) ?? []);
+  return { ...moment, parts, names };
+}
+
+const wholeText = ({ title, paragraphs }: Content): string => [title, ...paragraphs].join(" ");
+
+/** Leaves out the rows of a table. */
+const proseOf = ({ paragraphs }: Content): string =>
+  paragraphs.filter((line) => !line.startsWith("|")).join(" ");
