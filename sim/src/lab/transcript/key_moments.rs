@@ -1,7 +1,8 @@
 //! Collects the steps that the frames summarize, and the quiet periods between them.
 //!
-//! The frames decide which steps those are. The rules for quiet periods and for simultaneous
-//! moments must agree with the page's, in `www/src/engine/model/record/key-moments.ts`.
+//! The frames decide which steps those are. Quiet periods and simultaneous moments depend on the
+//! earlier moments, which a frame cannot know, so the page finds them too (`key-moments.ts`). Both
+//! are tested against `sim/tests/key-moments.txt`.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::MonoTime;

@@ -1,5 +1,6 @@
 // The key moments of a branch: the steps that the simulator summarizes, and the quiet periods
-// between them, in which the caption states the situation.
+// between them, in which the caption states the situation. `zablab-sim run --narrate` finds the
+// same moments, and tests/key-moments.test.ts compares the two.
 import {
   type Frame,
   type Host,
