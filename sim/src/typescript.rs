@@ -27,7 +27,7 @@ use crate::lab::frames::{
     QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
     SituationFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, TreeFrame, ViolationFrame,
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
-    ZnodeFrame, ZnodeKind,
+    ZnodeFrame, ZnodeKind, action_details,
 };
 use crate::lab::messages::request;
 use crate::lab::messages::{
@@ -36,6 +36,8 @@ use crate::lab::messages::{
 };
 use crate::recorded::{Marker, MarkerKind, Stop, StopReason};
 use crate::script::completion::{ScriptWord, ScriptWordKind};
+use crate::script::syntax::action_traits::ActionCategory;
+use crate::script::syntax::actions::CAPTION_KEYS;
 use crate::script::{Allowance, ForReader, Milestone};
 use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
 
@@ -84,6 +86,7 @@ pub fn types() -> String {
     file.add::<Vote>();
 
     file.add::<Frame>();
+    add_actions(&mut file);
     file.add::<SituationFrame>();
     file.add::<crate::lab::frames::Severity>();
     file.add::<crate::lab::frames::EndingFrame>();
@@ -102,6 +105,7 @@ pub fn types() -> String {
     file.add::<TimelineMark>();
     file.add::<FaultsFrame>();
     file.add::<FaultEndFrame>();
+    file.add::<crate::lab::frames::RepairFrame>();
     file.add::<SiteFrame>();
     file.add::<LinkDirection>();
     file.add::<ViolationFrame>();
@@ -236,18 +240,32 @@ fn constants() -> String {
 fn sentences() -> String {
     use Importance::{Critical, Detail, Major, Minor, Normal};
     let ranks = [Detail, Minor, Normal, Major, Critical].map(|it| format!("{it:?}: {}", it as u32));
-    let rows = Sentence::declarations().into_iter().map(|(subject, key, args)| {
-        format!("  {key:?}: [\"{subject:?}\", {{{}}}],\n", args.join(", "))
-    });
+    let mut rows = String::new();
+    for (subject, key, mut args) in Sentence::declarations() {
+        args.retain(|arg| !arg.is_empty());
+        let keys = if key == "*" { CAPTION_KEYS } else { &[key] };
+        for key in keys.iter().filter(|key| !key.is_empty()) {
+            rows += &format!("  {key:?}: [\"{subject:?}\", {{{}}}],\n", args.join(", "));
+        }
+    }
     format!(
         "\n/** The rank of a sentence in its step. The highest becomes the caption. */\n\
          export const Importance = {{ {} }} as const;\n\
          export type Importance = (typeof Importance)[keyof typeof Importance];\n\
          \n/** Each sentence's subject and arguments. The page uses only the type. */\n\
-         export const SENTENCES = {{\n{}}} as const;\n",
+         export const SENTENCES = {{\n{rows}}} as const;\n",
         ranks.join(", "),
-        rows.collect::<String>()
     )
+}
+
+/// Adds the types that describe actions, and the settings with which they are repeated.
+fn add_actions(file: &mut TypeScriptFile) {
+    file.add::<action_details::ActionDetails>();
+    file.add::<ActionCategory>();
+    file.add::<action_details::Target>();
+    file.add::<action_details::NamedHosts>();
+    file.add::<crate::lab::Schedule>();
+    file.add::<crate::lab::Settings>();
 }
 
 /// Adds the types of the sweeps, and of the runs that they and the search for causes return.

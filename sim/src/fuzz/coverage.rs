@@ -13,7 +13,7 @@ use super::Failure;
 use crate::disk::Disk;
 use crate::ids::Host;
 use crate::node::Node;
-use crate::script::syntax::actions::DRAWN;
+use crate::script::syntax::actions::{DRAWN, OPTIONAL};
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
 use crate::simulation::trace::{EventKind, TraceEvent};
@@ -40,7 +40,8 @@ macro_rules! kinds {
             /// Iterates over the coverage points that are faults, which can be disabled.
             pub fn faults() -> impl Iterator<Item = Kind> {
                 let drawn = DRAWN.iter().map(|(name, _)| Kind::Drawn(name));
-                [$(Kind::$fault,)*].into_iter().chain(drawn).chain(INCIDENTS)
+                let optional = OPTIONAL.iter().map(|(name, _)| Kind::Drawn(name));
+                [$(Kind::$fault,)*].into_iter().chain(drawn).chain(INCIDENTS).chain(optional)
             }
 
             /// Returns the display label. A fault's label contains no spaces.
@@ -101,9 +102,10 @@ pub struct FaultSet(u64);
 impl FaultSet {
     /// Every fault, including the incidents.
     pub const EVERYTHING: FaultSet = FaultSet(u64::MAX);
-    /// The independent faults: all except [`Kind::Sites`], [`Kind::Durations`] and the incidents,
-    /// such as `hang-disk`.
-    pub const ALL: FaultSet = FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS));
+    /// The independent faults: all except [`Kind::Sites`], [`Kind::Durations`], the incidents,
+    /// such as `hang-disk`, and the faults that would change the schedules of released seeds.
+    pub const ALL: FaultSet =
+        FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS | OPTIONAL_BITS));
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
 
@@ -160,6 +162,8 @@ pub(super) const INCIDENTS: [Kind; 9] = [
     FIREWALL,
 ];
 
+const FIRST_OPTIONAL_BIT: u64 = FIRST_INCIDENT_BIT >> OPTIONAL.len();
+const OPTIONAL_BITS: u64 = FIRST_INCIDENT_BIT - FIRST_OPTIONAL_BIT;
 const FIRST_INCIDENT_BIT: u64 = SITES_BIT >> INCIDENTS.len();
 const INCIDENT_BITS: u64 = ((1 << INCIDENTS.len()) - 1) * FIRST_INCIDENT_BIT;
 const SITES_BIT: u64 = 1 << 62;
@@ -169,6 +173,9 @@ const DURATIONS_BIT: u64 = 1 << 63;
 fn bit(fault: Kind) -> u64 {
     if let Some(place) = INCIDENTS.iter().position(|incident| *incident == fault) {
         return FIRST_INCIDENT_BIT << place;
+    }
+    if let Some(place) = OPTIONAL.iter().position(|(name, _)| Kind::Drawn(name) == fault) {
+        return FIRST_OPTIONAL_BIT << place;
     }
     match fault {
         Kind::Sites => SITES_BIT,

@@ -74,17 +74,19 @@ fn name_of(fault: Kind) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::syntax::actions::FORMS;
+    use crate::script::syntax::action_traits::ActionCategory;
+    use crate::script::syntax::actions::{FORMS, TRAITS};
 
-    /// Repairs, the control of time, and faults that affect only datagrams.
-    const NOT_SELECTABLE: &str =
-        "start heal release resume free-disk unblock-port stop-chaos deliver wait duplicate forge";
+    /// The faults that affect only datagrams.
+    const NOT_SELECTABLE: [&str; 2] = ["duplicate", "forge"];
 
     #[test]
     fn every_script_keyword_selects_a_fault_or_is_refused_as_a_script_action() {
-        for word in FORMS.iter().map(|form| form.word) {
+        for (word, traits) in FORMS.iter().map(|form| form.word).zip(TRAITS) {
             let faults = word.parse::<FaultSet>().map_err(|error| error.to_string());
-            if NOT_SELECTABLE.split(' ').any(|other| other == word) {
+            let is_selectable = fault_aliases().any(|(keyword, _)| keyword == word)
+                || (traits.category == ActionCategory::Fault && !NOT_SELECTABLE.contains(&word));
+            if !is_selectable {
                 assert!(faults.expect_err(word).starts_with("the fuzzer cannot inject"), "{word}");
             } else {
                 assert!(

@@ -101,6 +101,9 @@ impl Healer<'_> {
             self.execution.apply(Step::from(Fault::FreeDisk { server }))?;
         }
 
+        for repair in self.execution.world.lasting_faults().own_repairs() {
+            self.execution.apply(Step::from(repair))?;
+        }
         for fault in Remedies::correct_ids(&self.execution.world) {
             self.execution.apply(Step::from(fault))?;
         }

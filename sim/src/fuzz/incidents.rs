@@ -434,8 +434,9 @@ fn repair(world: &World) -> Vec<Stage> {
     let full = world.nodes().filter(|(_, node)| node.disk().is_limited());
     let frees = full.map(|(server, _)| Fault::FreeDisk { server });
     let starts = targets::restartable_servers(world).map(|server| Fault::Start { server });
-    let faults = [Fault::HealAll].into_iter().chain(resumes).chain(frees).chain(starts);
-    faults.map(Stage::Inject).collect()
+    let others = world.lasting_faults().own_repairs();
+    let faults = [Fault::HealAll].into_iter().chain(resumes).chain(frees).chain(others);
+    faults.chain(starts).map(Stage::Inject).collect()
 }
 
 /// Returns true if a correctly configured server is serving.

@@ -12,6 +12,7 @@ use super::random::one_in;
 use crate::script::Action;
 use crate::script::ast::{Given, ServerSelector, SiteName};
 use crate::script::faults_of;
+use crate::script::syntax::action_traits::ActionTraits;
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::step::Step;
 use crate::world::World;
@@ -88,15 +89,7 @@ impl SiteFaults {
 
     /// Returns the step that injects a fault, with a random duration if the fault can have one.
     pub(super) fn step_for(&mut self, fault: Fault, world: &World, hits: &mut Coverage) -> Step {
-        let can_end = matches!(
-            fault,
-            Fault::Crash { .. }
-                | Fault::PowerOff { .. }
-                | Fault::Pause { .. }
-                | Fault::Cut { .. }
-                | Fault::CutOneWay { .. }
-                | Fault::BlockPort { .. }
-        );
+        let can_end = ActionTraits::of_fault(fault).takes_duration;
         let duration = if can_end { self.draw_duration(world, hits) } else { None };
         Step::fault_for(fault.into(), duration)
     }

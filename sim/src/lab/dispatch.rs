@@ -10,8 +10,8 @@ use super::messages::{
     WindowRequest,
 };
 use super::{
-    FRAMES_MAX, Lab, Output, completion, console_input, editor, exercise, export, lesson_answers,
-    open, resolve_position, run_error,
+    FRAMES_MAX, Lab, Output, completion, console_input, describe, editor, exercise, export,
+    lesson_answers, open, resolve_position, run_error, schedule,
 };
 use crate::formats::zlab::ExactStep;
 use crate::script::{Action, ActionTarget, FaultBudget, Version};
@@ -83,6 +83,7 @@ impl Lab {
             }
             Request::Export { r#as: format } => Payload::Data(self.export(format)?),
             Request::Commands { text } => console_input::find_commands(&text)?,
+            Request::Describe { lines } => describe::describe_lines(&lines),
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,
             Request::Variables { branch, position } => self.list_variables(branch, position)?,
@@ -99,7 +100,7 @@ impl Lab {
             ExportFormat::Zlab => export::share_link(run),
             ExportFormat::Script => export::export_script(run, version),
             ExportFormat::Jsonl => Ok(export::trace_lines(run)),
-            ExportFormat::Schedule => Ok(export::export_schedule(run)),
+            ExportFormat::Schedule => Ok(schedule::export(run)),
             ExportFormat::Recording => saved_branches::save(run),
         }
     }

@@ -95,19 +95,6 @@ pub(super) fn trace_lines(run: &InteractiveRun) -> String {
     trace_lines.iter().fold(String::new(), |text, event| text + &trace_json::encode(event) + "\n")
 }
 
-/// Returns the `given` settings and the positions of the current branch's manual steps as JSON.
-/// The page uses them to repeat the branch with different settings.
-pub(super) fn export_schedule(run: &InteractiveRun) -> String {
-    let given: Vec<String> = given_lines(run).iter().map(Given::to_string).collect();
-    let steps = (1..).zip(run.scheduled_flags(run.timeline.branch()));
-    let chosen: Vec<u64> = steps.filter(|(_, auto)| !auto).map(|(position, _)| position).collect();
-    format!(
-        r#"{{"chosen":{},"given":{}}}"#,
-        trace_json::to_text(&chosen),
-        trace_json::to_text(&given)
-    )
-}
-
 /// Returns the `given` lines, including one that names all clients in id order.
 pub(super) fn given_lines(run: &InteractiveRun) -> Vec<Given> {
     let names: Vec<String> = run.client_names().into_values().collect();

@@ -18,7 +18,7 @@ use zablab_core::wire::election::Vote;
 use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
 use crate::lab::editor::messages::EditorReply;
-use crate::lab::frames::Frame;
+use crate::lab::frames::{ActionDetails, Frame};
 use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
 
 pub(crate) use decode::decode_request;
@@ -186,6 +186,10 @@ pub struct BranchView {
     pub length: u64,
     /// The branch's first step after the fork point, as text.
     pub step: Option<String>,
+    /// The same step as data.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub step_details: Option<ActionDetails>,
 }
 
 /// The point at which a branch forks from its parent.

@@ -8,6 +8,7 @@ mod causes;
 mod completion;
 mod console_input;
 mod deltas;
+mod describe;
 mod dispatch;
 pub mod editor;
 mod exercise;
@@ -22,6 +23,7 @@ pub mod messages;
 mod open;
 mod reruns;
 mod restore;
+mod schedule;
 mod sweeps;
 #[doc(hidden)]
 pub mod transcript;
@@ -29,7 +31,7 @@ pub mod transcript;
 use std::time::Duration;
 
 use crate::formats::zlab::ZlabError;
-use crate::lab::frames::Frame;
+use crate::lab::frames::{ActionDetails, Frame, step_text};
 use crate::lab::messages::request::Request;
 use crate::lab::messages::{
     BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Response, ServerShort,
@@ -50,6 +52,7 @@ pub(crate) use {
     deltas::Deltas,
     idle_periods::{Contact, IdlePeriod},
     reruns::OtherRun,
+    schedule::{Schedule, Settings},
     sweeps::SweepProgress,
 };
 
@@ -191,8 +194,13 @@ fn view(run: &InteractiveRun) -> View {
         let parent = line.parent.map(|(of, at)| Parent { branch: of.0 as u64, at: at as u64 });
         let is_action = |step: &&Step| !matches!(step, Step::Wait { .. });
         let first = if parent.is_some() { line.steps.iter().find(is_action) } else { None };
-        let step = first.map(|step| crate::lab::frames::step_text(step, &run.client_names()));
-        BranchView { parent, length: timeline.len(BranchId(number)) as u64, step }
+        let first = first.map(|step| (step, run.client_names()));
+        BranchView {
+            parent,
+            length: timeline.len(BranchId(number)) as u64,
+            step: first.as_ref().map(|(step, names)| step_text(step, names)),
+            step_details: first.map(|(step, names)| ActionDetails::of_step(step, &names)),
+        }
     };
     View {
         now_us: world.now(),

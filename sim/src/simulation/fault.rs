@@ -133,6 +133,70 @@ pub(crate) enum FaultEffect {
 }
 
 impl Fault {
+    /// Returns the host that this fault applies to, and the other end if that is a link. A fault
+    /// on a connection or a message does not name its hosts.
+    pub(crate) fn hosts(self) -> Option<(Host, Option<Host>)> {
+        match self {
+            Fault::Crash { server, .. }
+            | Fault::Start { server }
+            | Fault::WipeDisk { server }
+            | Fault::SlowDisk { server, .. }
+            | Fault::FailDisk { server }
+            | Fault::FillDisk { server, .. }
+            | Fault::FreeDisk { server }
+            | Fault::FlipByte { server, .. }
+            | Fault::Myid { server, .. }
+            | Fault::ZooCfg { server, .. }
+            | Fault::CopyDisk { server }
+            | Fault::RestoreDisk { server }
+            | Fault::JumpWallClock { server, .. }
+            | Fault::DriftClock { server, .. }
+            | Fault::PowerOff { server, .. }
+            | Fault::LoseSectors { server, .. }
+            | Fault::HoldReads { server }
+            | Fault::BlockPort { server, .. }
+            | Fault::UnblockPort { server, .. } => Some((Host::Server(server), None)),
+
+            Fault::Pause { host } | Fault::Resume { host } => Some((host, None)),
+            Fault::DropClient { client } | Fault::Oversleep { client } => {
+                Some((Host::Client(client), None))
+            }
+
+            Fault::Cut { a: from, b: to }
+            | Fault::Heal { a: from, b: to }
+            | Fault::CutOneWay { from, to }
+            | Fault::HealOneWay { from, to }
+            | Fault::Delay { from, to, .. }
+            | Fault::Jitter { from, to, .. }
+            | Fault::Lossy { from, to, .. }
+            | Fault::Double { from, to } => Some((from, Some(to))),
+            Fault::Forge { from, to, .. } => Some((Host::Server(from), Some(Host::Server(to)))),
+
+            Fault::HealAll
+            | Fault::Trouble { .. }
+            | Fault::Reset { .. }
+            | Fault::Hold { .. }
+            | Fault::Lose { .. }
+            | Fault::Release { .. }
+            | Fault::Duplicate { .. }
+            | Fault::Retime { .. } => None,
+        }
+    }
+
+    /// Returns the repair of a fault that the world keeps in its list of lasting faults. Faults
+    /// whose state belongs to a process, a disk or the network are not in that list.
+    pub(crate) fn lasts_until(self) -> Option<Fault> {
+        match self {
+            Fault::HoldReads { .. } => Some(Fault::HealAll),
+            _ => None,
+        }
+    }
+
+    /// Returns the repair of a lasting fault if it ends no other, so that it can be scheduled.
+    pub(crate) fn own_repair(self) -> Option<Fault> {
+        self.lasts_until().filter(|repair| *repair != Fault::HealAll)
+    }
+
     /// Iterates over the effects of this fault that a duration can limit.
     pub(crate) fn effects(self) -> impl Iterator<Item = FaultEffect> {
         let (first, second) = match self {

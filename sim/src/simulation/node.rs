@@ -35,8 +35,6 @@ pub struct Node {
     pub(crate) disk_error: Option<Reason>,
     /// True if the disk has lost sectors of a write since the last start.
     pub(crate) has_lost_sectors: bool,
-    /// True while reads of the transaction log are stalled.
-    pub(crate) holds_reads: bool,
     /// The backup of the disk, if any.
     pub(crate) backup: Option<Disk>,
     /// The number of times that the server has started.
@@ -110,7 +108,6 @@ impl Node {
             sync_fails: false,
             disk_error: None,
             has_lost_sectors: false,
-            holds_reads: false,
             backup: None,
             starts: 0,
             timer: None,

@@ -15,6 +15,7 @@ mod fault_schedule;
 mod frozen;
 mod harms;
 pub(crate) mod history;
+mod lasting_faults;
 mod observations;
 mod paxos;
 pub(crate) mod recorded;
@@ -55,6 +56,7 @@ use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use committed::CommittedState;
 use history::History;
+use lasting_faults::LastingFaults;
 
 /// The complete state of a simulation at one instant.
 #[derive(Clone, Debug)]
@@ -67,6 +69,7 @@ pub struct World {
     net: Net,
     event_queue: EventQueue,
     fault_schedule: fault_schedule::FaultSchedule,
+    lasting_faults: LastingFaults,
     checker: Checker,
     committed: CommittedState,
     history: History,
@@ -130,6 +133,7 @@ impl World {
             net: Net::new(&config.timing, config.seed).with_site_latencies(config.site_latencies()),
             event_queue: EventQueue::default(),
             fault_schedule: fault_schedule::FaultSchedule::default(),
+            lasting_faults: LastingFaults::default(),
             checker: Checker::new(config.quorums(), TimeLimits::from_timing(&config.timing))
                 .with_election(config.timing.election)
                 .with_sync_quorum(config.timing.sync_quorum)
@@ -428,13 +432,12 @@ impl World {
     /// Looks for lasting conditions that disrupt the ensemble.
     fn check_ongoing_disruptions(&mut self) {
         let is_disk_impaired = |node: &Node| {
-            node.sync_us > DISRUPTION_THRESHOLD_US
-                || node.sync_fails
-                || node.holds_reads
-                || node.disk.is_limited()
+            node.sync_us > DISRUPTION_THRESHOLD_US || node.sync_fails || node.disk.is_limited()
         };
         let has_impaired_disk = self.nodes.values().any(is_disk_impaired);
-        let is_obstructed = self.net.is_disrupted();
+        let lasting = || self.lasting_faults.iter().map(|it| it.fault.hosts());
+        let is_obstructed =
+            self.net.is_disrupted() || lasting().any(|hosts| matches!(hosts, Some((_, Some(_)))));
         let has_slow_sites = self.config.sites.highest_latency_us() > DISRUPTION_THRESHOLD_US;
         let is_network_disrupted = is_obstructed || self.has_slow_links || has_slow_sites;
         if is_network_disrupted {
@@ -443,7 +446,8 @@ impl World {
 
         // Disks and the base delay do not disrupt communication, but they do delay progress.
         let has_long_delay = self.config.timing.delay_us > DISRUPTION_THRESHOLD_US;
-        if is_network_disrupted || has_impaired_disk || has_long_delay {
+        let has_lasting_fault = lasting().next().is_some();
+        if is_network_disrupted || has_impaired_disk || has_long_delay || has_lasting_fault {
             self.last_disruption = self.now;
         }
         self.checker.on_stable(self.last_disruption);
@@ -491,7 +495,7 @@ impl World {
 
         for (sid, node) in &self.nodes {
             (sid, node.clock, &node.disk, node.sync_us, node.sync_fails).hash(&mut hasher);
-            (&node.backup, node.membership.me, node.holds_reads).hash(&mut hasher);
+            (&node.backup, node.membership.me).hash(&mut hasher);
             (node.starts, node.is_up()).hash(&mut hasher);
             if let Some(running) = node.running.server() {
                 running.process.fingerprint(&mut hasher);
@@ -514,7 +518,7 @@ impl World {
         }
 
         self.net.hash(&mut hasher);
-        (&self.event_queue, &self.fault_schedule).hash(&mut hasher);
+        (&self.event_queue, &self.fault_schedule, &self.lasting_faults).hash(&mut hasher);
         hasher.finish()
     }
 
@@ -594,6 +598,11 @@ impl World {
     }
 
     fn inject(&mut self, fault: Fault) {
+        self.inject_until(fault, None);
+    }
+
+    /// Injects a fault. `end` is the time of its repair, if it is one of the [`LastingFaults`].
+    fn inject_until(&mut self, fault: Fault, end: Option<MonoTime>) {
         self.record(None, EventKind::FaultInjected(fault.into()));
         match fault {
             Fault::Crash { server, keep } => self.crash(server, keep),
@@ -602,16 +611,6 @@ impl World {
                 self.crash(server, keep);
             }
             Fault::LoseSectors { server, mask, syncs } => self.lose_sectors(server, mask, syncs),
-            Fault::HoldReads { server } => {
-                if let Some(node) = self.nodes.get_mut(&server) {
-                    node.holds_reads = true;
-                }
-            }
-            Fault::HealAll => {
-                self.net.apply_fault(self.now, fault);
-                self.record_sent_datagrams();
-                self.release_reads();
-            }
 
             Fault::Start { server } => self.start(server),
             Fault::WipeDisk { server } => self.wipe_disk(server),
@@ -658,12 +657,13 @@ impl World {
             Fault::Trouble { seed, every_us, times } => {
                 self.schedule_chaos(seed.into(), every_us, times)
             }
-            // The remaining faults affect the network.
+            // The remaining faults affect the network, or only the list of lasting faults.
             _ => {
                 self.net.apply_fault(self.now, fault);
                 self.record_sent_datagrams();
             }
         }
+        self.track_lasting_faults(fault, end);
         self.cancel_repairs(Some(fault));
     }
 

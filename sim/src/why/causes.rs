@@ -12,6 +12,9 @@ use super::strategy::{Set, union};
 use super::wording::{Class, Phrase};
 use crate::ids::Host;
 use crate::op::ClientOp;
+use crate::script::Action;
+use crate::script::ast::MessageKind;
+use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 
 /// One numbered cause.
@@ -35,15 +38,19 @@ pub(super) enum Assumption {
 
 impl Assumption {
     pub(super) fn broken_by(candidate: &Candidate) -> Option<Assumption> {
-        Some(match candidate.phrase.key {
-            "wipe" | "restore" | "corruptLog" | "corruptSnapshot" | "corruptEpoch" => {
+        if candidate.class == Class::Bug {
+            return Some(Assumption::CorrectCode);
+        }
+        Some(match candidate.fault()? {
+            Fault::WipeDisk { .. } | Fault::RestoreDisk { .. } | Fault::FlipByte { .. } => {
                 Assumption::StableStorage
             }
             // A running server loses only the sectors that it has not synced yet.
-            "loseSectors" if candidate.is_on_stopped_server => Assumption::StableStorage,
-            "myid" | "zooCfg" => Assumption::SameMembership,
-            "forge" => Assumption::GenuineMessages,
-            "bug" => Assumption::CorrectCode,
+            Fault::LoseSectors { .. } if candidate.is_on_stopped_server => {
+                Assumption::StableStorage
+            }
+            Fault::Myid { .. } | Fault::ZooCfg { .. } => Assumption::SameMembership,
+            Fault::Forge { .. } => Assumption::GenuineMessages,
             _ => return None,
         })
     }
@@ -122,14 +129,14 @@ impl Evidence<'_> {
     fn dependents(&self, index: usize, causes: &[Cause]) -> Vec<usize> {
         let enabler = &self.plan.candidates[index];
         let mut places = Vec::new();
-        let mut unexplained = enabler.phrase.subjects().to_vec();
+        let mut unexplained = enabler.targets.hosts.clone();
         for (place, cause) in causes.iter().enumerate().filter(|(_, it)| !it.parts.is_empty()) {
             let other = self.joined(&cause.parts);
             if self.needs_hold(&other, enabler) {
                 return vec![place];
             }
             let needs_stop = |host: &Host| self.needs_stop(&other, enabler, *host);
-            if enabler.phrase.subjects().iter().any(needs_stop)
+            if enabler.targets.hosts.iter().any(needs_stop)
                 || self.is_rejected_without(&other, index)
             {
                 unexplained.retain(|host| !needs_stop(host));
@@ -141,9 +148,20 @@ impl Evidence<'_> {
 
     /// A hold keeps a message in flight until it is dropped.
     fn needs_hold(&self, drop: &Candidate, hold: &Candidate) -> bool {
+        let (Some(Action::Lose(_, dropped)), Some(Action::Hold(_, held))) =
+            (&drop.action, &hold.action)
+        else {
+            return false;
+        };
+        let is_same_kind = dropped == held || [dropped, held].contains(&&MessageKind::Any);
+
         let between = hold.place..drop.place;
-        let is_release = |it: &Candidate| it.phrase.key == "release" && between.contains(&it.place);
-        drop.phrase.drops_held(&hold.phrase)
+        let is_release = |it: &Candidate| {
+            matches!(it.action, Some(Action::Release(_) | Action::ReleaseAll()))
+                && between.contains(&it.place)
+        };
+        is_same_kind
+            && drop.targets == hold.targets
             && hold.place < drop.place
             && !self.plan.candidates.iter().any(is_release)
     }
@@ -154,15 +172,15 @@ impl Evidence<'_> {
             Assumption::broken_by(change),
             Some(Assumption::StableStorage | Assumption::SameMembership)
         );
-        let is_stop = matches!(stop.phrase.key, "crash" | "powerOff");
-        if !changes_files || !is_stop || !change.phrase.subjects().contains(&server) {
+        let is_stop = matches!(stop.fault(), Some(Fault::Crash { .. } | Fault::PowerOff { .. }));
+        if !changes_files || !is_stop || !change.targets.hosts.contains(&server) {
             return false;
         }
 
         let between = stop.place.min(change.place)..stop.place.max(change.place);
         let is_restart = |it: &Candidate| {
-            it.phrase.key == "start"
-                && it.phrase.subjects().contains(&server)
+            matches!(it.fault(), Some(Fault::Start { .. }))
+                && it.targets.hosts.contains(&server)
                 && between.contains(&it.place)
         };
         change.is_on_stopped_server == (stop.place < change.place)
@@ -175,9 +193,9 @@ impl Evidence<'_> {
             return false;
         };
         let Some(Step::Act { client, op }) = request.steps.first() else { return false };
-        let op = match &**op {
-            ClientOp::Request(request) => request.op(),
-            ClientOp::Cli(line) if line.trim_start().starts_with("reconfig") => OpCode::Reconfig,
+        let op = match (&**op, &request.action) {
+            (ClientOp::Request(request), _) => request.op(),
+            (_, Some(Action::Client { op, .. })) if op.is_reconfig() => OpCode::Reconfig,
             _ => return false,
         };
         self.plan.candidates[setting].class == Class::Setting

@@ -23,6 +23,7 @@ impl Evidence<'_> {
         let mut joined = self.plan.candidates[parts[0]].clone();
         for part in parts[1..].iter().map(|index| &self.plan.candidates[*index]) {
             joined.phrase.merge(&part.phrase);
+            joined.targets.extend(&part.targets);
             joined.steps.extend_from_slice(&part.steps);
             joined.place = part.place;
         }

@@ -8,7 +8,7 @@ use super::evidence::Evidence;
 use super::experiment::Outcome;
 use super::plan::Candidate;
 use super::strategy::{Set, union};
-use super::wording::{Class, Phrase};
+use super::wording::{self, Class, Phrase};
 use crate::ids::Host;
 use crate::lab::frames::EndingFrame;
 use crate::lab::frames::sentence::{SentenceArg, Statement};
@@ -135,7 +135,7 @@ impl Evidence<'_> {
     /// one.
     fn is_initial_start(&self, index: usize) -> bool {
         let candidates = &self.plan.candidates;
-        candidates[index].phrase.key == "start"
+        matches!(candidates[index].fault(), Some(Fault::Start { .. }))
             && candidates[..index].iter().all(|it| it.class != Class::Fault)
     }
 
@@ -146,7 +146,8 @@ impl Evidence<'_> {
         let assumption = Assumption::broken_by(&self.plan.candidates[cause.index]);
         suspect.assumption = assumption.map(|it| it.phrase(is_paxos));
 
-        match suspect.phrase.after_stop() {
+        let joined = self.joined(&cause.parts);
+        match joined.fault().and_then(|fault| wording::after_stop(fault, &joined.targets)) {
             Some(merged) if !cause.enablers.is_empty() => suspect.phrase = merged,
             _ => {
                 let enablers = cause.enablers.iter().map(|index| &self.plan.candidates[*index]);

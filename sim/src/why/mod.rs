@@ -18,6 +18,7 @@ mod simulation;
 mod source;
 mod strategy;
 pub mod sweep;
+mod targets;
 mod wording;
 
 use crate::formats::zlab::RecordedRun;

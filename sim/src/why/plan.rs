@@ -8,6 +8,7 @@ use zablab_core::types::ServerId;
 
 use super::readiness::Readiness;
 use super::simulation::Simulation;
+use super::targets::Targets;
 use super::wording::{self, Class, Phrase};
 use crate::formats::zlab::Move;
 use crate::fuzz::PortableStep;
@@ -15,6 +16,7 @@ use crate::ids::{ClientId, Host};
 use crate::invariants::TransactionId;
 use crate::script::ast::Given;
 use crate::script::{Action, ActionTarget, Failure, execute_action, message_action};
+use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 
 /// The most copies of the world that a plan keeps for reruns to start from.
@@ -30,6 +32,9 @@ pub(crate) type Numbered<T> = (Option<u32>, T);
 pub(super) struct Candidate {
     pub(super) class: Class,
     pub(super) phrase: Phrase,
+    /// The first action, unless the candidate is a setting or a step that no action stands for.
+    pub(super) action: Option<Action>,
+    pub(super) targets: Targets,
     pub(super) line: Option<u32>,
     /// The position after an action's last step, and the simulated time.
     pub(super) place: Option<(u64, u64)>,
@@ -43,6 +48,13 @@ pub(super) struct Candidate {
     pub(super) given: Vec<usize>,
     /// For a fault on several servers, the candidates for each server. They have [`Class::Part`].
     pub(super) parts: Vec<usize>,
+}
+
+impl Candidate {
+    /// Returns the first fault that an action has injected.
+    pub(super) fn fault(&self) -> Option<Fault> {
+        self.steps.first()?.injected()
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -233,7 +245,7 @@ impl Planner {
             What::Step { similar, .. } => similar.as_ref(),
             What::Replaced(_) => None,
         };
-        let reset = step.as_ref().and_then(|it| wording::of_reset(it, self.simulation.world()));
+        let reset = step.as_ref().and_then(|it| Targets::of_reset(it, self.simulation.world()));
         match (&step, action) {
             (Some(step), _) => self.simulation.apply(step),
             (None, Some(action)) => execute_action(&mut self.simulation, action)?,
@@ -241,17 +253,23 @@ impl Planner {
         }
 
         let steps = self.simulation.take_steps();
-        let (class, phrase) =
-            reset.unwrap_or_else(|| wording::of_action(action, &steps, self.simulation.clients()));
+        let clients = self.simulation.clients();
+        let (class, phrase) = match &reset {
+            Some(targets) => wording::of_reset(targets),
+            None => wording::of_action(action, &steps, clients),
+        };
+        let targets = reset.unwrap_or_else(|| Targets::of_action(action, &steps, clients));
         let place = Some((self.simulation.position, self.simulation.world().now().0));
         let is_on_stopped_server = self
             .simulation
             .world()
             .nodes()
-            .any(|(sid, node)| !node.is_up() && phrase.subjects().contains(&Host::Server(sid)));
+            .any(|(sid, node)| !node.is_up() && targets.hosts.contains(&Host::Server(sid)));
         let candidate = Candidate {
             class,
             phrase,
+            action: action.cloned(),
+            targets,
             line,
             place,
             steps: steps.clone(),
@@ -311,6 +329,7 @@ impl Planner {
         if last.class != next.class || !last.phrase.merge(&next.phrase) {
             return false;
         }
+        last.targets.extend(&next.targets);
         last.place = next.place;
         last.steps.extend_from_slice(&next.steps);
         true
@@ -323,7 +342,7 @@ impl Planner {
         for (index, single) in std::mem::take(&mut self.singles).into_iter().enumerate() {
             let whole = operations[index].candidate;
             let is_joined = candidates[whole].steps.len() > single.steps.len();
-            if is_joined && single.class == Class::Fault && !single.phrase.is_about_link() {
+            if is_joined && single.class == Class::Fault && !single.targets.is_link() {
                 let part = candidates.len();
                 operations[index].part = Some(part);
                 candidates[whole].parts.push(part);
@@ -391,6 +410,8 @@ fn settings(given: &[Numbered<Given>]) -> Vec<Candidate> {
         candidates.push(Candidate {
             class,
             phrase,
+            action: None,
+            targets: Targets::default(),
             line: *line,
             place: None,
             steps: Vec::new(),

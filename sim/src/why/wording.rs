@@ -3,20 +3,18 @@
 
 use serde::Serialize;
 use zablab_core::sorted::SortedMap;
-use zablab_core::types::ServerId;
-use zablab_core::wire::client::OpCode;
 
+use super::targets::Targets;
 use crate::bugs::BugSet;
 use crate::ids::{ClientId, Host, PeerPort};
 use crate::lab::frames::sentence::{Args, SentenceArg};
-use crate::op::ClientOp;
 use crate::script::Action;
-use crate::script::ast::{Direction, Given, HostName, MessageKind};
-use crate::script::parse_server_name;
+use crate::script::ast::{Given, MessageKind};
+use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
+use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::args::Duration;
 use crate::simulation::fault::{CorruptionTarget, Fault};
 use crate::simulation::step::Step;
-use crate::world::World;
 
 /// The kind of an action or setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -30,6 +28,16 @@ pub(super) enum Class {
     Ordinary,
     /// The share of one server in a fault such as `crash 2,3`.
     Part,
+}
+
+impl Class {
+    fn of(traits: ActionTraits) -> Class {
+        match traits.category {
+            ActionCategory::Automatic | ActionCategory::Reordering => Class::Pick,
+            _ if traits.is_movable => Class::Fault,
+            _ => Class::Ordinary,
+        }
+    }
 }
 
 /// A message with its arguments.
@@ -69,8 +77,15 @@ impl Phrase {
         self.with("value", SentenceArg::Text(value.to_string()))
     }
 
-    fn between(self, from: Host, to: Host) -> Phrase {
-        self.about(vec![from]).with("others", SentenceArg::Hosts(vec![to]))
+    /// Adds the hosts that an action applies to, if it names any.
+    fn on(mut self, targets: &Targets) -> Phrase {
+        if !targets.hosts.is_empty() {
+            self = self.about(targets.hosts.clone());
+        }
+        if targets.is_link() {
+            self = self.with("others", SentenceArg::Hosts(targets.others.clone()));
+        }
+        self
     }
 
     fn hosts(&self, name: &str) -> &[Host] {
@@ -78,36 +93,6 @@ impl Phrase {
             Some((_, SentenceArg::Hosts(hosts))) => hosts,
             _ => &[],
         }
-    }
-
-    /// Returns the hosts that the phrase is about.
-    pub(super) fn subjects(&self) -> &[Host] {
-        self.hosts("hosts")
-    }
-
-    /// Returns a phrase that also says that the servers were stopped for this, if there is one.
-    pub(super) fn after_stop(&self) -> Option<Phrase> {
-        let key = match self.key {
-            "wipe" => "wipe.stopped",
-            "restore" => "restore.stopped",
-            _ => return None,
-        };
-        Some(Phrase { key, args: self.args.clone() })
-    }
-
-    /// Returns true if this drops a message of the kind that `hold` holds back, on the same link.
-    pub(super) fn drops_held(&self, hold: &Phrase) -> bool {
-        match (hold.key, self.key) {
-            ("hold", "drop") => self.args == hold.args,
-            ("hold" | "hold.any", "drop" | "drop.any") => {
-                self.subjects() == hold.subjects() && self.hosts("others") == hold.hosts("others")
-            }
-            _ => false,
-        }
-    }
-
-    pub(super) fn is_about_link(&self) -> bool {
-        !self.hosts("others").is_empty()
     }
 
     /// Adds the hosts of a phrase that says the same of them. Returns false if it says more.
@@ -122,7 +107,7 @@ impl Phrase {
         let shares = |name| other.hosts(name).iter().all(|host| self.hosts(name).contains(host));
         let crosses =
             |own, theirs| other.hosts(theirs).iter().any(|it| self.hosts(own).contains(it));
-        let is_link = self.is_about_link();
+        let is_link = !self.hosts("others").is_empty();
         if is_link && (crosses("hosts", "others") || crosses("others", "hosts")) {
             return false;
         }
@@ -185,20 +170,23 @@ fn canonical_name(bug: &str) -> &str {
     BugSet::ALL.names().find(|name| name.eq_ignore_ascii_case(bug)).unwrap_or(bug)
 }
 
+/// Returns a phrase that also says that the servers were stopped for a fault, if there is one.
+pub(super) fn after_stop(fault: Fault, targets: &Targets) -> Option<Phrase> {
+    let key = match fault {
+        Fault::WipeDisk { .. } => "wipe.stopped",
+        Fault::RestoreDisk { .. } => "restore.stopped",
+        _ => return None,
+    };
+    Some(Phrase::new(key).on(targets))
+}
+
 pub(super) fn of_many_picks() -> Phrase {
     Phrase::new("picks")
 }
 
-/// Describes a step that resets a connection. `world` must still have that connection.
-pub(super) fn of_reset(step: &Step, world: &World) -> Option<(Class, Phrase)> {
-    let Fault::Reset { link } = step.injected()? else { return None };
-    let link = world.net().link(link)?;
-    // Two servers have connections in both directions, whose phrases must be equal to be merged.
-    let (one, other) = match (link.opener.host, link.acceptor.host) {
-        (client @ Host::Client(_), server) => (client, server),
-        (one, other) => (one.min(other), one.max(other)),
-    };
-    Some((Class::Fault, Phrase::new("resetOne").between(one, other)))
+/// Describes a step that resets a connection between the hosts of `targets`.
+pub(super) fn of_reset(targets: &Targets) -> (Class, Phrase) {
+    (Class::Fault, Phrase::new("resetOne").on(targets))
 }
 
 /// Describes an action by its `steps`. An action on messages can have none.
@@ -207,40 +195,15 @@ pub(super) fn of_action(
     steps: &[Step],
     clients: &SortedMap<String, ClientId>,
 ) -> (Class, Phrase) {
-    let on_link = |key, direction: &Direction| {
-        let host = |name: &HostName| match name {
-            HostName::Server(sid) => Host::Server(*sid),
-            HostName::Client(name) => match clients.get(name) {
-                Some(id) => Host::Client(*id),
-                None => Host::Server(parse_server_name(name).unwrap_or(ServerId::NONE)),
-            },
-        };
-        Phrase::new(key).between(host(&direction.from), host(&direction.to))
-    };
-    match action {
-        Some(Action::Hold(link, MessageKind::Any)) => {
-            return (Class::Fault, on_link("hold.any", link));
-        }
-        Some(Action::Lose(link, MessageKind::Any)) => {
-            return (Class::Fault, on_link("drop.any", link));
-        }
-        Some(Action::Hold(link, kind)) => return (Class::Fault, on_link("hold", link).value(kind)),
-        Some(Action::Lose(link, kind)) => return (Class::Fault, on_link("drop", link).value(kind)),
-        Some(Action::Deliver(link, _)) => return (Class::Pick, on_link("deliver", link)),
-        Some(Action::Release(_) | Action::ReleaseAll()) => {
-            return (Class::Ordinary, Phrase::new("release"));
-        }
-        Some(Action::Elect()) => return (Class::Fault, Phrase::new("forceElection")),
-        Some(Action::Reset(from, to)) => {
-            let link = Direction { from: from.clone(), to: to.clone() };
-            return (Class::Fault, on_link("resetBetween", &link));
-        }
-        _ => {}
+    if let Some(action) = action
+        && let Some(phrase) = of_message_action(action, clients)
+    {
+        return (Class::of(action.traits()), phrase);
     }
 
-    let text = action.map(Action::to_string).unwrap_or_default();
-    let mut described = steps.iter().map(|step| of_step(step, &text));
+    let mut described = steps.iter().map(|step| of_step(step, action));
     let Some((class, mut phrase)) = described.next() else {
+        let text = action.map(Action::to_string).unwrap_or_default();
         return (Class::Ordinary, Phrase::new("action").value(&text));
     };
     for (_, other) in described {
@@ -249,121 +212,100 @@ pub(super) fn of_action(
     (class, phrase)
 }
 
-/// Returns a client's command as a user would type it: without quotes around a plain path, and
-/// without empty data.
-fn without_quotes(command: &str) -> String {
-    let mut words: Vec<&str> = command.split(' ').collect();
-    if let Some(path) = words.get_mut(1)
-        && path.starts_with("\"/")
-        && path.ends_with('"')
-    {
-        *path = path.trim_matches('"');
-    }
-    words.join(" ").trim_end_matches(" \"\"").to_owned()
+/// Returns `None` unless the action's steps depend on the messages or connections that exist.
+fn of_message_action(action: &Action, clients: &SortedMap<String, ClientId>) -> Option<Phrase> {
+    let on_link = |key| Phrase::new(key).on(&Targets::of_action(Some(action), &[], clients));
+    Some(match action {
+        Action::Hold(_, MessageKind::Any) => on_link("hold.any"),
+        Action::Lose(_, MessageKind::Any) => on_link("drop.any"),
+        Action::Hold(_, kind) => on_link("hold").value(kind),
+        Action::Lose(_, kind) => on_link("drop").value(kind),
+        Action::Deliver(..) => on_link("deliver"),
+        Action::Reset(..) => on_link("resetBetween"),
+        Action::Release(_) | Action::ReleaseAll() => Phrase::new("release"),
+        Action::Elect() => Phrase::new("forceElection"),
+        _ => return None,
+    })
 }
 
-/// `text` is the action in script syntax.
-fn of_step(step: &Step, text: &str) -> (Class, Phrase) {
-    let command = text.split_once(": ").map_or(text, |(_, command)| command);
-    let call = |host| Phrase::new("call").about(vec![host]).value(&without_quotes(command));
+/// `action` is the one that took the step.
+fn of_step(step: &Step, action: Option<&Action>) -> (Class, Phrase) {
+    let class = Class::of(ActionTraits::of_step(step));
+    if let Step::Act { .. } | Step::Ask { .. } = step {
+        let command = action.map(typed_command).unwrap_or_default();
+        return (class, Phrase::new("call").on(&Targets::of_step(step)).value(&command));
+    }
+
+    let Some(phrase) = step.injected().and_then(of_fault) else {
+        return (Class::Pick, Phrase::new("pick"));
+    };
     match step {
-        Step::Fault(fault) => of_fault(Fault::from(*fault)),
-        Step::TemporaryFault { fault, us } => {
-            let (class, phrase) = of_fault(Fault::from(*fault));
+        Step::TemporaryFault { us, .. } => {
             (class, phrase.with("duration", SentenceArg::Text(Duration(*us).to_string())))
         }
-        Step::Act { client, op } => {
-            let class = if is_disruptive(op) { Class::Fault } else { Class::Ordinary };
-            (class, call(Host::Client(*client)))
-        }
-        Step::Ask { server, .. } => (Class::Ordinary, call(Host::Server(*server))),
-        _ => (Class::Pick, Phrase::new("pick")),
+        _ => (class, phrase),
     }
 }
 
-fn is_disruptive(op: &ClientOp) -> bool {
-    match op {
-        ClientOp::Disconnect => true,
-        ClientOp::Request(request) => request.op() == OpCode::Reconfig,
-        ClientOp::Cli(line) => {
-            line.trim_start().starts_with("reconfig") || op.added_trait().is_some()
-        }
-        ClientOp::Connect { .. } | ClientOp::Close | ClientOp::Recipe(_) => false,
+/// Returns the command of a client or a Paxos process as a user would type it: without quotes
+/// around a plain path, and without empty data.
+fn typed_command(action: &Action) -> String {
+    let mut command = action.command();
+    if let Action::Client { op, .. } = action
+        && let Some(path) = op.path().filter(|path| !path.contains(' '))
+    {
+        command = command.replacen(&format!("\"{path}\""), path, 1);
     }
+    command.trim_end_matches(" \"\"").to_owned()
 }
 
-fn of_fault(fault: Fault) -> (Class, Phrase) {
-    let on = |key, sid| Phrase::new(key).about(vec![Host::Server(sid)]);
-    let on_link = |key, from, to| Phrase::new(key).between(from, to);
-    let ordinary = |phrase| (Class::Ordinary, phrase);
-    let phrase = match fault {
-        Fault::Start { server } => return ordinary(on("start", server)),
-        Fault::CopyDisk { server } => return ordinary(on("backup", server)),
-        Fault::FreeDisk { server } => return ordinary(on("freeDisk", server)),
-        Fault::Resume { host } => return ordinary(Phrase::new("resume").about(vec![host])),
-        Fault::Release { .. } => return ordinary(Phrase::new("release")),
-        Fault::Trouble { times: 0, .. } => return ordinary(Phrase::new("stopChaos")),
+/// Returns `None` for a fault that only changes the order of messages.
+fn of_fault(fault: Fault) -> Option<Phrase> {
+    let on = |key| Phrase::new(key).on(&Targets::of_fault(fault));
+    Some(match fault {
+        Fault::Crash { .. } | Fault::DropClient { .. } => on("crash"),
+        Fault::PowerOff { .. } => on("powerOff"),
+        Fault::Pause { .. } | Fault::Oversleep { .. } => on("pause"),
+        Fault::Resume { .. } => on("resume"),
+
+        Fault::LoseSectors { .. } => on("loseSectors"),
+        Fault::FillDisk { .. } => on("fillDisk"),
+        Fault::FlipByte { of, .. } => on(corruption(of)),
+        Fault::ZooCfg { names, .. } => {
+            let ids: Vec<String> = names.iter().map(|sid| sid.to_string()).collect();
+            on("zooCfg").value(&ids.join(", "))
+        }
+        Fault::JumpWallClock { .. } => on("jumpClock"),
+        Fault::DriftClock { .. } => on("driftClock"),
+
+        Fault::Cut { .. } => on("partition"),
+        Fault::CutOneWay { from: Host::Server(_), to: Host::Server(_) } => on("block"),
+        Fault::CutOneWay { .. } => on("blockClient"),
+        Fault::BlockPort { port: PeerPort::Quorum, .. } => on("blockQuorumPort"),
+        Fault::BlockPort { port: PeerPort::Election, .. } => on("blockElectionPort"),
         Fault::Heal { .. }
         | Fault::HealOneWay { .. }
         | Fault::UnblockPort { .. }
-        | Fault::HealAll => {
-            return ordinary(Phrase::new("heal"));
-        }
+        | Fault::HealAll => Phrase::new("heal"),
 
-        Fault::Crash { server, .. } => on("crash", server),
-        Fault::PowerOff { server, .. } => on("powerOff", server),
-        Fault::LoseSectors { server, .. } => on("loseSectors", server),
-        Fault::WipeDisk { server } => on("wipe", server),
-        Fault::RestoreDisk { server } => on("restore", server),
-        Fault::SlowDisk { server, sync_us } => on("slowDisk", server).value(&Duration(sync_us)),
-        Fault::FailDisk { server } => on("failDisk", server),
-        Fault::FillDisk { server, .. } => on("fillDisk", server),
-        Fault::HoldReads { server } => on("holdReads", server),
-        Fault::FlipByte { server, of, .. } => on(corruption(of), server),
-        Fault::Myid { server, says } => on("myid", server).value(&says),
-        Fault::ZooCfg { server, names } => {
-            let ids: Vec<String> = names.iter().map(|sid| sid.to_string()).collect();
-            on("zooCfg", server).value(&ids.join(", "))
-        }
-        Fault::JumpWallClock { server, .. } => on("jumpClock", server),
-        Fault::DriftClock { server, .. } => on("driftClock", server),
-
-        Fault::Pause { host } => Phrase::new("pause").about(vec![host]),
-        Fault::Oversleep { client } => Phrase::new("pause").about(vec![Host::Client(client)]),
-        Fault::DropClient { client } => Phrase::new("crash").about(vec![Host::Client(client)]),
-
-        Fault::Cut { a, b } => on_link("partition", a, b),
-        Fault::CutOneWay { from, to } => of_blocked_direction(from, to),
-        Fault::BlockPort { server, port: PeerPort::Quorum } => on("blockQuorumPort", server),
-        Fault::BlockPort { server, port: PeerPort::Election } => on("blockElectionPort", server),
-        Fault::Delay { from, to, delay_us } => {
-            on_link("delay", from, to).value(&Duration(delay_us))
-        }
-        Fault::Jitter { from, to, jitter_us } => {
-            on_link("jitter", from, to).value(&Duration(jitter_us))
-        }
-        Fault::Lossy { from, to, percent } => on_link("loss", from, to).value(&percent),
-        Fault::Double { from, to } => on_link("duplicateAll", from, to),
-        Fault::Forge { from, to, .. } => on_link("forge", Host::Server(from), Host::Server(to)),
-
+        Fault::Forge { .. } => on("forge"),
         Fault::Reset { .. } => Phrase::new("reset"),
         Fault::Duplicate { .. } => Phrase::new("duplicate"),
+        Fault::Release { .. } => Phrase::new("release"),
+        Fault::Trouble { times: 0, .. } => Phrase::new("stopChaos"),
         Fault::Trouble { .. } => Phrase::new("chaos"),
         // A hold or a drop gets here only if its message was not in flight.
-        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Lose { .. } => {
-            return (Class::Pick, Phrase::new("pick"));
-        }
-    };
-    (Class::Fault, phrase)
-}
+        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Lose { .. } => return None,
 
-/// A client is cut off one direction at a time.
-fn of_blocked_direction(from: Host, to: Host) -> Phrase {
-    match (from, to) {
-        (Host::Client(_), _) => Phrase::new("blockClient").between(from, to),
-        (_, Host::Client(_)) => Phrase::new("blockClient").between(to, from),
-        _ => Phrase::new("block").between(from, to),
-    }
+        _ => {
+            let action = Action::from_fault(fault, &ClientNames::new())?;
+            let Some(key) = action.why_key() else {
+                return Some(Phrase::new("action").value(&action));
+            };
+            let values = action.values();
+            if values.is_empty() { on(key) } else { on(key).value(&values) }
+        }
+    })
 }
 
 fn corruption(target: CorruptionTarget) -> &'static str {

@@ -21,26 +21,6 @@ fn assert_replays_cleanly(lab: &mut Lab) {
 }
 
 #[test]
-fn action_definitions_are_up_to_date() {
-    let mut fresh = String::from(
-        "// Generated from sim/src/script/syntax/actions.rs: each action's keyword, and its arguments'\n\
-         // prefixes, names and types. To regenerate this file:\n\
-         //   REWRITE=1 cargo test --profile ci --workspace action_definitions\n\
-         export const FORMS = {\n",
-    );
-    for form in FORMS {
-        let word = form.word;
-        fresh += &format!("  {}: {{ word: {word:?}, args: {:?} }},\n", form.name, form.args);
-    }
-    fresh += "} as const;\n";
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../www/src/engine/action-definitions.ts");
-    if std::env::var_os("REWRITE").is_some() {
-        std::fs::write(path, &fresh).expect("file is writable");
-    }
-    assert_eq!(std::fs::read_to_string(path).unwrap_or_default(), fresh, "run with REWRITE=1");
-}
-
-#[test]
 fn manual_documents_every_action() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/scripts.md");
     let manual = std::fs::read_to_string(path).expect("the manual is readable");

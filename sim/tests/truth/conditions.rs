@@ -26,7 +26,7 @@ without_condition! {
     // These repeat the user's command.
     ClientCommand, ClientTraitAdded, Rerun,
     PaxosPrepare, PaxosAccept, PaxosPropose, DiskReadsHeld, DiskSlow, DiskFailing,
-    EditedConfig, VoteForged, MessageDuplicated, MessageRetimed,
+    EditedConfig, VoteForged, MessageDuplicated, MessageRetimed, TableFault,
     // The world does not expose the state of a recipe or a poll.
     RecipeBusy, RecipeUnknown, RecipeFailed, RecipeLeft, PollEnded,
     // These occur only in recordings of real servers.

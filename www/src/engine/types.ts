@@ -191,6 +191,10 @@ subject?: string,
  */
 action?: string, 
 /**
+ * The same action as data.
+ */
+action_details?: ActionDetails, 
+/**
  * The zkCli consoles that changed.
  */
 consoles?: Array<ConsoleFrame>, 
@@ -202,6 +206,81 @@ summary?: Array<Narration>,
  * The situation, if it changed. A Paxos run has one only to carry its ending.
  */
 situation?: SituationFrame, };
+
+/**
+ * An action or a step as data.
+ */
+export type ActionDetails = { 
+/**
+ * The first word, or the operation of a client or a Paxos process. Empty for a step that
+ * scripts cannot express.
+ */
+keyword: string, category: ActionCategory, 
+/**
+ * Whether a sweep can try it at other moments.
+ */
+is_movable: boolean, target: ActionTarget, 
+/**
+ * The arguments of a fault that follow its target, in script syntax.
+ */
+values?: string, 
+/**
+ * The time after which a fault ends by itself.
+ */
+duration_us?: number, };
+
+/**
+ * The part that an action or a step plays in a run.
+ */
+export type ActionCategory = "request" | "fault" | "repair" | "reordering" | "automatic";
+
+/**
+ * What an action applies to.
+ */
+export type ActionTarget = { "is": "run" } | { "is": "hosts", hosts: Array<NamedHosts>, } | { "is": "port", hosts: Array<NamedHosts>, port: "quorum" | "election", } | { "is": "direction", hosts: Array<NamedHosts>, others: Array<NamedHosts>, } | { "is": "sides", hosts: Array<NamedHosts>, others: Array<NamedHosts>, } | { "is": "caller", host: NamedHosts, 
+/**
+ * The name of the zkCli command, if the operation is `cli`.
+ */
+command: string | null, 
+/**
+ * The znode's path, or the proposed value.
+ */
+operand: string | null, } | { "is": "message", id: MessageId, } | { "is": "lane", id: string, } | { "is": "connection", id: string, };
+
+/**
+ * One or more hosts, as an action names them.
+ */
+export type NamedHosts = { "is": "server", sid: Sid, } | { "is": "range", first: Sid, last: Sid, } | { "is": "client", name: string, } | { "is": "site", name: string, } | { "is": "group", name: string, };
+
+/**
+ * The export `schedule`, as JSON in `data`.
+ */
+export type ExportedSchedule = { 
+/**
+ * The positions of the current branch's manual steps.
+ */
+chosen: Array<number>, 
+/**
+ * The `given` lines, without that keyword.
+ */
+given: Array<string>, 
+/**
+ * The step at each position of `chosen`.
+ */
+chosen_steps: Array<ActionDetails>, settings: RunSettings, };
+
+/**
+ * The `given` lines of a run, with those that a comparison depends on as data.
+ */
+export type RunSettings = { 
+/**
+ * The `electionAlg`, if the run sets one.
+ */
+election: 0 | 1 | 2 | 3 | null, bugs: Array<string>, 
+/**
+ * All lines except those for the election algorithm and the bugs.
+ */
+other_lines: Array<string>, is_paxos: boolean, has_random_scheduler: boolean, };
 
 /**
  * The state of the service, and the reasons for everything that does not work.
@@ -543,7 +622,15 @@ value: number,
 /**
  * The parameter's value without the fault.
  */
-usual: number, }>, 
+usual: number, 
+/**
+ * Set for a fault that one action ends, whatever the state of the run.
+ */
+repair?: RepairFrame, 
+/**
+ * For such a fault, its arguments after the hosts, in script syntax.
+ */
+values?: string, }>, 
 /**
  * The scheduled ends of the faults that have a duration.
  */
@@ -573,6 +660,19 @@ to: Host | null,
  * The time of the repair.
  */
 at_us: Micros, };
+
+/**
+ * The action that ends a fault.
+ */
+export type RepairFrame = { 
+/**
+ * Its name in the action table.
+ */
+act: string, 
+/**
+ * The action in script syntax.
+ */
+line: string, };
 
 /**
  * A site with its servers and latencies.
@@ -2614,7 +2714,7 @@ from: number, } | { "do": "export",
 /**
  * The export format.
  */
-as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.
@@ -2749,7 +2849,15 @@ position: number, at_us: number, phrase: Phrase,
 /**
  * The fault in script syntax. In the lab, this is only its first step.
  */
-action: string, };
+action: string, 
+/**
+ * The keyword of that action, such as `crash`.
+ */
+keyword: string, 
+/**
+ * The keyword with its host or link, such as `crash 3`.
+ */
+head: string, };
 
 /**
  * A number of a run.
@@ -3043,7 +3151,11 @@ length: number,
 /**
  * The branch's first step after the fork point, as text.
  */
-step: string | null, };
+step: string | null, 
+/**
+ * The same step as data.
+ */
+step_details?: ActionDetails, };
 
 /**
  * The point at which a branch forks from its parent.

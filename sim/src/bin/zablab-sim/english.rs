@@ -10,10 +10,11 @@ use zablab_sim::lab::frames::{EndingFrame, MessageId};
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::Phrase;
 
-const BUNDLES: [&str; 5] = [
+const BUNDLES: [&str; 6] = [
     include_str!("../../../../messages/en/outcomes.json"),
     include_str!("../../../../messages/en/narration.json"),
     include_str!("../../../../messages/en/endings.json"),
+    include_str!("../../../../messages/en/faults.json"),
     include_str!("../../../../messages/en/inspector.json"),
     include_str!("../../../../messages/en/recording.json"),
 ];

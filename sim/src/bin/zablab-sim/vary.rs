@@ -106,9 +106,7 @@ fn find_fault(options: &Options, variables: &Variables) -> Result<Option<usize>,
 fn find_by_keyword(variables: &Variables, name: &str) -> Result<usize, String> {
     let mut matches = Vec::new();
     for (index, fault) in variables.faults.iter().enumerate() {
-        // A client's fault starts with its name, as in `c1: pause`.
-        let keyword = fault.action.split(' ').find(|word| !word.ends_with(':'));
-        if keyword == Some(current_fault_name(name)) {
+        if fault.keyword == current_fault_name(name) {
             matches.push(index);
         }
     }

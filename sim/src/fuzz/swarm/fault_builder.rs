@@ -84,6 +84,9 @@ impl<'a> FaultBuilder<'a> {
             FaultKind::FlipByte => self.corrupt_observer()?,
             FaultKind::WipeObserver => self.wipe_observer()?,
 
+            FaultKind::RepairLasting => {
+                vec![pick(self.prng, &self.world.lasting_faults().own_repairs())?]
+            }
             FaultKind::Action(name) => self.action(name)?,
         })
     }

@@ -4,7 +4,7 @@ use zablab_core::prng::Prng;
 
 use crate::fuzz::coverage::{FaultSet, Kind};
 use crate::fuzz::random::one_in;
-use crate::script::syntax::actions::DRAWN;
+use crate::script::syntax::actions::{DRAWN, OPTIONAL};
 
 /// A kind of fault or repair that the fuzzer can generate. Some kinds expand to several faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -31,6 +31,8 @@ pub(super) enum FaultKind {
     Pause,
     Resume,
     WipeObserver,
+    /// Ends one of the lasting faults that have a repair of their own.
+    RepairLasting,
     /// A fault from the script action table, identified by name.
     Action(&'static str),
 }
@@ -86,12 +88,19 @@ pub(super) struct FaultMix {
 impl FaultMix {
     /// Gives a random weight to every repair, and to about two thirds of the `enabled` faults.
     pub(super) fn generate(prng: &mut Prng, enabled: FaultSet) -> FaultMix {
-        let actions = DRAWN.iter().map(|(name, weight_max)| {
-            fault(FaultKind::Action(name), *weight_max, Kind::Drawn(name))
-        });
+        let action = |&(name, weight_max): &(&'static str, u64)| {
+            fault(FaultKind::Action(name), weight_max, Kind::Drawn(name))
+        };
+
+        // These take random numbers only if they are enabled, so that other runs stay the same.
+        let is_enabled = |(name, _): &&(&'static str, u64)| enabled.contains(Kind::Drawn(name));
+        let mut optional: Vec<Candidate> = OPTIONAL.iter().filter(is_enabled).map(action).collect();
+        if !optional.is_empty() {
+            optional.push(repair(FaultKind::RepairLasting, 6));
+        }
 
         let mut weights = Vec::new();
-        for candidate in KINDS.into_iter().chain(actions) {
+        for candidate in KINDS.into_iter().chain(DRAWN.iter().map(action)).chain(optional) {
             let is_included = match candidate.enabled_by {
                 Some(member) => !one_in(prng, 3) && enabled.contains(member),
                 None => true,
@@ -130,66 +139,59 @@ impl FaultMix {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::syntax::actions::{DRAWN_AS, FORMS};
+    use crate::script::syntax::action_traits::ActionCategory;
+    use crate::script::syntax::actions::{DRAWN_AS, FORMS, TRAITS};
 
-    /// The rows of the action table that `FaultBuilder` generates, because they depend on the
+    /// The faults of the action table that `FaultBuilder` generates, because they depend on the
     /// state of the world.
-    const BUILT_FROM_STATE: [(&str, FaultKind); 19] = [
-        ("Start", FaultKind::Start),
+    const BUILT_FROM_STATE: [(&str, FaultKind); 14] = [
         ("Crash", FaultKind::Crash),
         ("PowerOff", FaultKind::PowerOff),
         ("LoseSectors", FaultKind::LoseSectors),
         ("Wipe", FaultKind::WipeObserver),
         ("Cut", FaultKind::BlockLink),
         ("Isolate", FaultKind::Isolate),
-        ("HealAll", FaultKind::HealAll),
-        ("Heal", FaultKind::HealOne),
         ("Hold", FaultKind::HoldMessage),
         ("Lose", FaultKind::DropMessage),
         ("Reset", FaultKind::Reset),
         ("SlowDisk", FaultKind::SlowDisk),
         ("FailDisk", FaultKind::FailDisk),
         ("FillDisk", FaultKind::FillDisk),
-        ("FreeDisk", FaultKind::FreeDisk),
         ("FlipByte", FaultKind::FlipByte),
         ("Pause", FaultKind::Pause),
-        ("Resume", FaultKind::Resume),
     ];
 
-    /// The remaining actions that the fuzzer never generates, each with the reason.
-    const EXCLUDED: [(&str, &str); 15] = [
+    /// The remaining faults that the mix never contains, each with the reason.
+    const EXCLUDED: [(&str, &str); 7] = [
         ("BlockPort", "the firewall incident"),
-        ("UnblockPort", "the firewall incident"),
-        ("HealOneWay", "ends a one-way partition that has a duration"),
         ("ZooCfg", "only safe in a certain order, which `RollingRestart` generates"),
-        ("Release", "`heal` releases held messages"),
-        ("ReleaseAll", "`heal` releases held messages"),
-        ("Deliver", "the scheduler reorders messages"),
-        ("Wait", "time passes with the scheduler's steps"),
         ("Trouble", "consists of crashes, pauses and partitions, which are generated"),
-        ("Calm", "only ends `trouble`"),
         ("Duplicate", "affects datagrams only; fuzzed ensembles use TCP"),
         ("Forge", "a Byzantine fault, and affects datagrams only"),
         ("Myid", "an operator mistake, which `Incidents` generates"),
         ("RestoreDisk", "only safe in certain states, which `Incidents` waits for"),
-        ("CopyDisk", "has no effect without `restore-disk`, which `Incidents` generates"),
     ];
 
     #[test]
-    fn every_action_is_generated_or_excluded() {
+    fn every_fault_is_generated_or_excluded() {
         let has_weight = |kind| KINDS.iter().any(|row| row.kind == kind && row.weight_max > 0);
-        for (form, drawn_as) in FORMS.iter().zip(DRAWN_AS) {
+        let mut fault_count = 0;
+        for ((form, drawn_as), traits) in FORMS.iter().zip(DRAWN_AS).zip(TRAITS) {
+            if traits.category != ActionCategory::Fault {
+                continue;
+            }
             let ways = [
-                DRAWN.iter().any(|(name, most)| name == drawn_as && *most > 0),
+                DRAWN.iter().chain(OPTIONAL).any(|(name, most)| name == drawn_as && *most > 0),
                 BUILT_FROM_STATE.iter().any(|(name, kind)| *name == form.name && has_weight(*kind)),
                 EXCLUDED.iter().any(|(name, _)| *name == form.name),
             ];
             let count = ways.into_iter().filter(|way| *way).count();
             assert_eq!(count, 1, "{} must be either generated or excluded", form.name);
+            fault_count += 1;
         }
         assert_eq!(
-            DRAWN.len() + BUILT_FROM_STATE.len() + EXCLUDED.len(),
-            FORMS.len(),
+            DRAWN.len() + OPTIONAL.len() + BUILT_FROM_STATE.len() + EXCLUDED.len(),
+            fault_count,
             "stale table entry"
         );
     }

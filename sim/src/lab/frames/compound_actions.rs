@@ -3,11 +3,15 @@
 
 use zablab_core::types::ServerId;
 
+use super::action_details::ActionDetails;
 use super::frame::Frame;
 use super::sentence::{Decimal, Sentence, Sides, Statement};
 use crate::ids::Host;
-use crate::script::ast::SiteName;
+use crate::script::Action;
+use crate::script::ast::{ServerSelector, SiteName};
+use crate::script::syntax::args::Duration;
 use crate::sim_config::SimConfig;
+use crate::simulation::fault::CrashOutcome;
 
 /// Moves the narration, marker and action of each compound action to its last step.
 pub fn merge_compound_actions(frames: &mut [Frame], config: &SimConfig) {
@@ -42,15 +46,24 @@ pub fn merge_compound_actions(frames: &mut [Frame], config: &SimConfig) {
             frame.set_narration(Vec::new());
             frame.mark = None;
             frame.action = None;
+            frame.action_details = None;
             frame.summary = None;
         }
     }
 }
 
-/// Returns the ` for DURATION` at the end of a frame's step, or an empty string.
-fn duration(frame: &Frame) -> &str {
-    let step = frame.step.as_deref().unwrap_or_default();
-    step.rfind(" for ").map_or("", |start| &step[start..])
+/// Returns the duration of the fault that a frame's action injects.
+fn duration(frame: &Frame) -> Option<u64> {
+    frame.action_details.as_ref()?.duration_us
+}
+
+/// Replaces a frame's action with the compound one that it completes, and keeps its duration.
+fn set_action(frame: &mut Frame, mut action: Action) {
+    if let Some(us) = duration(frame) {
+        action = Action::For(Box::new(action), Duration(us));
+    }
+    frame.action = Some(action.to_string());
+    frame.action_details = Some(Box::new(ActionDetails::of_action(&action)));
 }
 
 /// Returns the sides and the duration of the partition that a frame narrates.
@@ -79,10 +92,8 @@ fn name_partition(last: &mut Frame, has_parts: bool, config: &SimConfig) {
     let is_complete = these.len() + those.len() == config.servers.len();
     let site = if is_complete { site_of(these, config).or(site_of(those, config)) } else { None };
     let action = match site {
-        Some(name) => format!("isolate site {}", SiteName(name.to_owned())),
-        None if has_parts => {
-            format!("partition {} from {}", server_list(these), server_list(those))
-        }
+        Some(name) => Action::Isolate(site_selector(name)),
+        None if has_parts => Action::Cut(server_list(these), server_list(those)),
         None => return,
     };
     if let Some((site, host)) = site.map(str::to_owned).zip(last.narration[0].host) {
@@ -94,7 +105,7 @@ fn name_partition(last: &mut Frame, has_parts: bool, config: &SimConfig) {
     }
     // A random fault is not an action.
     if last.action.is_some() {
-        last.action = Some(action + duration(last));
+        set_action(last, action);
     }
 }
 
@@ -134,7 +145,7 @@ fn merge_heals(earlier: &[&Frame], last: &mut Frame) -> usize {
         return 0;
     }
     if last.action.is_some() {
-        last.action = Some(format!("heal {} from {}", server_list(&these), server_list(&those)));
+        set_action(last, Action::Heal(server_list(&these), server_list(&those)));
     }
     let host = these[0];
     last.set_narration(vec![Sentence::Healed { sides: Sides { these, those } }.at(host)]);
@@ -170,13 +181,17 @@ fn name_site_loss(earlier: &mut [Frame], last: &mut Frame, name: &str, servers: 
     let servers = servers.iter().copied().map(Host::Server).collect();
     narration.push(Sentence::SiteLost { site: name.to_owned(), servers }.at(host));
     last.set_narration(narration);
-    last.action = Some(format!("power-off site {}{}", SiteName(name.to_owned()), duration(last)));
+    set_action(last, Action::PowerOff(site_selector(name), CrashOutcome::NOTHING));
 }
 
-fn server_list(hosts: &[Host]) -> String {
-    let ids = hosts.iter().filter_map(|host| match host {
-        Host::Server(sid) => Some(sid.to_string()),
+fn site_selector(name: &str) -> ServerSelector {
+    ServerSelector::Site(SiteName(name.to_owned()))
+}
+
+fn server_list(hosts: &[Host]) -> ServerSelector {
+    let ranges = hosts.iter().filter_map(|host| match host {
+        Host::Server(sid) => Some((*sid, *sid)),
         Host::Client(_) => None,
     });
-    ids.collect::<Vec<_>>().join(",")
+    ServerSelector::List(ranges.collect())
 }

@@ -7,6 +7,8 @@ use zablab_core::quorum::Quorums;
 use zablab_core::types::{MonoTime, ServerId};
 
 use crate::ids::{Host, PeerPort};
+use crate::script::syntax::actions::{Action, ClientNames, FORMS};
+use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::world::World;
 pub(super) use crate::world::availability::{can_communicate, is_running};
@@ -83,10 +85,33 @@ pub struct ActiveFault {
     pub value: i64,
     /// The parameter's value without the fault.
     pub usual: i64,
+    /// Set for a fault that one action ends, whatever the state of the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) repair: Option<RepairFrame>,
+    /// For such a fault, its arguments after the hosts, in script syntax.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<String>", optional))]
+    pub(crate) values: String,
+}
+
+/// The action that ends a fault.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct RepairFrame {
+    /// Its name in the action table.
+    act: &'static str,
+    /// The action in script syntax.
+    line: String,
 }
 
 /// Updates `shown` after a step. Returns the new value if it changed.
-pub(super) fn update(world: &World, step: &Step, shown: &mut FaultsFrame) -> Option<FaultsFrame> {
+pub(super) fn update(
+    world: &World,
+    step: &Step,
+    names: &ClientNames,
+    shown: &mut FaultsFrame,
+) -> Option<FaultsFrame> {
     let has_stopped = |host: &Host| matches!(host, Host::Server(sid) if !is_running(world, *sid));
     let may_differ = step.fault().is_some()
         || *step == Step::Planned
@@ -97,7 +122,7 @@ pub(super) fn update(world: &World, step: &Step, shown: &mut FaultsFrame) -> Opt
         return None;
     }
 
-    let now = faults_frame(world);
+    let now = faults_frame(world, names);
     if now == *shown {
         return None;
     }
@@ -105,7 +130,7 @@ pub(super) fn update(world: &World, step: &Step, shown: &mut FaultsFrame) -> Opt
     Some(now)
 }
 
-pub(super) fn faults_frame(world: &World) -> FaultsFrame {
+pub(super) fn faults_frame(world: &World, names: &ClientNames) -> FaultsFrame {
     let is_paxos = world.config().acceptors().next().is_some();
     let quorums = if is_paxos {
         &Quorums::majority(world.config().acceptors())
@@ -138,7 +163,7 @@ pub(super) fn faults_frame(world: &World) -> FaultsFrame {
         quorum: !is_fatal(away),
         trouble: world.has_pending_chaos(),
         datagrams: is_paxos || world.config().timing.election != ElectionAlg::Fast,
-        lasting: active_faults(world),
+        lasting: active_faults(world, names),
         ends: world.temporary_effects().iter().map(FaultEndFrame::from).collect(),
         sites: site_frames(world, quorums),
         voters,
@@ -162,13 +187,21 @@ fn site_frames(world: &World, quorums: &Quorums) -> Vec<SiteFrame> {
     config.sites.names().iter().map(site_frame).collect()
 }
 
-fn active_faults(world: &World) -> Vec<ActiveFault> {
+fn active_faults(world: &World, names: &ClientNames) -> Vec<ActiveFault> {
     let net = world.net();
     let timing = &world.config().timing;
     let mut all = Vec::new();
     let mut note = |act, host, to, value: i64, usual: i64| {
         if value != usual {
-            all.push(ActiveFault { act, host, to, value, usual });
+            all.push(ActiveFault {
+                act,
+                host,
+                to,
+                value,
+                usual,
+                repair: None,
+                values: String::new(),
+            });
         }
     };
     for (sid, node) in world.nodes() {
@@ -178,7 +211,6 @@ fn active_faults(world: &World) -> Vec<ActiveFault> {
         note("ElectionPort", host, None, net.is_port_blocked(sid, PeerPort::Election).into(), 0);
         note("SlowDisk", host, None, node.sync_us as i64, timing.sync_us as i64);
         note("FillDisk", host, None, node.disk.is_limited().into(), 0);
-        note("HoldReads", host, None, node.holds_reads.into(), 0);
         note("CopyDisk", host, None, node.backup.is_some().into(), 0);
         note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
         note("DriftClock", host, None, node.clock.ppm().into(), 0);
@@ -195,5 +227,23 @@ fn active_faults(world: &World) -> Vec<ActiveFault> {
     for (from, to) in net.duplicating_links() {
         note("Double", from, Some(to), 1, 0);
     }
+
+    let lasting = world.lasting_faults().iter();
+    all.extend(lasting.filter_map(|it| lasting_fault(it.fault, it.repair, names)));
     all
+}
+
+fn lasting_fault(fault: Fault, repair: Fault, names: &ClientNames) -> Option<ActiveFault> {
+    let (host, to) = fault.hosts()?;
+    let action = Action::from_fault(fault, names)?;
+    let repair = Action::from_fault(repair, names)?;
+    Some(ActiveFault {
+        act: FORMS[action.row()?].name,
+        host,
+        to,
+        value: 1,
+        usual: 0,
+        repair: Some(RepairFrame { act: FORMS[repair.row()?].name, line: repair.to_string() }),
+        values: action.values(),
+    })
 }

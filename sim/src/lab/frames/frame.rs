@@ -9,6 +9,7 @@ use zablab_core::types::{ElectionEpoch, Epoch, Epochs, MonoTime, ServerId, Sessi
 use zablab_core::view::TimerKind;
 use zablab_core::wire::election::{PeerState, Vote};
 
+use super::action_details::ActionDetails;
 use super::console::ConsoleFrame;
 use super::faults::FaultsFrame;
 pub use super::message_frame::{
@@ -102,6 +103,10 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub action: Option<String>,
+    /// The same action as data.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub action_details: Option<Box<ActionDetails>>,
     /// The zkCli consoles that changed.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]

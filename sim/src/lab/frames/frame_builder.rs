@@ -6,6 +6,7 @@ use zablab_core::trace::Role;
 use zablab_core::tree::DataTree;
 use zablab_core::types::ServerId;
 
+use super::action_details::ActionDetails;
 use super::beliefs::Beliefs;
 use super::console::Consoles;
 use super::ensemble::ensemble_frame;
@@ -73,7 +74,7 @@ impl FrameBuilder {
             committed_tree: world.committed().database.tree.clone(),
             ensemble: None,
             situation: None,
-            faults: faults::faults_frame(world),
+            faults: faults::faults_frame(world, names),
             blocked_links: blocked_links(world),
             held_messages: held_messages(world),
             tallies: Vec::new(),
@@ -134,6 +135,7 @@ impl FrameBuilder {
             compared: None,
             subject: None,
             action: None,
+            action_details: None,
             consoles: Consoles::full_frames(world),
             summary: None,
             situation: self.situation.clone(),
@@ -163,7 +165,7 @@ impl FrameBuilder {
         let held = update_if_changed(&mut self.held_messages, held_messages(world));
         let committed = world.checker().committed_count();
         let grew = committed > std::mem::replace(&mut self.committed, committed);
-        let faults = faults::update(world, step, &mut self.faults);
+        let faults = faults::update(world, step, &self.names, &mut self.faults);
         let broken = new_violation_frames(world, self.violations);
         self.violations += broken.len();
         let chosen = chosen_ballots_if_changed(world, self.chosen);
@@ -211,10 +213,12 @@ impl FrameBuilder {
         let text = step_text(step, &self.names);
         let is_action =
             step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. });
+        let describe = || Box::new(ActionDetails::of_step(step, &self.names));
         Frame {
             position: self.position,
             at_us: world.now(),
-            action: if is_action { Some(text.clone()) } else { None },
+            action: is_action.then(|| text.clone()),
+            action_details: is_action.then(describe),
             step: Some(text),
             told: if self.is_abridged {
                 Vec::new()

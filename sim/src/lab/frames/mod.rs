@@ -7,6 +7,7 @@
 //!
 //! Rendering and the translated sentences belong to the web UI.
 
+pub(crate) mod action_details;
 mod api_calls;
 mod beliefs;
 mod claims;
@@ -44,9 +45,12 @@ mod violations;
 mod votes;
 mod znodes;
 
+pub use action_details::ActionDetails;
 pub use compound_actions::merge_compound_actions;
 pub use console::ConsoleFrame;
 pub(crate) use ensemble::committing_leader;
+#[cfg(feature = "ts")]
+pub(crate) use faults::RepairFrame;
 pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,

@@ -4,6 +4,7 @@ use zablab_core::trace::Event;
 
 use super::frame::TimelineMark;
 use crate::ids::Host;
+use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
 use crate::simulation::fault::Fault;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
@@ -51,15 +52,10 @@ fn fault_mark(fault: Fault) -> Option<TimelineMark> {
         | Fault::HealOneWay { .. }
         | Fault::UnblockPort { .. }
         | Fault::HealAll => TimelineMark::Healed,
-        // These faults either produce their own marker or are repairs.
-        Fault::Crash { .. }
-        | Fault::PowerOff { .. }
-        | Fault::LoseSectors { .. }
-        | Fault::Start { .. }
-        | Fault::Resume { .. }
-        | Fault::Release { .. }
-        | Fault::FreeDisk { .. }
-        | Fault::CopyDisk { .. } => return None,
+        // The crash that follows has its own marker.
+        Fault::Crash { .. } | Fault::PowerOff { .. } | Fault::LoseSectors { .. } => return None,
+        Fault::Trouble { .. } => TimelineMark::Disturbed,
+        _ if ActionTraits::of_fault(fault).category == ActionCategory::Repair => return None,
         _ => TimelineMark::Disturbed,
     })
 }

@@ -118,6 +118,10 @@ pub(crate) enum Request {
     Commands {
         text: String,
     },
+    /// Returns script actions and exact steps as data. No run needs to be open.
+    Describe {
+        lines: Vec<String>,
+    },
     Why(WhyRequest),
     Without(WithoutRequest),
     /// Lists the faults and numbers that `vary` can change in the run up to a position.

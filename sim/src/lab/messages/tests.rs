@@ -75,7 +75,7 @@ fn messages_match_documented_format() {
         r#"{"v":1,"id":7,"do":"export","as":"jsonl"}"#,
     ];
     assert_eq!(texts, expected);
-    let branches = vec![BranchView { parent: None, length: 2, step: None }];
+    let branches = vec![BranchView { parent: None, length: 2, step: None, step_details: None }];
     let servers = Vec::new();
     let bugs = vec!["M02"];
     let view = View {

@@ -8,6 +8,7 @@ use zablab_core::sorted::SortedSet;
 use zablab_core::types::MonoTime;
 
 use crate::ids::Host;
+use crate::lab::frames::action_details::Target;
 use crate::lab::frames::sentence::{Importance, LessonCue, SentenceArg, Statement, Subject};
 use crate::lab::frames::{EndingFrame, Frame};
 
@@ -137,7 +138,11 @@ fn kind_of(frame: &Frame) -> Option<String> {
     if names_one {
         return Some(action.clone());
     }
-    action.split(' ').next().map(str::to_owned)
+    let details = frame.action_details.as_ref()?;
+    Some(match &details.target {
+        Target::Caller { host, .. } => format!("{host:?}"),
+        _ => details.keyword.to_owned(),
+    })
 }
 
 /// "S1 and S2 crash" replaces "S1 crashes", as each later step of one action names more hosts.

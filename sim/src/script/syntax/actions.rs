@@ -1,7 +1,8 @@
 //! The table of script actions.
 //!
-//! Each row defines an action's syntax, its effect, and the fault that maps back to it. Parsing,
-//! printing and random generation for the fuzzer are derived from the row.
+//! Each row defines an action's syntax, its traits, its effect, and the fault that maps back to it.
+//! Parsing, printing, random generation for the fuzzer and the page's list of faults are derived
+//! from the row.
 //! `execute_action` applies the effects, and `client_action` defines the client operations.
 
 use std::fmt::{self, Display, Formatter};
@@ -10,6 +11,9 @@ use zablab_core::paxos::PaxosCommand;
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ElectionEpoch, ServerId, Tag};
 
+#[cfg(test)]
+use super::action_definitions::Listing;
+use super::action_traits::{AUTOMATIC, ActionTraits, FAULT, REPAIR, TIMED_FAULT};
 use super::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, FaultCount, HostName, MessageKind, Pair,
     Percent, Ppm, Quoted, ServerDirection, ServerSelector, parse_server_name,
@@ -90,7 +94,15 @@ pub(crate) enum MessageOp {
 /// Generates the action type from a table. Each row contains, in order:
 /// * the keyword, with a guard in brackets if another row has the same keyword;
 /// * the variant and its arguments, each with an optional keyword and an optional default;
+/// * its [`ActionTraits`];
+/// * optionally `listed`: its group in the page's dialog, its place in that group and its icon,
+///   then the state that its server must be in, what the run must have, and the initial values of
+///   its numeric fields. `www/src/lab/actions/faults/catalog.ts` defines these words;
+/// * optionally `caption` and `why`: the keys of its messages `step.KEY` and `why.KEY`, unless it
+///   has an arm in the narration or in `why::wording`;
 /// * optionally `drawn`: the fuzzer's name for it, its maximum weight and its random arguments;
+/// * or `optional`: the same for a fault that the fuzzer injects only if it is asked for. A new
+///   `drawn` row would change the schedule of every seed;
 /// * optionally `part_of`: the fuzzer's faults that the keyword selects, if none has its name;
 /// * the effect;
 /// * optionally `is`: a fault pattern and the arguments that the fault is printed with.
@@ -99,7 +111,16 @@ macro_rules! acts {
         $(#[doc = $doc:literal])+
         $word:literal $([$guard:path])? $variant:ident
         ($($($key:literal)? $arg:ident: $type:ty $(= $usual:expr)?),*)
+        -> $traits:ident
+        $(listed $group:literal $place:literal $icon:literal
+            $(on $server:literal)?
+            $(needs [$($need:literal),+])?
+            $(initially [$($field:ident: $initial:literal),+])?
+        )?
+        $(caption $caption:literal)?
+        $(why $why:literal)?
         $(drawn $name:literal $most:literal $draw:tt)?
+        $(optional $optional_name:literal $optional_most:literal $optional_draw:tt)?
         $(part_of $faults:literal)?
         { $effect:expr }
         $(is $fault:pat => $back:tt)?;
@@ -126,7 +147,7 @@ macro_rules! acts {
                 /// The request.
                 ask: PaxosCommand,
             },
-            /// A crash, power failure, pause or partition that ends after this duration.
+            /// A fault that ends after this duration.
             For(Box<Action>, Duration),
         }
 
@@ -143,6 +164,9 @@ macro_rules! acts {
         /// The actions that the fuzzer generates, each with its maximum weight.
         pub(crate) const DRAWN: &[(&str, u64)] = &[$($(($name, $most),)?)*];
 
+        /// The actions that the fuzzer generates only on request, each with its maximum weight.
+        pub(crate) const OPTIONAL: &[(&str, u64)] = &[$($(($optional_name, $optional_most),)?)*];
+
         /// The keywords that the fuzzer injects only as part of other faults, each with a
         /// comma-separated list of those faults.
         pub(crate) const PART_OF: &[(&str, &str)] = &[$($(($word, $faults),)?)*];
@@ -150,7 +174,28 @@ macro_rules! acts {
         /// The fuzzer's name for each row of [`FORMS`], or an empty string if the fuzzer never
         /// generates it.
         #[cfg(test)]
-        pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)?),)*];
+        pub(crate) const DRAWN_AS: &[&str] = &[$(concat!($($name)? $($optional_name)?),)*];
+
+        /// The traits of each row of [`FORMS`].
+        pub(crate) const TRAITS: &[ActionTraits] = &[$($traits,)*];
+
+        /// The caption's key for each row of [`FORMS`], or an empty string if it has none.
+        pub(crate) const CAPTION_KEYS: &[&str] = &[$(concat!($($caption)?),)*];
+
+        /// The same for the wording of a cause.
+        pub(crate) const WHY_KEYS: &[&str] = &[$(concat!($($why)?),)*];
+
+        /// The actions that the page's dialog lists.
+        #[cfg(test)]
+        pub(super) const LISTINGS: &[Listing] = &[$($(Listing {
+            name: stringify!($variant),
+            group: $group,
+            place: $place,
+            icon: $icon,
+            server: concat!($($server)?),
+            needs: &[$($($need),+)?],
+            initial_values: &[$($((stringify!($field), $initial)),+)?],
+        },)?)*];
 
         impl Action {
             /// Parses the arguments after `word`. Returns `None` if `word` is not an action.
@@ -166,11 +211,20 @@ macro_rules! acts {
                 }
             }
 
-            /// Returns the keyword of a row of the table.
-            fn word(&self) -> Option<&'static str> {
+            /// Returns the index of this action in [`FORMS`], if it is a row of the table.
+            pub(crate) fn row(&self) -> Option<usize> {
+                enum Row { $($variant,)* }
                 match self {
-                    $(Action::$variant(..) => Some($word),)*
+                    $(Action::$variant(..) => Some(Row::$variant as usize),)*
                     _ => None,
+                }
+            }
+
+            /// Returns the arguments of a row of the table, including those with default values.
+            pub(super) fn args(&self) -> Vec<&dyn Display> {
+                match self {
+                    $(Action::$variant($($arg),*) => vec![$($arg),*],)*
+                    _ => Vec::new(),
                 }
             }
 
@@ -213,13 +267,15 @@ macro_rules! acts {
                 }
             }
 
-            /// Generates the [`DRAWN`] action `name` with random arguments, if it is applicable.
+            /// Generates the [`DRAWN`] or [`OPTIONAL`] action `name` with random arguments, if it
+            /// is applicable.
             pub(crate) fn generate_random(
                 name: &str,
                 $random: &mut RandomArgs<'_>,
             ) -> Option<Action> {
                 match name {
                     $($($name => Some(Action::$variant $draw),)?)*
+                    $($($optional_name => Some(Action::$variant $optional_draw),)?)*
                     _ => None,
                 }
             }
@@ -244,97 +300,126 @@ macro_rules! acts {
 
 acts! { random names
     /// Starts servers from the state on their disks.
-    "start" Start(at: ServerSelector)
+    "start" Start(at: ServerSelector) -> REPAIR
+        listed "processes" 4 "restart" on "down"
+        why "start"
         { ActionEffect::Each(at, Box::new(|server| Fault::Start { server })) }
         is Fault::Start { server } => (ServerSelector::one(server));
     /// Kills server processes. The servers' connections close, and `keep` selects which unsynced
     /// writes survive.
     "crash" Crash(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
+        -> TIMED_FAULT
+        listed "processes" 1 "crash" on "up"
         { ActionEffect::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (ServerSelector::one(server), keep);
     /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
-    "torn-write" Tear(at: ServerSelector)
+    "torn-write" Tear(at: ServerSelector) -> FAULT
+        listed "processes" 2 "crash" on "writing"
         drawn "tear" 6 (ServerSelector::one(random.server))
         { ActionEffect::Tear(at) };
     /// Powers machines off. The machines' connections stall instead of closing.
     "power-off" PowerOff(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
+        -> TIMED_FAULT
+        listed "processes" 3 "crash" on "up"
         { ActionEffect::Each(at, Box::new(|server| Fault::PowerOff { server, keep: *keep })) }
         is Fault::PowerOff { server, keep } => (ServerSelector::one(server), keep);
     /// Powers machines off during an fsync, losing the dirty sectors selected by the bit mask.
-    "lose-sectors" LoseSectors(at: ServerSelector, mask: u32, "after" syncs: u32 = 0)
+    "lose-sectors" LoseSectors(at: ServerSelector, mask: u32, "after" syncs: u32 = 0) -> FAULT
+        listed "disks" 3 "crash" on "writing" initially [mask: 1, syncs: 0]
         { ActionEffect::Each(
             at,
             Box::new(|server| Fault::LoseSectors { server, mask: *mask, syncs: *syncs }),
         ) }
         is Fault::LoseSectors { server, mask, syncs } => (ServerSelector::one(server), mask, syncs);
     /// Erases the servers' disks.
-    "wipe" Wipe(at: ServerSelector)
+    "wipe" Wipe(at: ServerSelector) -> FAULT
+        listed "disks" 8 "wipe" on "down"
+        why "wipe"
         { ActionEffect::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
         is Fault::WipeDisk { server } => (ServerSelector::one(server));
     /// Blocks traffic in one direction.
-    "partition" [is_direction_next] CutOneWay(way: Direction)
+    "partition" [is_direction_next] CutOneWay(way: Direction) -> TIMED_FAULT
+        listed "links" 3 "cut"
         drawn "cut-one-way" 4 (random.direction()?)
         { ActionEffect::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
         is Fault::CutOneWay { from, to } => (direction_between(from, to, names));
     /// Partitions two groups of servers from each other.
-    "partition" Cut(these: ServerSelector, "from" those: ServerSelector)
+    "partition" Cut(these: ServerSelector, "from" those: ServerSelector) -> TIMED_FAULT
+        listed "links" 1 "partition" needs ["peers"]
         { ActionEffect::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
         is Fault::Cut { a: Host::Server(a), b: Host::Server(b) }
             => (ServerSelector::one(a), ServerSelector::one(b));
     /// Partitions servers from all other servers.
-    "isolate" Isolate(at: ServerSelector)
+    "isolate" Isolate(at: ServerSelector) -> TIMED_FAULT
+        listed "links" 2 "partition" needs ["peers"]
         part_of "partition"
         { ActionEffect::Isolate(at) };
     /// Unblocks traffic in one direction.
-    "heal" [is_direction_next] HealOneWay(way: Direction)
+    "heal" [is_direction_next] HealOneWay(way: Direction) -> REPAIR
+        listed "links" 10 "heal" needs ["blockedLink"]
         { ActionEffect::Way(way, Box::new(|from, to| Fault::HealOneWay { from, to })) }
         is Fault::HealOneWay { from, to } => (direction_between(from, to, names));
     /// Heals all partitions and releases all held messages.
-    "heal" [Tokens::is_done] HealAll()
+    "heal" [Tokens::is_done] HealAll() -> REPAIR
+        listed "links" 12 "heal" needs ["networkFault"]
         { ActionEffect::HealAll }
         is Fault::HealAll => ();
     /// Heals the partition between two groups of servers.
-    "heal" Heal(these: ServerSelector, "from" those: ServerSelector)
+    "heal" Heal(these: ServerSelector, "from" those: ServerSelector) -> REPAIR
+        listed "links" 9 "heal" needs ["blockedLink"]
         { ActionEffect::Pairs(these, those, |a, b| Fault::Heal { a, b }) }
         is Fault::Heal { a: Host::Server(a), b: Host::Server(b) }
             => (ServerSelector::one(a), ServerSelector::one(b));
     /// Sets the message delay in one direction.
-    "delay" Delay(way: Direction, by: Duration)
+    "delay" Delay(way: Direction, by: Duration) -> FAULT
+        listed "links" 5 "slow" initially [by: 500]
+        why "delay"
         drawn "slow-way" 3 (random.direction()?, random.delay())
         { ActionEffect::Way(way, Box::new(|from, to| Fault::Delay { from, to, delay_us: by.0 })) }
         is Fault::Delay { from, to, delay_us } =>
             (direction_between(from, to, names), Duration(delay_us));
     /// Sets the maximum random delay added to each message in one direction.
-    "jitter" Jitter(way: Direction, most: Duration)
+    "jitter" Jitter(way: Direction, most: Duration) -> FAULT
+        listed "links" 6 "jitter" initially [most: 100]
+        why "jitter"
         drawn "jitter" 2 (random.direction()?, random.delay())
         { ActionEffect::Way(way,
             Box::new(|from, to| Fault::Jitter { from, to, jitter_us: most.0 })) }
         is Fault::Jitter { from, to, jitter_us } =>
             (direction_between(from, to, names), Duration(jitter_us));
     /// Sets the packet loss in one direction, in percent.
-    "packet-loss" Lossy(way: Direction, lost: Percent)
+    "packet-loss" Lossy(way: Direction, lost: Percent) -> FAULT
+        listed "links" 7 "drop" initially [lost: 30]
+        why "loss"
         drawn "lossy" 2 (random.direction()?, random.loss())
         { ActionEffect::Way(way,
             Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
         is Fault::Lossy { from, to, percent } =>
             (direction_between(from, to, names), Bounded(percent as i32));
     /// Holds matching messages until they are released.
-    "hold" Hold(way: Direction, kind: MessageKind)
+    "hold" Hold(way: Direction, kind: MessageKind) -> FAULT
+        listed "messages" 1 "hold"
         { ActionEffect::Messages(MessageOp::Hold, way, kind) };
     /// Releases all held messages.
-    "release" [Tokens::is_done] ReleaseAll()
+    "release" [Tokens::is_done] ReleaseAll() -> REPAIR
+        listed "messages" 3 "release"
         { ActionEffect::Release(None) };
     /// Releases the held messages in one direction.
-    "release" Release(way: Direction)
+    "release" Release(way: Direction) -> REPAIR
+        listed "messages" 2 "release"
         { ActionEffect::Release(Some(way)) };
     /// Drops the next matching message and resets its connection.
-    "drop" Lose(way: Direction, kind: MessageKind)
+    "drop" Lose(way: Direction, kind: MessageKind) -> FAULT
+        listed "messages" 4 "drop"
         { ActionEffect::Messages(MessageOp::Lose, way, kind) };
     /// Duplicates the oldest matching datagram in flight.
-    "duplicate" Duplicate(way: Direction, kind: MessageKind)
+    "duplicate" Duplicate(way: Direction, kind: MessageKind) -> FAULT
+        listed "messages" 6 "copy" needs ["datagrams", "message"]
         { ActionEffect::Messages(MessageOp::Duplicate, way, kind) };
     /// Duplicates every datagram in one direction until the network is healed.
-    "duplicate-all" Double(way: Direction)
+    "duplicate-all" Double(way: Direction) -> FAULT
+        listed "messages" 7 "copy" needs ["datagrams"]
+        why "duplicateAll"
         drawn "double" 3 (random.direction()?)
         { ActionEffect::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
         is Fault::Double { from, to } => (direction_between(from, to, names));
@@ -347,7 +432,8 @@ acts! { random names
         "round" round: u64,
         "tag" tag: u64,
         "challenge" challenge: u64
-    )
+    ) -> FAULT
+        listed "messages" 8 "write" needs ["zookeeper", "datagrams"]
         { ActionEffect::One(
             Fault::Forge {
                 from: way.from,
@@ -363,94 +449,122 @@ acts! { random names
         is Fault::Forge { from, to, leader, zxid, round, tag, challenge }
             => (ServerDirection { from, to }, leader, Pair(zxid), round.0, tag.0, challenge.0);
     /// Resets the connections between two hosts.
-    "reset" Reset(one: HostName, other: HostName)
+    "reset" Reset(one: HostName, other: HostName) -> FAULT
+        listed "links" 8 "restart" needs ["zookeeper"]
         { ActionEffect::Reset(one, other) };
     /// Delivers the oldest matching message in one direction immediately.
-    "deliver" Deliver(way: Direction, kind: MessageKind = MessageKind::Any)
+    "deliver" Deliver(way: Direction, kind: MessageKind = MessageKind::Any) -> AUTOMATIC
+        listed "messages" 5 "deliver" needs ["message"]
         { ActionEffect::Messages(MessageOp::Deliver, way, kind) };
     /// Sets the duration of an fsync.
-    "slow-disk" SlowDisk(at: ServerSelector, sync: Duration)
+    "slow-disk" SlowDisk(at: ServerSelector, sync: Duration) -> FAULT
+        listed "disks" 1 "slow" initially [sync: 500]
+        why "slowDisk"
         { ActionEffect::Each(at, Box::new(|server| Fault::SlowDisk { server, sync_us: sync.0 })) }
         is Fault::SlowDisk { server, sync_us } => (ServerSelector::one(server), Duration(sync_us));
     /// Stalls reads of the transaction log until all faults are healed.
-    "hold-reads" HoldReads(at: ServerSelector)
+    "hold-reads" HoldReads(at: ServerSelector) -> FAULT
+        listed "disks" 2 "hold" needs ["zookeeper", "peers"]
+        why "holdReads"
         drawn "hold-reads" 2 (ServerSelector::one(random.server))
         { ActionEffect::Each(at, Box::new(|server| Fault::HoldReads { server })) }
         is Fault::HoldReads { server } => (ServerSelector::one(server));
     /// Makes the next fsync fail.
-    "fail-disk" FailDisk(at: ServerSelector)
+    "fail-disk" FailDisk(at: ServerSelector) -> FAULT
+        listed "disks" 4 "crash"
+        why "failDisk"
         { ActionEffect::Each(at, Box::new(|server| Fault::FailDisk { server })) }
         is Fault::FailDisk { server } => (ServerSelector::one(server));
     /// Limits the free disk space to this many bytes.
-    "fill-disk" FillDisk(at: ServerSelector, left: u32 = 0)
+    "fill-disk" FillDisk(at: ServerSelector, left: u32 = 0) -> FAULT
+        listed "disks" 5 "disk" initially [left: 0]
         { ActionEffect::Each(at, Box::new(|server| Fault::FillDisk { server, left: *left })) }
         is Fault::FillDisk { server, left } => (ServerSelector::one(server), left);
     /// Removes the limit on free disk space.
-    "free-disk" FreeDisk(at: ServerSelector)
+    "free-disk" FreeDisk(at: ServerSelector) -> REPAIR
+        listed "disks" 6 "disk" on "full"
+        why "freeDisk"
         { ActionEffect::Each(at, Box::new(|server| Fault::FreeDisk { server })) }
         is Fault::FreeDisk { server } => (ServerSelector::one(server));
     /// Corrupts one byte of stored data at the given offset.
     "flip-byte" FlipByte(at: ServerSelector, of: CorruptionTarget, "at" byte: u32 = FLIPPED_BYTE)
+        -> FAULT
+        listed "disks" 7 "jitter" needs ["zookeeper"] initially [byte: 40]
         { ActionEffect::Each(at,
             Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
         is Fault::FlipByte { server, of, at } => (ServerSelector::one(server), of, at);
     /// Takes a backup of the durable disk contents.
-    "backup-disk" CopyDisk(at: ServerSelector)
+    "backup-disk" CopyDisk(at: ServerSelector) -> REPAIR
+        listed "disks" 9 "copy"
+        why "backup"
         part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
         is Fault::CopyDisk { server } => (ServerSelector::one(server));
     /// Restores disks from their backups.
-    "restore-disk" RestoreDisk(at: ServerSelector)
+    "restore-disk" RestoreDisk(at: ServerSelector) -> FAULT
+        listed "disks" 10 "undo" on "backedUp"
+        why "restore"
         part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::RestoreDisk { server })) }
         is Fault::RestoreDisk { server } => (ServerSelector::one(server));
     /// Pauses server processes.
-    "pause" Pause(at: ServerSelector)
+    "pause" Pause(at: ServerSelector) -> TIMED_FAULT
+        listed "processes" 5 "hold" on "running"
         { ActionEffect::Each(at, Box::new(|server| Fault::Pause { host: Host::Server(server) })) }
         is Fault::Pause { host: Host::Server(server) } => (ServerSelector::one(server));
     /// Resumes paused server processes.
-    "resume" Resume(at: ServerSelector)
+    "resume" Resume(at: ServerSelector) -> REPAIR
+        listed "processes" 6 "release" on "paused"
         { ActionEffect::Each(at, Box::new(|server| Fault::Resume { host: Host::Server(server) })) }
         is Fault::Resume { host: Host::Server(server) } => (ServerSelector::one(server));
     /// Gives the servers a wrong `myid`.
-    "myid" Myid(at: ServerSelector, "is" says: ServerId)
+    "myid" Myid(at: ServerSelector, "is" says: ServerId) -> FAULT
+        listed "ensemble" 4 "write" needs ["zookeeper", "peers"]
+        why "myid"
         part_of "mistakes"
         { ActionEffect::Each(at, Box::new(|server| Fault::Myid { server, says: *says })) }
         is Fault::Myid { server, says } => (ServerSelector::one(server), says);
     /// Sets the server list in `zoo.cfg`, effective from the next start.
-    "zoo-cfg" ZooCfg(at: ServerSelector, "names" named: ServerSelector)
+    "zoo-cfg" ZooCfg(at: ServerSelector, "names" named: ServerSelector) -> FAULT
+        listed "ensemble" 5 "list" needs ["zookeeper", "peers"]
         { ActionEffect::EachNaming(at, named, |server, names| Fault::ZooCfg { server, names }) }
         is Fault::ZooCfg { server, names: named }
             => (ServerSelector::one(server),
                 ServerSelector::List(named.iter().map(|sid| (sid, sid)).collect()));
     /// Steps wall clocks forward or backward.
-    "jump-clock" JumpClock(at: ServerSelector, by: ClockJump)
+    "jump-clock" JumpClock(at: ServerSelector, by: ClockJump) -> FAULT
+        listed "clocks" 1 "clock" needs ["zookeeper"] initially [by: 600]
         drawn "jump-clock" 1 (ServerSelector::one(random.server), random.jump())
         { ActionEffect::Each(at,
             Box::new(|server| Fault::JumpWallClock { server, by_ms: by.ms() })) }
         is Fault::JumpWallClock { server, by_ms }
             => (ServerSelector::one(server), ClockJump::from_ms(by_ms));
     /// Sets the drift of monotonic clocks, in parts per million.
-    "drift-clock" DriftClock(at: ServerSelector, fast: Ppm)
+    "drift-clock" DriftClock(at: ServerSelector, fast: Ppm) -> FAULT
+        listed "clocks" 2 "clock" initially [fast: 10]
         drawn "drift-clock" 1 (ServerSelector::one(random.server), random.drift())
         { ActionEffect::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (ServerSelector::one(server), Bounded(ppm));
     /// Pauses a client for longer than its session timeout, then resumes it.
-    "pause-until-expired" Oversleep(who: ClientName)
+    "pause-until-expired" Oversleep(who: ClientName) -> FAULT
+        listed "processes" 7 "clock" needs ["zookeeper", "session"]
         drawn "oversleep" 1 (random.client()?)
         { ActionEffect::Client(who, |client| Fault::Oversleep { client }) }
         is Fault::Oversleep { client }
             => (ClientName(HostName::Client(client_name(client, names))));
     /// Forces a new election by resetting every leader's connections to its learners.
-    "force-election" Elect()
+    "force-election" Elect() -> FAULT
+        listed "ensemble" 1 "crown" needs ["zookeeper", "followers"]
         drawn "elect" 1 ()
         { ActionEffect::ResetQuorum };
     /// Stops injecting random faults.
-    "stop-chaos" Calm()
+    "stop-chaos" Calm() -> REPAIR
+        listed "ensemble" 3 "check" needs ["randomFaults"]
         { ActionEffect::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
         is Fault::Trouble { times: 0, .. } => ();
     /// Injects random crashes, pauses and partitions, each for a limited time.
-    "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: FaultCount)
+    "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: FaultCount) -> FAULT
+        listed "ensemble" 2 "dice" initially [every: 10_000, times: 5]
         part_of "crash,pause,partition"
         { ActionEffect::One(
             Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
@@ -459,15 +573,17 @@ acts! { random names
         is Fault::Trouble { seed, every_us, times }
             => (seed, Duration(every_us), Bounded(times as i32));
     /// Advances the clock, but not past the next scheduled step.
-    "wait" Wait(by: Duration)
+    "wait" Wait(by: Duration) -> AUTOMATIC
         { ActionEffect::Wait(by.0) };
     /// Blocks the connections to a port of the servers.
-    "block-port" BlockPort(at: ServerSelector, port: PeerPort)
+    "block-port" BlockPort(at: ServerSelector, port: PeerPort) -> TIMED_FAULT
+        listed "links" 4 "cut" needs ["zookeeper", "peers"]
         part_of "firewall"
         { ActionEffect::Each(at, Box::new(|server| Fault::BlockPort { server, port: *port })) }
         is Fault::BlockPort { server, port } => (ServerSelector::one(server), port);
     /// Unblocks the connections to a port of the servers.
-    "unblock-port" UnblockPort(at: ServerSelector, port: PeerPort)
+    "unblock-port" UnblockPort(at: ServerSelector, port: PeerPort) -> REPAIR
+        listed "links" 11 "heal" on "firewalled"
         { ActionEffect::Each(at, Box::new(|server| Fault::UnblockPort { server, port: *port })) }
         is Fault::UnblockPort { server, port } => (ServerSelector::one(server), port);
 }
@@ -505,19 +621,7 @@ fn write_arg<T: Arg>(f: &mut Formatter<'_>, key: &[&str], arg: &T, default: &[T]
 impl Action {
     /// Parses an optional `for DURATION` after a fault that can end by itself.
     pub(crate) fn read_duration(self, tokens: &mut Tokens) -> Result<Action, SyntaxError> {
-        let can_end = matches!(
-            self,
-            Action::Crash(..)
-                | Action::PowerOff(..)
-                | Action::Pause(_)
-                | Action::Cut(..)
-                | Action::CutOneWay(_)
-                | Action::CutClient { .. }
-                | Action::BlockPort(..)
-                | Action::Isolate(_)
-                | Action::Client { op: ClientAction::Pause, .. }
-        );
-        if !can_end || !tokens.take_word("for") {
+        if !self.traits().takes_duration || !tokens.take_word("for") {
             return Ok(self);
         }
         match Duration::read(tokens)? {
@@ -557,6 +661,23 @@ impl Action {
         clients.collect()
     }
 
+    /// Returns what follows the name of a client or a Paxos process, or else the whole action.
+    pub(crate) fn command(&self) -> String {
+        match self {
+            Action::Client { op, .. } => op.to_string(),
+            Action::Paxos { ask, .. } => match ask {
+                PaxosCommand::Propose { value } | PaxosCommand::Prepare { round: None, value } => {
+                    format!("{} {}", self.keyword(), Quoted(value))
+                }
+                PaxosCommand::Prepare { round: Some(round), value } => {
+                    format!("{} {round} {}", self.keyword(), Quoted(value))
+                }
+                PaxosCommand::Accept | PaxosCommand::Read => self.keyword().to_owned(),
+            },
+            _ => self.to_string(),
+        }
+    }
+
     /// Returns the action that produces exactly this step, if there is one.
     pub(crate) fn from_step(step: &Step, names: &ClientNames) -> Option<Action> {
         match step {
@@ -587,22 +708,11 @@ impl Display for Action {
             }
             Action::CutClient { client, servers } => write!(f, "partition {client} from {servers}"),
             Action::HealClient { client, servers } => write!(f, "heal {client} from {servers}"),
-            Action::Paxos { at, ask } => {
-                write!(f, "{}: ", paxos::process_name(*at))?;
-                match ask {
-                    PaxosCommand::Propose { value } => write!(f, "propose {}", Quoted(value)),
-                    PaxosCommand::Prepare { round: None, value } => {
-                        write!(f, "prepare {}", Quoted(value))
-                    }
-                    PaxosCommand::Prepare { round: Some(round), value } => {
-                        write!(f, "prepare {round} {}", Quoted(value))
-                    }
-                    PaxosCommand::Accept => f.write_str("accept"),
-                    PaxosCommand::Read => f.write_str("read"),
-                }
+            Action::Paxos { at, .. } => {
+                write!(f, "{}: {}", paxos::process_name(*at), self.command())
             }
             _ => {
-                f.write_str(self.word().unwrap_or_default())?;
+                f.write_str(self.keyword())?;
                 self.write_args(f)
             }
         }

@@ -151,6 +151,53 @@ pub enum Read {
     Acl,
 }
 
+impl ClientAction {
+    /// Returns the word that names this operation in a script.
+    pub(crate) fn keyword(&self) -> &'static str {
+        match self {
+            ClientAction::Connect { .. } => "connect",
+            ClientAction::Disconnect => "disconnect",
+            ClientAction::Crash => "crash",
+            ClientAction::Pause => "pause",
+            ClientAction::Resume => "resume",
+            ClientAction::Close => "close",
+            ClientAction::Write { write: Write::Create { .. }, .. } => "create",
+            ClientAction::Write { write: Write::Set { .. }, .. } => "set",
+            ClientAction::Write { write: Write::Delete { .. }, .. } => "delete",
+            ClientAction::Multi(_) => "multi",
+            ClientAction::Read { what: Read::Get, .. } => "get",
+            ClientAction::Read { what: Read::Exists, .. } => "exists",
+            ClientAction::Read { what: Read::Children, .. } => "children",
+            ClientAction::Read { what: Read::Acl, .. } => "get-acl",
+            ClientAction::Sync(_) => "sync",
+            ClientAction::Auth { .. } => "auth",
+            ClientAction::SetAcl { .. } => "set-acl",
+            ClientAction::AddWatch { .. } => "add-watch",
+            ClientAction::RemoveWatches(_) => "remove-watches",
+            ClientAction::Recipe(command) => command.verb.name(),
+            ClientAction::Reconfig(_) => "reconfig",
+            ClientAction::Cli(_) if self.added_trait().is_some() => "on-reconnect",
+            ClientAction::Cli(_) => "cli",
+        }
+    }
+
+    /// Returns the path of the one znode that this operation names.
+    pub(crate) fn path(&self) -> Option<&str> {
+        match self {
+            ClientAction::Write { write: Write::Create { path, .. }, .. }
+            | ClientAction::Write { write: Write::Set { path, .. }, .. }
+            | ClientAction::Write { write: Write::Delete { path, .. }, .. }
+            | ClientAction::Read { path, .. }
+            | ClientAction::Sync(path)
+            | ClientAction::SetAcl { path, .. }
+            | ClientAction::AddWatch { path, .. }
+            | ClientAction::RemoveWatches(path) => Some(path),
+            ClientAction::Recipe(command) => Some(&command.path),
+            _ => None,
+        }
+    }
+}
+
 impl Display for ClientAction {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         match self {
@@ -180,13 +227,8 @@ impl Display for ClientAction {
                 }
                 f.write_str(" }")
             }
-            ClientAction::Read { what, path, watch, times } => {
-                let name = match what {
-                    Read::Get => "get",
-                    Read::Exists => "exists",
-                    Read::Children => "children",
-                    Read::Acl => "get-acl",
-                };
+            ClientAction::Read { path, watch, times, .. } => {
+                let name = self.keyword();
                 let watch = if *watch { " watch" } else { "" };
                 write!(f, "{name} {}{watch}", Quoted(path))?;
                 if *times == 1 { Ok(()) } else { write!(f, " times {times}") }

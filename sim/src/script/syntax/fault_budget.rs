@@ -152,11 +152,7 @@ fn keyword_of(step: &Step) -> Option<String> {
         Some(Fault::Duplicate { .. }) => "duplicate",
         Some(Fault::Retime { .. }) => "delay",
         None if matches!(step, Step::Wait { .. }) => return None,
-        _ => {
-            let line = Action::from_step(step, &ClientNames::new())?.to_string();
-            // A client's line starts with its name, as in `c1: create /a`.
-            return line.split(' ').find(|word| !word.ends_with(':')).map(str::to_owned);
-        }
+        _ => Action::from_step(step, &ClientNames::new())?.keyword(),
     };
     Some(keyword.to_owned())
 }

@@ -1,12 +1,15 @@
 //! What a script can say: the syntax tree, the table of actions, and their text form.
 
+#[cfg(test)]
+mod action_definitions;
+pub(crate) mod action_traits;
 pub(crate) mod actions;
 pub(crate) mod args;
 pub mod ast;
 pub(crate) mod client_action;
 pub(crate) mod client_requests;
 pub(crate) mod fault_budget;
-mod print;
+pub(crate) mod print;
 pub(crate) mod random_args;
 pub(crate) mod reconfig;
 pub(crate) mod request_budget;

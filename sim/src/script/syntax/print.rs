@@ -120,12 +120,7 @@ impl Display for Given {
             Given::SkipAcl(on) => write!(f, "skip-acl {}", on_off(*on)),
             Given::Joining(at) => write!(f, "joining {at}"),
             Given::ElectionAlg(algorithm) => {
-                let number = match algorithm {
-                    ElectionAlg::Polling => 0,
-                    ElectionAlg::Pushing { challenge } => 1 + u8::from(*challenge),
-                    ElectionAlg::Fast => 3,
-                };
-                write!(f, "election-alg {number}")
+                write!(f, "election-alg {}", election_number(*algorithm))
             }
             Given::Site(name, at) => write!(f, "site {name}: {at}"),
             Given::Latency(a, b, us) => write!(f, "latency {a} {b} {}", Duration(*us)),
@@ -308,5 +303,14 @@ struct DisplayBallot(Ballot);
 impl Display for DisplayBallot {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         write!(f, "({},{})", self.0.round, DisplayId(self.0.proposer))
+    }
+}
+
+/// Returns the value of `electionAlg` that selects an algorithm.
+pub(crate) fn election_number(algorithm: ElectionAlg) -> u8 {
+    match algorithm {
+        ElectionAlg::Polling => 0,
+        ElectionAlg::Pushing { challenge } => 1 + u8::from(challenge),
+        ElectionAlg::Fast => 3,
     }
 }

@@ -117,9 +117,8 @@ impl World {
 
     /// Injects the earliest scheduled fault.
     pub(super) fn inject_scheduled_fault(&mut self) {
-        let schedule = &self.fault_schedule;
-        let Some(due) = schedule.next_due() else { return };
-        if schedule.faults.first().is_none_or(|planned| planned.due > due) {
+        let Some(due) = self.next_fault_due() else { return };
+        if self.fault_schedule.faults.first().is_none_or(|planned| planned.due > due) {
             return self.repair_temporary_faults(due);
         }
 
@@ -142,9 +141,13 @@ impl World {
         }
     }
 
+    fn next_fault_due(&self) -> Option<MonoTime> {
+        self.fault_schedule.next_due().into_iter().chain(self.lasting_faults.next_end()).min()
+    }
+
     pub(super) fn queue_next_fault(&mut self) {
         let no_host = Host::Server(ServerId(-1));
-        let entry = self.fault_schedule.next_due().map(|due| QueueEntry {
+        let entry = self.next_fault_due().map(|due| QueueEntry {
             due,
             rank: Priority::Timer,
             from: no_host,

@@ -11,6 +11,7 @@ use crate::disk::DiskFull;
 use crate::ids::Host;
 use crate::io::{self, ActiveIo, BatchKind};
 use crate::sim_config;
+use crate::simulation::fault::Fault;
 use crate::simulation::fault::{CorruptionTarget, ServerSet};
 use crate::simulation::trace::EventKind;
 
@@ -40,7 +41,7 @@ impl World {
             },
             Some(ActiveIo::ReadLog(part)) => {
                 let found = running.io.finish_read();
-                if node.holds_reads {
+                if self.lasting_faults.contains(Fault::HoldReads { server: sid }) {
                     running.io.held_reads.push_back((part.conn, found));
                     return self.mark_dirty(Host::Server(sid));
                 }
@@ -86,17 +87,6 @@ impl World {
         }
         self.checker.on_failed(sid, through);
         self.handle_server_input(sid, Input::Persisted { through });
-    }
-
-    /// Ends all log read stalls. Each server receives its held results at the end of the step.
-    pub(super) fn release_reads(&mut self) {
-        let holding = self.nodes().filter(|(_, node)| node.holds_reads).map(|(sid, _)| sid);
-        for sid in holding.collect::<Vec<_>>() {
-            if let Some(node) = self.nodes.get_mut(&sid) {
-                node.holds_reads = false;
-            }
-            self.mark_dirty(Host::Server(sid));
-        }
     }
 
     /// Completes a server's background snapshot.

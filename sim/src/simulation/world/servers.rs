@@ -18,6 +18,7 @@ use crate::link::{Arrival, Drained};
 use crate::node::Node;
 use crate::old_revisions;
 use crate::sim_config;
+use crate::simulation::fault::Fault;
 use crate::simulation::trace::EventKind;
 
 /// The duration of a snapshot as a multiple of the sync latency, since a snapshot is much larger.
@@ -237,7 +238,7 @@ impl World {
                 self.mark_dirty(Host::Server(sid));
                 return;
             }
-            if !node.holds_reads
+            if !self.lasting_faults.contains(Fault::HoldReads { server: sid })
                 && let Some((conn, part)) = running.io.held_reads.pop_front()
             {
                 return self.handle_server_input(sid, Input::LogRead { conn, part });

@@ -32,7 +32,7 @@ impl World {
         };
         let ends: Vec<_> = fault.effects().filter_map(end_of).collect();
 
-        self.inject(fault);
+        self.inject_until(fault, Some(end));
         for (effect, end) in ends {
             self.fault_schedule.temporary.push(effect, end);
         }
@@ -69,6 +69,9 @@ impl World {
                     }
                 }
             });
+        }
+        while let Some(repair) = self.lasting_faults.repair_due_at(end) {
+            self.inject(repair);
         }
         self.queue_next_fault();
     }

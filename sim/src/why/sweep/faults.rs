@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
 use crate::ids::Host;
-use crate::lab::frames::step_text;
+use crate::lab::frames::{ActionDetails, step_text};
 use crate::op::ClientOp;
 use crate::script::actions::ClientNames;
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
@@ -90,6 +90,16 @@ impl PlannedFault {
         }
     }
 
+    /// Returns the keyword of the first operation, and that keyword with its host or link.
+    pub(super) fn short_names(&self, names: &ClientNames) -> (&'static str, String) {
+        if let Some(action) = &self.candidate.action {
+            return (action.keyword(), action.head());
+        }
+        let first = self.candidate.steps.first();
+        let keyword = first.map_or("", |step| ActionDetails::of_step(step, names).keyword);
+        (keyword, keyword.to_owned())
+    }
+
     /// Returns the duration of a fault that ends by itself.
     pub(super) fn duration_us(&self) -> Option<u64> {
         match self.candidate.steps.first()? {
@@ -100,13 +110,16 @@ impl PlannedFault {
 
     /// Returns the operations of the first action that repairs some of the fault.
     pub(super) fn repair(&self, plan: &Plan) -> Option<Range<usize>> {
-        let faults = self.candidate.steps.iter().filter_map(Step::injected);
-        let effects: Vec<FaultEffect> = faults.flat_map(Fault::effects).collect();
+        let faults: Vec<Fault> = self.candidate.steps.iter().filter_map(Step::injected).collect();
+        let is_repair = |repair: Fault| {
+            faults.iter().any(|fault| {
+                fault.own_repair() == Some(repair)
+                    || fault.effects().any(|effect| repairs(repair, effect))
+            })
+        };
         actions_from(plan, self.operations.end).find(|operations| {
             let steps = plan.operations[operations.clone()].iter().flat_map(|it| &it.steps);
-            steps
-                .filter_map(Step::injected)
-                .any(|it| effects.iter().any(|effect| repairs(it, *effect)))
+            steps.filter_map(Step::injected).any(is_repair)
         })
     }
 }

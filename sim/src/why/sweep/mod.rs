@@ -78,12 +78,15 @@ pub fn variables(source: Source) -> Result<Variables, Failure> {
     let mut faults = Vec::new();
     for fault in &planned {
         let (position, at_us) = fault.candidate.place.unwrap_or_default();
+        let (keyword, head) = fault.short_names(&clients);
         faults.push(MovableFault {
             first: position - fault.candidate.steps.len().saturating_sub(1) as u64,
             position,
             at_us,
             phrase: fault.candidate.phrase.clone(),
             action: fault.text(plan, &clients),
+            keyword,
+            head,
             line: fault.candidate.line,
         });
     }

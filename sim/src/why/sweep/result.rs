@@ -40,6 +40,11 @@ pub struct MovableFault {
     pub(super) phrase: Phrase,
     /// The fault in script syntax. In the lab, this is only its first step.
     pub action: String,
+    /// The keyword of that action, such as `crash`.
+    #[cfg_attr(feature = "ts", ts(type = "string"))]
+    pub keyword: &'static str,
+    /// The keyword with its host or link, such as `crash 3`.
+    pub(super) head: String,
     /// Its line, if the run is a script.
     #[serde(skip)]
     pub line: Option<u32>,

@@ -134,7 +134,7 @@ fn round_up(number: u64) -> u64 {
 
 /// A duration's values reach beyond `limit_us`, after which the servers notice a silent peer.
 fn of_fault(plan: &Plan, fault: &PlannedFault, limit_us: u64) -> Option<Variable> {
-    let mut variable = match fault.candidate.steps.first()?.injected()? {
+    let mut variable = match fault.candidate.fault()? {
         Fault::Delay { delay_us, .. } => {
             Variable::around(VariableName::Delay, "value.link", delay_us, 1000)
         }
@@ -149,6 +149,7 @@ fn of_fault(plan: &Plan, fault: &PlannedFault, limit_us: u64) -> Option<Variable
             let key = match first {
                 Fault::Crash { .. } | Fault::PowerOff { .. } => "value.down",
                 Fault::Pause { .. } => "value.paused",
+                _ if first.lasts_until().is_some() => "value.lasting",
                 _ => "value.blocked",
             };
             // A crash is noticed at once, so it competes with the election instead of a timeout.
@@ -158,8 +159,12 @@ fn of_fault(plan: &Plan, fault: &PlannedFault, limit_us: u64) -> Option<Variable
             Variable::around(VariableName::Duration, key, own_us, spacing_us)
         }
     };
-    let args = fault.candidate.phrase.args.0.iter();
-    variable.label.args.0.extend(args.filter(|it| matches!(it.1, SentenceArg::Hosts(_))).cloned());
+
+    let targets = &fault.candidate.targets;
+    variable.label = variable.label.with("hosts", SentenceArg::Hosts(targets.hosts.clone()));
+    if targets.is_link() {
+        variable.label = variable.label.with("others", SentenceArg::Hosts(targets.others.clone()));
+    }
     Some(variable)
 }
 
@@ -198,16 +203,14 @@ fn server_count(plan: &Plan, config: &SimConfig) -> Option<Variable> {
 
     let mut fewest = 2;
     for fault in PlannedFault::all(plan) {
-        let first = fault.candidate.steps.first().and_then(Step::injected);
+        let first = fault.candidate.fault();
         if matches!(first, Some(Fault::Cut { .. } | Fault::ZooCfg { .. } | Fault::Myid { .. })) {
             return None;
         }
-        for (_, arg) in &fault.candidate.phrase.args.0 {
-            let SentenceArg::Hosts(hosts) = arg else { continue };
-            for host in hosts {
-                if let Host::Server(sid) = host {
-                    fewest = fewest.max(sid.0 as u64);
-                }
+        let targets = &fault.candidate.targets;
+        for host in targets.hosts.iter().chain(&targets.others) {
+            if let Host::Server(sid) = host {
+                fewest = fewest.max(sid.0 as u64);
             }
         }
     }

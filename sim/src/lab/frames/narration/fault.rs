@@ -6,8 +6,9 @@ use zablab_core::types::ServerId;
 use super::Choice::{self, About, Omitted, Restated, Summary};
 use crate::ids::{Host, PeerPort};
 use crate::lab::frames::frame::MessageId;
-use crate::lab::frames::sentence::{Decimal, Direction, Sentence as S, Sides};
+use crate::lab::frames::sentence::{Decimal, Direction, MessageKey, Sentence as S, Sides};
 use crate::lab::frames::step_context::StepContext;
+use crate::script::syntax::actions::{Action, ClientNames};
 use crate::simulation::fault::{CorruptionTarget, Fault, FaultEffect};
 use crate::simulation::trace::EventKind;
 
@@ -22,8 +23,6 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
     let crashes = scene.events.iter().any(|it| matches!(it.what, EventKind::Crashed { .. }));
 
     Restated(match fault {
-        // The effect has its own event.
-        Fault::Crash { .. } | Fault::Start { .. } => return Omitted,
         Fault::PowerOff { server, .. } => S::PowerLost { server },
         Fault::LoseSectors { server, .. } if crashes => S::PowerLostSyncing { server },
         Fault::LoseSectors { server, .. } => return About(Host::Server(server), S::SectorsLost),
@@ -92,7 +91,26 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         Fault::Oversleep { client } => S::ClientPaused { client: Host::Client(client) },
         Fault::Trouble { times: 0, .. } => S::ChaosStopped,
         Fault::Trouble { times, every_us, .. } => S::ChaosStarted { times, ms: ms(every_us) },
+
+        // A crash and a start have no caption here, because their effect has its own event.
+        _ => return caption_from_table(scene, fault).unwrap_or(Omitted),
     })
+}
+
+/// Narrates a fault whose row in the table of actions names its caption.
+fn caption_from_table(scene: &StepContext<'_>, fault: Fault) -> Option<Choice> {
+    let action = Action::from_fault(fault, &ClientNames::new())?;
+    let key = MessageKey(action.caption_key()?);
+    let value = action.values();
+    let Some((host, other)) = fault.hosts() else {
+        return Some(Summary(S::TableFault { key, others: Vec::new(), value }));
+    };
+
+    // The world has ignored a fault that did not change its host, such as a repeated one.
+    if !scene.world.changed_hosts().contains(&host) {
+        return None;
+    }
+    Some(About(host, S::TableFault { key, others: Vec::from_iter(other), value }))
 }
 
 /// Returns false for a fault that the world has ignored, such as pausing a server that is down.

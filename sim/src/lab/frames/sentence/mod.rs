@@ -34,7 +34,10 @@ macro_rules! sentences {
 
             /// Returns the message key, without the prefix `step.`.
             pub fn key(&self) -> &'static str {
-                Sentence::KEYS[self.row()]
+                match self {
+                    Sentence::TableFault { key, .. } => key.0,
+                    _ => Sentence::KEYS[self.row()],
+                }
             }
 
             pub(crate) fn class(&self) -> (Subject, Importance, LessonCue) {
@@ -78,9 +81,11 @@ macro_rules! placeholder {
 }
 
 mod arguments;
+mod message_key;
 mod table;
 
 pub use arguments::*;
+pub use message_key::MessageKey;
 pub use table::Sentence;
 
 /// One item of a step's narration. It is `Narration` in TypeScript.

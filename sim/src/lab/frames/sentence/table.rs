@@ -8,7 +8,7 @@ use zablab_core::paxos::Ballot;
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, SessionId, Zxid};
 
 use super::arguments::*;
-use super::{Importance, LessonCue, Subject, Topic};
+use super::{Importance, LessonCue, MessageKey, Subject, Topic};
 use crate::ids::Host;
 use crate::lab::frames::message_id::MessageId;
 
@@ -367,6 +367,8 @@ sentences! {
         ClientPaused { client: Host } = "client.paused", Major, Skipped;
         ChaosStarted { times: u32, ms: Decimal } = "chaos.started", Major, Skipped;
         ChaosStopped = "chaos.stopped", Major, Skipped;
+        /// Stands for each `caption` in the table of actions, which is its real key.
+        TableFault { key: MessageKey, others: Vec<Host>, value: String } = "*", Major, Skipped;
     }
     Recording {
         RealRequestLost { op: Operation, server: Host } = "client.fault.request", Major, Skipped;

@@ -9,6 +9,7 @@ use crate::lab::frames::overview::EnsembleFrame;
 use crate::lab::frames::sentence::{Decimal, Group, Sentence, Statement, StopCause};
 use crate::lab::frames::step_context::{SLOW_US, StepContext};
 use crate::node::Node;
+use crate::simulation::fault::Fault;
 use crate::world::history::{FaultKind, Stop};
 
 /// About this many messages or fsyncs follow each other while a learner synchronizes.
@@ -279,8 +280,8 @@ impl<'a> Obstacles<'a> {
 
     pub(super) fn add_held_reads(&mut self, sid: ServerId) {
         let host = Host::Server(sid);
-        if self.scene.world.node(sid).is_some_and(|it| it.holds_reads) && self.scene.is_leader(sid)
-        {
+        let faults = self.scene.world.lasting_faults();
+        if faults.contains(Fault::HoldReads { server: sid }) && self.scene.is_leader(sid) {
             self.add_fault(FaultKind::HeldReads, (host, host), Sentence::CauseHeldReads);
         }
     }

@@ -14,6 +14,7 @@ use crate::ids::{Host, PeerPort};
 use crate::io::locate_byte;
 use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
+use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
@@ -133,7 +134,6 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         Fault::SlowDisk { server, sync_us } => (node(server)?.sync_us == sync_us, Unchanged),
         Fault::FailDisk { server } => (node(server)?.sync_fails, Unchanged),
         Fault::FreeDisk { server } => (!node(server)?.disk.is_limited(), NoFault),
-        Fault::HoldReads { server } => (node(server)?.holds_reads, Unchanged),
         Fault::Myid { .. } | Fault::ZooCfg { .. } if has_no_peers => (true, Inapplicable),
         Fault::Myid { says, .. } if node(says).is_none() => (true, NoTarget),
         Fault::Myid { server, says } => (node(server)?.membership.me == says, Unchanged),
@@ -180,15 +180,14 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         Fault::Reset { link } => (net.link(link)?.datagrams, NoTarget),
         Fault::Trouble { times, .. } => (times == 0 && !world.has_pending_chaos(), NoFault),
 
-        Fault::Crash { .. }
-        | Fault::LoseSectors { .. }
-        | Fault::FillDisk { .. }
-        | Fault::CopyDisk { .. }
-        | Fault::ZooCfg { .. }
-        | Fault::Hold { .. }
-        | Fault::Lose { .. }
-        | Fault::Release { .. }
-        | Fault::Retime { .. } => return None,
+        Fault::CopyDisk { .. } | Fault::Release { .. } => return None,
+        _ if ActionTraits::of_fault(fault).category == ActionCategory::Repair => {
+            (!world.lasting_faults().needs(fault), NoFault)
+        }
+        _ => {
+            let mut lasting = world.lasting_faults().iter();
+            (lasting.any(|it| it.fault == fault && it.end.is_none()), Unchanged)
+        }
     };
     if is_ineffective { Some(reason) } else { None }
 }
@@ -198,5 +197,5 @@ fn has_network_fault(world: &World) -> bool {
     world.net().is_disrupted()
         || world.net().quality_overrides().next().is_some()
         || world.net().duplicating_links().next().is_some()
-        || world.nodes().any(|(_, node)| node.holds_reads)
+        || world.lasting_faults().needs(Fault::HealAll)
 }

@@ -20,6 +20,8 @@ pub(crate) enum FaultKind {
     LossyLink,
     HeldMessage,
     LostMessage,
+    /// Any other lasting fault.
+    Other,
 }
 
 /// A kind of fault, and the two ends of its link in ascending order. Both are equal for a host.
@@ -89,6 +91,10 @@ fn key_of(fault: Fault, net: &Net) -> Option<FaultKey> {
         Fault::Retime { lane, .. } => on_link(FaultKind::SlowLink, lane.link),
         Fault::Lose { lane, .. } => on_link(FaultKind::LostMessage, lane.link),
         Fault::Reset { link } => on_link(FaultKind::LostMessage, link),
+        _ if fault.lasts_until().is_some() => {
+            let (host, other) = fault.hosts()?;
+            Some((FaultKind::Other, host, other.unwrap_or(host)))
+        }
         _ => None,
     }
 }

@@ -1,0 +1,23 @@
+//! The request `describe`, which turns the lines that the page sends or has stored into data.
+
+use super::frames::ActionDetails;
+use super::messages::Payload;
+use crate::formats::trace_json::to_text;
+use crate::formats::zlab::ExactStep;
+use crate::script::Action;
+use crate::script::syntax::actions::ClientNames;
+
+pub(super) fn describe_lines(lines: &[String]) -> Payload {
+    let details: Vec<Option<ActionDetails>> = lines.iter().map(|line| describe(line)).collect();
+    Payload::Data(to_text(&details))
+}
+
+/// Returns `None` if the line is neither an action nor an exact step.
+fn describe(line: &str) -> Option<ActionDetails> {
+    if let Ok(action) = Action::parse(line) {
+        return Some(ActionDetails::of_action(&action));
+    }
+    let text = line.strip_prefix("step ").unwrap_or(line);
+    let step = ExactStep::try_from(text.to_owned()).ok()?.step();
+    Some(ActionDetails::of_step(&step, &ClientNames::new()))
+}
