@@ -1,7 +1,15 @@
 // Every form of the fault dialog, filled in and run against the real simulator.
 import { beforeAll, expect, test } from "vitest";
 
-import { FAULT_NAMES, type FaultName, FAULTS } from "../src/lab/actions/faults/catalog";
+import { FORMS } from "../src/engine/action-definitions";
+import type { Lab } from "../src/engine/model/lab.svelte";
+import { activeFaults } from "../src/lab/actions/active-faults";
+import {
+  FAULT_NAMES,
+  type FaultName,
+  FAULTS,
+  STAGE_ACTIONS,
+} from "../src/lab/actions/faults/catalog";
 import {
   faultLine,
   type Field,
@@ -9,7 +17,10 @@ import {
   missingFor,
   validate,
 } from "../src/lab/actions/faults/field-validation";
-import { loadCore } from "./support/real";
+import { withDuration } from "../src/lab/actions/script-lines";
+import { actionLabel } from "../src/lab/timeline/action-label";
+import { defined } from "./support/defined";
+import { detailsOf, loadCore } from "./support/real";
 import { labAfter, pictureOf, PROPOSING, stepUntil } from "./support/scripted";
 
 beforeAll(loadCore);
@@ -43,7 +54,6 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
     start: PROPOSING,
     cases: [
       ["LoseSectors", {}, "lose-sectors 3 1", "role(3) == DOWN"],
-      ["HoldReads", {}, "hold-reads 1"],
       ["PowerOff", {}, "power-off 1", "role(1) == DOWN"],
     ],
   },
@@ -118,9 +128,49 @@ function fill(fields: Field[], input: Record<string, string>): Field[] {
   });
 }
 
-test("the cases cover every fault that has a form", () => {
-  const covered = Object.values(SEQUENCES).flatMap(({ cases }) => cases.map(([fault]) => fault));
-  expect(new Set(covered)).toEqual(new Set(FAULT_NAMES.filter((fault) => !FAULTS[fault].action)));
+/** Submits a fault's form, and checks what holds for every fault. */
+async function inject(lab: Lab, fault: FaultName, input: Record<string, string>): Promise<void> {
+  expect(missingFor(fault, pictureOf(lab)), fault).toBeNull();
+  const fields = fill(fieldsOf(fault, pictureOf(lab), null), input);
+  expect(validate(fields), fault).toBeNull();
+
+  const line = faultLine(fault, fields);
+  const details = detailsOf(line);
+  expect(actionLabel(details, null, pictureOf(lab)), fault).not.toBe(details.keyword);
+  expect((await lab.queries.describe(withDuration(line, 1))) !== null, fault).toBe(
+    FORMS[fault].takesDuration,
+  );
+
+  const before = lab.position;
+  expect(await lab.edits.act(line), fault).toBe(true);
+
+  // The timeline lets the user drag exactly the faults that the simulator can move.
+  const { faults } = await lab.queries.variables(lab.cursor);
+  const added = lab.actions.filter(({ position }) => position > before);
+  expect(
+    added.some((action) => action.details.is_movable),
+    fault,
+  ).toBe(faults.some(({ position }) => position > before));
+}
+
+const COVERED = Object.values(SEQUENCES).flatMap(({ cases }) => cases.map(([fault]) => fault));
+
+// These faults work with the initial values of their forms. They are followed by their repairs.
+test.each(
+  FAULT_NAMES.filter(
+    (fault) =>
+      !COVERED.includes(fault) && !STAGE_ACTIONS[fault] && FAULTS[fault].server !== "affected",
+  ),
+)("%s is narrated, and is listed as active until its repair", async (fault) => {
+  const lab = await labAfter(...PROPOSING);
+  await inject(lab, fault, {});
+  expect(pictureOf(lab).frame.narration).not.toEqual([]);
+
+  for (const { act, repair } of pictureOf(lab).faults?.lasting ?? []) {
+    expect(activeFaults(pictureOf(lab)).map(({ description }) => description)).not.toContain(act);
+    await inject(lab, defined(repair).act as FaultName, {});
+  }
+  expect(activeFaults(pictureOf(lab))).toEqual([]);
 });
 
 test.each(Object.entries(SEQUENCES))(
@@ -128,10 +178,7 @@ test.each(Object.entries(SEQUENCES))(
   async (_, { start, cases }) => {
     const lab = await labAfter(...start);
     for (const [fault, input, step, outcome] of cases) {
-      expect(missingFor(fault, pictureOf(lab)), fault).toBeNull();
-      const fields = fill(fieldsOf(fault, pictureOf(lab), null), input);
-      expect(validate(fields), fault).toBeNull();
-      expect(await lab.edits.act(faultLine(fault, fields)), fault).toBe(true);
+      await inject(lab, fault, input);
       expect(pictureOf(lab).frame.step, fault).toMatch(step);
       if (outcome) await stepUntil(lab, outcome);
     }

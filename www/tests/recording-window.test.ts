@@ -9,7 +9,7 @@ import { actionLabel } from "../src/lab/timeline/action-label";
 import { createRecordedLab, type RecordedLab } from "../src/real/live/recording/recorded-lab";
 import { windowAround, WINDOW_STEPS } from "../src/real/live/recording/long-recording-window";
 import { markerText } from "../src/real/live/recording/wording";
-import { loadCore, realPort } from "./support/real";
+import { detailsOf, loadCore, realPort } from "./support/real";
 
 const SLOW = process.env["ZABLAB_LONG_TESTS"] !== undefined;
 const TIMEOUT_MS = 90_000;
@@ -63,7 +63,8 @@ test("a race opens at its two requests, with the session names of the report", a
   ]);
   const names = (it: RecordedLab) => it.picture?.clients.map(({ name }) => name);
   expect(names(lab)).toEqual(["a", "b", "c"]);
-  const label = (line: string) => lab.stepPicture && actionLabel(line, null, lab.stepPicture);
+  const label = (line: string) =>
+    lab.stepPicture && actionLabel(detailsOf(line), null, lab.stepPicture);
   expect(["c2: disconnect", "partition c2 from 1"].map(label)).toEqual([
     "disconnect B",
     "block B–S1",

@@ -5,11 +5,12 @@ import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { annotationsOf } from "../src/lab/timeline/phase-and-outage-labels";
+import { actionLabel } from "../src/lab/timeline/action-label";
 import { scenarioActions } from "../src/lab/timeline/scenario-actions";
 import { placeLabels, spreadApart } from "../src/lab/timeline/scenario-layout";
 import { trackLength, trackScale } from "../src/lab/timeline/track-scale";
 import { defined } from "./support/defined";
-import { loadCore, realPort } from "./support/real";
+import { detailsOf, loadCore, realPort } from "./support/real";
 import { pictureOf, SERVING } from "./support/scripted";
 
 beforeAll(loadCore);
@@ -141,31 +142,37 @@ describe("the labeled actions", () => {
   /** The actions in each element of `instants` are simultaneous. The first ones are at time 0. */
   function labeled(instants: string[], setupEnd = 0, scriptEnd = Infinity): string {
     const steps = instants.flatMap((lines, at) => lines.split("; ").map((line) => ({ line, at })));
-    const actions = steps.map(({ line }, index) => ({ line, position: index + 1, message: null }));
+    const actions = steps.map(({ line }, index) => ({
+      line,
+      details: detailsOf(line),
+      position: index + 1,
+      message: null,
+    }));
     const timeAt = (position: number): number => steps[position - 1]?.at ?? 0;
     return scenarioActions(actions, { setupEnd, scriptEnd, moments: [] }, timeAt)
-      .map(({ line }) => line)
+      .map(({ details }) => actionLabel(details, null, { servers: [] }))
       .join("; ");
   }
 
   test.each([
-    ["hold 1o.3; crash 3; drop 1o.3; release 1o", "crash 3"],
-    ["hold 1o.3; drop 1o.3; release 1o", "drop 1o.3"],
-    ["crash 1; crash 2; crash 3; start 1", "crash 1,2,3; start 1"],
-    ["partition 1->3; partition 2->3", "partition 1,2->3"],
-    ["delay 5->1 70ms; delay 5->2 70ms", "delay 5->1,2 70ms"],
-    ["partition 1 from 3; partition 2 from 3", "partition 1 from 3; partition 2 from 3"],
-    ["reset 8; reset 9", "reset 8; reset 9"],
+    ["hold 1o.3; crash 3; drop 1o.3; release 1o", "crash S3"],
+    ["hold 1o.3; drop 1o.3; release 1o", "drop a message"],
+    ["crash 1; crash 2; crash 3; start 1", "crash S1, S2, S3; start S1"],
+    ["partition 1->3; partition 2->3", "block S1, S2→S3"],
+    ["delay 5->1 70ms; delay 5->2 70ms", "delay S5→S1, S2"],
+    ["delay 5->1 70ms; delay 5->2 80ms", "delay S5→S1; delay S5→S2"],
+    ["partition 1 from 3; partition 2 from 3", "block S1–S3; block S2–S3"],
+    ["reset 8; reset 9", "reset a connection; reset a connection"],
   ])("of `%s`", (lines, expected) => {
     expect(labeled(["start 1", lines])).toBe(expected);
   });
 
   test("of the setup are the faults at its ends", () => {
-    expect(labeled(["crash 1", "pause 2", "c1: get /a; crash 3"], 4)).toBe("crash 1; crash 3");
+    expect(labeled(["crash 1", "pause 2", "c1: get /a; crash 3"], 4)).toBe("crash S1; crash S3");
   });
 
   test("include the user's own holds", () => {
-    expect(labeled(["hold 1o.1", "hold 1o.2"], 0, 1)).toBe("hold 1o.2");
+    expect(labeled(["hold 1o.1", "hold 1o.2"], 0, 1)).toBe("hold a message");
   });
 });
 

@@ -21,7 +21,7 @@ import {
 import { trackLength } from "../src/lab/timeline/track-scale";
 import { defined } from "./support/defined";
 import { flight } from "./support/frames";
-import { loadCore } from "./support/real";
+import { detailsOf, loadCore } from "./support/real";
 import { labAfter, pictureOf, SERVING } from "./support/scripted";
 
 beforeAll(loadCore);
@@ -37,7 +37,10 @@ test.each([
   ["partition 1,2 from 3..5", "partition S1, S2 | S3–S5"],
   ["partition 1->c1", "block S1→C1"],
   ["heal", "heal all links"],
-  ["heal  from 1,2,3", "heal"],
+  ["block-port 2 quorum for 3s", "block S2's quorum port for 3 s"],
+  ["isolate c1", "partition C1"],
+  [`c1: cli "get -w '/a b'"`, "C1 get /a b"],
+  ["c1: release /lease", "C1 release /lease"],
   ["pause 3 for 1500ms", "pause S3 for 1.5 s"],
   ["c1: pause for 8s", "pause C1 for 8 s"],
   ['c1: lock "/l" for 8s', "C1 lock /l"],
@@ -51,7 +54,12 @@ test.each([
   ["chaos seed 7 every 2s times 5", "start random faults"],
 ])("the label of `%s`", (line, label) => {
   const message = flight("13o.8", { from: "s3", to: "s1", zxid: { epoch: 1, counter: 2 } });
-  expect(actionLabel(line, message, { servers: [] })).toBe(label);
+  expect(actionLabel(detailsOf(line), message, { servers: [] })).toBe(label);
+});
+
+test("the label of a healed partition omits its sides if one has no servers", () => {
+  const target = { is: "sides" as const, hosts: [], others: [{ is: "server" as const, sid: 1 }] };
+  expect(actionLabel({ ...detailsOf("heal"), target }, null, { servers: [] })).toBe("heal");
 });
 
 test("durations keep two significant digits", () => {

@@ -18,9 +18,9 @@ import { loadCore, realPort } from "./support/real";
 beforeAll(loadCore);
 
 const twinOf = async (lab: Lab, variant?: Variant): Promise<TwinRun> => {
-  const { given, chosen } = parseSchedule(defined(await lab.queries.exportAs("schedule")).text);
+  const { settings, chosen } = parseSchedule(defined(await lab.queries.exportAs("schedule")).text);
   const twin = await TwinRun.open(spareCore(realPort()), {
-    given: variant ? varied(given, variant) : given,
+    settings: variant === undefined ? settings : varied(settings, variant),
     chosen,
   });
   await twin.follow(defined(lab.recording).record);
@@ -83,7 +83,7 @@ test("equal settings give an equal run, also as it grows", async () => {
 
 test("another election algorithm crashes at the same time, and counts missing messages", async () => {
   const lab = await handled();
-  const twin = await twinOf(lab, "election-alg 0");
+  const twin = await twinOf(lab, 0);
   const crashes = (record: BranchRecord) =>
     stepsOf(record).filter((step) => step.includes("crash 3"));
   expect(crashes(twin.record)).toEqual([crashes(defined(lab.recording).record)[0]]);

@@ -5,11 +5,11 @@ import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { Sweep } from "../src/engine/model/reruns/sweep.svelte";
 import { whatIfOf } from "../src/engine/model/reruns/what-if.svelte";
-import { isMovable } from "../src/lab/timeline/action-label";
 import { placeStepLabels, stepScale } from "../src/lab/what-if/moment-layout";
 import { labeledPoints, timeTicks, valueAxis } from "../src/lab/what-if/plot-layout";
 import { watchVariant } from "../src/lab/what-if/watch-variant";
 import { faultLabel, momentCaption, sceneOf, wordBands } from "../src/lab/what-if/wording";
+import { annotationsOf } from "../src/lab/timeline/phase-and-outage-labels";
 import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 
@@ -146,23 +146,17 @@ describe("a sweep", () => {
 });
 
 describe("the timeline", () => {
-  test("lets the user drag exactly the faults that the simulator can move", async () => {
-    const actions = [
-      ["crash 2", "backup-disk 2", "wipe 2", "start 2"],
-      ["pause 1", "resume 1", "isolate 2", "heal"],
-      ["block-port 2 quorum", "unblock-port 2 quorum", "fill-disk 2", "free-disk 2"],
-      ["c1: pause", "c1: resume", "c1: disconnect", "c1: get /", "c1: close", "c1: crash"],
-    ];
-    const lab = await labWith([
-      ...SERVING,
-      ...actions.flat().map((line) => `${line}\nadvance 50ms`),
-    ]);
+  test.each([
+    "c1: reconfig leaving 1",
+    'c1: cli "reconfig -remove 1"',
+    "c1: on-reconnect restart-xids",
+    ...["pause", "disconnect", "get /", "close", "crash"].map((operation) => `c1: ${operation}`),
+  ])("lets the user drag `%s` exactly if the simulator can move it", async (line) => {
+    const lab = await labWith([...SERVING, line]);
     const { faults } = await lab.queries.variables(lab.cursor);
 
-    const listed = lab.actions.filter(({ position }) =>
-      faults.some((it) => it.position === position),
-    );
-    expect(lab.actions.filter(({ line }) => isMovable(line))).toEqual(listed);
+    const grips = annotationsOf(lab, defined(lab.picture)).flatMap(({ faultAt }) => faultAt ?? []);
+    expect(grips).toEqual(faults.map(({ position }) => position));
   });
 
   test("marks the time in which a lock had two holders", async () => {

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 
 import type { FromWorker, Port } from "../../src/engine/worker-client";
-import type { Done, Frame, Request } from "../../src/engine/types";
+import type { ActionDetails, Done, Frame, Request } from "../../src/engine/types";
 import init, { Core } from "../../src/engine/wasm/zablab_wasm.js";
 
 const MODULE = new URL("../../src/engine/wasm/zablab_wasm_bg.wasm", import.meta.url);
@@ -24,6 +24,16 @@ export function realPort(core = Core.forPage()): Port {
     },
     close: () => undefined,
   };
+}
+
+/** Returns a script action or an exact step as data. `loadCore` must have finished. */
+export function detailsOf(line: string): ActionDetails {
+  const core = Core.forPage();
+  const { data = "" } = core.handle({ v: 1, id: 1, do: "describe", lines: [line] }) as Done;
+  core.free();
+  const [details] = JSON.parse(data) as (ActionDetails | null)[];
+  if (!details) throw new Error(`invalid action: ${line}`);
+  return details;
 }
 
 /** Plays a script, and returns the frames from its initial state to its last step. */

@@ -1,7 +1,7 @@
 // Repeats the actions of a run, at the same simulated times, on servers without bugs.
 import type { WorkerClient } from "../../engine/worker-client";
 import type { LabWith } from "../../engine/model/api";
-import { parseSchedule, varied } from "../../engine/model/reruns/run-schedule";
+import { CORRECT, parseSchedule, varied } from "../../engine/model/reruns/run-schedule";
 import { TwinRun } from "../../engine/model/reruns/twin-run";
 
 /** How long the repeated run continues beyond the cursor, so that a late effect is seen. */
@@ -19,8 +19,8 @@ export async function repeatCorrectly(
   const exported = await lab.queries.exportAs("schedule");
   const record = lab.recording?.record;
   if (!exported || !record) return null;
-  const { given, chosen } = parseSchedule(exported.text);
-  const twin = await TwinRun.open(core, { given: varied(given, "correct"), chosen });
+  const { settings, chosen } = parseSchedule(exported.text);
+  const twin = await TwinRun.open(core, { settings: varied(settings, CORRECT), chosen });
   await twin.follow(record);
   const end_us = (lab.picture?.at_us ?? 0) + AFTERMATH_US;
   const to = twin.record.story(false).positionAt(end_us);

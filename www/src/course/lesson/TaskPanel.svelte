@@ -72,7 +72,7 @@
     const move = hasFailed ? attempt.mistake : null;
     if (!move || !lab.picture) return null;
     if (move.offer) return plainText(labelOf(section.extras, move.offer));
-    return capitalize(actionLabel(move.line, null, lab.picture));
+    return move.details && capitalize(actionLabel(move.details, null, lab.picture));
   });
 
   // A failure replaces the buttons, so the focus must move. New text must be in view.

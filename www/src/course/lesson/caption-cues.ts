@@ -46,9 +46,6 @@ const ACTIONS_MAX = 4;
 /** The end of a sequential znode's path. */
 const SEQUENCE_NUMBER = /\d{10}$/;
 
-/** The keyword of a script action. For a client or a Paxos process, it is the operation. */
-export const keywordOf = (line: string): string => /^(?:[\w-]+:\s*)?([\w-]+)/.exec(line)?.[1] ?? "";
-
 function sceneAt(record: BranchRecord, position: number): Picture {
   const cursor = { branch: 0, position, fraction: 0 };
   return pictureAt(record, cursor, { heartbeats: false, reducedMotion: true }) as Picture;
@@ -120,8 +117,8 @@ export function cuesOf(
     if (action) captioned.clear();
     if (action && !event?.isDecisive) {
       const previous = last && timeOf(last) === timeOf(action) ? last.actions.at(-1) : undefined;
-      const before = keywordOf(previous?.line ?? "");
-      const now = keywordOf(action.line);
+      const before = previous?.details.keyword;
+      const now = action.details.keyword;
       // A script releases a link after it has dropped the link's held message.
       if (before === "drop" && now === "release") continue;
       if (last && before === now && last.actions.length < ACTIONS_MAX) {
@@ -161,7 +158,7 @@ export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string 
 
   if (cue.actions.length > 0) {
     const scene = sceneAt(record, cue.position);
-    const labels = cue.actions.map(({ line, message }) => actionLabel(line, message, scene));
+    const labels = cue.actions.map(({ details, message }) => actionLabel(details, message, scene));
     const counted = [...new Set(labels)].map((label) => {
       const { length } = labels.filter((other) => other === label);
       return capitalize(length > 1 ? `${label} ×${length}` : label);

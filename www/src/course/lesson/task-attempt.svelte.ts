@@ -4,7 +4,7 @@ import type { ActionId } from "../../lab/actions/available-actions";
 import type { HistoryEntry, LabWith, ViewState } from "../../engine/model/api";
 import { digest } from "../../engine/model/storage/student-work";
 import { asVersion1 } from "../../engine/model/storage/version-1-script";
-import { keywordOf } from "./caption-cues";
+import type { ActionDetails } from "../../engine/types";
 import type { Pace } from "./layout";
 import type { ClipPlayer } from "./clip-player.svelte";
 import type { Condition, Task } from "./steps";
@@ -16,7 +16,7 @@ export type Outcome = { is: "solved" } | Condition;
 export type Verdict = { outcome: Outcome | null; position: number };
 
 /** Something the user did: a script action, and the task's button if one performed it. */
-export type Move = { line: string; offer: string | null };
+export type Move = { line: string; details: ActionDetails | null; offer: string | null };
 
 /** The button that performed an action in the lab's history, and the index of the button's first one. */
 type Offered = { offer: string; first: number } | null | undefined;
@@ -128,8 +128,10 @@ export class TaskAttempt {
   /** The move that `goBack` undoes, with all later ones. Null if it starts over. */
   get mistake(): Move | null {
     const index = this.#mistakeIndex;
-    const line = this.#history[index]?.line;
-    return line === undefined ? null : { line, offer: this.#offered[index]?.offer ?? null };
+    const entry = this.#history[index];
+    if (!entry) return null;
+    const details = this.#lab.queries.detailsOf(entry);
+    return { line: entry.line, details, offer: this.#offered[index]?.offer ?? null };
   }
 
   get #history(): readonly HistoryEntry[] {
@@ -141,7 +143,9 @@ export class TaskAttempt {
     const back = replyOf(this.section, "fail", name)?.back ?? null;
     if (back === "all") return -1;
     const history = this.#history;
-    const named = history.findLastIndex(({ line }) => keywordOf(line) === back);
+    const named = history.findLastIndex(
+      (entry) => this.#lab.queries.detailsOf(entry)?.keyword === back,
+    );
     const index = named < 0 ? history.length - 1 : named;
     return this.#offered[index]?.first ?? index;
   }

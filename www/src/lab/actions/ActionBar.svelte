@@ -3,6 +3,7 @@
   import { onDestroy } from "svelte";
 
   import { hostName } from "../../engine/model/hosts";
+  import { FORMS } from "../../engine/action-definitions";
   import { t } from "../../i18n/t.svelte";
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import Icon from "../../ui/Icon.svelte";
@@ -13,7 +14,6 @@
   import type { ActionController } from "./action-controller.svelte";
   import { actionLabel } from "./action-name";
   import { selectionName } from "./action-conditions";
-  import { takesDuration } from "./script-lines";
 
   type Props = {
     actions: ActionController;
@@ -45,9 +45,9 @@
   /** The faults that can have a duration. A pause is the most common one, so it is the default. */
   const temporary = $derived(
     [...available.primary, ...available.more]
-      .flatMap(({ id, effect }) => {
+      .flatMap(({ id, effect, fault }) => {
         const [line = ""] = "lines" in effect ? effect.lines : [];
-        return takesDuration(line) && id !== "crashKeep" ? [{ id, line }] : [];
+        return fault && FORMS[fault].takesDuration ? [{ id, line }] : [];
       })
       .sort((a, b) => Number(b.id === "pause") - Number(a.id === "pause")),
   );

@@ -12,7 +12,7 @@
   import StageHint from "./StageHint.svelte";
 
   type Props = {
-    lab: LabWith<"player" | "edits" | "dismiss">;
+    lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
     actions: ActionController;
     /** The element that holds the actions. Unless it is beside the piece, they cover a caption. */
     holder: HTMLElement | undefined;

@@ -5,12 +5,12 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Menu from "../../ui/Menu.svelte";
-  import { isWriteLine, phasesOf, WRITE_PHASES } from "./quick-write";
+  import { isWrite, phasesOf, WRITE_PHASES } from "./quick-write";
 
   let { lab }: { lab: LabWith<"player" | "edits"> } = $props();
 
   const action = $derived(lab.actions.findLast(({ position }) => position <= lab.position));
-  const start = $derived(action && isWriteLine(action.line) ? action.position : null);
+  const start = $derived(action && isWrite(action.details) ? action.position : null);
   const phases = $derived(start === null || !lab.recording ? null : phasesOf(lab, start));
   const current = $derived(
     [...(phases ?? [])].findLast(([, position]) => position <= lab.position)?.[0],

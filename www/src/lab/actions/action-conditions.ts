@@ -35,7 +35,8 @@ export const canHeal = ({ cuts, flights, faults }: Picture): boolean =>
   cuts.length > 0 ||
   blockedPorts(faults).length > 0 ||
   flights.some(({ held }) => held) ||
-  faults?.lasting.some(({ act, to }) => to !== null || act === "HoldReads") === true;
+  faults?.lasting.some(({ to, repair }) => (repair ? repair.act === "HealAll" : to !== null)) ===
+    true;
 
 export const isDatagram = ({ family }: MessageFrame, picture: Picture): boolean =>
   picture.faults?.datagrams === true && (family === "election" || isPaxos(picture));

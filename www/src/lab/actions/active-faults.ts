@@ -1,7 +1,7 @@
 // Lists the faults that are in effect, each with the script lines that clear it.
 import { FORMS } from "../../engine/action-definitions";
 import type { FaultsFrame, Host } from "../../engine/types";
-import { t } from "../../i18n/t.svelte";
+import { isKey, t } from "../../i18n/t.svelte";
 import { PORTS } from "../../engine/model/picture/blocked-ports";
 import {
   hostName,
@@ -28,7 +28,6 @@ export type ActiveFault = {
 const UNITS = {
   Pause: 1,
   SlowDisk: 1e3,
-  HoldReads: 1,
   QuorumPort: 1,
   ElectionPort: 1,
   FillDisk: 1,
@@ -42,11 +41,11 @@ const UNITS = {
 /** The longest duration that a script accepts. */
 const HOUR_US = 3_600_000_000;
 
-type Fault = FaultsFrame["lasting"][number] & { act: keyof typeof UNITS };
+type Lasting = FaultsFrame["lasting"][number];
+/** A fault that is reported with its current value, from which its repair follows. */
+type Fault = Lasting & { act: keyof typeof UNITS };
 
-/** Backups are listed with the faults but are not one. */
-const isFault = (fault: FaultsFrame["lasting"][number]): fault is Fault =>
-  Object.hasOwn(UNITS, fault.act);
+const hasUnit = (fault: Lasting): fault is Fault => Object.hasOwn(UNITS, fault.act);
 
 function clearingLine({ act, host, to, value, usual }: Fault, picture: Picture): string {
   const target = (to === null ? [host] : [host, to])
@@ -60,7 +59,6 @@ function clearingLine({ act, host, to, value, usual }: Fault, picture: Picture):
     case "QuorumPort":
     case "ElectionPort":
       return `unblock-port ${target} ${PORTS[act].name}`;
-    case "HoldReads":
     case "Double":
       return "heal";
     case "JumpClock":
@@ -73,26 +71,32 @@ function clearingLine({ act, host, to, value, usual }: Fault, picture: Picture):
   }
 }
 
-function describe(fault: Fault, picture: Picture): ActiveFault {
-  const { act, host, to, value } = fault;
-  const line = clearingLine(fault, picture);
-  return {
-    kind: act,
-    hosts: to === null ? [host] : [host, to],
-    description: t(`actions.active.${act}`, {
-      host: hostName(host, picture),
-      to: hostName(to ?? "", picture),
-      value: value / UNITS[act],
-    }),
-    remedy: t(
-      act === "Pause"
-        ? "action.resume"
-        : line === "heal"
-          ? "action.healAll"
-          : "actions.active.clear",
-    ),
-    lines: [line],
+function describe(fault: Lasting, picture: Picture): ActiveFault[] {
+  const { act, host, to, repair, values = "" } = fault;
+  const line = hasUnit(fault) ? clearingLine(fault, picture) : repair?.line;
+  // Backups are listed with the faults but are not one.
+  if (line === undefined) return [];
+
+  const key = `actions.active.${act}`;
+  const args = {
+    host: hostName(host, picture),
+    to: hostName(to ?? "", picture),
+    value: hasUnit(fault) ? fault.value / UNITS[fault.act] : values,
   };
+  return [
+    {
+      kind: act,
+      hosts: to === null ? [host] : [host, to],
+      description: isKey(key) ? t(key, args) : act,
+      remedy: remedyOf(act, line),
+      lines: [line],
+    },
+  ];
+}
+
+function remedyOf(act: string, line: string): string {
+  if (act === "Pause") return t("action.resume");
+  return t(line === FORMS.HealAll.word ? "action.healAll" : "actions.active.clear");
 }
 
 export function activeFaults(picture: Picture): ActiveFault[] {
@@ -120,9 +124,7 @@ export function activeFaults(picture: Picture): ActiveFault[] {
   const held = picture.flights.filter((message) => message.held).length;
   if (held > 0)
     add("Held", t("actions.active.Held", { count: held }), t("action.release"), ["release"]);
-  faults.push(
-    ...(picture.faults?.lasting ?? []).filter(isFault).map((fault) => describe(fault, picture)),
-  );
+  faults.push(...(picture.faults?.lasting ?? []).flatMap((fault) => describe(fault, picture)));
   if (picture.faults?.trouble)
     add("Random", t("actions.active.Random"), t("actions.active.stop"), ["stop-chaos"]);
   return faults;

@@ -106,7 +106,8 @@ export type Effect =
   /** Opens the fault dialog at one fault, or at the list. */
   | { dialog: FaultName | null };
 
-export type Action = { id: ActionId; effect: Effect };
+/** `fault` is set if the effect is one line that injects this fault. */
+export type Action = { id: ActionId; effect: Effect; fault?: FaultName };
 
 /** `primary` has at most three actions, which are shown as buttons. `more` goes in a menu. */
 export type Actions = { primary: Action[]; more: Action[] };
@@ -117,6 +118,10 @@ const NONE: Actions = { primary: [], more: [] };
 type Candidate = Action | false | undefined;
 
 const run = (id: ActionId, ...lines: string[]): Action => ({ id, effect: { lines } });
+const inject = (id: ActionId, fault: FaultName, line: string): Action => ({
+  ...run(id, line),
+  fault,
+});
 const open = (id: ActionId, form: Form): Action => ({ id, effect: { form } });
 const inConsole = (id: ActionId, request: ConsoleRequest): Action => ({
   id,
@@ -248,7 +253,8 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
   };
   const heal = blocked.length > 0 && run("heal", ...healLines(blocked, picture));
   const network: Candidate[] = [
-    reachesOthers && run("isolate", `partition ${name} from ${others.map(scriptName).join(",")}`),
+    reachesOthers &&
+      inject("isolate", "Cut", `partition ${name} from ${others.map(scriptName).join(",")}`),
     reachesOthers && { id: "blockLink", effect: { choose: "blockLink" } },
   ];
   const allFaults = dialog("allFaults", null);
@@ -271,8 +277,8 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
     [
       paused && run("resume", `resume ${name}`),
       ...(paused ? [] : proposer),
-      run("crash", `crash ${name}`),
-      !paused && run("pause", `pause ${name}`),
+      inject("crash", "Crash", `${picture.real ? "kill" : "crash"} ${name}`),
+      !paused && inject("pause", "Pause", `pause ${name}`),
       !reachesOthers && heal,
       partition,
     ],
@@ -283,7 +289,7 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
       !paxos && open("addClient", { kind: "connect", server: sid }),
       ...network,
       run("crashKeep", `crash ${name} keep all`),
-      run("powerOff", `power-off ${name}`),
+      inject("powerOff", "PowerOff", `power-off ${name}`),
       dialog("slowDisk", "SlowDisk"),
       allFaults,
     ],
@@ -311,7 +317,7 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
       { id: "readValue", effect: { access: "read", client: host } },
       !inSession && open("connect", { kind: "connect", client: host }),
       inConsole("request", { client: name }),
-      !needsConnect(client) && run("pause", `${name}: pause`),
+      !needsConnect(client) && inject("pause", "Pause", `${name}: pause`),
       inSession && run("close", `${name}: close`),
     ],
     [
@@ -365,9 +371,12 @@ function linkActions(a: Host, b: Host, picture: Picture): Actions {
     [
       betweenServers && (forward || backward) && run("heal", `heal ${from} from ${to}`),
       !betweenServers && (forward || backward) && run("healAll", "heal"),
-      betweenServers && !forward && !backward && run("block", `partition ${from} from ${to}`),
-      !forward && run("blockForward", `partition ${from}->${to}`),
-      !backward && run("blockBackward", `partition ${to}->${from}`),
+      betweenServers &&
+        !forward &&
+        !backward &&
+        inject("block", "Cut", `partition ${from} from ${to}`),
+      !forward && inject("blockForward", "CutOneWay", `partition ${from}->${to}`),
+      !backward && inject("blockBackward", "CutOneWay", `partition ${to}->${from}`),
     ],
     [
       dialog("slowLink", "Delay"),
@@ -415,8 +424,8 @@ function siteActions(site: SiteFrame, picture: Picture): Actions {
   return arrange(
     [
       repairs.length > 0 && run("restoreSite", ...repairs),
-      members.some(isUp) && run("loseSite", `power-off ${target}`),
-      blocked.length < directions && run("partitionSite", `isolate ${target}`),
+      members.some(isUp) && inject("loseSite", "PowerOff", `power-off ${target}`),
+      blocked.length < directions && inject("partitionSite", "Isolate", `isolate ${target}`),
     ],
     [dialog("allFaults", null)],
   );

@@ -1,6 +1,6 @@
 // One-click writes and reads, and the phases at which a write can be interrupted.
 import { quoted } from "../../engine/model/setups/script-text";
-import type { ClientFrame, MessageFrame } from "../../engine/types";
+import type { ActionDetails, ClientFrame, MessageFrame } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
 import { type Color, colorAfter } from "../../engine/model/picture/value-colors";
 import type { Picture } from "../../engine/model/picture/picture";
@@ -52,7 +52,8 @@ export const WRITE_PHASES = Object.keys(PHASES) as WritePhase[];
 /** A write that takes more steps than this has failed, or waits for an election. */
 const STEPS_MAX = 300;
 
-export const isWriteLine = (line: string): boolean => /^\S+: (set|create) /.test(line);
+export const isWrite = ({ keyword }: ActionDetails): boolean =>
+  keyword === "set" || keyword === "create";
 
 /** Returns the step that begins each phase of the write at `position`, as far as it is recorded. */
 export function phasesOf(

@@ -7,10 +7,6 @@ export const isTooLong = (line: string): boolean => [...line].length > SCRIPT_LI
 /** The durations that a fault can have, in seconds. */
 export const DURATION_RANGE = { min: 0.001, max: 3600 };
 
-/** Returns true for a crash, power failure, pause or partition, which can end by itself. */
-export const takesDuration = (line: string): boolean =>
-  /^((crash|power-off|pause|partition|isolate|block-port) |\S+: pause$)/.test(line);
-
 /** Adds a duration to a fault. Without one, the fault lasts until it is repaired. */
 export const withDuration = (line: string, seconds: number | null): string =>
   seconds === null ? line : `${line} for ${Math.round(seconds * 1000)}ms`;

@@ -56,8 +56,8 @@
     new Map([
       ...(exercise ? [[exercise.position, timeOf(exercise.position)] as const] : []),
       [cursor.position, t("exercise.form.thisStep", { time: timeOf(cursor.position) })],
-      ...actions.map(({ position: at, line, message }) => {
-        const action = actionLabel(line, message, { servers });
+      ...actions.map(({ position: at, details, message }) => {
+        const action = actionLabel(details, message, { servers });
         return [at, t("exercise.form.afterAction", { action, time: timeOf(at) })] as const;
       }),
     ]),

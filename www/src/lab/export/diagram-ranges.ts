@@ -24,7 +24,7 @@ export function diagramRanges(
   const from = timeOf(first) === 0 ? 0 : first;
   const describe = (start: Start): string => {
     if (!("request" in start)) {
-      return actionLabel(start.line, start.message, lab.stepPicture ?? { servers: [] });
+      return actionLabel(start.details, start.message, lab.stepPicture ?? { servers: [] });
     }
     const { request } = start;
     const words = [hostName(request.from, lab.stepPicture), messageName(request), request.path];

@@ -7,7 +7,7 @@ import type { Picture } from "../../engine/model/picture/picture";
 import type { Story } from "../../engine/model/record/story";
 import type { Suspect } from "../../engine/types";
 import { epochLook } from "../../stage/pieces/epoch-colors";
-import { actionLabel, capitalize, isMovable, isRequest } from "./action-label";
+import { actionLabel, capitalize } from "./action-label";
 import type { Tick } from "./label-layout";
 import { scenarioActions } from "./scenario-actions";
 
@@ -116,9 +116,9 @@ export function annotationsOf(
       ...at(
         action.position,
         causes.some(isAt(action.position)) ? "cause" : kindOf(action),
-        capitalize(actionLabel(action.line, action.message, names)),
+        capitalize(actionLabel(action.details, action.message, names)),
       ),
-      faultAt: isMovable(action.line) ? action.position : undefined,
+      faultAt: action.details.is_movable ? action.position : undefined,
     })),
     ...(lab.replay?.ticks ?? []).map(({ position, label, isFault }) =>
       at(position, isFault ? "fault" : "request", label),
@@ -139,8 +139,8 @@ function sampleActions(
   // Real servers start one by one.
   const ready = replay && track.phases.find(({ phase }) => phase === "broadcast")?.from.position;
   for (const action of track.actions) {
-    if (action.position < (ready ?? 0) && action.line.startsWith("start ")) continue;
-    if (story.timeAt(action.position) === 0 || action.line.startsWith("wait ")) continue;
+    if (action.position < (ready ?? 0) && action.details.keyword === "start") continue;
+    if (story.timeAt(action.position) === 0) continue;
     actions.set(`${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`, action);
   }
   return [...actions.values()];
@@ -148,12 +148,16 @@ function sampleActions(
 
 const isAt = (position: number) => (cause: Suspect) => cause.position === position;
 
-const kindOf = ({ line }: ActionAt): "request" | "fault" => (isRequest(line) ? "request" : "fault");
+const kindOf = ({ details }: ActionAt): "request" | "fault" =>
+  details.category === "request" ? "request" : "fault";
 
 /** `crash 2,3` takes one step per server. Returns its last step, as an action on all of them. */
 function onAllServers(last: ActionAt, { phrase }: Suspect): ActionAt {
   const { hosts } = phrase.args;
   const servers = hosts && "hosts" in hosts ? hosts.hosts.flatMap((host) => sidOf(host) ?? []) : [];
-  if (servers.length < 2) return last;
-  return { ...last, line: last.line.replace(/^(\S+) \d+(?= |$)/, `$1 ${servers.join(",")}`) };
+  const { target } = last.details;
+  if (servers.length < 2 || (target.is !== "hosts" && target.is !== "port")) return last;
+
+  const all = servers.map((sid) => ({ is: "server", sid }) as const);
+  return { ...last, details: { ...last.details, target: { ...target, hosts: all } } };
 }

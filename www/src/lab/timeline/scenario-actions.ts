@@ -1,22 +1,19 @@
 // Selects the actions that a scenario's track labels, and joins the simultaneous ones.
 import type { ActionAt } from "../../engine/model/api";
 import type { RunOutline } from "../../engine/model/record/outline";
-import { isAutomatic, isRequest } from "./action-label";
+import type { ActionDetails, ActionTarget, NamedHosts } from "../../engine/types";
 
 /** A script uses these only to arrange the order of messages. */
-const HELPER = /^(hold|release|retime)( |$)/;
-const CRASH = /^(crash|power-off|torn-write|lose-sectors) /;
-const STARTUP = /^start |^\S+: connect/;
+const HELPERS = ["hold", "release", "retime"];
+const CRASHES = ["crash", "power-off", "torn-write", "lose-sectors"];
+const STARTUP = ["start", "connect"];
 
-/**
- * The forms in which an action names a host that could also be a list: the only subject, the
- * target of a link, and its source. The groups are the text before it, the host and the rest.
- */
-const HOST_LISTS = [
-  /^((?!reset )[\w-]+ )((?:[A-Za-z]*\d+,?)+)((?! from )(?: .*)?)$/,
-  /^([\w-]+ \w+->)([\w,]+)(.*)$/,
-  /^([\w-]+ )([\w,]+)(->\w+(?: .*)?)$/,
-];
+const isServerCrash = ({ keyword, target }: ActionDetails): boolean =>
+  CRASHES.includes(keyword) && target.is === "hosts";
+
+/** A client's recipe can have the same keyword. */
+const isHelper = ({ keyword, category }: ActionDetails): boolean =>
+  HELPERS.includes(keyword) && category !== "request";
 
 /** `timeAt` returns the simulated time of a position. */
 export function scenarioActions(
@@ -24,19 +21,20 @@ export function scenarioActions(
   { setupEnd, scriptEnd, moments }: RunOutline,
   timeAt: (position: number) => number,
 ): ActionAt[] {
-  const crashes = actions.filter(({ line }) => CRASH.test(line));
+  const crashes = actions.filter(({ details }) => isServerCrash(details));
   const crashTimes = new Set(crashes.map(({ position }) => timeAt(position)));
 
-  function isLabeled({ position, line }: ActionAt): boolean {
-    if (position > scriptEnd) return !line.startsWith("wait ");
+  function isLabeled({ position, details }: ActionAt): boolean {
+    if (position > scriptEnd) return true;
 
+    const { keyword, category } = details;
     const at_us = timeAt(position);
-    if (isAutomatic(line) || HELPER.test(line)) return false;
-    if (line.startsWith("drop ") && crashTimes.has(at_us)) return false;
-    if (at_us === 0 && STARTUP.test(line)) return false;
+    if (category === "automatic" || isHelper(details)) return false;
+    if (keyword === "drop" && crashTimes.has(at_us)) return false;
+    if (at_us === 0 && STARTUP.includes(keyword)) return false;
     if (position > setupEnd) return true;
     // The faults at either end of the setup are the conditions that the scenario is about.
-    return !isRequest(line) && (at_us === 0 || at_us === timeAt(setupEnd));
+    return category !== "request" && (at_us === 0 || at_us === timeAt(setupEnd));
   }
 
   const isOneEvent = (first: number, second: number): boolean =>
@@ -46,20 +44,41 @@ export function scenarioActions(
   for (const action of actions.filter(isLabeled)) {
     const last = labeled.at(-1);
     const joined =
-      last && isOneEvent(last.position, action.position) ? joinLines(last.line, action.line) : null;
+      last && isOneEvent(last.position, action.position)
+        ? joinActions(last.details, action.details)
+        : null;
     if (joined !== null) labeled.pop();
-    labeled.push({ ...action, line: joined ?? action.line });
+    labeled.push({ ...action, details: joined ?? action.details });
   }
   return labeled;
 }
 
-/** Returns one line for two that differ only in a host, such as `crash 1,2`, or else null. */
-export function joinLines(first: string, second: string): string | null {
-  for (const form of HOST_LISTS) {
-    const [, before, hosts, after] = form.exec(first) ?? [];
-    const other = form.exec(second);
-    if (!other || other[1] !== before || other[3] !== after || other[2] === hosts) continue;
-    return `${before}${hosts},${other[2]}${after}`;
-  }
-  return null;
+/** Returns one action for two that differ only in a host, such as `crash 1,2`, or else null. */
+export function joinActions(first: ActionDetails, second: ActionDetails): ActionDetails | null {
+  const isAlike =
+    first.keyword === second.keyword &&
+    first.values === second.values &&
+    first.duration_us === second.duration_us;
+  const target = isAlike ? joinTargets(first.target, second.target) : null;
+  return target && { ...first, target };
 }
+
+function joinTargets(first: ActionTarget, second: ActionTarget): ActionTarget | null {
+  if (first.is === "direction" && second.is === "direction") {
+    const isSameSource = isSameHost(first.hosts, second.hosts);
+    if (isSameSource === isSameHost(first.others, second.others)) return null;
+    return isSameSource
+      ? { ...first, others: [...first.others, ...second.others] }
+      : { ...first, hosts: [...first.hosts, ...second.hosts] };
+  }
+
+  const isOnHosts = first.is === "hosts" && second.is === "hosts";
+  const isOnPort = first.is === "port" && second.is === "port";
+  if ((!isOnHosts && !isOnPort) || isSameHost(first.hosts, second.hosts)) return null;
+  const hosts = [...first.hosts, ...second.hosts];
+  return hosts.every(({ is }) => is === "server" || is === "client") ? { ...first, hosts } : null;
+}
+
+/** True if both lists consist of the same single host. */
+const isSameHost = (some: readonly NamedHosts[], others: readonly NamedHosts[]): boolean =>
+  some.length === 1 && JSON.stringify(some) === JSON.stringify(others);

@@ -7,8 +7,8 @@ import { textOf, withoutFullStop } from "../../i18n/parts";
 import { phraseText } from "../../i18n/phrase";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
-import { actionLabel, capitalize, isMovable } from "../timeline/action-label";
-import { joinLines } from "../timeline/scenario-actions";
+import { actionLabel, capitalize } from "../timeline/action-label";
+import { joinActions } from "../timeline/scenario-actions";
 
 /** A band with its texts. */
 export type WordedBand = Band & {
@@ -96,10 +96,10 @@ export function faultLabel(scene: Scene, { result, faultActions }: Sweep): strin
 
   // A fault such as `crash 2,3` has one action per server.
   const [first, ...others] = faultActions;
-  let line = first?.line ?? null;
-  for (const other of others) line &&= joinLines(line, other.line);
-  if (!first || !line || !isMovable(line)) return phraseText(scene, result.subject);
-  return capitalize(actionLabel(line, first.message, scene));
+  let details = first?.details ?? null;
+  for (const other of others) details &&= joinActions(details, other.details);
+  if (!first || !details?.is_movable) return phraseText(scene, result.subject);
+  return capitalize(actionLabel(details, first.message, scene));
 }
 
 function eventText(scene: Scene, { switches }: SweepResult): string {

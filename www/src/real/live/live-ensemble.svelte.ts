@@ -69,11 +69,7 @@ export class LiveEnsemble {
       await this.api.post("action", { action }, this.signal);
       return true;
     } catch (error) {
-      this.lab.refuse(
-        error instanceof LiveError && error.code === "unreachable"
-          ? t("live.action.unreachable", { action })
-          : t("live.action.failed", { action, message: messageOf(error) }),
-      );
+      this.lab.refuse(refusalOf(action, error));
       return false;
     } finally {
       this.pendingActions = this.pendingActions.filter((other) => other !== action);
@@ -98,4 +94,11 @@ function connectionAfter(error: unknown): Connection {
   if (!(error instanceof LiveError)) return "lost";
   if (error.code === "invalid-response") return "absent";
   return error.status === 403 ? "refused" : "lost";
+}
+
+function refusalOf(action: string, error: unknown): string {
+  const code = error instanceof LiveError ? error.code : null;
+  if (code === "unreachable") return t("live.action.unreachable", { action });
+  if (code === "invalid_action") return t("live.action.simulatorOnly");
+  return t("live.action.failed", { action, message: messageOf(error) });
 }

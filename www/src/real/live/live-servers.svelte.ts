@@ -10,9 +10,6 @@ import { nameClients } from "./stage/client-names";
 import { presentPicture, statusPicture } from "./stage/picture";
 import type { Status } from "./status-types";
 
-/** The script lines that `zablab up` understands. */
-const REAL_ACTION = /^(crash|start|pause|resume|partition|heal|disconnect|expire)( |$)/;
-
 export type Ensemble = {
   readonly lab: RecordedLab;
   readonly status: Status | null;
@@ -68,8 +65,8 @@ export class LiveServers implements RecordedServers {
   }
 
   async perform(action: Action): Promise<boolean> {
-    if ("line" in action && REAL_ACTION.test(action.line))
-      return this.#ensemble.perform(action.line.replace(/^crash/, "kill"));
+    // `zablab up` refuses the lines that it does not understand.
+    if ("line" in action) return this.#ensemble.perform(action.line);
     this.#ensemble.lab.refuse(t("live.action.simulatorOnly"));
     return false;
   }

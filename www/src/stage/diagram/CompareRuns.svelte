@@ -9,8 +9,15 @@
   import { Comparison } from "../../engine/model/reruns/comparison";
   import { outcomeOf, pairZnodes, writesOf } from "../../engine/model/record/run-outcome";
   import type { Selection } from "../../engine/model/picture/picture";
-  import { parseSchedule, type Schedule, varied } from "../../engine/model/reruns/run-schedule";
+  import {
+    changesElection,
+    CORRECT,
+    parseSchedule,
+    type Schedule,
+    varied,
+  } from "../../engine/model/reruns/run-schedule";
   import type { Arrow } from "../../engine/model/diagram/diagram-span";
+  import type { RunSettings } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import { measure, type Size, UNMEASURED } from "../../ui/measure";
   import { type BranchPair, choosePair } from "./branch-pair";
@@ -20,7 +27,7 @@
   import { outcomeRows } from "./outcome-rows";
   import Outcomes from "./Outcomes.svelte";
   import SideBySide from "./SideBySide.svelte";
-  import { changesElection, reverseOf, settingName, variantsOf } from "./replay-settings";
+  import { reverseOf, settingName, variantId, variantsOf } from "./replay-settings";
   import type { Zoom } from "./zoom.svelte";
 
   type Props = {
@@ -57,7 +64,7 @@
   );
 
   let schedule = $state.raw<Schedule | null>(null);
-  let given = $state.raw<string[] | null>(null);
+  let settings = $state.raw<RunSettings | null>(null);
   // An action changes the future, which the other run may have passed, so that run starts over.
   $effect(() => {
     void [lab.editCount, branch];
@@ -68,14 +75,14 @@
       const file = await lab.queries.exportAs("schedule");
       if (isCancelled || !file) return;
       schedule = parseSchedule(file.text);
-      given = schedule.given;
+      settings = schedule.settings;
     });
     return () => (isCancelled = true);
   });
-  const variants = $derived(given ? variantsOf(given) : []);
+  const variants = $derived(settings ? variantsOf(settings) : []);
   let picked = $state("");
   const variant = $derived(
-    (variants.find(({ value }) => value === picked) ?? variants[0])?.value ?? "correct",
+    (variants.find(({ value }) => variantId(value) === picked) ?? variants[0])?.value ?? CORRECT,
   );
 
   let other = $state.raw<OtherRun | null>(null);
@@ -95,7 +102,9 @@
   const isReplay = $derived(otherBranch === null);
   const names = $derived(
     isReplay
-      ? (given ? [given, varied(given, variant)] : []).map((lines) => settingName(lines, variant))
+      ? (settings ? [settings, varied(settings, variant)] : []).map((one) =>
+          settingName(one, variant),
+        )
       : [current, branches.find(({ id }) => id === otherBranch)].map(nameOf),
   );
   const comparison = $derived.by(() => {
@@ -184,7 +193,7 @@
   }
 
   function switchRuns(): void {
-    const reverse = isReplay && given ? reverseOf(given, variant) : picked;
+    const reverse = isReplay && settings ? variantId(reverseOf(settings, variant)) : picked;
     other?.openInLab(otherPosition, () => (picked = reverse));
   }
 
@@ -196,7 +205,7 @@
     <select
       class="input"
       aria-label={t("diagram.compare.with")}
-      bind:value={() => (isReplay ? variant : String(otherBranch)), choose}
+      bind:value={() => (isReplay ? variantId(variant) : String(otherBranch)), choose}
     >
       {#if branches.length > 0}
         <optgroup label={t("diagram.compare.branches")}>
@@ -207,7 +216,9 @@
       {/if}
       {#if variants.length > 0}
         <optgroup label={t("diagram.compare.replays")}>
-          {#each variants as { value, label } (value)}<option {value}>{label}</option>{/each}
+          {#each variants as { value, label } (value)}<option value={variantId(value)}>
+              {label}
+            </option>{/each}
         </optgroup>
       {/if}
     </select>

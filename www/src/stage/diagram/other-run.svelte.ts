@@ -64,8 +64,8 @@ export class OtherRun {
   }
 
   async #replay(schedule: Schedule, variant: Variant): Promise<Runner> {
-    const given = varied(schedule.given, variant);
-    const twin = await TwinRun.open(this.#startCore(), { ...schedule, given });
+    const settings = varied(schedule.settings, variant);
+    const twin = await TwinRun.open(this.#startCore(), { ...schedule, settings });
     return {
       follow: async (current) => {
         await twin.follow(current);

@@ -3,42 +3,42 @@ import { bugDescription } from "../../i18n/bugs";
 import { t } from "../../i18n/t.svelte";
 import { bugsFor } from "../../engine/model/setups/bugs";
 import { DEFAULT, type Election, ELECTIONS } from "../../engine/model/setups/presets";
-import type { Variant } from "../../engine/model/reruns/run-schedule";
+import { changesElection, CORRECT, type Variant } from "../../engine/model/reruns/run-schedule";
+import type { RunSettings } from "../../engine/types";
 
-const electionOf = (given: readonly string[]): Election =>
-  ELECTIONS.find((algorithm) => given.includes(`election-alg ${algorithm}`)) ?? DEFAULT.election;
+const electionOf = ({ election }: RunSettings): Election => election ?? DEFAULT.election;
 
-const bugsOf = (given: readonly string[]): string[] =>
-  given.flatMap((line) => /^bug (.+)/.exec(line)?.[1] ?? []);
+/** The value of a variant's option. It differs from that of any branch, which is a number. */
+export function variantId(variant: Variant): string {
+  if (changesElection(variant)) return `election-alg ${variant}`;
+  return variant === CORRECT ? variant : `bug ${variant}`;
+}
 
-export const changesElection = (variant: Variant): boolean => variant.startsWith("election-alg ");
-
-/** The variants of a run with these `given` lines, the most useful first. */
-export function variantsOf(given: readonly string[]): { value: Variant; label: string }[] {
-  const isPaxos = given.some((line) => line.startsWith("paxos "));
-  const bugs = bugsOf(given);
+/** The variants of a run with these settings, the most useful first. */
+export function variantsOf(settings: RunSettings): { value: Variant; label: string }[] {
+  const { is_paxos, bugs } = settings;
   const options: { value: Variant; label: string }[] = [];
-  if (bugs.length > 0) options.push({ value: "correct", label: t("diagram.twin.correct") });
-  for (const algorithm of isPaxos ? [] : ELECTIONS) {
-    if (algorithm === electionOf(given)) continue;
-    options.push({ value: `election-alg ${algorithm}`, label: t(`diagram.election.${algorithm}`) });
+  if (bugs.length > 0) options.push({ value: CORRECT, label: t("diagram.twin.correct") });
+  for (const algorithm of is_paxos ? [] : ELECTIONS) {
+    if (algorithm === electionOf(settings)) continue;
+    options.push({ value: algorithm, label: t(`diagram.election.${algorithm}`) });
   }
-  for (const bug of bugsFor(isPaxos)) {
+  for (const bug of bugsFor(is_paxos)) {
     const label = t("diagram.twin.bug", { bug, description: bugDescription(bug) });
-    if (!bugs.includes(bug)) options.push({ value: `bug ${bug}`, label });
+    if (!bugs.includes(bug)) options.push({ value: bug, label });
   }
   return options;
 }
 
 /** Names a run after the setting that a variant changes. */
-export function settingName(given: readonly string[], variant: Variant): string {
-  if (changesElection(variant)) return t(`diagram.election.${electionOf(given)}`);
-  const bugs = bugsOf(given);
+export function settingName(settings: RunSettings, variant: Variant): string {
+  if (changesElection(variant)) return t(`diagram.election.${electionOf(settings)}`);
+  const { bugs } = settings;
   return bugs.length > 0 ? t("diagram.twin.buggy", { bugs }) : t("diagram.twin.correct");
 }
 
-/** The variant that leads back to a run with these `given` lines. */
-export function reverseOf(given: readonly string[], variant: Variant): Variant {
-  if (changesElection(variant)) return `election-alg ${electionOf(given)}`;
-  return variant === "correct" ? `bug ${bugsOf(given)[0]}` : "correct";
+/** The variant that leads back to a run with these settings. */
+export function reverseOf(settings: RunSettings, variant: Variant): Variant {
+  if (changesElection(variant)) return electionOf(settings);
+  return variant === CORRECT ? (settings.bugs[0] ?? CORRECT) : CORRECT;
 }

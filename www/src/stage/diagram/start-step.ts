@@ -1,15 +1,14 @@
 // Chooses the step at which a diagram of the latest events begins.
-import type { Host, MessageFrame } from "../../engine/types";
+import type { ActionDetails, Host, MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
-import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { ActionAt, BranchRecord } from "../../engine/model/record/branch-record";
 
 /** A step at which a diagram can begin: a client's request, or an action such as a crash. */
-export type Start = { position: number } & (
-  | { request: MessageFrame }
-  | { line: string; message: MessageFrame | null }
-);
+export type Start = { position: number; request: MessageFrame } | ActionAt;
 
-const CLIENT_ACTION = /^\S+: (?!pause|resume|crash|disconnect)/;
+/** The start of such an action is the request that it sends. */
+const sendsRequest = ({ category, keyword }: ActionDetails): boolean =>
+  category === "request" || keyword === "close";
 
 const isRequest = ({ family, from, quiet }: MessageFrame): boolean =>
   family === "client" && !quiet && sidOf(from) === null;
@@ -27,9 +26,7 @@ export function startsBefore(record: BranchRecord, position: number): Start[] {
     .sentBetween(0, position)
     .filter(({ flight }) => isRequest(flight) && !isReconnection(flight))
     .map(({ flight, sent }) => ({ position: sent, request: flight }));
-  const actions = record
-    .actions(position - 1)
-    .filter(({ line }) => !line.startsWith("wait ") && !CLIENT_ACTION.test(line));
+  const actions = record.actions(position - 1).filter(({ details }) => !sendsRequest(details));
   return [...requests, ...actions].sort((a, b) => a.position - b.position);
 }
 

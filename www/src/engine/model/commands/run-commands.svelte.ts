@@ -123,7 +123,8 @@ export class RunCommands {
     const playback = this.#playback;
     return this.#enqueue(async (run) => {
       if (!run.branches.has(cursor.branch) || !(await run.load(cursor.branch))) return;
-      run.branches.restoreLabels(labels);
+      await run.restoreLabels(labels);
+      await run.loadDetails([...history.done, ...history.undone].map(({ line }) => line));
       this.history.state = history;
       const linked = Math.min(cursor.position, run.branches.length(cursor.branch));
       playback.move({ branch: cursor.branch, position: linked, fraction: 0 });
@@ -234,8 +235,8 @@ export class RunCommands {
     const before = playback.cursor;
     const at_us = playback.story?.time(before);
     run.branches.see(before.branch, before);
-    const after = await run.act(before, action, at_us);
     const line = "line" in action ? action.line : action.step;
+    const [after] = await Promise.all([run.act(before, action, at_us), run.loadDetails([line])]);
     if (after.branch === before.branch) run.branches.replaceUndoLabel(before, line);
     else run.branches.relabel(after.branch, { step: line });
     this.#lastCursors[before.branch] = undefined;

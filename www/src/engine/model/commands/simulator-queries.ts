@@ -1,5 +1,6 @@
 // Requests to the simulator that change neither the steps of the run nor the cursor.
 import type {
+  ActionDetails,
   Allowance,
   CauseSearchProgress,
   CommandLine,
@@ -20,6 +21,7 @@ import type { Playback } from "../playback/playback.svelte";
 import type { LabState } from "./run-backend";
 import type { RunCommands, ViewState } from "./run-commands.svelte";
 import type { SimulatorSession } from "./simulator-session.svelte";
+import type { HistoryEntry } from "./undo-stack.svelte";
 
 /** The formats that are text. */
 export type ExportFormat = Exclude<AnyExportFormat, "recording">;
@@ -103,6 +105,16 @@ export class SimulatorQueries {
   /** Finds the zkCli commands in typed or pasted text. Returns null if that fails. */
   readCommands(text: string): Promise<CommandLine[] | null> {
     return this.#session.query((run) => run.readCommands(text), null);
+  }
+
+  /** Returns a script action as data. Returns null if the line is invalid. */
+  describe(line: string): Promise<ActionDetails | null> {
+    return this.#session.query(async (run) => (await run.describe([line]))[0] ?? null, null);
+  }
+
+  /** Returns an action on the undo stack as data. */
+  detailsOf({ line }: HistoryEntry): ActionDetails | null {
+    return this.#session.run.branches.detailsOf(line);
   }
 
   /** Takes one slice of the search for the causes of an ending. It changes no record. */

@@ -3,6 +3,7 @@
 // A record only grows at its end, or is truncated there. Of the idle periods in a long run, it keeps
 // only the times. Their frames are available while they are in its window of heartbeats.
 import type {
+  ActionDetails,
   ClientFrame,
   ConsoleFrame,
   EndingFrame,
@@ -408,13 +409,14 @@ export class BranchRecord {
   }
 
   /** The message, or a message on the half-connection, that an exact step names. */
-  messageNamedBy(step: string, position: number): MessageFrame | null {
-    const name = /^(?:hold|drop|deliver|release|duplicate|retime) (\S+)/.exec(step)?.[1];
-    if (name === undefined) return null;
-    const lives = this.around(position).filter(({ sent }) => sent <= position);
-    const isOnLane = ({ flight, end }: Life): boolean =>
-      flight.lane === name && (end ?? Infinity) > position;
-    return (lives.find(({ flight }) => flight.id === name) ?? lives.find(isOnLane))?.flight ?? null;
+  messageNamedBy({ target }: ActionDetails, position: number): MessageFrame | null {
+    if (target.is !== "message" && target.is !== "lane") return null;
+    const isNamed = ({ flight, end }: Life): boolean =>
+      target.is === "message"
+        ? flight.id === target.id
+        : flight.lane === target.id && (end ?? Infinity) > position;
+    const named = this.around(position).find((life) => life.sent <= position && isNamed(life));
+    return named?.flight ?? null;
   }
 
   /** The mapping to story time. With `heartbeats`, routine steps are stops too. */
@@ -570,7 +572,7 @@ export class BranchRecord {
   #add(frame: Frame, lead: Lead | null): void {
     shareOnce(frame);
 
-    const { position, at_us, noise, action } = frame;
+    const { position, at_us, noise, action, action_details: details } = frame;
     const tracks = this.#tracks;
     const held = tracks.held.at(position) ?? NONE;
     this.#closed = false;
@@ -603,9 +605,9 @@ export class BranchRecord {
     if (frame.broken.length > 0) {
       tracks.violations.push(position, [...this.broken(position), ...frame.broken]);
     }
-    if (action !== undefined) {
-      const message = this.messageNamedBy(action, position - 1);
-      tracks.actions.push(position, { position, line: action, message });
+    if (action !== undefined && details) {
+      const message = this.messageNamedBy(details, position - 1);
+      tracks.actions.push(position, { position, line: action, details, message });
     }
 
     const isStop =

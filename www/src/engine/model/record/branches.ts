@@ -1,5 +1,5 @@
 // The branches of a run: their records, their labels, and how far the user has seen each.
-import type { BranchView, Frame, MessageFrame, Parent } from "../../types";
+import type { ActionDetails, BranchView, Frame, MessageFrame, Parent } from "../../types";
 import type { Position } from "./cursor";
 import { BranchRecord } from "./branch-record";
 import type { Place } from "./story";
@@ -21,6 +21,8 @@ export type BranchLabel = {
 };
 
 export type Lane = BranchLabel & {
+  /** The action that was undone, or else the step that began the branch, as data. */
+  details: ActionDetails | null;
   /** The fork point, or null for the first branch. Its time is null until the branch is loaded. */
   parent: { branch: number; position: number; story: number; at_us: number | null } | null;
   /** The number of steps from the start of the run, and how many of them the user has seen. */
@@ -29,11 +31,16 @@ export type Lane = BranchLabel & {
   current: boolean;
 };
 
+/** A step or an action, as text and as data. */
+type Described = { line: string; details: ActionDetails };
+
 export class Branches {
   #views: BranchView[] = [];
   readonly #loaded = new Map<number, { record: BranchRecord; seen: Place }>();
   /** The parts of the labels that the simulator does not report. */
   readonly #labels = new Map<number, Partial<BranchLabel>>();
+  /** Labels and the undo stack store only lines. This is what the simulator has said about them. */
+  readonly #details = new Map<string, ActionDetails>();
   /** The number of branches that came with a link. They count as seen to their ends. */
   #linked = 0;
 
@@ -108,6 +115,15 @@ export class Branches {
     if (loaded.seen.position >= position) loaded.seen = { position, fraction: 0 };
   }
 
+  /** Returns a line of a label or of the undo stack as data, unless it is invalid. */
+  detailsOf(line: string): ActionDetails | null {
+    return this.#details.get(line) ?? null;
+  }
+
+  setDetails(line: string, details: ActionDetails): void {
+    this.#details.set(line, details);
+  }
+
   /** Overrides parts of a branch's label. */
   relabel(branch: number, label: Partial<BranchLabel>): void {
     this.#labels.set(branch, { ...this.#labels.get(branch), ...label });
@@ -116,7 +132,8 @@ export class Branches {
   /** Names a branch that Undo created after the first action on it. */
   replaceUndoLabel({ branch, position }: Position, step: string): void {
     if (!this.#labels.get(branch)?.undone) return;
-    const message = this.record(branch)?.messageNamedBy(step, position) ?? null;
+    const details = this.detailsOf(step);
+    const message = (details && this.record(branch)?.messageNamedBy(details, position)) ?? null;
     this.relabel(branch, { step, message, undone: null });
   }
 
@@ -125,7 +142,7 @@ export class Branches {
   }
 
   labels(): BranchLabel[] {
-    return this.#views.map((_, id) => this.#label(id));
+    return this.#views.map((_, id) => this.#label(id, this.#firstStep(id)));
   }
 
   restoreLabels(labels: readonly BranchLabel[]): void {
@@ -154,8 +171,11 @@ export class Branches {
   #lane(id: number, current: number, heartbeats: boolean): Lane {
     const parent = this.parent(id);
     const fork = parent && this.#recordAtFork(id, parent)?.story(heartbeats).at(parent.at);
+    const first = this.#firstStep(id);
+    const label = this.#label(id, first);
     return {
-      ...this.#label(id),
+      ...label,
+      details: label.undone ? this.detailsOf(label.undone) : (first?.details ?? null),
       parent: parent && {
         branch: parent.branch,
         position: parent.at,
@@ -175,25 +195,42 @@ export class Branches {
     return own === undefined ? null : Math.min(own, timeOn(parent.branch) ?? own);
   }
 
-  #label(id: number): BranchLabel {
-    const { step = null, parent = null } = this.#views[id] ?? {};
+  #label(id: number, first: Described | null): BranchLabel {
+    const parent = this.parent(id);
     const stored = this.#labels.get(id);
+    const step = stored?.step ?? first?.line ?? this.#views[id]?.step ?? null;
     const record = parent && this.#recordAtFork(id, parent);
-    const named = stored?.step ?? (parent && this.#partitionAt(id, parent.at)) ?? step;
     const message =
-      stored?.message ?? (named && parent ? record?.messageNamedBy(named, parent.at) : null);
-    return { id, name: null, undone: null, ...stored, step: named, message: message ?? null };
+      stored?.message ?? (first && parent && record?.messageNamedBy(first.details, parent.at));
+    return { id, name: null, undone: null, ...stored, step, message: message ?? null };
   }
 
-  /** The partition that begins a branch. The simulator names only its first pair of servers. */
-  #partitionAt(id: number, fork: number): string | null {
+  /** The step that began a branch: the one in its label, or else the one that it has recorded. */
+  #firstStep(id: number): Described | null {
+    const line = this.#labels.get(id)?.step;
+    if (line === "") return null;
+    const details = line && this.detailsOf(line);
+    if (details) return { line, details };
+
+    const { step, step_details, parent } = this.#views[id] ?? {};
+    if (!step || !step_details || !parent) return null;
+    const first = { line: step, details: step_details };
+    return step_details.keyword === "partition"
+      ? this.#wholePartition(id, parent.at, first)
+      : first;
+  }
+
+  /** The simulator names only the first pair of servers of a partition that begins a branch. */
+  #wholePartition(id: number, fork: number, first: Described): Described {
     const record = this.record(id);
-    if (!record) return this.#views[id]?.step?.startsWith("partition ") ? "partition" : null;
-    for (let position = fork + 1; ; position += 1) {
-      const { step, action } = record.frame(position) ?? {};
-      if (!step || !/^(partition|wait) /.test(step)) return null;
-      if (action !== undefined) return action;
+    if (!record) return { line: "partition", details: { ...first.details, target: { is: "run" } } };
+
+    // Only the last step of the partition has its action.
+    for (let position = fork + 1; position < record.length; position += 1) {
+      const { action: line, action_details: details } = record.frame(position) ?? {};
+      if (line !== undefined && details) return { line, details };
     }
+    return first;
   }
 
   /** Any record that reaches a branch's fork point. */

@@ -3,6 +3,7 @@
 import { type WorkerClient, Refused } from "../../worker-client";
 import { takeRerunNotice } from "../../rerun-notice";
 import type {
+  ActionDetails,
   CauseSearchProgress,
   CommandLine,
   Done,
@@ -330,6 +331,32 @@ export class BranchingRun {
       const { data = "[]" } = await this.#client.ask({ do: "commands", text });
       return JSON.parse(data) as CommandLine[];
     });
+  }
+
+  /** Returns script actions and exact steps as data. An invalid line yields null. */
+  describe(lines: string[]): Promise<(ActionDetails | null)[]> {
+    return this.serialize(async () => {
+      const { data = "[]" } = await this.#client.ask({ do: "describe", lines });
+      return JSON.parse(data) as (ActionDetails | null)[];
+    });
+  }
+
+  /** Makes these lines known to `Branches.detailsOf`. */
+  async loadDetails(lines: readonly string[]): Promise<void> {
+    const branches = this.#branches;
+    const unknown = [...new Set(lines)].filter((line) => !branches.detailsOf(line));
+    if (unknown.length === 0) return;
+
+    const described = await this.describe(unknown);
+    for (const [index, line] of unknown.entries()) {
+      const details = described[index];
+      if (details) branches.setDetails(line, details);
+    }
+  }
+
+  async restoreLabels(labels: readonly BranchLabel[]): Promise<void> {
+    await this.loadDetails(labels.flatMap(({ step, undone }) => undone ?? step ?? []));
+    this.#branches.restoreLabels(labels);
   }
 
   /** Starts or resumes the search for the causes of the ending at a position. */

@@ -2,6 +2,7 @@
 // between them, in which the caption states the situation. `zablab-sim run --narrate` finds the
 // same moments, and tests/key-moments.test.ts compares the two.
 import {
+  type ActionDetails,
   type Frame,
   type Host,
   Importance,
@@ -35,13 +36,13 @@ export function keyMomentOf(
   situation: SituationFrame,
   last: KeyMoment | undefined,
 ): KeyMoment | null {
-  const { position, at_us, summary, action } = frame;
+  const { position, at_us, summary, action, action_details: details } = frame;
   const stated = last?.stated ?? null;
   const first = summary && (summary[0] ?? frame.narration[0]);
   if (first) {
     // The caption of such a fault names one host, so it cannot stand for the others.
     const namesOne = first.subject === "Fault" && ("server" in first.args || "host" in first.args);
-    const kind = (namesOne ? action : action?.split(" ")[0]) ?? first.key;
+    const kind = (namesOne ? action : details && kindOf(details)) ?? first.key;
     const own = summary.length > 0 ? summary : mainItem(frame.narration);
     const earlier = last?.at_us === at_us && last.kind === kind ? notRepeatedBy(own, last) : [];
     const items = [...earlier, ...own];
@@ -53,6 +54,10 @@ export function keyMomentOf(
   if (isSameCaption(outcome, stated) && waits.length === 0) return null;
   return { position, at_us, sentences: outcome, items: outcome, kind: null, stated: outcome };
 }
+
+/** The operations of one client count as one kind of action. */
+const kindOf = ({ keyword, target }: ActionDetails): string =>
+  target.is === "caller" ? JSON.stringify(target.host) : keyword;
 
 const mainItem = (narration: readonly Narration[]): Narration[] =>
   [...narration].sort((a, b) => a.importance - b.importance).slice(-1);

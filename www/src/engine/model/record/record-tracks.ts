@@ -1,5 +1,6 @@
 // The histories that a record keeps of a branch, and how a frame's state enters them.
 import type {
+  ActionDetails,
   ClientFrame,
   ConsoleFrame,
   Contact,
@@ -33,7 +34,13 @@ export type Moment = { position: number; at_us: number; narration: readonly Narr
 export type Arrival = Moment & { flight: MessageFrame };
 
 /** An action of the user or of a script, and the message that it applies to, if any. */
-export type ActionAt = { position: number; line: string; message: MessageFrame | null };
+export type ActionAt = {
+  position: number;
+  /** The action in script syntax. Decide by `details`, and never by this text. */
+  line: string;
+  details: ActionDetails;
+  message: MessageFrame | null;
+};
 
 export type Marker = { position: number; mark: TimelineMark };
 

@@ -1,24 +1,36 @@
 // The initial settings of a run and the steps that the scheduler did not pick.
+import type { ActionDetails, ExportedSchedule, RunSettings } from "../../types";
+import type { Election } from "../setups/presets";
 
 export type Schedule = {
-  /** The `given` lines, without that keyword. */
-  given: string[];
-  /** The positions of a branch's manual steps. */
-  chosen: ReadonlySet<number>;
+  settings: RunSettings;
+  /** A branch's manual steps, by position. */
+  chosen: ReadonlyMap<number, ActionDetails | undefined>;
 };
 
 /** Parses the text of the worker's `schedule` export. */
 export function parseSchedule(text: string): Schedule {
-  const { given, chosen } = JSON.parse(text) as { given: string[]; chosen: number[] };
-  return { given, chosen: new Set(chosen) };
+  const { settings, chosen, chosen_steps } = JSON.parse(text) as ExportedSchedule;
+  return { settings, chosen: new Map(chosen.map((at, index) => [at, chosen_steps[index]])) };
 }
 
-/** A change to the initial settings: an added line, or the removal of all bugs. */
-export type Variant = `election-alg ${number}` | `bug ${string}` | "correct";
+/** Returns the `given` lines of some settings, without that keyword. */
+export const givenLines = ({ other_lines, election, bugs }: RunSettings): string[] => [
+  ...other_lines,
+  ...(election === null ? [] : [`election-alg ${election}`]),
+  ...bugs.map((bug) => `bug ${bug}`),
+];
 
-export function varied(given: readonly string[], variant: Variant): string[] {
-  if (variant === "correct") return given.filter((line) => !line.startsWith("bug "));
-  const isReplaced = (line: string): boolean =>
-    line.startsWith("election-alg ") && variant.startsWith("election-alg ");
-  return [...given.filter((line) => !isReplaced(line)), variant];
+/** A change to the initial settings: an election algorithm, the id of an added bug, or no bugs. */
+export type Variant = Election | string;
+
+/** The variant that removes all bugs. */
+export const CORRECT = "correct";
+
+export const changesElection = (variant: Variant): variant is Election =>
+  typeof variant === "number";
+
+export function varied(settings: RunSettings, variant: Variant): RunSettings {
+  if (changesElection(variant)) return { ...settings, election: variant };
+  return { ...settings, bugs: variant === CORRECT ? [] : [...settings.bugs, variant] };
 }

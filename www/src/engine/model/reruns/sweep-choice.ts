@@ -24,7 +24,9 @@ export function valueChoice({ name, fault }: Variables["values"][number]): Sweep
 
 function faultIndex({ faults }: Variables, wanted: number | string): number | null {
   if (typeof wanted === "string") {
-    const index = faults.findLastIndex(({ action }) => `${action} `.startsWith(`${wanted} `));
+    const index = faults.findLastIndex(({ keyword, head, action }) =>
+      [keyword, head, action].includes(wanted),
+    );
     return index < 0 ? null : index;
   }
 

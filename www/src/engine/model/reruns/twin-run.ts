@@ -1,17 +1,15 @@
 // A second run in its own simulator, with different initial settings. It repeats every action of a
 // branch at the same simulated time.
 import { type WorkerClient, Refused } from "../../worker-client";
-import type { Frame, Request } from "../../types";
+import type { ActionDetails, ActionTarget, Frame, Request } from "../../types";
 import { isOmitted } from "../record/abridged-steps";
 import { AHEAD_US } from "../playback/playback-speed";
 import { BranchRecord, type Life } from "../record/branch-record";
-import type { Schedule } from "./run-schedule";
+import { givenLines, type Schedule } from "./run-schedule";
 
-/** The steps that the scheduler can pick. */
-const SCHEDULED = /^(deliver|tcp-timeout|tick|complete-io|complete-snapshot|planned) /;
-/** A step that names a connection, half-connection or message. Their ids differ between runs. */
-const TARGETED =
-  /^(deliver|tcp-timeout|hold|drop|release|reset|duplicate|retime) (\d+)([ao])?(\.\d+)?( \d+)?$/;
+/** A connection, a half-connection or a message. Their ids differ between runs. */
+type NetworkTarget = Extract<ActionTarget, { id: string }>;
+
 const STEPS_PER_REQUEST = 2_000;
 
 export class TwinRun {
@@ -36,7 +34,11 @@ export class TwinRun {
     const twin = new TwinRun(client, schedule);
     await twin.#ask({
       do: "open",
-      script: ["zablab script 1", ...schedule.given.map((line) => `given ${line}`), ""].join("\n"),
+      script: [
+        "zablab script 1",
+        ...givenLines(schedule.settings).map((line) => `given ${line}`),
+        "",
+      ].join("\n"),
     });
     return twin;
   }
@@ -44,8 +46,9 @@ export class TwinRun {
   /** Catches up with the branch. Calls must not overlap. */
   async follow(branch: BranchRecord): Promise<void> {
     for (let frame; (frame = branch.frame(this.#followed + 1));) {
-      if (this.#isAction(frame)) {
-        await this.#repeat(frame, branch);
+      const action = this.#actionOf(frame);
+      if (action) {
+        await this.#repeat(frame, action, branch);
         this.#followed += 1;
       } else await this.#advanceToAction(branch);
     }
@@ -63,9 +66,10 @@ export class TwinRun {
     return (await this.#client.ask({ do: "export", as: "zlab" })).data ?? "";
   }
 
-  #isAction(frame: Frame): boolean {
-    if (isOmitted(frame)) return false;
-    return this.#schedule.chosen.has(frame.position) || !SCHEDULED.test(frame.step ?? "");
+  /** Rules on messages can add actions to the branch after its schedule was exported. */
+  #actionOf(frame: Frame): ActionDetails | undefined {
+    if (isOmitted(frame)) return undefined;
+    return this.#schedule.chosen.get(frame.position) ?? frame.action_details;
   }
 
   /**
@@ -75,7 +79,7 @@ export class TwinRun {
   async #advanceToAction(branch: BranchRecord): Promise<void> {
     let until_us = -1;
     let max_steps = 0;
-    for (let frame; (frame = branch.frame(this.#followed + 1)) && !this.#isAction(frame);) {
+    for (let frame; (frame = branch.frame(this.#followed + 1)) && !this.#actionOf(frame);) {
       max_steps = frame.at_us === until_us ? max_steps + 1 : 1;
       until_us = frame.at_us;
       this.#followed += 1;
@@ -87,38 +91,46 @@ export class TwinRun {
   /** Takes all steps that are due before a time. */
   async #reach(at_us: number): Promise<void> {
     // The random scheduler may pass that time with any step.
-    const max_steps = this.#schedule.given.includes("scheduler random") ? 1 : STEPS_PER_REQUEST;
+    const max_steps = this.#schedule.settings.has_random_scheduler ? 1 : STEPS_PER_REQUEST;
     let taken = max_steps;
     while (taken === max_steps && this.#now_us < at_us)
       taken = await this.#ask({ do: "advance", until_us: at_us - 1, max_steps });
   }
 
-  async #repeat({ step, at_us, position }: Frame, branch: BranchRecord): Promise<void> {
+  async #repeat(frame: Frame, action: ActionDetails, branch: BranchRecord): Promise<void> {
+    const { step, at_us } = frame;
+    const { keyword, category, target } = action;
     if (!step) return;
+    if (keyword === "wait") return this.#waitUntil(at_us);
+
     // A step that is taken early overtakes the steps that are due before it.
-    const isEarly = SCHEDULED.test(step);
+    const isEarly = category === "automatic";
     if (!isEarly) await this.#reach(at_us);
-    if (step.startsWith("wait ")) {
-      if (this.#now_us < at_us)
-        await this.#ask({ do: "act", line: `wait ${at_us - this.#now_us}us` });
-      return;
-    }
-    const line = TARGETED.test(step)
-      ? this.#retarget(step, position, branch)
-      : isEarly
-        ? `step ${step}`
-        : step;
+
+    let line: string | null = isEarly ? `step ${step}` : step;
+    if ("id" in target) line = this.#retarget(frame, action, target, branch);
     if (line === null || !(await this.#try({ do: "act", line, ...(isEarly ? {} : { at_us }) })))
       this.missed.push(at_us);
   }
 
+  async #waitUntil(at_us: number): Promise<void> {
+    await this.#reach(at_us);
+    if (this.#now_us < at_us)
+      await this.#ask({ do: "act", line: `wait ${at_us - this.#now_us}us` });
+  }
+
   /** Maps a step to this run's message of the same kind between the same hosts, or returns null. */
-  #retarget(step: string, position: number, branch: BranchRecord): string | null {
-    const [, verb, link, end = "", seq = "", rest = ""] = TARGETED.exec(step) ?? [];
+  #retarget(
+    { step, position }: Frame,
+    { keyword, values }: ActionDetails,
+    target: NetworkTarget,
+    branch: BranchRecord,
+  ): string | null {
+    const isMessage = target.is === "message";
     const nameOf = ({ flight }: Life): string =>
-      seq ? flight.id : end ? flight.lane : flight.lane.slice(0, -1);
+      isMessage ? flight.id : target.is === "lane" ? flight.lane : flight.lane.slice(0, -1);
     const original = branch.lives.findLast(
-      (life) => life.sent < position && nameOf(life) === `${link}${end}${seq}`,
+      (life) => life.sent < position && nameOf(life) === target.id,
     )?.flight;
     // Frames do not show connections opening or closing. Their ids match while the runs are in
     // step.
@@ -126,7 +138,7 @@ export class TwinRun {
       return this.record.frame(this.record.length - 1)?.step === branch.frame(position - 1)?.step
         ? `step ${step}`
         : null;
-    const known = seq
+    const known = isMessage
       ? this.record.around(this.record.length - 1).filter((life) => life.end === null)
       : this.record.lives;
     const similar = known.filter(
@@ -134,8 +146,9 @@ export class TwinRun {
         flight.from === original.from && flight.to === original.to && flight.kind === original.kind,
     );
     // Use the oldest message, but the newest connection.
-    const own = similar.find(({ flight }) => flight.id === original.id) ?? similar.at(seq ? 0 : -1);
-    return own ? `step ${verb} ${nameOf(own)}${rest}` : null;
+    const own =
+      similar.find(({ flight }) => flight.id === original.id) ?? similar.at(isMessage ? 0 : -1);
+    return own ? `step ${keyword} ${nameOf(own)} ${values ?? ""}`.trimEnd() : null;
   }
 
   /** Returns false if the request is refused. */

@@ -5,8 +5,8 @@ import type { LabView } from "../api";
 /** What to vary. Without `value`, it is the moment of a fault. */
 export type Topic = {
   /**
-   * A position at or after the fault, or the first words of its action, such as `crash 3`. The
-   * default is the cursor's position.
+   * A position at or after the fault, or its action: the keyword, the keyword with its host or
+   * link, such as `crash 3`, or the whole line. The default is the cursor's position.
    */
   fault?: number | string | undefined;
   /** `any` is the fault's own number, or else the first one that the run has. */

@@ -1,5 +1,5 @@
 // The run that the lab opens with: a healthy ensemble whose first client has written a color.
-import { DEFAULT, type EnsembleOptions, scriptOf } from "./presets";
+import { DEFAULT, type EnsembleOptions, scriptOf, SERVERS_MAX } from "./presets";
 import { COLOR_PATH, COLORS } from "../picture/value-colors";
 import { asVersion1 } from "../storage/version-1-script";
 
@@ -13,6 +13,8 @@ const LARGE_RING = 5;
 const CONNECT_WAIT = "advance 100ms";
 /** The last heartbeat must come late enough for playback to take the run as calm. */
 const WRITE_WAIT = "advance 1900ms";
+/** The end of every script of free play. */
+const FIRST_WRITE = `${CONNECT_WAIT}\nc1: create ${COLOR_PATH} "${COLORS[0]}"\n${WRITE_WAIT}\n`;
 
 /** The order in which servers get clients: in a large ring, those at its sides come first. */
 export function homeOrder(sids: readonly number[]): number[] {
@@ -26,24 +28,27 @@ export function freePlayScript(size: FreePlaySize): string {
     const first = index % homes.length;
     return `c${index + 1}: connect ${[...homes.slice(first), ...homes.slice(0, first)].join()}`;
   });
-  return [
-    `${scriptOf({ ...DEFAULT, ...size })}given established`,
-    ...connects,
-    CONNECT_WAIT,
-    `c1: create ${COLOR_PATH} "${COLORS[0]}"`,
-    WRITE_WAIT,
-    "",
-  ].join("\n");
+  return [`${scriptOf({ ...DEFAULT, ...size })}given established`, ...connects, FIRST_WRITE].join(
+    "\n",
+  );
 }
 
 /** Returns the size that a script was generated for, or null if it is not that of free play. */
 export function freePlaySizeOf(script: string | null): FreePlaySize | null {
   if (script === null) return null;
-  const servers = Number(script.match(/^given servers (\d)$/m)?.[1] ?? 0);
-  const clients = script.match(/: connect /g)?.length ?? 0;
   // Earlier releases have stored the script as version 1, and with other waits.
-  const stored = asVersion1(script)
+  const current = asVersion1(script)
     .replace("run for 200ms", CONNECT_WAIT)
     .replace("run for 2500ms", WRITE_WAIT);
-  return stored === asVersion1(freePlayScript({ servers, clients })) ? { servers, clients } : null;
+  if (!current.endsWith(FIRST_WRITE)) return null;
+
+  for (let servers = 1; servers <= SERVERS_MAX; servers += 1) {
+    // Each client makes the script longer.
+    for (let clients = 0; ; clients += 1) {
+      const generated = asVersion1(freePlayScript({ servers, clients }));
+      if (generated === current) return { servers, clients };
+      if (generated.length > current.length) break;
+    }
+  }
+  return null;
 }

@@ -2,9 +2,10 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import { FORMS } from "../../../engine/action-definitions";
   import { t, tOptional } from "../../../i18n/t.svelte";
   import type { Picture, Selection } from "../../../engine/model/picture/picture";
-  import { DURATION_RANGE, takesDuration, withDuration } from "../script-lines";
+  import { DURATION_RANGE, withDuration } from "../script-lines";
   import type { FaultName } from "./catalog";
   import { type Choice, faultLine, type Field, fieldsOf, validate } from "./field-validation";
 
@@ -108,7 +109,7 @@
       </label>
     {/if}
   {/each}
-  {#if takesDuration(line)}
+  {#if FORMS[fault].takesDuration}
     <label class="field">
       {t("actions.duration.optional")}
       <input

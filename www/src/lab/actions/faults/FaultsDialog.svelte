@@ -10,7 +10,7 @@
   import Icon from "../../../ui/Icon.svelte";
   import type { ActionController } from "../action-controller.svelte";
   import { submitLines } from "../forms/submit";
-  import { FAULT_NAMES, type FaultName, FAULTS, GROUPS } from "./catalog";
+  import { FAULT_NAMES, type FaultName, FAULTS, GROUPS, STAGE_ACTIONS } from "./catalog";
   import FaultForm from "./FaultForm.svelte";
   import { missingFor } from "./field-validation";
 
@@ -35,7 +35,7 @@
   });
 
   function choose(fault: FaultName): void {
-    const { action } = FAULTS[fault];
+    const action = STAGE_ACTIONS[fault];
     if (action) actions.trigger(action, lab.selection);
     else chosen = fault;
   }

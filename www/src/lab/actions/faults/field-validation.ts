@@ -64,7 +64,7 @@ const REQUIREMENTS: Readonly<Record<Requirement, (picture: Picture) => boolean>>
 };
 
 const CONDITIONS: Readonly<
-  Record<ServerCondition, (server: ServerFrame, picture: Picture) => boolean>
+  Record<ServerCondition, (server: ServerFrame, picture: Picture, fault: FaultName) => boolean>
 > = {
   up: isUp,
   down: (server) => !isUp(server),
@@ -75,11 +75,17 @@ const CONDITIONS: Readonly<
   firewalled: ({ sid }, { faults }) => blockedPorts(faults, serverHost(sid)).length > 0,
   backedUp: (server, picture) =>
     !isUp(server) && hasFault("CopyDisk", serverHost(server.sid), picture),
+  affected: ({ sid }, { faults }, fault) =>
+    faults?.lasting.some(
+      ({ host, repair }) => host === serverHost(sid) && repair?.act === fault,
+    ) === true,
 };
 
 function eligibleServers(fault: FaultName, picture: Picture): ServerFrame[] {
   const condition = FAULTS[fault].server;
-  return picture.servers.filter((server) => !condition || CONDITIONS[condition](server, picture));
+  return picture.servers.filter(
+    (server) => !condition || CONDITIONS[condition](server, picture, fault),
+  );
 }
 
 /** Returns what is missing for a fault to be injected now, or null if nothing is. */
@@ -87,7 +93,7 @@ export function missingFor(
   fault: FaultName,
   picture: Picture,
 ): Requirement | ServerCondition | null {
-  const { needs = [], server = null } = FAULTS[fault];
+  const { needs, server = null } = FAULTS[fault];
   const unmet = needs.find((requirement) => !REQUIREMENTS[requirement](picture));
   return unmet ?? (eligibleServers(fault, picture).length > 0 ? null : server);
 }
@@ -165,7 +171,7 @@ export function fieldsOf(fault: FaultName, picture: Picture, selection: Selectio
       max,
       unit,
       format,
-      value: FAULTS[fault].defaults?.[name] ?? 1,
+      value: FAULTS[fault].defaults[name] ?? 1,
     });
     switch (type) {
       case "ServerSelector": {

@@ -17,7 +17,7 @@
   import { submitLines } from "./submit";
 
   type Props = {
-    lab: LabWith<"edits" | "dismiss">;
+    lab: LabWith<"edits" | "queries" | "dismiss">;
     picture: Picture;
     form: Form;
     onclose: () => void;

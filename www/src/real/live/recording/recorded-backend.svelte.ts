@@ -479,7 +479,10 @@ export class RecordedBackend implements RunBackend, Replay {
     const { session, commands } = this.#state;
     if (!(await session.request(() => Promise.all(requests.map((it) => run.send(it)))))) return;
     await this.#seeBranches(seen);
-    if (atPresent || this.#keepsCursor) return run.branches.restoreLabels(view.labels);
+    if (atPresent || this.#keepsCursor) {
+      await session.request(() => run.restoreLabels(view.labels));
+      return;
+    }
     this.#present = null;
     await commands.restore(view);
   }
