@@ -30,8 +30,9 @@ function decisionIn(frame: Frame, parts: ReadonlySet<Part>): string | null {
   const diffs = frame.syncs?.length && frame.sent.some(({ kind }) => kind === "PROPOSAL");
   if ((repairs || diffs) && shows("logs", "sync")) return "a synchronization";
   if (frame.sent.some(({ kind }) => kind === "ACCEPTED")) return "an accepted value";
-  const { action } = frame;
-  return action !== undefined && !action.startsWith("release") ? `"${action}"` : null;
+  const { action, action_details: details } = frame;
+  const isHoldRelease = details?.keyword === "release" && details.category === "repair";
+  return action !== undefined && !isHoldRelease ? `"${action}"` : null;
 }
 
 export function* uncaptioned(record: BranchRecord, clip: Clip): Generator<string> {
