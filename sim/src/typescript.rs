@@ -36,8 +36,8 @@ use crate::lab::messages::{
 };
 use crate::recorded::{Marker, MarkerKind, Stop, StopReason};
 use crate::script::completion::{ScriptWord, ScriptWordKind};
-use crate::script::syntax::action_traits::ActionCategory;
 use crate::script::syntax::actions::CAPTION_KEYS;
+use crate::script::syntax::actions::traits::ActionCategory;
 use crate::script::{Allowance, ForReader, Milestone};
 use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
 

@@ -74,7 +74,7 @@ fn name_of(fault: Kind) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::syntax::action_traits::ActionCategory;
+    use crate::script::syntax::actions::traits::ActionCategory;
     use crate::script::syntax::actions::{FORMS, TRAITS};
 
     /// The faults that affect only datagrams.

@@ -12,7 +12,7 @@ use super::random::one_in;
 use crate::script::Action;
 use crate::script::ast::{Given, ServerSelector, SiteName};
 use crate::script::faults_of;
-use crate::script::syntax::action_traits::ActionTraits;
+use crate::script::syntax::actions::traits::ActionTraits;
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::step::Step;
 use crate::world::World;

@@ -139,7 +139,7 @@ impl FaultMix {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::script::syntax::action_traits::ActionCategory;
+    use crate::script::syntax::actions::traits::ActionCategory;
     use crate::script::syntax::actions::{DRAWN_AS, FORMS, TRAITS};
 
     /// The faults of the action table that `FaultBuilder` generates, because they depend on the

@@ -8,7 +8,7 @@ use zablab_core::zkcli;
 use super::message_id::MessageId;
 use crate::ids::{HalfConnectionId, Host};
 use crate::script::ast::{ClientAction, Direction, HostName, ServerSelector};
-use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
+use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::script::syntax::actions::{Action, ActionEffect, ClientNames, client_name};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;

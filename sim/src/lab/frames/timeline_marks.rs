@@ -4,7 +4,7 @@ use zablab_core::trace::Event;
 
 use super::frame::TimelineMark;
 use crate::ids::Host;
-use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
+use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::simulation::fault::Fault;
 use crate::simulation::trace::{EventKind, TraceEvent};
 

@@ -5,6 +5,10 @@
 //! from the row.
 //! `execute_action` applies the effects, and `client_action` defines the client operations.
 
+#[cfg(test)]
+mod definitions;
+pub(crate) mod traits;
+
 use std::fmt::{self, Display, Formatter};
 
 use zablab_core::paxos::PaxosCommand;
@@ -12,8 +16,8 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ElectionEpoch, ServerId, Tag};
 
 #[cfg(test)]
-use super::action_definitions::Listing;
-use super::action_traits::{AUTOMATIC, ActionTraits, FAULT, REPAIR, TIMED_FAULT};
+use self::definitions::Listing;
+use self::traits::{AUTOMATIC, ActionTraits, FAULT, REPAIR, TIMED_FAULT};
 use super::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, FaultCount, HostName, MessageKind, Pair,
     Percent, Ppm, Quoted, ServerDirection, ServerSelector, parse_server_name,
@@ -183,11 +187,11 @@ macro_rules! acts {
         pub(crate) const CAPTION_KEYS: &[&str] = &[$(concat!($($caption)?),)*];
 
         /// The same for the wording of a cause.
-        pub(crate) const WHY_KEYS: &[&str] = &[$(concat!($($why)?),)*];
+        const WHY_KEYS: &[&str] = &[$(concat!($($why)?),)*];
 
         /// The actions that the page's dialog lists.
         #[cfg(test)]
-        pub(super) const LISTINGS: &[Listing] = &[$($(Listing {
+        const LISTINGS: &[Listing] = &[$($(Listing {
             name: stringify!($variant),
             group: $group,
             place: $place,
@@ -221,7 +225,7 @@ macro_rules! acts {
             }
 
             /// Returns the arguments of a row of the table, including those with default values.
-            pub(super) fn args(&self) -> Vec<&dyn Display> {
+            fn args(&self) -> Vec<&dyn Display> {
                 match self {
                     $(Action::$variant($($arg),*) => vec![$($arg),*],)*
                     _ => Vec::new(),

@@ -1,8 +1,5 @@
 //! What a script can say: the syntax tree, the table of actions, and their text form.
 
-#[cfg(test)]
-mod action_definitions;
-pub(crate) mod action_traits;
 pub(crate) mod actions;
 pub(crate) mod args;
 pub mod ast;

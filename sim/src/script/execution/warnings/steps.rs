@@ -14,7 +14,7 @@ use crate::ids::{Host, PeerPort};
 use crate::io::locate_byte;
 use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
-use crate::script::syntax::action_traits::{ActionCategory, ActionTraits};
+use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};

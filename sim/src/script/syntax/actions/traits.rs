@@ -6,9 +6,9 @@ use serde::Serialize;
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::zkcli;
 
-use super::actions::{Action, ActionEffect, CAPTION_KEYS, ClientNames, FORMS, TRAITS, WHY_KEYS};
-use super::args::ServerSelector;
-use super::client_action::ClientAction;
+use super::{Action, ActionEffect, CAPTION_KEYS, ClientNames, FORMS, TRAITS, WHY_KEYS};
+use crate::script::syntax::args::ServerSelector;
+use crate::script::syntax::client_action::ClientAction;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 

@@ -1,6 +1,6 @@
 //! Generates `www/src/engine/action-definitions.ts` from the table of actions.
 
-use super::actions::{FORMS, LISTINGS, TRAITS};
+use super::{FORMS, LISTINGS, TRAITS};
 
 const HEADER: &str = "\
 // Generated from sim/src/script/syntax/actions.rs. To regenerate this file:
