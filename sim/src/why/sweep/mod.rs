@@ -117,7 +117,7 @@ pub(crate) struct Sweep {
 #[derive(Debug)]
 enum Stage {
     Planning,
-    FindingWindow(PlannedFault, Box<WindowSearch>),
+    FindingWindow(Box<PlannedFault>, Box<WindowSearch>),
     Running(Box<Series>),
 }
 
@@ -166,7 +166,7 @@ impl Sweep {
         let Some(name) = self.topic.value else {
             let fault = fault.ok_or(SweepError::Unknown("fault"))?;
             let search = WindowSearch::new(plan, fault.operations.start)?;
-            return Ok(Stage::FindingWindow(fault, Box::new(search)));
+            return Ok(Stage::FindingWindow(Box::new(fault), Box::new(search)));
         };
 
         let end = self.planner.simulation.world();
