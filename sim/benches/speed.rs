@@ -16,11 +16,11 @@ use zablab_core::tree::acl_cache::{self, world_anyone};
 use zablab_core::types::{Path, ServerId};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request};
 use zablab_sim::bugs::BugSet;
+use zablab_sim::current::{EventKind, Step, TraceEvent};
 use zablab_sim::ids::ClientId;
 use zablab_sim::op::ClientOp;
-use zablab_sim::scheduler::{Fifo, Scheduler};
-use zablab_sim::trace::{EventKind, TraceEvent};
-use zablab_sim::{SimConfig, Step, World};
+use zablab_sim::scheduler::Fifo;
+use zablab_sim::{SimConfig, World};
 
 /// Uses the same allocator as `zablab-sim`.
 #[global_allocator]
@@ -53,8 +53,8 @@ fn world(seed: u64) -> World {
 
 /// Applies the earliest pending step and returns its events.
 fn step(world: &mut World) -> Vec<TraceEvent> {
-    let step = Fifo.choose(world.event_queue()).expect("a timer is always pending");
-    world.apply(&step)
+    let step = Fifo.next_step(world.event_queue()).expect("a timer is always pending");
+    world.execute(&step)
 }
 
 /// Runs until a quorum has acknowledged NEWLEADER and returns the number of steps.
@@ -94,7 +94,7 @@ fn world_with_pending_writes(seed: u64) -> World {
         let servers = vec![ServerId(i64::from(client))];
         let connect = ClientOp::Connect { servers, timeout_ms: 30_000, read_only: false };
         let client = ClientId(client);
-        world.apply(&Step::Act { client, op: Arc::new(connect) });
+        world.execute(&Step::Act { client, op: Arc::new(connect) });
     }
 
     let connected = |event: &TraceEvent| matches!(event.what, EventKind::ClientConnected { .. });
@@ -112,7 +112,7 @@ fn world_with_pending_writes(seed: u64) -> World {
         };
         let client = ClientId(1 + number % CLIENTS);
         let op = Arc::new(ClientOp::Request(Request::Create(request)));
-        world.apply(&Step::Act { client, op });
+        world.execute(&Step::Act { client, op });
     }
     world
 }

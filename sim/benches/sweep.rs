@@ -7,9 +7,9 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use zablab_sim::formats::zlab;
+use zablab_sim::World;
+use zablab_sim::current::{Timeline, script, zlab};
 use zablab_sim::lab::Lab;
-use zablab_sim::{Timeline, World, script};
 
 const ROUNDS: u32 = 50;
 const WRITE: &str =
@@ -35,7 +35,7 @@ fn simulate(timeline: &Timeline) {
     let origin = timeline.origin();
     let mut world = World::new(origin.config().clone(), origin.bugs()).expect("valid disks");
     for step in timeline.steps(timeline.branch()) {
-        black_box(world.apply(step));
+        black_box(world.execute(step));
     }
 }
 

@@ -8,8 +8,9 @@ use std::sync::Arc;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_sim::bugs::BugSet;
-use zablab_sim::scheduler::{Fifo, Scheduler};
-use zablab_sim::{CrashOutcome, Fault, SimConfig, Step, World};
+use zablab_sim::current::{Fault, Step};
+use zablab_sim::scheduler::Fifo;
+use zablab_sim::{CrashOutcome, SimConfig, World};
 
 /// The simulated time that the ensemble gets to recover from each fault.
 const RECOVERY_MS: u64 = 10_000;
@@ -18,8 +19,8 @@ const RECOVERY_MS: u64 = 10_000;
 fn await_leader(world: &mut World) -> Result<ServerId, &'static str> {
     let end = world.now().plus_ms(RECOVERY_MS);
     while world.now() < end {
-        let Some(step) = Fifo.choose(world.event_queue()) else { break };
-        world.apply(&step);
+        let Some(step) = Fifo.next_step(world.event_queue()) else { break };
+        world.execute(&step);
     }
     let leader = world.nodes().find(|(_, node)| {
         node.process().is_some_and(|server| server.role() == Role::Leading && server.is_serving())
@@ -35,12 +36,12 @@ fn main() -> Result<(), Box<dyn Error>> {
     println!("server {} is the leader", old.0);
 
     // As in a power failure, the server loses all writes that it has not synced.
-    world.apply(&Step::Fault(Fault::Crash { server: old, keep: CrashOutcome::NOTHING }));
+    world.execute(&Step::Fault(Fault::Crash { server: old, keep: CrashOutcome::NOTHING }));
     let new = await_leader(&mut world)?;
     assert_ne!(new, old);
     println!("server {} crashed, and server {} took over", old.0, new.0);
 
-    world.apply(&Step::Fault(Fault::Start { server: old }));
+    world.execute(&Step::Fault(Fault::Start { server: old }));
     assert_eq!(await_leader(&mut world)?, new);
     assert_eq!(world.role(old), Some(Role::Following));
     println!("server {} restarted as a follower", old.0);

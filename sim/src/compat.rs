@@ -1,19 +1,18 @@
 //! The boundary to the released API.
 //!
-//! This file has the deprecated names of renamed items. The submodules have the released types
-//! that cannot gain a variant, and convert them to and from the simulator's own.
+//! This file has the deprecated names of renamed items. `released` has the types that cannot gain a
+//! variant, and the other modules have the encodings with which version 0.3.0 extended them.
 #![allow(clippy::needless_arbitrary_self_type, clippy::wrong_self_convention)]
 #![allow(clippy::unsafe_removed_from_name)]
 
-pub(crate) mod action_conversion;
-pub mod actions;
+mod action_conversion;
 pub(crate) mod bug_ids;
-mod conversions;
-pub mod fault;
+pub(crate) mod conversions;
 pub(crate) mod fault_conversion;
 pub(crate) mod issue_case;
+pub(crate) mod lent;
 mod reconnect_traits;
-pub(crate) mod request;
+pub(crate) mod released;
 #[cfg(test)]
 mod tests;
 mod unknown_names;

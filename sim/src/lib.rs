@@ -6,23 +6,24 @@
 //!
 //! # Stepping a world
 //!
-//! A [`Scheduler`](scheduler::Scheduler) picks the next [`Step`] from the world's event queue, and
-//! [`World::apply`] executes it and checks the [`invariants`]. A [`Fault`] is also a step.
+//! A [`scheduler`] picks the next [`Step`](current::Step) from the world's event queue, and
+//! [`World::execute`] runs it and checks the [`invariants`]. A [`Fault`](current::Fault) is also a
+//! step.
 //!
 //! ```
 //! use std::sync::Arc;
 //! use zablab_core::trace::Role;
 //! use zablab_core::types::ServerId;
 //! use zablab_sim::bugs::BugSet;
-//! use zablab_sim::scheduler::{Fifo, Scheduler};
+//! use zablab_sim::scheduler::Fifo;
 //! use zablab_sim::{SimConfig, World};
 //!
 //! let servers = 3;
 //! let seed = 1;
 //! let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), BugSet::default())?;
 //! while world.now().as_ms() < 5_000 {
-//!     let Some(step) = Fifo.choose(world.event_queue()) else { break };
-//!     world.apply(&step);
+//!     let Some(step) = Fifo.next_step(world.event_queue()) else { break };
+//!     world.execute(&step);
 //! }
 //!
 //! // All histories are empty, so the highest server id wins the election.
@@ -39,7 +40,7 @@
 //! `docs/reference/scripts.md`.
 //!
 //! ```
-//! use zablab_sim::script;
+//! use zablab_sim::current::script;
 //!
 //! let scenario = script::parse(
 //!     "zablab script 2\n\
@@ -69,11 +70,15 @@
 //! | Replay a recording of real servers | [`recorded`] |
 //! | Search for violations | [`fuzz`] (random schedules), [`check`] (all schedules within bounds) |
 //!
+//! Take steps, faults, events, scripts and stored runs from [`current`]. The types of the same
+//! names in the other modules are exhaustive, so they stay as they were in version 0.3.0.
+//!
 //! Modules that this documentation omits are implementation details.
 #![forbid(unsafe_code)]
 
 pub mod check;
 mod compat;
+pub mod current;
 pub mod formats;
 pub mod fuzz;
 pub mod invariants;
@@ -89,10 +94,9 @@ pub mod typescript;
 #[doc(hidden)]
 pub mod why;
 
-pub use compat::fault;
+pub use compat::released::{fault, rerun, scheduler, step, timeline, trace};
 pub use simulation::{
-    bugs, client, clock, console, disk, event_queue, ids, link, node, op, scheduler, sim_config,
-    sites, step, timeline, trace, world,
+    bugs, client, clock, console, disk, event_queue, ids, link, node, op, sim_config, sites, world,
 };
 pub(crate) use simulation::{datagram, io, old_revisions};
 #[doc(hidden)]
@@ -101,7 +105,6 @@ pub use simulation::{fingerprint, paxos};
 pub use fault::{CrashOutcome, Fault};
 pub use ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 pub use io::InitialDiskError;
-pub use legacy::rerun;
 pub use sim_config::{InitialDisk, InitialServer, Preset, SimConfig, Timing};
 pub use step::Step;
 pub use timeline::Timeline;

@@ -7,7 +7,7 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::{Value, json};
 use zablab_explain::{Reader, Report};
-use zablab_sim::script::{parse, play};
+use zablab_sim::current::script::{parse, play};
 
 const RUNS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../explain/tests/runs");
 

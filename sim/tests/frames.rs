@@ -8,19 +8,17 @@ use std::path::Path;
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
-use zablab_sim::formats::trace_json;
-use zablab_sim::formats::zlab;
+use zablab_sim::current::script::{InitialState, parse, play};
+use zablab_sim::current::{Step, step_text, trace_json, zlab};
 use zablab_sim::ids::{ClientId, HalfConnectionId, Host, Side};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::frames::sentence::Statement;
 use zablab_sim::lab::frames::{
     Frame, FrameBuilder, LogEntryState, MessageCategory, MessageId, MessageOutcome, QuorumKind,
-    QuorumSlotState, TimelineMark, ZnodeFrame, step_text,
+    QuorumSlotState, TimelineMark, ZnodeFrame,
 };
 use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
 use zablab_sim::link::Segment;
-use zablab_sim::script::{InitialState, parse, play};
-use zablab_sim::step::Step;
 use zablab_sim::world::World;
 
 /// A script with an initial election, a late joiner, a write and a leader crash.
@@ -104,7 +102,7 @@ pub struct RecordedRun {
 
 pub fn initial_world(text: &str) -> (World, SortedMap<ClientId, String>) {
     let script = parse(text).expect("script parses");
-    let start = InitialState::from_script(&script).expect("valid setup");
+    let start = InitialState::new(&script).expect("valid setup");
     let world = World::new(start.given, start.bugs).expect("valid initial disks");
     (world, start.clients.into_iter().map(|(name, id)| (id, name)).collect())
 }
@@ -130,19 +128,20 @@ pub fn steps_of(text: &str) -> Vec<Step> {
         panic!("the export has no link");
     };
 
-    let replay = zablab_sim::script::open(&zlab::from_text(&link).expect("the link is valid"));
+    let replay =
+        zablab_sim::current::script::open(&zlab::from_text(&link).expect("the link is valid"));
     let timeline = replay.expect("the link opens").played.timeline;
     timeline.steps(timeline.branch()).cloned().collect()
 }
 
 fn record_steps(text: &str, steps: Vec<Step>) -> RecordedRun {
     let (mut world, names) = initial_world(text);
-    let events = world.take_events();
+    let events = world.drain_events();
     let mut camera = FrameBuilder::new(&world, 0, &names);
-    let mut frames = vec![camera.full_frame(&world, &events)];
+    let mut frames = vec![camera.frame_of_state(&world, &events)];
     for step in &steps {
-        let events = world.apply(step);
-        frames.push(camera.next_frame(&world, step, &events));
+        let events = world.execute(step);
+        frames.push(camera.frame_of_step(&world, step, &events));
     }
     RecordedRun { frames, world, steps, names }
 }
@@ -186,7 +185,7 @@ impl AccumulatedState {
 
     /// Asserts that the accumulated state equals a full frame of `world`.
     fn check(&self, world: &World, names: &SortedMap<ClientId, String>) {
-        let fresh = FrameBuilder::new(world, 0, names).full_frame(world, &[]);
+        let fresh = FrameBuilder::new(world, 0, names).frame_of_state(world, &[]);
         let last = self.last.as_ref().expect("at least one frame");
         assert_eq!(last.servers, fresh.servers);
         assert_eq!(last.clients, fresh.clients);
@@ -219,7 +218,7 @@ fn incremental_frames_add_up_to_full_frame() {
         folded.add(&filmed.frames[0]);
         folded.check(&world, &names);
         for (step, frame) in filmed.steps.iter().zip(&filmed.frames[1..]) {
-            world.apply(step);
+            world.execute(step);
             folded.add(frame);
             folded.check(&world, &names);
         }
@@ -261,12 +260,12 @@ fn frame_builder_started_mid_run_gives_same_frames() {
     let filmed = record_run(ELECTION);
     for from in (0..filmed.steps.len()).step_by(37) {
         let (mut world, names) = initial_world(ELECTION);
-        filmed.steps[..from].iter().for_each(|step| drop(world.apply(step)));
-        world.take_events();
+        filmed.steps[..from].iter().for_each(|step| drop(world.execute(step)));
+        world.drain_events();
         let mut camera = FrameBuilder::new(&world, from as u64, &names);
         for (step, frame) in filmed.steps[from..].iter().zip(&filmed.frames[from + 1..]).take(60) {
-            let events = world.apply(step);
-            assert_eq!(camera.next_frame(&world, step, &events), *frame);
+            let events = world.execute(step);
+            assert_eq!(camera.frame_of_step(&world, step, &events), *frame);
         }
     }
 }

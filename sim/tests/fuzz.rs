@@ -1,11 +1,10 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
 use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::formats::zlab;
-use zablab_sim::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
+use zablab_sim::current::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
+use zablab_sim::current::{script, zlab};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, Request, RequestEnvelope, Source};
-use zablab_sim::script;
 
 fn plan(servers: u32, seed: u64) -> FuzzParams {
     FuzzParams { servers, seed, bugs: BugSet::default(), faults: FaultSet::ALL }
@@ -84,7 +83,7 @@ fn schedule_replays_deterministically() {
     assert_eq!(report.schedule, again.schedule);
     let mut world = report.schedule.world();
     for step in &report.schedule.steps {
-        world.apply(step);
+        world.execute(step);
     }
     let taken = report.schedule.steps.len() as u64;
     assert_eq!(world.steps(), taken, "every step should be replayable");
@@ -218,8 +217,8 @@ fn expiry_may_race_with_report_of_follower() {
 /// Server 2 has lost a write, and a server with its id then forwards another with the same xid.
 #[test]
 fn a_write_through_a_wrong_myid_is_not_taken_for_a_lost_one() {
-    let path = crate::rerun::repository("sim/tests/wrong-myid-reuses-xid.zlab");
-    let opened = script::open(&crate::rerun::schedule(path)).expect("run opens");
+    let run = zlab::decode(include_bytes!("wrong-myid-reuses-xid.zlab")).expect("decodes");
+    let opened = script::open(&run).expect("run opens");
     assert!(opened.same);
     assert_eq!(opened.played.timeline.world().violations(), []);
 }

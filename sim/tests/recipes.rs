@@ -10,9 +10,9 @@ use std::fmt::Write as _;
 
 use zablab_core::recipes::Notice;
 use zablab_core::types::ServerId;
-use zablab_sim::script::{self, CompletedRun};
-use zablab_sim::trace::EventKind;
-use zablab_sim::{Fault, Host};
+use zablab_sim::Host;
+use zablab_sim::current::script::{self, CompletedRun};
+use zablab_sim::current::{EventKind, Fault};
 
 const CLIENTS: u32 = 50;
 /// How long a lock is held, in ms.

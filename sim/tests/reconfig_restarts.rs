@@ -1,7 +1,7 @@
 //! Interrupts the scripts for the rules of decision 11 with restarts. The invariants then report a
 //! lost write or a second leader.
 
-use zablab_sim::script;
+use zablab_sim::current::script;
 
 const FIVE_SERVERS: [&str; 5] = [
     include_str!("scripts/departure-early-activation.txt"),

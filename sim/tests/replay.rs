@@ -17,10 +17,11 @@ use zablab_core::recording::{Content, FILE_HEADER, Reader, Record, RecordedInput
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_sim::client::Client;
-use zablab_sim::recorded::{self, Replay, StopReason};
-use zablab_sim::scheduler::{Fifo, Scheduler};
+use zablab_sim::current::recorded::{self, Replay, StopReason};
+use zablab_sim::current::{EventKind, Fault, Step, TraceEvent};
+use zablab_sim::scheduler::Fifo;
 use zablab_sim::timeline::BranchId;
-use zablab_sim::{EventKind, Fault, Host, Step, TraceEvent, World};
+use zablab_sim::{Host, World};
 
 fn directory() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/recordings")
@@ -125,10 +126,10 @@ fn a_step_never_changes_the_recorded_branch() {
 /// connected and has its replies.
 fn assert_recovers(mut world: World, context: &str) {
     let ids: Vec<ServerId> = world.nodes().map(|(sid, _)| sid).collect();
-    world.apply(&Step::Fault(Fault::HealAll));
+    world.execute(&Step::Fault(Fault::HealAll));
     for server in &ids {
-        world.apply(&Step::Fault(Fault::Resume { host: Host::Server(*server) }));
-        world.apply(&Step::Fault(Fault::Start { server: *server }));
+        world.execute(&Step::Fault(Fault::Resume { host: Host::Server(*server) }));
+        world.execute(&Step::Fault(Fault::Start { server: *server }));
     }
     let has_recovered = |world: &World| {
         let databases = ids.iter().filter_map(|sid| {
@@ -148,8 +149,8 @@ fn assert_recovers(mut world: World, context: &str) {
     let (earliest, latest) = (world.now().plus_ms(500), world.now().plus_ms(60_000));
     while world.now() < earliest || !has_recovered(&world) {
         assert!(world.now() < latest, "{context}: the ensemble does not recover");
-        let Some(step) = Fifo.choose(world.event_queue()) else { break };
-        world.apply(&step);
+        let Some(step) = Fifo.next_step(world.event_queue()) else { break };
+        world.execute(&step);
     }
     assert!(has_recovered(&world), "{context}");
     assert_eq!(world.finish(), [], "{context}");
@@ -199,12 +200,12 @@ fn messages_may_arrive_in_parts() {
         if let Some(Step::Fault(Fault::Resume { host: Host::Server(sid) })) = step {
             // A repeated byte would make the receiver close the connection.
             let (reference, mut world) = (world, world.clone());
-            world.apply(&Step::Wait { us: 0 });
+            world.execute(&Step::Wait { us: 0 });
             let is_serving = reference.view(*sid).is_some_and(|view| view.serving);
             let until = world.now().plus_ms(100);
             while is_serving && world.now() < until {
-                let step = Fifo.choose(world.event_queue()).expect("a timer is set");
-                world.apply(&step);
+                let step = Fifo.next_step(world.event_queue()).expect("a timer is set");
+                world.execute(&step);
                 assert_eq!(world.role(*sid), reference.role(*sid));
             }
         }

@@ -102,10 +102,11 @@ fn scripts_as_people_save_them_give_the_same_run() {
 
 #[test]
 fn a_link_opens_from_a_wrapped_and_quoted_email() {
-    let script =
-        zablab_sim::script::parse("zablab script 2\nstart all\nstep 20").expect("a valid script");
-    let played = zablab_sim::script::play(&script, true).expect("the script runs");
-    let link = zablab_sim::formats::zlab::to_link(&zablab_sim::script::record(&script, &played));
+    let script = zablab_sim::current::script::parse("zablab script 2\nstart all\nstep 20")
+        .expect("a valid script");
+    let played = zablab_sim::current::script::play(&script, true).expect("the script runs");
+    let link =
+        zablab_sim::current::zlab::to_link(&zablab_sim::current::script::record(&script, &played));
     let link = link.expect("a short run");
     let (first, second) = link.split_at(30);
     for end in [").", "。", "\r\n\r\nBest regards", " a", " ab", "==", "%29"] {

@@ -1,6 +1,6 @@
 //! Scripted regression tests for failures found by fuzzing and for options that no lesson covers.
 
-use zablab_sim::script;
+use zablab_sim::current::script;
 
 fn play(text: &str) {
     let script = script::parse(text).expect("script parses");

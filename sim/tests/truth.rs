@@ -200,7 +200,7 @@ impl Checker {
         let mut in_flight = BTreeSet::from_iter(messages_in(&after));
         let mut ending = run.frames[0].situation.as_ref().and_then(|it| it.ending.as_ref());
         for (step, frame) in run.steps.iter().zip(&run.frames[1..]) {
-            after.apply(step);
+            after.execute(step);
             past.add_step(step, &before, &after);
             past.add(frame, &after);
             if let Some(situation) = &frame.situation {
@@ -224,7 +224,7 @@ impl Checker {
                     &Facts { before, after, step, frame, past, host, sid, was, now },
                 );
             }
-            before.apply(step);
+            before.execute(step);
         }
         self.violating_runs += usize::from(!after.violations().is_empty());
     }

@@ -1,6 +1,6 @@
 //! Followers that are a quorum by themselves escape a winner whose quorum port is blocked.
 
-use zablab_sim::script;
+use zablab_sim::current::script;
 
 /// tickTime in ms and initLimit.
 const TIMINGS: [(u64, u64); 4] = [(2000, 10), (2000, 2), (500, 8), (100, 10)];

@@ -8,12 +8,18 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
 use zablab_sim::bugs::BugSet;
-use zablab_sim::fuzz::{self, Failure, FaultSet, FuzzParams};
+use zablab_sim::current::fuzz::{self, Failure, FaultSet, FuzzParams};
+use zablab_sim::current::script;
 use zablab_sim::lab::Lab;
-use zablab_sim::script;
 use zablab_sim::why::{self, Verdict};
 
 use crate::frames::lessons;
+use zablab_sim::why::Source;
+
+pub fn explain_text(text: &str) -> why::Explanation {
+    let source = Source::play(&script::parse(text).expect("valid")).expect("runs");
+    why::explain(source).expect("runs")
+}
 
 const THREE: &str = "zablab script 2; given established; c1: connect 3; advance 1s";
 const LOST_WRITE: &str = "delay 1->3 20ms; crash 1; c1: create /a \"x\"; advance 1s; crash 2,3; \
@@ -227,7 +233,7 @@ fn the_lab_finds_the_same_causes() {
         let explanation = search_in_lab(&mut lab, 0, &length);
         assert_eq!(explanation["ending"]["kind"], *kind, "{text}");
 
-        let expected = why::explain_script(&script::parse(&text).expect("valid")).expect("runs");
+        let expected = explain_text(&text);
         let expected = expected.suspects.iter().filter(|it| it.verdict.is_cause());
         // Only the lab can merge one server's share of a crash with its wipe.
         let expected: BTreeSet<&str> =
@@ -316,7 +322,8 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
         let report = runs.take(200).find(|it| matches!(it.failure, Some(Failure::Broken(_))));
         let short = fuzz::shrink(&report.expect("the bug is found")).expect("it failed");
         let explanation =
-            why::explain_run(&short.schedule.to_zlab().expect("a file")).expect("runs");
+            why::explain(Source::up_to_cursor(&short.schedule.to_zlab().expect("a file")))
+                .expect("runs");
 
         assert!(explanation.ending.is_some_and(|it| it.breaks_guarantee), "{bug}");
         let mut causes = explanation.suspects.iter().filter(|it| it.verdict.is_cause());
@@ -347,7 +354,7 @@ fn every_demo_of_a_bug_is_blamed_on_its_bug() {
     });
     let mut count = 0;
     for (name, text) in demos.step_by(2) {
-        let explanation = why::explain_script(&script::parse(&text).expect("valid")).expect("runs");
+        let explanation = explain_text(&text);
         assert!(explanation.ending.is_some(), "{name}");
         let mut causes = explanation.suspects.iter().filter(|it| it.verdict.is_cause());
         assert!(causes.any(|it| it.phrase.key == "bug"), "{name}: {:?}", explanation.suspects);

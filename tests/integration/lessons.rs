@@ -25,9 +25,8 @@ use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
 use zablab_core::wire::client::OpCode;
 use zablab_sim::Host;
-use zablab_sim::formats::zlab;
-use zablab_sim::script::{self, CompletedRun};
-use zablab_sim::trace::EventKind;
+use zablab_sim::current::script::{self, CompletedRun};
+use zablab_sim::current::{EventKind, zlab};
 
 /// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]

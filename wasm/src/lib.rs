@@ -11,9 +11,9 @@ use js_sys::{Array, JSON, Map, Object, Reflect};
 use serde_json::Value;
 use wasm_bindgen::prelude::{JsCast, JsError, JsValue, wasm_bindgen};
 use web_sys::Performance;
+use zablab_sim::current::script;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{MessageError, Response};
-use zablab_sim::script;
 
 /// The deepest nesting of a request, as in `serde_json`.
 const DEPTH_MAX: u32 = 128;

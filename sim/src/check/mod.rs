@@ -23,6 +23,7 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId};
 
 use crate::bugs::BugSet;
+use crate::compat::conversions::Convert;
 use crate::fuzz::{Failure, unexpected_stop};
 use crate::ids::{ClientId, Host};
 use crate::link::Segment;
@@ -87,7 +88,7 @@ pub struct SearchResult {
     /// True if the bounded state space was explored completely.
     pub whole: bool,
     /// The first failure, and the schedule that reproduces it.
-    pub failure: Option<(Failure, Vec<Step>)>,
+    pub failure: Option<(Failure, Vec<crate::Step>)>,
 }
 
 /// Returns the initial state of a search.
@@ -135,7 +136,7 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> Searc
     let mut explorer = Explorer { bounds, search: &mut search, seen: &mut seen, taken: &mut taken };
     match explorer.transition(&first, &starts) {
         Ok(next) => path.extend(next),
-        Err(failure) => explorer.search.failure = Some((failure, explorer.taken.clone())),
+        Err(failure) => explorer.fail(failure),
     }
 
     while explorer.search.failure.is_none() && explorer.search.states < bounds.states {
@@ -152,7 +153,7 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> Searc
         let before = explorer.search.states;
         match explorer.transition(state, &[step]) {
             Ok(next) => path.extend(next),
-            Err(failure) => explorer.search.failure = Some((failure, explorer.taken.clone())),
+            Err(failure) => explorer.fail(failure),
         }
         explorer.search.depth = explorer.search.depth.max(explorer.taken.len());
         if explorer.search.states != before && explorer.search.states.is_multiple_of(1 << 16) {
@@ -170,6 +171,11 @@ struct Explorer<'a> {
 }
 
 impl Explorer<'_> {
+    /// Ends the search with the steps taken so far.
+    fn fail(&mut self, failure: Failure) {
+        self.search.failure = Some((failure, Vec::from_released_input(self.taken.clone())));
+    }
+
     /// Applies `steps` to a state, followed by all forced steps. Returns the resulting state if it
     /// has not been visited before.
     fn transition(
@@ -184,7 +190,7 @@ impl Explorer<'_> {
 
         for step in steps {
             match step {
-                _ if matches!(step.injected(), Some(Fault::Crash { .. })) => crashes -= 1,
+                _ if matches!(step.fault(), Some(Fault::Crash { .. })) => crashes -= 1,
                 Step::Act { .. } => writes -= 1,
                 _ => {}
             }
@@ -234,7 +240,7 @@ impl Explorer<'_> {
 
     /// Returns a step that is taken without branching (see the reductions in the module docs).
     fn forced_step(&self, world: &World) -> Option<Step> {
-        let quick = world.event_queue().iter().map(|entry| entry.step()).find(|step| match step {
+        let quick = world.event_queue().iter().map(Step::from).find(|step| match step {
             Step::Deliver { lane, .. } => {
                 let Some(link) = world.net().link(lane.link) else { return false };
                 let client = matches!(link.opener.host, Host::Client(_));
@@ -280,13 +286,11 @@ fn choices(world: &World, crashes: u32, writes: u32) -> Vec<Step> {
         }
     }
 
-    choices.extend(world.event_queue().iter().map(|entry| entry.step()).filter(
-        |step| match step {
-            Step::Deliver { .. } | Step::CompleteIo { .. } => true,
-            Step::Tick { host: Host::Server(sid) } => is_finalizing_election(world, *sid),
-            _ => false,
-        },
-    ));
+    choices.extend(world.event_queue().iter().map(Step::from).filter(|step| match step {
+        Step::Deliver { .. } | Step::CompleteIo { .. } => true,
+        Step::Tick { host: Host::Server(sid) } => is_finalizing_election(world, *sid),
+        _ => false,
+    }));
     choices
 }
 

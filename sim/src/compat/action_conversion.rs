@@ -1,55 +1,22 @@
-//! Converts between the simulator's actions and the released ones, which commands and moves store.
+//! Converts between the current actions and the released ones.
 //!
 //! The released type has no action on a port, or on the links of a client. It encodes these as
 //! one-way partitions. The sender is the port or the client, and the receiver's name holds the
 //! servers in script syntax.
 
-use super::actions as released;
 use super::conversions::conversions;
 use super::fault_conversion::{port_name, port_named};
+use super::released::actions::Action;
 use crate::script::ast::{Direction, HostName, ServerSelector};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_args::server_set;
-use crate::script::{Action, ParseError};
+use crate::script::syntax::actions as current;
 
 /// Begins the name that holds the servers. No client's name can.
 const SERVERS_PREFIX: char = '*';
 
-/// Parses a single action, as sent by the page or stored in a `.zlab` file.
-///
-/// # Errors
-/// Fails if the text is not a valid action. The error's line number is 1.
-pub fn parse_action(text: &str) -> Result<released::Action, ParseError> {
-    Action::parse(text).map(released::Action::from)
-}
-
 conversions! {
-    Action
-    encode {
-        Action::CutOneWay(way) => Self::CutOneWay(way),
-        Action::HealOneWay(way) => Self::HealOneWay(way),
-        Action::BlockPort(at, port) => Self::CutOneWay(pack(port_name(port), &at)),
-        Action::UnblockPort(at, port) => Self::HealOneWay(pack(port_name(port), &at)),
-        Action::CutClient { client, servers } => Self::CutOneWay(pack(&client, &servers)),
-        Action::HealClient { client, servers } => Self::HealOneWay(pack(&client, &servers)),
-        Action::For(action, duration) => Self::For(Box::new(Self::from(*action)), duration),
-    }
-    decode {
-        released::Action::CutOneWay(way) => match unpack(&way) {
-            Some((name, at)) if let Some(port) = port_named(name) => Self::BlockPort(at, port),
-            Some((name, servers)) => Self::CutClient { client: name.to_owned(), servers },
-            None => Self::CutOneWay(way),
-        },
-        released::Action::HealOneWay(way) => match unpack(&way) {
-            Some((name, at)) if let Some(port) = port_named(name) => Self::UnblockPort(at, port),
-            Some((name, servers)) => Self::HealClient { client: name.to_owned(), servers },
-            None => Self::HealOneWay(way),
-        },
-        released::Action::For(action, duration) => {
-            Self::For(Box::new(Self::from(*action)), duration)
-        }
-    }
-    shared {
+    enum Action {
         Start(at),
         Crash(at, keep),
         Tear(at),
@@ -93,12 +60,34 @@ conversions! {
         Wait(by),
         Client { client, op },
         Paxos { at, ask },
+        CutOneWay(way),
+        HealOneWay(way),
     }
-}
-
-impl From<&released::Action> for Action {
-    fn from(action: &released::Action) -> Action {
-        action.clone().into()
+    decode {
+        Self::CutOneWay(ref way)
+            if let Some((name, servers)) = unpack(way) => match port_named(name) {
+            Some(port) => current::Action::BlockPort(servers, port),
+            None => current::Action::CutClient { client: name.to_owned(), servers },
+        },
+        Self::HealOneWay(ref way)
+            if let Some((name, servers)) = unpack(way) => match port_named(name) {
+            Some(port) => current::Action::UnblockPort(servers, port),
+            None => current::Action::HealClient { client: name.to_owned(), servers },
+        },
+        Self::For(action, duration) => {
+            current::Action::For(Box::new(action.into_current()), duration)
+        }
+    }
+    encode {
+        current::Action::BlockPort(at, port) => Self::CutOneWay(pack(port_name(port), &at)),
+        current::Action::UnblockPort(at, port) => Self::HealOneWay(pack(port_name(port), &at)),
+        current::Action::CutClient { client, servers } => Self::CutOneWay(pack(&client, &servers)),
+        current::Action::HealClient { client, servers } => {
+            Self::HealOneWay(pack(&client, &servers))
+        }
+        current::Action::For(action, duration) => {
+            Self::For(Box::new(Self::from_current(*action)?), duration)
+        }
     }
 }
 

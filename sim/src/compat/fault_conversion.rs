@@ -1,33 +1,15 @@
-//! Converts between the simulator's faults and the released ones, which steps and traces store.
+//! Converts between the current faults and the released ones.
 //!
 //! The released types have no blocked port. They encode one as a one-way partition from a reserved
 //! client, whose name in traces and frames is `port:quorum` or `port:election`.
 
-use zablab_core::types::MonoTime;
-
 use super::conversions::conversions;
-use super::fault as released;
+use super::released::fault::{Fault, FaultEffect};
 use crate::ids::{ClientId, Host, PeerPort};
-use crate::lab::frames::FaultEndFrame;
-use crate::simulation::fault::{Fault, FaultEffect};
+use crate::simulation::fault as current;
 
 conversions! {
-    Fault
-    encode {
-        Fault::BlockPort { server, port } => {
-            Self::CutOneWay { from: port_host(port), to: Host::Server(server) }
-        }
-        Fault::UnblockPort { server, port } => {
-            Self::HealOneWay { from: port_host(port), to: Host::Server(server) }
-        }
-    }
-    decode {
-        released::Fault::CutOneWay { from, to: Host::Server(server) }
-            if let Some(port) = port_of(from) => Self::BlockPort { server, port },
-        released::Fault::HealOneWay { from, to: Host::Server(server) }
-            if let Some(port) = port_of(from) => Self::UnblockPort { server, port },
-    }
-    shared {
+    enum Fault {
         Crash { server, keep },
         Start { server },
         WipeDisk { server },
@@ -67,71 +49,63 @@ conversions! {
         HoldReads { server },
         HealOneWay { from, to },
     }
+    decode {
+        Self::CutOneWay { from, to: Host::Server(server) }
+            if let Some(port) = port_of(from) => current::Fault::BlockPort { server, port },
+        Self::HealOneWay { from, to: Host::Server(server) }
+            if let Some(port) = port_of(from) => current::Fault::UnblockPort { server, port },
+    }
+    encode {
+        current::Fault::BlockPort { server, port } => {
+            Self::CutOneWay { from: port_host(port), to: Host::Server(server) }
+        }
+        current::Fault::UnblockPort { server, port } => {
+            Self::HealOneWay { from: port_host(port), to: Host::Server(server) }
+        }
+    }
 }
 
-impl From<FaultEffect> for released::FaultEffect {
-    fn from(effect: FaultEffect) -> Self {
-        match effect {
-            FaultEffect::Paused(host) => Self::Paused(host),
-            FaultEffect::Down(server) => Self::Down(server),
-            FaultEffect::Blocked(from, to) => Self::Blocked(from, to),
-            FaultEffect::PortBlocked(server, port) => {
-                Self::Blocked(port_host(port), Host::Server(server))
+conversions! {
+    enum FaultEffect { Paused(host), Down(server), Blocked(from, to), }
+    decode {
+        Self::Blocked(from, Host::Server(server))
+            if let Some(port) = port_of(from) => current::FaultEffect::PortBlocked(server, port),
+    }
+    encode {
+        current::FaultEffect::PortBlocked(server, port) => {
+            Self::Blocked(port_host(port), Host::Server(server))
+        }
+    }
+}
+
+/// The form of a fault in a trace, on which stored hashes depend.
+pub(crate) mod stored_fault {
+    use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
+    use super::super::conversions::Convert;
+    use super::{Fault, Host, current, port_host};
+
+    pub(crate) fn serialize<S: Serializer>(
+        fault: &current::Fault,
+        out: S,
+    ) -> Result<S::Ok, S::Error> {
+        let stored = match *fault {
+            current::Fault::BlockPort { server, port } => {
+                current::Fault::CutOneWay { from: port_host(port), to: Host::Server(server) }
             }
-        }
-    }
-}
-
-impl From<released::FaultEffect> for FaultEffect {
-    fn from(effect: released::FaultEffect) -> Self {
-        match effect {
-            released::FaultEffect::Paused(host) => Self::Paused(host),
-            released::FaultEffect::Down(server) => Self::Down(server),
-            released::FaultEffect::Blocked(from, to) => match (port_of(from), to) {
-                (Some(port), Host::Server(server)) => Self::PortBlocked(server, port),
-                _ => Self::Blocked(from, to),
-            },
-        }
-    }
-}
-
-impl From<(FaultEffect, MonoTime)> for FaultEndFrame {
-    fn from((effect, at_us): (FaultEffect, MonoTime)) -> Self {
-        let (state, host, to) = match effect.into() {
-            released::FaultEffect::Paused(host) => ("paused", host, None),
-            released::FaultEffect::Down(server) => ("down", Host::Server(server), None),
-            released::FaultEffect::Blocked(from, to) => ("blocked", from, Some(to)),
+            current::Fault::UnblockPort { server, port } => {
+                current::Fault::HealOneWay { from: port_host(port), to: Host::Server(server) }
+            }
+            other => other,
         };
-        FaultEndFrame { state, host, to, at_us }
-    }
-}
-
-/// A list of effects with their end times. It stores the released form, which
-/// [`World::temporary_faults`](crate::World::temporary_faults) lends as a slice.
-#[derive(Clone, Debug, Default, Hash)]
-pub(crate) struct TemporaryEffects(pub(super) Vec<(released::FaultEffect, MonoTime)>);
-
-impl TemporaryEffects {
-    pub(crate) fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        stored.serialize(out)
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = (FaultEffect, MonoTime)> {
-        self.0.iter().map(|&(effect, end)| (effect.into(), end))
-    }
-
-    pub(crate) fn push(&mut self, effect: FaultEffect, end: MonoTime) {
-        self.0.push((effect.into(), end));
-    }
-
-    pub(crate) fn retain(&mut self, keep: impl Fn(FaultEffect) -> bool) {
-        self.0.retain(|&(effect, _)| keep(effect.into()));
-    }
-
-    /// Removes and returns the oldest effect that ends at `end`.
-    pub(crate) fn take_ending_at(&mut self, end: MonoTime) -> Option<FaultEffect> {
-        let index = self.0.iter().position(|(_, at)| *at == end)?;
-        Some(self.0.remove(index).0.into())
+    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
+        input: D,
+    ) -> Result<current::Fault, D::Error> {
+        let stored = current::Fault::deserialize(input)?;
+        Ok(Fault::from_current(stored).map_or(stored, Fault::into_current))
     }
 }
 
@@ -158,7 +132,8 @@ pub(super) fn port_named(name: &str) -> Option<PeerPort> {
     PeerPort::ALL.into_iter().find(|port| port_name(*port) == name)
 }
 
-fn port_host(port: PeerPort) -> Host {
+/// Returns the host that stands for a port in traces and frames.
+pub(crate) fn port_host(port: PeerPort) -> Host {
     Host::Client(ClientId(u32::MAX - port as u32))
 }
 

@@ -1,7 +1,7 @@
 //! The operation that gives a client a [`ReconnectTrait`]: `on-reconnect NAME` in a script.
 //!
 //! [`ClientOp`] and the script's `ClientAction` are exhaustive, so the operation is a reserved
-//! console line. It contains a line break, which a typed line cannot.
+//! console line, which the parser refuses as the text of `cli`.
 
 use zablab_core::client::ReconnectTrait;
 

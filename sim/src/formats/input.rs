@@ -8,7 +8,8 @@ use zablab_core::text::{ascii_compatible, decode};
 use super::zlab::LINK_PREFIX;
 use super::zoo_cfg::PastedConfig;
 use crate::script::SCRIPT_LEN_MAX;
-use crate::script::parse::{parse_line, skip_header, split_comment};
+use crate::script::parsing::parse::split_comment;
+use crate::script::parsing::parse::{parse_line, skip_header};
 
 /// The number of commands that are examined to recognize a script without a header.
 const SAMPLE_LINES: usize = 50;

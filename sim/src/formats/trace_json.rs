@@ -3,16 +3,17 @@
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
 mod decimal;
+pub(crate) mod lines;
 mod text_buffer;
 mod writer;
 
 use std::hash::Hasher;
 
-use serde::{Deserialize, Serialize, Serializer};
+use serde::{Serialize, Serializer};
 use zablab_core::config::Revision;
 use zablab_core::reason::Reason;
 use zablab_core::trace::Event;
-use zablab_core::types::{MonoTime, ServerId};
+use zablab_core::types::ServerId;
 
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
@@ -23,6 +24,7 @@ pub(crate) use writer::to_text;
 
 #[doc(hidden)]
 pub use crate::compat::formats_trace_json::*;
+pub use crate::compat::released::trace_json::{decode, encode, js_safe_value, value};
 
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
@@ -51,28 +53,6 @@ pub enum JsonError {
     Syntax(#[from] serde_json::Error),
 }
 
-/// The fields of a line. [`writer`] writes them in this order.
-#[derive(Deserialize)]
-struct EventLine {
-    v: u8,
-    seq: u64,
-    at_us: u64,
-    #[serde(default)]
-    host: Option<Host>,
-    #[serde(flatten)]
-    what: EventKind,
-}
-
-/// Encodes an event as a JSON line, without the trailing newline.
-pub fn encode(event: &TraceEvent) -> String {
-    writer::event_to_text(event)
-}
-
-/// Converts an event to a JSON value, so that its fields can be looked up by name.
-pub fn value(event: &TraceEvent) -> serde_json::Value {
-    parse_value(&encode(event))
-}
-
 /// Converts through text, because `serde_json::to_value` would add a second copy of every
 /// `Serialize` implementation to the WebAssembly module.
 pub(crate) fn to_value(value: &impl Serialize) -> serde_json::Value {
@@ -81,14 +61,6 @@ pub(crate) fn to_value(value: &impl Serialize) -> serde_json::Value {
 
 fn parse_value(text: &str) -> serde_json::Value {
     serde_json::from_str(text).expect("the serializer produces valid JSON")
-}
-
-/// Converts an event to a JSON value in which integers outside JavaScript's safe range are null.
-/// The only such integer is the leader id of an empty vote.
-pub fn js_safe_value(event: &TraceEvent) -> serde_json::Value {
-    let mut value = value(event);
-    nullify_unsafe_integers(&mut value);
-    value
 }
 
 /// Replaces every integer outside JavaScript's safe range with null.
@@ -104,23 +76,6 @@ pub fn nullify_unsafe_integers(value: &mut serde_json::Value) {
         serde_json::Value::Object(fields) => fields.values_mut().for_each(nullify_unsafe_integers),
         serde_json::Value::Null | serde_json::Value::Bool(_) | serde_json::Value::String(_) => {}
     }
-}
-
-/// Decodes a JSON line into a trace event.
-///
-/// # Errors
-/// Fails if the line is too long, malformed, or has an unsupported version.
-// The deserializers would be a sixth of this crate's code. `inline` compiles them only for callers.
-#[inline]
-pub fn decode(line: &str) -> Result<TraceEvent, JsonError> {
-    if line.len() > LINE_LEN_MAX {
-        return Err(JsonError::TooLong { len: line.len() });
-    }
-    let EventLine { v, seq, at_us, host, what } = serde_json::from_str::<EventLine>(line)?;
-    if v != VERSION {
-        return Err(JsonError::Version { version: v });
-    }
-    Ok(TraceEvent { seq, at: MonoTime(at_us), host, what })
 }
 
 /// A hash over the JSON lines of a trace, including each line's newline.
@@ -142,7 +97,7 @@ impl TraceHash {
     }
 
     /// Feeds one event into the hash.
-    pub fn add(&mut self, event: &TraceEvent) {
+    pub fn add_event(&mut self, event: &TraceEvent) {
         let is_timeout = matches!(event.what, EventKind::Core(Event::DiskTimedOut { .. }));
         if is_timeout || !event.what.messages().is_empty() {
             self.add_converted(event.clone());
@@ -169,9 +124,9 @@ impl TraceHash {
     }
 
     /// Returns the hash with `events` added.
-    pub fn with(mut self, events: &[TraceEvent]) -> TraceHash {
+    pub fn with_events(mut self, events: &[TraceEvent]) -> TraceHash {
         for event in events.iter() {
-            self.add(event);
+            self.add_event(event);
         }
         self
     }
@@ -270,16 +225,17 @@ mod tests {
     use zablab_core::client::{CallError, CallId};
     use zablab_core::trace::{Role, VoteOutcome, VoteReason};
     use zablab_core::types::{
-        ConnId, ElectionEpoch, Epoch, ServerId, SessionId, WriteSeq, Xid, Zxid,
+        ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, SessionId, WriteSeq, Xid, Zxid,
     };
     use zablab_core::wire::client::{OpCode, Response};
     use zablab_core::wire::election::{PeerState, Vote};
     use zablab_core::wire::quorum::PacketKind;
     use zablab_core::wire::records::Stat;
 
+    use super::lines::{decode, encode};
     use super::*;
     use crate::client::Outcome;
-    use crate::fault::{CorruptionTarget, CrashOutcome, Fault};
+    use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault};
 
     fn event_at(host: Option<Host>, what: EventKind) -> TraceEvent {
         TraceEvent { seq: 412, at: MonoTime(260_000), host, what }
@@ -371,7 +327,7 @@ mod tests {
     #[test]
     fn new_runs_hash_the_reason_and_not_the_wording() {
         let hash = |revision, why: String| {
-            TraceHash::new(revision).with(&[event_at(None, EventKind::Stopped { why })])
+            TraceHash::new(revision).with_events(&[event_at(None, EventKind::Stopped { why })])
         };
         let new = |why| hash(Revision::LATEST, why);
         assert_eq!(new("one wording".into()), new("another wording".into()));

@@ -1,23 +1,25 @@
 //! The `.zlab` file format, which stores one run with its branches.
 //! See `docs/reference/formats.md`.
 //!
-//! A file is a short header followed by deflated text. [`crate::script::open`] replays it.
+//! [`crate::script::open`] replays a run.
 
-mod moves;
-mod share_link;
+pub(crate) mod file;
+pub(crate) mod moves;
+pub(crate) mod run;
+pub(crate) mod share_link;
 mod text;
 
-use miniz_oxide::deflate::compress_to_vec;
-use miniz_oxide::inflate::decompress_to_vec_with_limit;
-
-pub use moves::{ExactStep, Move, ParseStepError};
-pub use share_link::{LINK_PREFIX, from_link, from_text, to_link};
+pub use moves::{ExactStep, ParseStepError};
+pub use run::BranchPosition;
+pub use share_link::LINK_PREFIX;
 
 use crate::script::ParseError;
-use crate::script::ast::Given;
 
 #[doc(hidden)]
 pub use crate::compat::formats_zlab::*;
+pub use crate::compat::released::zlab::{
+    Branch, Move, RecordedRun, decode, encode, from_link, from_text, to_link,
+};
 
 /// The magic bytes at the start of a file.
 pub const MAGIC: [u8; 4] = *b"ZLAB";
@@ -33,59 +35,6 @@ pub const MOVES_MAX: usize = 200_000;
 pub const BRANCHES_MAX: usize = 256;
 /// Maximum number of steps across all `auto` moves.
 pub const AUTO_STEPS_MAX: u64 = 2_000_000;
-
-/// Length of the header: magic, version and content length.
-const HEADER_LEN: usize = 9;
-/// The deflate level. Compression level 9 shortens share links by a few percent and costs only
-/// milliseconds.
-const DEFLATE_LEVEL: u8 = 9;
-
-/// A recorded run that can be replayed.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct RecordedRun {
-    /// The Zablab version that recorded the run.
-    pub core: String,
-    /// The `given` lines that define the initial state.
-    pub given: Vec<Given>,
-    /// The recorded branches. The first branch starts at the initial state.
-    pub branches: Vec<Branch>,
-    /// The position that was displayed when the run was saved.
-    pub cursor: BranchPosition,
-    /// The selection in the lab, in a format defined by the page.
-    pub select: Option<String>,
-    /// The tab that was open in the lab.
-    pub tab: Option<String>,
-    /// The lesson that was open.
-    pub lesson: Option<String>,
-    /// The hash of the trace up to the cursor.
-    pub hash: u64,
-}
-
-/// A sequence of moves that continues from the initial state or from an earlier branch.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Branch {
-    /// The fork point in an earlier branch, or `None` for the first branch.
-    pub from: Option<BranchPosition>,
-    /// The moves after the fork point.
-    pub moves: Vec<Move>,
-}
-
-impl Branch {
-    /// Returns the number of positions in the branch: one for each step of an `auto` move, and one
-    /// for every other move.
-    pub fn units(&self) -> u64 {
-        self.moves.iter().map(Move::units).sum()
-    }
-}
-
-/// A position in a branch.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct BranchPosition {
-    /// The branch index.
-    pub branch: usize,
-    /// The number of positions after the branch's fork point.
-    pub position: u64,
-}
 
 /// An error from encoding or decoding a `.zlab` file or share link.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
@@ -117,210 +66,4 @@ pub enum ZlabError {
     /// The content has a syntax error.
     #[error("invalid content: {0}")]
     Content(#[from] ParseError),
-}
-
-/// Encodes a run as the bytes of a `.zlab` file.
-///
-/// # Errors
-/// Returns [`ZlabError::TooLong`] if the run exceeds the size limits.
-pub fn encode(run: &RecordedRun) -> Result<Vec<u8>, ZlabError> {
-    let content = text::write(run);
-    check_len(content.len(), CONTENT_LEN_MAX)?;
-    let mut file = MAGIC.to_vec();
-    file.push(VERSION);
-    file.extend((content.len() as u32).to_be_bytes());
-    file.extend(compress_to_vec(content.as_bytes(), DEFLATE_LEVEL));
-    check_len(file.len(), FILE_LEN_MAX)?;
-    Ok(file)
-}
-
-/// Decodes a `.zlab` file. Sizes are checked before decompression.
-///
-/// # Errors
-/// Fails if the file is too large, corrupt, or has an unsupported version.
-pub fn decode(file: &[u8]) -> Result<RecordedRun, ZlabError> {
-    check_len(file.len(), FILE_LEN_MAX)?;
-    let (header, deflated) = file.split_at_checked(HEADER_LEN).ok_or(ZlabError::NotZlab)?;
-    let [m0, m1, m2, m3, version, l0, l1, l2, l3] = *header else { return Err(ZlabError::NotZlab) };
-    if [m0, m1, m2, m3] != MAGIC {
-        return Err(ZlabError::NotZlab);
-    }
-    if version != VERSION {
-        return Err(ZlabError::Version { version });
-    }
-
-    let len = u32::from_be_bytes([l0, l1, l2, l3]) as usize;
-    check_len(len, CONTENT_LEN_MAX)?;
-    let content = decompress_to_vec_with_limit(deflated, len).map_err(|_| ZlabError::Damaged)?;
-    if content.len() != len {
-        return Err(ZlabError::Damaged);
-    }
-    let content = String::from_utf8(content).map_err(|_| ZlabError::Damaged)?;
-    Ok(text::read(&content)?)
-}
-
-fn check_len(len: usize, max: usize) -> Result<(), ZlabError> {
-    if len <= max { Ok(()) } else { Err(ZlabError::TooLong { len, max }) }
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-    use zablab_core::types::ServerId;
-
-    use super::*;
-    use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
-    use crate::script::parse::parse_syntax;
-    use crate::script::{Command, parse_action};
-
-    fn example() -> RecordedRun {
-        let given = parse_syntax("given servers 5\ngiven seed 7\n").expect("valid script text");
-        let given = given.lines.into_iter().filter_map(|line| match line.command {
-            Command::Given(given) => Some(given),
-            _ => None,
-        });
-        let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
-        let action = |line| Move::Act(parse_action(line).expect("valid script text"));
-        let steps = [
-            ExactStep::Deliver { lane, seq: 3 },
-            ExactStep::GiveUp { lane },
-            ExactStep::Tick { host: Host::Server(ServerId(2)) },
-            ExactStep::Tick { host: Host::Client(ClientId(1)) },
-            ExactStep::CompleteIo { server: ServerId(1) },
-            ExactStep::CompleteSnapshot { server: ServerId(1) },
-            ExactStep::Hold { lane, seq: 4 },
-            ExactStep::Lose { lane, seq: 5 },
-            ExactStep::Release { lane },
-            ExactStep::Reset { link: LinkId(12) },
-        ];
-        let mut moves =
-            vec![action("start 1..5"), Move::Auto(153), action("crash 3"), Move::Auto(2)];
-        moves.extend(steps.into_iter().map(Move::Step));
-        let first = Branch { from: None, moves };
-        let from = Some(BranchPosition { branch: 0, position: 17 });
-        let second = Branch { from, moves: vec![action("c: create \"/猫 #\" \"\\n\"")] };
-        RecordedRun {
-            core: "0.1.0".into(),
-            given: given.collect(),
-            branches: vec![first, second],
-            cursor: BranchPosition { branch: 1, position: 1 },
-            select: Some("server 1".into()),
-            tab: Some("votes".into()),
-            lesson: None,
-            hash: 0x0123_4567_89ab_cdef,
-        }
-    }
-
-    #[test]
-    fn run_round_trips_through_file_and_link() {
-        let run = example();
-        let file = encode(&run).expect("the run is within the size limits");
-        assert_eq!(file[..5], *b"ZLAB\x01");
-        assert_eq!(decode(&file), Ok(run.clone()));
-        let link = to_link(&run).expect("the run is within the size limits");
-        assert!(link.len() < 600, "{} characters", link.len());
-        assert_eq!(from_link(&link), Ok(run));
-    }
-
-    #[test]
-    fn content_matches_documented_format() {
-        let content = text::write(&example());
-        let head = "zablab run 1\ncore 0.1.0\ngiven servers 5\ngiven seed 7\nbranch\nstart 1..5\n\
-                    auto 153\ncrash 3\nauto 2\nstep deliver 12o.3\nstep tcp-timeout 12o\n\
-                    step tick s2\n";
-        assert!(content.starts_with(head), "{content}");
-        let tail = "branch from 0 at 17\nc: create \"/猫 #\" \"\\n\"\ncursor 1 1\n\
-                    select server 1\ntab votes\nhash 0123456789abcdef\n";
-        assert!(content.ends_with(tail), "{content}");
-    }
-
-    #[test]
-    fn content_has_current_keywords_and_accepts_legacy_ones() {
-        let mut run = example();
-        run.given.push(Given::Window(3));
-        run.branches[1]
-            .moves
-            .push(Move::Act(parse_action("partition 1->2").expect("a valid action")));
-        let content = text::write(&run);
-        let mut old = content.clone();
-        for (current, legacy) in [
-            ("given commit-log-count 3", "given window 3"),
-            ("partition 1->2", "cut 1->2"),
-            ("step drop 12o.5", "step lose 12o.5"),
-        ] {
-            assert!(content.lines().any(|line| line == current), "{current} in {content}");
-            old = old.replace(current, legacy);
-        }
-        assert_eq!(text::read(&old), Ok(run));
-    }
-
-    #[test]
-    fn lengths_are_checked_before_inflating() {
-        let mut bomb = MAGIC.to_vec();
-        bomb.push(VERSION);
-        bomb.extend(u32::MAX.to_be_bytes());
-        let max = CONTENT_LEN_MAX;
-        assert_eq!(decode(&bomb), Err(ZlabError::TooLong { len: u32::MAX as usize, max }));
-        // Decompression stops at the length declared in the header.
-        let mut lie = MAGIC.to_vec();
-        lie.push(VERSION);
-        lie.extend(10_u32.to_be_bytes());
-        lie.extend(compress_to_vec(&vec![0; 1 << 20], DEFLATE_LEVEL));
-        assert_eq!(decode(&lie), Err(ZlabError::Damaged));
-        assert!(matches!(decode(&vec![0; FILE_LEN_MAX + 1]), Err(ZlabError::TooLong { .. })));
-        assert_eq!(decode(b"ZLAB\x02\0\0\0\0"), Err(ZlabError::Version { version: 2 }));
-        assert_eq!(decode(b"PK"), Err(ZlabError::NotZlab));
-        assert_eq!(from_link("#/lab/z2.AAAA"), Err(ZlabError::NotLink));
-    }
-
-    #[test]
-    fn rejects_invalid_positions_and_headers() {
-        let read = |old: &str, new: &str| text::read(&text::write(&example()).replace(old, new));
-        assert!(read("", "").is_ok());
-        for (old, new) in [
-            ("cursor 1 1", "cursor 1 2"),
-            ("cursor 1 1", "cursor 2 0"),
-            ("from 0 at 17", "from 0 at 999"),
-            ("from 0 at 17", "from 1 at 0"),
-            ("branch\n", "branch from 0 at 0\n"),
-            ("auto 153", "auto 2000001"),
-            ("given seed 7", "start 1"),
-            ("hash 0", "hash "),
-            ("zablab run 1", "zablab run 2"),
-        ] {
-            assert!(read(old, new).is_err(), "{old} -> {new}");
-        }
-    }
-
-    proptest! {
-        #[test]
-        fn decode_never_panics(
-            bytes in prop::collection::vec(any::<u8>(), 0..200),
-            at in 0..400usize,
-            byte in any::<u8>(),
-        ) {
-            let _ = decode(&bytes);
-            let mut file = encode(&example()).expect("the run is within the size limits");
-            let at = at % file.len();
-            file[at] = byte;
-            let _ = decode(&file);
-        }
-
-        #[test]
-        fn content_parser_never_panics(
-            at in 0..600usize,
-            junk in "[ -~\n]{0,4}",
-            cut in 0..4usize,
-        ) {
-            let content = text::write(&example());
-            let chars: Vec<char> = content.chars().collect();
-            let at = at.min(chars.len());
-            let end = (at + cut).min(chars.len());
-            let head: String = chars[..at].iter().collect();
-            let tail: String = chars[end..].iter().collect();
-            if let Ok(run) = text::read(&format!("{head}{junk}{tail}")) {
-                prop_assert_eq!(text::read(&text::write(&run)), Ok(run));
-            }
-        }
-    }
 }

@@ -8,7 +8,7 @@ use zablab_core::text::pasted::{
     closing_quotes, is_lookalike, normalize, split_lines, starts_comment, strip_markup,
 };
 
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 
 type ToSetting = fn(&Config) -> Given;
 

@@ -263,7 +263,7 @@ impl Coverage {
                     }
                 }
                 EventKind::DiskFailed { .. } => self.increment(Kind::FailDisk),
-                EventKind::FaultInjected(fault) => match Fault::from(*fault) {
+                EventKind::FaultInjected(fault) => match *fault {
                     Fault::PowerOff { .. } => cause = Kind::PowerOff,
                     Fault::LoseSectors { .. } => cause = Kind::LoseSectors,
                     fault => {

@@ -6,12 +6,13 @@
 use zablab_core::trace::Role;
 use zablab_core::types::{Epoch, ServerId};
 
+use super::execution::Execution;
 use super::remedies::Remedies;
 use super::workload::{self, Workload};
-use super::{Execution, Failure, targets};
+use super::{Failure, targets};
 use crate::invariants::{NON_VOTER_JOIN_MS, TimeLimits};
-use crate::scheduler::{Fifo, Scheduler};
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
 use crate::world::World;
 
@@ -28,7 +29,7 @@ const RUN_STEPS_MAX: usize = 10_000_000;
 
 /// The state at the start of a healing phase.
 #[derive(Clone, Debug)]
-pub(super) struct Healing {
+pub(crate) struct Healing {
     /// The number of schedule steps before the healing phase.
     pub(super) from: usize,
     /// The client workload.
@@ -259,7 +260,7 @@ impl Healer<'_> {
             looked = (looked + 1) % CHECK_INTERVAL;
             let is_in_time = self.execution.world.now() < end;
             let next =
-                if is_in_time { Fifo.choose(self.execution.world.event_queue()) } else { None };
+                if is_in_time { Fifo.next_step(self.execution.world.event_queue()) } else { None };
             let Some(step) = next else {
                 if self.is_unrecoverable() {
                     return Ok(false);

@@ -22,9 +22,8 @@ use super::coverage::{
 };
 use super::random::{one_in, pick};
 use super::{FuzzParams, targets};
-use crate::event_queue::QueueEntry;
 use crate::ids::{ClientId, Host};
-use crate::script::ast::{Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
@@ -315,14 +314,10 @@ impl Incidents {
                 let is_done = world.client(client).is_none_or(|client| client.pending() == 0);
                 wait_until(is_done, Demand::NoRequests)
             }
-            Stage::RequestBeforeHeartbeat => {
-                match world.event_queue().first().map(QueueEntry::step) {
-                    Some(Step::Tick { host: Host::Client(id) }) => {
-                        Progress::Last(Demand::Request(id))
-                    }
-                    _ => wait_until(self.waited >= HEARTBEAT_STEPS, Demand::NoRequests),
-                }
-            }
+            Stage::RequestBeforeHeartbeat => match world.event_queue().first().map(Step::from) {
+                Some(Step::Tick { host: Host::Client(id) }) => Progress::Last(Demand::Request(id)),
+                _ => wait_until(self.waited >= HEARTBEAT_STEPS, Demand::NoRequests),
+            },
             Stage::Aim(aim, demand) => {
                 wait_for(self.boundaries.poll(aim, prng, world, events), demand)
             }

@@ -101,7 +101,7 @@ impl PortableStep {
                     position(lane, seq).and_then(|position| on(lane, RouteOp::Deliver { position }))
                 }
                 Step::GiveUp { lane } => on(lane, RouteOp::GiveUp),
-                Step::Fault(fault) => match fault.into() {
+                Step::Fault(fault) => match fault {
                     Fault::Lose { lane, seq } => position(lane, seq)
                         .and_then(|position| on(lane, RouteOp::Lose { position })),
                     Fault::Hold { lane, seq } => position(lane, seq)
@@ -126,7 +126,7 @@ impl PortableStep {
     /// Resolves this to a concrete step. Returns `None` if the step is impossible in `world`.
     pub(crate) fn step(&self, world: &World) -> Option<Step> {
         let (route, what) = match self {
-            PortableStep::Plain(step) if world.can_apply(step) => return Some(step.clone()),
+            PortableStep::Plain(step) if world.can_execute(step) => return Some(step.clone()),
             PortableStep::LoseSectors { fault, server, is_up }
                 if world.role(*server).is_some() == *is_up =>
             {
@@ -154,7 +154,7 @@ impl PortableStep {
             RouteOp::Release => Step::from(Fault::Release { lane }),
             RouteOp::Reset => Step::from(Fault::Reset { link: id }),
         };
-        if world.can_apply(&step) { Some(step) } else { None }
+        if world.can_execute(&step) { Some(step) } else { None }
     }
 
     /// Returns true if the step involves `host`.
@@ -168,7 +168,7 @@ impl PortableStep {
                     host == Host::Server(*server)
                 }
                 Step::Act { client, .. } => host == Host::Client(*client),
-                _ => match step.injected() {
+                _ => match step.fault() {
                     Some(Fault::Cut { a, b }) => a == host || b == host,
                     Some(
                         Fault::Crash { server, .. }

@@ -180,11 +180,11 @@ mod tests {
     use zablab_core::trace::Role;
 
     use crate::bugs::BugSet;
-    use crate::formats::zlab;
-    use crate::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport};
+    use crate::current::{fuzz, script, zlab};
+    use crate::fuzz::fault_phase::{FuzzReport, run_with_filter};
+    use crate::fuzz::{Failure, FaultSet, FuzzParams};
     use crate::invariants::Invariant;
-    use crate::script;
-    use crate::script::ast::Given;
+    use crate::script::syntax::ast::Given;
 
     /// These seeds have failed, so trying them first shortens the search.
     const LIKELY_SEEDS: [u64; 5] = [18, 16, 43, 50, 139];
@@ -197,7 +197,7 @@ mod tests {
         let bugs = BugSet::default();
         let seeds = LIKELY_SEEDS.into_iter().chain(1..=400);
         let plans = seeds.map(move |seed| FuzzParams { servers, seed, bugs, faults });
-        plans.map(move |plan| fuzz::run_with_settings(plan, &settings)).filter(|report| {
+        plans.map(move |plan| run_with_filter(plan, &settings, |_| true)).filter(|report| {
             matches!(&report.failure, Some(Failure::Broken(it)) if it.invariant == Invariant::K7)
         })
     }
@@ -206,7 +206,7 @@ mod tests {
     fn role_at_fault(report: &FuzzReport) -> Role {
         let mut world = report.schedule.headless_world();
         for step in &report.schedule.steps {
-            world.apply(step);
+            world.execute(step);
         }
         world.role(world.violations()[0].servers[0]).expect("the server is up")
     }

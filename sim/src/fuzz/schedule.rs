@@ -5,19 +5,24 @@ use zablab_core::sorted::SortedMap;
 use super::Failure;
 use super::coverage::unexpected_stop;
 use crate::formats::trace_json::TraceHash;
-use crate::formats::zlab::{self, Branch, BranchPosition, Move};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::Branch;
+use crate::formats::zlab::run::RecordedRun;
 use crate::ids::ClientId;
-use crate::lab::frames::step_text;
+use crate::lab::frames::step_syntax;
 use crate::op::ClientOp;
-use crate::scheduler::{Fifo, Scheduler};
-use crate::script::ast::Given;
+use crate::script::InitialState;
 use crate::script::syntax::actions::{Action, ClientNames, client_name};
-use crate::script::{Command, InitialState, Line, Script};
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Script};
+use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
 use crate::world::World;
 
 /// An initial configuration and the steps to execute from it.
 #[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
 pub struct Schedule {
     /// The initial configuration as `given` script lines, including injected bugs.
     pub given: Vec<Given>,
@@ -45,7 +50,7 @@ impl UnrepresentableStep {
                 step: format!("{}: {opcode}", client_name(*client, names)),
             };
         }
-        UnrepresentableStep { step: step_text::step_text(step, names) }
+        UnrepresentableStep { step: step_syntax::step_text(step, names) }
     }
 }
 
@@ -55,10 +60,8 @@ impl Schedule {
     /// # Panics
     /// Panics if the initial configuration is invalid. Generated configurations are always valid.
     pub fn world(&self) -> World {
-        let command = |given: &Given| Command::Given(given.clone());
-        let line = |given| Line { number: 1, command: command(given), expected: None };
-        let script = Script { lines: self.given.iter().map(line).collect() };
-        let start = InitialState::from_script(&script).expect("a generated configuration is valid");
+        let script: Script = self.given.iter().cloned().map(Command::Given).collect();
+        let start = InitialState::new(&script).expect("a generated configuration is valid");
         World::new(start.given, start.bugs).expect("the generated disks are a valid initial state")
     }
 
@@ -71,7 +74,7 @@ impl Schedule {
     pub fn replay(&self) -> Option<(Failure, usize)> {
         let mut world = self.headless_world();
         for (number, step) in (1..).zip(&self.steps) {
-            let events = world.apply(step);
+            let events = world.execute(step);
             if let Some(failure) =
                 first_violation(&world).or_else(|| unexpected_stop(&world, &events))
             {
@@ -86,10 +89,10 @@ impl Schedule {
     /// identically.
     pub fn trace_hash(&self) -> u64 {
         let mut world = self.headless_world();
-        let mut hash = TraceHash::new(world.revision()).with(&world.take_events());
+        let mut hash = TraceHash::new(world.revision()).with_events(&world.drain_events());
         for step in &self.steps {
-            for event in &world.apply(step) {
-                hash.add(event);
+            for event in &world.execute(step) {
+                hash.add_event(event);
             }
         }
         hash.value()
@@ -100,29 +103,29 @@ impl Schedule {
     ///
     /// # Errors
     /// Returns the first step that the file format cannot represent.
-    pub fn to_zlab(&self) -> Result<zlab::RecordedRun, UnrepresentableStep> {
+    pub fn to_zlab(&self) -> Result<RecordedRun, UnrepresentableStep> {
         let names = self.names();
         let mut world = self.headless_world();
-        let mut hash = TraceHash::new(world.revision()).with(&world.take_events());
+        let mut hash = TraceHash::new(world.revision()).with_events(&world.drain_events());
 
         let mut moves = Vec::new();
         for step in &self.steps {
-            match (moves.last_mut(), Fifo.choose(world.event_queue()).as_ref() == Some(step)) {
+            match (moves.last_mut(), Fifo.next_step(world.event_queue()).as_ref() == Some(step)) {
                 (Some(Move::Auto(steps)), true) => *steps += 1,
                 (_, true) => moves.push(Move::Auto(1)),
                 (_, false) => {
-                    let exact = step_text::to_exact_step(step).map(Move::Step);
+                    let exact = step_syntax::to_exact_step(step).map(Move::Step);
                     let entry = exact.or_else(|| Action::from_step(step, &names).map(Move::from));
                     moves.push(entry.ok_or_else(|| UnrepresentableStep::new(step, &names))?);
                 }
             }
-            for event in &world.apply(step) {
-                hash.add(event);
+            for event in &world.execute(step) {
+                hash.add_event(event);
             }
         }
 
         let branch = Branch { from: None, moves };
-        Ok(zlab::RecordedRun {
+        Ok(RecordedRun {
             core: env!("CARGO_PKG_VERSION").to_owned(),
             given: self.given.clone(),
             cursor: BranchPosition { branch: 0, position: branch.units() },

@@ -7,13 +7,15 @@
 
 use zablab_core::sorted::SortedSet;
 
+use super::Failure;
 use super::coverage::{Coverage, unexpected_stop};
+use super::execution::Execution;
+use super::fault_phase::FuzzReport;
 use super::healing::Healing;
 use super::portable_step::PortableStep;
 use super::schedule::{Schedule, first_violation};
-use super::{Execution, Failure, FuzzReport};
 use crate::ids::Host;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::world::World;
@@ -29,6 +31,7 @@ const CHECKPOINTS: usize = 32;
 
 /// A minimized failing schedule.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct ShrinkResult {
     /// The shortest schedule found whose failure has the same name as the original.
     pub schedule: Schedule,
@@ -74,7 +77,7 @@ pub fn shrink(report: &FuzzReport) -> Option<ShrinkResult> {
 /// Returns true if removing a step could make a correct ensemble fail. Changing a member list is
 /// safe only in certain states and without delayed messages, and so is restoring a backup.
 fn depends_on_every_step(schedule: &Schedule) -> bool {
-    let mut faults = schedule.steps.iter().filter_map(Step::injected);
+    let mut faults = schedule.steps.iter().filter_map(Step::fault);
     faults.any(|fault| matches!(fault, Fault::ZooCfg { .. } | Fault::RestoreDisk { .. }))
 }
 
@@ -123,7 +126,7 @@ impl Shrinker {
         let mut world = schedule.headless_world();
         for step in &schedule.steps[..from] {
             shrinker.portable_steps.push(PortableStep::from_step(&world, step));
-            world.apply(step);
+            world.execute(step);
         }
 
         let given = schedule.given.clone();
@@ -169,7 +172,7 @@ impl Shrinker {
 
         for portable in &portable_steps[begin..] {
             let Some(step) = portable.step(&world) else { continue };
-            let events = world.apply(&step);
+            let events = world.execute(&step);
             self.steps_replayed += 1;
             taken.push(portable.clone());
             steps.push(step);
@@ -216,7 +219,7 @@ impl Shrinker {
         let mut world = world.clone();
         let every = (self.steps.len() / CHECKPOINTS).max(1);
         for (position, step) in (1..).zip(&self.steps) {
-            world.apply(step);
+            world.execute(step);
             self.steps_replayed += 1;
             if position % every == 0 {
                 self.checkpoints.push((position, world.clone()));
@@ -322,7 +325,7 @@ impl Shrinker {
 fn step_variant_name(portable: &PortableStep) -> String {
     let text = match portable {
         PortableStep::RouteOp(_, what) => format!("{what:?}"),
-        PortableStep::Plain(Step::Fault(fault)) => format!("{:?}", Fault::from(*fault)),
+        PortableStep::Plain(Step::Fault(fault)) => format!("{:?}", *fault),
         PortableStep::LoseSectors { fault, .. } => {
             format!("{fault:?}")
         }

@@ -10,9 +10,9 @@ use super::FuzzParams;
 use super::coverage::{Coverage, Kind};
 use super::random::one_in;
 use crate::script::Action;
-use crate::script::ast::{Given, ServerSelector, SiteName};
 use crate::script::faults_of;
 use crate::script::syntax::actions::traits::ActionTraits;
+use crate::script::syntax::ast::{Given, ServerSelector, SiteName};
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::step::Step;
 use crate::world::World;
@@ -91,7 +91,7 @@ impl SiteFaults {
     pub(super) fn step_for(&mut self, fault: Fault, world: &World, hits: &mut Coverage) -> Step {
         let can_end = ActionTraits::of_fault(fault).takes_duration;
         let duration = if can_end { self.draw_duration(world, hits) } else { None };
-        Step::fault_for(fault.into(), duration)
+        Step::fault_for(fault, duration)
     }
 
     /// Returns a duration in µs for every second fault.

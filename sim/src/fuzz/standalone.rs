@@ -5,7 +5,7 @@
 
 use super::FuzzParams;
 use super::coverage::{FaultSet, Kind};
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 
 /// The faults that leave the server running.
 const FAULTS: [Kind; 7] =

@@ -19,7 +19,7 @@ use super::{Failure, FuzzParams, targets};
 use crate::client::{Call, Client};
 use crate::ids::ClientId;
 use crate::op::ClientOp;
-use crate::script::ast::Reconfig;
+use crate::script::syntax::ast::Reconfig;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::world::World;

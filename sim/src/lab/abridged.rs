@@ -86,7 +86,7 @@ impl Lab {
         let start = Bookmark { branch, position, world };
         let mut abridger = Abridger::new(run, start, abridge_from.unwrap_or(u64::MAX));
         if abridge_from.is_none() {
-            abridger.push(abridger.builder.full_frame(&abridger.at.world, &[]));
+            abridger.push(abridger.builder.frame_of_state(&abridger.at.world, &[]));
         }
         abridger.read(to, FRAMES_PER_RESPONSE);
 
@@ -145,7 +145,7 @@ impl<'a> Abridger<'a> {
         let events = self.run.timeline.repeat_step(world, *branch, *position);
         let step = self.run.timeline.step_at(*branch, *position).expect("the branch has the step");
         *position += 1;
-        let frame = self.builder.next_frame(world, step, &events);
+        let frame = self.builder.frame_of_step(world, step, &events);
         self.push(frame);
     }
 

@@ -18,6 +18,6 @@ fn describe(line: &str) -> Option<ActionDetails> {
         return Some(ActionDetails::of_action(&action));
     }
     let text = line.strip_prefix("step ").unwrap_or(line);
-    let step = ExactStep::try_from(text.to_owned()).ok()?.step();
+    let step = ExactStep::try_from(text.to_owned()).ok()?.into();
     Some(ActionDetails::of_step(&step, &ClientNames::new()))
 }

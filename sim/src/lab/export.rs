@@ -2,11 +2,15 @@
 
 use super::interactive_run::InteractiveRun;
 use super::run_error;
-use crate::formats::trace_json;
-use crate::formats::zlab::{self, Branch, BranchPosition, Move};
-use crate::lab::frames::step_text;
+use crate::formats::trace_json::lines;
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::Branch;
+use crate::formats::zlab::run::RecordedRun;
+use crate::formats::zlab::share_link;
+use crate::lab::frames::step_syntax;
 use crate::lab::messages::Problem;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::script::{Action, Version};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
@@ -14,7 +18,7 @@ use crate::simulation::timeline::BranchId;
 /// Returns a share link with all branches and the cursor at the current position.
 pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {
     check_simulated(run)?;
-    Ok(zlab::to_link(&all_branches(run)?)?)
+    Ok(share_link::to_link(&all_branches(run)?)?)
 }
 
 /// Fails for a run that began with a recording, whose initial state and steps have no text form.
@@ -29,7 +33,7 @@ pub(super) fn check_simulated(run: &InteractiveRun) -> Result<(), Problem> {
 
 /// Returns all branches, with the cursor at the current position. Recorded steps count as
 /// scheduled.
-pub(super) fn all_branches(run: &InteractiveRun) -> Result<zlab::RecordedRun, Problem> {
+pub(super) fn all_branches(run: &InteractiveRun) -> Result<RecordedRun, Problem> {
     let timeline = &run.timeline;
     let mut branches = Vec::new();
     for (number, branch) in timeline.branches().iter().enumerate() {
@@ -43,7 +47,7 @@ pub(super) fn all_branches(run: &InteractiveRun) -> Result<zlab::RecordedRun, Pr
 }
 
 /// Returns a recording of the whole current branch alone, with the cursor at the current position.
-pub(super) fn current_branch(run: &InteractiveRun) -> Result<zlab::RecordedRun, Problem> {
+pub(super) fn current_branch(run: &InteractiveRun) -> Result<RecordedRun, Problem> {
     check_simulated(run)?;
     let branch = run.timeline.branch();
     let position = run.timeline.position() as u64;
@@ -51,12 +55,8 @@ pub(super) fn current_branch(run: &InteractiveRun) -> Result<zlab::RecordedRun, 
     Ok(recording(run, vec![Branch { from: None, moves }], BranchPosition { branch: 0, position }))
 }
 
-fn recording(
-    run: &InteractiveRun,
-    branches: Vec<Branch>,
-    cursor: BranchPosition,
-) -> zlab::RecordedRun {
-    zlab::RecordedRun {
+fn recording(run: &InteractiveRun, branches: Vec<Branch>, cursor: BranchPosition) -> RecordedRun {
+    RecordedRun {
         core: env!("CARGO_PKG_VERSION").to_owned(),
         given: given_lines(run),
         cursor,
@@ -92,7 +92,7 @@ pub(super) fn export_script(run: &InteractiveRun, version: Version) -> Result<St
 /// Returns the trace up to the current position as JSON lines.
 pub(super) fn trace_lines(run: &InteractiveRun) -> String {
     let trace_lines = run.events();
-    trace_lines.iter().fold(String::new(), |text, event| text + &trace_json::encode(event) + "\n")
+    trace_lines.iter().fold(String::new(), |text, event| text + &lines::encode(event) + "\n")
 }
 
 /// Returns the `given` lines, including one that names all clients in id order.
@@ -121,7 +121,7 @@ pub(super) fn steps_to_moves<'a>(
             }
             continue;
         }
-        let exact = step_text::to_exact_step(step).map(Move::Step);
+        let exact = step_syntax::to_exact_step(step).map(Move::Step);
         let step = exact.or_else(|| Action::from_step(step, &names).map(Move::from));
         moves
             .push(step.ok_or_else(|| run_error("cannot export the run: a step has no text form"))?);

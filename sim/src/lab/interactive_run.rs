@@ -15,8 +15,8 @@ use crate::ids::ClientId;
 use crate::lab::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{Payload, Problem, ProblemKind};
 use crate::recorded::Replayer;
-use crate::script::ast::Given;
 use crate::script::events::FlatEvent;
+use crate::script::syntax::ast::Given;
 use crate::script::{
     Action, ActionTarget, Allowance, FaultBudget, MarkPosition, MessageRules, RequestBudget,
     SchedulingState, ScratchRun, ScriptRunner, check_run_limits, execute_action,
@@ -125,13 +125,13 @@ impl InteractiveRun {
     /// Returns the frame of the initial state.
     pub(super) fn initial_frame(&self) -> Frame {
         let origin = self.timeline.origin();
-        self.frame_builder_at(origin, 0).full_frame(origin, &self.initial_events)
+        self.frame_builder_at(origin, 0).frame_of_state(origin, &self.initial_events)
     }
 
     /// Returns a full frame of the current position.
     pub(super) fn current_frame(&self) -> Frame {
         let world = self.timeline.world();
-        self.frame_builder_at(world, self.timeline.position()).full_frame(world, &[])
+        self.frame_builder_at(world, self.timeline.position()).frame_of_state(world, &[])
     }
 
     /// Lets the scheduler take up to `max_steps` steps that are due by `until`. A recording of real
@@ -164,8 +164,8 @@ impl InteractiveRun {
         take_exact_step: ExactStep,
         at: Option<MonoTime>,
     ) -> Result<Output, Problem> {
-        let step = take_exact_step.step();
-        if !self.timeline.world().can_apply(&step) {
+        let step = Step::from(take_exact_step);
+        if !self.timeline.world().can_execute(&step) {
             // The error omits the step, because internal message ids mean nothing to a user.
             return Err(run_error("this step is not possible in the current state"));
         }
@@ -247,7 +247,7 @@ impl InteractiveRun {
         budget: Option<FaultBudget>,
         from: usize,
     ) -> Result<Vec<Allowance>, Problem> {
-        let used = budget.as_ref().map(|budget| budget.charge(self.steps_since(from)));
+        let used = budget.as_ref().map(|budget| budget.charge_steps(self.steps_since(from)));
         let used = used.transpose()?.unwrap_or_default();
         self.fault_budget = budget.map(|budget| (budget, from));
         Ok(used)
@@ -263,7 +263,7 @@ impl InteractiveRun {
                 ..run_error("cannot act before the challenge starts")
             });
         }
-        budget.charge(self.steps_since(*from).chain(steps))?;
+        budget.charge_steps(self.steps_since(*from).chain(steps))?;
         Ok(())
     }
 
@@ -298,7 +298,7 @@ impl InteractiveRun {
             let frame_builder =
                 frame_builder.get_or_insert_with(|| self.frame_builder_at(world, from));
             if let Some(step) = step {
-                frames.push(frame_builder.next_frame(world, step, events));
+                frames.push(frame_builder.frame_of_step(world, step, events));
             }
         });
         frames
@@ -317,7 +317,7 @@ impl InteractiveRun {
     /// `with_events` is set, because that replays the run.
     pub(super) fn script_runner(&self, with_events: bool) -> ScriptRunner {
         let events = if with_events { self.events() } else { Vec::new() };
-        let rows = events.iter().map(FlatEvent::from_event).collect();
+        let rows = events.iter().map(FlatEvent::new).collect();
         let world = self.timeline.world().clone();
         ScriptRunner::resume_from(
             world,
@@ -361,7 +361,7 @@ impl InteractiveRun {
         match self.step_info(branch, position) {
             Some(info) => info.hash,
             None => self.forgotten_hash.unwrap_or_else(|| {
-                TraceHash::new(self.timeline.origin().revision()).with(&self.initial_events)
+                TraceHash::new(self.timeline.origin().revision()).with_events(&self.initial_events)
             }),
         }
     }
@@ -516,13 +516,13 @@ impl InteractiveRun {
             self.step_infos[owner.0].push(StepInfo {
                 auto,
                 after: Arc::clone(&self.driver),
-                hash: before.with(&events),
+                hash: before.with_events(&events),
                 at: self.timeline.world().now(),
                 heartbeats_sent: if auto { heartbeats_sent(step, &events) } else { None },
             });
         }
         if let Some(frame_builder) = &mut self.frame_builder {
-            made.frames.push(frame_builder.next_frame(self.timeline.world(), step, &events));
+            made.frames.push(frame_builder.frame_of_step(self.timeline.world(), step, &events));
         }
         events
     }

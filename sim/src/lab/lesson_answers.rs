@@ -36,16 +36,16 @@ pub(super) fn judge_task(
     let predicates: Vec<_> =
         predicates.collect::<Result<_, _>>().map_err(|error| Problem::from(&error))?;
     let clients = run.client_names().iter().map(|(id, name)| (name.clone(), *id)).collect();
-    let mut rows: Vec<FlatEvent> = run.initial_events.iter().map(FlatEvent::from_event).collect();
+    let mut rows: Vec<FlatEvent> = run.initial_events.iter().map(FlatEvent::new).collect();
     let mut marks = SortedMap::from([(range.task.clone(), usize::MAX)]);
     let mut changes = vec![Vec::new(); predicates.len()];
     let blocks_link = |index: u64| {
         let step = run.timeline.step_at(branch, index as usize);
-        matches!(step.and_then(Step::injected), Some(Fault::Cut { .. }))
+        matches!(step.and_then(Step::fault), Some(Fault::Cut { .. }))
     };
     let mut position = 0;
     run.timeline.replay(branch, 0, to, |world, _, events| {
-        rows.extend(events.iter().map(FlatEvent::from_event));
+        rows.extend(events.iter().map(FlatEvent::new));
         if position == range.start {
             marks.insert(range.task.clone(), rows.len());
         }

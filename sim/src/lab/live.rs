@@ -20,7 +20,7 @@ use crate::formats::trace_json::to_text;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Invariant;
 use crate::recorded::Replayer;
-use crate::script::ast::SchedulerKind;
+use crate::script::syntax::ast::SchedulerKind;
 use crate::script::{MessageRules, SchedulingState, ScriptScheduler};
 use crate::simulation::timeline::BranchId;
 use crate::world::recorded::REAL_CLIENTS_MAX;
@@ -101,13 +101,13 @@ impl Feed {
         self.is_pending = true;
         while self.is_pending && work_left > 0 && (steps.len() as u64) < max_steps {
             let work = self.replayer.advance(&mut run.timeline, &mut |world, step, events| {
-                hash = hash.with(events);
+                hash = hash.with_events(events);
                 steps.push((hash, world.now()));
                 if let Some(clients) = world.real_clients() {
                     self.credentials.clone_from(&clients.authenticated);
                 }
                 frames.extend(
-                    self.frame_builder.as_mut().map(|it| it.next_frame(world, step, events)),
+                    self.frame_builder.as_mut().map(|it| it.frame_of_step(world, step, events)),
                 );
             });
             self.is_pending = work.is_some();

@@ -29,7 +29,7 @@ pub(crate) use window::{RecordingOutline, WindowRequest};
 
 #[doc(hidden)]
 pub use crate::compat::lab_messages::*;
-pub use crate::compat::request::{Request, RequestEnvelope};
+pub use crate::compat::released::request::{Request, RequestEnvelope};
 
 /// The protocol version.
 pub const VERSION: u64 = 1;

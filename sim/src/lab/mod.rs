@@ -31,7 +31,8 @@ pub mod transcript;
 use std::time::Duration;
 
 use crate::formats::zlab::ZlabError;
-use crate::lab::frames::{ActionDetails, Frame, step_text};
+use crate::lab::frames::step_syntax::step_text;
+use crate::lab::frames::{ActionDetails, Frame};
 use crate::lab::messages::request::Request;
 use crate::lab::messages::{
     BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Response, ServerShort,

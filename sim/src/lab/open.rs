@@ -5,11 +5,14 @@ use super::interactive_run::InteractiveRun;
 use super::messages::{Payload, Problem};
 use super::restore::{from_recording, new_run};
 use super::{Output, exercise, run_error};
-use crate::formats::zlab::{self, BranchPosition};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::run::RecordedRun;
+use crate::formats::zlab::share_link;
 use crate::ids::Host;
 use crate::legacy::rerun;
-use crate::script::ast::{Command, Script};
-use crate::script::{UncheckedRun, build_recording, parse, play_unchecked};
+use crate::script::parsing::parse::parse;
+use crate::script::syntax::ast::{Command, Script};
+use crate::script::{UncheckedRun, build_recording, play_unchecked};
 
 /// Opens a run at the initial state of a script.
 pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
@@ -46,7 +49,7 @@ fn play(script: &Script) -> Result<(InteractiveRun, Output), Problem> {
         exercise::open_script(script, whole)?
     } else {
         let cursor = BranchPosition { branch: 0, position: 0 };
-        from_recording(&zlab::RecordedRun { cursor, ..whole }, false)?
+        from_recording(&RecordedRun { cursor, ..whole }, false)?
     };
 
     // An exercise may hide the steps after its question.
@@ -67,8 +70,8 @@ pub(super) fn open_share_link(
     link: &str,
     whole: bool,
 ) -> Result<(InteractiveRun, Output), Problem> {
-    let file = zlab::from_text(link)?;
-    let open = |file: &zlab::RecordedRun| match exercise::is_defined(&file.given) {
+    let file = share_link::from_text(link)?;
+    let open = |file: &RecordedRun| match exercise::is_defined(&file.given) {
         true => exercise::open_recording(file),
         false => from_recording(file, whole),
     };
@@ -84,7 +87,7 @@ pub(super) fn open_share_link(
     let (run, mut output) = open(&converted)?;
     if let Payload::Exercise(exercise, _) = &mut output.more {
         // Saved answers and hand-in codes identify an exercise by its link.
-        exercise.link = zlab::to_link(&file)?;
+        exercise.link = share_link::to_link(&file)?;
     }
     Ok(mark_as_rerun((run, output)))
 }

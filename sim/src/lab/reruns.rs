@@ -11,8 +11,9 @@ use super::interactive_run::InteractiveRun;
 use super::messages::Problem;
 use super::messages::request::RerunForm;
 use super::{Lab, export, resolve_position, restore, run_error};
-use crate::formats::zlab::Move;
-use crate::script::ast::{Command, Given, Line, Script};
+use crate::formats::zlab::moves::Move;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{Action, MessageRules};
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::BranchId;
@@ -157,7 +158,7 @@ fn moves_up_to(
 
         let own = export::steps_to_moves(run, [(step, is_scheduled)].into_iter())?;
         let changes = changes.into_iter().map(Move::from);
-        match step.injected() {
+        match step.fault() {
             // A `hold` or `release` changes the rules before it takes its steps.
             Some(Fault::Hold { .. } | Fault::Release { .. }) => {
                 moves.extend(changes.chain(own));

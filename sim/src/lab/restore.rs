@@ -3,9 +3,13 @@
 use super::interactive_run::InteractiveRun;
 use super::messages::{Payload, Problem, ProblemKind};
 use super::{Output, run_error};
-use crate::formats::zlab::{self, BranchPosition, Move};
-use crate::script::ast::{Command, Given, Line, Script};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::RecordedRun;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{InitialState, MessageRules, STEPS_MAX, SchedulingState, ScriptScheduler};
+use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
 use crate::world::World;
 
@@ -14,7 +18,7 @@ type UnitEnd = usize;
 
 /// Replays a recording and opens it at its cursor. Any exercise that it defines is ignored.
 pub(super) fn from_recording(
-    file: &zlab::RecordedRun,
+    file: &RecordedRun,
     whole: bool,
 ) -> Result<(InteractiveRun, Output), Problem> {
     let command = |command| Line { number: 1, command, expected: None };
@@ -42,7 +46,7 @@ pub(super) fn from_recording(
 /// its position. For each branch, `ends` has its fork position and the end position of each unit.
 pub(super) fn replay_branches(
     run: &mut InteractiveRun,
-    file: &zlab::RecordedRun,
+    file: &RecordedRun,
     mut ends: Vec<Vec<UnitEnd>>,
 ) -> Result<usize, Problem> {
     for branch in file.branches.iter().skip(ends.len()) {
@@ -63,7 +67,7 @@ pub(super) fn replay_branches(
 
 /// Creates a run at position 0.
 pub(super) fn new_run(script: &Script, given: Vec<Given>) -> Result<InteractiveRun, Problem> {
-    let start = InitialState::from_script(script).map_err(|(line, error)| Problem {
+    let start = InitialState::new(script).map_err(|(line, error)| Problem {
         kind: ProblemKind::Syntax,
         message: error.to_string(),
         line: Some(line),
@@ -72,7 +76,7 @@ pub(super) fn new_run(script: &Script, given: Vec<Given>) -> Result<InteractiveR
     let picker = ScriptScheduler::new(start.chooser, start.given.seed);
     let mut world =
         World::new(start.given, start.bugs).map_err(|error| run_error(error.to_string()))?;
-    let new_run = world.take_events();
+    let new_run = world.drain_events();
     let driver = SchedulingState { scheduler: picker, rules: MessageRules::default() };
     Ok(InteractiveRun::new(given, world, new_run, start.clients, driver))
 }
@@ -95,11 +99,11 @@ fn replay_moves(
                 }
             }
             Move::Act(act) => {
-                run.replay_action(&act.into())?;
+                run.replay_action(act)?;
                 ends.push(run.timeline.position());
             }
             Move::Step(exact) => {
-                run.replay_step(&exact.step())?;
+                run.replay_step(&Step::from(*exact))?;
                 ends.push(run.timeline.position());
             }
         }

@@ -6,7 +6,7 @@ use super::export::given_lines;
 use super::frames::ActionDetails;
 use super::interactive_run::InteractiveRun;
 use crate::formats::trace_json::to_text;
-use crate::script::ast::{Given, SchedulerKind};
+use crate::script::syntax::ast::{Given, SchedulerKind};
 use crate::script::syntax::print::election_number;
 
 /// The export `schedule`, as JSON in `data`.

@@ -61,7 +61,7 @@ impl Lab {
         };
         if request.r#as == RerunForm::Picture {
             let (world, position) = sweep.preview(request.point)?;
-            let frame = run.frame_builder_at(&world, position as usize).full_frame(&world, &[]);
+            let frame = run.frame_builder_at(&world, position as usize).frame_of_state(&world, &[]);
             return Ok(Output { frames: vec![frame], more: Payload::Nothing });
         }
 

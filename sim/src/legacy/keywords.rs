@@ -61,8 +61,8 @@ mod tests {
     use super::*;
     use crate::formats::zlab::ExactStep;
     use crate::fuzz::{FaultSet, Kind};
-    use crate::script::Command;
-    use crate::script::parse::parse_line;
+    use crate::script::parsing::parse::parse_line;
+    use crate::script::syntax::ast::Command;
 
     /// One line for each entry of [`KEYWORDS`], with `_` in place of the keyword.
     const EXAMPLES: [&str; KEYWORDS.len()] = [

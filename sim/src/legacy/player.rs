@@ -7,8 +7,11 @@ use super::corrections_since_0_3;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
 use crate::formats::trace_json::TraceHash;
-use crate::formats::zlab::{BranchPosition, Move, RecordedRun};
-use crate::script::ast::{Command, Given, Line, Script};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::RecordedRun;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{
     Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, ScriptScheduler,
     StepObserver, check_run_limits, execute_if_possible,
@@ -46,12 +49,12 @@ impl Player {
         let commands = given.iter().cloned().map(Command::Given);
         let commands = commands.chain(actions(run).map(Command::from));
         let lines = commands.map(|command| Line { number: 1, command, expected: None }).collect();
-        let start = InitialState::from_script(&Script { lines }).map_err(|(_, error)| error)?;
+        let start = InitialState::new(&Script { lines }).map_err(|(_, error)| error)?;
 
         let scheduler = ScriptScheduler::new(start.chooser, start.given.seed);
         let mut world = World::new(start.given, start.bugs)?;
         let observer = Replay {
-            hash: TraceHash::new(world.revision()).with(&world.take_events()),
+            hash: TraceHash::new(world.revision()).with_events(&world.drain_events()),
             detector: Detector::new(&world),
             joiners: JoinerDetector::new(&world),
             corrections: CorrectionDetector::default(),
@@ -76,11 +79,11 @@ impl Player {
                 }
             }
             Move::Act(action) => {
-                let action = Action::from(action);
+                let action = action.clone();
                 let executed = execute_if_possible(self, &action)?;
                 self.observer.has_altered_action |= executed != Some(action);
             }
-            Move::Step(exact) => self.apply(&exact.step()),
+            Move::Step(exact) => self.apply(&Step::from(*exact)),
         }
         Ok(())
     }
@@ -99,7 +102,7 @@ impl StepObserver for Replay {
             self.corrected = self.corrected.max(since_0_3).max(self.corrections.observe(events));
         }
         self.evidence = self.evidence.max(self.joiners.observe(world, events));
-        self.hash = self.hash.with(events);
+        self.hash = self.hash.with_events(events);
     }
 }
 

@@ -13,11 +13,13 @@ use super::corrections_since_0_3;
 use super::deleted_rules::Evidence;
 use super::player::{Player, Visit, actions, walk};
 use super::retime::retime;
-use crate::formats::zlab::{Branch, BranchPosition, Move, RecordedRun};
-use crate::script::Action;
-use crate::script::Failure;
-use crate::script::ast::{Command, Given, Line, Script};
-use crate::script::runner::{CompletedRun, LenientRun, play_leniently};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::script::execution::runner::{CompletedRun, LenientRun, play_leniently};
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::{Action, Failure};
 use crate::simulation::timeline::{BranchId, Timeline};
 
 /// The message for a run that has been converted.
@@ -128,7 +130,7 @@ pub(crate) fn convert_script_with_deleted_rule(script: &Script) -> Option<Conver
     for line in &script.lines {
         has_checks |= line.expected.is_some();
         match &line.command {
-            Command::Act(action) => actions.push(Action::from(action)),
+            Command::Act(action) => actions.push(action.clone()),
             Command::Expect(_) | Command::ExpectBroken(_) => has_checks = true,
             _ => {}
         }

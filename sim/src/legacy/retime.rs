@@ -8,10 +8,13 @@ use zablab_core::trace::Role;
 use zablab_core::types::MonoTime;
 
 use super::player::{Player, Visit, key, walk};
-use crate::formats::zlab::{AUTO_STEPS_MAX, Branch, BranchPosition, Move, RecordedRun};
-use crate::script::ast::Given;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::formats::zlab::{AUTO_STEPS_MAX, BranchPosition};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::Given;
 use crate::script::{Action, DURATION_MAX_US, Failure, execute_if_possible, message_action};
+use crate::simulation::step::Step;
 use crate::world::World;
 
 /// How much longer an election may take than in the stored run.
@@ -92,12 +95,12 @@ struct Pair {
 impl Pair {
     fn play(&mut self, unit: &Move, output: &mut Output) -> Result<(), Failure> {
         let action = match unit {
-            Move::Act(action) => match action.into() {
+            Move::Act(action) => match action.clone() {
                 Action::Wait(_) => return self.old.play(unit),
                 action => Some(action),
             },
-            Move::Step(exact) if exact.step().fault().is_some() => {
-                message_action(&exact.step(), &self.old.world, &self.old.clients)
+            Move::Step(exact) if Step::from(*exact).fault().is_some() => {
+                message_action(&Step::from(*exact), &self.old.world, &self.old.clients)
             }
             // The choice of the next step only lets time pass.
             Move::Auto(_) | Move::Step(_) => {

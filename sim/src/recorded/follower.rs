@@ -91,7 +91,7 @@ impl Follower<'_> {
         let step = world.run_operation(&operation).map_err(|it| Stop::diverged(self.server, it))?;
         silent.push(operation);
 
-        if !world.events().is_empty() {
+        if !world.new_events().is_empty() {
             let events = world.end_recorded_step();
             (self.visit)(world, &step, &events);
             self.markers.on_step(world, &events);

@@ -180,7 +180,7 @@ impl Markers {
         let on = |kind, host| Some(Marker { host, ..Marker::new(kind, world) });
         for event in events {
             let marker = match event.what {
-                EventKind::FaultInjected(fault) => match fault.into() {
+                EventKind::FaultInjected(fault) => match fault {
                     Fault::Lose { lane, .. } => Marker::for_loss(world, lane),
                     Fault::Crash { server, .. } => on(MarkerKind::Kill, Some(Host::Server(server))),
                     Fault::Pause { host } => on(MarkerKind::Pause, Some(host)),

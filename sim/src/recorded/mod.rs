@@ -13,67 +13,16 @@ mod partitions;
 mod replayer;
 mod servers;
 mod stop;
-
-use crate::formats::trace_json::TraceHash;
-use crate::simulation::timeline::{BranchId, Timeline};
-use crate::simulation::trace::TraceEvent;
+pub(crate) mod whole_file;
 
 pub use follower::STEPS_MAX;
 pub use markers::{Marker, MarkerKind};
 pub(crate) use replayer::Replayer;
 pub use stop::{Stop, StopReason};
 
+pub use crate::compat::released::recorded::{Replay, replay};
+
 /// The maximum number of bytes that are read of a recording.
 pub const FILE_LEN_MAX: u64 = 64 << 20;
 /// The largest time or clock reading in a recording. JavaScript represents it exactly.
 const TIME_MAX: u64 = 1 << 52;
-
-/// The result of replaying a whole file.
-#[derive(Debug)]
-#[non_exhaustive]
-pub struct Replay {
-    /// The newest recorded steps, positioned after the last one. It has all of them unless there
-    /// are more than [`STEPS_MAX`]. A further step starts a simulation.
-    pub timeline: Timeline,
-    /// The hash of the steps' trace events.
-    pub hash: TraceHash,
-    /// Why there are no more steps.
-    pub stop: Stop,
-    /// The faults, session expirations and marks, in order.
-    pub markers: Vec<Marker>,
-    /// The number of further markers that are missing from the middle of a long list.
-    pub omitted_markers: u64,
-}
-
-/// Replays a recording as far as possible, and passes each trace event to `on_event`.
-///
-/// # Errors
-/// Fails if the file does not begin like a recording that this release can read.
-pub fn replay(file: &[u8], mut on_event: impl FnMut(&TraceEvent)) -> Result<Replay, Stop> {
-    let mut replayer = Replayer::default();
-    replayer.push(file, true);
-    let stop = |replayer: &Replayer| replayer.stop().cloned().expect("a complete file has an end");
-    let mut timeline = Timeline::from_world(replayer.open().ok_or_else(|| stop(&replayer))?);
-
-    let mut hash = TraceHash::new(timeline.origin().revision());
-    let mut events = Vec::new();
-    loop {
-        if replayer.overflow(&timeline).is_some() {
-            let count = timeline.len(BranchId::ROOT).div_ceil(2);
-            replayer.forget(&mut timeline, count);
-        }
-        replayer.advance(&mut timeline, &mut |_, _, new| events.extend_from_slice(new));
-        if replayer.stop().is_some() {
-            break;
-        }
-        hash = hash.with(&events);
-        for event in events.drain(..) {
-            on_event(&event);
-        }
-    }
-
-    timeline.seek(timeline.len(BranchId::ROOT));
-    let stop = stop(&replayer);
-    let markers = replayer.markers;
-    Ok(Replay { timeline, hash, stop, markers: markers.list, omitted_markers: markers.omitted })
-}

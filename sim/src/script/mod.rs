@@ -19,32 +19,33 @@ pub(crate) use execution::failure::check_run_limits;
 pub use execution::initial_state::{InitialState, InitialStateError};
 pub(crate) use execution::message_rules::{MessageRules, message_action};
 pub use execution::milestone::{ForReader, Milestone};
-pub use execution::runner::{
-    CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite, trace_hash,
-};
 pub(crate) use execution::runner::{
     MarkPosition, SchedulingState, ScriptRunner, ScriptScheduler, UncheckedRun, play_leniently,
     play_unchecked,
 };
-pub use execution::saved_run::{Replay, open, record};
 pub(crate) use execution::saved_run::{build_recording, moves_to_cursor};
 pub(crate) use execution::scratch_run::{ScratchRun, StepObserver};
 pub use execution::warnings::Warning;
-pub use execution::{events, initial_state, predicate, runner, value};
+pub use execution::{events, initial_state, predicate, value};
 pub use parsing::error::ParseError;
-pub use parsing::parse::{parse, parse_predicate, parse_predict};
-pub use parsing::{completion, parse, suggest};
+pub use parsing::parse::{parse_predicate, parse_predict};
+pub use parsing::{completion, suggest};
 pub(crate) use syntax::actions::Action;
 pub(crate) use syntax::args::parse_server_name;
-pub use syntax::ast::{Command, Line, Predicate, Script, exercise};
+pub use syntax::ast::{Predicate, exercise};
 pub use syntax::fault_budget::{Allowance, FaultBudget, OverBudget};
 pub(crate) use syntax::random_args::RandomArgs;
 pub(crate) use syntax::request_budget::RequestBudget;
 pub(crate) use syntax::version::Version;
-pub use syntax::{ast, vocabulary};
+pub use syntax::vocabulary;
 
-pub use crate::compat::action_conversion::parse_action;
-pub use crate::compat::actions;
+pub use crate::compat::released::ast::{Command, Line, Script};
+pub use crate::compat::released::parse::{parse, parse_action};
+pub use crate::compat::released::runner::{
+    CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite, trace_hash,
+};
+pub use crate::compat::released::saved_run::{Replay, open, record};
+pub use crate::compat::released::{actions, ast, parse, runner};
 #[doc(hidden)]
 pub use crate::compat::script::*;
 #[doc(hidden)]

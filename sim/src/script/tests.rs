@@ -2,8 +2,9 @@
 
 use proptest::prelude::*;
 
-use super::parse::parse_syntax;
-use super::{HEADER, Script, parse, parse_action, parse_predicate, play, rewrite};
+use super::parsing::parse::parse_syntax;
+use super::{HEADER, parse_predicate};
+use crate::current::script::{Script, parse, parse_action, play, rewrite};
 
 /// One example of each `given` line, in canonical form.
 const GIVEN: &[&str] = &[

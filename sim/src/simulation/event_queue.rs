@@ -69,10 +69,11 @@ impl QueueEntry {
         let host = Host::Server(server);
         QueueEntry { due, rank: Priority::Io, from: host, to: host, what }
     }
+}
 
-    /// Returns the step that runs this entry.
-    pub fn step(&self) -> Step {
-        match self.what {
+impl From<&QueueEntry> for Step {
+    fn from(entry: &QueueEntry) -> Step {
+        match entry.what {
             ScheduledStep::Deliver { lane, seq } => Step::Deliver { lane, seq },
             ScheduledStep::GiveUp { lane } => Step::GiveUp { lane },
             ScheduledStep::Tick { host } => Step::Tick { host },

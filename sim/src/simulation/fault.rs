@@ -1,7 +1,6 @@
 //! The faults that can be injected into a simulation, and their repairs.
 //!
-//! [`crate::world`] and [`crate::link`] implement them. Steps and trace events are public, so they
-//! store the released type, to which `compat` converts.
+//! [`crate::world`] and [`crate::link`] implement them.
 
 use serde::{Deserialize, Serialize};
 use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
@@ -9,8 +8,10 @@ use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, PeerPort};
 
 /// A fault or a repair. The [released type](crate::Fault) documents the fields that both have.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub(crate) enum Fault {
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
+#[allow(missing_docs, reason = "each variant describes its fields")]
+#[non_exhaustive]
+pub enum Fault {
     /// Kills a server process. Its volatile state is lost, and its connections close immediately.
     Crash { server: ServerId, keep: CrashOutcome },
     /// Starts a stopped server from its disk.

@@ -36,9 +36,12 @@ impl fmt::Display for Host {
 }
 
 /// A port on which a server accepts connections from other servers.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-pub(crate) enum PeerPort {
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
+#[non_exhaustive]
+pub enum PeerPort {
+    /// The port on which a leader accepts its learners.
     Quorum,
+    /// The port for leader election.
     Election,
 }
 

@@ -1,28 +1,18 @@
 //! Schedulers, which choose the next step. They are the only source of nondeterminism in a run.
 
-use std::collections::VecDeque;
-
 use zablab_core::prng::Prng;
 
-use crate::event_queue::{EventQueue, QueueEntry};
+use crate::event_queue::EventQueue;
 use crate::simulation::step::Step;
-
-#[doc(hidden)]
-pub use crate::compat::scheduler::*;
-
-/// Picks the next step.
-pub trait Scheduler {
-    /// Returns the next step, or `None` to stop.
-    fn choose(&mut self, queue: &EventQueue) -> Option<Step>;
-}
 
 /// Always runs the earliest entry of the event queue, as on a network without faults.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Fifo;
 
-impl Scheduler for Fifo {
-    fn choose(&mut self, queue: &EventQueue) -> Option<Step> {
-        queue.first().map(QueueEntry::step)
+impl Fifo {
+    /// Returns the next step, or `None` if none is scheduled.
+    pub fn next_step(self, queue: &EventQueue) -> Option<Step> {
+        queue.first().map(Step::from)
     }
 }
 
@@ -45,52 +35,13 @@ impl Random {
         let reorder_window = [2, 4, 16][prng.below(3) as usize];
         Random { prng, reorder_one_in, reorder_window }
     }
-}
 
-impl Scheduler for Random {
-    fn choose(&mut self, queue: &EventQueue) -> Option<Step> {
+    /// Returns the next step, or `None` if none is scheduled.
+    pub fn next_step(&mut self, queue: &EventQueue) -> Option<Step> {
         let place = match self.prng.below(self.reorder_one_in) {
             0 => self.prng.below(self.reorder_window.min(queue.len().max(1) as u64)),
             _ => 0,
         };
-        queue.iter().nth(place as usize).map(QueueEntry::step)
-    }
-}
-
-/// Replays a list of steps.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Recorded {
-    steps: VecDeque<Step>,
-}
-
-impl Recorded {
-    /// Creates a scheduler that replays `steps` and then stops.
-    pub fn new(steps: impl IntoIterator<Item = Step>) -> Recorded {
-        Recorded { steps: steps.into_iter().collect() }
-    }
-}
-
-impl Scheduler for Recorded {
-    fn choose(&mut self, _agenda: &EventQueue) -> Option<Step> {
-        self.steps.pop_front()
-    }
-}
-
-/// Runs the step that the caller selected, and stops if none is selected.
-#[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Manual {
-    next: Option<Step>,
-}
-
-impl Manual {
-    /// Selects the next step.
-    pub fn set_next(&mut self, step: Step) {
-        self.next = Some(step);
-    }
-}
-
-impl Scheduler for Manual {
-    fn choose(&mut self, _agenda: &EventQueue) -> Option<Step> {
-        self.next.take()
+        queue.iter().nth(place as usize).map(Step::from)
     }
 }

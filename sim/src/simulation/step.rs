@@ -8,13 +8,13 @@ use std::sync::Arc;
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::types::ServerId;
 
-use crate::compat::fault as released;
 use crate::ids::{ClientId, HalfConnectionId, Host};
 use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
 
 /// One atomic step of a simulation.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
+#[non_exhaustive]
 pub enum Step {
     /// Delivers the first segment of a half-connection, or a datagram.
     Deliver {
@@ -54,12 +54,12 @@ pub enum Step {
         op: Arc<ClientOp>,
     },
     /// Injects a fault or a repair.
-    Fault(released::Fault),
+    Fault(Fault),
     /// Injects a crash, power failure, pause or partition, and schedules its repair as a
     /// [`Step::Planned`].
     TemporaryFault {
         /// The fault to inject.
-        fault: released::Fault,
+        fault: Fault,
         /// The duration in microseconds.
         us: u64,
     },
@@ -80,26 +80,21 @@ pub enum Step {
 
 impl Step {
     /// Returns the step that injects `fault`, for `duration_us` if that is set.
-    pub fn fault_for(fault: released::Fault, duration_us: Option<u64>) -> Step {
+    pub fn fault_for(fault: Fault, duration_us: Option<u64>) -> Step {
         duration_us.map_or(Step::Fault(fault), |us| Step::TemporaryFault { fault, us })
     }
 
     /// Returns the fault that this step injects, unless the step is a scheduled one.
-    pub fn fault(&self) -> Option<released::Fault> {
+    pub fn fault(&self) -> Option<Fault> {
         match *self {
             Step::Fault(fault) | Step::TemporaryFault { fault, .. } => Some(fault),
             _ => None,
         }
     }
-
-    /// Like [`Step::fault`], but returns the simulator's own type.
-    pub(crate) fn injected(&self) -> Option<Fault> {
-        self.fault().map(Fault::from)
-    }
 }
 
 impl From<Fault> for Step {
     fn from(fault: Fault) -> Step {
-        Step::Fault(fault.into())
+        Step::Fault(fault)
     }
 }

@@ -38,6 +38,7 @@ impl BranchId {
 
 /// A sequence of steps that forks from a parent branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Branch {
     /// The parent branch and the position of the fork, or `None` for the root.
     pub parent: Option<(BranchId, usize)>,
@@ -297,14 +298,23 @@ impl Timeline {
 
     /// Returns the step at 0-based index `position` in a branch.
     pub fn step_at(&self, branch: BranchId, position: usize) -> Option<&Step> {
-        let mut line = self.branches.get(branch.0)?;
-        while let Some((parent, at)) = line.parent {
+        let (owner, index) = self.locate(branch, position)?;
+        self.branches[owner.0].steps.get(index)
+    }
+
+    /// Returns the branch or ancestor that stores the step at `position`, and its index there.
+    pub(crate) fn locate(
+        &self,
+        mut branch: BranchId,
+        position: usize,
+    ) -> Option<(BranchId, usize)> {
+        while let Some((parent, at)) = self.branches.get(branch.0)?.parent {
             if position >= at {
-                return line.steps.get(position - at);
+                return Some((branch, position - at));
             }
-            line = &self.branches[parent.0];
+            branch = parent;
         }
-        line.steps.get(position)
+        Some((branch, position))
     }
 
     /// Returns the operations of the step at index `position` in a branch, if it is recorded.
@@ -329,7 +339,9 @@ impl Timeline {
     ) -> Vec<TraceEvent> {
         match self.operations_at(branch, position) {
             Some(operations) => world.repeat_recorded_step(operations),
-            None => self.step_at(branch, position).map_or_else(Vec::new, |step| world.apply(step)),
+            None => {
+                self.step_at(branch, position).map_or_else(Vec::new, |step| world.execute(step))
+            }
         }
     }
 
@@ -356,7 +368,7 @@ impl Timeline {
     fn advance(&mut self, step: &Step) -> Vec<TraceEvent> {
         let events = match self.operations_at(self.current, self.position).cloned() {
             Some(operations) => self.world.repeat_recorded_step(&operations),
-            None => self.world.apply(step),
+            None => self.world.execute(step),
         };
         self.position += 1;
         let key = (self.current, self.position);

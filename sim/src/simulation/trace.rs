@@ -14,16 +14,14 @@ use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{EventType, OpCode};
 
 use crate::client::Outcome;
-use crate::compat::fault as released;
+use crate::compat::fault_conversion::stored_fault;
 use crate::ids::{HalfConnectionId, Host};
 use crate::op::ClientOp;
 use crate::simulation::fault::{CrashOutcome, Fault};
 
-#[doc(hidden)]
-pub use crate::compat::trace::*;
-
 /// One event in the trace of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
+#[non_exhaustive]
 pub struct TraceEvent {
     /// The 0-based index of the event in the run.
     pub seq: u64,
@@ -38,9 +36,10 @@ pub struct TraceEvent {
 /// The kind of a trace event, with its data.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 #[serde(tag = "event")]
+#[non_exhaustive]
 pub enum EventKind {
     /// A fault was injected or repaired.
-    FaultInjected(released::Fault),
+    FaultInjected(#[serde(with = "stored_fault")] Fault),
     /// A server started from its disk.
     Started {
         /// Descriptions of the actions that recovery took.
@@ -195,7 +194,7 @@ impl EventKind {
     /// Returns the fault of a [`EventKind::FaultInjected`].
     pub(crate) fn fault(&self) -> Option<Fault> {
         match *self {
-            EventKind::FaultInjected(fault) => Some(fault.into()),
+            EventKind::FaultInjected(fault) => Some(fault),
             _ => None,
         }
     }

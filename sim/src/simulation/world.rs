@@ -42,6 +42,7 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::bugs::BugSet;
 use crate::client::Client;
+use crate::compat::lent::LentCopies;
 use crate::event_queue::{EventQueue, QueueEntry};
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host};
@@ -90,6 +91,7 @@ pub struct World {
     /// The number of steps applied.
     steps: u64,
     events: Vec<TraceEvent>,
+    pub(crate) lent: LentCopies,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
@@ -154,6 +156,7 @@ impl World {
             moved_bytes: 0,
             steps: 0,
             events: Vec::new(),
+            lent: LentCopies::default(),
             out: Output::new(true),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
@@ -276,11 +279,6 @@ impl World {
         &self.event_queue
     }
 
-    /// Returns the scheduled steps and their due times, earliest first.
-    pub fn scheduled_steps(&self) -> Vec<(MonoTime, Step)> {
-        self.event_queue.iter().map(|entry| (entry.due, entry.step())).collect()
-    }
-
     /// Returns the distinct hosts whose visible state may have changed in the last step.
     pub fn changed_hosts(&self) -> &[Host] {
         &self.changed_hosts
@@ -306,22 +304,23 @@ impl World {
     }
 
     /// Returns the trace events that have not been taken yet.
-    pub fn events(&self) -> &[TraceEvent] {
+    pub(crate) fn new_events(&self) -> &[TraceEvent] {
         &self.events
     }
 
-    /// Takes the trace events recorded since the last call of this method or [`World::apply`],
+    /// Takes the trace events recorded since the last call of this method or [`World::execute`],
     /// including those of the initial state.
-    pub fn take_events(&mut self) -> Vec<TraceEvent> {
+    pub fn drain_events(&mut self) -> Vec<TraceEvent> {
+        self.lent = LentCopies::default();
         // Events are large, so preallocate a list with enough capacity for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }
 
-    /// Applies one step and returns its trace events. An impossible step changes nothing, so a
+    /// Executes one step and returns its trace events. An impossible step changes nothing, so a
     /// schedule can still be replayed after steps are removed from it.
     ///
     /// A world that follows a recording of real servers becomes a simulation with this step.
-    pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
+    pub fn execute(&mut self, step: &Step) -> Vec<TraceEvent> {
         self.history.begin_step();
         self.changed_hosts.clear();
         self.dropped_datagrams.clear();
@@ -340,7 +339,7 @@ impl World {
             | Step::CompleteSnapshot { .. }
             | Step::Planned => match self.entry(step) {
                 Some(entry) => self.now = self.now.max(entry.due),
-                None => return self.take_events(),
+                None => return self.drain_events(),
             },
         }
 
@@ -352,7 +351,7 @@ impl World {
 
         self.run_step(step);
         self.finish_step();
-        self.take_events()
+        self.drain_events()
     }
 
     /// Runs a step whose time has come.
@@ -369,11 +368,11 @@ impl World {
             Step::CompleteSnapshot { server } => self.complete_snapshot(*server),
             Step::Planned => self.inject_scheduled_fault(),
             // A paused host ignores operations and commands.
-            Step::Act { .. } | Step::Ask { .. } if !self.can_apply(step) => {}
+            Step::Act { .. } | Step::Ask { .. } if !self.can_execute(step) => {}
             Step::Act { client, op } => self.run_client_op(*client, op),
             Step::Wait { .. } => {}
-            Step::Fault(fault) => self.inject(Fault::from(*fault)),
-            Step::TemporaryFault { fault, us } => self.inject_temporary(Fault::from(*fault), *us),
+            Step::Fault(fault) => self.inject(*fault),
+            Step::TemporaryFault { fault, us } => self.inject_temporary(*fault, *us),
             Step::Ask { server, ask } => self.send_paxos_command(*server, ask),
         }
     }
@@ -415,7 +414,7 @@ impl World {
 
     /// Records whether a fault makes a link slow or lossy, or heals all links.
     fn track_slow_links(&mut self, step: &Step) {
-        let Some(fault) = step.injected() else { return };
+        let Some(fault) = step.fault() else { return };
         match fault {
             Fault::Delay { delay_us: us, .. } | Fault::Jitter { jitter_us: us, .. } => {
                 self.has_slow_links |= us > DISRUPTION_THRESHOLD_US
@@ -454,9 +453,9 @@ impl World {
     }
 
     /// Returns true if the step is currently possible.
-    pub fn can_apply(&self, step: &Step) -> bool {
+    pub fn can_execute(&self, step: &Step) -> bool {
         match *step {
-            Step::Fault(fault) => self.has_target(fault.into()),
+            Step::Fault(fault) => self.has_target(fault),
             Step::Act { client, .. } => !self.net.is_paused(Host::Client(client)),
             Step::Ask { server, .. } => !self.net.is_paused(Host::Server(server)),
             Step::TemporaryFault { .. } | Step::Wait { .. } => true,
@@ -540,7 +539,7 @@ impl World {
             | Step::Wait { .. }
             | Step::Ask { .. } => None,
         };
-        entry.filter(|entry| entry.step() == *step)
+        entry.filter(|entry| Step::from(entry) == *step)
     }
 
     fn deliver(&mut self, lane: HalfConnectionId, seq: u64) {
@@ -603,7 +602,7 @@ impl World {
 
     /// Injects a fault. `end` is the time of its repair, if it is one of the [`LastingFaults`].
     fn inject_until(&mut self, fault: Fault, end: Option<MonoTime>) {
-        self.record(None, EventKind::FaultInjected(fault.into()));
+        self.record(None, EventKind::FaultInjected(fault));
         match fault {
             Fault::Crash { server, keep } => self.crash(server, keep),
             Fault::PowerOff { server, keep } => {

@@ -13,7 +13,7 @@ use super::wording::{Class, Phrase};
 use crate::ids::Host;
 use crate::op::ClientOp;
 use crate::script::Action;
-use crate::script::ast::MessageKind;
+use crate::script::syntax::ast::MessageKind;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 

@@ -196,7 +196,7 @@ impl Evidence<'_> {
         };
 
         let mut effects: Vec<Phrase> = Vec::new();
-        for fault in candidate.steps.iter().filter_map(|step| step.injected()) {
+        for fault in candidate.steps.iter().filter_map(|step| step.fault()) {
             let (servers, destroys_data) = affected_servers(fault);
             for sid in servers {
                 let is_holder = loss.holders.contains(&sid);

@@ -21,9 +21,8 @@ pub mod sweep;
 mod targets;
 mod wording;
 
-use crate::formats::zlab::RecordedRun;
+pub use crate::compat::released::tools::{explain_run, explain_script};
 use crate::lab::frames::EndingFrame;
-use crate::script::ast::Script;
 use crate::script::{ActionTarget, Failure};
 use crate::world::World;
 use evidence::Evidence;
@@ -45,22 +44,6 @@ const RERUNS_MAX: usize = 500;
 /// A rerun waits for a late harm for `syncLimit`, in which a failure is noticed, and this long.
 const EXTRA_PATIENCE_US: u64 = 2_000_000;
 const PATIENCE_MAX_US: u64 = 30_000_000;
-
-/// Explains how a script ends. Its expectations are ignored, and a wait may time out.
-///
-/// # Errors
-/// Fails if the initial state is invalid, an action cannot be executed, or the run is too long.
-pub fn explain_script(script: &Script) -> Result<Explanation, Failure> {
-    explain(Source::from_script(script)?)
-}
-
-/// Explains the state of a stored run at its cursor.
-///
-/// # Errors
-/// Fails if the initial state is invalid, or an action cannot be executed.
-pub fn explain_run(run: &RecordedRun) -> Result<Explanation, Failure> {
-    explain(Source::from_run(run))
-}
 
 /// Returns the ending of a finished run, without its causes.
 pub fn ending_of(world: &World) -> Option<EndingFrame> {

@@ -10,11 +10,11 @@ use super::readiness::Readiness;
 use super::simulation::Simulation;
 use super::targets::Targets;
 use super::wording::{self, Class, Phrase};
-use crate::formats::zlab::Move;
+use crate::formats::zlab::moves::Move;
 use crate::fuzz::PortableStep;
 use crate::ids::{ClientId, Host};
 use crate::invariants::TransactionId;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::script::{Action, ActionTarget, Failure, execute_action, message_action};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
@@ -53,7 +53,7 @@ pub(super) struct Candidate {
 impl Candidate {
     /// Returns the first fault that an action has injected.
     pub(super) fn fault(&self) -> Option<Fault> {
-        self.steps.first()?.injected()
+        self.steps.first()?.fault()
     }
 }
 
@@ -184,11 +184,11 @@ impl Planner {
                     self.moves.push((line, Move::Auto(count - 1)));
                     self.take_scheduled_step();
                 }
-                Move::Act(action) => match action.into() {
+                Move::Act(action) => match action {
                     action @ Action::Wait(_) => self.wait(&action)?,
                     action => self.add(line, What::Action(action), None)?,
                 },
-                Move::Step(exact) => self.add_step(line, exact.step())?,
+                Move::Step(exact) => self.add_step(line, Step::from(exact))?,
             }
         }
         Ok(false)

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use super::plan::{Moment, Operation, Plan, What};
 use super::simulation::Simulation;
 use super::wording::Class;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::script::{
     ActionTarget, Failure, SchedulingState, check_run_limits, execute_if_possible, message_action,
 };

@@ -5,8 +5,9 @@ use zablab_core::types::MonoTime;
 
 use super::observations::{Observations, Stopwatch};
 use crate::ids::ClientId;
-use crate::script::actions::ClientNames;
-use crate::script::ast::{Command, Given, Line, Script};
+use crate::script::syntax::actions::ClientNames;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{
     ActionTarget, Failure, InitialState, MessageRules, SchedulingState, ScratchRun, ScriptScheduler,
 };
@@ -31,10 +32,10 @@ impl Simulation {
             expected: None,
         };
         let script = Script { lines: given.iter().map(line).collect() };
-        let initial = InitialState::from_script(&script).map_err(|(_, error)| error)?;
+        let initial = InitialState::new(&script).map_err(|(_, error)| error)?;
         let scheduler = ScriptScheduler::new(initial.chooser, initial.given.seed);
         let mut world = World::new(initial.given, initial.bugs)?;
-        world.take_events();
+        world.drain_events();
 
         let start = world.now();
         let rules = MessageRules::default();
@@ -66,7 +67,7 @@ impl Simulation {
     pub(super) fn apply_possible(&mut self, steps: &[Step]) -> bool {
         let mut has_applied = false;
         for step in steps {
-            if self.run.world.can_apply(step) {
+            if self.run.world.can_execute(step) {
                 self.apply(step);
                 has_applied = true;
             }

@@ -1,8 +1,10 @@
 //! The settings and moves of a run that is to be repeated, from a script, a file or the lab.
 
 use super::plan::{self, Numbered, Planner};
-use crate::formats::zlab::{Move, RecordedRun};
-use crate::script::ast::{Command, Given, Line, Script};
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::RecordedRun;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{Action, Failure, InitialState, moves_to_cursor, play_leniently};
 
 /// A run that can be repeated with changes.
@@ -17,14 +19,14 @@ impl Source {
     ///
     /// # Errors
     /// Fails if the initial state is invalid, an action cannot be executed, or the run is too long.
-    pub fn from_script(script: &Script) -> Result<Source, Failure> {
+    pub fn play(script: &Script) -> Result<Source, Failure> {
         let run = play_leniently(script)?;
         let mut given = Vec::new();
         let mut action_lines = Vec::new();
         for line in &run.script.lines {
             match &line.command {
                 Command::Given(setting) => given.push((Some(line.number), setting.clone())),
-                Command::Act(action) if matches!(action.into(), Action::Wait(_)) => {}
+                Command::Act(action) if matches!(action, Action::Wait(_)) => {}
                 Command::Act(_) => action_lines.push(line.number),
                 _ => {}
             }
@@ -39,7 +41,7 @@ impl Source {
     }
 
     /// Takes a stored run up to its cursor.
-    pub fn from_run(run: &RecordedRun) -> Source {
+    pub fn up_to_cursor(run: &RecordedRun) -> Source {
         Source {
             given: run.given.iter().map(|setting| (None, setting.clone())).collect(),
             moves: moves_to_cursor(run).into_iter().map(|next| (None, next)).collect(),
@@ -57,7 +59,7 @@ impl Source {
         let lines =
             settings.chain(actions).map(|command| Line { number: 1, command, expected: None });
         let script = Script { lines: lines.collect() };
-        let clients = InitialState::from_script(&script).map_err(|(_, error)| error)?.clients;
+        let clients = InitialState::new(&script).map_err(|(_, error)| error)?.clients;
 
         given.retain(|(_, setting)| !matches!(setting, Given::Clients(_)));
         if !clients.is_empty() {

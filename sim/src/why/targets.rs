@@ -4,7 +4,7 @@ use zablab_core::sorted::{SortedMap, sort};
 use zablab_core::types::ServerId;
 
 use crate::ids::{ClientId, Host};
-use crate::script::ast::{Direction, HostName};
+use crate::script::syntax::ast::{Direction, HostName};
 use crate::script::{Action, parse_server_name};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
@@ -53,7 +53,7 @@ impl Targets {
         match step {
             Step::Act { client, .. } => Targets::new(Host::Client(*client), None),
             Step::Ask { server, .. } => Targets::new(Host::Server(*server), None),
-            _ => step.injected().map(Targets::of_fault).unwrap_or_default(),
+            _ => step.fault().map(Targets::of_fault).unwrap_or_default(),
         }
     }
 
@@ -67,7 +67,7 @@ impl Targets {
 
     /// Returns the ends of the connection that a step resets. `world` must still have it.
     pub(super) fn of_reset(step: &Step, world: &World) -> Option<Targets> {
-        let Fault::Reset { link } = step.injected()? else { return None };
+        let Fault::Reset { link } = step.fault()? else { return None };
         let link = world.net().link(link)?;
         // Two servers have connections in both directions, which must be equal to be merged.
         let (one, other) = match (link.opener.host, link.acceptor.host) {

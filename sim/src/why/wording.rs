@@ -9,10 +9,10 @@ use crate::bugs::BugSet;
 use crate::ids::{ClientId, Host, PeerPort};
 use crate::lab::frames::sentence::{Args, SentenceArg};
 use crate::script::Action;
-use crate::script::ast::{Given, MessageKind};
 use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::{Given, MessageKind};
 use crate::simulation::fault::{CorruptionTarget, Fault};
 use crate::simulation::step::Step;
 
@@ -236,7 +236,7 @@ fn of_step(step: &Step, action: Option<&Action>) -> (Class, Phrase) {
         return (class, Phrase::new("call").on(&Targets::of_step(step)).value(&command));
     }
 
-    let Some(phrase) = step.injected().and_then(of_fault) else {
+    let Some(phrase) = step.fault().and_then(of_fault) else {
         return (Class::Pick, Phrase::new("pick"));
     };
     match step {

@@ -1,8 +1,8 @@
 //! Tests of the faults that the web UI injects: their effects, how frames report them, and that
 //! share links preserve them.
 
+use zablab_sim::current::script::actions::FORMS;
 use zablab_sim::lab::frames::FaultsFrame;
-use zablab_sim::script::actions::FORMS;
 
 use super::*;
 

@@ -6,10 +6,10 @@ use std::collections::BTreeSet;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_core::recording::{Content, ENSEMBLE, Record};
+use zablab_sim::current::recorded::StopReason;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::frames::{Frame, TimelineMark};
 use zablab_sim::lab::messages::{Done, ExportFormat, Request, Source};
-use zablab_sim::recorded::StopReason;
 
 use super::{
     SCRIPT, act, ask, export, frames, lab_with_leader, predicate_holds, run_for, seek, try_request,

@@ -1,8 +1,8 @@
 //! Tests of sites and of faults with a duration.
 
+use zablab_sim::current::script;
 use zablab_sim::fault::FaultEffect;
 use zablab_sim::lab::frames::Narration;
-use zablab_sim::script;
 
 use super::*;
 

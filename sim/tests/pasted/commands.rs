@@ -3,7 +3,7 @@
 use proptest::prelude::*;
 use zablab_core::zkcli::pasted::Note::{self, Kept, NotComment, Replaced, Undecoded};
 use zablab_core::zkcli::pasted::read_commands;
-use zablab_sim::script::{parse, play};
+use zablab_sim::current::script::{parse, play};
 
 fn read(text: &str) -> (String, Option<Note>) {
     let [command] = &read_commands(text)[..] else { panic!("not one command: {text}") };

@@ -7,9 +7,9 @@ use proptest::sample::select;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::ServerId;
 use zablab_sim::Host;
+use zablab_sim::current::EventKind;
+use zablab_sim::current::script::{parse, play};
 use zablab_sim::lab::editor::messages::{Change, Scenario};
-use zablab_sim::script::{parse, play};
-use zablab_sim::trace::EventKind;
 
 use super::{case, edit};
 

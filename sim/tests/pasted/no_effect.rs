@@ -1,6 +1,6 @@
 //! Valid lines that have no effect.
 
-use zablab_sim::script;
+use zablab_sim::current::script;
 
 use super::{case, edit};
 

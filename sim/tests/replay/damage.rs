@@ -4,8 +4,8 @@ use zablab_core::prng::Prng;
 use zablab_core::process::Input;
 use zablab_core::recording::{Batch, Content, EndReason, Record, RecordedInput};
 use zablab_core::types::{ConnId, WriteSeq, Zxid};
+use zablab_sim::current::recorded::StopReason;
 use zablab_sim::lab::messages::Request;
-use zablab_sim::recorded::StopReason;
 
 use super::feed::open_file;
 use super::{all_recordings, decode, encode, fixture, replay, rounds};

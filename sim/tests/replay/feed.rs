@@ -2,10 +2,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use zablab_sim::current::recorded::StopReason;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::frames::Frame;
 use zablab_sim::lab::messages::{Done, ProblemKind, RecordingView, Request, Source};
-use zablab_sim::recorded::StopReason;
 
 use super::{fixture, replay};
 

@@ -5,9 +5,10 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use zablab_core::recording::{Content, Record};
 use zablab_core::types::ServerId;
+use zablab_sim::Host;
+use zablab_sim::current::EventKind;
+use zablab_sim::current::recorded::{MarkerKind, STEPS_MAX, StopReason};
 use zablab_sim::lab::Lab;
-use zablab_sim::recorded::{MarkerKind, STEPS_MAX, StopReason};
-use zablab_sim::{EventKind, Host};
 
 use super::damage::started_server;
 use super::{decode, encode, fixture, replay};

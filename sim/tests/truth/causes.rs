@@ -1,7 +1,6 @@
 //! Checks the causes of endings against reruns that share no code with the search: a cause's line
 //! is deleted from the script, and the script is run again.
 
-use zablab_sim::script;
 use zablab_sim::why::{self, Verdict};
 
 use super::{bad_seeds, free_play};
@@ -13,7 +12,7 @@ const DEFAULT_RUNS: u64 = 12;
 fn ending_id(text: &str) -> Option<String> {
     let (mut world, _) = initial_world(text);
     for step in &steps_of(text) {
-        world.apply(step);
+        world.execute(step);
     }
     why::ending_of(&world).map(|ending| ending.id)
 }
@@ -29,7 +28,7 @@ fn a_script_without_a_needed_cause_lacks_the_harm() {
     for seed in bad_seeds(DEFAULT_RUNS) {
         // `advance` keeps the later actions at their times when an earlier one is deleted.
         let text = free_play::bad_script(seed).replace("run for", "advance");
-        let explanation = why::explain_script(&script::parse(&text).expect("valid")).expect("runs");
+        let explanation = crate::why::explain_text(&text);
         let harm = explanation.ending.map(|ending| ending.id);
         assert_eq!(harm, ending_id(&text), "seed {seed}");
         assert!(

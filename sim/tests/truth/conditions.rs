@@ -7,11 +7,11 @@ use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::OpCode;
+use zablab_sim::current::Step;
 use zablab_sim::fault::FaultEffect;
 use zablab_sim::ids::Host::{self, Server};
 use zablab_sim::lab::frames::sentence::{Commit, Sentence as S, SyncRange};
 use zablab_sim::node::DiskActivity;
-use zablab_sim::step::Step;
 
 use super::facts::*;
 
@@ -575,12 +575,12 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::LinkDelay { ref link, ms } => it.quality(link).delay_us == ms.0,
         S::LinkJitter { ref link, ms } => it.quality(link).jitter_us == ms.0,
         S::LinkLossy { ref link, percent } => it.quality(link).loss_percent == percent,
-        S::ConnectionReset => before.can_apply(it.step),
+        S::ConnectionReset => before.can_execute(it.step),
         S::MessageDropped { ref message } | S::MessageLost { ref message } => {
             it.in_flight().all(|it| it.id != *message)
         }
         S::MessageHeld { ref message } => held(after).contains(message),
-        S::MessageReleased => before.can_apply(it.step) && !after.can_apply(it.step),
+        S::MessageReleased => before.can_execute(it.step) && !after.can_execute(it.step),
         S::ClientCrashed { client } => client_of(after, client)?.session().is_none(),
         S::ChaosStarted { .. } => after.has_pending_chaos(),
         S::ChaosStopped => !after.has_pending_chaos(),

@@ -7,7 +7,7 @@ use zablab_core::txn::Txn;
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::Request;
 use zablab_sim::client::Call;
-use zablab_sim::fault::Fault;
+use zablab_sim::current::Fault;
 use zablab_sim::ids::Host::{self, Server};
 use zablab_sim::invariants::Invariant::{self, *};
 use zablab_sim::lab::frames::sentence::{Group, Operation, Sentence as S};

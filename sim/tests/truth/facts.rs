@@ -18,15 +18,15 @@ pub use zablab_core::view::ServerView as View;
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::{OpCode, Response};
 use zablab_sim::client::{Client, Outcome};
+use zablab_sim::current::{Fault, Step};
 use zablab_sim::disk::Disk;
-use zablab_sim::fault::{Fault, FaultEffect};
+use zablab_sim::fault::FaultEffect;
 use zablab_sim::ids::{HalfConnectionId, Host, Side};
 use zablab_sim::lab::frames::sentence::{
     Commit, Comparison, Decimal, Direction, Operation, Quorum, Sides, StaleRead,
 };
 use zablab_sim::lab::frames::{Frame, MessageFrame, MessageId, MessageOutcome};
 use zablab_sim::link::{LinkQuality, Segment};
-use zablab_sim::step::Step;
 pub use zablab_sim::world::World;
 
 /// What a run has shown so far.

@@ -7,7 +7,7 @@ use zablab_core::types::{ServerId, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::OpCode;
 use zablab_sim::client::Call;
-use zablab_sim::fault::Fault;
+use zablab_sim::current::Fault;
 use zablab_sim::ids::Host::{self, Server};
 use zablab_sim::ids::Side;
 use zablab_sim::lab::frames::sentence::{Direction, Group, Operation, Quorum, Sentence as S};

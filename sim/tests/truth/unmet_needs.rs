@@ -8,11 +8,11 @@ use zablab_core::trace::Role;
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::{ErrorCode, OpCode, Request, Response};
 use zablab_sim::client::Call;
+use zablab_sim::current::Step;
 use zablab_sim::ids::Host::{self, Server};
 use zablab_sim::lab::frames::sentence::{Operation, Sentence as S};
 use zablab_sim::lab::frames::{ClientState, Frame};
 use zablab_sim::op::ClientOp;
-use zablab_sim::step::Step;
 
 use super::endings::is_call;
 use super::facts::*;

@@ -4,11 +4,12 @@
 use zablab_core::prng::Prng;
 use zablab_core::trace::Role;
 use zablab_core::wire::client::ErrorCode;
+use zablab_sim::current::script;
 use zablab_sim::lab::frames::Severity;
 use zablab_sim::lab::frames::sentence::SentenceArg;
 use zablab_sim::why::sweep::{self, Band, SweepResult, Tone, Topic};
 use zablab_sim::why::{self, Phrase, Source};
-use zablab_sim::{Host, World, script};
+use zablab_sim::{Host, World};
 
 use super::PAXOS;
 use crate::frames::{initial_world, steps_of};
@@ -72,7 +73,7 @@ fn play(text: &str) -> World {
     // The run violates an invariant.
     let (mut world, _) = initial_world(text);
     for step in &steps_of(text) {
-        world.apply(step);
+        world.execute(step);
     }
     world
 }
@@ -163,8 +164,7 @@ fn both_sides_of_every_border_equal_an_independent_run() {
         };
 
         let original = script_at(seed as usize % 7);
-        let source =
-            Source::from_script(&script::parse(&original).expect(&original)).expect("runs");
+        let source = Source::play(&script::parse(&original).expect(&original)).expect("runs");
         let mut topic = Topic::default();
         topic.fault = Some(0);
         let result = sweep::run(source, topic).expect(&original);

@@ -4,8 +4,8 @@
 use std::fs;
 use std::path::Path;
 
-use zablab_sim::script::ast::Given;
-use zablab_sim::script::{self, Command, Failure, Line, Script};
+use zablab_sim::current::script::ast::Given;
+use zablab_sim::current::script::{self, Command, Failure, Line, Script};
 
 /// The simulated time after which an undisturbed run has passed all session and quorum timeouts.
 const IDLE_US: u64 = 60_000_000;
@@ -42,11 +42,10 @@ fn expects_violation(line: &Line) -> bool {
 }
 
 /// Plays `lines`, lets time pass, and checks that the goal has not been reached.
-fn play_without_reaching_goal(mut lines: Vec<Line>) -> Result<(), String> {
-    let number = lines.last().map_or(1, |line| line.number);
+fn play_without_reaching_goal(lines: Vec<Line>) -> Result<(), String> {
     let commands = [Command::RunFor(IDLE_US), Command::ExpectUnreached];
-    lines.extend(commands.map(|command| Line { number, command, expected: None }));
-    match script::play(&Script { lines }, false) {
+    let script: Script = lines.into_iter().map(|line| line.command).chain(commands).collect();
+    match script::play(&script, false) {
         // A shortened script need not cause all the violations that it expects.
         Err(error) if !matches!(error.failure, Failure::NotBroken { .. }) => Err(error.to_string()),
         Ok(_) | Err(_) => Ok(()),

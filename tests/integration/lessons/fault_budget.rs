@@ -1,8 +1,8 @@
 //! Checks `allow` and `expect-unreached` in scripts, and the fault budget of an interactive run.
 
+use zablab_sim::current::script::{parse, play};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, ProblemKind, Request, Source};
-use zablab_sim::script::{parse, play};
 
 fn run(lines: &str) -> Result<(), String> {
     let text = format!("zablab script 2\nstart all\nrun for 1s\n{lines}\n");

@@ -7,8 +7,7 @@ use std::path::Path;
 
 use zablab_core::config::Revision;
 use zablab_core::injected_bugs::Bug;
-use zablab_sim::script;
-use zablab_sim::trace::TraceEvent;
+use zablab_sim::current::{TraceEvent, script};
 
 /// Runs a script at `revision` until it ends or fails, and returns its events.
 fn trace(text: &str, revision: u32) -> Vec<TraceEvent> {

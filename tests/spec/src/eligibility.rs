@@ -7,7 +7,8 @@ use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
-use zablab_sim::{EventKind, Fault, Host, InitialServer, SimConfig, TraceEvent, World};
+use zablab_sim::current::{EventKind, Fault, TraceEvent};
+use zablab_sim::{Host, InitialServer, SimConfig, World};
 
 /// The reason why a run is outside the specification.
 pub type Skip = &'static str;

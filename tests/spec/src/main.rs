@@ -23,7 +23,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use zablab_core::types::ServerId;
 use zablab_sim::bugs::BugSet;
-use zablab_sim::fuzz::{FaultSet, FuzzParams, Kind};
+use zablab_sim::current::fuzz::{FaultSet, FuzzParams, Kind};
 
 use report::Summary;
 use run::{NoTrace, Source};

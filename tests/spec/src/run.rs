@@ -8,14 +8,15 @@ use std::sync::Arc;
 use zablab_core::recording::FILE_HEADER;
 use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId, Zxid};
+use zablab_sim::current::fuzz::{self, FuzzParams};
+use zablab_sim::current::recorded::{self, StopReason};
+use zablab_sim::current::script::ast::Given;
+use zablab_sim::current::script::{self, Command, Failure, InitialState, Script};
+use zablab_sim::current::zlab::{self, RecordedRun};
+use zablab_sim::current::{Timeline, TraceEvent};
 use zablab_sim::formats::input::{TextKind, decode_text, identify};
-use zablab_sim::formats::zlab::{self, RecordedRun};
-use zablab_sim::fuzz::{self, FuzzParams};
-use zablab_sim::recorded::{self, StopReason};
-use zablab_sim::scheduler::{Fifo, Scheduler};
-use zablab_sim::script::ast::Given;
-use zablab_sim::script::{self, Command, Failure, InitialState, Line, Script};
-use zablab_sim::{SimConfig, Timeline, TraceEvent, World};
+use zablab_sim::scheduler::Fifo;
+use zablab_sim::{SimConfig, World};
 
 use crate::eligibility::{self, Skip};
 use crate::observe::{Disk, Fact, Observation, Observer, Txn};
@@ -94,9 +95,9 @@ impl Source {
     /// Returns a script without its injected bugs, if it has any.
     pub fn without_bugs(&self) -> Option<Source> {
         let Source::Script(script) = self else { return None };
-        let mut lines = script.lines.clone();
-        lines.retain(|line| !matches!(line.command, Command::Given(Given::Bug(_))));
-        if self.bugs().is_empty() { None } else { Some(Source::Script(Script { lines })) }
+        let mut script = script.clone();
+        script.lines.retain(|line| !matches!(line.command, Command::Given(Given::Bug(_))));
+        if self.bugs().is_empty() { None } else { Some(Source::Script(script)) }
     }
 
     /// Executes the run.
@@ -141,7 +142,7 @@ fn play(script: &Script) -> Result<Run, String> {
     }
 
     loop {
-        let script = script_of(commands.iter().cloned());
+        let script = Script::from_iter(commands.iter().cloned());
         let error = match script::play(&script, false) {
             Ok(played) => {
                 let saved = Some(script::record(&script, &played));
@@ -163,11 +164,6 @@ fn play(script: &Script) -> Result<Run, String> {
             (failure, _) => return Err(failure.to_string()),
         }
     }
-}
-
-fn script_of(commands: impl Iterator<Item = Command>) -> Script {
-    let line = |(number, command)| Line { number, command, expected: None };
-    Script { lines: (1..).zip(commands).map(line).collect() }
 }
 
 fn has_effect(command: &Command) -> bool {
@@ -222,7 +218,7 @@ impl Run {
         let given = self.saved.iter().flat_map(|saved| &saved.given);
         let (snapshots, others): (Vec<_>, _) =
             given.cloned().partition(|given| matches!(given, Given::Snapshot(..)));
-        match InitialState::from_script(&script_of(others.into_iter().map(Command::Given))) {
+        match InitialState::new(&Script::from_iter(others.into_iter().map(Command::Given))) {
             Ok(start) if !snapshots.is_empty() => start.given,
             _ => Arc::clone(self.timeline.origin().config()),
         }
@@ -304,12 +300,14 @@ impl Run {
 fn observe_start(origin: &World, observer: &mut Observer) {
     let config = SimConfig { established: false, ..SimConfig::clone(origin.config()) };
     let Ok(mut world) = World::new(Arc::new(config), origin.bugs()) else { return };
-    let mut events = world.take_events();
+    let mut events = world.drain_events();
     loop {
         observer.add(0, &world, &events);
         let is_origin = world.now() >= origin.now() && world.event_queue() == origin.event_queue();
-        match Fifo.choose(world.event_queue()) {
-            Some(step) if !is_origin && world.now() <= origin.now() => events = world.apply(&step),
+        match Fifo.next_step(world.event_queue()) {
+            Some(step) if !is_origin && world.now() <= origin.now() => {
+                events = world.execute(&step)
+            }
             _ => return,
         }
     }

@@ -3,9 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use zablab_sim::bugs::BugSet;
-use zablab_sim::formats::zlab;
-use zablab_sim::fuzz::FuzzParams;
-use zablab_sim::script;
+use zablab_sim::current::fuzz::FuzzParams;
+use zablab_sim::current::{script, zlab};
 
 use crate::report::{Summary, explain};
 use crate::run::{NoTrace, Source};

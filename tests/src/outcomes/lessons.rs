@@ -12,10 +12,11 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
 use zablab_harness::Fault as ServerFault;
+use zablab_sim::current::script::ast::{Given, GivenTxn};
+use zablab_sim::current::script::{self, Command, InitialState, Script};
+use zablab_sim::current::{self, Fault};
 use zablab_sim::op::ClientOp;
-use zablab_sim::script::ast::{Given, GivenTxn};
-use zablab_sim::script::{self, Command, InitialState, Script};
-use zablab_sim::{ClientId, Fault, HalfConnectionId, Host, World};
+use zablab_sim::{ClientId, HalfConnectionId, Host, World};
 
 use super::{Outcome, SESSION_TIMEOUT, Sequence, Simulated, Step, Steps, Topology, Write, settle};
 
@@ -63,7 +64,7 @@ fn derive(name: String, mut script: Script) -> Result<Sequence, Obstacle> {
             *us = SESSION_TIMEOUT.as_micros() as u64;
         }
     }
-    let config = InitialState::from_script(&script).map_err(|_| "failing script")?.given;
+    let config = InitialState::new(&script).map_err(|_| "failing script")?.given;
 
     let mut original = Simulated::from_world(timeline.origin().clone());
     let mut derivation = Derivation::default();
@@ -129,8 +130,8 @@ struct Derivation {
 
 impl Derivation {
     /// Adds `step`, which has just been applied to `world`.
-    fn add(&mut self, step: &zablab_sim::Step, world: &World) -> Result<(), Obstacle> {
-        use zablab_sim::Step::{Act, Ask, Fault, Planned, TemporaryFault};
+    fn add(&mut self, step: &current::Step, world: &World) -> Result<(), Obstacle> {
+        use current::Step::{Act, Ask, Fault, Planned, TemporaryFault};
         match step {
             Fault(fault) => self.add_fault(*fault, world),
             Act { client, op } => self.add_operation(*client, op, world),

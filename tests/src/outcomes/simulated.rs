@@ -11,8 +11,9 @@ use zablab_core::wire::client::Request;
 use zablab_core::wire::quorum::PacketKind;
 use zablab_harness::Fault as ServerFault;
 use zablab_sim::bugs::BugSet;
+use zablab_sim::current::{self, EventKind, Fault, TraceEvent};
 use zablab_sim::op::ClientOp;
-use zablab_sim::{ClientId, CrashOutcome, EventKind, Fault, Host, SimConfig, TraceEvent, World};
+use zablab_sim::{ClientId, CrashOutcome, Host, SimConfig, World};
 
 use super::sessions::{Action, Clients, Dump, Owner, SERVERS, Status};
 use super::{Ensemble, Role, SESSION_TIMEOUT, State, Step, Write, tree_checksum};
@@ -53,8 +54,8 @@ impl Simulated {
         disk.files().filter_map(|file| Some((file.to_string(), disk.read(file)?))).collect()
     }
 
-    pub(super) fn step(&mut self, step: &zablab_sim::Step) {
-        for TraceEvent { what, .. } in self.world.apply(step) {
+    pub(super) fn step(&mut self, step: &current::Step) {
+        for TraceEvent { what, .. } in self.world.execute(step) {
             if let EventKind::Core(Event::PacketSent { to, kind, zxid }) = what
                 && matches!(kind, PacketKind::Diff | PacketKind::Trunc | PacketKind::Snap)
             {
@@ -64,11 +65,11 @@ impl Simulated {
     }
 
     fn inject(&mut self, ids: &[u16], fault: impl Fn(ServerId) -> Fault) {
-        ids.iter().for_each(|id| self.step(&zablab_sim::Step::Fault(fault(sid(*id)))));
+        ids.iter().for_each(|id| self.step(&current::Step::Fault(fault(sid(*id)))));
     }
 
     fn act(&mut self, client: ClientId, op: ClientOp) {
-        self.step(&zablab_sim::Step::Act { client, op: Arc::new(op) });
+        self.step(&current::Step::Act { client, op: Arc::new(op) });
     }
 
     /// Runs until `is_done` or for `limit`, and returns which came first.
@@ -76,10 +77,10 @@ impl Simulated {
         let end = self.world.now().0 + limit.as_micros() as u64;
         while !is_done(&self.world) {
             let Some(entry) = self.world.event_queue().first().filter(|it| it.due.0 <= end) else {
-                self.step(&zablab_sim::Step::Wait { us: end.saturating_sub(self.world.now().0) });
+                self.step(&current::Step::Wait { us: end.saturating_sub(self.world.now().0) });
                 return false;
             };
-            self.step(&entry.step());
+            self.step(&entry.into());
         }
         true
     }
@@ -151,7 +152,7 @@ impl Ensemble for Simulated {
                     self.inject(ids, |id| Fault::Cut { a: Host::Server(id), b });
                 }
             }
-            Step::Heal => self.step(&zablab_sim::Step::Fault(Fault::HealAll)),
+            Step::Heal => self.step(&current::Step::Fault(Fault::HealAll)),
             Step::Inject(fault, _) => return Err(format!("a sequence cannot contain {fault}")),
             Step::Write(_) => {}
         }

@@ -23,7 +23,8 @@ const LAYERS: [(&str, &str); 3] = [
          legacy invariants simulation::{io,node,world,timeline} simulation formats::trace_json \
          script formats::zlab script::execution::runner \
          legacy::{deleted_rules,corrections,corrections_since_0_3,joiners,player,retime,rerun} \
-         script::execution::saved_run formats recorded lab::frames fuzz check why lab typescript",
+         script::execution::saved_run formats recorded lab::frames fuzz check why lab \
+         typescript current",
     ),
     (
         "native/src",
@@ -39,7 +40,7 @@ const LAYERS: [(&str, &str); 3] = [
 const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
     script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::fault_names \
     recorded::{follower,replayer,servers} simulation::world::recorded::disks \
-    lab::{editor::document,frames::released_narration,legacy_responses,live::saved_branches,open}";
+    lab::{editor::document,legacy_responses,live::saved_branches,open}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {

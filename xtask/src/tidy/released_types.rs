@@ -1,7 +1,7 @@
-//! Keeps the simulator on its own faults, actions and requests.
+//! Keeps the simulator on its current types.
 //!
-//! The released types have the same names, but encode new variants as old ones. Code that matched
-//! on them would compile, and mistake a blocked port for a partition.
+//! The released types have the same names. Code that used them would compile, but could not handle
+//! a new fault, and would mistake a blocked port for a partition.
 
 use std::path::Path;
 
@@ -9,16 +9,9 @@ use super::Problem;
 use super::module_graph::ModuleGraph;
 use crate::shell::Result;
 
-/// The types in the submodules of `compat` for which the simulator has its own.
-const RELEASED: [&str; 4] = ["Action", "Fault", "FaultEffect", "Request"];
-/// The modules that export a released type, or a type that contains one.
-const EXEMPT: [&str; 5] = [
-    "formats::zlab::moves",
-    "lab::messages",
-    "script::syntax::ast",
-    "simulation::step",
-    "simulation::trace",
-];
+/// The modules whose released types contain another released type.
+const EXEMPT: [&str; 4] =
+    ["check", "lab::frames::frame", "lab::frames::frame_builder", "lab::messages"];
 
 /// Returns a problem for each module of the simulator that uses a released type.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
@@ -32,11 +25,10 @@ fn find_uses(graph: &ModuleGraph) -> Vec<Problem> {
             continue;
         }
         for path in paths {
-            if let [module, _, name, ..] = &graph.follow_re_exports(path)[..]
-                && module == "compat"
-                && RELEASED.contains(&name.as_str())
+            if let [compat, released, .., name] = &graph.follow_re_exports(path)[..]
+                && (compat.as_str(), released.as_str()) == ("compat", "released")
             {
-                let message = format!("uses the released {name}; import the simulator's own");
+                let message = format!("uses the released {name}; import the current one");
                 problems.push(Problem { path: graph.files[importer].clone(), line: 0, message });
             }
         }
@@ -52,13 +44,13 @@ mod tests {
     #[test]
     fn reports_a_released_type_behind_a_re_export() {
         let graph = ModuleGraph::from_sources(&[
-            ("", "pub use compat::fault;\n"),
+            ("", "pub use compat::released::fault;\n"),
             ("compat", "use crate::fault::Fault;\n"),
-            ("simulation::step", "use crate::fault::Fault;\n"),
+            ("check", "use crate::fault::Fault;\n"),
             ("fuzz", "use crate::simulation::fault::Fault;\n"),
-            ("why", "use crate::fault::{CrashOutcome, Fault};\n"),
+            ("why", "use crate::fault::Fault;\n"),
         ]);
         let problems: Vec<_> = find_uses(&graph).iter().map(Problem::to_string).collect();
-        assert_eq!(problems, ["why: uses the released Fault; import the simulator's own"]);
+        assert_eq!(problems, ["why: uses the released Fault; import the current one"]);
     }
 }

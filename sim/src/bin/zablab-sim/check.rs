@@ -8,7 +8,8 @@ use clap::Args;
 use serde_json::{Value, json};
 use zablab_sim::bugs::BugSet;
 use zablab_sim::check::{self, Bounds, SearchResult};
-use zablab_sim::script::actions::ClientNames;
+use zablab_sim::current::Step;
+use zablab_sim::current::script::actions::ClientNames;
 
 use crate::failure_trace::print_steps;
 use crate::{bug_set, round_seconds};
@@ -86,7 +87,8 @@ fn print_summary(bounds: &Bounds, search: &SearchResult, seconds: f64) {
     match failure {
         Some((failure, steps)) => {
             print_line!("\n{failure}\nafter these {} steps:", steps.len());
-            print_steps(check::initial_world(bounds), steps, &ClientNames::new(), steps.len());
+            let steps: Vec<Step> = steps.iter().cloned().map(Step::from).collect();
+            print_steps(check::initial_world(bounds), &steps, &ClientNames::new(), steps.len());
         }
         None if *whole => print_line!("search complete: no invariant violation within the bounds"),
         None => print_line!("state limit reached: no invariant violation found"),

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use zablab_sim::World;
-use zablab_sim::lab::frames::{FrameBuilder, MessageFrame, step_text};
+use zablab_sim::current::script::actions::ClientNames;
+use zablab_sim::current::{Step, step_text};
+use zablab_sim::lab::frames::{FrameBuilder, MessageFrame};
 use zablab_sim::link::Segment;
-use zablab_sim::script::actions::ClientNames;
-use zablab_sim::step::Step;
 
 /// Replays `steps` on `world` and prints the last `count` of them, numbered from the start.
 pub(crate) fn print_steps(world: World, steps: &[Step], clients: &ClientNames, count: usize) {
@@ -18,14 +18,14 @@ pub(crate) fn print_steps(world: World, steps: &[Step], clients: &ClientNames, c
 
 /// Returns one line per step, with a comment that names the messages delivered or dropped.
 fn describe_steps(mut world: World, steps: &[Step], clients: &ClientNames) -> Vec<String> {
-    world.take_events();
+    world.drain_events();
     let mut frame_builder = FrameBuilder::new(&world, 0, clients);
     let mut in_flight = BTreeMap::new();
 
     let describe = |step| {
         let segment = describe_segment(&world, step);
-        let events = world.apply(step);
-        let frame = frame_builder.next_frame(&world, step, &events);
+        let events = world.execute(step);
+        let frame = frame_builder.frame_of_step(&world, step, &events);
 
         in_flight.extend(frame.sent.iter().map(|sent| (sent.id.clone(), describe_message(sent))));
         let ended: Vec<_> =
@@ -65,8 +65,8 @@ fn describe_message(message: &MessageFrame) -> String {
 mod tests {
     use zablab_sim::bugs::BugSet;
     use zablab_sim::check::{self, Bounds};
-    use zablab_sim::formats::zlab::ExactStep;
-    use zablab_sim::script::parse_action;
+    use zablab_sim::current::script::parse_action;
+    use zablab_sim::current::zlab::ExactStep;
 
     use super::*;
 
@@ -75,6 +75,7 @@ mod tests {
         let bugs = BugSet::default().with("M32".parse().expect("a known bug"));
         let bounds = Bounds { bugs, ..Bounds::default() };
         let (_, steps) = check::search(&bounds, |_| {}).failure.expect("the bug is found");
+        let steps: Vec<Step> = steps.into_iter().map(Step::from).collect();
         let lines = describe_steps(check::initial_world(&bounds), &steps, &ClientNames::new());
         assert_eq!(lines[0], "start 1");
         assert!(lines.iter().any(|line| line.contains("# NEWLEADER (1,0) s")), "{lines:#?}");

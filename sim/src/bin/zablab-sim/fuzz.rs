@@ -15,13 +15,13 @@ use clap::Args;
 use serde_json::{Value, json};
 use zablab_cli::{DurationParser, Unit};
 use zablab_sim::bugs::BugSet;
-use zablab_sim::fingerprint::Fnv;
-use zablab_sim::formats::{trace_json, zlab};
-use zablab_sim::fuzz::{
+use zablab_sim::current::fuzz::{
     self, Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult,
 };
+use zablab_sim::current::script::spelling::current_fault_name;
+use zablab_sim::current::{trace_json, zlab};
+use zablab_sim::fingerprint::Fnv;
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::script::spelling::current_fault_name;
 use zablab_sim::why;
 
 use crate::english::{EndingText, English};
@@ -355,7 +355,7 @@ impl Counterexample<'_> {
 fn ending_of(schedule: &Schedule) -> Option<EndingText> {
     let mut world = schedule.world();
     for step in &schedule.steps {
-        world.apply(step);
+        world.execute(step);
     }
     Some(English::new(Names::new(schedule.names(), false)).ending(&why::ending_of(&world)?))
 }
@@ -445,9 +445,9 @@ impl Summary<'_> {
 /// Replays a schedule and prints its trace as JSON lines.
 fn print_trace(schedule: &Schedule) {
     let mut world = schedule.world();
-    let mut events = world.take_events();
+    let mut events = world.drain_events();
     for step in &schedule.steps {
-        events.extend(world.apply(step));
+        events.extend(world.execute(step));
     }
     for event in events.iter() {
         print_line!("{}", trace_json::encode(event));

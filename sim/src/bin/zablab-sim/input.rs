@@ -5,12 +5,12 @@ use std::io::Read;
 use std::path::Path;
 
 use zablab_core::config::Revision;
+use zablab_sim::current::rerun;
+use zablab_sim::current::script::ast::{Command, Given};
+use zablab_sim::current::script::suggest::suggest_for;
+use zablab_sim::current::script::{self, Script};
+use zablab_sim::current::zlab::{self, RecordedRun};
 use zablab_sim::formats::input::{DecodedText, TextKind, decode_text, identify};
-use zablab_sim::formats::zlab::{self, RecordedRun};
-use zablab_sim::rerun;
-use zablab_sim::script::ast::{Command, Given};
-use zablab_sim::script::suggest::suggest_for;
-use zablab_sim::script::{self, Script};
 use zablab_sim::why::Source;
 
 /// The size in bytes of the largest file that is read. No script, link or `.zlab` file is larger.
@@ -96,11 +96,11 @@ pub(crate) fn read_source(path: &Path) -> Result<Source, String> {
             warn_about_default_revision(path, &script);
             let converted = rerun::convert_script(&script).inspect(|_| report_rerun());
             let script = converted.as_ref().map_or(&script, |it| &it.script);
-            Source::from_script(script).map_err(|error| error.to_string())
+            Source::play(script).map_err(|error| error.to_string())
         }
         Input::Recording(run) => {
             let converted = rerun::convert_run(&run).inspect(|_| report_rerun());
-            Ok(Source::from_run(converted.as_ref().unwrap_or(&run)))
+            Ok(Source::up_to_cursor(converted.as_ref().unwrap_or(&run)))
         }
     }
 }

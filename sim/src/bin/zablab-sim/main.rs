@@ -26,8 +26,8 @@ use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
 use zablab_cli::{Example, Group, Overview, WithOverview};
 use zablab_sim::bugs::BugSet;
-use zablab_sim::fuzz::{Kind, fault_aliases};
-use zablab_sim::script::spelling::current_fault_name;
+use zablab_sim::current::fuzz::{Kind, fault_aliases};
+use zablab_sim::current::script::spelling::current_fault_name;
 
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;

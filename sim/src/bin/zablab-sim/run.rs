@@ -7,15 +7,14 @@ use std::process::ExitCode;
 use clap::Args;
 use zablab_core::config::Revision;
 use zablab_core::text::pasted::describe;
-use zablab_sim::TraceEvent;
+use zablab_sim::current::rerun::{self, ConvertedScript};
+use zablab_sim::current::script::suggest::lookalikes_in_paths;
+use zablab_sim::current::script::{self, CompletedRun, Failure, RunError, Script};
+use zablab_sim::current::zlab::{self, RecordedRun};
+use zablab_sim::current::{TraceEvent, trace_json};
 use zablab_sim::formats::input::DecodedText;
-use zablab_sim::formats::zlab::RecordedRun;
-use zablab_sim::formats::{trace_json, zlab};
 use zablab_sim::lab::messages::Problem;
 use zablab_sim::lab::transcript::Transcript;
-use zablab_sim::rerun::{self, ConvertedScript};
-use zablab_sim::script::suggest::lookalikes_in_paths;
-use zablab_sim::script::{self, CompletedRun, Failure, RunError, Script};
 
 use crate::input::{self, Input};
 use crate::{narrate, old_ids};
@@ -147,7 +146,7 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
         }
     };
     print_trace(&played.events, options);
-    print_narration(path, options, || Transcript::of_script(&script));
+    print_narration(path, options, || Transcript::from_script(&script));
     if options.rewrite {
         rewrite(path, text, &script, &played)?;
     }
@@ -170,7 +169,7 @@ fn warn_about_old_revision(path: &Path, options: &Options) -> Result<(), String>
 fn report_rerun(path: &Path, rerun: &ConvertedScript, options: &Options) -> Result<String, String> {
     eprintln!("{}: {}", path.display(), rerun::NOTICE);
     print_trace(&rerun.played.events, options);
-    print_narration(path, options, || Transcript::of_script(&rerun.script));
+    print_narration(path, options, || Transcript::from_script(&rerun.script));
     print_link(options, || script::record(&rerun.script, &rerun.played))?;
 
     let failures = rerun.failures.iter().map(|(line, failure)| format!("line {line}: {failure}"));
@@ -190,7 +189,7 @@ fn run_recording(path: &Path, run: &RecordedRun, options: &Options) -> Result<St
     let run = converted.as_ref().unwrap_or(run);
     let opened = script::open(run).map_err(|failure| failure.to_string())?;
     print_trace(&opened.played.events, options);
-    print_narration(path, options, || Transcript::of_run(run));
+    print_narration(path, options, || Transcript::from_run(run));
     print_link(options, || run.clone())?;
     if opened.same {
         Ok(summary(&opened.played))
@@ -229,7 +228,7 @@ fn narrate_until_failure(path: &Path, mut script: Script, error: &RunError, opti
         return;
     }
     script.lines.retain(|line| line.number <= error.line);
-    print_narration(path, options, || Transcript::of_script(&script));
+    print_narration(path, options, || Transcript::from_script(&script));
 }
 
 /// A failure is only a warning, so that the exit code does not depend on `--narrate`.

@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 use clap::{ArgGroup, Args, ValueEnum};
 use serde_json::{Value, json};
+use zablab_sim::current::script::spelling::current_fault_name;
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::script::spelling::current_fault_name;
 use zablab_sim::why::sweep::{
     self, Band, Measure, SweepPoint, SweepResult, Tone, Topic, VariableName, Variables,
 };

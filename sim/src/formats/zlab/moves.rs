@@ -5,7 +5,6 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
-use crate::compat::actions as released;
 use crate::ids::{HalfConnectionId, Host, LinkId};
 use crate::legacy::keywords::current_keyword;
 use crate::script::Action;
@@ -14,11 +13,12 @@ use crate::simulation::step::Step;
 
 /// One entry of a recorded run.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Move {
     /// The scheduler takes this many steps.
     Auto(u64),
     /// A script action.
-    Act(released::Action),
+    Act(Action),
     /// One specific step.
     Step(ExactStep),
 }
@@ -42,10 +42,9 @@ pub enum ExactStep {
     Planned,
 }
 
-impl ExactStep {
-    /// Converts this value to a simulator step.
-    pub fn step(self) -> Step {
-        match self {
+impl From<ExactStep> for Step {
+    fn from(exact: ExactStep) -> Step {
+        match exact {
             ExactStep::Deliver { lane, seq } => Step::Deliver { lane, seq },
             ExactStep::GiveUp { lane } => Step::GiveUp { lane },
             ExactStep::Tick { host } => Step::Tick { host },
@@ -62,7 +61,9 @@ impl ExactStep {
             ExactStep::Planned => Step::Planned,
         }
     }
+}
 
+impl ExactStep {
     /// Parses the text produced by `Display`.
     fn parse(text: &str) -> Option<ExactStep> {
         let (name, object) = text.split_once(' ')?;
@@ -155,7 +156,7 @@ impl TryFrom<String> for ExactStep {
 
 impl From<Action> for Move {
     fn from(action: Action) -> Move {
-        Move::Act(action.into())
+        Move::Act(action)
     }
 }
 
@@ -163,7 +164,7 @@ impl Move {
     /// Returns the action of a [`Move::Act`].
     pub(crate) fn action(&self) -> Option<Action> {
         match self {
-            Move::Act(action) => Some(action.into()),
+            Move::Act(action) => Some(action.clone()),
             _ => None,
         }
     }

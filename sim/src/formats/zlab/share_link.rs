@@ -3,7 +3,9 @@
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use super::{FILE_LEN_MAX, RecordedRun, ZlabError, check_len, decode, encode};
+use super::file::{check_len, decode, encode};
+use super::run::RecordedRun;
+use super::{FILE_LEN_MAX, ZlabError};
 
 /// The prefix of a share link.
 pub const LINK_PREFIX: &str = "#/lab/z1.";

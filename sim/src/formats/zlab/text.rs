@@ -2,9 +2,12 @@
 
 use std::fmt::Write as _;
 
-use super::{AUTO_STEPS_MAX, BRANCHES_MAX, Branch, BranchPosition, MOVES_MAX, Move, RecordedRun};
-use crate::script::ast::{Command, Given};
-use crate::script::parse::parse_line;
+use super::moves::Move;
+use super::run::{Branch, BranchPosition, RecordedRun};
+use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX};
+use crate::script::parsing::parse::parse_line;
+use crate::script::syntax::ast::Command;
+use crate::script::syntax::ast::Given;
 use crate::script::{LINE_LEN_MAX, ParseError, RequestBudget};
 
 /// The first line of the content.

@@ -13,7 +13,7 @@ use zablab_core::types::{Epoch, ServerId};
 use super::{Stage, choose_minority, crash, initial_log, shuffled, start, voter_count};
 use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
-use crate::script::ast::{Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{Fault, ServerSet};
 use crate::world::World;
 

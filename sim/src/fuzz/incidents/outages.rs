@@ -13,7 +13,7 @@ use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
 use crate::ids::PeerPort;
 use crate::invariants::TimeLimits;
-use crate::script::ast::{Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;

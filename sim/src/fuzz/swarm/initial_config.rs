@@ -8,7 +8,7 @@ use zablab_core::types::{Epoch, ServerId};
 use super::Swarm;
 use crate::fuzz::FuzzParams;
 use crate::fuzz::random::one_in;
-use crate::script::ast::{Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 
 /// The largest deviation of a server's clock rate, in parts per million.
 const CLOCK_SKEW_MAX_PPM: i32 = 100_000;

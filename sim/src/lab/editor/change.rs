@@ -6,8 +6,8 @@ use super::document::Document;
 use super::messages::{Change, Issue, IssueCode, ServerSetup, Setup, ZooCfgReport};
 use super::{logs, settings, setup, table, zoo_cfg};
 use crate::script::SERVERS_MAX;
-use crate::script::ast::{Given, SiteName};
-use crate::script::parse::parse_line;
+use crate::script::parsing::parse::parse_line;
+use crate::script::syntax::ast::{Given, SiteName};
 
 /// Applies a change. After an error, the document must be discarded.
 pub(super) fn apply(

@@ -6,14 +6,16 @@ use zablab_core::text::pasted::{is_invisible, split_lines, strip_markup};
 use super::messages::{Change, Diagnostic, Issue, IssueCode, Setup, SetupKind};
 use crate::compat::issue_case::IssueCase;
 use crate::io::InitialDiskError;
-use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::completion::example;
+use crate::script::execution::runner::{LineOutcome, dry_run};
 use crate::script::execution::warnings::NoEffect;
-use crate::script::parse::{parse_recovering, split_comment};
 use crate::script::parsing::error::{Expected, Found, SyntaxError};
-use crate::script::runner::{LineOutcome, dry_run};
+use crate::script::parsing::parse::parse_recovering;
+use crate::script::parsing::parse::split_comment;
 use crate::script::suggest::{lookalikes_in_paths, suggest};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::vocabulary::ValueType;
 use crate::script::{
     Action, Failure, InitialStateError, LINE_LEN_MAX, LINES_MAX, SCRIPT_LEN_MAX, SERVERS_MAX,

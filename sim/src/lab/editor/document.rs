@@ -6,10 +6,11 @@ use std::ops::Range;
 use zablab_core::text::pasted::split_lines;
 
 use crate::legacy::keywords::current_keyword;
-use crate::script::Action;
-use crate::script::SCRIPT_LEN_MAX;
-use crate::script::ast::{ClientAction, Command, Given};
-use crate::script::parse::{parse_line, parse_recovering, skip_header, split_comment};
+use crate::script::parsing::parse::split_comment;
+use crate::script::parsing::parse::{parse_line, parse_recovering, skip_header};
+use crate::script::syntax::ast::Command;
+use crate::script::syntax::ast::{ClientAction, Given};
+use crate::script::{Action, SCRIPT_LEN_MAX};
 
 /// The lines of a script.
 #[derive(Debug)]

@@ -16,8 +16,9 @@ use super::document::{Document, group_servers};
 use super::messages::{Issue, IssueCode, ServerSetup};
 use super::settings::plain;
 use crate::old_revisions;
-use crate::script::ast::{Command, Given};
-use crate::script::parse::parse_line;
+use crate::script::parsing::parse::parse_line;
+use crate::script::syntax::ast::Command;
+use crate::script::syntax::ast::Given;
 use crate::script::{GIVEN_RECORDS_MAX, REPEAT_MAX};
 use crate::sim_config::{SimConfig, Timing};
 

@@ -2,13 +2,13 @@
 
 use zablab_core::text::pasted::split_lines;
 
-use crate::formats::zlab::Move;
+use crate::formats::zlab::moves::Move;
 use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
-use crate::script::ast::{Command, Given, ServerSelector};
-use crate::script::parse::parse_syntax;
-use crate::script::runner::{LineOutcome, dry_run};
+use crate::script::execution::runner::{LineOutcome, dry_run};
+use crate::script::parsing::parse::parse_syntax;
+use crate::script::syntax::ast::{Command, Given, ServerSelector};
 use crate::script::{Action, STEPS_MAX, Version};
 use crate::simulation::step::Step;
 

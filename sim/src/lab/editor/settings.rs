@@ -8,10 +8,10 @@ use super::diagnostics::{describe_syntax_error, format_ms};
 use super::document::Document;
 use super::messages::{Issue, IssueCode};
 use crate::script::DURATION_MAX_US;
-use crate::script::ast::Given;
-use crate::script::parse::parse_line;
+use crate::script::parsing::parse::parse_line;
 use crate::script::suggest::{scale_to_us, split_number};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::Given;
 use crate::sim_config::SimConfig;
 
 /// The settings in milliseconds: the key in the form, and the words in a `given` line.

@@ -11,8 +11,9 @@ use super::logs::Logs;
 use super::messages::{ServerSetup, Setup, SetupKind, SiteLatency};
 use super::settings;
 use crate::script::Action;
-use crate::script::ast::{Command, Given, Line, Script};
 use crate::script::initial_state::{InitialState, resolve_servers};
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Script};
 use crate::sim_config::{InitialServer, SimConfig, Timing};
 
 /// The most invalid `given` lines that are skipped one by one.
@@ -89,11 +90,10 @@ pub(super) fn timing(document: &Document) -> Timing {
 /// Builds the configuration without the invalid `given` lines. The flag is false if that omits
 /// records of a log.
 fn configuration(givens: Vec<Given>) -> (Arc<SimConfig>, bool) {
-    let line = |(number, given)| Line { number, command: Command::Given(given), expected: None };
-    let mut script = Script { lines: (1..).zip(givens).map(line).collect() };
+    let mut script: Script = givens.into_iter().map(Command::Given).collect();
     let mut is_complete = true;
     for _ in 0..RETRIES_MAX {
-        match InitialState::from_script(&script) {
+        match InitialState::new(&script) {
             Ok(start) => return (start.given, is_complete),
             Err((number, _)) => script.lines.retain(|line| {
                 let is_log = matches!(line.command, Command::Given(Given::Log { .. }));

@@ -8,7 +8,7 @@ use super::messages::{ServerSetup, Setup, SetupKind};
 use super::setup::{read_with_warning, site_names, timing};
 use crate::lab::CLIENTS_MAX;
 use crate::script::Action;
-use crate::script::ast::{ClientAction, Given, ServerSelector, SiteName};
+use crate::script::syntax::ast::{ClientAction, Given, ServerSelector, SiteName};
 
 /// Removes servers from the end, or adds running voters with empty disks.
 pub(super) fn resize(servers: &mut Vec<ServerSetup>, count: usize) {

@@ -8,8 +8,8 @@ use super::messages::{Issue, IssueCode, SetupKind, ZooCfgReport};
 use super::{setup, table};
 use crate::compat::issue_case::IssueCase;
 use crate::formats::zoo_cfg::{KEYS, PastedConfig, Remark};
-use crate::script::ast::Given;
-use crate::script::parse::parse_line;
+use crate::script::parsing::parse::parse_line;
+use crate::script::syntax::ast::Given;
 use crate::script::{DURATION_MAX_US, SERVERS_MAX, Version};
 
 /// Applies the servers and settings of a file. A whole `zoo.cfg`, recognized by its `dataDir`, also

@@ -8,10 +8,10 @@ use crate::ids::{ClientId, Host};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::lab::run_error;
-use crate::script::ast::{Call, Prediction, ServerArg, Term};
 use crate::script::events::FlatEvent;
 use crate::script::exercise::Query;
 use crate::script::predicate::EvalContext;
+use crate::script::syntax::ast::{Call, Prediction, ServerArg, Term};
 use crate::script::value::Value;
 use crate::script::vocabulary::{ClientFn, NodeFn};
 use crate::simulation::timeline::BranchId;
@@ -59,7 +59,7 @@ pub(super) fn evaluate(
     run.timeline.replay(main, 0, run.timeline.len(main), |world, step, events| {
         position += usize::from(step.is_some());
         if needs_rows {
-            rows.extend(events.iter().map(FlatEvent::from_event));
+            rows.extend(events.iter().map(FlatEvent::new));
         }
         tracker.note_sessions(events, &clients);
         if position < asked_at {

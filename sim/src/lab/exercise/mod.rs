@@ -13,10 +13,13 @@ use super::interactive_run::InteractiveRun;
 use super::messages::request::Request;
 use super::messages::{Exercise, ExportFormat, Payload, Problem, StepSelection};
 use super::{Output, export, restore, run_error};
-use crate::formats::zlab::{self, Branch, BranchPosition, RecordedRun};
-use crate::script::ast::{Command, Given, Script};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::formats::zlab::share_link;
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
-use crate::script::parse::parse_syntax;
+use crate::script::parsing::parse::parse_syntax;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Script};
 use crate::script::{HEADER, UncheckedRun, play_unchecked};
 use crate::simulation::timeline::BranchId;
 
@@ -98,7 +101,7 @@ pub(super) fn open_recording(file: &RecordedRun) -> Result<(InteractiveRun, Outp
     if file.branches.len() > 1 {
         (run, output) = restore::from_recording(&export::current_branch(&run)?, false)?;
     }
-    let link = zlab::to_link(&export::current_branch(&run)?)?;
+    let link = share_link::to_link(&export::current_branch(&run)?)?;
     let mut title = "";
     let mut question = "";
     let mut query = None;

@@ -7,9 +7,9 @@ use zablab_core::zkcli;
 
 use super::message_id::MessageId;
 use crate::ids::{HalfConnectionId, Host};
-use crate::script::ast::{ClientAction, Direction, HostName, ServerSelector};
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::script::syntax::actions::{Action, ActionEffect, ClientNames, client_name};
+use crate::script::syntax::ast::{ClientAction, Direction, HostName, ServerSelector};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 
@@ -139,11 +139,11 @@ impl ActionDetails {
                 ("complete-snapshot", on_host(Host::Server(server)))
             }
             Step::Planned => ("planned", Target::Run),
-            _ => step.injected().and_then(on_connection).unwrap_or(("", Target::Run)),
+            _ => step.fault().and_then(on_connection).unwrap_or(("", Target::Run)),
         };
 
         let mut details = ActionDetails::new(keyword, ActionTraits::of_step(step), target);
-        if let Some(Fault::Retime { in_us, .. }) = step.injected() {
+        if let Some(Fault::Retime { in_us, .. }) = step.fault() {
             details.values = in_us.to_string();
         }
         details

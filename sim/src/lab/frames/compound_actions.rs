@@ -8,8 +8,8 @@ use super::frame::Frame;
 use super::sentence::{Decimal, Sentence, Sides, Statement};
 use crate::ids::Host;
 use crate::script::Action;
-use crate::script::ast::{ServerSelector, SiteName};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::{ServerSelector, SiteName};
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::CrashOutcome;
 

@@ -203,7 +203,7 @@ fn paxos_links(world: &World, servers: &Servers) -> Vec<LinkDirection> {
         for (to, receiver) in running() {
             let is_used =
                 (sender.proposer && receiver.acceptor) || (sender.acceptor && receiver.learner);
-            if is_used && from != to && !world.net().is_blocked(from, to) {
+            if is_used && from != to && !world.net().is_link_blocked(from, to) {
                 links.push(LinkDirection { from, to });
             }
         }

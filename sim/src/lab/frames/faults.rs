@@ -6,9 +6,10 @@ use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::quorum::Quorums;
 use zablab_core::types::{MonoTime, ServerId};
 
+use crate::compat::fault_conversion::port_host;
 use crate::ids::{Host, PeerPort};
 use crate::script::syntax::actions::{Action, ClientNames, FORMS};
-use crate::simulation::fault::Fault;
+use crate::simulation::fault::{Fault, FaultEffect};
 use crate::simulation::step::Step;
 use crate::world::World;
 pub(super) use crate::world::availability::{can_communicate, is_running};
@@ -55,6 +56,20 @@ pub struct FaultEndFrame {
     pub to: Option<Host>,
     /// The time of the repair.
     pub at_us: MonoTime,
+}
+
+impl From<(FaultEffect, MonoTime)> for FaultEndFrame {
+    fn from((effect, at_us): (FaultEffect, MonoTime)) -> Self {
+        let (state, host, to) = match effect {
+            FaultEffect::Paused(host) => ("paused", host, None),
+            FaultEffect::Down(server) => ("down", Host::Server(server), None),
+            FaultEffect::Blocked(from, to) => ("blocked", from, Some(to)),
+            FaultEffect::PortBlocked(server, port) => {
+                ("blocked", port_host(port), Some(Host::Server(server)))
+            }
+        };
+        FaultEndFrame { state, host, to, at_us }
+    }
 }
 
 /// A site with its servers and latencies.
@@ -164,7 +179,7 @@ pub(super) fn faults_frame(world: &World, names: &ClientNames) -> FaultsFrame {
         trouble: world.has_pending_chaos(),
         datagrams: is_paxos || world.config().timing.election != ElectionAlg::Fast,
         lasting: active_faults(world, names),
-        ends: world.temporary_effects().iter().map(FaultEndFrame::from).collect(),
+        ends: world.temporary_effects().iter().copied().map(FaultEndFrame::from).collect(),
         sites: site_frames(world, quorums),
         voters,
     }

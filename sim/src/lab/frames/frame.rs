@@ -20,10 +20,10 @@ use super::overview::{
     DeposedFrame, EnsembleFrame, LinkDirection, ProcessFrame, SituationFrame, VoteComparison,
     VoteDecision,
 };
-use super::released_narration::{self, Narration};
 use super::sentence::Statement;
 use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
+use crate::compat::released::narration::{self as released_narration, Narration};
 use crate::ids::Host;
 
 /// The changes made by one step. Frame 0 contains the full initial state.

@@ -18,14 +18,15 @@ use super::overview::{EndingFrame, EnsembleFrame, LinkDirection, SituationFrame}
 use super::sentence::Statement;
 use super::situation::{paxos_situation, situation};
 use super::step_context::{PreviousState, StepContext};
-use super::step_text::step_text;
+use super::step_syntax::step_text;
 use super::sync_forecast::SyncForecaster;
 use super::tally_frame::TallyFrame;
 use super::znodes::{self, Trees};
 use super::{
-    client, ending, learner_sync, log_entries, narration, phases, released_narration, server,
-    step_context, tallies, timeline_marks, violations, votes,
+    client, ending, learner_sync, log_entries, narration, phases, server, step_context, tallies,
+    timeline_marks, violations, votes,
 };
+use crate::compat::released::narration as released_narration;
 use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::step::Step;
@@ -105,7 +106,7 @@ impl FrameBuilder {
 
     /// Returns a full frame of the last observed state. `events` are the events of the initial
     /// state.
-    pub fn full_frame(&self, world: &World, events: &[TraceEvent]) -> Frame {
+    pub fn frame_of_state(&self, world: &World, events: &[TraceEvent]) -> Frame {
         let (narration, noise) =
             narration::narrate_step(&self.step_context(world, events, &SortedMap::new()));
         Frame {
@@ -159,7 +160,7 @@ impl FrameBuilder {
     }
 
     /// Returns the frame for the next step, given that step's trace events.
-    pub fn next_frame(&mut self, world: &World, step: &Step, events: &[TraceEvent]) -> Frame {
+    pub fn frame_of_step(&mut self, world: &World, step: &Step, events: &[TraceEvent]) -> Frame {
         self.position += 1;
         let cuts = update_if_changed(&mut self.blocked_links, blocked_links(world));
         let held = update_if_changed(&mut self.held_messages, held_messages(world));
@@ -280,7 +281,7 @@ impl FrameBuilder {
         }
 
         self.position = position - 1;
-        let frame = self.next_frame(world, step, events);
+        let frame = self.frame_of_step(world, step, events);
         let has_news = !frame.servers.is_empty()
             || !frame.broken.is_empty()
             || frame.ensemble.is_some()

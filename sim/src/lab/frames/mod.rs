@@ -31,12 +31,11 @@ mod paxos_message;
 mod phases;
 mod quorum_progress;
 mod reconfig;
-mod released_narration;
 pub mod sentence;
 mod server;
 mod situation;
 mod step_context;
-pub(crate) mod step_text;
+pub(crate) mod step_syntax;
 mod sync_forecast;
 mod tallies;
 mod tally_frame;
@@ -69,13 +68,13 @@ pub use overview::{
     WaitFrame,
 };
 pub use paxos_message::{NamedBallot, PaxosContent};
-pub use released_narration::{Narration, NarrationArg, NarrationItem};
-pub use step_text::step_text;
 pub use tally_frame::{ChosenValue, TallyFrame, TallyId};
 pub use znodes::{
     AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
 };
 
+pub use crate::compat::released::narration::{Narration, NarrationArg, NarrationItem};
+pub use crate::compat::released::tools::step_text;
 #[doc(hidden)]
 #[allow(deprecated)]
 pub use crate::compat::{format_step, lab_frames::*};

@@ -202,12 +202,12 @@ fn summarize_event(
 }
 
 fn is_lasting_crash(step: &Step) -> bool {
-    matches!(step, Step::Fault(_)) && matches!(step.injected(), Some(Fault::Crash { .. }))
+    matches!(step, Step::Fault(_)) && matches!(step.fault(), Some(Fault::Crash { .. }))
 }
 
 /// Describes the whole partition of a client, which is injected one link at a time.
 fn client_partition(scene: &StepContext<'_>, step: &Step) -> Option<Statement> {
-    let (Fault::Cut { a, b } | Fault::CutOneWay { from: a, to: b }) = step.injected()? else {
+    let (Fault::Cut { a, b } | Fault::CutOneWay { from: a, to: b }) = step.fault()? else {
         return None;
     };
     let client = [a, b].into_iter().find(|host| matches!(host, Host::Client(_)))?;

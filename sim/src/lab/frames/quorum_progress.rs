@@ -84,7 +84,7 @@ pub(super) fn proposed_voters(leader: &Node, zxid: Zxid) -> Vec<ServerId> {
 fn is_unreachable(world: &World, a: ServerId, b: ServerId) -> bool {
     let a = Host::Server(a);
     let b = Host::Server(b);
-    world.net().is_blocked(a, b) || world.net().is_blocked(b, a)
+    world.net().is_link_blocked(a, b) || world.net().is_link_blocked(b, a)
 }
 
 /// Returns true if the port that the voter's response needs is blocked. Votes use a connection to

@@ -110,7 +110,7 @@ impl StepContext<'_> {
 
     /// Returns the servers that are partitioned from `one` in both directions.
     pub(super) fn partitioned_from(&self, one: Host) -> Group {
-        let is_blocked = |from, to| self.world.net().is_blocked(from, to);
+        let is_blocked = |from, to| self.world.net().is_link_blocked(from, to);
         self.group(&|sid| is_blocked(one, Host::Server(sid)) && is_blocked(Host::Server(sid), one))
     }
 

@@ -29,7 +29,7 @@ fn event_mark(event: &TraceEvent) -> Option<TimelineMark> {
         EventKind::Crashed { .. } => TimelineMark::Crashed,
         EventKind::Started { .. } => TimelineMark::Started,
         EventKind::Stopped { .. } | EventKind::StartRefused { .. } => TimelineMark::Halted,
-        EventKind::FaultInjected(fault) => fault_mark(Fault::from(*fault))?,
+        EventKind::FaultInjected(fault) => fault_mark(*fault)?,
         EventKind::ClientNotified { .. } => TimelineMark::Watch,
         EventKind::ClientExpired => TimelineMark::Expired,
         // Every server finishes the election, but only the leader gets a marker.

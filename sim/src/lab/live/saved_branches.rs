@@ -7,12 +7,13 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_core::recording::{Content, ENSEMBLE, EndReason, Record};
 
-use crate::formats::zlab;
+use crate::formats::zlab::file::{decode, encode};
+use crate::formats::zlab::run::RecordedRun;
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::lab::{export, restore, run_error};
 use crate::legacy::rerun::has_affected_branches;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::simulation::timeline::BranchId;
 
 /// Precedes the big-endian number of steps before the window, unless that is 0. The last byte is
@@ -28,7 +29,7 @@ pub(in crate::lab) fn save(run: &InteractiveRun) -> Result<String, Problem> {
         0 => Vec::new(),
         from => [WINDOW_HEADER, &from.to_be_bytes()].concat(),
     };
-    branches.extend(zlab::encode(&export::all_branches(run)?)?);
+    branches.extend(encode(&export::all_branches(run)?)?);
     let end = Content::End { reason: EndReason::Saved, detail: String::new() };
     let mut bytes = Vec::new();
     for content in [end, Content::Branches(branches.into())] {
@@ -42,7 +43,7 @@ pub(in crate::lab) fn save(run: &InteractiveRun) -> Result<String, Problem> {
 pub(super) struct SavedBranches {
     /// The number of recorded steps before the window.
     from: u64,
-    file: zlab::RecordedRun,
+    file: RecordedRun,
 }
 
 impl SavedBranches {
@@ -51,7 +52,7 @@ impl SavedBranches {
         let prefix = bytes.strip_prefix(WINDOW_HEADER).and_then(<[u8]>::split_first_chunk);
         let (from, rest) =
             prefix.map_or((0, bytes), |(from, rest)| (u64::from_be_bytes(*from), rest));
-        let file = zlab::decode(rest)?;
+        let file = decode(rest)?;
         let is_empty = file.branches.len() == 1 && file.cursor.position == 0;
         Ok(if is_empty { None } else { Some(SavedBranches { from, file }) })
     }

@@ -13,8 +13,10 @@ use super::frames::{EndingFrame, Frame, merge_compound_actions};
 use super::interactive_run::InteractiveRun;
 use super::messages::Problem;
 use super::restore::from_recording;
-use crate::formats::zlab::{Branch, BranchPosition, RecordedRun};
-use crate::script::{Script, build_recording, moves_to_cursor, play_unchecked};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::script::syntax::ast::Script;
+use crate::script::{build_recording, moves_to_cursor, play_unchecked};
 use crate::why::ending_of;
 pub use key_moments::KeyMoment;
 use key_moments::KeyMoments;
@@ -50,15 +52,15 @@ impl Transcript {
     ///
     /// # Errors
     /// Fails if the initial state is invalid.
-    pub fn of_script(script: &Script) -> Result<Transcript, Problem> {
-        Transcript::of_run(&build_recording(script, play_unchecked(script).moves, 0))
+    pub fn from_script(script: &Script) -> Result<Transcript, Problem> {
+        Transcript::from_run(&build_recording(script, play_unchecked(script).moves, 0))
     }
 
     /// Replays a stored run up to its cursor.
     ///
     /// # Errors
     /// Fails if the initial state is invalid, or an action cannot be executed.
-    pub fn of_run(file: &RecordedRun) -> Result<Transcript, Problem> {
+    pub fn from_run(file: &RecordedRun) -> Result<Transcript, Problem> {
         let branch = Branch { from: None, moves: moves_to_cursor(file) };
         let cursor = BranchPosition { branch: 0, position: branch.units() };
         let file = RecordedRun { branches: vec![branch], cursor, ..file.clone() };
@@ -92,7 +94,7 @@ fn for_each_frame(run: &InteractiveRun, mut visit: impl FnMut(&Frame)) {
     let mut pending = Vec::new();
     timeline.replay(timeline.branch(), 0, end, |world, step, events| {
         let Some(step) = step else { return };
-        let frame = builder.next_frame(world, step, events);
+        let frame = builder.frame_of_step(world, step, events);
         // The steps of one action are narrated together.
         let is_complete = frame.action.is_none() || frame.position == end as u64;
         pending.push(frame);

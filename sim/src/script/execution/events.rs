@@ -10,10 +10,10 @@ use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::client::ErrorCode;
 
 use super::value::Value;
-use crate::formats::trace_json;
+use crate::formats::trace_json::lines;
 use crate::ids::Host;
 use crate::legacy;
-use crate::script::ast::{Pattern, Term};
+use crate::script::syntax::ast::{Pattern, Term};
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 #[doc(hidden)]
@@ -189,9 +189,9 @@ pub struct FlatEvent {
 
 impl FlatEvent {
     /// Flattens a trace event.
-    pub fn from_event(event: &TraceEvent) -> FlatEvent {
+    pub fn new(event: &TraceEvent) -> FlatEvent {
         let mut row = FlatEvent { host: event.host, event: String::new(), fields: Vec::new() };
-        let Json::Object(object) = trace_json::value(event) else { return row };
+        let Json::Object(object) = lines::value(event) else { return row };
         for (key, value) in object {
             match key.as_str() {
                 "v" | "seq" | "at_us" | "host" => {}

@@ -94,7 +94,7 @@ impl ActionTarget for FaultRecorder<'_> {
 
     fn apply(&mut self, step: &Step) {
         if let Step::Fault(fault) = step {
-            self.faults.push(Fault::from(*fault));
+            self.faults.push(*fault);
         }
     }
 }
@@ -224,7 +224,7 @@ impl Executor<'_> {
     }
 
     fn inject(&mut self, fault: Fault) {
-        self.target.apply(&Step::fault_for(fault.into(), self.duration_us));
+        self.target.apply(&Step::fault_for(fault, self.duration_us));
     }
 
     fn servers(&self, at: &ServerSelector) -> Result<Vec<ServerId>, Failure> {
@@ -315,7 +315,7 @@ impl Executor<'_> {
 
     fn deliver(&mut self, rule: &Rule) -> Result<(), Failure> {
         let world = self.target.world();
-        let ready = world.event_queue().iter().map(|entry| entry.step()).find(|step| {
+        let ready = world.event_queue().iter().map(Step::from).find(|step| {
             let Step::Deliver { lane, seq } = step else { return false };
             let Some(link) = world.net().link(lane.link) else { return false };
             // Only the first message of a connection is in the event queue.

@@ -20,9 +20,8 @@ use crate::bugs::BugSet;
 use crate::ids::ClientId;
 use crate::paxos::{InitialPaxosProcess, parse_process_name};
 use crate::script::GIVEN_RECORDS_MAX;
-use crate::script::ast::{
-    Command, Given, GivenTxn, Line, PaxosKind, SchedulerKind, Script, ServerSelector,
-};
+use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Given, GivenTxn, PaxosKind, SchedulerKind, ServerSelector};
 use crate::sim_config::{InitialClient, InitialServer};
 
 #[doc(hidden)]
@@ -120,7 +119,7 @@ impl InitialState {
     ///
     /// # Errors
     /// Returns the line number and error of the first invalid `given` line.
-    pub fn from_script(script: &Script) -> Result<InitialState, (u32, InitialStateError)> {
+    pub fn new(script: &Script) -> Result<InitialState, (u32, InitialStateError)> {
         let mut builder = Builder::new(assign_client_ids(script));
         let lines = || script.lines.iter();
 

@@ -95,7 +95,7 @@ pub(crate) fn message_action(
         })
     };
 
-    match step.injected()? {
+    match step.fault()? {
         Fault::Hold { lane, seq } => Some(Action::Hold(direction(lane)?, kind(lane, seq)?)),
         Fault::Lose { lane, seq } => Some(Action::Lose(direction(lane)?, kind(lane, seq)?)),
         Fault::Release { lane } => Some(Action::Release(direction(lane)?)),

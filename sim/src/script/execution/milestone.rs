@@ -4,7 +4,8 @@
 
 use serde::Serialize;
 
-use crate::script::ast::{Command, Prediction};
+use crate::script::syntax::ast::Command;
+use crate::script::syntax::ast::Prediction;
 
 /// A mark, question or task, and its position in the run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

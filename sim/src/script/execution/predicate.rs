@@ -19,7 +19,9 @@ use super::initial_state::resolve_servers;
 use super::value::{Value, zxid_literal};
 use crate::client::{Client, Outcome};
 use crate::ids::{ClientId, Host};
-use crate::script::ast::{Call, Comparison, Pattern, Predicate, ServerArg, ServerSelector, Term};
+use crate::script::syntax::ast::{
+    Call, Comparison, Pattern, Predicate, ServerArg, ServerSelector, Term,
+};
 use crate::script::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 use crate::world::World;
 
@@ -162,7 +164,7 @@ impl<'a> Evaluator<'a> {
             Call::TreesEqual(servers) => Value::Bool(self.trees_equal(servers)),
             Call::Blocked(from, to) => {
                 let [from, to] = [from, to].map(|server| Host::Server(self.server(server)));
-                Value::Bool(self.context.world.net().is_blocked(from, to))
+                Value::Bool(self.context.world.net().is_link_blocked(from, to))
             }
             Call::Count(pattern) => Value::Int(self.count(pattern) as i128),
             Call::Time => Value::Int(i128::from(self.context.world.now().as_ms())),

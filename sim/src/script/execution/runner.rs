@@ -26,29 +26,23 @@ use super::value::without_placeholder_id;
 use super::warnings::{Warning, WarningCollector};
 use crate::event_queue::EventQueue;
 use crate::formats::trace_json::TraceHash;
-use crate::formats::zlab::Move;
+use crate::formats::zlab::moves::Move;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Violation;
-use crate::legacy;
-use crate::paxos;
-use crate::scheduler::{Fifo, Random, Scheduler};
-use crate::script::Action;
-use crate::script::STEPS_MAX;
-use crate::script::ast::{
-    Command, OutputBlock, Pattern, Predicate, Prediction, SchedulerKind, Script,
-};
 use crate::script::syntax::args::Duration;
+use crate::script::syntax::ast::{Command, Script};
+use crate::script::syntax::ast::{OutputBlock, Pattern, Predicate, Prediction, SchedulerKind};
 use crate::script::syntax::fault_budget::FaultBudget;
+use crate::script::{Action, STEPS_MAX};
+use crate::simulation::scheduler::{Fifo, Random};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::Timeline;
 use crate::simulation::trace::TraceEvent;
 use crate::world::World;
+use crate::{legacy, paxos};
 pub(crate) use dry_run::{LineOutcome, dry_run};
 pub(crate) use lenient::{LenientRun, play_leniently};
 pub(crate) use unchecked::{MarkPosition, UncheckedRun, play_unchecked};
-
-#[doc(hidden)]
-pub use crate::compat::script_runner::*;
 
 /// The interval between fingerprints. A replay that has diverged stays different, so sampling finds
 /// it. The interval is odd, so that samples fall at all distances from the timeline's checkpoints.
@@ -57,6 +51,7 @@ const FINGERPRINT_STRIDE: usize = 17;
 /// The error returned when a script line fails.
 #[derive(Debug, thiserror::Error)]
 #[error("line {line}: {failure}")]
+#[non_exhaustive]
 pub struct RunError {
     /// The line number (1-based).
     pub line: u32,
@@ -68,6 +63,7 @@ pub struct RunError {
 
 /// The result of running a script to its end.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct CompletedRun {
     /// The timeline, positioned at its end.
     pub timeline: Timeline,
@@ -120,8 +116,8 @@ fn play_with(
     warnings: &mut Vec<Warning>,
 ) -> Result<CompletedRun, Box<RunError>> {
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
-    let start = InitialState::from_script(script)
-        .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
+    let start =
+        InitialState::new(script).map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     let mut runner =
         ScriptRunner::new(start, script).map_err(|failure| at(1, failure, Vec::new()))?;
     runner.fingerprint = fingerprint;
@@ -156,8 +152,8 @@ fn play_with(
 /// Returns the first line that fails.
 pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
     let at = |line, failure, events| Box::new(RunError { line, failure, events });
-    let mut start = InitialState::from_script(script)
-        .map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
+    let mut start =
+        InitialState::new(script).map_err(|(line, error)| at(line, error.into(), Vec::new()))?;
     Arc::make_mut(&mut start.given).seed = seed;
     start.chooser = SchedulerKind::Random;
 
@@ -168,7 +164,7 @@ pub fn trace_hash(script: &Script, seed: u64) -> Result<u64, Box<RunError>> {
             return Err(at(line.number, failure, runner.events));
         }
     }
-    Ok(TraceHash::new(runner.world().revision()).with(&runner.events).value())
+    Ok(TraceHash::new(runner.world().revision()).with_events(&runner.events).value())
 }
 
 /// Returns the script text with its output blocks updated and everything else unchanged.
@@ -218,8 +214,8 @@ impl ScriptScheduler {
     /// Picks the next step from the event queue.
     pub(crate) fn choose(&mut self, event_queue: &EventQueue) -> Option<Step> {
         match self {
-            ScriptScheduler::Fifo(fifo) => fifo.choose(event_queue),
-            ScriptScheduler::Random(random) => random.choose(event_queue),
+            ScriptScheduler::Fifo(fifo) => fifo.next_step(event_queue),
+            ScriptScheduler::Random(random) => random.next_step(event_queue),
         }
     }
 }
@@ -379,7 +375,7 @@ impl ScriptRunner {
             steps.extend(self.rules.triggered_steps(self.timeline.world(), &events));
             for event in &events {
                 if !self.counted_events.as_ref().is_some_and(|names| is_ignored(event, names)) {
-                    self.flat_events.push(FlatEvent::from_event(event));
+                    self.flat_events.push(FlatEvent::new(event));
                 }
             }
             self.events.extend(events);
@@ -404,7 +400,7 @@ impl ScriptRunner {
         let output = self.run_command(command)?;
         self.check_invariants()?;
         if let Some((budget, start)) = &self.budget {
-            budget.charge(self.timeline.steps(self.timeline.branch()).skip(*start))?;
+            budget.charge_steps(self.timeline.steps(self.timeline.branch()).skip(*start))?;
         }
         if let Some(block) = expected.filter(|block| !is_same_output(&block.lines, &output)) {
             return Err(Failure::Output { expected: block.lines.clone(), found: output });
@@ -417,7 +413,7 @@ impl ScriptRunner {
     fn apply_command(&mut self, command: &Command) -> Result<(), Failure> {
         match command {
             Command::Act(action) => {
-                execute_action(self, &action.into())?;
+                execute_action(self, action)?;
                 self.moves.push(Move::Act(action.clone()));
             }
             Command::Step(n) => (0..*n).try_for_each(|_| self.take_scheduled_step())?,

@@ -7,12 +7,16 @@ use super::failure::Failure;
 use super::initial_state::InitialState;
 use super::runner::{CompletedRun, ScriptRunner};
 use crate::formats::trace_json::TraceHash;
-use crate::formats::zlab::{Branch, BranchPosition, Move, RecordedRun};
+use crate::formats::zlab::BranchPosition;
+use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::legacy::rerun;
-use crate::script::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Line, Script};
+use crate::simulation::step::Step;
 
 /// The result of replaying a recorded run.
 #[derive(Clone, Debug)]
+#[non_exhaustive]
 pub struct Replay {
     /// The run up to the cursor.
     pub played: CompletedRun,
@@ -73,13 +77,13 @@ fn replay(run: &RecordedRun) -> Result<Replay, Failure> {
     });
     let script = Script { lines: given.chain(acts).map(command).collect() };
 
-    let start = InitialState::from_script(&script).map_err(|(_, error)| Failure::from(error))?;
+    let start = InitialState::new(&script).map_err(|(_, error)| Failure::from(error))?;
     let mut runner = ScriptRunner::new(start, &script)?;
     for step in &moves {
         match step {
             Move::Auto(steps) => (0..*steps).try_for_each(|_| runner.take_scheduled_step())?,
-            Move::Act(action) => execute_action(&mut runner, &action.into())?,
-            Move::Step(exact) => runner.apply(&exact.step()),
+            Move::Act(action) => execute_action(&mut runner, action)?,
+            Move::Step(exact) => runner.apply(&Step::from(*exact)),
         }
     }
 
@@ -90,7 +94,7 @@ fn replay(run: &RecordedRun) -> Result<Replay, Failure> {
 }
 
 fn hash(played: &CompletedRun) -> TraceHash {
-    TraceHash::new(played.timeline.origin().revision()).with(&played.events)
+    TraceHash::new(played.timeline.origin().revision()).with_events(&played.events)
 }
 
 /// Returns the moves that lead from the initial state to the cursor.

@@ -44,7 +44,7 @@ impl<O: StepObserver> ActionTarget for ScratchRun<O> {
     fn apply(&mut self, step: &Step) {
         let mut steps = vec![step.clone()];
         while let Some(step) = steps.pop() {
-            let events = self.world.apply(&step);
+            let events = self.world.execute(&step);
             steps.extend(self.rules.triggered_steps(&self.world, &events));
             self.observer.on_step(step, &self.world, &events);
         }

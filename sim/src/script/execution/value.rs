@@ -6,7 +6,7 @@ use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 use crate::paxos;
-use crate::script::ast::Term;
+use crate::script::syntax::ast::Term;
 use crate::script::vocabulary::eq_ignoring_separators;
 
 /// The id that events give an unidentified peer, or the candidate of a non-voter.

@@ -5,7 +5,7 @@ mod steps;
 
 use super::message_rules::{MessageRules, Rule};
 use crate::script::Action;
-use crate::script::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Line, Script};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
@@ -105,7 +105,7 @@ impl WarningCollector {
 
     /// Notes the rules that catch a message, if `step` is about to hold or drop one.
     pub(super) fn before_step(&mut self, world: &World, step: &Step) {
-        if let Some(Fault::Hold { lane, seq } | Fault::Lose { lane, seq }) = step.injected()
+        if let Some(Fault::Hold { lane, seq } | Fault::Lose { lane, seq }) = step.fault()
             && let Some(link) = world.net().link(lane.link)
             && let Some(item) = link.in_flight(lane.to).find(|item| item.seq == seq)
         {

@@ -48,7 +48,8 @@ pub(super) fn summarize(expected: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use crate::script::{HEADER, parse};
+    use crate::script::HEADER;
+    use crate::script::parsing::parse::parse;
 
     #[test]
     fn the_field_has_the_keywords_and_the_message_their_kind() {

@@ -25,9 +25,10 @@ use super::parse_predicate::{
     parse_literal, parse_pattern, parse_term, predicate, resolve_server_name,
 };
 use crate::legacy::keywords::current_fault_name;
-use crate::script::ast::{Command, Given, Line, OutputBlock, Predicate, Prediction, Script};
 use crate::script::syntax::actions::{self, Action};
 use crate::script::syntax::args::{Duration, ServerSelector};
+use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Given, OutputBlock, Predicate, Prediction};
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::script::syntax::request_budget::RequestBudget;
 use crate::script::syntax::version::Version;
@@ -35,9 +36,6 @@ use crate::script::{LINES_MAX, SCRIPT_LEN_MAX};
 
 pub(crate) use self::header::skip_header;
 pub(crate) use self::pasted::tokenize;
-pub use crate::compat::action_conversion::parse_action;
-#[doc(hidden)]
-pub use crate::compat::script_parse::*;
 
 /// Parses a script. The header `zablab script 2` becomes the line `given revision 4`, unless the
 /// script has a `given revision` line of its own.
@@ -54,6 +52,14 @@ pub fn parse(text: &str) -> Result<Script, ParseError> {
 pub(crate) fn parse_syntax(text: &str) -> Result<Script, ParseError> {
     let (script, errors) = parse_recovering(text);
     errors.into_iter().next().map_or(Ok(script), |error| Err(error.into()))
+}
+
+/// Parses a single action, as sent by the page or stored in a `.zlab` file.
+///
+/// # Errors
+/// Fails if the text is not a valid action. The error's line number is 1.
+pub fn parse_action(text: &str) -> Result<Action, ParseError> {
+    Action::parse(text)
 }
 
 /// Parses the valid lines of a script, and returns an error for each other line.
@@ -135,7 +141,7 @@ fn parse_next_line(
     check_line_order(number, &command, before, marks)?;
     match &command {
         Command::Act(action) => {
-            if let Err(excess) = budget.add(&action.into()) {
+            if let Err(excess) = budget.add(action) {
                 return Err(SyntaxError::new(number, 1, excess.to_string(), Found::More));
             }
         }

@@ -9,7 +9,7 @@ use super::keyword_list::KeywordList;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set};
 use crate::script::VALUE_LEN_MAX;
-use crate::script::ast::{ClientAction, Data, MultiPart, Read, Write};
+use crate::script::syntax::ast::{ClientAction, Data, MultiPart, Read, Write};
 use crate::script::syntax::reconfig;
 
 /// The operations that the editor completes and suggests, besides those of recipes.
@@ -31,7 +31,7 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
         "pause" => Ok(ClientAction::Pause),
         "resume" => Ok(ClientAction::Resume),
         "close" => Ok(ClientAction::Close),
-        "cli" => Ok(ClientAction::Cli(tokens.string()?)),
+        "cli" => parse_console_line(tokens),
         "on-reconnect" => parse_reconnect_trait(tokens),
         "sync" => Ok(ClientAction::Sync(tokens.path()?)),
         "reconfig" => Ok(ClientAction::Reconfig(reconfig::parse(tokens)?)),
@@ -67,6 +67,14 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
             list: KeywordList::ClientOperations,
             words: OPERATIONS.into(),
         }),
+    }
+}
+
+fn parse_console_line(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
+    let action = ClientAction::Cli(tokens.string()?);
+    match action.added_trait() {
+        Some(_) => tokens.error_at_previous("a console command without a line break"),
+        None => Ok(action),
     }
 }
 

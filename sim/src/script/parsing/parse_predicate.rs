@@ -9,11 +9,11 @@ use super::parse_args::{is_short_zxid_next, server_set, sid, zxid};
 use crate::legacy::keywords::current_keyword;
 use crate::paxos::parse_process_name;
 use crate::script::DEPTH_MAX;
-use crate::script::ast::{
-    Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, ServerSelector, Term,
-};
 use crate::script::events::fields_of;
 use crate::script::syntax::args::parse_server_name;
+use crate::script::syntax::ast::{
+    Call, Comparison, FieldTest, Pattern, Predicate, ServerArg, ServerSelector, Term,
+};
 use crate::script::vocabulary::{
     ClientFn, NodeFn, PaxosFn, ServerFn, ValueType, eq_ignoring_separators,
 };

@@ -131,7 +131,9 @@ macro_rules! acts {
     )*) => {
         /// A script action: a fault, a client operation or a Paxos request.
         #[derive(Clone, PartialEq, Eq, Debug)]
-        pub(crate) enum Action {
+        #[allow(missing_docs, reason = "each variant describes its fields")]
+        #[non_exhaustive]
+        pub enum Action {
             $($(#[doc = $doc])+ $variant($($type),*),)*
             /// Blocks both directions between a client and some servers.
             CutClient { client: String, servers: ServerSelector },
@@ -690,11 +692,10 @@ impl Action {
                 let op = client_requests::op_to_action(op)?;
                 Some(Action::Client { client, op })
             }
-            Step::Fault(fault) => Action::from_fault(Fault::from(*fault), names),
-            Step::TemporaryFault { fault, us } => Some(Action::For(
-                Box::new(Action::from_fault(Fault::from(*fault), names)?),
-                Duration(*us),
-            )),
+            Step::Fault(fault) => Action::from_fault(*fault, names),
+            Step::TemporaryFault { fault, us } => {
+                Some(Action::For(Box::new(Action::from_fault(*fault, names)?), Duration(*us)))
+            }
             Step::Wait { us } => Some(Action::Wait(Duration(*us))),
             Step::Ask { server, ask } => Some(Action::Paxos { at: *server, ask: (**ask).clone() }),
             _ => None,

@@ -10,19 +10,16 @@ use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use super::actions;
+pub use super::actions::Action;
 pub use super::args::{Direction, HostName, MessageKind, ServerSelector, SiteName};
 pub use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
 use super::fault_budget::FaultBudget;
 pub use super::reconfig::Reconfig;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
-pub use crate::compat::actions::Action;
-
-#[doc(hidden)]
-pub use crate::compat::script_ast::*;
 
 /// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
 pub struct Script {
     /// The commands, in source order.
     pub lines: Vec<Line>,
@@ -67,8 +64,17 @@ impl Script {
     }
 }
 
+/// Numbers the commands from 1.
+impl FromIterator<Command> for Script {
+    fn from_iter<T: IntoIterator<Item = Command>>(commands: T) -> Script {
+        let line = |(number, command)| Line { number, command, expected: None };
+        Script { lines: (1..).zip(commands).map(line).collect() }
+    }
+}
+
 /// A command with its line number and expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Line {
     /// The line number (1-based).
     pub number: u32,
@@ -89,6 +95,7 @@ pub struct OutputBlock {
 
 /// A script command.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum Command {
     /// Defines part of the initial state.
     Given(Given),
@@ -153,17 +160,17 @@ pub enum Command {
 
 impl Command {
     /// Returns the action of a [`Command::Act`].
-    pub(crate) fn action(&self) -> Option<actions::Action> {
+    pub(crate) fn action(&self) -> Option<Action> {
         match self {
-            Command::Act(action) => Some(action.into()),
+            Command::Act(action) => Some(action.clone()),
             _ => None,
         }
     }
 }
 
-impl From<actions::Action> for Command {
-    fn from(action: actions::Action) -> Command {
-        Command::Act(action.into())
+impl From<Action> for Command {
+    fn from(action: Action) -> Command {
+        Command::Act(action)
     }
 }
 

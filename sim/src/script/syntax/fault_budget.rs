@@ -86,7 +86,7 @@ impl FaultBudget {
     ///
     /// # Errors
     /// Fails at the first step that the budget does not cover.
-    pub fn charge<'a>(
+    pub fn charge_steps<'a>(
         &self,
         steps: impl Iterator<Item = &'a Step>,
     ) -> Result<Vec<Allowance>, OverBudget> {
@@ -144,7 +144,7 @@ pub(crate) fn is_action_keyword(word: &str) -> bool {
 
 /// Returns the keyword under which a step is counted, or `None` if it only lets time pass.
 fn keyword_of(step: &Step) -> Option<String> {
-    let keyword = match step.injected() {
+    let keyword = match step.fault() {
         Some(Fault::Hold { .. }) => "hold",
         Some(Fault::Release { .. }) => "release",
         Some(Fault::Lose { .. }) => "drop",

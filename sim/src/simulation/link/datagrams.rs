@@ -262,7 +262,7 @@ impl Net {
         self.datagrams.touched.push((lane, seq));
 
         let mut lost = None;
-        if is_lost || self.is_blocked(from, to) {
+        if is_lost || self.is_link_blocked(from, to) {
             self.drop_datagram(lane, seq);
             lost = Some(bytes);
         }

@@ -104,7 +104,7 @@ pub(crate) fn can_communicate(world: &World, one: ServerId, other: ServerId) -> 
 
     let a = Host::Server(one);
     let b = Host::Server(other);
-    !net.is_blocked(a, b)
-        && !net.is_blocked(b, a)
+    !net.is_link_blocked(a, b)
+        && !net.is_link_blocked(b, a)
         && (one == other || !net.is_port_blocked(one, PeerPort::Quorum))
 }

@@ -2,7 +2,7 @@
 
 use super::World;
 use crate::io::InitialDiskError;
-use crate::scheduler::{Fifo, Scheduler};
+use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
 
 /// The most steps that establishing may take. Nine servers need about a thousand.
@@ -19,15 +19,15 @@ impl World {
             if self.steps >= STEPS_MAX {
                 return Err(InitialDiskError::NotEstablished);
             }
-            let step = Fifo.choose(&self.event_queue).ok_or(InitialDiskError::NotEstablished)?;
-            self.apply(&step);
+            let step = Fifo.next_step(&self.event_queue).ok_or(InitialDiskError::NotEstablished)?;
+            self.execute(&step);
         }
 
         for _ in 0..SETTLING_STEPS_MAX {
             let is_idle =
-                self.event_queue.iter().all(|entry| matches!(entry.step(), Step::Tick { .. }));
-            match Fifo.choose(&self.event_queue) {
-                Some(step) if !is_idle => self.apply(&step),
+                self.event_queue.iter().all(|entry| matches!(Step::from(entry), Step::Tick { .. }));
+            match Fifo.next_step(&self.event_queue) {
+                Some(step) if !is_idle => self.execute(&step),
                 _ => break,
             };
         }

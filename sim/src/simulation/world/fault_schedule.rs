@@ -6,17 +6,16 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use super::World;
 use crate::client::Client;
-use crate::compat::fault_conversion::TemporaryEffects;
 use crate::event_queue::{Priority, QueueEntry, ScheduledStep};
 use crate::ids::{ClientId, Host};
-use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
 
 /// The scheduled faults, ordered by due time.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct FaultSchedule {
     faults: Vec<ScheduledFault>,
     /// The effects of the active faults that have a duration, with their end times.
-    pub(super) temporary: TemporaryEffects,
+    pub(super) temporary: Vec<(FaultEffect, MonoTime)>,
     pub(super) entry: Option<QueueEntry>,
 }
 
@@ -35,7 +34,7 @@ impl FaultSchedule {
     }
 
     fn next_due(&self) -> Option<MonoTime> {
-        let ends = self.temporary.iter().map(|(_, end)| end);
+        let ends = self.temporary.iter().map(|(_, end)| *end);
         ends.chain(self.faults.first().map(|planned| planned.due)).min()
     }
 
@@ -133,7 +132,9 @@ impl World {
             }
             Fault::Start { server } => !is_up(server),
             Fault::Resume { host } => self.net.is_paused(host),
-            Fault::Heal { a, b } => self.net.is_blocked(a, b) || self.net.is_blocked(b, a),
+            Fault::Heal { a, b } => {
+                self.net.is_link_blocked(a, b) || self.net.is_link_blocked(b, a)
+            }
             _ => true,
         };
         if changes_something {

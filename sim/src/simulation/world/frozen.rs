@@ -34,7 +34,7 @@ impl World {
             self.mark_dirty(Host::Server(*sid));
             self.finish_step();
         }
-        let events = self.apply(step);
+        let events = self.execute(step);
         debug_assert_eq!(self.now, FROZEN_AT, "time advanced in a frozen world");
         events
     }

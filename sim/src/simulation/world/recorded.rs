@@ -246,7 +246,7 @@ impl World {
     pub(crate) fn end_recorded_step(&mut self) -> Vec<TraceEvent> {
         self.recording_mut().is_in_step = false;
         self.steps += 1;
-        self.take_events()
+        self.drain_events()
     }
 
     /// Repeats a recorded step that has succeeded in the same state.

@@ -6,18 +6,17 @@
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::World;
-use crate::compat::fault_conversion::TemporaryEffects;
 use crate::simulation::fault::{Fault, FaultEffect};
 
 impl World {
     /// Returns the effects of the active temporary faults with their end times, oldest first.
-    pub(crate) fn temporary_effects(&self) -> &TemporaryEffects {
+    pub(crate) fn temporary_effects(&self) -> &[(FaultEffect, MonoTime)] {
         &self.fault_schedule.temporary
     }
 
     /// Returns the time at which an effect ends, if it is active and temporary.
     pub(crate) fn effect_end(&self, effect: FaultEffect) -> Option<MonoTime> {
-        self.temporary_effects().iter().find(|(other, _)| *other == effect).map(|(_, end)| end)
+        self.temporary_effects().iter().find(|(other, _)| *other == effect).map(|(_, end)| *end)
     }
 
     /// Injects a fault and schedules its repair.
@@ -33,9 +32,7 @@ impl World {
         let ends: Vec<_> = fault.effects().filter_map(end_of).collect();
 
         self.inject_until(fault, Some(end));
-        for (effect, end) in ends {
-            self.fault_schedule.temporary.push(effect, end);
-        }
+        self.fault_schedule.temporary.extend(ends);
         self.cancel_repairs(None);
     }
 
@@ -46,7 +43,7 @@ impl World {
             return;
         }
         let mut temporary = std::mem::take(&mut self.fault_schedule.temporary);
-        temporary.retain(|effect| {
+        temporary.retain(|&(effect, _)| {
             let mut permanent = fault.into_iter().flat_map(Fault::effects);
             self.is_in_effect(effect) && !permanent.any(|other| other == effect)
         });
@@ -56,7 +53,8 @@ impl World {
 
     /// Repairs all temporary faults that end at `end`. A partition therefore heals in one step.
     pub(super) fn repair_temporary_faults(&mut self, end: MonoTime) {
-        while let Some(effect) = self.fault_schedule.temporary.take_ending_at(end) {
+        while let Some(index) = self.temporary_effects().iter().position(|(_, at)| *at == end) {
+            let (effect, _) = self.fault_schedule.temporary.remove(index);
             self.inject(match effect {
                 FaultEffect::Paused(host) => Fault::Resume { host },
                 FaultEffect::Down(server) => Fault::Start { server },
@@ -81,7 +79,7 @@ impl World {
         match effect {
             FaultEffect::Paused(host) => self.net.is_paused(host),
             FaultEffect::Down(sid) => is_down(sid),
-            FaultEffect::Blocked(from, to) => self.net.is_blocked(from, to),
+            FaultEffect::Blocked(from, to) => self.net.is_link_blocked(from, to),
             FaultEffect::PortBlocked(server, port) => self.net.is_port_blocked(server, port),
         }
     }

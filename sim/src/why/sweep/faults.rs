@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
 use crate::ids::Host;
-use crate::lab::frames::{ActionDetails, step_text};
+use crate::lab::frames::ActionDetails;
+use crate::lab::frames::step_syntax::step_text;
 use crate::op::ClientOp;
-use crate::script::actions::ClientNames;
+use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
 use crate::simulation::step::Step;
 use crate::why::plan::{Candidate, Moment, Plan, What};
@@ -110,7 +111,7 @@ impl PlannedFault {
 
     /// Returns the operations of the first action that repairs some of the fault.
     pub(super) fn repair(&self, plan: &Plan) -> Option<Range<usize>> {
-        let faults: Vec<Fault> = self.candidate.steps.iter().filter_map(Step::injected).collect();
+        let faults: Vec<Fault> = self.candidate.steps.iter().filter_map(Step::fault).collect();
         let is_repair = |repair: Fault| {
             faults.iter().any(|fault| {
                 fault.own_repair() == Some(repair)
@@ -119,7 +120,7 @@ impl PlannedFault {
         };
         actions_from(plan, self.operations.end).find(|operations| {
             let steps = plan.operations[operations.clone()].iter().flat_map(|it| &it.steps);
-            steps.filter_map(Step::injected).any(is_repair)
+            steps.filter_map(Step::fault).any(is_repair)
         })
     }
 }
@@ -173,7 +174,7 @@ pub(crate) struct ServerFault {
 impl ServerFault {
     /// Recognizes the steps of an action. `servers` are all servers of the run.
     pub(super) fn from_steps(steps: &[Step], servers: &[ServerId]) -> Option<ServerFault> {
-        let faults: Vec<Fault> = steps.iter().filter_map(Step::injected).collect();
+        let faults: Vec<Fault> = steps.iter().filter_map(Step::fault).collect();
         let (kind, server) = match faults[..] {
             [Fault::Crash { server, .. }] => (ServerFaultKind::Crash, server),
             [Fault::PowerOff { server, .. }] => (ServerFaultKind::PowerOff, server),

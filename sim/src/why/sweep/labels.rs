@@ -11,7 +11,7 @@ use crate::lab::frames::{
     EnsembleFrame, EnsemblePhase, Frame, FrameBuilder, MessageFrame, error_name,
 };
 use crate::script::ActionTarget;
-use crate::script::actions::ClientNames;
+use crate::script::syntax::actions::ClientNames;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::why::plan::{Candidate, Plan};
@@ -23,7 +23,7 @@ pub(super) fn points_of(plan: &Plan, window: &Window) -> Vec<SweepPoint> {
     let mut rerun = window.start.clone();
     let mut world = rerun.simulation.world().clone();
     let mut builder = FrameBuilder::new(&world, 0, &ClientNames::new()).abridged();
-    let Frame { mut ensemble, sent: mut messages, .. } = builder.full_frame(&world, &[]);
+    let Frame { mut ensemble, sent: mut messages, .. } = builder.frame_of_state(&world, &[]);
 
     let mut points = Vec::new();
     for place in &window.places {
@@ -35,8 +35,8 @@ pub(super) fn points_of(plan: &Plan, window: &Window) -> Vec<SweepPoint> {
             place.action.map(|it| of_action(&plan.candidates[it], rerun.simulation.world()));
         point.is_major = point.label.is_some();
         for taken in rerun.taken.iter().flatten() {
-            let events = world.apply(&taken.step);
-            let mut frame = builder.next_frame(&world, &taken.step, &events);
+            let events = world.execute(&taken.step);
+            let mut frame = builder.frame_of_step(&world, &taken.step, &events);
             if point.label.is_none() {
                 let major = events.iter().find_map(of_decision).or_else(|| of_sending(&frame));
                 point.is_major = major.is_some();

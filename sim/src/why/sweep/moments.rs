@@ -46,7 +46,7 @@ impl MovedFault {
         let mut steps = Vec::new();
         let mut repairs = Vec::new();
         for (fault, repair) in other.parts(servers) {
-            steps.push(Step::fault_for(fault.into(), self.original.duration_us()));
+            steps.push(Step::fault_for(fault, self.original.duration_us()));
             repairs.push(Step::from(repair));
         }
         self.own.truncate(1);

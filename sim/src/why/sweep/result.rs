@@ -7,7 +7,7 @@ use super::faults::ServerFaultKind;
 use super::values::Measure;
 use super::variables::Variable;
 use crate::lab::frames::sentence::Statement;
-use crate::script::actions::ClientNames;
+use crate::script::syntax::actions::ClientNames;
 use crate::why::wording::Phrase;
 
 /// What can be varied in a run.

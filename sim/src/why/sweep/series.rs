@@ -13,7 +13,7 @@ use super::trial::{Completion, Trial};
 use super::values::{ChangedValue, Measure};
 use super::variables::{Variable, VariableName};
 use super::window::{MOMENTS_MAX, Window};
-use crate::lab::frames::step_text;
+use crate::lab::frames::step_syntax::step_text;
 use crate::script::{ActionTarget, Failure};
 use crate::why::plan::Plan;
 use crate::why::rerun::RecordedRerun;

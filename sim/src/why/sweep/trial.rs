@@ -85,7 +85,8 @@ impl Trial {
             let progress = self.rerun.advance(plan, Moment::at(self.check_at_us), budget);
             let simulation = &self.rerun.simulation;
             let world = simulation.world();
-            let has_more_faults = world.event_queue().iter().any(|it| it.step() == Step::Planned);
+            let has_more_faults =
+                world.event_queue().iter().any(|it| Step::from(it) == Step::Planned);
             match progress {
                 Progress::OutOfBudget => return None,
                 Progress::Arrived => {}
@@ -144,7 +145,7 @@ impl Trial {
 }
 
 pub(super) fn has_disk_work(world: &World) -> bool {
-    world.event_queue().iter().any(|entry| matches!(entry.step(), Step::CompleteIo { .. }))
+    world.event_queue().iter().any(|entry| matches!(Step::from(entry), Step::CompleteIo { .. }))
 }
 
 /// Returns the time in which a failed leader is replaced, and its successor expires a session.

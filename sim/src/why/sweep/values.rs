@@ -11,7 +11,7 @@ use super::trial::Trial;
 use super::variables::{Variable, VariableName};
 use super::znodes::is_write;
 use crate::op::ClientOp;
-use crate::script::ast::Given;
+use crate::script::syntax::ast::Given;
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
@@ -76,7 +76,7 @@ fn slowest_write_us(world: &World, start: MonoTime) -> Option<u64> {
 
 /// Returns true for a fault that does more than change a speed.
 fn is_failure(plan: &Plan, operation: &Operation) -> bool {
-    let first = operation.steps.first().and_then(Step::injected);
+    let first = operation.steps.first().and_then(Step::fault);
     plan.candidates[operation.candidate].class == Class::Fault
         && !matches!(first, Some(Fault::Delay { .. } | Fault::SlowDisk { .. }))
 }
@@ -164,7 +164,7 @@ impl ChangedValue {
 }
 
 fn with_value(step: &Step, name: VariableName, value: u64) -> Step {
-    match (step.injected(), name) {
+    match (step.fault(), name) {
         (Some(Fault::Delay { from, to, .. }), VariableName::Delay) => {
             return Fault::Delay { from, to, delay_us: value }.into();
         }
@@ -244,7 +244,7 @@ fn resize_starts(plan: &Plan, operations: &mut [Operation], own_count: u64, new_
     }
 
     for operation in operations {
-        if matches!(operation.steps.first().and_then(Step::injected), Some(Fault::Start { .. })) {
+        if matches!(operation.steps.first().and_then(Step::fault), Some(Fault::Start { .. })) {
             let mut steps = operation.steps.clone();
             steps.retain(|step| !removed.contains(step));
             steps.append(&mut added);

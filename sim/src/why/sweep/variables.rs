@@ -6,7 +6,7 @@ use super::faults::PlannedFault;
 use crate::ids::Host;
 use crate::lab::frames::sentence::SentenceArg;
 use crate::op::ClientOp;
-use crate::script::ast::{Given, ServerSelector};
+use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;

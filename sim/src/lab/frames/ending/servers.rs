@@ -170,7 +170,10 @@ pub(super) fn unable_to_join(state: &State<'_>) -> Vec<EndingFrame> {
     for sid in stuck_servers(state) {
         let host = Host::Server(sid);
         let obstacles = state.wait_of(host).map(lasting_obstacles).unwrap_or_default();
-        if !net.is_blocked(host, leader) && !net.is_blocked(leader, host) && !obstacles.is_empty() {
+        if !net.is_link_blocked(host, leader)
+            && !net.is_link_blocked(leader, host)
+            && !obstacles.is_empty()
+        {
             let ending =
                 EndingFrame::new("cannot-join", &host.to_string(), Sentence::CannotJoin.at(host));
             endings.push(ending.explained_by(obstacles));
@@ -190,7 +193,7 @@ pub(super) fn cut_off(state: &State<'_>) -> Vec<EndingFrame> {
 
     let group = scene.group(&|sid| {
         let host = Host::Server(sid);
-        let is_blocked = net.is_blocked(host, leader) || net.is_blocked(leader, host);
+        let is_blocked = net.is_link_blocked(host, leader) || net.is_link_blocked(leader, host);
         is_blocked && is_running(scene.world, sid) && !scene.is_serving(sid)
     });
     if group.count == 0 {

@@ -96,7 +96,7 @@ pub(super) fn notification(
     let is_outdated = is_outdated(scene, received);
     // The usual sentences state that the earlier fields are equal.
     let is_reordered = scene.world.bugs().reorders_votes() || is_older_election(scene);
-    let is_blocked = |a, b| scene.world.net().is_blocked(Host::Server(a), Host::Server(b));
+    let is_blocked = |a, b| scene.world.net().is_link_blocked(Host::Server(a), Host::Server(b));
     let is_non_voter = is_non_voter(scene, sid);
 
     match verdict {

@@ -54,7 +54,7 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         Fault::Heal { a, b } => S::LinkHealed { a, b },
         Fault::HealAll => S::HealedAll,
         Fault::CutOneWay { from, to }
-            if scene.world.net().is_blocked(to, from) && end(from, to) == end(to, from) =>
+            if scene.world.net().is_link_blocked(to, from) && end(from, to) == end(to, from) =>
         {
             S::LinkBlocked { a: from, b: to }
         }

@@ -23,7 +23,7 @@ pub(super) fn narrate(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Cho
     let expired = world.real_clients()?.expired_by_fault;
 
     match &event.what {
-        EventKind::FaultInjected(fault) => match Fault::from(*fault) {
+        EventKind::FaultInjected(fault) => match *fault {
             Fault::Lose { lane, .. } => lost_message(world, lane),
             Fault::Reset { link } => {
                 let (host, _, server) = client_of_link(world, link)?;

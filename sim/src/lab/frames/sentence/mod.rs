@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde::ser::{SerializeMap, Serializer};
 use zablab_core::reason::Reason;
 
-use crate::formats::trace_json;
+use crate::formats::trace_json::lines;
 use crate::ids::Host;
 use crate::simulation::trace::TraceEvent;
 
@@ -200,8 +200,8 @@ impl Serialize for Statement {
 }
 
 /// Adds `reasons` to an event with messages: for each message, its code or null.
-pub(super) fn trace_line(event: &TraceEvent, reasons: &[Option<Reason>]) -> serde_json::Value {
-    let mut line = trace_json::js_safe_value(event);
+pub(crate) fn trace_line(event: &TraceEvent, reasons: &[Option<Reason>]) -> serde_json::Value {
+    let mut line = lines::js_safe_value(event);
     if !event.what.messages().is_empty() {
         line["reasons"] = reasons.iter().map(|reason| reason.map(Reason::name)).collect();
     }

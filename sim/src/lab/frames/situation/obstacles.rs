@@ -138,7 +138,7 @@ impl<'a> Obstacles<'a> {
             return is_blocked;
         }
 
-        if net.is_blocked(host, peer) && net.is_blocked(peer, host) {
+        if net.is_link_blocked(host, peer) && net.is_link_blocked(peer, host) {
             let sentence = Sentence::CausePartition { group: Group::of(peer) };
             self.add_fault(FaultKind::BlockedLink, (host, peer), sentence);
             return true;
@@ -150,12 +150,12 @@ impl<'a> Obstacles<'a> {
                     let ends = (link.end(half.to.other()).host, link.end(half.to).host);
                     link.port == port && ends == (from, to) && link.has_held_messages(half.to)
                 });
-            if net.is_blocked(from, to) {
+            if net.is_link_blocked(from, to) {
                 self.add_fault(FaultKind::BlockedLink, (from, to), Sentence::CauseOneWay { to });
             } else if is_held {
                 self.add_fault(FaultKind::HeldMessage, (from, to), Sentence::CauseHeld { to });
             }
-            is_blocked |= is_held || net.is_blocked(from, to);
+            is_blocked |= is_held || net.is_link_blocked(from, to);
         }
 
         let Some(port) = PeerPort::from_kind(port) else { return is_blocked };
@@ -200,7 +200,7 @@ impl<'a> Obstacles<'a> {
             let us = quality.delay_us + quality.jitter_us;
             let percent = quality.loss_percent;
             let is_between = (from, to) == (host, peer) || (from, to) == (peer, host);
-            if !is_between || self.scene.world.net().is_blocked(from, to) {
+            if !is_between || self.scene.world.net().is_link_blocked(from, to) {
                 continue;
             }
             if percent > 0 {

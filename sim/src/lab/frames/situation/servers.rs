@@ -57,7 +57,7 @@ fn has_prompt_vote(world: &World, to: Host) -> bool {
         let from = link.end(half.to.other()).host;
         (link.port, link.end(half.to).host) == (PortKind::Election, to)
             && link.in_flight(half.to).any(|it| !link.is_held(half.to, it.seq))
-            && !net.is_blocked(from, to)
+            && !net.is_link_blocked(from, to)
             && net.quality_overrides().all(|it| (it.0, it.1) != (from, to))
     })
 }

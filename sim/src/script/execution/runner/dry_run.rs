@@ -1,10 +1,10 @@
 //! Runs a script to find out what each line does, without failing on unmet expectations.
 
 use super::ScriptRunner;
-use crate::script::ast::{Command, Script};
 use crate::script::execution::failure::Failure;
 use crate::script::execution::warnings::Warning;
 use crate::script::initial_state::InitialState;
+use crate::script::syntax::ast::{Command, Script};
 use crate::simulation::step::Step;
 
 /// What a script did, up to its end or its first failing line.
@@ -33,7 +33,7 @@ pub(crate) struct LineOutcome {
 
 /// Runs a script. After `steps_max` steps, it fails with [`Failure::TooLong`].
 pub(crate) fn dry_run(script: &Script, steps_max: u64) -> ScriptOutcome {
-    let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()));
+    let start = InitialState::new(script).map_err(|(line, error)| (line, error.into()));
     let mut outcome = ScriptOutcome::default();
     let runner = start.and_then(|start| ScriptRunner::new(start, script).map_err(|it| (1, it)));
     let mut runner = match runner {

@@ -1,12 +1,12 @@
 //! Runs a script to its end although some of its lines fail.
 
 use super::ScriptRunner;
-use crate::formats::zlab::Move;
-use crate::script::ast::{Command, Line, Script};
+use crate::formats::zlab::moves::Move;
 use crate::script::execution::execute_action::execute_if_possible;
 use crate::script::execution::failure::Failure;
 use crate::script::execution::runner::CompletedRun;
 use crate::script::initial_state::InitialState;
+use crate::script::syntax::ast::{Command, Line, Script};
 
 /// The result of [`play_leniently`].
 #[derive(Debug)]
@@ -23,7 +23,7 @@ pub(crate) struct LenientRun {
 /// # Errors
 /// Fails if the script is invalid on any protocol, or exceeds a limit.
 pub(crate) fn play_leniently(script: &Script) -> Result<LenientRun, Failure> {
-    let start = InitialState::from_script(script).map_err(|(_, error)| error)?;
+    let start = InitialState::new(script).map_err(|(_, error)| error)?;
     let mut runner = ScriptRunner::new(start, script)?;
 
     let mut lines = Vec::new();
@@ -32,7 +32,7 @@ pub(crate) fn play_leniently(script: &Script) -> Result<LenientRun, Failure> {
         let position = runner.timeline.world().steps();
         let (command, failure) = match command {
             Command::Act(action) => {
-                let action = action.into();
+                let action = action.clone();
                 let executed = execute_if_possible(&mut runner, &action)?;
                 runner.moves.extend(executed.clone().map(Move::from));
                 let failure = match &executed {

@@ -1,10 +1,10 @@
 //! Runs a script without checking its expectations, so that the lab can show a run that fails them.
 
 use super::ScriptRunner;
-use crate::formats::zlab::Move;
-use crate::script::ast::{Command, Script};
+use crate::formats::zlab::moves::Move;
 use crate::script::execution::failure::Failure;
 use crate::script::initial_state::InitialState;
+use crate::script::syntax::ast::{Command, Script};
 
 /// The name of a `mark` line, and the number of steps before that line.
 pub(crate) type MarkPosition = (String, usize);
@@ -21,7 +21,7 @@ pub(crate) struct UncheckedRun {
 
 /// Runs a script up to its end, or to the first command that cannot be executed.
 pub(crate) fn play_unchecked(script: &Script) -> UncheckedRun {
-    let start = InitialState::from_script(script).map_err(|(line, error)| (line, error.into()));
+    let start = InitialState::new(script).map_err(|(line, error)| (line, error.into()));
     let runner = start.and_then(|start| ScriptRunner::new(start, script).map_err(|it| (1, it)));
     let mut runner = match runner {
         Ok(runner) => runner,

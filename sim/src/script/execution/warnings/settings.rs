@@ -3,8 +3,9 @@
 use std::mem::discriminant;
 
 use super::{NoEffect, Warning};
-use crate::script::ast::{Command, Given, Script};
 use crate::script::initial_state::resolve_servers;
+use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Script};
 use crate::sim_config::SimConfig;
 
 /// Returns a warning for each `given` line that is overridden, or does not apply to `config`.

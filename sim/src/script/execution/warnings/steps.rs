@@ -23,12 +23,12 @@ use crate::world::World;
 /// Returns why applying `step` would have no effect, or `None` if it may have one.
 pub(super) fn why_no_effect(world: &World, step: &Step) -> Option<NoEffect> {
     match step {
-        Step::Act { .. } | Step::Ask { .. } if !world.can_apply(step) => Some(Paused),
+        Step::Act { .. } | Step::Ask { .. } if !world.can_execute(step) => Some(Paused),
         Step::Act { .. } if is_paxos(world) => Some(Inapplicable),
         Step::Act { client, op } => check_client_op(world.client(*client), op),
         Step::Ask { server, ask } => check_paxos_command(world, *server, ask),
         _ => {
-            let fault = step.injected()?;
+            let fault = step.fault()?;
             // Repeating a temporary fault can extend it, or make it permanent.
             let is_temporary = fault.effects().any(|effect| world.effect_end(effect).is_some());
             if is_temporary { None } else { check_fault(world, fault) }
@@ -160,10 +160,10 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         {
             (true, NoTarget)
         }
-        Fault::Cut { a, b } => (net.is_blocked(a, b) && net.is_blocked(b, a), Unchanged),
-        Fault::CutOneWay { from, to } => (net.is_blocked(from, to), Unchanged),
-        Fault::Heal { a, b } => (!net.is_blocked(a, b) && !net.is_blocked(b, a), NoFault),
-        Fault::HealOneWay { from, to } => (!net.is_blocked(from, to), NoFault),
+        Fault::Cut { a, b } => (net.is_link_blocked(a, b) && net.is_link_blocked(b, a), Unchanged),
+        Fault::CutOneWay { from, to } => (net.is_link_blocked(from, to), Unchanged),
+        Fault::Heal { a, b } => (!net.is_link_blocked(a, b) && !net.is_link_blocked(b, a), NoFault),
+        Fault::HealOneWay { from, to } => (!net.is_link_blocked(from, to), NoFault),
         Fault::HealAll => (!has_network_fault(world), NoFault),
         Fault::Delay { from, to, delay_us } => {
             (net.current_quality(from, to).delay_us == delay_us, Unchanged)

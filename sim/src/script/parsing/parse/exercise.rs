@@ -1,9 +1,9 @@
 //! Parses the `given` lines of an exercise.
 
 use crate::script::exercise::{ExerciseSetting, Query};
-use crate::script::parse::{on_off, parse_prediction};
 use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
+use crate::script::parsing::parse::{on_off, parse_prediction};
 use crate::script::parsing::parse_args::sid;
 
 const QUERIES: &str = "leader election epoch sync exists value result expires chosen predict";

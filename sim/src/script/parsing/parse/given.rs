@@ -9,7 +9,6 @@ use super::{exercise, on_off};
 use crate::clock::PPM_MAX;
 use crate::legacy::keywords::current_keyword;
 use crate::paxos::PROCESSES_PER_ROLE_MAX;
-use crate::script::ast::{Given, GivenTxn, PaxosKind, SchedulerKind};
 use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::keyword_list::KeywordList;
 use crate::script::parsing::lexer::{Token, Tokens};
@@ -17,6 +16,7 @@ use crate::script::parsing::parse_args::{
     optional_string, server_set, server_set_prefix, sid, site_name, zxid,
 };
 use crate::script::syntax::args::ServerSelector;
+use crate::script::syntax::ast::{Given, GivenTxn, PaxosKind, SchedulerKind};
 use crate::script::{DURATION_MAX_US, REPEAT_MAX, SERVERS_MAX};
 
 /// The setting names that the editor completes and suggests.

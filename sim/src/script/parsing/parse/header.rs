@@ -3,8 +3,8 @@
 use zablab_core::text::pasted::{strip_markup, to_ascii};
 
 use super::line_number;
-use crate::script::ast::{Command, Line};
 use crate::script::parsing::error::{Expected, Found, SyntaxError};
+use crate::script::syntax::ast::{Command, Line};
 use crate::script::syntax::version::Version;
 
 /// The header of a script.

@@ -5,8 +5,8 @@
 
 use std::env;
 
-use crate::script::ast::Script;
 use crate::script::parsing::error::{Found, SyntaxError};
+use crate::script::syntax::ast::Script;
 
 /// The comment with which a test asks for the default, for example to open a released script.
 const OPT_OUT: &str = "# default revision";

@@ -54,7 +54,7 @@ impl ActionTraits {
     }
 
     pub(crate) fn of_step(step: &Step) -> ActionTraits {
-        if let Some(fault) = step.injected() {
+        if let Some(fault) = step.fault() {
             return ActionTraits::of_fault(fault);
         }
         Action::from_step(step, &ClientNames::new()).map_or(AUTOMATIC, |action| action.traits())

@@ -4,8 +4,9 @@ use std::fmt::{self, Display, Formatter};
 
 use zablab_core::types::ServerId;
 
-use crate::script::ast::{Command, Prediction};
 use crate::script::syntax::args::Quoted;
+use crate::script::syntax::ast::Command;
+use crate::script::syntax::ast::Prediction;
 
 /// The mark at which a script's exercise is asked.
 pub const QUESTION_MARK: &str = "question";

@@ -41,7 +41,8 @@ impl EventCodes {
 mod tests {
     use super::*;
     use crate::legacy::messages::stored_reason;
-    use crate::script::{parse, play};
+    use crate::script::execution::runner::play;
+    use crate::script::parsing::parse::parse;
 
     const CONNECTED: &str = "given servers 1\nstart 1\nrun for 1s\nc: connect 1\nrun for 1s";
     const PAXOS: &str = "given paxos acceptors 3\ngiven paxos proposers 1";
@@ -54,7 +55,7 @@ mod tests {
 
         let mut reasons = Vec::new();
         for step in timeline.steps(timeline.branch()) {
-            for event in world.apply(step) {
+            for event in world.execute(step) {
                 if let Some(reason) = world.history().codes.reason(&event) {
                     assert_eq!(stored_reason(&event.what.messages()[0]), Some(reason));
                     reasons.push(reason);

@@ -53,7 +53,7 @@ impl PastFaults {
 
     pub(super) fn on_event(&mut self, step: u64, event: &TraceEvent, net: &Net) {
         let key = match event.what {
-            EventKind::FaultInjected(fault) => key_of(fault.into(), net),
+            EventKind::FaultInjected(fault) => key_of(fault, net),
             EventKind::Crashed { .. }
             | EventKind::Stopped { .. }
             | EventKind::StartRefused { .. } => event.host.map(|it| (FaultKind::Down, it, it)),

@@ -194,7 +194,7 @@ impl World {
         };
 
         let Some(fault) = fault else { return Step::Wait { us: 0 } };
-        self.record(None, EventKind::FaultInjected(fault.into()));
+        self.record(None, EventKind::FaultInjected(fault));
         Step::from(fault)
     }
 
@@ -204,7 +204,7 @@ impl World {
             let lane = self.lane_to_client(*id)?;
             let (_, segment) = self.first_segment(lane)?;
             let server = self.net.link(lane.link)?.acceptor;
-            if self.net.is_blocked(server.host, Host::Client(*id)) {
+            if self.net.is_link_blocked(server.host, Host::Client(*id)) {
                 return None;
             }
             let is_lost = |((sid, conn), xid): &(ServerConn, Xid)| {
@@ -363,7 +363,7 @@ impl World {
             authenticated.push(None);
         }
         for b in servers.iter().map(|sid| Host::Server(*sid)) {
-            if self.net.is_blocked(host, b) {
+            if self.net.is_link_blocked(host, b) {
                 self.net.apply_fault(self.now, Fault::Heal { a: host, b });
             }
         }

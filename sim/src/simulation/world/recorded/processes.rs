@@ -41,7 +41,7 @@ impl World {
         self.recording_mut().processes.insert(server, process);
 
         let fault = Fault::Start { server };
-        self.record(None, EventKind::FaultInjected(fault.into()));
+        self.record(None, EventKind::FaultInjected(fault));
         self.start_server(server, Some(start.seed));
         match self.role(server) {
             Some(_) => Ok(Step::from(fault)),
@@ -88,7 +88,7 @@ impl World {
             }
             (None, None) => {
                 let fault = Fault::Crash { server, keep };
-                self.record(None, EventKind::FaultInjected(fault.into()));
+                self.record(None, EventKind::FaultInjected(fault));
                 self.terminate(server, keep);
                 self.record(Some(host), EventKind::Crashed { keep, lost: 0 });
                 Step::from(fault)

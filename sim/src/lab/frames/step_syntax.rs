@@ -21,7 +21,7 @@ pub(crate) fn to_exact_step(step: &Step) -> Option<ExactStep> {
         Step::Tick { host } => ExactStep::Tick { host },
         Step::CompleteIo { server } => ExactStep::CompleteIo { server },
         Step::CompleteSnapshot { server } => ExactStep::CompleteSnapshot { server },
-        Step::Fault(fault) => match fault.into() {
+        Step::Fault(fault) => match fault {
             Fault::Hold { lane, seq } => ExactStep::Hold { lane, seq },
             Fault::Lose { lane, seq } => ExactStep::Lose { lane, seq },
             Fault::Release { lane } => ExactStep::Release { lane },

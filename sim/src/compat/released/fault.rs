@@ -1,17 +1,15 @@
-//! The faults that can be injected into a simulation, and their repairs.
+//! The faults that can be injected into a simulation up to version 0.3.0, and their repairs.
 //!
 //! [`crate::world`] and [`crate::link`] implement them.
 
 use serde::{Deserialize, Serialize};
-use zablab_core::types::{ElectionEpoch, MonoTime, ServerId, Tag, Zxid};
+use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 
+use crate::compat::conversions::Convert;
 use crate::ids::{ClientId, HalfConnectionId, Host, LinkId};
-use crate::link::Net;
-use crate::simulation::fault as internal;
-use crate::world::World;
 
 #[doc(hidden)]
-pub use super::fault_aliases::*;
+pub use crate::compat::fault_aliases::*;
 pub use crate::simulation::fault::{CorruptionTarget, CrashOutcome, ServerSet};
 
 /// A fault or a repair. The fault model documents the exact semantics of each variant.
@@ -309,33 +307,6 @@ pub enum FaultEffect {
 impl Fault {
     /// Iterates over the effects of this fault that a duration can limit.
     pub fn effects(self) -> impl Iterator<Item = FaultEffect> {
-        internal::Fault::from(self).effects().map(FaultEffect::from)
-    }
-}
-
-impl Net {
-    /// Applies a network fault or repair.
-    pub fn inject(&mut self, now: MonoTime, fault: Fault) {
-        self.apply_fault(now, fault.into());
-    }
-
-    /// Returns true if traffic from one host to another is blocked.
-    pub fn is_blocked(&self, from: Host, to: Host) -> bool {
-        match FaultEffect::Blocked(from, to).into() {
-            internal::FaultEffect::PortBlocked(server, port) => self.is_port_blocked(server, port),
-            _ => self.is_link_blocked(from, to),
-        }
-    }
-}
-
-impl World {
-    /// Returns the effects of the active temporary faults with their end times, oldest first.
-    pub fn temporary_faults(&self) -> &[(FaultEffect, MonoTime)] {
-        &self.temporary_effects().0
-    }
-
-    /// Returns the time at which an effect ends, if it is active and temporary.
-    pub fn fault_end(&self, effect: FaultEffect) -> Option<MonoTime> {
-        self.effect_end(effect.into())
+        self.into_current().effects().filter_map(FaultEffect::from_current)
     }
 }

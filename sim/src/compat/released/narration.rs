@@ -3,10 +3,11 @@
 use serde::{Serialize, Serializer};
 use zablab_core::types::Zxid;
 
-use super::sentence::{SentenceArg, Statement, trace_line};
+use super::trace::TraceEvent;
+use crate::compat::conversions::Convert;
 use crate::ids::Host;
+use crate::lab::frames::sentence::{SentenceArg, Statement, trace_line};
 use crate::legacy::messages::stored_reason;
-use crate::simulation::trace::TraceEvent;
 
 /// One sentence of narration, as a message key with arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -48,10 +49,10 @@ pub enum Narration {
     Event(#[serde(serialize_with = "serialize_trace_line")] TraceEvent),
 }
 
-pub(super) fn convert(narration: &[Statement]) -> Vec<Narration> {
+pub(crate) fn convert(narration: &[Statement]) -> Vec<Narration> {
     let items = narration.iter().filter_map(|Statement { host, sentence, event }| {
-        if let Some(event) = event {
-            return Some(Narration::Event(event.clone()));
+        if let Some(event) = event.clone().and_then(TraceEvent::from_current) {
+            return Some(Narration::Event(event));
         }
         let tells = sentence.key().to_owned();
         let args = convert_args(sentence.args().0);
@@ -94,6 +95,7 @@ fn serialize_args<S: Serializer>(
 
 fn serialize_trace_line<S: Serializer>(event: &TraceEvent, out: S) -> Result<S::Ok, S::Error> {
     // The released variant holds only the event.
+    let event = &event.to_current();
     let reasons: Vec<_> = event.what.messages().iter().map(|it| stored_reason(it)).collect();
     trace_line(event, &reasons).serialize(out)
 }

@@ -1,11 +1,11 @@
-//! The actions of scripts, and their syntax.
+//! The actions of scripts up to version 0.3.0, and their syntax.
 
 use std::fmt::{self, Display, Formatter};
 
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::types::ServerId;
 
-use crate::script::syntax::actions as internal;
+use crate::compat::conversions::Convert;
 use crate::script::syntax::args::{
     ClientName, ClockJump, Direction, Duration, FaultCount, HostName, MessageKind, Pair, Percent,
     Ppm, ServerDirection, ServerSelector,
@@ -14,7 +14,7 @@ use crate::script::syntax::client_action::ClientAction;
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome};
 
 #[doc(hidden)]
-pub use super::script_actions::*;
+pub use crate::compat::script_actions::*;
 pub use crate::script::syntax::actions::{ActionSyntax, ClientNames, FORMS};
 
 /// A script action: a fault, a client operation or a Paxos request.
@@ -128,6 +128,6 @@ pub enum Action {
 
 impl Display for Action {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        internal::Action::from(self).fmt(f)
+        self.to_current().fmt(f)
     }
 }

@@ -1,0 +1,119 @@
+//! The steps of a simulation, up to version 0.3.0.
+//!
+//! A step identifies its target by id and never by queue position, so a recorded schedule stays
+//! valid when steps are removed from it. Due times are in [`crate::event_queue`].
+
+use std::sync::Arc;
+
+use zablab_core::paxos::PaxosCommand;
+use zablab_core::types::ServerId;
+
+use super::fault::Fault;
+use crate::compat::conversions::{Convert, conversions};
+use crate::ids::{ClientId, HalfConnectionId, Host};
+use crate::op::ClientOp;
+use crate::simulation::step as current;
+
+/// One atomic step of a simulation.
+#[derive(Clone, PartialEq, Eq, Debug, Hash)]
+pub enum Step {
+    /// Delivers the first segment of a half-connection, or a datagram.
+    Deliver {
+        /// The half-connection that carries the segment.
+        lane: HalfConnectionId,
+        /// The segment's sequence number on that half-connection.
+        seq: u64,
+    },
+    /// Aborts a connection whose data on a blocked link went unacknowledged for too long. The
+    /// sender is notified immediately, and the receiver after the link is healed.
+    GiveUp {
+        /// The blocked half-connection.
+        lane: HalfConnectionId,
+    },
+    /// Fires the earliest timer of a server or client.
+    Tick {
+        /// The owner of the timer.
+        host: Host,
+    },
+    /// Completes the write batch or read in progress on a server's disk.
+    CompleteIo {
+        /// The server that owns the disk.
+        server: ServerId,
+    },
+    /// Completes the background snapshot in progress.
+    CompleteSnapshot {
+        /// The server that is writing the snapshot.
+        server: ServerId,
+    },
+    /// Injects the next scheduled fault: a random one, or the repair of a temporary one.
+    Planned,
+    /// Performs a client operation.
+    Act {
+        /// The client that performs the operation.
+        client: ClientId,
+        /// The operation to perform.
+        op: Arc<ClientOp>,
+    },
+    /// Injects a fault or a repair.
+    Fault(Fault),
+    /// Injects a crash, power failure, pause or partition, and schedules its repair as a
+    /// [`Step::Planned`].
+    TemporaryFault {
+        /// The fault to inject.
+        fault: Fault,
+        /// The duration in microseconds.
+        us: u64,
+    },
+    /// Advances time, but not past the next due step, so that a user action can happen between two
+    /// steps.
+    Wait {
+        /// The duration in microseconds.
+        us: u64,
+    },
+    /// Sends a command to a Paxos process.
+    Ask {
+        /// The id of the process.
+        server: ServerId,
+        /// The command to execute.
+        ask: Arc<PaxosCommand>,
+    },
+}
+
+impl Step {
+    /// Returns the step that injects `fault`, for `duration_us` if that is set.
+    pub fn fault_for(fault: Fault, duration_us: Option<u64>) -> Step {
+        duration_us.map_or(Step::Fault(fault), |us| Step::TemporaryFault { fault, us })
+    }
+
+    /// Returns the fault that this step injects, unless the step is a scheduled one.
+    pub fn fault(&self) -> Option<Fault> {
+        match *self {
+            Step::Fault(fault) | Step::TemporaryFault { fault, .. } => Some(fault),
+            _ => None,
+        }
+    }
+}
+
+impl From<Step> for current::Step {
+    fn from(step: Step) -> current::Step {
+        step.into_current()
+    }
+}
+
+conversions! {
+    enum Step {
+        Deliver { lane, seq },
+        GiveUp { lane },
+        Tick { host },
+        CompleteIo { server },
+        CompleteSnapshot { server },
+        Planned {},
+        Act { client, op },
+        Wait { us },
+        Ask { server, ask },
+    }
+    converting {
+        Fault(fault) => fault,
+        TemporaryFault { fault, us } => fault,
+    }
+}
