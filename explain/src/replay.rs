@@ -49,7 +49,8 @@ impl Replay {
         }
 
         let zxids: BTreeSet<u64> = votes.iter().map(|vote| vote.zxid).insert_all();
-        let mut script = format!("zablab script 2\ngiven servers {}\n", ids.len());
+        let mut script =
+            format!("zablab script 1\ngiven revision 4\ngiven servers {}\n", ids.len());
         let mut started = Vec::new();
         for (sid, id) in (1..).zip(&ids) {
             // An absent server gets the oldest logged history, so that the user can start it.
