@@ -2,6 +2,7 @@
 #![allow(deprecated, clippy::needless_arbitrary_self_type, clippy::wrong_self_convention)]
 
 pub(crate) mod bug_switches;
+mod failed_listener;
 mod removed;
 mod stored_messages;
 mod unknown_command;

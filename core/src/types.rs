@@ -170,11 +170,6 @@ impl ServerId {
 }
 
 impl ConnId {
-    /// Stands for the listening socket of the quorum port. A driver that cannot open that port
-    /// reports this id in an [`Input::ConnDown`](crate::process::Input::ConnDown). No connection
-    /// has it, because outgoing ones are numbered from 1.
-    pub const QUORUM_LISTENER: ConnId = ConnId::outgoing(0);
-
     /// Creates the id of an outgoing connection. Its top bit distinguishes it from accepted ones.
     pub const fn outgoing(n: u64) -> ConnId {
         ConnId(n | 1 << 63)
