@@ -11,6 +11,8 @@ Json = Any
 FORMAT_VERSION = 57
 # Hidden modules that no release has documented, and that change with every new caption.
 INTERNAL_MODULES = ("zablab_sim::lab::frames::sentence::",)
+# Hidden modules whose structs are the page's JSON. They keep their fields, but can gain some.
+EXTENSIBLE_MODULES = ("zablab_sim::lab::", "zablab_sim::why::")
 # The keywords that are likely as names.
 KEYWORDS = ("as", "do", "for", "gen", "in", "match", "move", "ref", "type", "use", "where")
 # Rustdoc gives the path of a definition, whose inner modules are usually private.
@@ -41,7 +43,9 @@ class Item:
 
     @property
     def is_exhaustive(self) -> bool:
-        return "non_exhaustive" not in self.json["attrs"]
+        definition = self.crate.definition(self.json["id"]) or ""
+        is_extensible = self.kind == "struct" and definition.startswith(EXTENSIBLE_MODULES)
+        return "non_exhaustive" not in self.json["attrs"] and not is_extensible
 
     def children(self, ids: list[int | None]) -> list["Item"]:
         """Returns the items with these ids, except the private ones."""
