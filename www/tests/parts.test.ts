@@ -5,17 +5,19 @@ import { beforeEach, describe, expect, test } from "vitest";
 import { type Cue, cuesOf, cueText } from "../src/course/lesson/caption-cues";
 import type { Pace } from "../src/course/lesson/layout";
 import RichText from "../src/course/lesson/RichText.svelte";
-import type { ClientFrame, Narration, SentenceKey } from "../src/engine/types";
+import type { ActionTarget, ClientFrame, Narration, SentenceKey } from "../src/engine/types";
 import { captionFor, foldedSentences, joinSentences, type Scene } from "../src/i18n/caption";
 import { LANGUAGES } from "../src/i18n/language";
-import { isEmphasized, isName, type Part } from "../src/i18n/parts";
+import { isEmphasized, isName, type Part, textOf } from "../src/i18n/parts";
 import { setLanguage } from "../src/i18n/t.svelte";
+import { actionParts } from "../src/lab/timeline/action-label";
 import { frame, item, server } from "./support/frames";
 import { recordOf } from "./support/moments";
 
 beforeEach(() => setLanguage("en"));
 
 const SCENE: Scene = { servers: [], clients: [], flights: [] };
+const DETAILS = { category: "fault", is_movable: true } as const;
 const ZXID = { epoch: 1, counter: 2 };
 /** Texts that a search of the finished sentence would take for names or for markup. */
 const LOOKALIKES = ["2:3", "10.0.0.2:2888", "S1", "LEADING", "**x**", "[a](page:b)", "。 x"];
@@ -80,6 +82,18 @@ test.each([
   expect([emphasized(parts), hosts]).toEqual([expected, ["c0"]]);
 });
 
+test("an action's label emphasizes its hosts, but not a name or path that looks like one", () => {
+  const label = (keyword: string, target: ActionTarget): Part[] =>
+    actionParts({ ...DETAILS, keyword, target }, null, { servers: [server(2)] });
+  const s2 = { is: "server", sid: 2 } as const;
+  const site = { is: "site", name: "S1" } as const;
+  expect(emphasized(label("crash", { is: "hosts", hosts: [s2, site] }))).toEqual(["S2"]);
+
+  const host = { is: "client", name: "sam" } as const;
+  const call = label("create", { is: "caller", host, command: null, operand: "/2:3" });
+  expect([textOf(call), emphasized(call)]).toEqual(["SAM create /2:3", []]);
+});
+
 describe("a lesson's captions", () => {
   const PACE: Pace = { speed: "outline", parts: new Set(["logs"]), view: "data" };
 
@@ -89,8 +103,8 @@ describe("a lesson's captions", () => {
       frame(index + 1, index + 1, { narration: [item(key, "s1", { args, cue })] }),
     );
     const record = recordOf([frame(0, 0, { servers: [server(1)] }), ...steps]);
-    const textOf = (one: Cue): string => cueText(record, one, PACE);
-    return cuesOf(record, [0, steps.length], PACE, false).map(textOf);
+    const captionOf = (one: Cue): string => cueText(record, one, PACE);
+    return cuesOf(record, [0, steps.length], PACE, false).map(captionOf);
   }
 
   test("call a standalone server ZooKeeper, but not a value", () => {

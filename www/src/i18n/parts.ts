@@ -31,6 +31,19 @@ export function isEmphasized(name: Name): boolean {
   return name.is === "zxid";
 }
 
+export const joinParts = (texts: readonly (readonly Part[])[], separator: string): Part[] =>
+  texts.flatMap((parts, index) => (index === 0 ? parts : [separator, ...parts]));
+
+/** Removes the spaces that an empty argument leaves at either end of a message. */
+export function trimParts(parts: readonly Part[]): Part[] {
+  const filled = parts.filter((part) => part !== "");
+  return filled.map((part, index) => {
+    if (typeof part !== "string") return part;
+    const rest = index === 0 ? part.trimStart() : part;
+    return index === filled.length - 1 ? rest.trimEnd() : rest;
+  });
+}
+
 /** Chinese has no space between sentences. */
 export function joinSentenceParts(sentences: readonly (readonly Part[])[]): Part[] {
   const joined: Part[] = [];

@@ -6,7 +6,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
-  import { cueText, eventParts } from "./caption-cues";
+  import { cueParts } from "./caption-cues";
   import type { ClipPlayer } from "./clip-player.svelte";
   import RichText from "./RichText.svelte";
 
@@ -36,15 +36,10 @@
   const cue = $derived(isPlaying || lasting ? player.cue : null);
   const caption = $derived.by(() => {
     const record = lab.recording?.record;
-    if (cue && clip && record) {
-      const { pace } = clip;
-      return cue.actions.length > 0
-        ? cueText(record, cue, pace)
-        : eventParts(record, cue, pace.view);
-    }
-    return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).parts : "";
+    if (cue && clip && record) return cueParts(record, cue, clip.pace);
+    return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).parts : [];
   });
-  const text = $derived(typeof caption === "string" ? caption : textOf(caption));
+  const text = $derived(textOf(caption));
 </script>
 
 <div class="notice" class:worded={skipsFrom_us !== null || text || idle} data-notice>

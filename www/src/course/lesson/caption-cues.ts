@@ -3,12 +3,13 @@ import type { Frame, Host, Narration, SentenceKey, Topic } from "../../engine/ty
 import { captionFor, contextOf } from "../../i18n/caption";
 import { mostImportant } from "../../i18n/caption-priority";
 import { hostList } from "../../i18n/narrate";
-import { isName, type Part as TextPart, textOf } from "../../i18n/parts";
+import { isName, joinParts, type Part as TextPart, textOf } from "../../i18n/parts";
 import { tParts } from "../../i18n/t.svelte";
+import { groupBy } from "../../engine/model/group-by";
 import { sidOf } from "../../engine/model/hosts";
 import { type Picture, pictureAt } from "../../engine/model/picture/picture";
 import type { ActionAt, BranchRecord } from "../../engine/model/record/branch-record";
-import { actionLabel, capitalize } from "../../lab/timeline/action-label";
+import { actionParts, capitalize } from "../../lab/timeline/action-label";
 import type { Part } from "./directives";
 import type { Pace } from "./layout";
 
@@ -153,31 +154,29 @@ export const actorsOf = (cue: Cue | null | undefined): Host[] => [
 const isStale = (record: BranchRecord, cue: Cue): boolean => !record.frame(cue.position);
 
 /** Returns a cue's caption in the current language. A figure has its own labels instead. */
-export function cueText(record: BranchRecord, cue: Cue, { view }: Pace): string {
-  if (view === "none" || isStale(record, cue)) return "";
-
-  if (cue.actions.length > 0) {
-    const scene = sceneAt(record, cue.position);
-    const labels = cue.actions.map(({ details, message }) => actionLabel(details, message, scene));
-    const counted = [...new Set(labels)].map((label) => {
-      const { length } = labels.filter((other) => other === label);
-      return capitalize(length > 1 ? `${label} ×${length}` : label);
-    });
-    return counted.join(" · ");
-  }
-
-  return textOf(eventParts(record, cue, view));
+export function cueParts(record: BranchRecord, cue: Cue, { view }: Pace): readonly TextPart[] {
+  if (view === "none" || isStale(record, cue)) return [];
+  return cue.actions.length > 0 ? partsOfActions(record, cue) : partsOfEvents(record, cue, view);
 }
 
-/** Returns the caption of a cue's events. It is empty for a cue of actions. */
-export function eventParts(
-  record: BranchRecord,
-  cue: Cue,
-  view: Pace["view"],
-): readonly TextPart[] {
+export const cueText = (record: BranchRecord, cue: Cue, pace: Pace): string =>
+  textOf(cueParts(record, cue, pace));
+
+function partsOfActions(record: BranchRecord, cue: Cue): TextPart[] {
+  const scene = sceneAt(record, cue.position);
+  const labels = cue.actions.map(({ details, message }) => actionParts(details, message, scene));
+  const counted = [...groupBy(labels, textOf).values()].map((equal) => {
+    const [first = "", ...rest] = equal[0] ?? [];
+    const label = [typeof first === "string" ? capitalize(first) : first, ...rest];
+    return equal.length > 1 ? [...label, ` ×${equal.length}`] : label;
+  });
+  return joinParts(counted, " · ");
+}
+
+function partsOfEvents(record: BranchRecord, cue: Cue, view: Pace["view"]): readonly TextPart[] {
   const [, ...others] = actorsOf(cue);
   const event = cue.events.at(others.length > 0 ? 0 : -1);
-  if (!event || view === "none" || isStale(record, cue)) return [];
+  if (!event) return [];
 
   const scene = sceneAt(record, cue.position);
   const { parts } = captionFor(scene, [event.item]);
