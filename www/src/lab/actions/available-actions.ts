@@ -277,7 +277,7 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
     [
       paused && run("resume", `resume ${name}`),
       ...(paused ? [] : proposer),
-      inject("crash", "Crash", `${picture.real ? "kill" : "crash"} ${name}`),
+      inject("crash", "Crash", `crash ${name}`),
       !paused && inject("pause", "Pause", `pause ${name}`),
       !reachesOthers && heal,
       partition,

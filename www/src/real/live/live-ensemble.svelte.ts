@@ -59,7 +59,7 @@ export class LiveEnsemble {
     return this.servers.clientNames.get(session)?.toUpperCase() ?? null;
   }
 
-  /** Performs an action such as `kill 3` on the real ensemble. On failure, see `lab.problem`. */
+  /** Performs an action such as `crash 3` on the real ensemble. On failure, see `lab.problem`. */
   async perform(action: string): Promise<boolean> {
     // A double click must not repeat the action.
     if (this.pendingActions.includes(action)) return false;
