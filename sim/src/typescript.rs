@@ -208,6 +208,7 @@ pub fn types() -> String {
     file.add::<ProblemKind>();
     file.add::<Milestone>();
     file.add::<crate::lab::messages::Exercise>();
+    file.add::<crate::lab::messages::AskedFact>();
     file.add::<ForReader>();
 
     file.add::<crate::lab::CauseSearchProgress>();

@@ -9,7 +9,8 @@ import {
   readSettings,
   writeSettings,
 } from "../src/lab/exercise/script-lines";
-import { isCorrect } from "../src/lab/exercise/wording";
+import { isCorrect, promptOf } from "../src/lab/exercise/wording";
+import { setLanguage } from "../src/i18n/t.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { loadCore, realPort } from "./support/real";
@@ -56,6 +57,17 @@ test("a script opens at its question, even with the longest text, and continues 
   await lab.opener.answerExercise("1");
   expect([lab.futureHidden, lab.cursor.position]).toEqual([false, lab.exercise?.position]);
   expect(await lab.player.stepForward()).toBe(true);
+});
+
+test("a prediction's prompt has its whole term, even if a path contains a keyword", async () => {
+  await setLanguage("en");
+  const subject = 'q data(1, "/a after b") after leads(2) within 9s';
+  const lab = new Lab(realPort());
+  await lab.opener.openPlayed(writeSettings(SCRIPT, { ...DEFAULTS, kind: "predict", subject }));
+  expect(lab.exercise?.asked).toMatchObject({ kind: "predict", subject });
+  expect(lab.exercise && promptOf(lab.exercise)).toBe(
+    'What is data(1, "/a after b") when leads(2) first becomes true?',
+  );
 });
 
 test("typed answers ignore quotes, spaces and full-width digits", () => {

@@ -22,6 +22,7 @@ use crate::lab::frames::{ActionDetails, Frame};
 use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
 
 pub(crate) use decode::decode_request;
+pub(crate) use exercise::AskedFact;
 pub use exercise::Exercise;
 pub use recording::RecordingView;
 pub(crate) use request::{FramesRequest, WhyRequest, WithoutRequest};

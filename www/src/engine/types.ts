@@ -2437,6 +2437,10 @@ logs_editable: boolean,
  */
 clients: number, 
 /**
+ * The clients that perform an operation, in the order of their first one.
+ */
+client_names: Array<string>, 
+/**
  * The number of steps that start the servers and connect the clients.
  */
 startup_steps: number, 
@@ -3399,6 +3403,10 @@ question: string,
  */
 query: string, 
 /**
+ * The same as data.
+ */
+asked: AskedFact, 
+/**
  * Whether the run is cut off at the question.
  */
 hidden: boolean, 
@@ -3426,6 +3434,11 @@ link: string,
  * The link of the whole run without the exercise, with the cursor at its end.
  */
 solution: string, };
+
+/**
+ * What an exercise asks for. `subject` is the value of the form's field for it.
+ */
+export type AskedFact = { "kind": "open" } | { "kind": "leader" } | { "kind": "election" } | { "kind": "epoch" } | { "kind": "chosen" } | { "kind": "sync", subject: string, } | { "kind": "exists", subject: string, } | { "kind": "value", subject: string, } | { "kind": "result", subject: string, } | { "kind": "expires", subject: string, } | { "kind": "predict", subject: string, term: string, condition: string, };
 
 /**
  * The kind of a milestone in a lesson script.

@@ -126,6 +126,8 @@ pub struct Setup {
     pub logs_editable: bool,
     /// The number of clients that connect at the start.
     pub clients: u32,
+    /// The clients that perform an operation, in the order of their first one.
+    pub(crate) client_names: Vec<String>,
     /// The number of steps that start the servers and connect the clients.
     pub startup_steps: usize,
     /// The first of the actions that follow the startup, which the table does not show.

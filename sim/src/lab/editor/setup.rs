@@ -67,6 +67,7 @@ pub(super) fn read_with_warning(document: &Document) -> (Setup, Option<(ServerId
         established: config.established,
         logs_editable: logs.is_some(),
         clients: clients as u32,
+        client_names: client_names(document),
         later_actions: later_actions.take(LISTED_ACTIONS_MAX).map(|it| it.to_string()).collect(),
         startup_steps: started.len() + clients,
         settings: settings::read(document, &config),
@@ -79,6 +80,18 @@ pub(super) fn read_with_warning(document: &Document) -> (Setup, Option<(ServerId
         servers,
     };
     (setup, changed_sync)
+}
+
+fn client_names(document: &Document) -> Vec<String> {
+    let mut names = Vec::new();
+    for action in document.startup_actions().chain(document.later_actions()) {
+        if let Action::Client { client, .. } = action
+            && !names.contains(&client)
+        {
+            names.push(client);
+        }
+    }
+    names
 }
 
 /// Returns the settings of a script, without building its logs.

@@ -11,7 +11,7 @@ use zablab_core::types::MonoTime;
 
 use super::interactive_run::InteractiveRun;
 use super::messages::request::Request;
-use super::messages::{Exercise, ExportFormat, Payload, Problem, StepSelection};
+use super::messages::{AskedFact, Exercise, ExportFormat, Payload, Problem, StepSelection};
 use super::{Output, export, restore, run_error};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
@@ -135,6 +135,7 @@ pub(super) fn open_recording(file: &RecordedRun) -> Result<(InteractiveRun, Outp
         title: title.to_owned(),
         question: question.to_owned(),
         query: query.map(Query::to_string).unwrap_or_default(),
+        asked: query.map_or(AskedFact::Open, AskedFact::from),
         hidden,
         position: position as u64,
         choices: outcome.choices,

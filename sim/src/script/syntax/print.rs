@@ -11,8 +11,8 @@ use zablab_core::quorum::GroupId;
 
 use super::args::{DisplayId, Duration, Pair, Quoted};
 use super::ast::{
-    Call, Command, Comparison, Given, GivenTxn, Pattern, PaxosKind, Predicate, SchedulerKind,
-    Script, ServerArg, ServerSelector, Term,
+    Call, Command, Comparison, Given, GivenTxn, Pattern, PaxosKind, Predicate, Prediction,
+    SchedulerKind, Script, ServerArg, ServerSelector, Term,
 };
 use crate::script::HEADER;
 
@@ -53,18 +53,7 @@ impl Display for Command {
             Command::Advance(us) => write!(f, "advance {}", Duration(*us)),
             Command::Mark(name) => write!(f, "mark {name}"),
             Command::Expect(predicate) => write!(f, "expect {predicate}"),
-            Command::Predict(p) => {
-                write!(f, "predict {} {} after {}", p.name, p.term, p.after)?;
-                write!(f, " within {}", Duration(p.within_us))?;
-                for (index, (value, answer)) in p.map.iter().enumerate() {
-                    f.write_str(if index == 0 { " as " } else { " " })?;
-                    match value {
-                        Some(value) => write!(f, "{value}={answer}")?,
-                        None => write!(f, "*={answer}")?,
-                    }
-                }
-                Ok(())
-            }
+            Command::Predict(prediction) => write!(f, "predict {prediction}"),
             Command::Goal { name, predicate } => write!(f, "goal {name} {predicate}"),
             Command::Fail { name, predicate } => write!(f, "fail {name} {predicate}"),
             Command::Advise { name, predicate } => write!(f, "advise {name} {predicate}"),
@@ -72,6 +61,22 @@ impl Display for Command {
             Command::ExpectUnreached => f.write_str("expect-unreached"),
             Command::ExpectBroken(id) => write!(f, "expect-violation {id}"),
         }
+    }
+}
+
+/// Prints the line without its keyword.
+impl Display for Prediction {
+    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
+        write!(f, "{} {} after {}", self.name, self.term, self.after)?;
+        write!(f, " within {}", Duration(self.within_us))?;
+        for (index, (value, answer)) in self.map.iter().enumerate() {
+            f.write_str(if index == 0 { " as " } else { " " })?;
+            match value {
+                Some(value) => write!(f, "{value}={answer}")?,
+                None => write!(f, "*={answer}")?,
+            }
+        }
+        Ok(())
     }
 }
 

@@ -356,7 +356,7 @@
     <div class="side grid-column">
       {#if setup}
         {#if setup.kind !== "paxos"}<Preview {setup} />{/if}
-        <ExerciseFields script={draft.script} onchange={(script) => draft.type(script)} />
+        <ExerciseFields script={draft.script} {setup} onchange={(script) => draft.type(script)} />
       {/if}
     </div>
   </div>

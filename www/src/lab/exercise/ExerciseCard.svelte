@@ -75,9 +75,8 @@
     <h2 {id}><bdi>{exercise.title || t("exercise.title")}</bdi></h2>
     {#if exercise.question}<p class="text" dir="auto">{exercise.question}</p>{/if}
     {#if hasAnswer || !exercise.question}
-      <!-- An empty query selects the prompt for an open-ended question. -->
       <p class:muted={exercise.question !== ""}>
-        {promptOf(hasAnswer ? exercise : { query: "" })}
+        {promptOf(hasAnswer ? exercise : { asked: { kind: "open" } })}
       </p>
     {/if}
   </div>

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy } from "svelte";
 
+  import type { Setup } from "../../engine/types";
   import { Refused } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
@@ -9,18 +10,15 @@
   import { createPreview } from "./preview.svelte";
   import { askAfter, commandsOf, DEFAULTS, readSettings, writeSettings } from "./script-lines";
 
-  type Props = { script: string; onchange: (script: string) => void };
-  let { script, onchange }: Props = $props();
+  type Props = { script: string; setup: Setup; onchange: (script: string) => void };
+  let { script, setup, onchange }: Props = $props();
 
   const core = spareCore();
   onDestroy(() => core.close());
 
   let servers = $state.raw<readonly string[]>([]);
 
-  const paxos = $derived(/^\s*given\s+paxos\b/m.test(script));
-  const clients = $derived([
-    ...new Set([...script.matchAll(/^\s*([a-z][\w-]*)\s*:/gim)].map(([, name = ""]) => name)),
-  ]);
+  const paxos = $derived(setup.kind === "paxos");
   const written = $derived(readSettings(script));
   const settings = $derived(written ?? { ...DEFAULTS, kind: paxos ? "chosen" : DEFAULTS.kind });
   const { commands, asked } = $derived(commandsOf(script));
@@ -56,7 +54,7 @@
     onchange={(changed) => onchange(writeSettings(script, changed))}
     preview={preview.current}
     {servers}
-    {clients}
+    clients={setup.client_names}
     {paxos}
     primary={false}
     position={opensAt}

@@ -11,7 +11,7 @@
   import { embedCode, linkTo } from "../../ui/share-link-and-embed-code";
   import ExerciseForm from "./ExerciseForm.svelte";
   import { createPreview } from "./preview.svelte";
-  import { DEFAULTS, parseQuery, settingLines, type Settings } from "./script-lines";
+  import { DEFAULTS, settingLines, type Settings } from "./script-lines";
 
   let { lab }: { lab: LabWith<"queries" | "dismiss"> } = $props();
 
@@ -35,7 +35,7 @@
 
   let settings = $state.raw<Settings>(
     exercise
-      ? { ...exercise, ...parseQuery(exercise.query) }
+      ? { ...DEFAULTS, ...exercise, ...exercise.asked }
       : { ...DEFAULTS, ...readStored("tab", TEXT_KEY, isText), kind: paxos ? "chosen" : "leader" },
   );
 

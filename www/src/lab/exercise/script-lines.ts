@@ -56,7 +56,7 @@ function firstValue(text: string): string {
 }
 
 /** Parses the text after `given answer`. */
-export function parseQuery(query: string): Pick<Settings, "kind" | "subject"> {
+function parseQuery(query: string): Pick<Settings, "kind" | "subject"> {
   const [, word = "", rest = ""] = /^([a-z]*)\s*(.*)$/.exec(query) ?? [];
   const kind = Object.hasOwn(SUBJECTS, word) ? (word as Kind) : "open";
   return { kind, subject: kind === "predict" ? rest : firstValue(rest) };

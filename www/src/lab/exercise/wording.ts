@@ -1,23 +1,18 @@
 // The texts of an exercise that the author does not write.
 import type { Exercise } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { parseQuery, SUBJECTS } from "./script-lines";
 
 /** States exactly what the simulator computes, in the reader's language. */
-export function promptOf({ query }: Pick<Exercise, "query">): string {
-  const { kind, subject } = parseQuery(query);
-  if (kind !== "predict") {
-    return t(`exercise.prompt.${kind}`, {
-      subject: SUBJECTS[kind] === "server" ? `S${subject}` : subject,
-    });
-  }
-  const [, term = "", condition = ""] = /^\S+ (.*?) after (.*) within /.exec(subject) ?? [];
-  return t("exercise.prompt.predict", { term, condition });
+export function promptOf({ asked }: Pick<Exercise, "asked">): string {
+  if (asked.kind === "predict") return t("exercise.prompt.predict", asked);
+  const subject = "subject" in asked ? asked.subject : "";
+  return t(`exercise.prompt.${asked.kind}`, {
+    subject: asked.kind === "sync" ? `S${subject}` : subject,
+  });
 }
 
 /** Returns the label of an answer. Values that users have written stay unchanged. */
-export function labelOf({ query }: Pick<Exercise, "query">, answer: string): string {
-  const { kind } = parseQuery(query);
+export function labelOf({ asked: { kind } }: Pick<Exercise, "asked">, answer: string): string {
   if (kind === "leader") return answer === "none" ? t("exercise.noLeader") : `S${answer}`;
   if (kind === "value" || kind === "chosen") return `"${answer}"`;
   return answer === "yes" || answer === "no" ? t(`exercise.${answer}`) : answer;

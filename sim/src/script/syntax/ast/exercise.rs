@@ -5,7 +5,6 @@ use std::fmt::{self, Display, Formatter};
 use zablab_core::types::ServerId;
 
 use crate::script::syntax::args::Quoted;
-use crate::script::syntax::ast::Command;
 use crate::script::syntax::ast::Prediction;
 
 /// The mark at which a script's exercise is asked.
@@ -73,7 +72,7 @@ impl Display for Query {
             Query::Result(client) => write!(f, "result {client}"),
             Query::Expires(client) => write!(f, "expires {client}"),
             Query::Chosen => f.write_str("chosen"),
-            Query::Prediction(line) => Command::Predict(Prediction::clone(line)).fmt(f),
+            Query::Prediction(line) => write!(f, "predict {line}"),
         }
     }
 }
