@@ -1,6 +1,7 @@
 //! Exports what the page needs to repeat a branch with different settings.
 
 use serde::Serialize;
+use zablab_core::config::Revision;
 
 use super::export::given_lines;
 use super::frames::ActionDetails;
@@ -30,7 +31,7 @@ pub(crate) struct Settings {
     #[cfg_attr(feature = "ts", ts(type = "0 | 1 | 2 | 3 | null"))]
     election: Option<u8>,
     bugs: Vec<String>,
-    /// All lines except those for the election algorithm and the bugs.
+    /// All lines except those for the election algorithm and the bugs. One names the revision.
     other_lines: Vec<String>,
     is_paxos: bool,
     has_random_scheduler: bool,
@@ -58,6 +59,9 @@ fn settings(given: &[Given]) -> Settings {
         has_random_scheduler: given.contains(&Given::Chooser(SchedulerKind::Random)),
         ..Settings::default()
     };
+    if !given.iter().any(|line| matches!(line, Given::Revision(_))) {
+        settings.other_lines.push(Given::Revision(Revision::FIRST).to_string());
+    }
     for line in given {
         match line {
             Given::ElectionAlg(algorithm) => settings.election = Some(election_number(*algorithm)),

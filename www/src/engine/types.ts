@@ -278,7 +278,7 @@ export type RunSettings = {
  */
 election: 0 | 1 | 2 | 3 | null, bugs: Array<string>, 
 /**
- * All lines except those for the election algorithm and the bugs.
+ * All lines except those for the election algorithm and the bugs. One names the revision.
  */
 other_lines: Array<string>, is_paxos: boolean, has_random_scheduler: boolean, };
 
