@@ -81,7 +81,7 @@ impl SiteFaults {
             let duration = self.draw_duration(world, coverage);
             let faults = faults_of(&action, world).ok()?;
             self.queued =
-                faults.into_iter().rev().map(|it| Step::fault_for(it.into(), duration)).collect();
+                faults.into_iter().rev().map(|it| Step::fault_for(it, duration)).collect();
             coverage.increment(Kind::Sites);
         }
         self.queued.pop()

@@ -26,7 +26,7 @@ impl Source {
         for line in &run.script.lines {
             match &line.command {
                 Command::Given(setting) => given.push((Some(line.number), setting.clone())),
-                Command::Act(action) if matches!(action, Action::Wait(_)) => {}
+                Command::Act(Action::Wait(_)) => {}
                 Command::Act(_) => action_lines.push(line.number),
                 _ => {}
             }

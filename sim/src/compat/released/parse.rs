@@ -16,7 +16,7 @@ pub use crate::script::parsing::parse::{parse_predicate, parse_predict};
 ///
 /// # Errors
 /// Returns the first syntax error or exceeded limit. A command that is newer than version 0.3.0
-/// needs [`crate::current::script::parse`].
+/// needs [`crate::current::script::parse()`].
 pub fn parse(text: &str) -> Result<Script, ParseError> {
     let lines = current::parse(text)?.lines.into_iter().map(|line| {
         Line::from_current(line.clone())

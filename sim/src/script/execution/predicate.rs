@@ -1,6 +1,6 @@
 //! Evaluates predicates against the current state of a run.
 //!
-//! The parser has already checked the types. [`super::runner`] decides when to evaluate.
+//! The parser has already checked the types. The runner decides when to evaluate.
 
 use std::cmp::Ordering;
 

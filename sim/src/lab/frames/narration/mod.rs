@@ -91,7 +91,7 @@ fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
 
     match what {
         EventKind::Core(event) => on_server(&|sid| server::narrate(scene, sid, event, index)),
-        EventKind::FaultInjected(fault) => fault::narrate(scene, (*fault).into()),
+        EventKind::FaultInjected(fault) => fault::narrate(scene, *fault),
         EventKind::Crashed { lost, .. } => on_server(&|sid| fault::crashed(scene, sid, *lost)),
         EventKind::Started { .. } => on_server(&|sid| disk::started(scene, sid, reason)),
         EventKind::SnapshotWritten { zxid } => on_server(&|sid| disk::snapshot(scene, sid, *zxid)),
