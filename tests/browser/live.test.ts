@@ -76,6 +76,7 @@ test("the page shows the real servers, and its faults reach their processes", as
     await page.keyboard.press(key);
     await page.getByText("This fault is available only in the simulator").waitFor();
   }
+  expectError(/\/live\/action: 400$|status of 400 .*\/live\/action/);
   expect(await page.evaluate(() => window.zablabLive.lab.edits.act("wipe 1"))).toBe(false);
   await page.getByRole("alert").getByText("This action is available only").waitFor();
   await close();

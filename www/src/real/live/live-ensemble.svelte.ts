@@ -99,6 +99,6 @@ function connectionAfter(error: unknown): Connection {
 function refusalOf(action: string, error: unknown): string {
   const code = error instanceof LiveError ? error.code : null;
   if (code === "unreachable") return t("live.action.unreachable", { action });
-  if (code === "invalid_action") return t("live.action.simulatorOnly");
+  if (code === "invalid-action") return t("live.action.simulatorOnly");
   return t("live.action.failed", { action, message: messageOf(error) });
 }
