@@ -24,7 +24,9 @@ function watchWorkers({ pattern, error }: { pattern: string; error: string }): v
     apply(post, worker: Worker, parameters: unknown[]): void {
       const request = Object(parameters[0]) as Request;
       const script = request.do === "open" ? (request.script ?? request.played) : undefined;
-      if (script !== undefined && !namesRevision.test(script))
+      // The editor previews whatever a test has typed so far.
+      const isTyped = document.querySelector("dialog[open]") !== null;
+      if (script !== undefined && !isTyped && !namesRevision.test(script))
         reportIfOpened(worker, request.id, script);
       Reflect.apply(post, worker, parameters);
     },
