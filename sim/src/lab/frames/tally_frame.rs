@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 use zablab_core::paxos::Ballot;
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
-/// What a server asks a quorum for. It tells the tallies of one server apart.
+/// What a server asks a quorum for. It distinguishes the tallies of one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum TallyId {

@@ -46,7 +46,7 @@ pub struct FaultState {
     pub(crate) awaited: AwaitedMessages,
     /// The clients' traffic. It is logged only for `explore`, and once a test has begun.
     pub log: Option<TrafficLog>,
-    /// Tells whether the clients are idle.
+    /// Records whether the clients are idle.
     pub activity: Activity,
     /// The container znodes, whose removal `explore` can wait for.
     pub containers: Containers,
