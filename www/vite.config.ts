@@ -8,17 +8,11 @@ import { CHUNKS, compileHint } from "./tools/chunks.ts";
 import { compressed } from "./tools/compress.ts";
 import { firstPaint } from "./tools/first-paint.ts";
 import { gallery } from "./tools/gallery/plugin.ts";
+import { lessonFiles } from "./tools/lessons/plugin.ts";
 import { manual } from "./tools/manual/plugin.ts";
 import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
-import {
-  asyncEarlyScript,
-  firstRun,
-  firstViews,
-  lessonFiles,
-  pagePreloads,
-  policy,
-} from "./tools/plugins.ts";
+import { asyncEarlyScript, firstRun, firstViews, pagePreloads, policy } from "./tools/plugins.ts";
 import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";

@@ -1,9 +1,12 @@
 // Reads a lesson from disk.
 import { readdir, readFile } from "node:fs/promises";
 
-/** Returns the files of a lesson of the course, by name. */
-export async function readLessonFiles(id: string): Promise<Record<string, string>> {
-  const directory = new URL(`../../lessons/course/${id}/`, import.meta.url);
+/** Returns the files of a lesson, by name. `collection` is a directory of `lessons/`. */
+export async function readLessonFiles(
+  id: string,
+  collection = "course",
+): Promise<Record<string, string>> {
+  const directory = new URL(`../../lessons/${collection}/${id}/`, import.meta.url);
   const entries = (await readdir(directory)).map(
     async (name) => [name, await readFile(new URL(name, directory), "utf8")] as const,
   );

@@ -7,7 +7,6 @@ import { type Plugin, runnerImport } from "vite";
 
 import { LANGUAGES } from "../src/i18n/language.ts";
 import { filesFor, PAGES, PRELOADS } from "./chunks.ts";
-import { readLessonFiles } from "./lesson-files.ts";
 import { messages, partModule } from "./messages.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
@@ -75,21 +74,6 @@ export const asyncEarlyScript: Plugin = {
       if (!early.test(html)) throw new Error("index.html has no early script");
       return html.replace(early, "<script async");
     },
-  },
-};
-
-/** Provides the texts, scripts and runs of a lesson as one module, so that one request loads them. */
-export const lessonFiles: Plugin = {
-  name: "lesson-files",
-  enforce: "pre",
-  async load(id) {
-    const lesson = /([\w-]+)[\\/]en\.md\?lesson-files$/.exec(id)?.[1];
-    if (!lesson) return undefined;
-    const files = Object.entries(await readLessonFiles(lesson)).filter(
-      ([name]) => name !== "attempts.md" && name !== "card.json",
-    );
-    for (const [name] of files) this.addWatchFile(here(`../lessons/course/${lesson}/${name}`));
-    return `export default ${JSON.stringify(Object.fromEntries(files))};`;
   },
 };
 

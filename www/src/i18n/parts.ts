@@ -13,14 +13,25 @@ export type Name = { text: string } & (
 /** A string is plain text, whatever it looks like. */
 export type Part = string | Name;
 
-/** An author's text also has code and bold terms. */
-export type RichPart = Part | { is: "code" | "strong"; parts: readonly Part[] };
+/** An author's text also has code, bold terms and links. A link's target is like `term:zxid`. */
+export type RichPart<Piece = Part> =
+  | Piece
+  | { is: "code"; parts: readonly RichPart<Piece>[] }
+  | { is: "strong"; parts: readonly RichPart<Piece>[] }
+  | { is: "link"; target: string; parts: readonly RichPart<Piece>[] };
 
 const partText = (part: Part): string => (typeof part === "string" ? part : part.text);
 
 export const textOf = (parts: readonly Part[]): string => parts.map(partText).join("");
 
 export const isName = (part: Part): part is Name => typeof part !== "string";
+
+export function namesIn(parts: readonly RichPart[]): Name[] {
+  return parts.flatMap((part) => {
+    if (typeof part === "string") return [];
+    return "parts" in part ? namesIn(part.parts) : part;
+  });
+}
 
 /** The usual names of clients. Any other one is the user's own word. */
 const NUMBERED_CLIENT = /^C\d+$/;

@@ -1,12 +1,14 @@
 // Splits an author's text into parts, and looks its names up in a run.
+import { parseMarkup } from "../../src/i18n/markup";
 import type { Name, Part, RichPart } from "../../src/i18n/parts";
 
 /** Returns null if the run has nothing of that name. */
 export type Resolve = (is: Name["is"], text: string) => Name | null;
 
+/** The proposer in a number such as `1·P2` is not a name. */
 const NAME = new RegExp(
   [
-    String.raw`(?<host>\b[SCAPL]\d\b)`,
+    String.raw`(?<host>(?<!·)\b[SCAPL]\d\b)`,
     String.raw`(?<zxid>\b\d+:\d+\b)`,
     String.raw`(?<epoch>(?<=\b[Ee]poch ?)\d+\b)`,
     String.raw`(?<path>(?<![\w/])(?:/[\w-]+)+)`,
@@ -14,9 +16,6 @@ const NAME = new RegExp(
   "g",
 );
 const KINDS = ["host", "zxid", "epoch", "path"] as const;
-
-/** The capture group makes `split` keep the matches, at the odd indexes. */
-const MARKUP = /(`[^`]+`|\*\*.+?\*\*)/;
 
 /** A word that has the form of a name. */
 type Candidate = { is: Name["is"]; text: string; index: number };
@@ -27,18 +26,13 @@ export function candidatesIn(text: string): Candidate[] {
   );
 }
 
-/** What a text is about, each once. The proposer in a number such as `1·P2` does not count. */
+/** What a text is about, each once. */
 export function subjectsIn(text: string): Candidate[] {
-  const words = candidatesIn(text).filter(({ index }) => text[index - 1] !== "·");
-  return [...new Map(words.map((word) => [word.text, word])).values()];
+  return [...new Map(candidatesIn(text).map((word) => [word.text, word])).values()];
 }
 
 export function richPartsOf(text: string, resolve: Resolve): RichPart[] {
-  return text.split(MARKUP).flatMap((piece, index): RichPart[] => {
-    if (index % 2 === 0) return partsOf(piece, resolve);
-    if (piece.startsWith("`")) return [{ is: "code", parts: partsOf(piece.slice(1, -1), resolve) }];
-    return [{ is: "strong", parts: partsOf(piece.slice(2, -2), resolve) }];
-  });
+  return parseMarkup(text, (plain) => partsOf(plain, resolve));
 }
 
 function partsOf(text: string, resolve: Resolve): Part[] {

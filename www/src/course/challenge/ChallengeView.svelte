@@ -6,6 +6,7 @@
   import { MESSAGE_PARTS } from "../lesson/directives";
   import LessonStage from "../lesson/LessonStage.svelte";
   import PlayNotice from "../lesson/PlayNotice.svelte";
+  import { setProse } from "../lesson/prose";
   import RichText from "../lesson/RichText.svelte";
   import { replyOf, sectionOf } from "../lesson/parse-text";
   import type { LabApi } from "../../engine/model/api";
@@ -20,6 +21,9 @@
 
   type Props = { lab: LabApi; entry: ChallengeEntry; challenge: Challenge };
   let { lab, entry, challenge }: Props = $props();
+
+  const prose = $derived(new Map(challenge.content.names.steps));
+  setProse(() => prose);
 
   let actionSlot = $state.raw<HTMLElement>();
 

@@ -1,12 +1,13 @@
-<!-- Inline lesson text: code, bold terms and links. Host names and zxids are bold as well.
-  A string is an author's Markdown. A text that can quote the user must be a list of parts. -->
+<!-- Inline text with code, bold terms and links. A host is bold, and a zxid looks like its tile.
+  A string is an author's Markdown, which has names if it belongs to the surrounding lesson. A text
+  that can quote the user must be a list of parts. -->
 <script lang="ts">
   import { isEmphasized, type RichPart } from "../../i18n/parts";
+  import { epochLook } from "../../stage/pieces/epoch-colors";
+  import { getProse, partsIn } from "./prose";
 
   let { text }: { text: string | readonly RichPart[] } = $props();
 
-  /** The capture group makes `split` keep the matches, at the odd indexes. */
-  const MARKUP = /(`[^`]+`|\*\*.+?\*\*|\[[^\]]+\]\([^)\s]+\)|\b[SCAPL]\d\b|\b\d+:\d+\b)/;
   const ROUTES: Record<string, string> = {
     term: "#/learn/glossary/",
     lesson: "#/lesson/",
@@ -16,52 +17,57 @@
     app: "#/",
   };
 
-  function linkOf(markup: string): { label: string; href: string; term: string | undefined } {
-    const [, label = "", scheme = "", rest = ""] = /^\[(.+)\]\((\w+):(.+)\)$/.exec(markup) ?? [];
-    const href = (ROUTES[scheme] ?? "https:") + rest;
-    return { label, href, term: scheme === "term" ? rest : undefined };
+  const prose = getProse();
+
+  function linkOf(target: string): { href: string; term: string | undefined } {
+    const colon = target.indexOf(":");
+    const [scheme, rest] = [target.slice(0, colon), target.slice(colon + 1)];
+    return {
+      href: (ROUTES[scheme] ?? "https:") + rest,
+      term: scheme === "term" ? rest : undefined,
+    };
   }
 </script>
 
-{#snippet inline(source: string)}
-  {#each source.split(MARKUP) as part, index (index)}
-    {#if index % 2 === 0}
-      {part}
-    {:else if part.startsWith("`")}
-      <code>{part.slice(1, -1)}</code>
-    {:else if part.startsWith("**")}
-      <strong>{@render inline(part.slice(2, -2))}</strong>
-    {:else if part.startsWith("[")}
-      {@const { label, href, term } = linkOf(part)}
-      <a {href} data-term={term} target={href.startsWith("#") ? undefined : "_blank"}>
-        {@render inline(label)}
-      </a>
-    {:else}
-      <b>{part}</b>
-    {/if}
-  {/each}
-{/snippet}
-
-{#snippet typed(parts: readonly RichPart[], emphasizes: boolean)}
+{#snippet inline(parts: readonly RichPart[], isCode: boolean)}
   {#each parts as part, index (index)}
     {#if typeof part === "string"}
       {part}
-    {:else if "text" in part}
-      {#if emphasizes && isEmphasized(part)}<b>{part.text}</b>{:else}{part.text}{/if}
+    {:else if part.is === "link"}
+      {@const { href, term } = linkOf(part.target)}
+      <a {href} data-term={term} target={href.startsWith("#") ? undefined : "_blank"}>
+        {@render inline(part.parts, false)}
+      </a>
     {:else if part.is === "code"}
-      <code>{@render typed(part.parts, false)}</code>
+      <code>{@render inline(part.parts, true)}</code>
+    {:else if part.is === "strong"}
+      <strong>{@render inline(part.parts, false)}</strong>
+    {:else if isCode || !isEmphasized(part)}
+      <span data-name={part.is}>{part.text}</span>
+    {:else if part.is === "zxid"}
+      {@const { fill } = epochLook(part.zxid.epoch)}
+      <b class="tile" data-name={part.is} style:background="var(--{fill})">{part.text}</b>
     {:else}
-      <strong>{@render typed(part.parts, true)}</strong>
+      <b data-name={part.is}>{part.text}</b>
     {/if}
   {/each}
 {/snippet}
 
-{#if typeof text === "string"}{@render inline(text)}{:else}{@render typed(text, true)}{/if}
+{@render inline(typeof text === "string" ? partsIn(prose?.(), text) : text, false)}
 
 <style>
   b {
     font-weight: max(650, var(--weight, 0));
     white-space: nowrap;
+  }
+
+  .tile {
+    padding: 0 0.3em;
+    border: 1px solid;
+    border-radius: 0.3em;
+    margin-inline: 0.05em;
+    color: var(--cell-ink);
+    font-size: max(0.75rem, 0.92em);
   }
 
   strong {

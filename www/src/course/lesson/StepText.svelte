@@ -4,6 +4,7 @@
   import Icon from "../../ui/Icon.svelte";
   import type { Lesson } from "./lesson.svelte";
   import Paragraphs from "./Paragraphs.svelte";
+  import { setProse } from "./prose";
   import RichText from "./RichText.svelte";
   import { labelOf, type Passage, type Section } from "./parse-text";
 
@@ -15,6 +16,8 @@
     fill: (text: string) => string;
   };
   let { lesson, section, passage, fill }: Props = $props();
+
+  setProse(() => lesson.prose);
 
   const { step, choice, answer, explained, mode, showsVariant, showsMistake } = $derived(lesson);
   const isCorrect = $derived(lesson.solved || (explained && choice !== null && choice === answer));
@@ -41,8 +44,13 @@
       <span><RichText text={verdict} /></span>
     </p>
   {/if}
-  {#if passage.heading}<h2><RichText text={fill(passage.heading)} /></h2>{/if}
-  <div class="body" class:muted={!showsMistake} data-feedback={showsMistake || undefined}>
+  {#if passage.heading}<h2 data-step-text><RichText text={fill(passage.heading)} /></h2>{/if}
+  <div
+    class="body"
+    data-step-text
+    class:muted={!showsMistake}
+    data-feedback={showsMistake || undefined}
+  >
     {#if showsMistake}
       <p>
         <span class="mistake text-danger">

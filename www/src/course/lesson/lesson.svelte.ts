@@ -1,13 +1,17 @@
 // The state of an open lesson: the current step, the user's answer or attempt, and the result.
 //
 // The lesson's files contain no answers. The simulator answers a question by running a copy ahead.
+import { untrack } from "svelte";
+
 import type { LabWith } from "../../engine/model/api";
 import { TaskAttempt, judge, type SavedAttempt } from "./task-attempt.svelte";
 import { showsTimers } from "./directives";
+import { hostNamed } from "./introduced-parts";
 import { type Setting, settingAt } from "./layout";
 import { ClipPlayer } from "./clip-player.svelte";
 import { openAfter, type OpenPractice, openPractice, replyFor } from "./generate-problem";
 import { pickSeed, recordSeed } from "./problem-seeds";
+import { drawnProse, type Prose } from "./prose";
 import { END, LESSON_BRANCH, type LessonContent, PRACTICE } from "./steps";
 import type { Question, Step, Task } from "./steps";
 import { type Passage, type Reply, replyOf, type Section, sectionOf } from "./parse-text";
@@ -90,6 +94,16 @@ export class Lesson {
   readonly setting: Setting = $derived.by(() =>
     settingAt(this.content.texts.en, this.step.name, this.explanation),
   );
+  /** The typed parts of the texts, which are those of the problem during practice. */
+  readonly prose: Prose = $derived.by(() => {
+    const { steps, practice } = this.content.names;
+    // eslint-disable-next-line svelte/prefer-svelte-reactivity -- never mutated
+    if (!this.#practice) return new Map(steps);
+
+    const picture = untrack(() => this.#lab.picture);
+    const lookUp = (name: string) => (picture ? hostNamed(name, picture) : undefined);
+    return drawnProse(practice, this.#practice.fill, lookUp);
+  });
   /** The setting of the picture. A replay looks like the first playback. */
   get shown(): Setting {
     return (this.player.isReviewing && this.#clipSetting) || this.setting;

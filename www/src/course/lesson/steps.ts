@@ -4,6 +4,7 @@ import { type Language, LANGUAGES } from "../../i18n/language";
 import { MAIN_RUN } from "./directives";
 import { settingAt } from "./layout";
 import { type LessonText, parseLesson, sectionOf } from "./parse-text";
+import type { ResolvedTexts } from "./prose";
 
 /** The branch that holds a lesson's script. */
 export const LESSON_BRANCH = 0;
@@ -36,7 +37,11 @@ export type LessonContent = {
   steps: readonly Step[];
   /** The content of `practice.txt`, if there is one. */
   practice: string | null;
+  /** The content of `names.json`, which the build adds. */
+  names: ResolvedTexts;
 };
+
+const NO_NAMES: ResolvedTexts = { steps: [], practice: [] };
 
 /** Builds a lesson from the files of its directory, by name. Throws if they do not fit together. */
 export function lessonOf(files: Readonly<Record<string, string>>): LessonContent {
@@ -65,7 +70,8 @@ export function lessonOf(files: Readonly<Record<string, string>>): LessonContent
       return { ...step, name };
     });
 
-  return { texts, runs, steps, practice: files["practice.txt"] ?? null };
+  const names = files["names.json"] ? (JSON.parse(files["names.json"]) as ResolvedTexts) : NO_NAMES;
+  return { texts, runs, steps, practice: files["practice.txt"] ?? null, names };
 }
 
 /** Returns the predictions among `steps` that earn points in an assignment. */
