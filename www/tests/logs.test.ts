@@ -1,13 +1,17 @@
 // The Logs view: what its rows claim, how it follows a repair, and that it fits.
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 
 import { formatZxid } from "../src/i18n/format";
 import { endOf, layoutLogs } from "../src/stage/logs/layout";
 import { drawMotion } from "../src/stage/logs/entry-animation";
 import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
+import { fitRows, FOLD_HEIGHT } from "../src/stage/logs/fit-rows";
 import { drawScene } from "../src/stage/logs/scene";
 import { baseSpans, logsTable, type Table } from "../src/stage/logs/align-by-zxid";
+import { DIMMED } from "../src/stage/dimming";
 import { isGroup } from "../src/stage/pieces/marks";
+import { NO_SUBJECT } from "../src/stage/subject";
+import { defined } from "./support/defined";
 import type { FlightNow, Picture } from "../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { played, type Played, playedFile } from "./support/played";
@@ -187,6 +191,54 @@ test("a mode's pill fades only while a message covers it", async () => {
   expect(pillOpacity(220, acks)).toBeLessThan(0.5);
   expect(pillOpacity(220, [])).toBe(1);
   expect(pillOpacity(340, acks)).toBe(1);
+});
+
+describe("what a text names", async () => {
+  const run = await played(`${SCRIPT_HEADER}
+given servers 7
+given log all: (1,1)..(1,20)
+start all
+run until all(s in all: serving(s)) within 20s
+`);
+  const table = tableAt(run, defined(run.pictures.at(-1)));
+  const subject = { ...NO_SUBJECT, hosts: new Set(["s2", "s6"]), zxids: ["1:9"] };
+
+  test.each([
+    [560, true, []],
+    [365, false, []],
+    [300, false, [4, 5]],
+    [225, false, [1, 3, 4, 5]],
+  ])(
+    "on a phone %i high, the note gives way, and then the other rows",
+    (height, hasNote, folded) => {
+      const fitted = fitRows(table, { width: 370, height }, subject);
+      expect(fitted).toMatchObject({ hasNote, folded });
+      const room = { width: 370, height: height - (folded.length > 0 ? FOLD_HEIGHT : 0) };
+      expect(layoutLogs(fitted.table, room).height).toBe(room.height);
+    },
+  );
+
+  test("no row is folded without a text", () => {
+    expect(fitRows(table, { width: 370, height: 225 }, NO_SUBJECT).folded).toEqual([]);
+  });
+
+  test("its column is unfolded, and the others are dimmed", () => {
+    const room = { width: 370, height: 480 };
+    const column = table.columnOf({ epoch: 1, counter: 9 });
+    expect(layoutLogs(table, room).slotOf(column)?.zxid).toBeNull();
+
+    const items = drawScene(table, layoutLogs(table, room, [column]), subject);
+    const alphasOf = (zxid: string) =>
+      new Set(
+        items
+          .find(({ key }) => key === zxid)
+          ?.marks.filter(isGroup)
+          .map(({ alpha }) => alpha),
+      );
+    expect(alphasOf("1:9")).toEqual(new Set([undefined]));
+    expect(alphasOf("1:20")).toEqual(new Set([DIMMED.entry]));
+    expect(JSON.stringify(items)).not.toContain('"spot"');
+  });
 });
 
 test.each([1, 3, 9])(

@@ -4,6 +4,7 @@ import { describe, expect, it } from "vitest";
 
 import { phaseColor } from "../src/lab/timeline/phase-and-outage-labels";
 import type { PhaseSpan } from "../src/engine/model/api";
+import { DIMMED } from "../src/stage/dimming";
 import { epochLook } from "../src/stage/pieces/epoch-colors";
 import { familyInk } from "../src/stage/pieces/message-token";
 import { familyOf } from "../src/stage/pieces/paxos-messages";
@@ -302,5 +303,29 @@ describe("tokens", () => {
       expect(contrast(rgb(more, "line"), board)).toBeGreaterThanOrEqual(4.5);
       expect(contrast(rgb(more, "hair"), board)).toBeGreaterThanOrEqual(3);
     }
+  });
+});
+
+describe.each(THEMES)("what is dimmed in the %s theme", (_, tokens) => {
+  const onEpochs = [0, 1, 2, 3, 4, 5].map((epoch) => ["cell-ink", epochLook(epoch).fill]);
+
+  it.each([
+    ...onEpochs.map(([ink, fill]) => [ink, fill, "groove", DIMMED.entry]),
+    ["text", "surface", "groove", DIMMED.entry],
+    ["muted", "surface", "board", DIMMED.entry],
+    ["muted", "board", "board", DIMMED.entry],
+    ["face-following", "following", "board", DIMMED.host],
+    ["face-leading", "leading", "board", DIMMED.host],
+    ["face-observing", "observing", "board", DIMMED.host],
+    ["i-client", "m-client", "board", DIMMED.host],
+    ["ok", "surface", "board", DIMMED.host],
+    ["danger", "surface", "board", DIMMED.host],
+  ] as [string, string, string, number][])("keeps 3:1 for %s on %s", (ink, fill, ground, alpha) => {
+    const behind = rgb(tokens, ground);
+    const dimmed = (name: string): Rgb =>
+      rgb(tokens, name).map(
+        (own, index) => alpha * own + (1 - alpha) * (behind[index] ?? 0),
+      ) as Rgb;
+    expect(contrast(dimmed(ink), dimmed(fill))).toBeGreaterThanOrEqual(3);
   });
 });

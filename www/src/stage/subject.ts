@@ -1,4 +1,6 @@
 import type { Host } from "../engine/types";
+import { formatZxid } from "../i18n/format";
+import type { Name } from "../i18n/parts";
 
 /** What a text beside a picture names. Every view draws it, in view and legible. */
 export type Subject = {
@@ -9,3 +11,13 @@ export type Subject = {
 };
 
 export const NO_SUBJECT: Subject = { hosts: new Set(), zxids: [], paths: [] };
+
+export function subjectOf(names: readonly Name[]): Subject {
+  const zxids = names.filter((name) => name.is === "zxid").map(({ zxid }) => formatZxid(zxid));
+  const paths = names.filter((name) => name.is === "path").map(({ path }) => path);
+  return {
+    hosts: new Set(names.filter((name) => name.is === "host").map(({ host }) => host)),
+    zxids: [...new Set(zxids)],
+    paths: [...new Set(paths)],
+  };
+}

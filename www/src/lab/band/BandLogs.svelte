@@ -17,7 +17,7 @@
     lab: LabView;
     picture: Picture;
     space: Size;
-    /** The entries to highlight. */
+    /** The entries that a text names. The others are dimmed. */
     zxids?: readonly string[] | undefined;
     /** Called for a click on an entry. */
     onentry?: (() => void) | undefined;

@@ -3,6 +3,7 @@ import type { LogEntry, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
+import { DIMMED, dimmedIf, isOutside } from "../../stage/dimming";
 import { memoized } from "../../stage/ensemble/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
 import { baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";
@@ -88,7 +89,12 @@ function basePart(row: Row, { first, left, pitch, tile }: Columns): Mark[] {
 }
 
 /** A tile's topic is `tile ZXID STATE`, as on the stage. */
-function tiles({ cells, server }: Row, columns: Columns, marked: Marked): Mark[] {
+function tiles(
+  { cells, server }: Row,
+  columns: Columns,
+  marked: Marked,
+  isDimmed: (zxid: string) => boolean,
+): Mark[] {
   const { first, left, pitch, tile } = columns;
   return [...cells].flatMap(([column, { entry, state }]): Mark[] => {
     if (column < first) return [];
@@ -96,7 +102,9 @@ function tiles({ cells, server }: Row, columns: Columns, marked: Marked): Mark[]
     const y = -tile.height / 2;
     const zxid = formatZxid(entry.zxid);
     const mark = explained(`tile ${zxid} ${state}`, x, y, cachedTile(entry.zxid, state, tile));
-    if (marked?.zxid !== zxid || !marked.servers.includes(server.sid)) return [mark];
+    if (marked?.zxid !== zxid || !marked.servers.includes(server.sid)) {
+      return dimmedIf(isDimmed(zxid), [mark], DIMMED.entry);
+    }
     const d = box(x - 1.5, y - 1.5, tile.width + 3, tile.height + 3, 7);
     return [mark, { d, stroke: "danger", width: 3 }];
   });
@@ -137,12 +145,16 @@ export function drawLogs(
   const pitch = rowPitch(table.rows.length, space);
   const shown = table.columns.length - columns.first;
   const right = Math.max(columns.left + shown * columns.pitch, textWidth(t("view.logs"), HEADING));
+  const drawn = table.columns
+    .slice(columns.first)
+    .flatMap((zxid) => (zxid ? formatZxid(zxid) : []));
+  const isDimmed = isOutside(new Set(zxids), drawn);
   const rows = table.rows.map((row, index): Mark[] => [
     at(0, HEADING_HEIGHT + (index + 0.5) * pitch, [
       rowHead(row.server, pitch),
       ...earlierPart(row, columns),
       ...basePart(row, columns),
-      ...tiles(row, columns, marked),
+      ...tiles(row, columns, marked, isDimmed),
     ]),
   ]);
   const spots = highlights(table, columns, zxids, HEADING_HEIGHT + rows.length * pitch);

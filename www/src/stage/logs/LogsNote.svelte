@@ -16,7 +16,7 @@
       {#each STATES as state (state)}
         <li>
           <Piece piece={logTile({ epoch: 1, counter: 1 }, state, SAMPLE)} />
-          {t(`logs.legend.${state}`)}
+          {t(`logs.state.${state}`)}
         </li>
       {/each}
     </ul>
@@ -28,9 +28,8 @@
 <style>
   .note {
     display: grid;
-    flex: none;
     align-content: center;
-    height: 2.75rem;
+    height: 100%;
     padding: 0 0.875rem;
     overflow: hidden;
     text-align: center;
@@ -54,7 +53,7 @@
 
   ul {
     flex-wrap: wrap;
-    gap: 0 1.125rem;
-    font-size: var(--t-13);
+    gap: 0 clamp(0.5rem, 2.5cqi, 1.125rem);
+    font-size: clamp(0.75rem, 2cqi, 0.8125rem);
   }
 </style>

@@ -5,15 +5,18 @@
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
+  import { litHosts } from "../dimming";
   import Marks from "../pieces/Marks.svelte";
+  import { NO_SUBJECT, type Subject } from "../subject";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
+  import { fitRows, FOLD_HEIGHT, NOTE_HEIGHT } from "./fit-rows";
   import { describeBlankRows, describeCell, describeRepair } from "./labels";
   import { layoutLogs } from "./layout";
   import LogsNote from "./LogsNote.svelte";
   import LogsTargets, { type Picked } from "./LogsTargets.svelte";
   import { drawMotion } from "./entry-animation";
   import { repairsOf } from "./diff-trunc-snap";
-  import { drawScene } from "./scene";
+  import { drawScene, serverName } from "./scene";
   import { logsTable } from "./align-by-zxid";
 
   type Props = {
@@ -21,16 +24,24 @@
     onselect: (selection: Selection) => unknown;
     /** The hosts that the caption is about. */
     focus?: ReadonlySet<string> | null | undefined;
-    /** The entries to highlight. */
-    zxids?: readonly string[] | undefined;
+    subject?: Subject;
     /** True for an exported image, which has no buttons. */
     still?: boolean;
     /** True if captions explain each repair, so that the note need not. */
     captioned?: boolean;
   };
-  let { lab, onselect, focus, zxids, still = false, captioned = false }: Props = $props();
+  let {
+    lab,
+    onselect,
+    focus,
+    subject = NO_SUBJECT,
+    still = false,
+    captioned = false,
+  }: Props = $props();
 
+  /** The size of the viewport, and the height that it shares with the note. */
   let size = $state.raw(UNMEASURED);
+  let height = $state(0);
   /** Opening another run clears it. */
   let picked = $derived.by((): Picked | null => {
     void lab.runs;
@@ -39,14 +50,22 @@
 
   const servers = $derived(lab.stepPicture?.servers ?? []);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
-  const table = $derived(
+  const whole = $derived(
     logsTable(servers, lab.stepPicture?.ensemble ?? null, repairsOf(lab, lab.stepPicture)),
+  );
+  const { table, folded, hasNote } = $derived(
+    fitRows(whole, { width: size.width, height }, subject),
   );
   const pickedColumn = $derived(
     table.columns.findIndex((zxid) => zxid && formatZxid(zxid) === picked?.zxid),
   );
-  const layout = $derived(layoutLogs(table, size, pickedColumn));
-  const scene = $derived(drawScene(table, layout, focus, zxids));
+  const namedColumns = $derived(
+    subject.zxids.map((named) =>
+      table.columns.findIndex((one) => one && formatZxid(one) === named),
+    ),
+  );
+  const layout = $derived(layoutLogs(table, size, [pickedColumn, ...namedColumns]));
+  const scene = $derived(drawScene(table, layout, subject, litHosts(focus, subject)));
   const motion = $derived(drawMotion(table, layout, lab.picture?.flights ?? [], elapsed));
   const selected = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
 
@@ -55,6 +74,8 @@
     const cell = row?.cells.get(pickedColumn);
     return row && cell ? describeCell(row, cell) : null;
   });
+  /** The text that the note shows even if it has to cover the footer. */
+  const urgentText = $derived(entryText ?? describeBlankRows(table));
   /** The repair of the selected server, else an ongoing one that the caption names, else the latest. */
   const repairText = $derived.by(() => {
     const repairs = table.rows
@@ -87,49 +108,58 @@
   class:asking={lab.futureHidden}
   aria-label={t("logs.title")}
 >
-  <!-- The keyboard selects a message in Details, and clears the selection with Escape. -->
-  <div
-    class="viewport"
-    role="presentation"
-    {onclick}
-    {@attach measure((measured) => (size = measured))}
-  >
-    {#if isPaxos}
-      <p class="muted">{t("logs.paxos")}</p>
-    {:else if size.width > 0}
-      {@const viewBox = `0 0 ${layout.width} ${layout.height}`}
-      <div class="canvas" style:width={rem(layout.width)} style:height={rem(layout.height)}>
-        <svg {viewBox} aria-hidden="true">
-          {#each scene as { key, x, marks } (key)}
-            <g class="item" transform="translate({x} 0)"><Marks {marks} /></g>
-            {#if key === "committedLog"}<Marks marks={motion.lanes} />{/if}
-          {/each}
-        </svg>
-        {#if !still}
-          <LogsTargets
-            {table}
-            {layout}
-            {picked}
-            {selected}
-            onpick={(entry) => (picked = entry)}
-            onserver={(sid) => onselect({ kind: "server", sid })}
-          />
-        {/if}
-        <svg {viewBox} aria-hidden="true">
-          <Marks marks={motion.marks} />
-          {#each motion.carried as { id, y, marks } (id)}
-            <g data-flight={id} transform="translate(0 {y})"><Marks {marks} /></g>
-          {/each}
-        </svg>
+  <div class="room" {@attach measure((measured) => (height = measured.height))}>
+    <!-- The keyboard selects a message in Details, and clears the selection with Escape. -->
+    <div
+      class="viewport"
+      role="presentation"
+      {onclick}
+      {@attach measure((measured) => (size = measured))}
+    >
+      {#if isPaxos}
+        <p class="muted">{t("logs.paxos")}</p>
+      {:else if size.width > 0}
+        {@const viewBox = `0 0 ${layout.width} ${layout.height}`}
+        <div class="canvas" style:width={rem(layout.width)} style:height={rem(layout.height)}>
+          <svg {viewBox} aria-hidden="true">
+            {#each scene as { key, x, marks } (key)}
+              <g class="item" transform="translate({x} 0)"><Marks {marks} /></g>
+              {#if key === "committedLog"}<Marks marks={motion.lanes} />{/if}
+            {/each}
+          </svg>
+          {#if !still}
+            <LogsTargets
+              {table}
+              {layout}
+              {picked}
+              {selected}
+              onpick={(entry) => (picked = entry)}
+              onserver={(sid) => onselect({ kind: "server", sid })}
+            />
+          {/if}
+          <svg {viewBox} aria-hidden="true">
+            <Marks marks={motion.marks} />
+            {#each motion.carried as { id, y, marks } (id)}
+              <g data-flight={id} transform="translate(0 {y})"><Marks {marks} /></g>
+            {/each}
+          </svg>
+        </div>
+      {/if}
+    </div>
+    {#if folded.length > 0}
+      <p class="folded muted" style:line-height={rem(FOLD_HEIGHT)}>
+        {t("logs.folded", { servers: folded.map(serverName) })}
+      </p>
+    {/if}
+    {#if !isPaxos && (hasNote || urgentText)}
+      <div class="note" class:floating={!hasNote} style:height={rem(NOTE_HEIGHT)}>
+        <LogsNote
+          text={urgentText ?? (captioned ? null : repairText)}
+          isSpoiler={entryText === null}
+        />
       </div>
     {/if}
   </div>
-  {#if !isPaxos}
-    <LogsNote
-      text={entryText ?? describeBlankRows(table) ?? (captioned ? null : repairText)}
-      isSpoiler={entryText === null}
-    />
-  {/if}
 </section>
 
 <style>
@@ -141,6 +171,24 @@
     /* The view switch, if it lies over the view. */
     padding-top: clamp(0.25rem, var(--switch-width, 0rem), 3rem);
     container-type: inline-size;
+  }
+
+  .room {
+    position: relative;
+    display: flex;
+    flex: 1;
+    flex-direction: column;
+    min-height: 0;
+  }
+
+  .note {
+    flex: none;
+  }
+
+  .floating {
+    position: absolute;
+    inset: auto 0 0;
+    background: var(--board);
   }
 
   .viewport {
@@ -181,5 +229,10 @@
     margin: auto;
     padding: 0 1rem;
     text-align: center;
+  }
+
+  .folded {
+    margin: 0;
+    font-size: var(--t-12);
   }
 </style>

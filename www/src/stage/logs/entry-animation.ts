@@ -38,11 +38,13 @@ export function drawMotion(
   flights: readonly FlightNow[],
   elapsed: Elapsed,
 ): Motion {
+  const hasRow = (sid: number | null): sid is number =>
+    table.rows.some(({ server }) => server.sid === sid);
   const trips = flights.flatMap((now): Trip[] => {
     const from = sidOf(now.flight.from);
     const to = sidOf(now.flight.to);
     const isReplication = now.flight.family === "sync" || now.flight.family === "broadcast";
-    return from === null || to === null || !isReplication ? [] : [{ ...now, from, to }];
+    return hasRow(from) && hasRow(to) && isReplication ? [{ ...now, from, to }] : [];
   });
   const lanes: Lane[] = [];
   const carried: Carried[] = [];
@@ -51,7 +53,12 @@ export function drawMotion(
   const taken = new Set<string>();
   for (const trip of trips) {
     const key = `${trip.from} ${trip.to} ${laneOf(trip, table, layout)}`;
-    const load = taken.has(key) ? null : loadOf(trip, table, layout);
+    // In a narrow view, a snapshot would cover its SNAP packet, and so it stands for both.
+    const isCovered =
+      layout.isNarrow &&
+      trip.flight.kind === "SNAP" &&
+      trips.some(({ flight, to }) => flight.kind === "SNAPSHOT" && to === trip.to);
+    const load = taken.has(key) || isCovered ? null : loadOf(trip, table, layout);
     if (!load) continue;
     taken.add(key);
     const from = layout.yOf(trip.from);
@@ -118,7 +125,8 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
     const width = end ? end.x + end.width - left : tile.width;
     const zxid = formatZxid(repair.sync.to);
     const texts = [t("logs.tree", { zxid }), t("logs.snapshot", { zxid }), `≤ ${zxid}`];
-    const marks = bar("carried", repair.sync.to.epoch, { ...tile, width }, texts);
+    const named = isNarrow ? texts.map((text) => `SNAP · ${text}`) : [];
+    const marks = bar("carried", repair.sync.to.epoch, { ...tile, width }, [...named, ...texts]);
     return { piece: block(left, width, marks), ink: "m-sync", landsAt };
   }
   if (isModePacket(flight) && repair?.sync) {
@@ -165,14 +173,16 @@ function modePill(
   const y = layout.yOf(sid);
   if (!layout.isNarrow) {
     const fits = table.columnOf(sync?.to) >= 0 && sync && formatZxid(sync.to).length <= 5;
-    const piece = packet(mode, "sync", Math.min(36, layout.pitch - 14), fits ? sync.to : undefined);
+    const height = Math.max(22, Math.min(36, layout.pitch - 14));
+    const piece = packet(mode, "sync", height, fits ? sync.to : undefined);
     return { piece: moved(piece, packetsX(layout)), y };
   }
   const piece = packet(mode, "sync", 18);
   const x = pinX(table.columnOf(last), layout);
   const reach = piece.box.width / 2 + 14;
   const side = x - 2 * reach < layout.left - 14 ? 1 : -1;
-  return { piece: moved(piece, x + side * reach), y: y - layout.tile.height / 2 - 14 };
+  const lift = Math.min(layout.tile.height / 2 + 14, layout.pitch / 2);
+  return { piece: moved(piece, x + side * reach), y: y - lift };
 }
 
 /** The pin of an empty log stands before the first column. */
@@ -222,8 +232,8 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   if (!repair?.removed) return [];
   const { tile, pitch } = layout;
   const fall = Math.min(1, elapsed(repair.removed.position) / FALL_MS) ** 2;
-  // Under the last row, a fallen tile would cover the operation of its column.
-  const isAboveText = layout.hasOperations && layout.yOf(server.sid) + pitch > layout.bottom;
+  // Under the last row, a fallen tile would cover the texts of the footer.
+  const isAboveText = layout.yOf(server.sid) + pitch > layout.bottom;
   const depth = isAboveText ? 0 : Math.min(tile.height * 0.85, (pitch - tile.height) * 0.45);
   const turn = isAboveText ? 3 : 3 + 14 * fall;
   return [...cells].flatMap(([column, { entry, state }]) => {

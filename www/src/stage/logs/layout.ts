@@ -1,5 +1,5 @@
 // Fits the table into the view. Rows depend only on the size and the number of servers. Columns
-// that do not fit are folded, and those that explain a repair are folded last.
+// that do not fit are folded, last of all those that a text names or that explain a repair.
 import type { Zxid } from "../../engine/types";
 import type { Size } from "../pieces/marks";
 import { tileWidth } from "../pieces/tile";
@@ -39,11 +39,14 @@ const COLUMNS = 10;
 /** The largest heights of a tile and of the pins above it. */
 const TILE = 46;
 const PINS = 34;
+/** The least distance between two rows, and the least height of their tiles. */
+const LEAST = { pitch: 30, tile: 20 };
 
 const clamp = (value: number, min: number, max: number): number =>
   Math.floor(Math.max(min, Math.min(max, value)));
 
-export function layoutLogs(table: Table, room: Size, picked = -1): Layout {
+/** `required` are the columns that must not be folded, the most important first. */
+export function layoutLogs(table: Table, room: Size, required: readonly number[] = []): Layout {
   const isNarrow = room.width < NARROW;
   const count = table.rows.length;
   const hasOperations =
@@ -52,14 +55,14 @@ export function layoutLogs(table: Table, room: Size, picked = -1): Layout {
   // The first row and its pins need at most one pitch, and never more than the largest tile and pin.
   const free = room.height - HEADER - footer - 6;
   const fitted = Math.max(free / Math.max(1, count), (free - PINS - TILE) / Math.max(1, count - 1));
-  const pitch = clamp(fitted, isNarrow ? 52 : 40, 136);
-  const coin = clamp(pitch * 0.68, 30, isNarrow ? 38 : 58);
+  const pitch = clamp(fitted, LEAST.pitch, 136);
+  const coin = clamp(pitch * 0.68, Math.min(30, pitch - 6), isNarrow ? 38 : 58);
   const left = isNarrow ? 60 : coin + 142;
   const right = room.width - (isNarrow ? 10 : 152);
   const gap = isNarrow ? 5 : 10;
   const preferred =
     clamp((right - left) / (pitch > 110 ? COLUMNS - 2 : COLUMNS), isNarrow ? 50 : 66, 98) - gap;
-  const height = clamp(Math.min(preferred * 0.64, pitch * 0.56), isNarrow ? 30 : 24, TILE);
+  const height = clamp(Math.min(Math.max(preferred * 0.64, 30), pitch * 0.58), LEAST.tile, TILE);
   const size = clamp(height * 0.44, isNarrow ? 13 : 14, 19);
   const widths = table.columns.map((zxid) => (zxid ? tileWidth(zxid) : 0));
   const width = Math.min(
@@ -73,7 +76,7 @@ export function layoutLogs(table: Table, room: Size, picked = -1): Layout {
     placeSlots(table, shown, left, gap, width, isNarrow ? 22 : 36);
 
   const shown = new Set<number>();
-  for (const column of new Set(byImportance(table, picked))) {
+  for (const column of new Set([...required, ...byImportance(table)])) {
     if (!table.columns[column]) continue;
     const last = place(shown.add(column)).at(-1);
     if (last && last.x + last.width > right) shown.delete(column);
@@ -134,10 +137,7 @@ export const endOf = ({ cells, base }: Row): number => Math.max(base?.end ?? -1,
 /** More columns than any view has room for. */
 const NEWEST = 48;
 
-function byImportance(
-  { columns, columnOf, rows, leader, committed }: Table,
-  picked: number,
-): number[] {
+function byImportance({ columns, columnOf, rows, leader, committed }: Table): number[] {
   const repairs = rows
     .flatMap(({ repair }) => repair ?? [])
     .sort((a, b) => b.position - a.position);
@@ -146,7 +146,6 @@ function byImportance(
   );
   const [first = -1, last = -1] = [leader?.bracket?.first, leader?.bracket?.last];
   return [
-    picked,
     columns.length - 1,
     ...repairs.flatMap(({ last, sync }) => [columnOf(last), columnOf(sync?.to)]),
     ...rows.map(endOf),

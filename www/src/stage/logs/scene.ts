@@ -3,11 +3,13 @@ import type { Host, ServerFrame, SyncFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
+import { DIMMED, dimmedIf, isOutside } from "../dimming";
 import { epochChip, flag } from "../pieces/chip";
 import { at, type Mark } from "../pieces/marks";
-import { box, disc, hatchBox } from "../pieces/outlines";
+import { box, hatchBox } from "../pieces/outlines";
 import { roleOf, serverPiece } from "../pieces/server";
 import { ellipsize, label, textWidth } from "../pieces/text";
+import { NO_SUBJECT, type Subject } from "../subject";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
@@ -15,6 +17,9 @@ import { baseSpans, type Cell, type Row, type Table } from "./align-by-zxid";
 
 /** Marks that slide to their new `x` when columns are folded. */
 export type Item = { key: string; x: number; marks: Mark[] };
+
+/** In lower rows, the head of a server has one line. */
+const TWO_LINES = 38;
 
 export const serverName = (sid: number): string => `S${sid}`;
 
@@ -25,27 +30,41 @@ export const roleName = (server: ServerFrame): string =>
 export const cellsIn = ({ cells }: Row, { first, last }: Slot): [number, Cell][] =>
   [...cells].filter(([column]) => first <= column && column <= last).sort(([a], [b]) => a - b);
 
+/** `focus` are the hosts that stand out. */
 export function drawScene(
   table: Table,
   layout: Layout,
-  focus?: ReadonlySet<Host> | null,
-  zxids: readonly string[] = [],
+  subject: Subject = NO_SUBJECT,
+  focus: ReadonlySet<Host> = subject.hosts,
 ): Item[] {
+  const hostOf = ({ server }: Row): Host => serverHost(server.sid);
+  const zxidOf = ({ zxid }: Slot): string => (zxid ? formatZxid(zxid) : "");
+  const isOtherHost = isOutside(focus, table.rows.map(hostOf));
+  const isOtherZxid = isOutside(new Set(subject.zxids), layout.slots.map(zxidOf));
+  // Named entries stand out in every log. Without them, the logs of a text's hosts do.
+  const dimsLogs = subject.hosts.size > 0 && !layout.slots.map(zxidOf).some(isOtherZxid);
+  const inRow = (row: Row, zxid: string, marks: Mark[]): Mark[] =>
+    dimmedIf(dimsLogs ? isOtherHost(hostOf(row)) : isOtherZxid(zxid), marks, DIMMED.entry);
+
   const fixed = table.rows.flatMap((row) => [
     ...drawGroove(row, layout),
-    ...drawHead(row.server, layout, focus?.has(serverHost(row.server.sid)) ?? false),
+    ...dimmedIf(isOtherHost(hostOf(row)), drawHead(row.server, layout), DIMMED.host),
   ]);
+  const bases = table.rows.flatMap((row) => {
+    const zxid = row.base && row.base.kind !== "earlier" ? formatZxid(row.base.zxid) : "";
+    return inRow(row, zxid, drawBase(row, layout));
+  });
   return [
     { key: "rows", x: 0, marks: fixed },
+    { key: "highlights", x: 0, marks: drawHighlights(table, layout, subject.zxids) },
     { key: "committedLog", x: 0, marks: drawCommittedLog(table, layout) },
-    { key: "highlights", x: 0, marks: drawHighlights(table, layout, zxids) },
     { key: "reasons", x: 0, marks: table.rows.flatMap((row) => drawReason(row, table, layout)) },
-    { key: "bases", x: 0, marks: table.rows.flatMap((row) => drawBase(row, layout)) },
+    { key: "bases", x: 0, marks: bases },
     ...layout.slots.map((slot, index) => ({
-      key: slot.zxid ? formatZxid(slot.zxid) : `fold ${index}`,
+      key: zxidOf(slot) || `fold ${index}`,
       x: slot.x,
       marks: [
-        ...table.rows.flatMap((row) => drawSlot(row, slot, layout)),
+        ...table.rows.flatMap((row) => inRow(row, zxidOf(slot), drawSlot(row, slot, layout))),
         ...drawOperation(table, slot, layout),
       ],
     })),
@@ -54,14 +73,25 @@ export function drawScene(
   ];
 }
 
+/** A frame ends at a row whose snapshot or earlier history crosses the column. */
 function drawHighlights({ rows }: Table, layout: Layout, zxids: readonly string[]): Mark[] {
   const { slots, tile, gap, yOf } = layout;
-  const centers = rows.map(({ server }) => yOf(server.sid));
-  const y = Math.min(...centers) - tile.height / 2 - gap / 2;
-  const height = Math.max(...centers) + tile.height / 2 + gap / 2 + 2 - y;
-  return slots.flatMap(({ zxid, x, width }) => {
+  const reach = tile.height / 2 + gap / 2;
+  return slots.flatMap(({ zxid, first, x, width }) => {
     if (!zxid || !zxids.includes(formatZxid(zxid))) return [];
-    return columnHighlight(zxid, { x: x - gap / 2, y, width: width + gap, height });
+
+    const groups: number[][] = [[]];
+    for (const { server, base, cells } of rows) {
+      if (cells.has(first) || first > (base?.end ?? -1)) groups.at(-1)?.push(yOf(server.sid));
+      else groups.push([]);
+    }
+    return groups
+      .filter((centers) => centers.length > 0)
+      .map((centers) => {
+        const y = Math.min(...centers) - reach;
+        const height = Math.max(...centers) + reach + 2 - y;
+        return columnHighlight(zxid, { x: x - gap / 2, y, width: width + gap, height });
+      });
   });
 }
 
@@ -80,13 +110,12 @@ function drawGroove({ server }: Row, { left, right, tile, yOf, isNarrow }: Layou
 /** The center of a server's piece. */
 export const coinX = ({ isNarrow, coin }: Layout): number => (isNarrow ? 27 : 18 + coin / 2);
 
-function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark[] {
+function drawHead(server: ServerFrame, layout: Layout): Mark[] {
   const { sid, observer, current_epoch, deposed, paused } = server;
   const { coin, isNarrow, pitch } = layout;
   const x = coinX(layout);
   const y = layout.yOf(sid);
   const marks: Mark[] = [
-    ...(isFocused ? [{ d: disc(coin / 2 + 6), fill: "spot", dx: x, dy: y }] : []),
     at(x, y, serverPiece({ id: sid, look: roleOf(server), size: coin, observer }).marks),
   ];
   // A server does not know that it has been replaced, or that it is paused.
@@ -95,6 +124,13 @@ function drawHead(server: ServerFrame, layout: Layout, isFocused: boolean): Mark
     return fact ? [...marks, at(x + 2, y + coin / 2 - 12, flag("", "viewer").marks)] : marks;
   const textX = x + coin / 2 + 11;
   const style = { size: 13, weight: 800, fill: server.up ? "text" : "muted" };
+  if (pitch < TWO_LINES) {
+    const line = fact
+      ? at(textX - 1, y - 10, flag(fact, "viewer").marks)
+      : label(roleName(server), textX, y, style);
+    return [...marks, line];
+  }
+
   const isTall = pitch >= 72;
   marks.push(label(roleName(server), textX, y - 10, style));
   if (current_epoch !== undefined && (isTall || !fact)) {

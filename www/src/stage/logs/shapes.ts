@@ -121,6 +121,10 @@ export function bar(
   const style = { size: Math.min(size, 17), weight: 700, fill: ink };
   const start = Math.min(height, 40) + 6;
   const text = fitting(texts, room - start - 6, style);
+  // A short block needs its zxid more than its sign.
+  const bare = text || look === "earlier" ? "" : fitting(texts, room - 8, style);
+  if (bare) return [...faces[look], label(bare, room / 2, height / 2, style, "middle")];
+
   const x = text ? start / 2 + 1 : room / 2;
   const sign = look === "earlier" ? dots(ink) : tree(ink);
   return [
@@ -138,9 +142,9 @@ const tree = (ink: Ink): Mark[] => [
   ...[-10, 0, 10].map((dx) => ({ d: disc(3.8), fill: ink, dx, dy: 8 })),
 ];
 
-/** Lies behind the entries with one zxid. It has an outline, because tiles can be yellow too. */
+/** Frames the entries with a zxid that a text names. */
 export const columnHighlight = (zxid: Zxid, { x, y, width, height }: Box): Mark =>
   explained(`named ${formatZxid(zxid)}`, x, y, {
-    marks: [{ d: box(0, 0, width, height, 8), fill: "spot", stroke: "ring", width: 1.5 }],
+    marks: [{ d: box(0, 0, width, height, 8), fill: "surface", stroke: "text", width: 1.5 }],
     box: { x: 0, y: 0, width, height },
   });

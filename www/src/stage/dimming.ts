@@ -1,0 +1,22 @@
+// How a view shows its focus: everything else is dimmed.
+import type { Host } from "../engine/types";
+import { at, type Mark } from "./pieces/marks";
+import type { Subject } from "./subject";
+
+/** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/tokens.test.ts). */
+export const DIMMED = { entry: 0.66, host: 0.75 };
+
+/** The hosts that stand out: those of a caption or a step's `@focus`, or else those of the text. */
+export const litHosts = (
+  focus: ReadonlySet<Host> | null | undefined,
+  subject: Subject,
+): ReadonlySet<Host> => (focus?.size ? focus : subject.hosts);
+
+/** Returns a test for what to dim. A view that has drawn nothing of `focus` dims nothing. */
+export function isOutside<T>(focus: ReadonlySet<T>, drawn: readonly T[]): (item: T) => boolean {
+  const hasFocus = drawn.some((item) => focus.has(item));
+  return (item) => hasFocus && !focus.has(item);
+}
+
+export const dimmedIf = (isDimmed: boolean, marks: Mark[], alpha: number): Mark[] =>
+  isDimmed && marks.length > 0 ? [at(0, 0, marks, { alpha })] : marks;
