@@ -2,7 +2,8 @@ import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 
 import type { ZnodeFrame } from "../src/engine/types";
 import { activityOf } from "../src/stage/znodes/client-activity";
-import { fitOf, layoutTree } from "../src/stage/znodes/layout";
+import { layoutTree, riseOf } from "../src/stage/znodes/layout";
+import { needsOf } from "../src/stage/znodes/needs";
 import {
   parentOf,
   searchTree,
@@ -15,6 +16,7 @@ import type { Box, Scene } from "../src/stage/znodes/scene";
 import { TreeSource } from "../src/stage/znodes/tree-source.svelte";
 import { statFields } from "../src/stage/znodes/stat";
 import { type Write, ZnodeWriter } from "../src/stage/znodes/znode-writer.svelte";
+import { NO_SUBJECT } from "../src/stage/subject";
 import type { Tree } from "../src/engine/model/record/data-history";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
@@ -101,7 +103,7 @@ test("draws a lock queue in order, with watches and an expired holder", async ()
   ).toEqual(["c3 lock-0000000001", "c4 lock-0000000002", "c5 app/ready", "c5 config", "c5 locks"]);
 });
 
-test("shows an expired holder's belief without scrolling, in a lesson on a laptop", async () => {
+test("shows both holders of a lock without scrolling, on a phone and on a laptop", async () => {
   const lab = await play(
     ...connect("c1", "4s"),
     ...connect("c2"),
@@ -109,14 +111,44 @@ test("shows an expired holder's belief without scrolling, in a lesson on a lapto
     "c1: pause",
     "run for 8s",
   );
-  const { tree, clients } = new TreeSource(lab);
-  for (let height = 250; height <= 380; height += 10) {
-    const room = { width: 1312, height, headroom: 52 };
-    const scene = sceneOf({ tree, clients }, room);
-    expect(scene.owners[0]?.item.claim?.lost).toBe(true);
-    const { rise, scale } = fitOf(scene, room);
-    expect(Math.round(scene.height * scale - rise), `${height}`).toBeLessThanOrEqual(height);
+  const source = new TreeSource(lab);
+  const { tree, clients } = source;
+  const needs = needsOf({ ...NO_SUBJECT, hosts: new Set(["c1", "c2"]) }, source, new Set());
+  for (const width of [342, 1312]) {
+    for (let height = 250; height <= 380; height += 10) {
+      const room = { width, height, headroom: width > 342 ? 52 : 0 };
+      const scene = sceneOf({ tree, clients, ...needs }, room);
+      expect(scene.owners.map(({ item }) => item.claim?.lost === true)).toEqual([true, false]);
+      expect(scene.height - riseOf(scene, room), `${width}x${height}`).toBeLessThanOrEqual(height);
+      expectNoOverlap(scene, room);
+    }
   }
+});
+
+test("a low view folds the znodes that a text does not name", async () => {
+  const lab = await play(
+    ...connect("c1"),
+    ...settle(...["/a", "/b", "/c", "/c/d"].map((path) => `c1: create ${path} "0"`)),
+    ...settle('c1: set /a "1"', 'c1: set /a "2"'),
+  );
+  const source = new TreeSource(lab);
+  const subject = { hosts: new Set(["c1"]), zxids: ["1:3", "1:6"], paths: ["/c/d", "/e"] };
+  const needs = needsOf(subject, source, new Set());
+  expect(needs).toMatchObject({
+    required: ["/c/d", "/e", "/b"],
+    unattached: ["c1"],
+    unwritten: [{ path: "/a", value: "1" }],
+  });
+
+  const rowsIn = (height: number): string[] =>
+    sceneOf(
+      { tree: source.tree, zxids: subject.zxids, ...needs },
+      { ...PHONE, height },
+    ).nodes.flatMap(({ item }) =>
+      item.kind === "znode" ? [item.label, item.folded, ...item.badges].join(" ") : [],
+    );
+  expect(rowsIn(400)).toEqual(["/ 0", "e 0", "a 0", "b 0 czxid 1:3", "c 0", "d 0"]);
+  expect(rowsIn(230)).toEqual(["/ 1", "e 0", "b 0 czxid 1:3", "c 0", "d 0"]);
 });
 
 test("writes through a client, reports errors, and compares the replicas", async () => {

@@ -1,15 +1,19 @@
 <!-- One card per client, with its latest calls, their results and its watch notifications. -->
 <script lang="ts">
+  import { MediaQuery } from "svelte/reactivity";
+
   import type { CallFrame, ClientFrame, Host } from "../../engine/types";
   import { formatSeconds } from "../../i18n/format";
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
+  import { DIMMED, isOutside } from "../dimming";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { isAbsence } from "../ensemble/client-figure";
   import Icon from "../../ui/Icon.svelte";
+  import { announceCalls } from "./calls-on-screen";
   import { activityOf, versionReadBy } from "./client-activity";
-  import { clientName } from "./labels";
+  import { clientName, clientState } from "./labels";
   import { withoutOwnerIds } from "./paths-and-search";
   import type { Marks } from "./scene";
 
@@ -36,11 +40,21 @@
 
   const ENTRIES_MAX = 3;
 
+  const isLowPhone = new MediaQuery("(width < 45em) and (height < 48em)");
+  /** On a low phone, the cards share the picture's height with the view above them. */
+  const sharesHeight = $derived(!dense && isLowPhone.current);
+  const isDense = $derived(dense || sharesHeight);
+
   const clients = $derived(
     lab.stepPicture?.clients.filter(({ host }) => hosts?.includes(host) ?? true) ?? [],
   );
 
   const running = $derived(lab.stepPicture?.running);
+
+  const shownHosts = $derived(clients.map(({ host }) => host));
+  const isOtherHost = $derived(isOutside(new Set(focus), shownHosts));
+
+  $effect(() => announceCalls(() => shownHosts));
 
   const requestText = ({ request, op, path }: CallFrame): string =>
     withoutOwnerIds(request ?? `${op} ${path ?? ""}`);
@@ -49,26 +63,26 @@
     const record = lab.recording?.record;
     return record && versionReadBy(record, host, call, lab.position);
   }
-
-  function stateText(client: ClientFrame): string | null {
-    if (client.paused) return t("data.paused");
-    if (running?.get(client.host) === false) return t("stage.client.crashed");
-    return client.state === "Connected" ? null : t(`data.client.${client.state}`);
-  }
 </script>
 
 <ul
   class="clients"
-  class:dense
+  class:dense={isDense}
+  class:sharing={sharesHeight}
+  style:--cards={clients.length}
   class:crowded={dense && clients.length > 2}
-  class:few={clients.length <= 2 && !dense}
+  class:few={clients.length <= 2 && !isDense}
   aria-label={t("data.calls")}
 >
   {#each clients as client (client.host)}
     {@const entries = activityOf(client).slice(-ENTRIES_MAX)}
     {@const label = labels?.get(client.host)}
-    {@const state = stateText(client)}
-    <li class="card boxed" class:focus={focus?.has(client.host)}>
+    {@const state = clientState(client, running?.get(client.host))}
+    <li
+      class="card boxed"
+      class:focus={focus?.has(client.host)}
+      style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
+    >
       <div class="pawn" role="img" aria-label={clientName(client)}>
         <ClientPiece
           name={clientName(client)}
@@ -76,7 +90,7 @@
           expired={client.expired_unaware}
           scale={0.8}
         />
-        {#if dense}<b class="name">{clientName(client)}</b>{/if}
+        {#if isDense}<b class="name">{clientName(client)}</b>{/if}
       </div>
       <!-- The keyboard needs the focus to scroll. -->
       <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
@@ -84,7 +98,7 @@
         class="history"
         role="group"
         aria-label={clientName(client)}
-        tabindex={dense ? 0 : undefined}
+        tabindex={isDense ? 0 : undefined}
       >
         <div class="lines">
           {#if label || state}
@@ -202,7 +216,7 @@
   }
 
   .focus {
-    box-shadow: 0 0 0 0.3125rem var(--spot);
+    border-color: var(--text);
   }
 
   .lines {
@@ -241,7 +255,7 @@
     justify-self: start;
     padding: 0 0.375rem;
     border-radius: 0.375rem;
-    background: var(--spot);
+    background: var(--sel);
   }
 
   .label,
@@ -282,10 +296,6 @@
       font-size: 0.75rem;
     }
 
-    .focus {
-      box-shadow: 0 0 0 0.1875rem var(--spot);
-    }
-
     .clients .lines {
       align-content: center;
       gap: 0;
@@ -297,6 +307,18 @@
       grid-template-columns: minmax(0, 1fr);
       gap: 0.125rem;
       padding: 0;
+    }
+
+    .sharing {
+      flex: 1 1 0px;
+      min-height: calc(var(--cards) * 1.25rem);
+      max-height: max-content;
+      margin: 0 0.5rem;
+    }
+
+    /* The label stays in view, as the newest entry does. */
+    .sharing .flags {
+      order: 1;
     }
 
     .dense .card {

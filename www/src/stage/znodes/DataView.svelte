@@ -4,11 +4,18 @@
   import { SvelteMap } from "svelte/reactivity";
 
   import type { LabView } from "../../engine/model/api";
+  import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
+  import { isSameZxid } from "../../engine/model/zxid";
   import { t } from "../../i18n/t.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
-  import { fitOf, layoutTree, NATURAL_FIT } from "./layout";
-  import { isAncestor, searchTree } from "./paths-and-search";
+  import { litHosts } from "../dimming";
+  import { NO_SUBJECT, type Subject } from "../subject";
+  import { hasCallsOnScreen } from "./calls-on-screen";
+  import { layoutTree, riseOf } from "./layout";
+  import NamedElsewhere from "./NamedElsewhere.svelte";
+  import { needsOf } from "./needs";
+  import { isAncestor, ROOT, searchTree } from "./paths-and-search";
   import type { Marks } from "./scene";
   import ServerPicker from "./ServerPicker.svelte";
   import { TreeSource } from "./tree-source.svelte";
@@ -17,6 +24,7 @@
   type Props = Marks & {
     lab: LabView;
     onselect: (selection: Selection) => unknown;
+    subject?: Subject;
     /** True for an exported image, which has no selection ring. */
     still?: boolean;
     /** Adds the data version and a restricted ACL to each card. */
@@ -29,15 +37,18 @@
   let {
     lab,
     onselect,
+    subject = NO_SUBJECT,
     still,
     versions = false,
     zxids = true,
     toolsWidth = 0,
-    ...marks
+    focus,
+    paths = [],
+    labels,
   }: Props = $props();
 
   /** The padding of the viewport in layout units. `x` and `y` include both sides. */
-  const PADDING = { x: 28, y: 28, top: 14 };
+  const PADDING = { x: 28, y: 20, top: 14 };
   /** Larger trees get a search field. */
   const SEARCH_MIN = 24;
   /** A step that deletes more znodes is a bulk change, whose znodes are not drawn. */
@@ -62,6 +73,25 @@
   );
   const changed = $derived(new Set([...source.changes.written, ...deleted]));
   const matches = $derived(searchTree(source.tree, query));
+  const needs = $derived(needsOf(subject, source, changed));
+  const marks = $derived({
+    focus: litHosts(focus, subject),
+    paths: paths.length > 0 ? paths : subject.paths,
+    labels,
+  });
+  const otherHosts = $derived(
+    needs.unattached.filter(
+      (host) =>
+        !hasCallsOnScreen(host) &&
+        !(zxids && source.server && serverHost(source.server.sid) === host),
+    ),
+  );
+  const otherEntries = $derived(
+    needs.unwritten.filter(({ zxid }) => {
+      const applied = source.server?.up?.last_applied;
+      return !(zxids && applied && isSameZxid(zxid, applied));
+    }),
+  );
   const room = $derived({
     width: size.width - PADDING.x,
     height: height - PADDING.y,
@@ -71,12 +101,19 @@
   const scene = $derived.by(() => {
     const { tree, clients } = source;
     if (tree.size === 0 || size.width === 0) return null;
+    const { required, optional } = needs;
+    const choices = { reveal: reveal ?? shownPath, expanded, pageStarts };
     return layoutTree(
-      { tree, clients, deleted, reveal: reveal ?? shownPath, expanded, pageStarts, versions },
+      { tree, clients, deleted, versions, required, optional, zxids: subject.zxids, ...choices },
       room,
     );
   });
-  const { rise, scale } = $derived(scene ? fitOf(scene, room) : NATURAL_FIT);
+  const rise = $derived(scene ? riseOf(scene, room) : 0);
+  /** True if the first row needs more room beside the picker than the bare root does. */
+  const hasWideTop = $derived.by(() => {
+    const top = scene?.nodes[0]?.item;
+    return top?.kind === "znode" && (top.folded > 0 || top.path !== ROOT);
+  });
 
   $effect.pre(() => {
     const path = selectedPath;
@@ -159,7 +196,7 @@
         />
       </form>
     {/if}
-    <ServerPicker {source} />
+    <ServerPicker {source} isBrief={hasWideTop} />
   </header>
   <div class="room" {@attach measure((measured) => (height = measured.height))}>
     <!-- The click only clears the selection, which Escape does too. -->
@@ -176,7 +213,6 @@
       {#if scene}
         <TreeScene
           {scene}
-          scale={still ? 1 : scale}
           {source}
           selection={still ? null : lab.selection}
           {changed}
@@ -194,7 +230,10 @@
       {/if}
     </div>
   </div>
-  {#if scene?.nodes.length === 1}<p class="hint muted">{t("data.empty")}</p>{/if}
+  {#if otherHosts.length + otherEntries.length > 0}
+    <NamedElsewhere {lab} hosts={otherHosts} entries={otherEntries} {zxids} />
+  {/if}
+  {#if scene?.nodes.length === 1 && !hasWideTop}<p class="hint muted">{t("data.empty")}</p>{/if}
 </section>
 
 <style>
@@ -253,7 +292,7 @@
     display: flex;
     flex: 1;
     min-height: 0;
-    padding: 0.875rem;
+    padding: 0.875rem 0.875rem 0.375rem;
     /* The shadow at the bottom edge appears only while there is more to scroll to. */
     background:
       linear-gradient(transparent, var(--board) 40%) bottom / 100% 1.5rem no-repeat local,
@@ -273,7 +312,7 @@
 
     header {
       min-height: 0;
-      padding: 0.625rem 0.5rem 0;
+      padding: 0.25rem 0.5rem 0;
     }
 
     header::before {

@@ -6,14 +6,15 @@
   import Icon from "../../ui/Icon.svelte";
   import type { TreeSource } from "./tree-source.svelte";
 
-  let { source }: { source: TreeSource } = $props();
+  /** `isBrief` leaves out the words on a phone. */
+  let { source, isBrief = false }: { source: TreeSource; isBrief?: boolean } = $props();
 </script>
 
 {#if source.server?.up}
   {@const { server } = source}
-  <div class="picker muted" class:pickable={source.running.length > 1}>
+  <div class="picker muted" data-server={server.sid} class:pickable={source.running.length > 1}>
     <ServerPiece {server} scale={0.55} />
-    <span>{t("data.source", { server: `S${server.sid}` })}</span>
+    <span class:optional={isBrief}>{t("data.source", { server: `S${server.sid}` })}</span>
     <ZxidChip zxid={source.server.up.last_applied} />
     {#if source.uncommitted}
       <b data-spoiler title={t("data.uncommitted", { zxid: source.uncommitted })}>
@@ -66,5 +67,15 @@
   select {
     opacity: 0;
     cursor: pointer;
+  }
+
+  @media (width < 35em) {
+    .picker {
+      min-height: 1.875rem;
+    }
+
+    .optional {
+      display: none;
+    }
   }
 </style>

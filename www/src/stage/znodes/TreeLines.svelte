@@ -1,15 +1,20 @@
 <!-- The lines under the cards: tree edges, ownership and watches. -->
 <script lang="ts">
   import { rem } from "../../ui/measure";
-  import type { Marks, Scene, WatchArrow } from "./scene";
+  import type { Scene, WatchArrow } from "./scene";
 
-  let { scene, focus }: { scene: Scene; focus: Marks["focus"] } = $props();
+  let { scene }: { scene: Scene } = $props();
+
+  /** The distance from the edge of an owner's box to its pawn. */
+  const PAWN_MARGIN = 11;
 
   function ownership({ item, box }: Scene["owners"][number]): string {
     const card = scene.nodes.find((node) => node.item === item)?.box ?? box;
-    const x = box.x + box.width / 2;
-    const y = box.y + box.height / 2;
-    return scene.vertical ? `M${card.x + card.width} ${y + 10}H${x}` : `M${x} ${card.y + 10}V${y}`;
+    // The line would show through a dimmed card or pawn.
+    if (scene.vertical) {
+      return `M${card.x + card.width} ${box.y + box.height / 2 + 10}H${box.x + PAWN_MARGIN}`;
+    }
+    return `M${box.x + box.width / 2} ${card.y + card.height}V${box.y + PAWN_MARGIN}`;
   }
 
   function curve({ curve: [from, ...rest] }: WatchArrow): string {
@@ -29,10 +34,6 @@
   aria-hidden="true"
 >
   {#each scene.owners as owner (owner.item.path)}
-    {#if focus?.has(owner.client.host)}
-      {@const { x, y, width, height } = owner.area}
-      <rect class="spot" {x} {y} {width} {height} rx="20" />
-    {/if}
     {#if owner.item.znode}<path class="ownership" d={ownership(owner)} />{/if}
   {/each}
   {#each scene.edges as { d, dashed }, index (index)}
@@ -53,13 +54,10 @@
     stroke-linejoin: round;
   }
 
-  .spot {
-    fill: var(--spot);
-  }
-
   .ownership {
     stroke: var(--peg);
     stroke-width: 8;
+    stroke-linecap: butt;
   }
 
   .edge {

@@ -3,13 +3,14 @@
   import type { ClientFrame } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import type { Selection } from "../../engine/model/picture/picture";
+  import { DIMMED, isOutside } from "../dimming";
   import { clientLook } from "../pieces/client";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { rem } from "../../ui/measure";
   import { clientName, watchText } from "./labels";
-  import type { PageItem } from "./visible-subtree";
+  import type { PageItem, ZnodeItem } from "./visible-subtree";
   import OwnerStatus from "./OwnerStatus.svelte";
-  import { ROOT } from "./paths-and-search";
+  import { parentOf, ROOT } from "./paths-and-search";
   import { type Box, type Marks, type Point, type Scene, visibleWatchers } from "./scene";
   import type { TreeSource } from "./tree-source.svelte";
   import TreeLines from "./TreeLines.svelte";
@@ -17,7 +18,6 @@
 
   type Props = {
     scene: Scene;
-    scale: number;
     source: TreeSource;
     selection: Selection;
     /** The paths that the current step wrote or deleted. */
@@ -32,7 +32,6 @@
   };
   let {
     scene,
-    scale,
     source,
     selection,
     changed,
@@ -44,10 +43,34 @@
     onpage,
   }: Props = $props();
 
-  const { focus, paths = [], labels } = $derived(marks);
+  const { focus, paths, labels } = $derived(marks);
   const compact = $derived(scene.vertical);
   const selectedPath = $derived(selection?.kind === "znode" ? selection.path : null);
   const selectedHost = $derived(selection?.kind === "client" ? selection.host : null);
+
+  const pawns = $derived([
+    ...scene.owners.map(({ client }) => client),
+    ...scene.watchers.flatMap(({ clients }) => clients),
+  ]);
+  const isOtherHost = $derived(
+    isOutside(
+      new Set(focus),
+      pawns.map(({ host }) => host),
+    ),
+  );
+  const isOtherPath = $derived(
+    isOutside(
+      new Set(paths),
+      scene.nodes.flatMap(({ item }) => (item.kind === "znode" ? item.path : [])),
+    ),
+  );
+
+  /** A znode stands out with its owner, and with a parent that is named. */
+  function isDimmed({ path, owner }: ZnodeItem): boolean {
+    if (changed.has(path) || path === selectedPath) return false;
+    if (owner && pawns.some(({ host }) => focus?.has(host))) return isOtherHost(owner.host);
+    return isOtherPath(path) && isOtherPath(parentOf(path));
+  }
 
   const at = ({ x, y }: Point): string => `left:${rem(x)};top:${rem(y)}`;
   const inBox = (box: Box): string =>
@@ -60,7 +83,7 @@
     class="plain-button client"
     data-host={client.host}
     aria-label={label}
-    class:spot={focus?.has(client.host)}
+    style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
     aria-pressed={selected}
     onclick={() => onselect({ kind: "client", host: client.host })}
   >
@@ -73,14 +96,8 @@
   </button>
 {/snippet}
 
-<div
-  class="scene"
-  style:width={rem(scene.width)}
-  style:height={rem(scene.height)}
-  style:scale={scale < 1 ? scale : undefined}
-  style:margin-block={scale < 1 ? rem((scene.height * (scale - 1)) / 2) : undefined}
->
-  <TreeLines {scene} {focus} />
+<div class="scene" style:width={rem(scene.width)} style:height={rem(scene.height)}>
+  <TreeLines {scene} />
   {#each scene.nodes as { item, box } (item.kind === "znode" ? item.path : item.kind + item.parent)}
     {#if item.kind === "znode"}
       {@const { path, folded } = item}
@@ -92,7 +109,8 @@
           {selected}
           changed={changed.has(path)}
           {zxids}
-          highlighted={paths.includes(path)}
+          named={paths?.includes(path) ?? false}
+          dimmed={isDimmed(item)}
           onclick={() => onselect({ kind: "znode", path })}
         />
         {#if folded > 0 || (selected && path !== ROOT && item.children.length > 0)}
@@ -118,7 +136,6 @@
     {#if !compact && item.znode}
       <span
         class="label owner"
-        class:spot={focus?.has(client.host)}
         style={at({ x: box.x + box.width / 2, y: (card.y + card.height + box.y) / 2 + 2 })}
       >
         {t("data.owner")}
@@ -202,10 +219,6 @@
     background: var(--board);
     color: var(--muted);
     font-weight: 600;
-  }
-
-  .spot {
-    background: var(--spot);
   }
 
   /* A watch arrow and its label leave the pawn on the left. */

@@ -1,6 +1,7 @@
 <!-- A znode in the data view. It fills its parent. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
+  import { DIMMED } from "../dimming";
   import ZxidChip from "../pieces/ZxidChip.svelte";
   import { clientName, ordinal } from "./labels";
   import type { ZnodeItem } from "./visible-subtree";
@@ -12,11 +13,12 @@
     selected: boolean;
     /** True if the current step wrote or deleted the znode. */
     changed: boolean;
-    highlighted: boolean;
+    named: boolean;
+    dimmed: boolean;
     zxids: boolean;
     onclick: () => void;
   };
-  let { item, compact, selected, changed, highlighted, zxids, onclick }: Props = $props();
+  let { item, compact, selected, changed, named, dimmed, zxids, onclick }: Props = $props();
 
   const { znode, owner, claim } = $derived(item);
   const preview = $derived(previewOf(item));
@@ -26,11 +28,12 @@
   class="znode"
   class:compact
   class:changed
-  class:highlighted
+  class:named
   class:card={hasSubtitle(item)}
   class:ephemeral={znode?.kind === "ephemeral"}
   class:held={znode && claim?.held && !claim.lost}
   class:missing={!znode}
+  style:opacity={dimmed ? DIMMED.entry : undefined}
   data-znode={item.path}
   title={item.path}
   aria-pressed={selected}
@@ -91,11 +94,11 @@
   }
 
   .changed {
-    background: var(--spot);
+    background: var(--sel);
   }
 
-  .highlighted {
-    outline: 0.4375rem solid var(--spot);
+  .named {
+    outline: 0.125rem solid var(--text);
   }
 
   .held {

@@ -32,3 +32,10 @@ export function watchText(clients: readonly ClientFrame[], path: string): string
 export function errorText(code: string): string {
   return tOptional(`data.code.${code}`) ?? t("data.code.other", { code });
 }
+
+/** Returns null for a client that is simply connected. */
+export function clientState(client: ClientFrame, isRunning: boolean | undefined): string | null {
+  if (client.paused) return t("data.paused");
+  if (isRunning === false) return t("stage.client.crashed");
+  return client.state === "Connected" ? null : t(`data.client.${client.state}`);
+}

@@ -2,6 +2,7 @@
 import type { Item, ZnodeItem } from "./visible-subtree";
 import {
   type Box,
+  CARD_HEIGHTS,
   emptyScene,
   foldButtonWidth,
   hasSubtitle,
@@ -143,7 +144,8 @@ export function layoutHorizontal(root: ZnodeItem, gaps: Gaps, compact: boolean):
     const hasCards = block.children.some(
       ({ block: child }) => child.item.kind === "znode" && hasSubtitle(child.item),
     );
-    const clientY = childY + (hasCards ? 66 : 38) + gaps.owner;
+    const heights = CARD_HEIGHTS[compact ? "compact" : "usual"];
+    const clientY = childY + (hasCards ? heights.twoLines : heights.oneLine) + gaps.owner;
     block.children.forEach(({ block: child, dx }, index) => {
       const childBox = place(child, x + dx, childY);
       const dashed = child.item.kind !== "znode" || child.item.znode === null;

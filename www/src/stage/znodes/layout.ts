@@ -1,75 +1,107 @@
-// Picks the layout that shows the tree best in the available room.
+// Picks the layout that shows the tree best in the available room. If the znodes that a text needs
+// would be out of view, the other ones are folded.
 import { type Gaps, layoutHorizontal } from "./layout-horizontal";
 import { COLUMN_GAP, layoutVertical } from "./layout-vertical";
-import { buildOutline, type OutlineOptions } from "./visible-subtree";
+import { ROOT } from "./paths-and-search";
+import { buildOutline, type OutlineOptions, type ZnodeItem } from "./visible-subtree";
 import type { Scene } from "./scene";
 
 const HORIZONTAL_WIDTH_MIN = 560;
 const COLUMN_WIDTH = { min: 336, max: 420 };
+const PAGE_SIZE = 12;
 /** In order of preference. Compact cards are used only if they avoid a smaller page. */
 const HORIZONTAL_FORMS = [
-  { pageSize: 12, compact: false },
-  { pageSize: 12, compact: true },
+  { pageSize: PAGE_SIZE, compact: false },
+  { pageSize: PAGE_SIZE, compact: true },
   ...[8, 6, 5, 4, 3].map((pageSize) => ({ pageSize, compact: false })),
 ];
-const VERTICAL_PAGE_SIZE = 12;
 const TIGHT: Gaps = { sibling: 20, level: 22, owner: 40 };
+const SQUEEZED: Gaps = { sibling: 20, level: 16, owner: 32 };
 const WIDE: Gaps = { sibling: 68, level: 62, owner: 110 };
 /** The width at each end of the header that its controls can take. */
 const HEADER_CORNER = 330;
 
-/** A smaller scene would be hard to read, so it scrolls instead. */
-const SCALE_MIN = 0.8;
+/** A thinned tree has at most this many znodes besides the required ones and their ancestors. */
+const OPTIONAL_MAX = 8;
 
-type Options = Omit<OutlineOptions, "pageSize" | "labelLength">;
+type Options = Omit<OutlineOptions, "pageSize" | "labelLength"> & {
+  /** The paths that a thinned tree also shows if they fit, the most relevant first. */
+  optional?: readonly string[];
+  /** Starts at the only child of the root, if there is one. */
+  omitsRoot?: boolean;
+};
 
 /** `headroom` is the height of a header above the room, whose middle is free for the root. */
 export type Room = { width: number; height: number; headroom?: number; toolsWidth?: number };
 
-/** Prefers siblings side by side, unless only the vertical layout shows the whole tree. */
+/** Returns the first layout that shows the required paths without scrolling, or else the smallest. */
 export function layoutTree(options: Options, room: Room): Scene {
+  const { required = [], optional = [] } = options;
+  let scene = arrange(options, room);
+  if (required.length + optional.length === 0) return scene;
+
+  for (const thinned of thinnings(options)) {
+    const paths = scene.nodes.map(({ item }) => item.kind === "znode" && item.path);
+    if (fits(scene, room) && required.every((path) => paths.includes(path))) break;
+    scene = arrange(thinned, room);
+  }
+  return scene;
+}
+
+/** Each of these leaves out more than the one before. */
+function thinnings(options: Options): Options[] {
+  const { required = [], optional = [], reveal } = options;
+  const kept = reveal === null ? required : [...required, reveal];
+  const others = optional.slice(0, OPTIONAL_MAX);
+  const counts = [...others.keys(), others.length].reverse();
+  return counts
+    .map((count) => [...kept, ...others.slice(0, count)])
+    .filter((only) => only.length > 0)
+    .flatMap((only) => [
+      { ...options, only },
+      { ...options, only, omitsRoot: true },
+    ]);
+}
+
+/** Prefers siblings side by side, unless only the vertical layout shows the whole tree. */
+function arrange(options: Options, room: Room): Scene {
   const horizontal = fitHorizontal(options, room);
-  if (horizontal && fitsUnscaled(horizontal, room)) return horizontal;
+  if (horizontal && fits(horizontal, room)) return horizontal;
+
+  const squeezed =
+    horizontal && layoutHorizontal(outlineOf(options, PAGE_SIZE, 22), SQUEEZED, true);
+  if (squeezed && squeezed.width <= room.width && fits(squeezed, room)) return squeezed;
 
   const vertical = fitVertical(options, room);
-  return !horizontal || vertical.height <= room.height ? vertical : horizontal;
+  return !horizontal || fits(vertical, room) ? vertical : horizontal;
 }
 
-/** How far a scene reaches into the header, and the scale at which it is drawn. */
-export type Fit = { rise: number; scale: number };
-
-export const NATURAL_FIT: Fit = { rise: 0, scale: 1 };
-
-/** Makes a scene fit that is slightly too tall, preferably by using the header. */
-export function fitOf(scene: Scene, room: Room): Fit {
-  const excess = scene.height - room.height;
-  if (excess <= 0) return NATURAL_FIT;
-
-  const rise = Math.min(excess, room.headroom ?? 0);
-  const raised = { rise, scale: rise === excess ? 1 : (room.height + rise) / scene.height };
-  const fit = clearsHeader(scene, room, raised)
-    ? raised
-    : { rise: 0, scale: room.height / scene.height };
-  return fit.scale >= SCALE_MIN ? fit : NATURAL_FIT;
+function outlineOf(options: Options, pageSize: number, labelLength: number): ZnodeItem {
+  const root = buildOutline({ ...options, pageSize, labelLength });
+  const [child, sibling] = root.children;
+  const isParent = child?.kind === "znode" && child.children.length > 0;
+  if (!options.omitsRoot || !isParent || sibling) return root;
+  return { ...child, label: ROOT + child.label };
 }
 
-function fitsUnscaled(scene: Scene, room: Room): boolean {
-  return scene.height - room.height <= fitOf(scene, room).rise;
+/** How far a scene that is slightly too tall reaches into the header. */
+export function riseOf(scene: Scene, room: Room): number {
+  const rise = scene.height - room.height;
+  return rise > 0 && rise <= (room.headroom ?? 0) && clearsHeader(scene, room, rise) ? rise : 0;
 }
 
-function clearsHeader(
-  scene: Scene,
-  { width, toolsWidth = 0 }: Room,
-  { rise, scale }: Fit,
-): boolean {
+const fits = (scene: Scene, room: Room): boolean =>
+  scene.height - riseOf(scene, room) <= room.height;
+
+function clearsHeader(scene: Scene, { width, toolsWidth = 0 }: Room, rise: number): boolean {
   if (scene.vertical) return false;
-  const left = (width - scene.width * scale) / 2;
+  const left = (width - scene.width) / 2;
   return [...scene.nodes, ...scene.watchers]
-    .filter(({ box }) => box.y * scale < rise)
+    .filter(({ box }) => box.y < rise)
     .every(
       ({ box }) =>
-        left + box.x * scale >= HEADER_CORNER &&
-        left + (box.x + box.width) * scale <= width - toolsWidth - HEADER_CORNER,
+        left + box.x >= HEADER_CORNER &&
+        left + box.x + box.width <= width - toolsWidth - HEADER_CORNER,
     );
 }
 
@@ -77,7 +109,7 @@ function clearsHeader(
 function fitHorizontal(options: Options, room: Room): Scene | null {
   if (room.width < HORIZONTAL_WIDTH_MIN) return null;
   for (const { pageSize, compact } of HORIZONTAL_FORMS) {
-    const root = buildOutline({ ...options, pageSize, labelLength: 22 });
+    const root = outlineOf(options, pageSize, 22);
     const tight = layoutHorizontal(root, TIGHT, compact);
     if (tight.width > room.width) continue;
     // The scene grows almost linearly with the gaps, so interpolation finds the widest that fit.
@@ -98,7 +130,7 @@ function fitHorizontal(options: Options, room: Room): Scene | null {
 }
 
 function fitVertical(options: Options, room: Room): Scene {
-  const root = buildOutline({ ...options, pageSize: VERTICAL_PAGE_SIZE, labelLength: 18 });
+  const root = outlineOf(options, PAGE_SIZE, 18);
   const count = Math.max(
     1,
     Math.floor((room.width + COLUMN_GAP) / (COLUMN_WIDTH.min + COLUMN_GAP)),

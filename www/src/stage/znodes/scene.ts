@@ -30,9 +30,9 @@ export type Scene = {
 
 /** What a caption or a lesson points out in the data view. */
 export type Marks = {
-  /** The hosts to highlight. */
+  /** The hosts that stand out. */
   focus?: ReadonlySet<string> | null | undefined;
-  /** The znodes to highlight. */
+  /** The znodes that stand out. */
   paths?: readonly string[] | undefined;
   /** A short remark for some clients, by host. */
   labels?: ReadonlyMap<string, string> | undefined;
@@ -86,9 +86,14 @@ function monoWidth(text: string, fontSize: number): number {
   return ems * fontSize;
 }
 
+export const CARD_HEIGHTS = {
+  usual: { oneLine: 38, twoLines: 66 },
+  compact: { oneLine: 32, twoLines: 56 },
+};
+
 export function sizeOf(item: Item, compact: boolean): { width: number; height: number } {
-  const lineHeight = compact ? 32 : 38;
-  if (item.kind !== "znode") return { width: 108, height: lineHeight };
+  const { oneLine, twoLines } = CARD_HEIGHTS[compact ? "compact" : "usual"];
+  if (item.kind !== "znode") return { width: 108, height: oneLine };
   const preview = previewOf(item);
   const width = Math.ceil(
     monoWidth(item.label, compact ? 14 : 16) +
@@ -96,8 +101,8 @@ export function sizeOf(item: Item, compact: boolean): { width: number; height: n
       item.badges.reduce((sum, badge) => sum + monoWidth(badge, 12) + 20, 0) +
       (compact ? 26 : 32),
   );
-  if (!hasSubtitle(item)) return { width, height: lineHeight };
-  return { width: Math.max(width, compact ? 176 : 188), height: compact ? 56 : 66 };
+  if (!hasSubtitle(item)) return { width, height: oneLine };
+  return { width: Math.max(width, compact ? 176 : 188), height: twoLines };
 }
 
 /** The room for the button that unfolds a znode. */

@@ -1,5 +1,6 @@
 // Chooses the part of a data tree to draw, and attaches owners and watchers to its znodes.
 import type { ClaimFrame, ClientFrame, ZnodeFrame } from "../../engine/types";
+import { formatZxid } from "../../i18n/format";
 import { childrenOf, isAncestor, parentOf, ROOT, shortName, SYSTEM_PATH } from "./paths-and-search";
 import type { Tree } from "../../engine/model/record/data-history";
 
@@ -40,6 +41,12 @@ export type OutlineOptions = {
   deleted: readonly string[];
   /** The path that is kept visible, unless the user pages or folds it away. */
   reveal: string | null;
+  /** The paths that a text needs. They are drawn even if the tree lacks them. */
+  required?: readonly string[];
+  /** Folds every znode that does not lead to one of these paths, unless the user unfolds it. */
+  only?: readonly string[];
+  /** The zxids that a text names. A znode that one of them wrote shows it. */
+  zxids?: readonly string[];
   /** The znodes that the user has unfolded (true) or folded (false). */
   expanded: ReadonlyMap<string, boolean>;
   /** The index of the first visible child, for znodes whose children the user has paged. */
@@ -56,13 +63,10 @@ const AUTO_EXPAND_MAX = 40;
 const SEQUENCE_MAX = 2 ** 31 - 1;
 
 export function buildOutline(options: OutlineOptions): ZnodeItem {
-  const { tree, clients, reveal, pageSize } = options;
+  const { tree, clients, reveal, required = [], only, zxids = [], pageSize } = options;
   const watchers = new Map<string, ClientFrame[]>();
   for (const client of clients) {
-    if (client.state === "Closed" || client.state === "Expired") continue;
-    // A server drops the watches of a closed connection.
-    const watches = client.state === "Disconnected" ? [] : client.watches;
-    for (const path of new Set(watches.map((watch) => watch.path))) {
+    for (const path of watchedPaths(client)) {
       watchers.set(path, [...(watchers.get(path) ?? []), client]);
     }
   }
@@ -74,9 +78,10 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     ...formerOwners.keys(),
     ...watchers.keys(),
     ...options.deleted,
+    ...required,
   ]);
-  const isRevealed = (path: string): boolean =>
-    reveal !== null && (path === reveal || isAncestor(path, reveal));
+  const isChosen = (path: string): boolean => reveal !== null && leadsTo(path, [reveal]);
+  const isRevealed = (path: string): boolean => isChosen(path) || leadsTo(path, required);
   const showsSystem =
     isRevealed(SYSTEM_PATH) || [...watchers.keys()].some((path) => isAncestor(SYSTEM_PATH, path));
 
@@ -90,7 +95,9 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
       label: shortName(name, options.labelLength),
       znode,
       rank,
-      badges: znode && options.versions ? badgesOf(znode) : [],
+      badges: znode
+        ? [...(options.versions ? badgesOf(znode) : []), ...zxidBadges(znode, zxids)]
+        : [],
       owner: owner ?? null,
       claim: owner?.claims.find((claim) => claim.znode === path) ?? null,
       watchers: watchers.get(path) ?? [],
@@ -106,16 +113,18 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     const existing = childrenOf(tree, parent).filter((path) => showsSystem || path !== SYSTEM_PATH);
     const absent = missing.get(parent);
     // Missing znodes come first, where a deleted lock or queue znode used to be.
-    const paths = absent ? [...absent, ...existing] : existing;
+    const all = absent ? [...absent, ...existing] : existing;
+    const isThinned = only && !options.expanded.get(parent);
+    const paths = isThinned ? all.filter((path) => leadsTo(path, only)) : all;
     const isExpanded =
       options.expanded.get(parent) ?? (isRevealed(parent) || queue.length < AUTO_EXPAND_MAX);
-    if (!isExpanded) {
-      item.folded = paths.length;
-      continue;
-    }
+    item.folded = all.length - (isExpanded ? paths.length : 0);
+    if (!isExpanded) continue;
+
     // A page item would take as much room as the single sibling that it hides.
     const size = paths.length === pageSize + 1 ? paths.length : pageSize;
-    const revealedPage = Math.floor(Math.max(0, paths.findIndex(isRevealed)) / size);
+    const revealed = paths.findIndex(paths.some(isChosen) ? isChosen : isRevealed);
+    const revealedPage = Math.floor(Math.max(0, revealed) / size);
     const wanted = options.pageStarts.get(parent) ?? revealedPage * size;
     const start = Math.max(0, Math.min(wanted, paths.length - size));
     const end = Math.min(paths.length, start + size);
@@ -135,6 +144,25 @@ export function buildOutline(options: OutlineOptions): ZnodeItem {
     }
   }
   return root;
+}
+
+/** A server drops the watches of a closed connection. */
+export function watchedPaths({ state, watches }: ClientFrame): string[] {
+  if (state === "Closed" || state === "Expired" || state === "Disconnected") return [];
+  return [...new Set(watches.map(({ path }) => path))];
+}
+
+const leadsTo = (path: string, targets: readonly string[]): boolean =>
+  targets.some((target) => path === target || isAncestor(path, target));
+
+/** The card of a znode that is not persistent has its czxid anyway. */
+function zxidBadges({ kind, czxid, mzxid }: ZnodeFrame, named: readonly string[]): string[] {
+  if (named.length === 0) return [];
+  const [created, modified] = [formatZxid(czxid), formatZxid(mzxid)];
+  return [
+    ...(kind === "persistent" && named.includes(created) ? [`czxid ${created}`] : []),
+    ...(modified !== created && named.includes(modified) ? [`mzxid ${modified}`] : []),
+  ];
 }
 
 /** The siblings that get a rank. After an overflow, their order depends on the client's recipe. */
