@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 
 import { hostName } from "../src/engine/model/hosts";
-import { AXIS_HEIGHT, layoutLanes } from "../src/stage/diagram/layout";
+import { AXIS_HEIGHT, lanesFor, layoutLanes } from "../src/stage/diagram/layout";
 import { rowOf } from "../src/stage/diagram/event-rows";
 import { EventSearch } from "../src/stage/diagram/event-search.svelte";
 import { densityOf } from "../src/engine/model/diagram/diagram-density";
@@ -97,4 +97,15 @@ test.each([1, 4, 8, 11])("fits %i lanes into a low stage", (count) => {
   const { lanes, height } = layoutLanes(hosts, 350);
   expect(height + AXIS_HEIGHT).toBe(350);
   for (const y of lanes.values()) expect(Math.min(y, height - y)).toBeGreaterThanOrEqual(13);
+});
+
+test("the hosts that a text names have lanes in view, and the others give way", () => {
+  const hosts = ["s1", "s2", "s3", "s4", "s5", "c1"];
+  const named = new Set(["s5", "c2"]);
+  expect(lanesFor(hosts, named, 400)).toEqual([...hosts, "c2"]);
+  expect(lanesFor(hosts, new Set(), 160)).toEqual(hosts);
+
+  const lanes = lanesFor(hosts, named, 160);
+  expect(lanes).toEqual(["s1", "s2", "s5", "c2"]);
+  expect(layoutLanes(lanes, 160).height + AXIS_HEIGHT).toBe(160);
 });

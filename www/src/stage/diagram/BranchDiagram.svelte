@@ -3,11 +3,13 @@
   import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture/picture";
   import type { Arrow } from "../../engine/model/diagram/diagram-span";
+  import type { Host } from "../../engine/types";
   import type { Size } from "../../ui/measure";
+  import type { Subject } from "../subject";
   import { startOfWindow } from "./fit";
   import LaneHeads from "./LaneHeads.svelte";
   import Lanes from "./Lanes.svelte";
-  import { hostsOf, layoutLanes, NARROW_WIDTH } from "./layout";
+  import { hostsOf, lanesFor, layoutLanes, NARROW_WIDTH } from "./layout";
   import type { MessageSelection } from "./message-selection.svelte";
   import type { EventSearch } from "./event-search.svelte";
   import type { Zoom } from "./zoom.svelte";
@@ -16,6 +18,9 @@
     lab: LabWith<"player">;
     messages: MessageSelection;
     search: EventSearch;
+    subject: Subject;
+    /** The hosts that stand out. */
+    focus: ReadonlySet<Host>;
     room: Size;
     zoom: Zoom;
     /** The position of the cursor, as a share of the width. */
@@ -29,6 +34,8 @@
     lab,
     messages,
     search,
+    subject,
+    focus,
     room,
     zoom,
     cursorShare,
@@ -43,7 +50,7 @@
     lab.recording && { record: lab.recording.record, times: lab.recording.story },
   );
   const hosts = $derived(track ? hostsOf(track.record).filter((host) => search.hasLane(host)) : []);
-  const layout = $derived(layoutLanes(hosts, room.height));
+  const layout = $derived(layoutLanes(lanesFor(hosts, subject.hosts, room.height), room.height));
   const position = $derived(lab.cursor.position);
   const cursorOffset = $derived(Math.round(width * cursorShare) / zoom.scale);
   const start = $derived(startOfWindow(zoom.scale));
@@ -88,7 +95,15 @@
 
 {#if track}
   <div class="branch">
-    <LaneHeads {lab} {track} {position} {layout} narrow={room.width < NARROW_WIDTH} {onselect} />
+    <LaneHeads
+      {lab}
+      {track}
+      {position}
+      {layout}
+      narrow={room.width < NARROW_WIDTH}
+      {focus}
+      {onselect}
+    />
     <Lanes
       {lab}
       {track}
@@ -102,6 +117,7 @@
       still={zoom.showsWhole || (!lab.playing && !isScrubbing)}
       fixed={zoom.showsWhole}
       selected={messages.first?.flight.id ?? null}
+      zxids={subject.zxids}
       {highlighted}
       filter={(message) => search.shows(message)}
       order={messages.order}

@@ -1,6 +1,7 @@
 <!-- The names of the messages at their senders, the tiles and the decisions. -->
 <script lang="ts">
   import type { MessageFrame, MessageId } from "../../engine/types";
+  import { DIMMED } from "../dimming";
   import Marks from "../pieces/Marks.svelte";
   import { familyInk } from "../pieces/message-token";
   import { familyOf } from "../pieces/paxos-messages";
@@ -18,6 +19,8 @@
     () => labels,
     () => view,
   );
+
+  const hasNamedTile = $derived(labels.some(({ note }) => note.priority === Priority.Named));
 
   /** The color of an arrow has too little contrast for text, so a label takes a shade of it. */
   function inkOf(message: MessageFrame): string {
@@ -40,6 +43,7 @@
   {@const message = note.messages.find(({ id }) => id === selected) ?? note.messages[0]}
   {@const pointer = message && pointerOf(label)}
   {@const isFaint = note.priority === Priority.Faint}
+  {@const isDimmed = hasNamedTile && note.kind === "tile" && note.priority !== Priority.Named}
   <g
     class="label {note.kind}"
     class:faint={isFaint}
@@ -47,6 +51,7 @@
     data-message={message?.id}
     data-time={message ? undefined : note.story}
     transform="translate({Math.round(box.left)} {box.top})"
+    style:opacity={isDimmed ? DIMMED.entry : undefined}
     style:--label-ink={message && inkOf(message)}
   >
     {#if note.priority === Priority.Selected}

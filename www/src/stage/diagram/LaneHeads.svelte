@@ -6,6 +6,7 @@
   import type { LabView } from "../../engine/model/api";
   import { hostName, sidOf } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
+  import { DIMMED, isOutside } from "../dimming";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import EpochChip from "../pieces/EpochChip.svelte";
   import ServerPiece from "../pieces/ServerPiece.svelte";
@@ -21,9 +22,11 @@
     layout: LaneLayout;
     /** True if there is no room for the epoch. */
     narrow: boolean;
+    /** The hosts that stand out. */
+    focus?: ReadonlySet<Host>;
     onselect?: (selection: Selection) => void;
   };
-  let { lab, track, position, layout, narrow, onselect }: Props = $props();
+  let { lab, track, position, layout, narrow, focus, onselect }: Props = $props();
 
   /** From this lane spacing on, a head has two lines. */
   const TALL = 44;
@@ -42,6 +45,7 @@
     return String(server.current_epoch ?? 0).length + (zxid ? formatZxid(zxid).length : 0);
   }
 
+  const isOtherHost = $derived(isOutside(new Set(focus), [...layout.lanes.keys()]));
   const isTall = $derived(layout.spacing >= TALL);
   // Not the track's servers, because compared runs must have heads of the same width.
   const servers = $derived(lab.stepPicture?.servers ?? []);
@@ -79,6 +83,7 @@
     <button
       data-host={host}
       style:top={rem(y)}
+      style:opacity={isOtherHost(host) ? DIMMED.host : undefined}
       aria-pressed={isSelected(host)}
       onclick={() => onselect?.(sid === null ? { kind: "client", host } : { kind: "server", sid })}
     >

@@ -51,6 +51,8 @@
     /** True if the window does not follow the cursor, so that dragging moves the cursor itself. */
     fixed?: boolean;
     selected?: MessageId | null;
+    /** The zxids that a text names. */
+    zxids?: readonly string[];
     /** If set, all other messages fade. */
     highlighted?: ReadonlySet<MessageId> | null;
     filter?: (message: MessageFrame) => boolean;
@@ -77,6 +79,7 @@
     still,
     fixed = false,
     selected = null,
+    zxids = [],
     highlighted = null,
     filter = () => true,
     order = null,
@@ -134,7 +137,7 @@
 
   // Names never change, so labels are not rebuilt for the picture of every step.
   const nameOf = (host: Host): string => untrack(() => hostName(host, lab.stepPicture));
-  const notes = $derived(notesOf(track, plot, layout, { nameOf, selected }));
+  const notes = $derived(notesOf(track, plot, layout, { nameOf, selected, zxids }));
   const seenNoteCount = buffered(
     () =>
       notes.findLastIndex(({ story, position }) => story <= seen && position <= seenPosition) + 1,

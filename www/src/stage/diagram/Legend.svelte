@@ -7,12 +7,20 @@
 
   let { lab }: { lab: LabView } = $props();
 
+  const ARROW = "M1 7h20l-5-2v4l5-2";
+
   const isPaxos = $derived(lab.stepPicture?.servers.some(({ paxos }) => paxos) ?? false);
 </script>
 
 <span class="legend muted">
+  {#if !isPaxos}
+    <span>
+      <svg viewBox="0 0 22 14" aria-hidden="true"><path class="vote" d={ARROW} /></svg>
+      {t("diagram.legend.vote")}
+    </span>
+  {/if}
   <span>
-    <svg viewBox="0 0 22 14" aria-hidden="true"><path class="reply" d="M1 7h20l-5-2v4l5-2" /></svg>
+    <svg viewBox="0 0 22 14" aria-hidden="true"><path class="reply" d={ARROW} /></svg>
     {t("diagram.legend.reply")}
   </span>
   <span>
@@ -64,6 +72,11 @@
   path {
     fill: none;
     stroke-width: 1.5;
+  }
+
+  .vote {
+    fill: var(--m-election);
+    stroke: var(--m-election);
   }
 
   .reply {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { tick } from "svelte";
 
-  import type { MessageId } from "../../engine/types";
+  import type { Host, MessageId } from "../../engine/types";
   import type { LabWith, Lane } from "../../engine/model/api";
   import { eventAt } from "../../engine/model/diagram/diagram-events";
   import type { Selection } from "../../engine/model/picture/picture";
@@ -11,15 +11,18 @@
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
+  import { litHosts } from "../dimming";
+  import { NO_SUBJECT, type Subject } from "../subject";
   import BranchDiagram from "./BranchDiagram.svelte";
   import CausalityBar from "./CausalityBar.svelte";
   import EventTable from "./EventTable.svelte";
   import { reservedTime, scaleToFit } from "./fit";
+  import { hostsOf, laneCapacity } from "./layout";
   import Legend from "./Legend.svelte";
   import { MessageSelection } from "./message-selection.svelte";
   import type { DiagramMode } from "./mode";
   import { OVERVIEW_SCALE } from "./plot";
-  import { defaultStart, startsBefore } from "./start-step";
+  import { defaultStart, startForZxids, startsBefore } from "./start-step";
   import { searchRequest } from "./search-request.svelte";
   import { EventSearch } from "./event-search.svelte";
   import SearchBar from "./SearchBar.svelte";
@@ -28,13 +31,24 @@
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries">;
     mode?: DiagramMode;
+    subject?: Subject | undefined;
+    /** The hosts that the caption is about. */
+    focus?: ReadonlySet<Host> | null | undefined;
     onselect: (selection: Selection) => unknown;
     /** Without it, branches cannot be compared. */
     branchName?: (branch: Lane) => string;
     /** Shows only the arrows and the zoom, and leaves the wheel to the surrounding page. */
     embedded?: boolean;
   };
-  let { lab, mode = $bindable("arrows"), onselect, branchName, embedded = false }: Props = $props();
+  let {
+    lab,
+    mode = $bindable("arrows"),
+    subject = NO_SUBJECT,
+    focus,
+    onselect,
+    branchName,
+    embedded = false,
+  }: Props = $props();
 
   /** In a narrower diagram, the modes are a drop-down list. */
   const SEGMENTS_WIDTH = 820;
@@ -44,6 +58,8 @@
   const LABELED_SCALE = 0.025;
   /** The position of the cursor, as a share of the width. */
   const CURSOR_SHARE = { lab: 0.72, embedded: 0.88 };
+  /** The height of the key, and that of the toolbar, which an embedded diagram has in one row. */
+  const BAR_HEIGHT = 52;
 
   const messages = $derived(new MessageSelection(lab));
   const search = $derived(new EventSearch(lab));
@@ -54,9 +70,16 @@
   );
   let lanesWidth = $state(0);
   let fittedScale = $state<number>();
-  let section = $state.raw<HTMLElement>();
+  let height = $state(0);
   let isSearchOpen = $state(false);
   let searchBar = $state.raw<SearchBar>();
+
+  /** The key gives way to the lanes of a text's hosts. */
+  const hasKey = $derived.by(() => {
+    if (subject.hosts.size === 0 || !lab.recording) return true;
+    const lanes = new Set([...hostsOf(lab.recording.record), ...subject.hosts]).size;
+    return lanes <= laneCapacity(height - BAR_HEIGHT * (embedded ? 1 : 2));
+  });
 
   const preparedEnd = $derived(lab.recording?.story.at(lab.preparedSteps) ?? 0);
   const wholeScale = $derived(scaleToFit(reservedTime(lab.duration, preparedEnd), lanesWidth));
@@ -78,15 +101,17 @@
     return !embedded && (!scroller || scroller.scrollHeight <= scroller.clientHeight + 1);
   }
 
-  // An embedded diagram illustrates a text, so at rest it shows the whole of the last request.
+  // An embedded diagram illustrates a text, so at rest it shows the whole of the last request,
+  // and the tiles that the text names.
   $effect(() => {
     if (!embedded || lab.playing || !lab.recording) return;
     const { record, story } = lab.recording;
-    const start = defaultStart(record, startsBefore(record, lab.position));
-    const duration = story.at(lab.position) - story.at(start);
-    const width = lanesWidth * CURSOR_SHARE.embedded;
-    const scale = scaleToFit(duration, width);
-    fittedScale = scale >= LABELED_SCALE ? Math.min(scale, DEFAULT_SCALES.normal) : undefined;
+    const scaleFrom = (start: number): number =>
+      scaleToFit(story.at(lab.position) - story.at(start), lanesWidth * CURSOR_SHARE.embedded);
+    const request = scaleFrom(defaultStart(record, startsBefore(record, lab.position)));
+    const named = scaleFrom(startForZxids(record, lab.position, subject.zxids));
+    const usual = request >= LABELED_SCALE ? Math.min(request, DEFAULT_SCALES.normal) : usualScale;
+    fittedScale = named >= OVERVIEW_SCALE ? Math.min(usual, named) : usual;
   });
 
   const hasBranches = $derived(branchName !== undefined && lab.lanes.length > 1);
@@ -152,14 +177,14 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (keys bubble up from the controls) -->
 <section
-  bind:this={section}
   class="diagram"
   class:embedded
   class:phone={viewport.phone}
   aria-label={t("diagram.title")}
   {onkeydown}
+  {@attach measure((size) => (height = size.height))}
 >
-  <div class="toolbar" data-export="skip">
+  <div class="toolbar" data-export="skip" hidden={embedded && !hasKey}>
     {#if embedded}
       <Legend {lab} />
     {:else}
@@ -237,6 +262,8 @@
         {lab}
         {messages}
         {search}
+        {subject}
+        focus={litHosts(focus, subject)}
         {room}
         {zoom}
         cursorShare={CURSOR_SHARE[embedded ? "embedded" : "lab"]}
@@ -247,7 +274,10 @@
     {/if}
   </div>
   <div>
-    {#if !isComparing && (messages.first || !embedded)}<CausalityBar {lab} {messages} />{/if}
+    {#if !isComparing && (messages.first || (!embedded && hasKey))}<CausalityBar
+        {lab}
+        {messages}
+      />{/if}
   </div>
 </section>
 
@@ -270,6 +300,10 @@
     height: 3.5rem;
     /* The views lie over the left corner, and the Inspect button over the right one. */
     padding: 0 7rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+  }
+
+  .toolbar[hidden] {
+    display: none;
   }
 
   .phone .toolbar {

@@ -24,6 +24,7 @@ const GROWTH_COST_MAX = 3;
 /** The highest cost at which a note is still shown. */
 const COST_MAX: Record<Priority, number> = {
   [Priority.Selected]: Infinity,
+  [Priority.Named]: Infinity,
   [Priority.Main]: 8,
   [Priority.Tile]: 4,
   [Priority.Other]: 3.5,

@@ -46,6 +46,21 @@ function orderServers(record: BranchRecord): number[] {
   return [...proposers.slice(0, half), ...others, ...proposers.slice(half)];
 }
 
+/** The number of lanes that fit into `room`, which includes the time axis. */
+export function laneCapacity(room: number): number {
+  const bars = AXIS_HEIGHT + CUT_BAR_HEIGHT + DECISION_BAR_HEIGHT;
+  return Math.floor((room - bars - 2 * OUTER_ROOM.min) / LANE_SPACING_MIN) + 1;
+}
+
+/** Gives each named host a lane. If those would not be in view, the last other lanes are left out. */
+export function lanesFor(hosts: readonly Host[], named: ReadonlySet<Host>, room: number): Host[] {
+  const all = [...new Set([...hosts, ...named])];
+  if (named.size === 0) return all;
+  const spare = Math.max(0, laneCapacity(room) - named.size);
+  const others = all.filter((host) => !named.has(host)).slice(0, spare);
+  return all.filter((host) => named.has(host) || others.includes(host));
+}
+
 /** Spreads the lanes over `room`, which includes the time axis. Too many lanes overflow it. */
 export function layoutLanes(hosts: readonly Host[], room: number): LaneLayout {
   const available = room - AXIS_HEIGHT - CUT_BAR_HEIGHT - DECISION_BAR_HEIGHT;

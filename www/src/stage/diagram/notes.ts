@@ -1,9 +1,15 @@
 // What the diagram wants to write beside its lanes. `placeLabels` decides which notes have room.
 import type { Host, MessageFrame, MessageId } from "../../engine/types";
-import { between, type Decision, factsOf } from "../../engine/model/diagram/diagram-facts";
+import {
+  between,
+  type Decision,
+  factsOf,
+  type StateChange,
+} from "../../engine/model/diagram/diagram-facts";
 import type { Tally } from "../../engine/model/diagram/diagram-tallies";
 import { groupBy } from "../../engine/model/group-by";
 import { serverHost } from "../../engine/model/hosts";
+import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import type { Piece } from "../pieces/marks";
 import { messageName } from "../pieces/message";
@@ -14,7 +20,15 @@ import { type LaneLayout, thinOut, type Track } from "./layout";
 import { OVERVIEW_SCALE, type Plot, type Segment } from "./plot";
 
 /** The order in which notes pick their places. */
-export const Priority = { Selected: 0, Main: 1, Tile: 2, Other: 3, Repeated: 4, Faint: 5 } as const;
+export const Priority = {
+  Selected: 0,
+  Named: 1,
+  Main: 2,
+  Tile: 3,
+  Other: 4,
+  Repeated: 5,
+  Faint: 6,
+} as const;
 export type Priority = (typeof Priority)[keyof typeof Priority];
 
 export type Note = {
@@ -34,7 +48,12 @@ export type Note = {
   text: string;
 };
 
-export type NoteOptions = { nameOf: NameOf; selected: MessageId | null };
+export type NoteOptions = {
+  nameOf: NameOf;
+  selected: MessageId | null;
+  /** The zxids that a text names. Their tiles are placed first. */
+  zxids?: readonly string[];
+};
 
 /** Messages that one host sends in one step, and of which every receiver gets the same. */
 type Sending = { first: Segment; perReceiver: MessageFrame[]; messages: MessageFrame[] };
@@ -56,7 +75,7 @@ export function notesOf(
   const notes = [
     ...messageNotes(track, plot, options),
     ...arrivalNotes(plot),
-    ...tileNotes(track, plot, layout, options.nameOf),
+    ...tileNotes(track, plot, layout, options),
     ...decisionNotes(track, plot, layout, options.nameOf),
   ];
   return notes.sort((a, b) => a.position - b.position);
@@ -195,7 +214,8 @@ function arrivalNotes({ segments }: Plot): Note[] {
   });
 }
 
-function tileNotes(track: Track, plot: Plot, { lanes }: LaneLayout, nameOf: NameOf): Note[] {
+function tileNotes(track: Track, plot: Plot, { lanes }: LaneLayout, options: NoteOptions): Note[] {
+  const { nameOf, zxids = [] } = options;
   if (plot.scale < OVERVIEW_SCALE) return [];
   const yOf = (host: Host): number => lanes.get(host) ?? 0;
   return between(factsOf(track.record, plot.positions).changes, ...plot.positions)
@@ -209,12 +229,18 @@ function tileNotes(track: Track, plot: Plot, { lanes }: LaneLayout, nameOf: Name
         position,
         story,
         anchor: { x: plot.xOf(story), y: yOf(host) },
-        priority: is === "truncated" || is === "snapshot" ? Priority.Main : Priority.Tile,
+        priority: tilePriority(change, zxids),
         forms: tilePieces(change, nameOf),
         messages: [],
         text: "",
       };
     });
+}
+
+function tilePriority(change: StateChange, named: readonly string[]): Priority {
+  if (change.is === "accepted") return Priority.Tile;
+  if (named.includes(formatZxid(change.zxid))) return Priority.Named;
+  return change.is === "logged" ? Priority.Tile : Priority.Main;
 }
 
 function decisionNotes(

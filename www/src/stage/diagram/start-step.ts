@@ -1,7 +1,9 @@
 // Chooses the step at which a diagram of the latest events begins.
 import type { ActionDetails, Host, MessageFrame } from "../../engine/types";
+import { factsOf } from "../../engine/model/diagram/diagram-facts";
 import { sidOf } from "../../engine/model/hosts";
 import type { ActionAt, BranchRecord } from "../../engine/model/record/branch-record";
+import { formatZxid } from "../../i18n/format";
 
 /** A step at which a diagram can begin: a client's request, or an action such as a crash. */
 export type Start = { position: number; request: MessageFrame } | ActionAt;
@@ -40,6 +42,20 @@ export function defaultStart(record: BranchRecord, starts: readonly Start[]): nu
   let index = starts.length - 1;
   while (index > 0 && !isIdle(submittedAt(record, starts[index]) - 1)) index -= 1;
   return starts[index]?.position ?? 0;
+}
+
+/** Returns the latest step from which a diagram up to `position` has a tile for each of `zxids`. */
+export function startForZxids(
+  record: BranchRecord,
+  position: number,
+  zxids: readonly string[],
+): number {
+  if (zxids.length === 0) return position;
+  const changes = factsOf(record, [0, position]).changes.filter((one) => one.position <= position);
+  const lastChangeOf = (zxid: string): number =>
+    changes.findLast((one) => one.is !== "accepted" && formatZxid(one.zxid) === zxid)?.position ??
+    position;
+  return Math.min(...zxids.map(lastChangeOf));
 }
 
 /** A request is pending from the step that submits it, which may precede the one that sends it. */
