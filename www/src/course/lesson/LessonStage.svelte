@@ -13,6 +13,7 @@
   import type { StagePart } from "../../stage/ensemble/detail-levels";
   import DockedStage from "../../stage/ensemble/DockedStage.svelte";
   import Stage from "../../stage/ensemble/Stage.svelte";
+  import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
@@ -69,6 +70,8 @@
     /** Whether the stage has its own dock. */
     docked?: boolean;
     emphasis?: Emphasis;
+    /** What the step's text names. */
+    subject?: Subject;
     concealed?: Concealment;
     /** Called before the selection changes. Returns false to keep it as it is. */
     onpick?: (selection: Selection) => boolean;
@@ -86,6 +89,7 @@
     actionSlot,
     docked = false,
     emphasis = NO_EMPHASIS,
+    subject = NO_SUBJECT,
     concealed = NO_CONCEALMENT,
     onpick,
   }: Props = $props();
@@ -172,6 +176,7 @@
       captioned
       focus={highlighted}
       {paths}
+      {subject}
       labels={hasCalls ? undefined : hostLabels}
       versions={parts.has("versions")}
       zxids={parts.has("logs")}

@@ -9,10 +9,11 @@
   import { hostLookup } from "./host-names.svelte";
   import type { Lesson } from "./lesson.svelte";
   import LessonStage from "./LessonStage.svelte";
+  import { stepSubject } from "./step-subject";
 
   type Props = Omit<
     ComponentProps<typeof LessonStage>,
-    "path" | "figure" | "outdated" | "emphasis" | "onpick"
+    "path" | "figure" | "outdated" | "emphasis" | "subject" | "onpick"
   > & {
     lesson: Lesson;
     /** False during playback, and once the user has changed the run. */
@@ -38,6 +39,7 @@
       return from && to ? [[from, to] as const] : [];
     }),
   );
+  const subject = $derived(stepSubject(lesson, { hosts: focus.flatMap(hostsNamed), paths }));
 
   /** The hosts on which a click continues the lesson, instead of selecting them. */
   const triggers = $derived(
@@ -74,12 +76,28 @@
   }
 </script>
 
-<LessonStage
-  {...stage}
-  {lab}
-  path={path && fill(path)}
-  {figure}
-  outdated={isOutdated}
-  emphasis={{ hosts, links, paths, introduced }}
-  {onpick}
-/>
+<div class:tree={stage.view === "data" && stage.parts.has("calls") && !figure}>
+  <LessonStage
+    {...stage}
+    {lab}
+    path={path && fill(path)}
+    {figure}
+    outdated={isOutdated}
+    emphasis={{ hosts, links, paths, introduced }}
+    {subject}
+    {onpick}
+  />
+</div>
+
+<style>
+  div {
+    display: contents;
+  }
+
+  /* A tree folds what the step does not name, which leaves room for the clients' calls. */
+  @media (width < 45em) {
+    .tree {
+      --stage-min: 8.75rem;
+    }
+  }
+</style>

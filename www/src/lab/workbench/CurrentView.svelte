@@ -5,6 +5,7 @@
   import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import type DataView from "../../stage/znodes/DataView.svelte";
+  import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { Spotlight } from "../band/spotlight";
@@ -15,12 +16,15 @@
     view: StageView | null;
     captioned?: boolean;
     spotlight?: Spotlight | null;
+    /** What the text beside the view names. By default, the spotlight. */
+    subject?: Subject;
     children: Snippet;
   };
   let {
     view,
     captioned = false,
     spotlight = null,
+    subject = spotlight ?? NO_SUBJECT,
     children,
     ...data
   }: Props & ComponentProps<typeof DataView> = $props();
@@ -40,7 +44,7 @@
     {lab}
     {captioned}
     {focus}
-    zxids={spotlight?.zxids}
+    {subject}
     {onselect}
   />
 {:else if view === "quorum"}
@@ -51,15 +55,13 @@
     zxids={spotlight?.zxids}
   />
 {:else if view === "data"}
-  <LazyComponent
-    load={() => import("../../stage/znodes/DataView.svelte")}
-    paths={spotlight?.paths}
-    {...data}
-  />
+  <LazyComponent load={() => import("../../stage/znodes/DataView.svelte")} {subject} {...data} />
 {:else if view === "diagram"}
   <LazyComponent
     load={() => import("../../stage/diagram/SpaceTime.svelte")}
     {lab}
+    {focus}
+    {subject}
     {onselect}
     embedded
   />

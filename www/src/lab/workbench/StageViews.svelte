@@ -266,6 +266,7 @@
             {#snippet children([{ default: SpaceTime }, { branchName }])}
               <SpaceTime
                 {lab}
+                subject={workspace.spotlight ?? undefined}
                 bind:mode={workspace.diagramMode}
                 branchName={(lane) => branchName(lane, lab.picture)}
                 onselect={select}
