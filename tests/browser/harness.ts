@@ -30,7 +30,7 @@ const FLAGS = [
 const UNOPTIMIZED = "--js-flags=--no-wasm-tier-up --no-wasm-dynamic-tiering";
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 export const DIST = process.env.ZABLAB_PAGE ?? here("../../www/dist");
-const PICTURES = here("../../target/pictures");
+const PICTURES = process.env["PICTURES_DIR"] ?? here("../../target/pictures");
 
 export type Language = "en" | "zh-CN";
 export type Theme = "light" | "dark";
@@ -314,7 +314,7 @@ export const sideways = (page: Page, may: string): Promise<string[]> =>
     return found;
   }, may);
 
-/** With `PICTURES=1`, saves a screenshot as `target/pictures/NAME.png`. */
+/** With `PICTURES=1`, saves a screenshot as `NAME.png` in `PICTURES_DIR` or `target/pictures`. */
 export const picture = async (page: Page, name: string): Promise<void> => {
   if (!process.env["PICTURES"]) return;
   await mkdir(PICTURES, { recursive: true });
