@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 
 import { expect } from "vitest";
 
-import { STORIES } from "../../www/src/manual/stories";
+import { STORIES } from "../../www/src/course/stories/stories";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES } from "./harness";
 

@@ -6,7 +6,7 @@ import { basename } from "node:path";
 import type { Page } from "playwright-core";
 import { onTestFailed, onTestFinished } from "vitest";
 
-import { STORIES } from "../../www/src/manual/stories";
+import { STORIES } from "../../www/src/course/stories/stories";
 import { ALL_BUGS } from "../../www/src/engine/model/setups/bugs";
 import { DRILL_NAMES } from "../../www/src/course/outline/drills";
 import { encodePlaylist } from "../../www/src/teach/playlist/playlist-format";

@@ -5,7 +5,7 @@ import type { RichPart } from "../src/i18n/parts";
 import { loadTopicTexts } from "../src/manual/load-scenario-texts";
 import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../src/manual/scenarios";
 import { marksOf, scriptOf } from "../src/manual/scripts";
-import { STORIES, TOUR } from "../src/manual/stories";
+import { STORIES, TOUR } from "../src/course/stories/stories";
 import type { Article } from "../src/manual/texts";
 import { parseScenarioTexts } from "../tools/stories/parse-texts";
 import { resolverOf } from "../tools/stories/run-names";

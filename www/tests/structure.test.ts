@@ -39,6 +39,8 @@ const ORDER = [
   "course/problem",
   "course/review",
   "course/map",
+  "course/stories",
+  "course/story-player",
   "manual",
   "teach/embed",
   "teach/slides",

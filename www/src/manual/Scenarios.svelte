@@ -5,7 +5,7 @@
   import { QUERY_LENGTH_MAX, SECTIONS } from "../ui/navigation";
   import { revealIf } from "./anchor";
   import Prose from "./Prose.svelte";
-  import type { ScenarioText } from "./scenario-text";
+  import type { ScenarioText } from "../course/stories/scenario-text";
   import { commandOf, hasTooManyClients, type Scenario, SCENARIOS, TOPIC_NAMES } from "./scenarios";
 
   /** `anchor` is the scenario or topic to scroll to. */

@@ -1,7 +1,7 @@
 // Loads the texts of the scenarios, in both languages.
 import topics from "stories:index";
 
-import type { ScenarioText } from "./scenario-text";
+import type { ScenarioText } from "../course/stories/scenario-text";
 import { type Topic, TOPICS } from "./scenario-topics";
 
 export async function loadTopicTexts(topic: Topic): Promise<ScenarioText[]> {

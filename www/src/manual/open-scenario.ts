@@ -8,7 +8,7 @@ import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
 import { isReplicationStep } from "./replication";
-import type { ScenarioText } from "./scenario-text";
+import type { ScenarioText } from "../course/stories/scenario-text";
 import {
   commandOf,
   findScenario,
@@ -17,7 +17,7 @@ import {
   type Scenario,
 } from "./scenarios";
 import { marksOf, scriptOf, scriptPrefix } from "./scripts";
-import { MomentPlayer } from "./story/moment-player.svelte";
+import { MomentPlayer } from "../course/story-player/moment-player.svelte";
 
 export type OpenScenario = {
   scenario: Scenario;

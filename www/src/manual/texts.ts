@@ -1,4 +1,5 @@
 // Loads the reference pages' prose. A file in `texts/` is a list of articles, each headed `## key: title`.
+import type { Article, Content } from "../i18n/article";
 import type { Language } from "../i18n/language";
 
 export const TEXTS = [
@@ -13,8 +14,7 @@ export const TEXTS = [
   "teaching",
 ] as const;
 
-export type Content = { title: string; paragraphs: string[] };
-export type Article = { key: string } & Record<Language, Content>;
+export type { Article, Content };
 
 const files = import.meta.glob<string>("./texts/*/*.md", { query: "?raw", import: "default" });
 

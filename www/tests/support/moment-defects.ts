@@ -5,7 +5,7 @@ import type { Frame } from "../../src/engine/types";
 import { formatZxid } from "../../src/i18n/format";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
-import type { MomentText } from "../../src/manual/scenario-text";
+import type { MomentText } from "../../src/course/stories/scenario-text";
 import { subjectsIn } from "../../tools/stories/split-names";
 import { momentAt, recordOf } from "./moments";
 

@@ -3,7 +3,7 @@ import { type Language, LANGUAGES } from "../../src/i18n/language";
 import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
 import type { Card, CardRow, StoryCards } from "../../src/manual/gallery/cards";
-import { STORY_ROWS, TOUR } from "../../src/manual/stories";
+import { STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
 import type { WrittenScenario } from "../stories/parse-texts";
 import { drawCover } from "./cover";

@@ -7,7 +7,7 @@ import { foldFrames } from "../../src/engine/model/record/fold-frames";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { QuorumProgress, Sid } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
-import type { Look } from "../../src/manual/scenario-text";
+import type { Look } from "../../src/course/stories/scenario-text";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
 import { scriptPrefix } from "../../src/manual/scripts";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";

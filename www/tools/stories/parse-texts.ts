@@ -3,7 +3,7 @@
 import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
 import { parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import type { Language } from "../../src/i18n/language";
-import type { Look, ScenarioText } from "../../src/manual/scenario-text";
+import type { Look, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Article, Content } from "../../src/manual/texts";
 import { STAGE_VIEWS } from "../../src/ui/views";
 

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 
 import type { Frame } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
-import type { MomentText, ScenarioText } from "../../src/manual/scenario-text";
+import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
 import { scriptPrefix } from "../../src/manual/scripts";
 import type { Content } from "../../src/manual/texts";
 import { simulatorPort } from "../simulator-port";

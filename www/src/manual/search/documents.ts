@@ -11,7 +11,7 @@ import { formerIds } from "../../ui/old-ids";
 import { addressOf, describeEntry, ENTRIES } from "../index-entries";
 import { EXAMPLE_ROUTES } from "../examples";
 import { loadScenarioTexts } from "../load-scenario-texts";
-import type { ScenarioText } from "../scenario-text";
+import type { ScenarioText } from "../../course/stories/scenario-text";
 import { findScenario, hasTooManyClients, routeOfScenario } from "../scenarios";
 import { type Article, loadArticles, termKey } from "../texts";
 import { loadManualSections } from "./manual-sections";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import RichText from "../../course/lesson/RichText.svelte";
-  import type { MomentPlayer } from "./moment-player.svelte";
+  import type { MomentPlayer } from "../../course/story-player/moment-player.svelte";
 
   type Props = {
     player: MomentPlayer;

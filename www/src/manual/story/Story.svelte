@@ -6,8 +6,8 @@
   import type { LabWith } from "../../engine/model/api";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import type { ScenarioText } from "../scenario-text";
-  import type { MomentPlayer } from "./moment-player.svelte";
+  import type { ScenarioText } from "../../course/stories/scenario-text";
+  import type { MomentPlayer } from "../../course/story-player/moment-player.svelte";
   import MomentList from "./MomentList.svelte";
   import SweepButtons from "./SweepButtons.svelte";
 

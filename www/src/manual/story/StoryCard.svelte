@@ -8,7 +8,7 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import LessonLink from "../LessonLink.svelte";
   import type { OpenScenario } from "../open-scenario";
-  import { markSeen, STORIES } from "../stories";
+  import { markSeen, STORIES } from "../../course/stories/stories";
   import Story from "./Story.svelte";
 
   type Props = {

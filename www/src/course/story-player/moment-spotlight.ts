@@ -1,7 +1,7 @@
 // What the lab marks at a moment: the hosts, log entries and znodes that its text names.
 import { formatZxid } from "../../i18n/format";
 import type { Spotlight } from "../../lab/band/spotlight";
-import type { MomentText } from "../scenario-text";
+import type { MomentText } from "../stories/scenario-text";
 
 export function spotlightOf({ names, look }: MomentText): Spotlight {
   return {

@@ -7,7 +7,7 @@ import { currentLanguage } from "../../i18n/t.svelte";
 import type { Spotlight } from "../../lab/band/spotlight";
 import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
-import type { Look, MomentText } from "../scenario-text";
+import type { Look, MomentText } from "../stories/scenario-text";
 import { spotlightOf } from "./moment-spotlight";
 
 export type Moment = { text: MomentText; position: number };

@@ -1,5 +1,5 @@
 // The scenarios that are told as stories, and which of them the user has seen.
-import { readStored, writeStored } from "../engine/model/storage/browser-storage";
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
 
 /** The story that covers the whole protocol. */
 export const TOUR = "zab-in-ten-minutes";

@@ -1,11 +1,11 @@
 // The text of a scenario, as the build provides it (tools/stories).
-import type { DeclaredTopic } from "../engine/model/reruns/parse-topic";
-import type { Sid } from "../engine/types";
-import type { Language } from "../i18n/language";
-import type { Name, RichPart } from "../i18n/parts";
-import type { ChosenEvidence } from "../lab/band/chosen-evidence";
-import type { StageView } from "../ui/views";
-import type { Article } from "./texts";
+import type { DeclaredTopic } from "../../engine/model/reruns/parse-topic";
+import type { Sid } from "../../engine/types";
+import type { Article } from "../../i18n/article";
+import type { Language } from "../../i18n/language";
+import type { Name, RichPart } from "../../i18n/parts";
+import type { ChosenEvidence } from "../../lab/band/chosen-evidence";
+import type { StageView } from "../../ui/views";
 
 /** What the lab shows beside a text. */
 export type Look = {

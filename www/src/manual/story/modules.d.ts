@@ -1,6 +1,0 @@
-// The module that tools/stories/plugin.ts provides.
-declare module "stories:index" {
-  type Texts = { default: import("../scenario-text").ScenarioText[] };
-  const topics: Record<import("../scenario-topics").Topic, () => Promise<Texts>>;
-  export default topics;
-}
