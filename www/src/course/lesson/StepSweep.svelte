@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
   import type { Topic } from "../../engine/model/reruns/what-if.svelte";
-  import SweepView from "../../lab/what-if/SweepView.svelte";
+  import InlineSweep from "../../lab/what-if/InlineSweep.svelte";
   import { hiddenParts } from "./introduced-parts";
   import type { Lesson } from "./lesson.svelte";
   import { linkBeforeFault } from "./link-before-fault";
@@ -25,7 +25,7 @@
   }
 </script>
 
-<SweepView
+<InlineSweep
   {lab}
   topic={{ ...topic, end }}
   hidden={hiddenParts(lesson.setting.parts)}

@@ -1,4 +1,4 @@
-<!-- The bands of "Try every moment". If their texts do not fit, they have the numbers of `BandList`. -->
+<!-- The outcomes of a sweep, as bands. -->
 <script lang="ts">
   import { rem } from "../../ui/measure";
   import { fitsBand, type StepScale } from "./moment-layout";
@@ -10,13 +10,15 @@
     current: WordedBand | undefined;
     scale: StepScale;
     pointCount: number;
-    isNumbered: boolean;
+    /** With `numbers`, a band without room for its text has its number in `BandList`. */
+    content: "text" | "numbers" | "none";
   };
-  let { bands, current, scale, pointCount, isNumbered }: Props = $props();
+  let { bands, current, scale, pointCount, content }: Props = $props();
 
   const TEXT_WIDTH_MIN = 96;
   const NUMBER_WIDTH_MIN = 18;
 
+  const isNumbered = $derived(content === "numbers");
   const firstPending = $derived((bands.at(-1)?.last ?? -1) + 1);
 </script>
 
@@ -35,7 +37,7 @@
       style:background={bandBackground(band)}
       style:color={bandTextColor(band)}
     >
-      {#if width >= TEXT_WIDTH_MIN}
+      {#if content !== "none" && width >= TEXT_WIDTH_MIN}
         <b>{headline}</b>
         <span>{facts.join(" · ")}</span>
       {:else if isNumbered && width >= NUMBER_WIDTH_MIN}

@@ -60,6 +60,7 @@
     sweep.status !== "running" && bands.some((band) => !fitsBand(band.brief, scale.widthOf(band))),
   );
   const captions = $derived(bands.map((band) => momentCaption(scene, result, band)));
+  const fault = $derived(faultLabel(scene, sweep));
   const moment = $derived(momentText(scene, result, sweep.selected));
 </script>
 
@@ -107,11 +108,12 @@
         {sweep}
         {scale}
         {pointCount}
-        label={faultLabel(scene, sweep)}
+        label={fault}
+        name={t("whatIf.moments.slider", { fault })}
         valueText={joinSentences([asSentences([moment]), outcomeText(current)])}
         draggingPointer={whatIfOf(lab).draggingPointer}
       >
-        <BandRow {bands} {current} {scale} {pointCount} isNumbered={hasList} />
+        <BandRow {bands} {current} {scale} {pointCount} content={hasList ? "numbers" : "text"} />
         <StepAxis
           {scene}
           {scale}

@@ -1,4 +1,4 @@
-<!-- The slider that moves a fault over the bands and steps in `children`. -->
+<!-- The slider that moves a fault, or changes a value, over the bands and the axis in `children`. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
@@ -14,14 +14,30 @@
     sweep: Sweep;
     scale: StepScale;
     pointCount: number;
-    /** The name of the fault. */
+    /** The text on the handle, and the accessible name. */
     label: string;
+    name: string;
     valueText: string;
     /** A pointer that is already dragging the fault. */
-    draggingPointer: number | null;
+    draggingPointer?: number | null;
+    /** For bands without texts. */
+    isLow?: boolean;
+    /** Moves the handle once, to show that it can be dragged. */
+    wiggles?: boolean;
     children: Snippet;
   };
-  let { sweep, scale, pointCount, label, valueText, draggingPointer, children }: Props = $props();
+  let {
+    sweep,
+    scale,
+    pointCount,
+    label,
+    name,
+    valueText,
+    draggingPointer = null,
+    isLow = false,
+    wiggles = false,
+    children,
+  }: Props = $props();
 
   const ARROWS_WIDTH = 56;
 
@@ -62,9 +78,10 @@
 <div
   bind:this={slider}
   class="slider"
+  class:low={isLow}
   role="slider"
   tabindex="0"
-  aria-label={t("whatIf.moments.slider", { fault: label })}
+  aria-label={name}
   aria-valuemin={1}
   aria-valuemax={pointCount}
   aria-valuenow={sweep.selected + 1}
@@ -83,6 +100,7 @@
     <div
       bind:this={handle}
       class="handle"
+      class:wiggles
       data-handle
       style:left={rem(handleLeft)}
       style:width={rem(handleWidth)}
@@ -106,6 +124,10 @@
     user-select: none;
   }
 
+  .low {
+    --bands-height: 1.5rem;
+  }
+
   .needle {
     position: absolute;
     translate: -50%;
@@ -121,7 +143,6 @@
     top: calc(var(--bands-height) + 0.25rem);
     padding-inline: 0.25rem;
     border-left: 0.125rem dotted;
-    background: var(--surface);
     color: var(--muted);
     font-size: var(--t-12);
     line-height: 1rem;
@@ -150,6 +171,20 @@
     cursor: ew-resize;
     touch-action: none;
     forced-color-adjust: none;
+  }
+
+  .wiggles {
+    animation: wiggle 0.9s ease-in-out 0.6s;
+  }
+
+  @keyframes wiggle {
+    25% {
+      translate: -0.625rem;
+    }
+
+    65% {
+      translate: 0.625rem;
+    }
   }
 
   .slider:focus-visible .handle {

@@ -2,14 +2,20 @@
 <script lang="ts">
   import type { CaptionText } from "./wording";
 
-  type Props = { caption: CaptionText; all: readonly CaptionText[]; isBroken: boolean };
-  let { caption, all, isBroken }: Props = $props();
+  type Props = {
+    caption: CaptionText;
+    all: readonly CaptionText[];
+    isBroken: boolean;
+    /** Small, and without a box. */
+    isPlain?: boolean;
+  };
+  let { caption, all, isBroken, isPlain = false }: Props = $props();
 
   const longest = (part: keyof CaptionText): string =>
     all.map((one) => one[part]).sort((a, b) => b.length - a.length)[0] ?? "";
 </script>
 
-<div class="caption">
+<div class="caption" class:plain={isPlain}>
   <p data-outcome>
     <b class:text-danger={isBroken}>{caption.headline}</b>
     <span>{caption.detail}</span>
@@ -41,6 +47,22 @@
 
   b {
     font-size: 1.3125rem;
+  }
+
+  .plain {
+    align-items: end;
+    min-height: 0;
+    padding: 0 0 0.375rem;
+    background: none;
+    box-shadow: none;
+  }
+
+  .plain p {
+    gap: 0;
+  }
+
+  .plain b {
+    font-size: 0.9375rem;
   }
 
   .reserved {

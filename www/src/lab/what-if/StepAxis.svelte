@@ -6,6 +6,7 @@
   import { rem } from "../../ui/measure";
   import { phaseColor, phaseLabels } from "../timeline/phase-and-outage-labels";
   import { phaseRanges, placeStepLabels, type StepScale } from "./moment-layout";
+  import StepLabels from "./StepLabels.svelte";
   import { optionalText } from "./wording";
 
   type Props = {
@@ -17,7 +18,6 @@
   };
   let { scene, points, borders, scale }: Props = $props();
 
-  const ROW_HEIGHT = 18;
   const PHASE_PADDING = 20;
   /** Narrower steps have no notch. */
   const NOTCH_GAP_MIN = 6;
@@ -47,7 +47,6 @@
     });
     return placeStepLabels(wanted, scale.edgeOf(points.length));
   });
-  const rowCount = $derived(labels.some(({ row }) => row > 0) ? 2 : 1);
 </script>
 
 <div class="strip">
@@ -57,36 +56,19 @@
   {#each notches as point (point)}<i class="notch" style:left={rem(scale.edgeOf(point))}></i>{/each}
   {#each borders as point (point)}<i class="line" style:left={rem(scale.edgeOf(point))}></i>{/each}
 </div>
-<div class="labels" style:height={rem(rowCount * ROW_HEIGHT)}>
-  {#each labels as { x, left, width, row, text, isBorder, isWrapped }, index (index)}
-    <span
-      class:border={isBorder}
-      class:leftward={left < x}
-      class:wrapped={isWrapped}
-      style:left={rem(left)}
-      style:width={rem(width)}
-      style:height="calc({rem((row + 1) * ROW_HEIGHT)} + var(--clearance))"
-    >
-      {text}
-    </span>
-  {/each}
-</div>
+<StepLabels {labels} />
 
 <style>
-  .strip,
-  .labels {
-    position: relative;
-    font-size: var(--t-13);
-    white-space: nowrap;
-  }
-
   .strip {
     --phase-election: var(--pale-election);
     --phase-sync: var(--pale-sync);
+    position: relative;
     height: 1.75rem;
     margin-top: var(--strip-gap);
     border-radius: var(--r-s);
     background: var(--groove);
+    font-size: var(--t-13);
+    white-space: nowrap;
   }
 
   .strip div {
@@ -113,40 +95,5 @@
     top: calc(-1 * var(--strip-gap));
     border-left: 0.125rem solid var(--text);
     translate: -50%;
-  }
-
-  /* The labels begin below the handle. */
-  .labels {
-    --clearance: 0.5625rem;
-    padding-top: var(--clearance);
-    box-sizing: content-box;
-  }
-
-  span {
-    position: absolute;
-    top: 0;
-    display: flex;
-    align-items: end;
-    padding-inline: 0.3125rem;
-    border-left: 1px solid var(--line);
-    line-height: 1.125rem;
-  }
-
-  .border {
-    border-left: 0.125rem solid var(--text);
-    font-weight: 700;
-    translate: -0.0625rem;
-  }
-
-  .wrapped {
-    padding-right: 0;
-    white-space: normal;
-  }
-
-  .leftward {
-    justify-content: end;
-    border-right: 0.125rem solid var(--text);
-    border-left: 0;
-    translate: 0.0625rem;
   }
 </style>

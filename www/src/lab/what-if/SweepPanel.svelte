@@ -17,8 +17,8 @@
     scene: Scene;
     mode: "moments" | "values";
     hidden: readonly StagePart[];
-    onwatch: (() => void) | undefined;
-    onclose?: () => void;
+    onwatch: () => void;
+    onclose: () => void;
   };
   let { lab, sweep, scene, mode, hidden, onwatch, onclose }: Props = $props();
 
@@ -42,19 +42,12 @@
     {#snippet controls()}
       <SweepControls {sweep} {result} {scene}>
         {#snippet buttons()}
-          {#if onclose && !isNarrow}
+          {#if !isNarrow}
             <button class="button" onclick={onclose}>{t("dialog.close")}</button>
           {/if}
-          {#if onwatch}
-            <button
-              class="button"
-              class:primary={onclose}
-              disabled={!sweep.hasPoints}
-              onclick={onwatch}
-            >
-              <Icon name="play" size={12} />{t("whatIf.watch")}
-            </button>
-          {/if}
+          <button class="button primary" disabled={!sweep.hasPoints} onclick={onwatch}>
+            <Icon name="play" size={12} />{t("whatIf.watch")}
+          </button>
         {/snippet}
       </SweepControls>
     {/snippet}

@@ -30,9 +30,13 @@ const LABEL_PADDING = 14;
 const LABEL_STYLE = { size: 13, weight: 700 };
 
 /** `bands` cover all points. Each gets a minimum width, and a share of the rest for each step. */
-export function stepScale(bands: readonly Range[], width: number): StepScale {
+export function stepScale(
+  bands: readonly Range[],
+  width: number,
+  bandWidth = BAND_WIDTH_MIN,
+): StepScale {
   const count = (bands.at(-1)?.last ?? 0) + 1;
-  const minimum = Math.min(BAND_WIDTH_MIN, width / bands.length);
+  const minimum = Math.min(bandWidth, width / bands.length);
   const share = (width - minimum * bands.length) / count;
 
   const edges = [0];

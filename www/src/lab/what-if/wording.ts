@@ -76,6 +76,28 @@ export function formatExactly(micros: number): string {
   return `${Math.round(micros / 1000) / 1000} s`;
 }
 
+/** Rounds the times of a sweep over values to three digits: 11.868 s becomes 11.9 s. */
+export function withRoundTimes(result: SweepResult): SweepResult {
+  if (!result.unit) return result;
+  const round = (micros: number): number => Number(micros.toPrecision(3));
+  const points = result.points.map((point) => ({
+    ...point,
+    value: round(point.value),
+    measure_us: point.measure_us && round(point.measure_us),
+  }));
+  return { ...result, points };
+}
+
+/** Names the border before a point. The outcome changes somewhere between two tried values. */
+export function borderText(scene: Scene, result: SweepResult, point: number): string {
+  const [before, after] = [result.points[point - 1], result.points[point]];
+  if (!result.unit || !before || !after) return optionalText(scene, after?.label);
+
+  const value = valueText(result, point);
+  if (after.value - before.value === 1) return t("whatIf.values.from", { value });
+  return t("whatIf.values.between", { before: valueText(result, point - 1), value });
+}
+
 /** The time from the first moment to a later one. */
 export function offsetText({ points }: SweepResult, point: number): string {
   return `+${formatExactly((points[point]?.value ?? 0) - (points[0]?.value ?? 0))}`;

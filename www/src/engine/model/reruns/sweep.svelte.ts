@@ -23,10 +23,11 @@ export class Sweep {
   result = $state.raw<SweepResult | null>(null);
   /** False while the points of `result` are still those of the previous request. */
   hasPoints = $state(false);
-  /** The state just after the fault, at the selected moment. */
+  /** The state just after the fault, at the selected moment. For a value, the end of its run. */
   picture = $state.raw<Picture | null>(null);
 
   readonly #lab: LabWith<"queries">;
+  readonly #picturesValues: boolean;
   #end: Position = { branch: 0, position: 0 };
   #during: During = "previous";
   #chosenPoint = $state<number | null>(null);
@@ -34,8 +35,10 @@ export class Sweep {
   #generation = 0;
   #isLoadingPicture = false;
 
-  constructor(lab: LabWith<"queries">) {
+  /** The picture of a value repeats its whole run, so it is loaded only with `picturesValues`. */
+  constructor(lab: LabWith<"queries">, { picturesValues = false } = {}) {
     this.#lab = lab;
+    this.#picturesValues = picturesValues;
   }
 
   /** The index of the selected point. At first, that is the run itself. */
@@ -145,7 +148,8 @@ export class Sweep {
   /** At most one request is pending, so a fast drag skips the moments that it has already left. */
   async #loadPicture(): Promise<void> {
     const { request, selected } = this;
-    if (this.#isLoadingPicture || !this.hasPoints || request?.value) return;
+    if (this.#isLoadingPicture || !this.hasPoints) return;
+    if (request?.value && !this.#picturesValues) return;
     const original = this.#lab.recording?.record;
     if (!original) return;
 
