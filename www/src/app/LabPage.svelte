@@ -1,4 +1,4 @@
-<!-- The lab: creates the model, opens simulated runs, and shows them on the workbench. -->
+<!-- The lab: creates the model, opens simulated runs, and shows them on the workbench or as a story. -->
 <script lang="ts">
   import { onDestroy, tick, untrack } from "svelte";
 
@@ -48,7 +48,9 @@
   let dropZone = $state<DropZone>();
   let hasFirstRun = $state(false);
 
-  const story = $derived(launcher.guide?.isStory ? launcher.guide.player : undefined);
+  const { story, showsStory } = $derived(launcher);
+  /** A scenario that is not a story has its text beside the stage. */
+  const described = $derived(launcher.guide?.isStory === false ? launcher.guide : null);
 
   const items = $derived(
     scenarioMenu(workspace, {
@@ -86,7 +88,16 @@
 
   function takeOver(): void {
     launcher.closeGuide();
-    workbench?.focusView();
+    void tick().then(() => workbench?.focusView());
+  }
+
+  function lookCloser(): void {
+    const sweep = story?.player.sweep;
+    launcher.lookCloser();
+    void tick().then(() => {
+      workbench?.focusView();
+      if (sweep) whatIfOf(lab).open(sweep);
+    });
   }
 
   function startExample(name: ExampleName): Promise<void> {
@@ -103,7 +114,7 @@
   $effect(() => {
     const { link } = visit;
     untrack(() => {
-      if (launcher.isOpen(link)) return;
+      if (launcher.isOpen(link)) return launcher.followHistory();
       if (link !== null) {
         workspace.dialog = null;
         if (lab.picture) workspace.show("servers");
@@ -123,17 +134,15 @@
     if (file) untrack(() => void dropZone?.open(file, others));
   });
 
+  $effect(() => launcher.guide?.player.follow());
+
   $effect(() => {
-    const address = story?.shown && launcher.momentAddress;
+    const address = story?.player.shown && launcher.momentAddress;
     if (address) launcher.replaceAddress(address);
   });
 
   $effect(() => {
     if (launcher.hasStaleAddress) launcher.closeGuide();
-  });
-
-  $effect.pre(() => {
-    if (!visible || workspace.dialog || whatIfOf(lab).topic) untrack(() => story?.suspend());
   });
 
   /** The bare address is that of free play. A scenario that the user has changed stays open. */
@@ -148,79 +157,96 @@
   });
 
   $effect(() => {
-    if (visible) document.title = t("page.title");
+    if (visible) document.title = story ? `${launcher.name} · Zablab` : t("page.title");
   });
 </script>
 
 <svelte:window {onhashchange} onpagehide={() => workspace.save()} />
 
-<Workbench
-  bind:this={workbench}
-  {lab}
-  {settings}
-  {workspace}
-  {visible}
-  {items}
-  title={launcher.title}
-  heading={t("header.lab")}
-  guided={launcher.guided}
-  suggests={launcher.isFreePlay}
-  onresize={launcher.isResizable ? startFreePlay : undefined}
-  {story}
->
-  {#snippet beforePresent()}
-    <!-- The editor would compute the answer to an open exercise. -->
-    {#if !lab.futureHidden}
-      <HeaderButton icon="write" label={t("header.edit")} onclick={() => workspace.edit()} />
-    {/if}
-  {/snippet}
-  {#snippet afterPresent()}
-    <HeaderButton
-      icon="share"
-      label={t("header.share")}
-      onclick={() => (workspace.dialog = "share")}
-    />
-  {/snippet}
-  {#snippet side()}
-    {#if launcher.guided}
-      <div
-        class="guide"
-        class:narrow={workspace.presenting}
-        class:hidden={workspace.sheetOpen || (workspace.presenting && !story)}
-      >
-        <Lazy load={() => import("../manual/ScenarioColumn.svelte")}>
-          {#snippet children({ default: ScenarioColumn })}
-            {#each launcher.guide ? [launcher.guide] : [] as open (open)}
-              <ScenarioColumn {lab} {open} {workspace} onclose={takeOver} />
-            {/each}
-          {/snippet}
-        </Lazy>
-      </div>
-    {/if}
-  {/snippet}
-  {#snippet notices()}
-    {#if lab.bugs.length > 0}
-      <LazyComponent
-        load={() => import("../lab/bugs/BugBar.svelte")}
-        bugs={lab.bugs}
-        oncompare={() => workspace.showDiagram("twin")}
+{#if showsStory}
+  <LazyComponent
+    load={() => import("./story/StoryPage.svelte")}
+    isFirstView
+    {lab}
+    {settings}
+    {workspace}
+    {story}
+    {visible}
+    onlookcloser={lookCloser}
+    ontakeover={takeOver}
+  />
+{:else}
+  <Workbench
+    bind:this={workbench}
+    {lab}
+    {settings}
+    {workspace}
+    {visible}
+    {items}
+    title={launcher.title}
+    heading={t("header.lab")}
+    guided={launcher.guided}
+    suggests={launcher.isFreePlay}
+    onresize={launcher.isResizable ? startFreePlay : undefined}
+  >
+    {#snippet beforePresent()}
+      <!-- The editor would compute the answer to an open exercise. -->
+      {#if !lab.futureHidden}
+        <HeaderButton icon="write" label={t("header.edit")} onclick={() => workspace.edit()} />
+      {/if}
+    {/snippet}
+    {#snippet afterPresent()}
+      <HeaderButton
+        icon="share"
+        label={t("header.share")}
+        onclick={() => (workspace.dialog = "share")}
       />
-    {/if}
-    {#if lab.exercise}
-      {@const { exercise } = lab}
-      <LazyComponent
-        load={() => import("../lab/exercise/ExerciseCard.svelte")}
-        {lab}
-        {exercise}
-        restores
-      />
-    {/if}
-    {#if launcher.failedAddress !== null}
-      {@const address = launcher.failedAddress}
-      <LoadError retry={() => launcher.open(address)} />
-    {/if}
-  {/snippet}
-</Workbench>
+    {/snippet}
+    {#snippet side()}
+      {#if launcher.hasColumn}
+        <div class="guide" class:hidden={workspace.sheetOpen || workspace.presenting}>
+          <Lazy load={() => import("../manual/ScenarioColumn.svelte")}>
+            {#snippet children({ default: ScenarioColumn })}
+              {#each described ? [described] : [] as open (open)}
+                <ScenarioColumn {lab} {open} {workspace} onclose={takeOver} />
+              {/each}
+            {/snippet}
+          </Lazy>
+        </div>
+      {/if}
+    {/snippet}
+    {#snippet notices()}
+      {#if story}
+        {@const { player } = story}
+        <LazyComponent
+          load={() => import("../course/story-player/BackToStory.svelte")}
+          {player}
+          onclick={() => void launcher.returnToStory()}
+        />
+      {/if}
+      {#if lab.bugs.length > 0}
+        <LazyComponent
+          load={() => import("../lab/bugs/BugBar.svelte")}
+          bugs={lab.bugs}
+          oncompare={() => workspace.showDiagram("twin")}
+        />
+      {/if}
+      {#if lab.exercise}
+        {@const { exercise } = lab}
+        <LazyComponent
+          load={() => import("../lab/exercise/ExerciseCard.svelte")}
+          {lab}
+          {exercise}
+          restores
+        />
+      {/if}
+      {#if launcher.failedAddress !== null}
+        {@const address = launcher.failedAddress}
+        <LoadError retry={() => launcher.open(address)} />
+      {/if}
+    {/snippet}
+  </Workbench>
+{/if}
 
 {#if visible}
   <DropZone
@@ -259,10 +285,6 @@
     border-right: 1px solid var(--hair);
     background: var(--surface);
     overflow-y: auto;
-  }
-
-  .narrow {
-    width: 16.5rem;
   }
 
   .hidden {

@@ -1,4 +1,5 @@
 // Opens runs: from the URL, from the tab's saved session, or from a menu.
+import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { isolate } from "../i18n/format";
 import { currentLanguage, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
@@ -18,6 +19,11 @@ import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
 
 /** Marks a history entry whose address has been opened, so that the saved run continues it. */
 const OPENED = "opened";
+/** Follows the address of a story while its run is shown in the lab. */
+const LAB_QUERY = "?lab";
+
+const asksForLab = (): boolean => window.location.hash.endsWith(LAB_QUERY);
+const pathInUrl = (): string => window.location.hash.replace(/\?.*/, "");
 
 export class Launcher {
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">;
@@ -25,6 +31,8 @@ export class Launcher {
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
   #loadingGuide = $state(false);
+  #loadingStory = $state(storyAt(window.location.hash) !== undefined);
+  #looksCloser = $state(asksForLab());
   #visits = 0;
   /** The address that the current run was opened from. */
   #address: string | null = null;
@@ -50,6 +58,16 @@ export class Launcher {
     return this.#guide?.run === this.#lab.runs ? this.#guide : null;
   }
 
+  /** The scenario, if it is a story and has finished loading. */
+  get story(): Guide | null {
+    return this.guide?.isStory && !this.#loadingGuide ? this.guide : null;
+  }
+
+  /** True if the story player takes the place of the lab. */
+  get showsStory(): boolean {
+    return !this.#looksCloser && (this.#loadingStory || this.story !== null);
+  }
+
   /** True if the current run began as free play. */
   readonly isFreePlay: boolean = $derived.by(() => freePlaySizeOf(this.#lab.source) !== null);
 
@@ -61,6 +79,11 @@ export class Launcher {
   /** True while a scenario is open or loading. */
   get guided(): boolean {
     return this.#loadingGuide || this.guide !== null;
+  }
+
+  /** True while a scenario that is not a story is open or loading. */
+  get hasColumn(): boolean {
+    return this.guided && !this.#loadingStory && this.story === null;
   }
 
   /** An address whose scenario or script could not be downloaded. */
@@ -102,6 +125,8 @@ export class Launcher {
     this.#restore = false;
     this.#failedAddress = null;
     this.#loadingGuide = isGuided;
+    this.#loadingStory = address !== null && storyAt(address) !== undefined;
+    this.#looksCloser = asksForLab();
     this.#address = address;
     if (restore && !isGuided && (await restoreRun(this.#lab))) return;
     const [stored, view] = restore && isGuided ? [storedRun(), storedView()] : [];
@@ -125,6 +150,8 @@ export class Launcher {
       if (outline) await this.#lab.opener.setOutline(outline);
     }
     this.#loadingGuide = false;
+    this.#loadingStory = false;
+    if (this.showsStory && this.story?.player.hasDiverged) this.lookCloser();
     if (!this.#lab.picture) await this.startFreePlay(FREE_PLAY);
   }
 
@@ -168,10 +195,30 @@ export class Launcher {
 
   /** The address of the story's current moment, unless the user has changed the run. */
   get momentAddress(): string | null {
-    if (!this.guide?.isStory || this.#loadingGuide || this.guide.player.hasDiverged) return null;
-    const { scenario, player } = this.guide;
-    const mark = player.index > 0 ? `/${player.moments[player.index]?.text.key}` : "";
-    return `#/scenario/${scenario.id}${mark}`;
+    if (!this.story || this.story.player.hasDiverged) return null;
+    const { scenario, player } = this.story;
+    const screen = player.sweep ? SWEEP_SCREEN : player.moments[player.index]?.text.key;
+    return `#/scenario/${scenario.id}${player.index > 0 ? `/${screen}` : ""}`;
+  }
+
+  /** Shows the story's run in the lab. It gets a history entry, so that Back returns to the story. */
+  lookCloser(): void {
+    this.#lab.player.pause();
+    this.#looksCloser = true;
+    window.history.pushState(OPENED, "", `${this.#address}${LAB_QUERY}`);
+  }
+
+  /** Continues the story at the last moment that the run has reached. */
+  async returnToStory(): Promise<void> {
+    if (asksForLab()) window.history.replaceState(OPENED, "", pathInUrl());
+    await this.story?.player.resume();
+    this.#looksCloser = false;
+  }
+
+  /** Follows Back and Forward between a story and its run in the lab. */
+  followHistory(): void {
+    if (asksForLab()) this.#looksCloser = true;
+    else if (this.#looksCloser) void this.returnToStory();
   }
 
   /** Puts another address of the open run into the URL, so that a reload returns there. */
@@ -185,8 +232,7 @@ export class Launcher {
   /** True if the URL still names a scenario that a rerun with other settings has replaced. */
   get hasStaleAddress(): boolean {
     if (this.#guide === null || this.guided || this.#failedAddress !== null) return false;
-    const { hash } = window.location;
-    return hash === this.#address && hash.startsWith("#/scenario/");
+    return pathInUrl() === this.#address && this.#address.startsWith("#/scenario/");
   }
 
   /** Closes the scenario and keeps its run. */

@@ -1,4 +1,4 @@
-<!-- The text beside a scenario in the lab. It also arranges the lab for each moment. -->
+<!-- The text beside a scenario that is not a story. It also arranges the lab for its point. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -7,10 +7,9 @@
   import type { Workspace } from "../lab/workbench/workspace.svelte";
   import type { OpenScenario } from "./open-scenario";
   import ScenarioCard from "./ScenarioCard.svelte";
-  import StoryCard from "./story/StoryCard.svelte";
 
   type Props = {
-    lab: LabWith<"player" | "queries" | "select">;
+    lab: LabWith<"player" | "select">;
     open: OpenScenario;
     workspace: Workspace;
     onclose: () => void;
@@ -18,8 +17,6 @@
   let { lab, open, workspace, onclose }: Props = $props();
 
   const { player, entry } = $derived(open);
-
-  $effect(() => player.follow());
 
   $effect(() => {
     if (!entry) return untrack(() => workspace.arrange({ view: workspace.view, tab: null }));
@@ -57,8 +54,4 @@
   });
 </script>
 
-{#if open.isStory}
-  <StoryCard {lab} {open} isPresenting={workspace.presenting} {onclose} />
-{:else}
-  <ScenarioCard {lab} {open} {onclose} />
-{/if}
+<ScenarioCard {lab} {open} {onclose} />

@@ -4,6 +4,7 @@ import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture/picture";
 import { spareCore } from "../engine/model/reruns/spare-simulator";
+import { SWEEP_SCREEN } from "../course/stories/stories";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
@@ -72,10 +73,13 @@ async function openAtStart(
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
   const unknownMark = (): null =>
     refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
-  const mark = entry ? entry.mark || scenario.mark : name;
+  const isStory = text.moments.length > 1 && !entry;
+  const sweep = isStory ? text.sweeps[0] : undefined;
+  const opensSweep = sweep !== undefined && name === SWEEP_SCREEN;
+  const named = opensSweep ? text.moments.at(-1)?.key : name;
+  const mark = entry ? entry.mark || scenario.mark : named;
   if (mark && !marksOf(script).includes(mark)) return unknownMark();
 
-  const isStory = text.moments.length > 1 && !entry;
   const momentTexts = isStory ? text.moments : text.moments.slice(-1);
   const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;
   const startUp = setupMark ? 0 : countSteps(scriptPrefix(script, undefined), spare);
@@ -104,7 +108,8 @@ async function openAtStart(
   const quiet =
     selection?.kind === "flight" &&
     lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps });
+  const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps, sweep });
+  if (opensSweep) await player.goTo(moments.length);
   return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
 }
 

@@ -7,7 +7,7 @@
 
   let { address, title }: { address: string; title: string } = $props();
 
-  /** Leaves room for the text and the band. */
+  /** Leaves room for the text above the picture. */
   const EMBED_HEIGHT_PX = 760;
 
   const link = $derived(linkTo(address));

@@ -36,6 +36,6 @@ export type ScenarioText = Article & {
   question: Record<Language, string> | null;
   look: Look;
   moments: MomentText[];
-  /** The sweeps that a story offers at its last moment. */
+  /** The first one is the last screen of a story. */
   sweeps: DeclaredTopic[];
 };

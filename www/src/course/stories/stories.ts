@@ -30,6 +30,15 @@ export const STORY_ROWS = {
 
 export const STORIES: readonly string[] = [TOUR, ...Object.values(STORY_ROWS).flat()];
 
+/** Stands in a story's address in place of a mark, and opens its sweep. */
+export const SWEEP_SCREEN = "try";
+
+/** Returns the story that an address opens. One with an entry of the index opens in the lab. */
+export function storyAt(address: string): string | undefined {
+  const id = /^#\/scenario\/([\w-]+)(?:\/[\w-]*)?(?:\?|$)/.exec(address)?.[1];
+  return STORIES.find((story) => story === id);
+}
+
 const STORAGE_KEY = "zablab.seenStories";
 
 /** The stories whose last moment the user has reached. */

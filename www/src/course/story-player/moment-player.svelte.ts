@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
+import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { readingMs } from "../../i18n/reading-time";
 import { currentLanguage } from "../../i18n/t.svelte";
 import type { Spotlight } from "../../lab/band/spotlight";
@@ -18,6 +19,8 @@ export type Plan = {
   look: Look;
   /** The number of the script's steps. */
   end: number;
+  /** The sweep that follows the last moment. */
+  sweep?: Topic | undefined;
 };
 
 type Lab = LabWith<"player" | "edits" | "opener" | "select">;
@@ -35,6 +38,7 @@ export class MomentPlayer {
   readonly #plan: Plan;
   /** The index of the moment that is being played to. */
   #target = $state<number | null>(null);
+  #wantsSweep = $state(false);
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
   readonly hasDiverged: boolean = $derived.by(() => {
@@ -54,18 +58,22 @@ export class MomentPlayer {
     return moment?.position === this.#lab.position && !this.#lab.playing ? moment : undefined;
   });
 
+  /** The moment that is being played to, or else the last one that the run has reached. */
+  readonly current: Moment | undefined = $derived.by(
+    () => this.moments[this.#target ?? this.index],
+  );
+
   /** Null in a run that the user has changed. */
   readonly look: Look | null = $derived.by(() => {
     if (this.hasDiverged) return null;
-    return this.moments[this.#target ?? this.index]?.text.look ?? this.#plan.look;
+    return this.current?.text.look ?? this.#plan.look;
   });
 
   /** The moment's view, if the band would add nothing to it. The Servers view has no logs of its own. */
   readonly viewWithoutBand: StageView | null = $derived.by(() => {
     const { view, evidence } = this.look ?? {};
     if (evidence?.kind !== "none") return null;
-    const text = this.moments[this.#target ?? this.index]?.text;
-    const namesEntries = text?.names.some((name) => name.is === "zxid");
+    const namesEntries = this.current?.text.names.some((name) => name.is === "zxid");
     return view === "logs" || (view === "data" && !namesEntries) ? view : null;
   });
 
@@ -88,6 +96,30 @@ export class MomentPlayer {
 
   get isFinished(): boolean {
     return this.index >= 0 && this.index === this.moments.length - 1;
+  }
+
+  /** The sweep, while it is shown in place of the last moment. */
+  get sweep(): Topic | null {
+    const { sweep, end } = this.#plan;
+    return sweep && this.#wantsSweep && this.isFinished ? { ...sweep, end } : null;
+  }
+
+  /** A story has a screen for each moment, and one for its sweep. */
+  get screenCount(): number {
+    return this.moments.length + (this.#plan.sweep ? 1 : 0);
+  }
+
+  /** The index of the current screen, or -1 before the first moment. */
+  get screen(): number {
+    return this.sweep ? this.moments.length : (this.#target ?? this.index);
+  }
+
+  get hasNext(): boolean {
+    return this.#target !== null || this.screen < this.screenCount - 1;
+  }
+
+  get hasPrevious(): boolean {
+    return this.screen > 0 || (this.screen === 0 && !this.shown && this.#target === null);
   }
 
   /** Keeps the lab in step with the moments. Call it in a component or an effect. */
@@ -115,19 +147,28 @@ export class MomentPlayer {
     const lab = this.#lab;
     const index = this.index + 1;
     const moment = this.moments[index];
-    if (!moment) return;
-    if (this.#target !== null || lab.reducedMotion) return this.goTo(index);
+    if (!moment || this.#target !== null || lab.reducedMotion) return this.goTo(index);
 
     lab.select(null);
     this.#target = index;
     const isLoaded = await lab.player.reach(moment.position);
     if (isLoaded && this.#target === index) await lab.player.playTo(moment.position, PLAY_MS);
-    if (this.#target === index) this.#target = null;
+    if (this.#target !== index) return;
+    // Playback stops at an invariant violation, which a later moment is about.
+    if (lab.stepPicture?.broken.length && lab.position < moment.position) return this.goTo(index);
+    this.#target = null;
+  }
+
+  /** Plays the way to the current moment again. */
+  async replay(): Promise<void> {
+    await this.goTo(this.screen - 1);
+    await this.next();
   }
 
   async back(): Promise<void> {
     this.isAutoplaying = false;
     if (this.hasDiverged) return this.resume();
+    if (this.sweep) return this.goTo(this.index);
     const index = this.#target === null ? this.#indexAt(this.#lab.position - 1) : this.index;
     return this.goTo(Math.max(0, index));
   }
@@ -136,12 +177,16 @@ export class MomentPlayer {
   async resume(): Promise<void> {
     await this.#leaveBranch();
     const { position } = this.#lab;
+    if (this.sweep && this.shown) return;
     return this.seek(this.moments[this.#indexAt(position)]?.position ?? position);
   }
 
-  async goTo(index: number): Promise<void> {
-    const moment = this.moments[index];
-    if (moment) await this.seek(moment.position);
+  async goTo(screen: number): Promise<void> {
+    const isSweep = this.#plan.sweep !== undefined && screen === this.moments.length;
+    const moment = isSweep ? this.moments.at(-1) : this.moments[screen];
+    if (!moment) return;
+    await this.seek(moment.position);
+    this.#wantsSweep = isSweep;
   }
 
   /** Goes to a step of the script, even if the user has since started another branch. */
@@ -150,6 +195,7 @@ export class MomentPlayer {
     lab.player.pause();
     lab.select(null);
     this.#target = null;
+    this.#wantsSweep = false;
     if (lab.cursor.branch !== 0) await this.#leaveBranch();
     if (lab.frameAt(position) || (await lab.player.reach(position)))
       lab.player.seekPosition(position);

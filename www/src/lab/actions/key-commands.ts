@@ -5,14 +5,7 @@ import { type ActionId, findAction } from "./available-actions";
 import { type Command, commandFor, type PageCommand } from "./keyboard-shortcuts";
 import { showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./choose-target";
-import {
-  changeSpeed,
-  goToEnd,
-  type Pager,
-  stepBack,
-  stepForward,
-  turnPage,
-} from "./playback-commands";
+import { changeSpeed, goToEnd, stepBack, stepForward } from "./playback-commands";
 import { isComposing } from "../../ui/input-method";
 
 /** The parts of the page that actions need. */
@@ -21,7 +14,6 @@ export type Page = {
   /** Moves the keyboard focus to a server. */
   focusServer?(sid: number): void;
   command?(name: PageCommand): void;
-  story?(): Pager | undefined;
 };
 
 /** The part of `ActionController` that keys use. */
@@ -126,9 +118,9 @@ function execute(
     case "end":
       return void goToEnd(lab);
     case "pageForward":
-      return void turnPage(lab, page.story?.(), 1);
+      return void stepForward(lab, { chapter: true });
     case "pageBack":
-      return void turnPage(lab, page.story?.(), -1);
+      return stepBack(lab, { chapter: true });
     case "slower":
       return changeSpeed(lab, -1);
     case "faster":

@@ -26,21 +26,6 @@ export function stepBack(lab: LabWith<"player">, by: StepBy = {}): void {
   if (!lab.player.stepBack(by)) showNotice("actions.notice.atStart");
 }
 
-/** Moves through the moments of a story. */
-export type Pager = { next(): Promise<void>; back(): Promise<void> };
-
-/** Goes to a story's next or previous moment, or without a story to a key moment. */
-export async function turnPage(
-  lab: LabWith<"player">,
-  story: Pager | undefined,
-  by: 1 | -1,
-): Promise<void> {
-  if (!story)
-    return by > 0 ? stepForward(lab, { chapter: true }) : stepBack(lab, { chapter: true });
-  clearNotice();
-  return by > 0 ? story.next() : story.back();
-}
-
 export async function runUntilQuiet(lab: LabWith<"player">): Promise<void> {
   clearNotice();
   if (!(await moves(lab, () => lab.player.runUntilQuiet()))) showNotice("actions.notice.quiet");

@@ -4,7 +4,6 @@
 
   import { consolePanel } from "../actions/open-console.svelte";
   import type { ActionController } from "../actions/action-controller.svelte";
-  import type { Pager } from "../actions/playback-commands";
   import ConsoleDock from "../console/ConsoleDock.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
@@ -17,6 +16,7 @@
   import type { MenuEntry } from "../../ui/menu";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import { followPresentation } from "./presentation.svelte";
   import StageViews from "./StageViews.svelte";
   import InspectorPanel from "./InspectorPanel.svelte";
   import LabHeader from "./LabHeader.svelte";
@@ -39,8 +39,6 @@
     heading: string;
     /** True while a scenario is open. */
     guided?: boolean;
-    /** Moves through the moments of the open story. */
-    story?: Pager | undefined;
     /** Buttons in the header. */
     beforePresent?: Snippet | undefined;
     afterPresent?: Snippet | undefined;
@@ -63,7 +61,6 @@
     items,
     heading,
     guided = false,
-    story,
     overlay,
     views,
     beforePresent,
@@ -99,7 +96,6 @@
     actions = new ActionController(lab, {
       select: (selection) => lab.select(selection),
       focusServer: (sid) => board?.focusServer(sid),
-      story: () => story,
       command: (command) =>
         runPageCommand(command, {
           lab,
@@ -177,23 +173,15 @@
 
   $effect.pre(() => {
     whatIf.hasDialog = true;
+    return () => whatIf.close();
   });
 
-  $effect(() => {
-    if (!visible || !workspace.presenting) return;
-    const { dataset } = document.documentElement;
-    dataset["present"] = "";
-    return () => delete dataset["present"];
-  });
+  followPresentation(() => visible && workspace.presenting);
 </script>
 
 <svelte:window onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
 
-<div
-  class="lab"
-  class:has-story={story && !workspace.sheetOpen}
-  class:presenting={workspace.presenting}
->
+<div class="lab" class:presenting={workspace.presenting}>
   {#if !workspace.presenting}
     <div class="header">
       <LabHeader
@@ -348,11 +336,6 @@
       height: max(100dvh, 38rem);
     }
 
-    /* A story has its own buttons and needs the screen, so the timeline lies below it. */
-    .has-story {
-      height: calc(max(100dvh, 39rem) + 5.5625rem);
-    }
-
     main {
       flex-direction: column-reverse;
     }
@@ -372,10 +355,6 @@
       position: sticky;
       bottom: 0;
       z-index: 5;
-    }
-
-    .has-story footer {
-      position: static;
     }
   }
 

@@ -61,6 +61,7 @@
     {given}
     withheld={withholds ? { choice: given[0] ?? null } : undefined}
     {onchoose}
+    onnext={ondone}
     onskip={withholds ? undefined : (question) => onchoose(question, "")}
   >
     {#snippet onward()}{/snippet}

@@ -10,7 +10,7 @@
   import type { Settings } from "../../ui/settings.svelte";
   import { markAncestor } from "../../ui/mark-ancestor";
   import { encodeHandIn, REASON_MAX } from "../playlist/hand-in-code";
-  import { itemTitle } from "../playlist/items";
+  import { isStory, itemTitle } from "../playlist/items";
   import KeyForm from "../playlist/KeyForm.svelte";
   import { markOf, repliesOf, roundPoints, weightOf } from "../playlist/mark-answer";
   import type { Playlist } from "../playlist/playlist-format";
@@ -155,7 +155,11 @@
           oninput={({ currentTarget }) => sheet.setReason(at, currentTarget.value)}></textarea>
       </label>
     {/if}
-    <button class="button large" class:primary={!pending.includes(at)} onclick={() => go(at + 1)}>
+    <button
+      class="button large"
+      class:primary={!pending.includes(at) && !isStory(item)}
+      onclick={() => go(at + 1)}
+    >
       {t(at + 1 < items.length ? "playlist.next" : "assignment.finish")}<Icon
         name="forward"
         size={16}

@@ -4,15 +4,13 @@
   import { formatSeconds } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import type { Pager } from "../../lab/actions/playback-commands";
   import { Timeline } from "../../lab/timeline";
 
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries">;
     keys: boolean;
-    story: Pager | undefined;
   };
-  let { lab, keys, story }: Props = $props();
+  let { lab, keys }: Props = $props();
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, target, shiftKey: chapter } = event;
@@ -21,10 +19,7 @@
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (isIn("dialog, input, textarea, select, [role=menu]")) return;
     if (!keys && !isIn("[role=slider]")) return;
-    if (story && key === "PageDown") void story.next();
-    else if (story && key === "PageUp") void story.back();
-    else if (["ArrowRight", "PageDown", "."].includes(key))
-      void lab.player.stepForward({ chapter });
+    if (["ArrowRight", "PageDown", "."].includes(key)) void lab.player.stepForward({ chapter });
     else if (["ArrowLeft", "PageUp", ","].includes(key)) lab.player.stepBack({ chapter });
     else if (key === "Home") lab.player.toStart();
     else if (key === "End") lab.player.toEnd();

@@ -2,15 +2,16 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
+  import BackToStory from "../../course/story-player/BackToStory.svelte";
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
-  import { currentLanguage, t } from "../../i18n/t.svelte";
-  import Story from "../../manual/story/Story.svelte";
+  import { t } from "../../i18n/t.svelte";
   import Caption from "../../ui/Caption.svelte";
   import Icon from "../../ui/Icon.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { StageView } from "../../ui/views";
   import Controls from "./Controls.svelte";
+  import EmbeddedStory from "./EmbeddedStory.svelte";
   import type { ParentChannel } from "./parent-channel";
   import { reportToParent } from "./report-to-parent.svelte";
   import type { Options } from "./url-options";
@@ -28,6 +29,11 @@
   const lesson = $derived(options.rail ? session.lesson : null);
 
   const player = $derived(session.scenario?.player);
+  /** True while the run of a story is shown without its texts. */
+  let looksCloser = $derived.by(() => {
+    void session.story;
+    return false;
+  });
   let scenarioView = $state<StageView>("servers");
 
   $effect(() => player?.follow());
@@ -36,6 +42,16 @@
   });
 
   reportToParent(() => ({ parent, session, lesson }));
+
+  function lookCloser(): void {
+    player?.suspend();
+    looksCloser = true;
+  }
+
+  async function resume(): Promise<void> {
+    await player?.resume();
+    looksCloser = false;
+  }
 
   function openTranscript(): void {
     lab.player.pause();
@@ -54,56 +70,48 @@
   {@const { exercise } = lab}
   <LazyComponent load={() => import("../../lab/exercise/ExerciseCard.svelte")} {lab} {exercise} />
 {/if}
-{#if session.story}
-  {@const { text, player } = session.story}
-  <section
-    class="story"
-    style:--sweeps={player.isFinished && text.sweeps.length > 0 ? "3rem" : "0rem"}
-    aria-label={text[currentLanguage()].title}
-  >
-    <Story {lab} {text} {player} isCompact />
-  </section>
-{/if}
-<div class="scene">
-  {#if lesson}
-    {#key lesson}
-      <lesson.View {lab} id={lesson.id} lesson={lesson.lesson} embed={{ view: session.view }} />
-    {/key}
-  {:else}
-    <View
-      {lab}
-      view={session.view ?? scenarioView}
-      spotlight={session.story?.player.spotlight}
-      {actionSlot}
-    />
+{#if session.story && !looksCloser}
+  <EmbeddedStory {session} story={session.story} hasKeys={options.keys} onlookcloser={lookCloser} />
+{:else}
+  {#if session.story}
+    <div class="way-back"><BackToStory player={session.story.player} onclick={resume} /></div>
   {/if}
-  <div class="problem"><RequestError {lab} /></div>
-</div>
-{#if !lesson}<ConsoleDock {lab} />{/if}
-<div class="caption-bar">
-  <div class="action-slot" bind:this={actionSlot}></div>
-  <div class="text">
-    {#if !lesson}<Caption {lab} hints={false} />{/if}
+  <div class="scene">
+    {#if lesson}
+      {#key lesson}
+        <lesson.View {lab} id={lesson.id} lesson={lesson.lesson} embed={{ view: session.view }} />
+      {/key}
+    {:else}
+      <View {lab} view={session.view ?? scenarioView} {actionSlot} />
+    {/if}
+    <div class="problem"><RequestError {lab} /></div>
   </div>
-  <button
-    class="button quiet icon"
-    aria-label={t("embed.transcript")}
-    title={t("embed.transcript")}
-    onclick={openTranscript}
-  >
-    <Icon name="list" />
-  </button>
-  <a
-    class="button quiet icon"
-    href="{window.location.pathname}?lang={currentLanguage()}{session.address ?? ''}"
-    target="_blank"
-    rel="noopener"
-    aria-label={t("embed.open")}
-  >
-    <span>{t("embed.open")}</span><Icon name="expand" size={16} />
-  </a>
-</div>
-<Controls {lab} keys={options.keys} story={session.story?.player} />
+  {#if !lesson}<ConsoleDock {lab} />{/if}
+  <div class="caption-bar">
+    <div class="action-slot" bind:this={actionSlot}></div>
+    <div class="text">
+      {#if !lesson}<Caption {lab} hints={false} />{/if}
+    </div>
+    <button
+      class="button quiet icon"
+      aria-label={t("embed.transcript")}
+      title={t("embed.transcript")}
+      onclick={openTranscript}
+    >
+      <Icon name="list" />
+    </button>
+    <a
+      class="button quiet icon"
+      href={session.pageLink}
+      target="_blank"
+      rel="noopener"
+      aria-label={t("embed.open")}
+    >
+      <span>{t("embed.open")}</span><Icon name="expand" size={16} />
+    </a>
+  </div>
+  <Controls {lab} keys={options.keys} />
+{/if}
 
 {#if showsTranscript}
   <LazyComponent
@@ -115,21 +123,8 @@
 {/if}
 
 <style>
-  /* The height is fixed, so that the stage stays in place until the sweeps appear. */
-  .story {
-    display: grid;
-    flex: none;
-    grid-template:
-      "moments question" minmax(0, 1fr)
-      "moments buttons" auto
-      "sweeps buttons" auto
-      / minmax(0, 1fr) 16rem;
-    gap: 0.25rem 1rem;
-    height: calc(7.5rem + var(--sweeps));
-    padding: 0.375rem 0.75rem;
-    border-bottom: 1px solid var(--hair);
-    background: var(--surface);
-    font-size: var(--t-14);
+  .way-back {
+    padding: 0.25rem 0.5rem;
   }
 
   .scene {
@@ -171,12 +166,6 @@
   }
 
   @media (width < 45em) {
-    .story {
-      display: flex;
-      flex-direction: column;
-      height: calc(min(13rem, 36dvh) + var(--sweeps));
-    }
-
     .caption-bar {
       gap: 0;
       min-height: 3rem;

@@ -1,4 +1,4 @@
-import { start, t } from "../../i18n/t.svelte";
+import { currentLanguage, start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
 import type { LabApi } from "../../engine/model/api";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
@@ -43,6 +43,11 @@ export class EmbedSession {
   /** The view that the options or the parent page ask for. */
   get view(): StageView | null {
     return this.#chosenView;
+  }
+
+  /** The URL that opens the same content outside the embed. */
+  get pageLink(): string {
+    return `${window.location.pathname}?lang=${currentLanguage()}${this.address ?? ""}`;
   }
 
   /** Opens a fragment, or the default ensemble if `address` is null. */
@@ -104,6 +109,7 @@ export class EmbedSession {
     // A lesson with its text waits for the user.
     if (this.lesson && this.#options.rail) return;
     if (!(this.#options.autoplay ?? !namesStep) || lab.reducedMotion) return;
+    if (this.story?.player.sweep) return;
     if (this.story?.player.shown) this.story.player.isAutoplaying = true;
     else lab.player.play();
   }

@@ -11,7 +11,7 @@
   import { currentId } from "../../ui/old-ids";
   import type { Settings } from "../../ui/settings.svelte";
   import Slide from "../slides/Slide.svelte";
-  import { stepsOf } from "./items";
+  import { isStory, stepsOf } from "./items";
   import type { Item } from "./playlist-format";
   import { withWording } from "./step-wording";
   import ToyPlayer from "./ToyPlayer.svelte";
@@ -23,8 +23,10 @@
     seed?: number | undefined;
     atEnd?: boolean;
     given?: readonly string[];
+    /** Leaves a story from its last screen. */
+    onnext?: (() => void) | undefined;
   };
-  let { settings, item, seed, atEnd = false, given = [], ...asking }: Props = $props();
+  let { settings, item, seed, atEnd = false, given = [], onnext, ...asking }: Props = $props();
 
   let lazy = $state<{ isLoading(): boolean }>();
   let player = $state<Remote & { currentLab(): LabWith<"player" | "queries"> | undefined }>();
@@ -55,6 +57,12 @@
     <Slide slide={item} />
   {:else if item.is === "toy"}
     <ToyPlayer reduced={settings.reduced} />
+  {:else if isStory(item)}
+    <Lazy bind:this={lazy} load={() => import("./StoryItem.svelte")}>
+      {#snippet children({ default: StoryItem })}
+        <StoryItem bind:this={player} {settings} {id} {atEnd} {onnext} />
+      {/snippet}
+    </Lazy>
   {:else if item.is === "run" || item.is === "scenario"}
     {@const run = item}
     <Lazy bind:this={lazy} load={() => import("./RunPlayer.svelte")}>

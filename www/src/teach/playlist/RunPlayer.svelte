@@ -1,4 +1,4 @@
-<!-- A scenario, or an author's run or exercise, in a simulator of its own. A remote moves between its key moments. -->
+<!-- A scenario that is not a story, or an author's run or exercise, in a simulator of its own. A remote moves between its key moments. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
 
@@ -14,7 +14,6 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import { type OpenScenario, openScenario } from "../../manual/open-scenario";
   import Prose from "../../manual/Prose.svelte";
-  import SweepButtons from "../../manual/story/SweepButtons.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { StageView } from "../../ui/views";
@@ -57,7 +56,6 @@
   const player = $derived(isOpening ? undefined : scenario?.player);
   const momentText = $derived(player?.moments[player.index]?.text);
   const passage = $derived((momentText ?? scenario?.text)?.[currentLanguage()]);
-  const question = $derived(scenario?.text.question?.[currentLanguage()]);
   let view = $state<StageView>("servers");
 
   $effect(() => player?.follow());
@@ -66,8 +64,7 @@
   });
 
   function setMoments(moments: number[]): void {
-    // A written key moment describes its own step.
-    lab.player.configure({ byPhase: !scenario?.isStory });
+    lab.player.configure({ byPhase: true });
     script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
@@ -99,10 +96,8 @@
     script = null;
     if (item.is === "run") await openRun(item.source);
     else if ((scenario = await openScenario(lab, `#/scenario/${item.id}`))) {
-      const written = scenario.player.moments.map((moment) => moment.position);
       if (scenario.skipsReplication) lab.player.configure({ heartbeats: false });
-      await planPrepared(scenario.start, written.at(-1));
-      if (scenario.isStory) setMoments(written);
+      await planPrepared(scenario.start, scenario.player.moments.at(-1)?.position);
     }
     if (guess !== undefined) await reveal(guess);
     const moments = untrack(() => script)?.moments ?? [];
@@ -216,14 +211,8 @@
       <button class="button" onclick={back}>{t("playlist.original")}</button>
     </p>
   {:else if passage}
-    <h2>
-      {passage.title}
-      {#if question}<small class="muted">{question}</small>{/if}
-    </h2>
+    <h2>{passage.title}</h2>
     <Prose paragraphs={passage.paragraphs} parts={momentText?.parts[currentLanguage()]} />
-    {#if player?.isFinished && scenario?.text.sweeps.length}
-      <SweepButtons {lab} sweeps={scenario.text.sweeps} />
-    {/if}
   {:else if lab.exercise?.guess === null && lab.exercise.answer !== null}
     <h2>{t("playlist.answer", { answer: labelOf(lab.exercise, lab.exercise.answer) })}</h2>
   {/if}
@@ -233,11 +222,3 @@
 {:else if !lab.problem}
   <p class="playlist-slide muted" role="status">{t("playlist.loading")}</p>
 {/if}
-
-<style>
-  small {
-    margin-inline-start: 0.5em;
-    font-size: 0.75em;
-    font-weight: 500;
-  }
-</style>

@@ -323,7 +323,13 @@
         <p class="playlist-note" dir="auto">{item.text}</p>
       {/if}
       {#key opened}
-        <ItemPlayer bind:this={player} {settings} {item} atEnd={opened.atEnd === true}>
+        <ItemPlayer
+          bind:this={player}
+          {settings}
+          {item}
+          atEnd={opened.atEnd === true}
+          onnext={() => go(at + 1)}
+        >
           {#snippet onward()}
             <button class="button large primary" data-onward onclick={() => go(at + 1)}>
               {t("playlist.next")}<Icon name="forward" size={16} />

@@ -1,0 +1,105 @@
+<!-- A story's header. In a small window, it is one row with the title and a menu. -->
+<script lang="ts">
+  import { numberOf } from "../../course/lesson/catalogue";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
+  import type { Workspace } from "../../lab/workbench/workspace.svelte";
+  import type { OpenScenario } from "../../manual/open-scenario";
+  import Icon from "../../ui/Icon.svelte";
+  import type { IconName } from "../../ui/icons";
+  import type { MenuEntry } from "../../ui/menu";
+  import Menu from "../../ui/Menu.svelte";
+  import { SECTIONS } from "../../ui/navigation";
+  import type { Settings } from "../../ui/settings.svelte";
+  import SettingsMenu from "../../ui/SettingsMenu.svelte";
+  import SiteHeader from "../../ui/SiteHeader.svelte";
+  import { wayBackFrom } from "../../ui/way-back";
+
+  type Props = {
+    settings: Settings;
+    workspace: Workspace;
+    story: OpenScenario | null;
+    isCompact: boolean;
+    onlookcloser: () => void;
+    ontakeover: () => void;
+  };
+  let { settings, workspace, story, isCompact, onlookcloser, ontakeover }: Props = $props();
+
+  type Command = { label: string; icon: IconName; onselect: () => void };
+
+  const title = $derived(story?.text[currentLanguage()].title);
+  const commands: Command[] = $derived([
+    { label: t("story.lookCloser"), icon: "search", onselect: onlookcloser },
+    { label: t("header.present"), icon: "present", onselect: () => workspace.togglePresentation() },
+    { label: t("header.share"), icon: "share", onselect: () => (workspace.dialog = "share") },
+  ]);
+
+  function menuOf({ scenario: { lesson } }: OpenScenario): MenuEntry[] {
+    const back = wayBackFrom(undefined);
+    const entries: MenuEntry[] = [
+      ...commands,
+      { label: t("story.takeOver"), icon: "branch", onselect: ontakeover },
+      "separator",
+      {
+        label: t("ref.lesson", { number: numberOf(lesson) }),
+        icon: "book",
+        href: `#/lesson/${lesson}`,
+      },
+    ];
+    if (!back) return entries;
+    const label = t(`header.back.${back.kind}`, { number: back.number ?? 0 });
+    return [...entries, { label, icon: "back", href: back.address }];
+  }
+</script>
+
+{#if isCompact}
+  <header>
+    <a class="button quiet icon" href={SECTIONS.lab.scenarios} aria-label={t("story.gallery")}>
+      <Icon name="back" />
+    </a>
+    {#if title}<h1 class="ellipsis">{title}</h1>{/if}
+    {#if story}
+      <Menu label={t("story.more")} class="button quiet icon" align="end" items={menuOf(story)}>
+        {#snippet trigger()}<Icon name="more" />{/snippet}
+      </Menu>
+      <SettingsMenu {settings} />
+    {/if}
+  </header>
+{:else}
+  <SiteHeader {settings} page="scenarios">
+    {#if story}
+      <h1 class="page-title">{title}</h1>
+      <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>
+    {/if}
+    {#snippet tools()}
+      {#each story ? commands : [] as { label, icon, onselect } (icon)}
+        <button class="button quiet" onclick={onselect}>
+          <Icon name={icon} size={16} />{label}
+        </button>
+      {/each}
+    {/snippet}
+  </SiteHeader>
+{/if}
+
+<style>
+  header {
+    display: flex;
+    flex: none;
+    align-items: center;
+    border-bottom: 1px solid var(--hair);
+    background: var(--surface);
+  }
+
+  header h1 {
+    flex: 1;
+    font-size: var(--t-16);
+  }
+
+  .page-title {
+    flex: none;
+  }
+
+  .question {
+    margin-inline-start: 0.5rem;
+    font-size: 0.9375rem;
+  }
+</style>

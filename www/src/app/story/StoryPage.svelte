@@ -1,0 +1,158 @@
+<!-- The page of a story. It shares its run with the lab, which Look closer shows instead. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+  import { MediaQuery } from "svelte/reactivity";
+
+  import { markSeen, STORIES } from "../../course/stories/stories";
+  import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
+  import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
+  import type { LabApi } from "../../engine/model/api";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
+  import { followPresentation } from "../../lab/workbench/presentation.svelte";
+  import type { Workspace } from "../../lab/workbench/workspace.svelte";
+  import LessonLink from "../../manual/LessonLink.svelte";
+  import type { OpenScenario } from "../../manual/open-scenario";
+  import Icon from "../../ui/Icon.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
+  import RequestError from "../../ui/RequestError.svelte";
+  import type { Settings } from "../../ui/settings.svelte";
+  import StoryHeader from "./StoryHeader.svelte";
+
+  type Props = {
+    lab: LabApi;
+    settings: Settings;
+    workspace: Workspace;
+    /** Null while the story is loading. */
+    story: OpenScenario | null;
+    /** False while another page is shown. */
+    visible: boolean;
+    onlookcloser: () => void;
+    ontakeover: () => void;
+  };
+  let { lab, settings, workspace, story, visible, onlookcloser, ontakeover }: Props = $props();
+
+  const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
+
+  const nextId = $derived(story && STORIES[STORIES.indexOf(story.scenario.id) + 1]);
+  const sequel = $derived(nextId ? { label: t("story.nextScenario"), open: openNext } : undefined);
+  const hasKeys = $derived(visible && workspace.dialog === null);
+
+  function openNext(): void {
+    window.location.hash = `#/scenario/${nextId}`;
+  }
+
+  function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {
+    const isInMenu = target instanceof Element && target.closest("[role=menu]") !== null;
+    if (hasKeys && key === "Escape" && !defaultPrevented && !isInMenu) workspace.escape();
+  }
+
+  followPresentation(() => visible && workspace.presenting);
+
+  $effect(() => lab.player.configure({ reducedMotion: settings.reduced }));
+
+  $effect(() => {
+    if (story?.player.isFinished) markSeen(story.scenario.id);
+  });
+
+  // Look closer and Share begin with the moment's view.
+  $effect(() => {
+    const view = story?.player.sweep ? "servers" : story?.player.look?.view;
+    if (view) untrack(() => workspace.show(view));
+  });
+
+  $effect(() => {
+    // A hidden modal dialog would block the page that is shown.
+    if (!visible) workspace.dialog = null;
+    if (!hasKeys) untrack(() => story?.player.suspend());
+  });
+</script>
+
+<svelte:window {onkeydown} />
+
+{#snippet presenterTools()}
+  <LookCloserButton onclick={onlookcloser} />
+  <button
+    class="button quiet icon"
+    aria-label={t("header.exit")}
+    title={t("header.exit")}
+    onclick={() => workspace.togglePresentation()}
+  >
+    <Icon name="close" size={16} />
+  </button>
+{/snippet}
+
+{#snippet ending()}
+  {#if story}<LessonLink id={story.scenario.lesson} />{/if}
+  <button class="button large" title={t("story.takeOver.help")} onclick={ontakeover}>
+    {t("story.takeOver")}
+  </button>
+{/snippet}
+
+<div class="page flex-column" class:bare={workspace.presenting || !roomy.current}>
+  {#if !workspace.presenting}
+    <StoryHeader
+      {settings}
+      {workspace}
+      {story}
+      isCompact={!roomy.current}
+      {onlookcloser}
+      {ontakeover}
+    />
+  {/if}
+  <main class="flex-column">
+    {#if workspace.presenting}
+      <h1 class="visually-hidden">{story?.text[currentLanguage()].title}</h1>
+    {/if}
+    <RequestError {lab} />
+    {#if story}
+      {#key story}
+        {#key workspace.presenting}
+          <StoryPlayer
+            {lab}
+            text={story.text}
+            player={story.player}
+            showsQuestion={workspace.presenting || !roomy.current}
+            takesFocus
+            tools={workspace.presenting ? presenterTools : undefined}
+            ending={workspace.presenting ? undefined : ending}
+            {hasKeys}
+            {sequel}
+          />
+        {/key}
+      {/key}
+    {:else if lab.status === "failed"}
+      <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
+    {:else}
+      <p class="loading board-frame muted" role="status">
+        {#if lab.status === "loading"}
+          {t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })}
+        {/if}
+      </p>
+    {/if}
+  </main>
+</div>
+
+<style>
+  .page {
+    /* In a very low window, the page scrolls. */
+    height: max(100dvh, 16rem);
+  }
+
+  main {
+    position: relative;
+    flex: 1;
+    gap: 0.5rem;
+    padding: 0.5rem 0.75rem 0.625rem;
+  }
+
+  .bare main {
+    --story-border: 0;
+    --story-radius: 0;
+    padding: 0;
+  }
+
+  .loading {
+    align-items: center;
+    justify-content: center;
+  }
+</style>

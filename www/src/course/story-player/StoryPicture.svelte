@@ -1,0 +1,101 @@
+<!-- The picture of a story: the view that the moment chooses, and at most one instrument. It fills a
+  flex column. -->
+<script lang="ts">
+  import type { LabWith } from "../../engine/model/api";
+  import type { Picture, Selection } from "../../engine/model/picture/picture";
+  import { t } from "../../i18n/t.svelte";
+  import { asksForCalls } from "../../lab/band/spotlight";
+  import { truncatedAt } from "../../lab/inspector/details/truncated";
+  import CurrentView from "../../lab/workbench/CurrentView.svelte";
+  import type { StagePart } from "../../stage/ensemble/detail-levels";
+  import Stage from "../../stage/ensemble/Stage.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
+  import type { StageView } from "../../ui/views";
+  import type { ScenarioText } from "../stories/scenario-text";
+  import type { MomentPlayer } from "./moment-player.svelte";
+  import { spotlightOf } from "./moment-spotlight";
+
+  type Props = {
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
+    text: ScenarioText;
+    player: MomentPlayer;
+    /** Replaces the moment's view. */
+    view: StageView | null;
+    /** A run of the story's sweep, which replaces the lab's. The moments do not describe it. */
+    variant?: Picture;
+  };
+  let { lab, text, player, view, variant }: Props = $props();
+
+  const HIDDEN: readonly StagePart[] = ["long-key", "status"];
+
+  const moment = $derived(variant ? undefined : player.current?.text);
+  const look = $derived(moment?.look ?? text.look);
+  /** What the text names. While the run plays to the moment, the picture does not match it yet. */
+  const spotlight = $derived(moment ? spotlightOf(moment) : null);
+  const atRest = $derived(player.shown ? spotlight : null);
+  const picture = $derived(variant ?? lab.picture);
+  const hasInstrument = $derived(asksForCalls(spotlight) || spotlight?.evidence?.kind === "rule");
+
+  function onselect(selection: Selection): void {
+    if (!variant) lab.select(selection);
+  }
+</script>
+
+<div class="view" data-view={view ?? look.view}>
+  <div class="cover">
+    <CurrentView {lab} view={view ?? look.view} focus={atRest?.hosts} spotlight={atRest} {onselect}>
+      {#if picture}
+        <Stage
+          {picture}
+          selection={lab.selection}
+          hidden={HIDDEN}
+          path={variant ? look.path : lab.shownPath}
+          truncated={variant ? undefined : truncatedAt(lab, lab.position)}
+          bugs={lab.bugs}
+          reduced={lab.reducedMotion || variant !== undefined}
+          focus={atRest?.hosts}
+          isSpotlit={atRest !== null}
+          {onselect}
+        />
+      {/if}
+    </CurrentView>
+  </div>
+  {#if lab.status === "loading" && player.target !== null}
+    <p class="loading muted" role="status">
+      {t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })}
+    </p>
+  {/if}
+</div>
+{#if spotlight && hasInstrument}
+  <div class="instrument flex-column">
+    <LazyComponent load={() => import("./Instrument.svelte")} {lab} {spotlight} />
+  </div>
+{/if}
+
+<style>
+  .view {
+    position: relative;
+    flex: 1;
+    min-height: 0;
+    overflow: clip;
+  }
+
+  /* A swipe on the picture scrolls the page around an embed. */
+  .view :global(*) {
+    touch-action: manipulation !important;
+  }
+
+  .loading {
+    position: absolute;
+    inset: auto 0 0;
+    background: var(--board);
+    font-size: var(--t-14);
+    text-align: center;
+  }
+
+  .instrument {
+    flex: none;
+    height: min(8.5rem, 36%);
+    padding-inline: 0.375rem;
+  }
+</style>

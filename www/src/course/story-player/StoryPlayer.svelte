@@ -1,0 +1,146 @@
+<!-- Plays a story: one text, one picture, Back and Next. It fills a flex column. The parent calls
+  `player.follow()`. -->
+<script lang="ts">
+  import type { ComponentProps } from "svelte";
+
+  import type { LabWith } from "../../engine/model/api";
+  import type { Picture } from "../../engine/model/picture/picture";
+  import { currentLanguage } from "../../i18n/t.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
+  import type { StageView } from "../../ui/views";
+  import type { ScenarioText } from "../stories/scenario-text";
+  import type { MomentPlayer } from "./moment-player.svelte";
+  import { screensOf } from "./screens";
+  import StoryButtons from "./StoryButtons.svelte";
+  import StoryPicture from "./StoryPicture.svelte";
+  import StoryText from "./StoryText.svelte";
+
+  type Props = Pick<ComponentProps<typeof StoryButtons>, "tools" | "ending" | "sequel"> & {
+    lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
+    text: ScenarioText;
+    player: MomentPlayer;
+    /** Replaces the views that the moments choose. */
+    view?: StageView | null;
+    /** False if the page's header shows the question. */
+    showsQuestion?: boolean;
+    /** False leaves only the headings, for a lecturer who tells the story. */
+    showsText?: boolean;
+    /** Whether the arrow keys and a presenter remote turn the pages. */
+    hasKeys?: boolean;
+    /** Whether Next gets the keyboard focus at first. */
+    takesFocus?: boolean;
+  };
+  let {
+    lab,
+    text,
+    player,
+    view = null,
+    showsQuestion = true,
+    showsText = true,
+    hasKeys = true,
+    takesFocus = false,
+    ...buttons
+  }: Props = $props();
+
+  const KEY_OWNERS = "dialog, input, textarea, select, [role=menu], [role=dialog], [role=tab]";
+
+  const statusId = $props.id();
+  const screens = $derived(screensOf(text));
+
+  function onkeydown(event: KeyboardEvent): void {
+    const { key, target, altKey, ctrlKey, metaKey, repeat } = event;
+    if (!hasKeys || event.defaultPrevented || altKey || ctrlKey || metaKey || repeat) return;
+    if (target instanceof Element && target.closest(KEY_OWNERS)) return;
+
+    if (key === "ArrowRight" || key === "PageDown") void player.next();
+    else if (key === "ArrowLeft" || key === "PageUp") void player.back();
+    else if (key === "Escape") return lab.select(null);
+    else return;
+    event.preventDefault();
+  }
+
+  $effect(() => lab.player.configure({ heartbeats: false }));
+</script>
+
+<svelte:window {onkeydown} />
+
+<section class="story board-frame" aria-label={text[currentLanguage()].title} data-story>
+  <div class="top">
+    <StoryText {lab} {text} {screens} {player} {statusId} {showsQuestion} {showsText} />
+  </div>
+  <div class="middle flex-column" data-story-picture>
+    {#if player.sweep}
+      {@const topic = player.sweep}
+      {#snippet stage(picture: Picture)}
+        <StoryPicture {lab} {text} {player} view="servers" variant={picture} />
+      {/snippet}
+      <LazyComponent
+        load={() => import("../../lab/what-if/InlineSweep.svelte")}
+        {lab}
+        {topic}
+        {stage}
+      />
+    {:else}
+      <StoryPicture {lab} {text} {player} {view} />
+    {/if}
+  </div>
+  <div class="bottom">
+    <StoryButtons {lab} {player} {screens} {statusId} {takesFocus} {...buttons} />
+  </div>
+</section>
+
+<style>
+  .story {
+    --switch-width: 0rem;
+    display: grid;
+    grid-template: "top" auto "middle" minmax(0, 1fr) "bottom" auto / minmax(0, 1fr);
+    min-width: 0;
+    border-width: var(--story-border, 1px);
+    border-radius: var(--story-radius, var(--r-xl));
+  }
+
+  .top {
+    grid-area: top;
+    padding: 0.75rem 1.5rem;
+    border-bottom: 1px solid var(--hair);
+    background: var(--surface);
+  }
+
+  .middle {
+    grid-area: middle;
+  }
+
+  .bottom {
+    grid-area: bottom;
+  }
+
+  @media (width < 45em) {
+    .top {
+      padding: 0.375rem 0.875rem;
+    }
+  }
+
+  /* In a low, wide window, the text stands beside the picture. */
+  @media (width >= 35em) and (height < 36em) {
+    .story {
+      grid-template: "top middle" minmax(0, 1fr) "bottom middle" auto / min(19rem, 42%) minmax(
+          0,
+          1fr
+        );
+    }
+
+    .top {
+      padding: 0.5rem 0.875rem;
+      border-bottom: 0;
+      overflow-y: auto;
+    }
+
+    .middle {
+      border-left: 1px solid var(--hair);
+    }
+
+    .bottom {
+      background: var(--surface);
+    }
+  }
+</style>
