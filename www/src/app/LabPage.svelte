@@ -17,6 +17,7 @@
   import DropZone from "./DropZone.svelte";
   import { firstRun, isNewVisit, opensAtDoor } from "./early-downloads";
   import type { Example, ExampleName } from "./example-runs";
+  import { sweepIn } from "../lab/what-if/sweep-query";
   import HeaderButton from "../lab/workbench/HeaderButton.svelte";
   import { Launcher } from "./launcher.svelte";
   import { scenarioMenu } from "./scenario-menu";
@@ -100,6 +101,13 @@
     });
   }
 
+  /** It waits for the workbench, which closes What if? when a run opens. */
+  async function openLinkedSweep(): Promise<void> {
+    await tick();
+    const topic = sweepIn(window.location.hash);
+    if (topic && launcher.isOpen(visit.link)) whatIfOf(lab).open(topic);
+  }
+
   function startExample(name: ExampleName): Promise<void> {
     leaveRun();
     workspace.show("servers");
@@ -123,6 +131,7 @@
         if (reopensEditor && !lab.futureHidden) workspace.edit();
         reopensEditor = false;
         hasFirstRun = true;
+        void openLinkedSweep();
       });
     });
   });

@@ -3,6 +3,7 @@
   import { parseLinkQuery } from "../engine/model/storage/share-link-query";
   import { t } from "../i18n/t.svelte";
   import "../manual/reference.css";
+  import { sweepIn, withSweep } from "../lab/what-if/sweep-query";
   import { loadScenarioTexts } from "../manual/load-scenario-texts";
   import { loadArticles } from "../manual/texts";
   import Lazy from "../ui/Lazy.svelte";
@@ -28,7 +29,8 @@
   const adding = $derived.by((): Item | undefined => {
     const [source] = action === "add" ? findRunLinks(name) : [];
     const title = parseLinkQuery(window.location.hash).title ?? "";
-    return source === undefined ? undefined : { is: "run", title, source };
+    if (source === undefined) return undefined;
+    return { is: "run", title, source: withSweep(source, sweepIn(window.location.hash)) };
   });
 
   $effect(() => {

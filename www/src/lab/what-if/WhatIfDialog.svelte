@@ -8,7 +8,9 @@
   import { t } from "../../i18n/t.svelte";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
   import Dialog from "../../ui/Dialog.svelte";
+  import Icon from "../../ui/Icon.svelte";
   import Tabs from "../../ui/Tabs.svelte";
+  import ShareSweep from "./ShareSweep.svelte";
   import SubjectSelect from "./SubjectSelect.svelte";
   import SweepPanel from "./SweepPanel.svelte";
   import { watchVariant } from "./watch-variant";
@@ -29,6 +31,7 @@
   const sweep = untrack(() => new Sweep(lab));
   const scene = untrack(() => sceneOf(lab));
 
+  let isSharing = $state(false);
   let panel = $state<HTMLElement>();
   let mode = $state<Mode>(untrack(() => (topic.value ? "values" : "moments")));
 
@@ -49,7 +52,7 @@
     mode = chosen;
     const fault = sweep.fault?.position ?? topic.fault;
     const value = mode === "values" ? (topic.value ?? "any") : undefined;
-    void sweep.open({ ...topic, fault, value });
+    void sweep.open({ ...topic, fault, value, choice: undefined });
   }
 
   function watch(): void {
@@ -69,6 +72,15 @@
       {panelId}
     />
     <SubjectSelect {sweep} {scene} {mode} />
+    <button
+      class="button quiet icon"
+      aria-label={t("header.share")}
+      title={t("header.share")}
+      disabled={!sweep.request}
+      onclick={() => (isSharing = true)}
+    >
+      <Icon name="share" />
+    </button>
   {/snippet}
   <div
     bind:this={panel}
@@ -81,6 +93,9 @@
     <SweepPanel {lab} {sweep} {scene} {mode} hidden={HIDDEN_AT[level]} onwatch={watch} {onclose} />
   </div>
 </Dialog>
+{#if isSharing && sweep.exactTopic}
+  <ShareSweep {lab} topic={sweep.exactTopic} onclose={() => (isSharing = false)} />
+{/if}
 
 <style>
   div {

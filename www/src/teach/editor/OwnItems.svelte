@@ -6,6 +6,7 @@
   import { shorten } from "../../engine/model/shorten";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { storedRun } from "../../engine/model/storage/restore-after-reload.svelte";
+  import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
   import FileButton from "../playlist/FileButton.svelte";
   import { readFiles } from "../playlist/read-paste-or-file";
   import { type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "../playlist/playlist-format";
@@ -31,7 +32,8 @@
       const title = exercise?.title || exercise?.question || (parseLinkQuery(text).title ?? "");
       const exported =
         isLink && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
-      onadd({ is: "run", title: shorten(title, TITLE_MAX), source: exported || text });
+      const source = exported ? withSweep(exported, sweepIn(text)) : text;
+      onadd({ is: "run", title: shorten(title, TITLE_MAX), source });
       pasted = "";
       error = "";
     } catch (cause) {

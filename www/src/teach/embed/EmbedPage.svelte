@@ -6,6 +6,7 @@
   import { startWorker } from "../../engine/worker-client";
   import { readingTime } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
+  import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
   import Icon from "../../ui/Icon.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { ParentChannel } from "./parent-channel";
@@ -23,12 +24,16 @@
   let session = $state.raw<EmbedSession | null>(null);
   let isVisible = $state(false);
 
+  /** Of a link's query, an embed uses only the sweep. */
+  const withQuery = (link: string | null): string | null =>
+    link && withSweep(link, sweepIn(window.location.hash));
+
   function ensureSession(): EmbedSession {
     if (session) return session;
     lab = new Lab(startWorker(), { readingTime, reducedMotion: settings.reduced });
     Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
     session = new EmbedSession(lab, options, parent);
-    void session.open(visit.link ?? options.lesson, options.step).then(() => {
+    void session.open(withQuery(visit.link) ?? options.lesson, options.step).then(() => {
       const messages = invalid.map((option) => t("embed.invalidOption", option));
       if (messages.length > 0) lab?.refuse(messages.join(" "));
     });
@@ -51,7 +56,7 @@
 
   $effect(() => {
     const { link } = visit;
-    untrack(() => void session?.open(link, null));
+    untrack(() => void session?.open(withQuery(link), null));
   });
   $effect(() => session?.lab.player.configure({ reducedMotion: settings.reduced }));
   $effect(() => () => lab?.dispose());

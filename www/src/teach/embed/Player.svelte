@@ -72,6 +72,14 @@
 {/if}
 {#if session.story && !looksCloser}
   <EmbeddedStory {session} story={session.story} hasKeys={options.keys} onlookcloser={lookCloser} />
+{:else if session.sweep}
+  {#key session.sweep}
+    <LazyComponent
+      load={() => import("../../lab/what-if/InlineSweep.svelte")}
+      {lab}
+      topic={session.sweep}
+    />
+  {/key}
 {:else}
   {#if session.story}
     <div class="way-back"><BackToStory player={session.story.player} onclick={resume} /></div>

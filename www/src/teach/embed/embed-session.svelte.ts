@@ -1,7 +1,9 @@
 import { currentLanguage, start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
 import type { LabApi } from "../../engine/model/api";
+import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
+import { sweepIn } from "../../lab/what-if/sweep-query";
 import { type Guide, openAddress } from "../../manual/open-address";
 import type { Theme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";
@@ -26,6 +28,8 @@ export class EmbedSession {
   scenario = $state.raw<Guide | null>(null);
   /** The scenario, if it is a story whose text is shown. */
   story = $state.raw<Guide | null>(null);
+  /** The sweep that the link of the open run names. */
+  sweep = $state.raw<Topic | null>(null);
   /** The fragment of the open run, or null until one is open. */
   address = $state<string | null>(null);
   #chosenView = $state<StageView | null>(null);
@@ -121,6 +125,7 @@ export class EmbedSession {
     this.lesson = null;
     this.scenario = null;
     this.story = null;
+    this.sweep = null;
 
     if (step !== null && address !== null && /^#\/(scenario|bug)\//.test(address))
       address = await (await import("./released-runs")).releasedAddress(address);
@@ -137,6 +142,7 @@ export class EmbedSession {
         : openAddress(lab, address));
       if (!opened) return null;
       if (typeof opened === "object" && step === null) this.#follow(opened);
+      if (!lab.futureHidden) this.sweep = sweepIn(address ?? "");
     }
 
     if (!this.#options.rail) await this.lesson?.lesson.close();

@@ -1,6 +1,7 @@
 // The messages between an embed and its parent page. See docs/reference/addresses.md. Errors are
 // meant for programmers and are not translated.
 import { type Language, languageOf } from "../../i18n/language";
+import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
 import { routeOf } from "../../ui/route";
 import { type Theme, THEMES } from "../../ui/settings.svelte";
 import { STAGE_VIEWS, type StageView } from "../../ui/views";
@@ -49,7 +50,10 @@ export function parseCommand(data: unknown): Command | string | null {
       return `step: by must be an integer from -${STEPS_MAX} to ${STEPS_MAX}`;
     case "goto": {
       const route = typeof to === "string" ? routeOf(to.slice(to.indexOf("#"))) : null;
-      const link = route?.name === "lab" ? route.link : null;
+      const link =
+        route?.name === "lab" && route.link !== null
+          ? withSweep(route.link, sweepIn(String(to)))
+          : null;
       if (link === null && (to !== null || step === null)) {
         return "goto: to must be the address of a run, a lesson or a bug";
       }

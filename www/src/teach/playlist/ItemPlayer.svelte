@@ -7,12 +7,14 @@
   import Problem from "../../course/problem/Problem.svelte";
   import type { Asking, Remote } from "../../course/problem/props";
   import { isTopic } from "../../course/problem/topics";
+  import { sweepIn } from "../../lab/what-if/sweep-query";
   import Lazy from "../../ui/Lazy.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
   import { currentId } from "../../ui/old-ids";
   import type { Settings } from "../../ui/settings.svelte";
   import Slide from "../slides/Slide.svelte";
   import { isStory, stepsOf } from "./items";
-  import type { Item } from "./playlist-format";
+  import { isRunLink, type Item } from "./playlist-format";
   import { withWording } from "./step-wording";
   import ToyPlayer from "./ToyPlayer.svelte";
 
@@ -32,6 +34,7 @@
   let player = $state<Remote & { currentLab(): LabWith<"player" | "queries"> | undefined }>();
 
   const id = $derived("id" in item ? currentId(item.id) : "");
+  const sweep = $derived(item.is === "run" && isRunLink(item.source) ? sweepIn(item.source) : null);
 
   function select(content: LessonContent): LessonContent & { at: number } {
     const range = item.is === "lesson" ? item : undefined;
@@ -63,6 +66,13 @@
         <StoryItem bind:this={player} {settings} {id} {atEnd} {onnext} />
       {/snippet}
     </Lazy>
+  {:else if item.is === "run" && sweep}
+    <LazyComponent
+      load={() => import("./SweepItem.svelte")}
+      {settings}
+      link={item.source}
+      topic={sweep}
+    />
   {:else if item.is === "run" || item.is === "scenario"}
     {@const run = item}
     <Lazy bind:this={lazy} load={() => import("./RunPlayer.svelte")}>

@@ -4,7 +4,7 @@ import type { Topic } from "./what-if.svelte";
 
 export type DeclaredTopic = Topic & { value: VariableName | undefined };
 
-const VALUES: readonly VariableName[] = [
+export const VALUES: readonly VariableName[] = [
   "sync-limit",
   "tick-time",
   "session-timeout",
@@ -13,7 +13,7 @@ const VALUES: readonly VariableName[] = [
   "disk-latency",
   "duration",
 ];
-const MEASURES = ["outage", "latency"] as const;
+export const MEASURES = ["outage", "latency"] as const;
 
 /** Parses `moment of ACTION` or `VALUE [MEASURE] [of ACTION]`. Throws if the text is neither. */
 export function parseTopic(text: string): DeclaredTopic {

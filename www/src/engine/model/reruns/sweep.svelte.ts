@@ -61,6 +61,12 @@ export class Sweep {
     return record.actions(fault.position).filter(({ position }) => position >= fault.first);
   }
 
+  /** What repeats this sweep, with its switches. */
+  get exactTopic(): { choice: SweepChoice; end: number } | null {
+    const { request } = this;
+    return request && { choice: { during: this.#during, ...request }, end: this.#end.position };
+  }
+
   /** Sweeps the lab's current branch, and resolves when the sweep is no longer running. */
   async open(topic: Topic): Promise<void> {
     const { cursor, track, preparedSteps, queries } = this.#lab;
@@ -77,7 +83,7 @@ export class Sweep {
       return;
     }
     if (generation !== this.#generation) return;
-    await this.start(choiceFor(topic, this.variables, cursor.position));
+    await this.start(topic.choice ?? choiceFor(topic, this.variables, cursor.position));
   }
 
   /** Varies another fault or value. */

@@ -1,6 +1,7 @@
 // Which question "Try every moment" or "Try every value" is open for in a lab.
 import type { SweepResult, VariableName } from "../../types";
 import type { LabView } from "../api";
+import type { SweepChoice } from "../record/branching-run";
 
 /** What to vary. Without `value`, it is the moment of a fault. */
 export type Topic = {
@@ -14,6 +15,8 @@ export type Topic = {
   measure?: NonNullable<SweepResult["measure"]> | undefined;
   /** The last position of the run. The default is the end of the timeline's track. */
   end?: number | undefined;
+  /** The exact request, as a link has it. It takes the place of `fault` and `measure`. */
+  choice?: SweepChoice | undefined;
 };
 
 export class WhatIf {
