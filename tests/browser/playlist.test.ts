@@ -64,7 +64,7 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
   await page.reload();
   await expect.poll(place).toEqual(beforeReload);
 
-  await page.getByRole("button", { name: "What if" }).click();
+  await page.getByRole("button", { name: "Try it" }).click();
   await page.locator("[data-host=s3]:visible").first().click();
   await page.getByText("This is a copy of the run").waitFor();
   await picture(page, "playlist/what-if");

@@ -24,7 +24,7 @@ async function present(tab: Tab): Promise<void> {
   await page.locator("[data-part=by-zxid][data-mode=reading]").waitFor();
   await tab.save("lecture-result");
 
-  await tab.choose("lecture.whatIf");
+  await tab.choose("lecture.tryIt");
   await tab.control("timeline.play").waitFor();
   await tab.settle();
   await tab.host("s1").click();

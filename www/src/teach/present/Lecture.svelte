@@ -52,7 +52,7 @@
   let isJoining = $state(first.isJoining === true);
   let player = $state<ItemPlayer>();
   /** The link of the run on which the lecturer tries something else. */
-  let whatIf = $state.raw<Promise<string | undefined> | null>(null);
+  let trial = $state.raw<Promise<string | undefined> | null>(null);
   let sandbox = $state<{ toggle(): void }>();
   let showsText = $state(readText("browser", TEXT_KEY) !== "false");
   let showsRules = $state(readText("browser", RULES_KEY) === "true");
@@ -151,7 +151,7 @@
 
   function toggleJoining(): void {
     isJoining = !isJoining;
-    whatIf = null;
+    trial = null;
   }
 
   function showNotes(): void {
@@ -167,12 +167,12 @@
   function go(to: number, start: { place?: Place; atEnd?: boolean } = {}): void {
     opened = { at: to, ...start };
     progress = undefined;
-    whatIf = null;
+    trial = null;
     isJoining = item?.join === true && address !== undefined && !start.place && !start.atEnd;
   }
 
   async function move(by: 1 | -1): Promise<void> {
-    if (whatIf !== null) return void (whatIf = null);
+    if (trial !== null) return void (trial = null);
     if (isJoining) {
       isJoining = false;
       if (by > 0 || !item?.join) return;
@@ -186,7 +186,7 @@
 
   /** The slide is hidden at once, because a selection on it would not be part of the copy. */
   function leaveScript(): void {
-    whatIf = lab?.queries.exportAs("zlab").then((file) => file?.text) ?? null;
+    trial = lab?.queries.exportAs("zlab").then((file) => file?.text) ?? null;
   }
 
   /** The remote's keys work wherever the focus is. Enter activates the focused control. */
@@ -197,7 +197,7 @@
     if (altKey || ctrlKey || metaKey || isComposing(event)) return;
 
     // A selected piece has letter shortcuts of its own.
-    const hasLetters = settings.letters && whatIf === null && !lab?.selection;
+    const hasLetters = settings.letters && trial === null && !lab?.selection;
     const command = hasLetters && commands.find((one) => one.key === key.toUpperCase());
     if (!command && !NEXT_KEYS.includes(key) && !BACK_KEYS.includes(key)) return;
 
@@ -205,13 +205,13 @@
     const isPageKey = key.startsWith("Page");
     if (!isPageKey && isIn("input, textarea, select")) return;
     const usesArrows = isIn("[role=tab]:focus-visible, [data-sweep] [role=slider]");
-    if (key.startsWith("Arrow") && (whatIf !== null || usesArrows)) return;
+    if (key.startsWith("Arrow") && (trial !== null || usesArrows)) return;
 
     event.preventDefault();
     event.stopPropagation();
     if (repeat) return;
     if (command) command.onselect?.();
-    else if (whatIf !== null && !isPageKey) sandbox?.toggle();
+    else if (trial !== null && !isPageKey) sandbox?.toggle();
     else void move(NEXT_KEYS.includes(key) ? 1 : -1);
   }
 
@@ -246,7 +246,7 @@
 
   // A player resets the title when it closes.
   $effect(() => {
-    void [opened, whatIf];
+    void [opened, trial];
     document.title = `${playlistTitle(playlist)} · Zablab`;
   });
 
@@ -258,7 +258,7 @@
   });
 
   $effect(() => {
-    void [opened, runs, whatIf, showsText, showsRules, windowHeight];
+    void [opened, runs, trial, showsText, showsRules, windowHeight];
     return projector.current ? keepFitting(page) : undefined;
   });
 
@@ -287,11 +287,11 @@
     <h1 dir="auto">
       {item && item.is !== "slide" ? itemTitle(item, scenarios) : playlistTitle(playlist)}
     </h1>
-    {#if whatIf !== null}
-      <button class="button primary" onclick={() => (whatIf = null)}>{t("lecture.return")}</button>
+    {#if trial !== null}
+      <button class="button primary" onclick={() => (trial = null)}>{t("lecture.return")}</button>
     {:else if lab?.stepPicture && !lab.futureHidden && !isJoining}
       <button class="button quiet" onclick={leaveScript}>
-        <Icon name="branch" size={16} /><span class="playlist-wide">{t("lecture.whatIf")}</span>
+        <Icon name="branch" size={16} /><span class="playlist-wide">{t("lecture.tryIt")}</span>
       </button>
     {/if}
     {#if stepEntries.length > 1}
@@ -317,7 +317,7 @@
       <Icon name="close" size={16} />
     </button>
   </header>
-  <main hidden={whatIf !== null || isJoining}>
+  <main hidden={trial !== null || isJoining}>
     {#if item}
       {#if item.text && item.is !== "slide" && item.is !== "question"}
         <p class="playlist-note" dir="auto">{item.text}</p>
@@ -354,12 +354,12 @@
       </div>
     {/if}
   </main>
-  {#if whatIf !== null}
-    {@const link = whatIf}
+  {#if trial !== null}
+    {@const link = trial}
     <main>
-      <Lazy load={() => import("./WhatIf.svelte")}>
-        {#snippet children({ default: WhatIf })}
-          <WhatIf bind:this={sandbox} {settings} {link} onfail={() => (whatIf = null)} />
+      <Lazy load={() => import("./TryIt.svelte")}>
+        {#snippet children({ default: TryIt })}
+          <TryIt bind:this={sandbox} {settings} {link} onfail={() => (trial = null)} />
         {/snippet}
       </Lazy>
     </main>

@@ -27,5 +27,5 @@
 </script>
 
 <RequestError {lab} />
-<p class="playlist-passage" role="status">{t("lecture.whatIf.about")}</p>
+<p class="playlist-passage" role="status">{t("lecture.tryIt.about")}</p>
 <RunView {lab} />
