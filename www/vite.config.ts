@@ -22,6 +22,7 @@ import {
 import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
+import { openings } from "./tools/stories/openings.ts";
 import { stories } from "./tools/stories/plugin.ts";
 
 /** Compression and the WebAssembly module are expected to dominate the build time. */
@@ -77,6 +78,7 @@ export default defineConfig({
     firstViews,
     gallery,
     stories,
+    openings,
     manual(),
     messages,
     simplifiedCharacters,

@@ -3,7 +3,7 @@ import "./ui/styles/fonts.css";
 import { mount } from "svelte";
 
 import App from "./app/App.svelte";
-import { opensAtDoor, opensAtLab, opensAtLesson } from "./app/early-downloads";
+import { opensAtDoor, opensAtLab, opensAtLesson, opensAtStory } from "./app/early-downloads";
 import { loadFrontDoor, loadLabPage } from "./app/first-pages";
 import { requestMessages, start } from "./i18n/t.svelte";
 import { limitPastes } from "./ui/paste-limit";
@@ -28,8 +28,8 @@ async function main(): Promise<void> {
     throw error;
   }
 
-  // The network is idle while the page is drawn, unless a lesson's scripts are still arriving.
-  if (!opensAtLesson) requestMessages();
+  // The network is idle while the page is drawn, unless a lesson or story is still arriving.
+  if (!opensAtLesson && !opensAtStory) requestMessages();
 
   target.replaceChildren();
   mount(App, { target });

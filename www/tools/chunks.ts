@@ -35,7 +35,15 @@ export const PAGES = {
 type Page = keyof typeof PAGES;
 
 /** What the early script can preload. The gallery needs no chunk other than `main`. */
-export const PRELOADS = { ...PAGES, gallery: [moduleId("manual/gallery/Gallery.svelte")] };
+export const PRELOADS = {
+  ...PAGES,
+  gallery: [moduleId("manual/gallery/Gallery.svelte")],
+  story: [
+    ...PAGES.lab,
+    moduleId("app/story/StoryPage.svelte"),
+    moduleId("manual/open-scenario.ts"),
+  ],
+};
 
 /** Returns a module and all modules that import it statically, directly or not. */
 function dependentsOf(id: string, graph: Rolldown.ChunkingContext): Set<string> {

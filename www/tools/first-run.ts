@@ -29,3 +29,9 @@ export async function firstStep(lesson: string): Promise<Known[]> {
   const { run = "", position = 0 } = steps[0] ?? {};
   return record((lab) => lab.opener.openPrepared(runs.get(run)?.link ?? "", position));
 }
+
+export const firstMoment = (script: string, mark: string): Promise<Known[]> =>
+  record(async (lab) => {
+    if (!(await lab.opener.openPlayed(script, 0))) return false;
+    return lab.player.reach(lab.scriptMarks.get(mark) ?? 0);
+  });

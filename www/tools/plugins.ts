@@ -45,6 +45,9 @@ const importRecorder = () =>
   });
 let recorder: ReturnType<typeof importRecorder> | undefined;
 
+export const loadRecorder = (): ReturnType<typeof importRecorder> =>
+  (recorder ??= importRecorder());
+
 /** Provides the recorded answers for the front door, the default run and each lesson's first step. */
 export const firstRun: Plugin = {
   name: "first-run",
@@ -55,7 +58,7 @@ export const firstRun: Plugin = {
     const [, record] = [...RECORDINGS].find(([name]) => name === id) ?? [];
     const lesson = /([\w-]+)[\\/]en\.md\?first-step$/.exec(id)?.[1] ?? "";
     if (!record && !lesson) return undefined;
-    const { module, dependencies } = await (recorder ??= importRecorder());
+    const { module, dependencies } = await loadRecorder();
     for (const file of dependencies) this.addWatchFile(file);
     const answers = await module[record ?? "firstStep"](lesson);
     // Browsers parse JSON faster than the equivalent object literal.

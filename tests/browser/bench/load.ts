@@ -18,6 +18,7 @@ const PAGES = [
   { name: "front door", route: "", button: "button[data-host=s1]" },
   { name: "lab", route: "#/lab", button: "button[data-host=s1]" },
   { name: "course map", route: "#/learn", button: "[data-continue]" },
+  { name: "story", route: "#/scenario/split-brain", button: "[data-next-moment]" },
   { name: "scenario gallery", route: "#/learn/scenarios", button: "a[href^='#/scenario/']" },
 ];
 

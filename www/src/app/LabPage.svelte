@@ -2,7 +2,9 @@
 <script lang="ts">
   import { onDestroy, tick, untrack } from "svelte";
 
-  import { ahead } from "../engine/prerecorded-responses";
+  import { fetchOpening } from "../course/stories/fetch-opening";
+  import { storyAt } from "../course/stories/stories";
+  import { ahead, type Known } from "../engine/prerecorded-responses";
   import { startWorker } from "../engine/worker-client";
   import { t } from "../i18n/t.svelte";
   import { FREE_PLAY, type FreePlaySize } from "../engine/model/setups/free-play";
@@ -35,7 +37,8 @@
   let { settings, visit, visible }: Props = $props();
 
   const core = startWorker();
-  const lab = new Lab(firstRun && !opensAtDoor ? ahead(core, firstRun) : core, WORKBENCH_PLAYBACK);
+  const recorded = untrack(() => recordedAnswers(visit.link));
+  const lab = new Lab(recorded ? ahead(core, recorded) : core, WORKBENCH_PLAYBACK);
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablab", { value: { lab }, configurable: true });
   keepRun(lab);
@@ -61,6 +64,12 @@
       onfaults: (random) => workbench?.openFaults(random),
     }),
   );
+
+  function recordedAnswers(address: string | null): Promise<readonly Known[]> | null {
+    const id = storyAt(address ?? "");
+    if (id) return fetchOpening(id).then((opening) => opening?.answers ?? []);
+    return opensAtDoor ? null : firstRun;
+  }
 
   /** Called when the user replaces the run by other means than a URL. */
   function leaveRun(): void {

@@ -1,5 +1,7 @@
 // A small script that starts the first view's downloads while the main script is still loading.
 import { fetchFirstStep, fetchLessonFiles } from "../course/lesson/fetch-lesson";
+import { fetchOpening } from "../course/stories/fetch-opening";
+import { storyAt } from "../course/stories/stories";
 import { loadLocaleData } from "../engine/load-locale-data";
 import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
@@ -11,6 +13,7 @@ import { hasVisited } from "./first-visit";
 const lesson = lessonRouteOf(window.location.hash);
 const route = routeOf(window.location.hash);
 const isEmbedded = new URLSearchParams(window.location.search).has("embed");
+const story = isEmbedded ? undefined : storyAt(window.location.hash);
 
 // Whatever fails here is requested again by the page, which reports the failure.
 const messages = fetchMessages(wantedLanguage(), "first-view").catch(() => undefined);
@@ -19,7 +22,7 @@ const messages = fetchMessages(wantedLanguage(), "first-view").catch(() => undef
 if (!lesson) requestAnimationFrame(() => setTimeout(loadLocaleData));
 
 /** Requests the scripts of a page, which the build lists in a template (tools/plugins.ts). */
-function preloadScripts(page: "door" | "gallery" | "lab" | "learn" | "lesson"): void {
+function preloadScripts(page: "door" | "gallery" | "lab" | "learn" | "lesson" | "story"): void {
   const template = document.head.querySelector<HTMLTemplateElement>(`template[data-page=${page}]`);
   if (template) document.head.append(template.content);
 }
@@ -35,6 +38,10 @@ if (lesson) {
     await recorded;
     startSimulator();
   });
+} else if (story) {
+  const startSimulator = preloadWorker();
+  preloadScripts("story");
+  void Promise.all([messages, fetchOpening(story)]).then(startSimulator);
 } else if (route.name === "lab" && route.link !== null && !isEmbedded) {
   // A link has no prerecorded answers, so nothing is shown until the simulator has loaded.
   const startSimulator = preloadWorker();
@@ -56,10 +63,12 @@ export const opensAtDoor =
 
 export const opensAtLesson = lesson !== null;
 
+export const opensAtStory = story !== undefined;
+
 export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name === "lab";
 
 if (opensAtDoor) preloadScripts("door");
-if (opensAtLab) preloadScripts("lab");
+if (opensAtLab && !story) preloadScripts("lab");
 // The download of the simulator then begins while the lab is drawn, instead of afterwards.
 if (opensAtLab) preloadWorker();
 

@@ -1,10 +1,11 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { WorkerClient } from "../engine/worker-client";
-import { loadMessages, t } from "../i18n/t.svelte";
+import { loadMessages, requestMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture/picture";
 import { spareCore } from "../engine/model/reruns/spare-simulator";
-import { SWEEP_SCREEN } from "../course/stories/stories";
+import { requestedOpening } from "../course/stories/fetch-opening";
+import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
@@ -56,10 +57,12 @@ async function openAtStart(
   const id = currentId(requested);
   const name = rest.join("/");
   const scenario = findScenario(id);
+  // A story uses only the messages of the first view.
+  const opening = storyAt(address) ? await requestedOpening(id) : null;
   const [texts, script = ""] = await Promise.all([
-    scenario && loadTopicTexts(scenario.topic),
-    scenario && scriptOf(scenario),
-    loadMessages(),
+    opening ? [opening.text] : scenario && loadTopicTexts(scenario.topic),
+    opening?.script ?? (scenario && scriptOf(scenario)),
+    opening ? requestMessages() : loadMessages(),
   ]);
   const refuse = (reason: string): null => {
     lab.refuse(reason);
@@ -78,7 +81,7 @@ async function openAtStart(
   const opensSweep = sweep !== undefined && name === SWEEP_SCREEN;
   const named = opensSweep ? text.moments.at(-1)?.key : name;
   const mark = entry ? entry.mark || scenario.mark : named;
-  if (mark && !marksOf(script).includes(mark)) return unknownMark();
+  if (mark && !marksOf(script).includes(mark)) return loadMessages().then(unknownMark);
 
   const momentTexts = isStory ? text.moments : text.moments.slice(-1);
   const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;

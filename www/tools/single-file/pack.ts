@@ -8,6 +8,7 @@ import { type Plugin, transformWithOxc } from "vite";
 
 import { compileBrowserCheck } from "../browsers/plugin.ts";
 import { REQUIREMENT } from "../browsers/supported.ts";
+import { isOpening } from "../stories/openings.ts";
 import type { Entry, Index, PartIndex } from "./archive.ts";
 import { link } from "./link.ts";
 
@@ -82,11 +83,14 @@ function entryPoints(html: string): Pick<Index, "styles" | "scripts"> {
   };
 }
 
-async function readAssets(dir: string): Promise<Map<string, Buffer>> {
+/** `emptied` names the scripts whose default export is replaced by null. */
+async function readAssets(dir: string, emptied: readonly string[]): Promise<Map<string, Buffer>> {
   const files = new Map<string, Buffer>();
   const texts = new Map<string, string>();
   for (const name of (await readdir(dir)).sort()) {
-    const bytes = await readFile(join(dir, name));
+    const bytes = emptied.includes(name)
+      ? Buffer.from("export default null;")
+      : await readFile(join(dir, name));
     files.set(name, bytes);
     if (typeOf(name).startsWith("text/")) texts.set(name, bytes.toString());
   }
@@ -104,8 +108,12 @@ function packPart(index: PartIndex, files: readonly [string, Buffer][]): string 
 }
 
 /** `teachersFiles` names the assets that a copy for students leaves out. */
-async function pack(dir: string, teachersFiles: readonly string[]): Promise<void> {
-  const assets = [...(await readAssets(join(dir, "assets")))];
+async function pack(
+  dir: string,
+  teachersFiles: readonly string[],
+  openings: readonly string[],
+): Promise<void> {
+  const assets = [...(await readAssets(join(dir, "assets"), openings))];
   const teachers = assets.filter(([name]) => teachersFiles.includes(name));
   const main = assets.filter(([name]) => !teachersFiles.includes(name));
 
@@ -132,12 +140,13 @@ export const singleFile: Plugin = {
     order: "pre",
     sequential: true,
     handler({ dir = "dist" }, bundle) {
-      const teachersFiles = Object.values(bundle)
-        .filter(
-          (file) => file.type === "chunk" && file.moduleIds.some((id) => TEACHERS_TEXT.test(id)),
-        )
-        .map(({ fileName }) => basename(fileName));
-      return pack(dir, teachersFiles);
+      const filesWith = (matches: (id: string) => boolean): string[] =>
+        Object.values(bundle)
+          .filter((file) => file.type === "chunk" && file.moduleIds.some(matches))
+          .map(({ fileName }) => basename(fileName));
+      const teachersFiles = filesWith((id) => TEACHERS_TEXT.test(id));
+      // The stories' openings bridge the download of the simulator, which this file contains.
+      return pack(dir, teachersFiles, filesWith(isOpening));
     },
   },
 };

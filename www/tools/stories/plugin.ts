@@ -7,9 +7,11 @@ import { fileURLToPath } from "node:url";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { type Plugin, runnerImport } from "vite";
 
+import type { ResolvedTopic } from "./resolve-texts.ts";
+
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-const SCENARIOS = here("../../../lessons/scenarios");
+export const SCENARIOS = here("../../../lessons/scenarios");
 const PREFIX = "\0stories:";
 
 const importResolver = () =>
@@ -20,6 +22,16 @@ const importResolver = () =>
   });
 
 let resolver: ReturnType<typeof importResolver> | undefined;
+
+const resolved = new Map<string, Promise<ResolvedTopic>>();
+
+/** Plays each topic's scripts only once in a build. */
+export function resolvedTopic(topic: string): Promise<ResolvedTopic> {
+  resolver ??= importResolver();
+  const texts = resolved.get(topic) ?? resolver.then(({ module }) => module.resolveTopic(topic));
+  resolved.set(topic, texts);
+  return texts;
+}
 
 /** Returns the topic whose texts a module has, if any. */
 export function topicOf(id: string): string | null {
@@ -35,7 +47,10 @@ async function indexModule(): Promise<string> {
 
 export const stories: Plugin = {
   name: "stories",
-  watchChange: () => void (resolver = undefined),
+  watchChange() {
+    resolver = undefined;
+    resolved.clear();
+  },
   resolveId: { filter: { id: /^stories:/ }, handler: (id) => `\0${id}` },
   load: {
     filter: { id: /^.stories:/ },
@@ -43,14 +58,14 @@ export const stories: Plugin = {
       const topic = topicOf(id);
       if (topic === null) return indexModule();
 
-      const { module, dependencies } = await (resolver ??= importResolver());
+      const { dependencies } = await (resolver ??= importResolver());
       const sources = await readdir(join(SCENARIOS, topic));
       for (const name of sources) this.addWatchFile(join(SCENARIOS, topic, name));
       // Virtual modules cannot be watched.
       for (const file of dependencies.filter((id) => isAbsolute(id))) this.addWatchFile(file);
 
       // While a scenario is being written, the development server still shows the others.
-      const { texts, errors } = await module.resolveTopic(topic);
+      const { texts, errors } = await resolvedTopic(topic);
       const report = errors.join("\n");
       if (report && this.environment.mode === "build") this.error(report);
       if (report) this.warn(report);

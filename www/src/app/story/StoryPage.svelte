@@ -3,7 +3,8 @@
   import { untrack } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
 
-  import { markSeen, STORIES } from "../../course/stories/stories";
+  import { markSeen } from "../../course/stories/seen-stories";
+  import { STORIES } from "../../course/stories/stories";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
   import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
   import type { LabApi } from "../../engine/model/api";

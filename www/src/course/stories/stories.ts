@@ -1,5 +1,4 @@
-// The scenarios that are told as stories, and which of them the user has seen.
-import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
+// The scenarios that are told as stories, and their addresses. The build imports this module.
 
 /** The story that covers the whole protocol. */
 export const TOUR = "zab-in-ten-minutes";
@@ -37,15 +36,4 @@ export const SWEEP_SCREEN = "try";
 export function storyAt(address: string): string | undefined {
   const id = /^#\/scenario\/([\w-]+)(?:\/[\w-]*)?(?:\?|$)/.exec(address)?.[1];
   return STORIES.find((story) => story === id);
-}
-
-const STORAGE_KEY = "zablab.seenStories";
-
-/** The stories whose last moment the user has reached. */
-export const seenStories = (): string[] =>
-  readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
-
-export function markSeen(id: string): void {
-  const seen = seenStories();
-  if (!seen.includes(id)) writeStored("browser", STORAGE_KEY, [...seen, id]);
 }

@@ -1,7 +1,7 @@
 <!-- Rows of cards, each of which opens a scenario. -->
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import { seenStories } from "../../course/stories/stories";
+  import { seenStories } from "../../course/stories/seen-stories";
   import type { CardRow } from "./cards";
   import Cover from "./Cover.svelte";
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import { seenStories } from "../../course/stories/stories";
+  import { seenStories } from "../../course/stories/seen-stories";
   import type { Card } from "./cards";
   import Cover from "./Cover.svelte";
 

@@ -1,0 +1,13 @@
+// Remembers which stories the user has seen.
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
+
+const STORAGE_KEY = "zablab.seenStories";
+
+/** The stories whose last moment the user has reached. */
+export const seenStories = (): string[] =>
+  readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
+
+export function markSeen(id: string): void {
+  const seen = seenStories();
+  if (!seen.includes(id)) writeStored("browser", STORAGE_KEY, [...seen, id]);
+}

@@ -1,0 +1,49 @@
+// Provides each story's text, script and first answers as the module `openings:TOPIC/ID`, and their
+// loaders as `openings:index`. A link then shows its story before the simulator has loaded.
+import { readdir, readFile } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+
+import type { Plugin } from "vite";
+
+import { STORIES } from "../../src/course/stories/stories.ts";
+import { loadRecorder } from "../plugins.ts";
+import { resolvedTopic, SCENARIOS } from "./plugin.ts";
+
+const PREFIX = "\0openings:";
+
+export const isOpening = (id: string): boolean => id.startsWith(PREFIX) && id !== `${PREFIX}index`;
+
+async function indexModule(): Promise<string> {
+  const loaders: string[] = [];
+  for (const file of (await readdir(SCENARIOS, { recursive: true })).sort()) {
+    const id = basename(file, ".txt");
+    if (!file.endsWith(".txt") || !STORIES.includes(id)) continue;
+    loaders.push(`"${id}": () => import("openings:${dirname(file)}/${id}")`);
+  }
+  return `export default { ${loaders.join(", ")} };`;
+}
+
+export const openings: Plugin = {
+  name: "story-openings",
+  resolveId: { filter: { id: /^openings:/ }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: /^.openings:/ },
+    async handler(moduleId) {
+      if (!isOpening(moduleId)) return indexModule();
+
+      const [topic = "", id = ""] = moduleId.slice(PREFIX.length).split("/");
+      for (const name of [`${id}.txt`, "en.md", "zh-CN.md"]) {
+        this.addWatchFile(join(SCENARIOS, topic, name));
+      }
+      const text = (await resolvedTopic(topic)).texts.find(({ key }) => key === id);
+      const [first] = text?.moments ?? [];
+      if (!first) return this.error(`the story ${id} has no moments in ${topic}/en.md`);
+
+      const script = await readFile(join(SCENARIOS, topic, `${id}.txt`), "utf8");
+      const answers = await (await loadRecorder()).module.firstMoment(script, first.key);
+      // Browsers parse JSON faster than the equivalent object literal.
+      const opening = JSON.stringify(JSON.stringify({ text, script, answers }));
+      return `export default JSON.parse(${opening});`;
+    },
+  },
+};
