@@ -34,7 +34,7 @@ test("on a phone, a story is two clicks from the front door", async ({ lab }) =>
   await card.waitFor();
   expect(await sideways(page, "[data-scroller]")).toEqual([]);
   await card.click();
-  await page.getByRole("button", { name: /^Scenario: Split brain/ }).waitFor();
+  await page.getByRole("heading", { name: "Split brain", level: 1 }).waitFor();
   await page.goBack();
   await card.and(page.locator(":focus")).waitFor();
   await close();

@@ -78,7 +78,7 @@ const PAGES: Record<string, PageKind> = {
   bug: { weight: 3, routes: under("#/bug", ALL_BUGS) },
   story: { weight: 3, routes: under("#/scenario", [...STORIES]) },
   Paxos: { weight: 3, routes: under("#/scenario", scenariosOf("paxos")) },
-  "what if": { weight: 2, routes: under("#/scenario", [...STORIES]), enter: openWhatIf },
+  "what if": { weight: 2, routes: STORIES.map((id) => `#/scenario/${id}?lab`), enter: openWhatIf },
   exercise: { weight: 2, routes: ["#/lab"], enter: openExercise },
   lesson: { weight: 3, routes: under("#/lesson", LESSONS) },
   challenge: { weight: 3, routes: under("#/challenge", CHALLENGES) },

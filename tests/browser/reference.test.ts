@@ -27,7 +27,7 @@ test("a search finds a packet in flight, its scenario jumps to the result, and B
   await page.getByRole("button", { name: "Back to the start" }).waitFor();
   await page.locator(".scenario summary").click();
   await page.locator('.scenario [href$="/sync-diff"]').click();
-  await page.locator("[data-story] h2", { hasText: "DIFF" }).waitFor();
+  await page.getByRole("heading", { name: "DIFF", level: 1 }).waitFor();
   await page.goBack();
   await page.goBack();
   expect(await page.getByRole("searchbox").inputValue()).toBe("trunc");

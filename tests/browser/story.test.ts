@@ -1,34 +1,45 @@
-// A scenario that is told as a story: in the lab, on a phone, and in an embed.
+// The story player: on its page, on a phone, in an embed, in a lecture and in an assignment.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
-import { axeFindings, sideways, SIZES } from "./harness";
+import { axeFindings, sideways, SIZES, waitFor } from "./harness";
 import { saved } from "./reader";
 
 const TOUR = "#/scenario/zab-in-ten-minutes";
-const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
-const reached = (page: Page, mark: string) =>
-  page.locator(`.shown [data-moment=${mark}]`).waitFor();
+const SPLIT_BRAIN = "#/scenario/split-brain";
+const ITEMS = [{ is: "scenario", id: "split-brain" }] as const;
 
-test("a story plays by keyboard, and survives an action and a reload", async ({ lab }) => {
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const reached = (page: Page, mark: string) => page.locator(`[data-moment=${mark}]`).waitFor();
+const pictureBox = (page: Page) => page.locator("[data-story-picture]").boundingBox();
+const position = (page: Page) => page.evaluate(() => window.zablab.lab.position);
+
+test("a story plays by keyboard, and continues after a look at the lab", async ({ lab }) => {
   const { page, close } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await page.keyboard.press("Enter");
   await reached(page, "committed");
-  await page.locator('[data-band] [data-topic="named 1:3"]').waitFor();
-  await page.locator("[data-pane=tally]", { hasText: "ACKs for 1:3 at S3" }).waitFor();
-  expect(await axeFindings(page, { within: "[data-story]" })).toEqual([]);
+  expect(await page.title()).toBe("Zab in ten minutes · Zablab");
+  expect(await page.locator("[data-band], .narration, footer").count()).toBe(0);
+  expect(await axeFindings(page)).toEqual([]);
 
+  const step = await position(page);
+  await button(page, "Look closer").click();
+  await button(page, "What if?").waitFor();
+  expect(await position(page)).toBe(step);
   await page.keyboard.press("3");
   await page.keyboard.press("x");
-  await button(page, "Back to the scenario").waitFor();
-  expect(await page.locator("[data-moment]").count()).toBe(0);
+  await page.getByText("You have changed the run.").waitFor();
   await saved(page);
   await page.reload();
-  await button(page, "Back to the scenario").click();
+  await button(page, "Back to the story").click();
   await reached(page, "committed");
 
+  await button(page, "Look closer").click();
+  await button(page, "Back to the story").waitFor();
+  await page.goBack();
   await button(page, "Present").click();
   await page.keyboard.press("PageDown");
   await reached(page, "answered");
@@ -37,32 +48,48 @@ test("a story plays by keyboard, and survives an action and a reload", async ({ 
   await close();
 });
 
-test("on a phone, Next alone leads through a story and into the next one", async ({ lab }) => {
+test("on a phone, Next alone leads through a story, its sweep and on", async ({ lab }) => {
   const size = { ...SIZES.phone, height: 664 };
-  const { page, close } = await lab.open({ route: `${TOUR}/epoch`, size, calm: true });
+  const { page, close } = await lab.open({ route: SPLIT_BRAIN, size, calm: true });
   const next = page.locator("[data-next-moment]");
-  await next.tap();
-  await page.getByRole("tabpanel", { name: "Logs" }).locator('[data-topic="named 1:4"]').waitFor();
-  for (const mark of [
-    "survived",
-    "returned",
-    "partitioned",
-    "two-leaders",
-    "stepped-down",
-    "healed",
-  ]) {
+  await reached(page, "partitioned");
+  const box = await pictureBox(page);
+  expect(box?.height).toBeGreaterThan(0.55 * size.height);
+  for (const mark of ["proposed", "two-leaders", "stepped-down", "discarded"]) {
     await next.tap();
     await reached(page, mark);
+    expect(await pictureBox(page)).toEqual(box);
   }
-  await button(page, "Take over").waitFor();
-  expect(await page.evaluate(() => window.scrollY)).toBe(0);
-  expect(await sideways(page, "nav, [data-stage]")).toEqual([]);
+  expect(await page.locator("[data-story] [role=status]").innerText()).toContain(
+    "Can two leaders both commit? Answer: No.",
+  );
 
   await next.tap();
-  await page.getByRole("region", { name: "The leader crashes" }).waitFor();
-  await page.evaluate(() => (window.location.hash = "#/learn/scenarios"));
+  await page.locator("[data-sweep=done] [role=slider]").press("Home");
+  await page.locator("[data-outcome]", { hasText: "The leader stays" }).waitFor();
+  expect(new URL(page.url()).hash).toBe(`${SPLIT_BRAIN}/try`);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(size.height);
+  expect(await sideways(page, "[data-stage]")).toEqual([]);
+
+  await next.tap();
+  await page.getByRole("region", { name: "One-way partition" }).waitFor();
+  await page.getByRole("link", { name: "All stories" }).click();
   await page.getByRole("link", { name: "Free play" }).click();
   await button(page, "Scenario: Free play").waitFor();
+  await close();
+});
+
+test("a link shows the first moment before the simulator has loaded", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/learn", calm: true });
+  let release = (): void => undefined;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  await page.context().route("**/*.wasm", (route) => released.then(() => route.continue()));
+  await page.goto(page.url().replace(/#.*/, `?lang=en${SPLIT_BRAIN}`));
+  await reached(page, "partitioned");
+  await page.locator("[data-host=s5]").waitFor();
+  await page.locator("[data-next-moment]").click();
+  release();
+  await reached(page, "proposed");
   await close();
 });
 
@@ -72,33 +99,70 @@ test("a story's embed code opens its moment, and plays by itself", async ({ lab 
   await button(page, "Share").click();
   const code = await page.getByRole("dialog").getByRole("textbox").last().inputValue();
   await page.goto(/src="([^"]+)"/.exec(code)?.[1]?.replace("&amp;", "&") ?? "");
+  await reached(page, "acknowledged");
   await page.getByRole("button", { name: "Auto", pressed: true }).waitFor();
-  await page.getByRole("combobox").selectOption("4");
-  await page.locator("[data-moment]:not([data-moment=acknowledged])").waitFor();
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+  await reached(page, "committed");
   await button(page, "Back").click();
   await page.getByRole("button", { name: "Auto", pressed: false }).waitFor();
+
+  await button(page, "Look closer").click();
+  await button(page, "Transcript").waitFor();
+  await button(page, "Back to the story").click();
+  await page.locator("[data-moment]").waitFor();
   await close();
 });
 
-test("a story ends with its sweeps, and returns from one", async ({ lab }) => {
-  const { page, close } = await lab.open({
-    route: "#/scenario/crash-before-proposal/established",
-    calm: true,
+test("a lecture and an assignment play a story in the same player", async ({ lab }) => {
+  const route = addressOf({ use: "lecture", title: "Partitions", items: ITEMS });
+  const { page, close } = await lab.open({ route, calm: true });
+  await button(page, "Start").click();
+  await reached(page, "partitioned");
+  await page.keyboard.press("PageDown");
+  await reached(page, "proposed");
+  await waitFor(page, () =>
+    JSON.stringify(history.state).includes(`"${window.zablab.lab.position}"`),
+  );
+  await page.reload();
+  await reached(page, "proposed");
+
+  const homework = addressOf({ use: "assignment", title: "Homework", items: ITEMS });
+  await page.evaluate((hash) => (window.location.hash = hash), homework);
+  await page.getByRole("textbox", { name: /Student id/ }).fill("007");
+  await page.getByRole("textbox", { name: /Name/ }).fill("Ada");
+  await page.keyboard.press("Enter");
+  await reached(page, "partitioned");
+  await button(page, "Next").click();
+  await reached(page, "proposed");
+  await close();
+});
+
+test("What if? opens from a story's sweep, and has a link, an embed and a lecture", async ({
+  lab,
+}) => {
+  const route = "#/scenario/crash-before-proposal/try";
+  const { page, close } = await lab.open({ route, calm: true });
+  const sweep = page.locator("[data-sweep=done]");
+  await sweep.filter({ hasText: "/a does not exist" }).waitFor();
+  await button(page, "Look closer").click();
+  await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Share" }).click();
+
+  const dialog = page.getByRole("dialog", { name: "Share" });
+  const adding = (await dialog.getByRole("link").getAttribute("href")) ?? "";
+  const link = await dialog.getByRole("textbox").first().inputValue();
+  expect(adding).toContain(link.slice(link.indexOf("try=")));
+  const source = new URL(link).hash;
+  const lecture = addressOf({
+    use: "lecture",
+    title: "",
+    items: [{ is: "run", title: "", source }],
   });
-  await reached(page, "established");
-  expect(await page.locator("[data-try]").count()).toBe(0);
-  await page.locator("[data-next-moment]").click();
-  await page.locator("[data-try=moment]").click();
-  await page.locator("[data-sweep=done]", { hasText: "/a does not exist" }).waitFor();
-  await page.keyboard.press("Escape");
-  await page.locator("[data-try=moment]:focus").waitFor();
-  await reached(page, "point");
-  await close();
-});
-
-test("a moment's caption does not recall the outcome of an earlier write", async ({ lab }) => {
-  const { page, close } = await lab.open({ route: `${TOUR}/healed`, calm: true });
-  await reached(page, "healed");
-  expect(await page.locator(".narration").innerText()).not.toContain("took effect");
+  for (const address of [link, link.replace("#", "?embed#"), link.replace(source, lecture)]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    if (address.endsWith(lecture)) await button(page, "Start").click();
+    await sweep.locator("[data-handle]", { hasText: "Crash S2" }).waitFor();
+  }
   await close();
 });

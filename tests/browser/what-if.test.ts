@@ -87,7 +87,7 @@ test("every syncLimit has a point and a row, and its run replaces the story", as
   const { page, close } = await lab.open({
     calm: true,
     greeted: true,
-    route: "#/scenario/split-brain",
+    route: "#/scenario/split-brain?lab",
   });
   await page.locator("[data-fault-at]").waitFor();
 
