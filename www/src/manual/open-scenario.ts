@@ -1,14 +1,16 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
 import type { WorkerClient } from "../engine/worker-client";
-import { loadMessages, t } from "../i18n/t.svelte";
+import { loadMessages, requestMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture/picture";
 import { spareCore } from "../engine/model/reruns/spare-simulator";
+import { requestedOpening } from "../course/stories/fetch-opening";
+import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
 import { isReplicationStep } from "./replication";
-import type { ScenarioText } from "./scenario-text";
+import type { ScenarioText } from "../course/stories/scenario-text";
 import {
   commandOf,
   findScenario,
@@ -17,7 +19,7 @@ import {
   type Scenario,
 } from "./scenarios";
 import { marksOf, scriptOf, scriptPrefix } from "./scripts";
-import { MomentPlayer } from "./story/moment-player.svelte";
+import { MomentPlayer } from "../course/story-player/moment-player.svelte";
 
 export type OpenScenario = {
   scenario: Scenario;
@@ -55,10 +57,12 @@ async function openAtStart(
   const id = currentId(requested);
   const name = rest.join("/");
   const scenario = findScenario(id);
+  // A story uses only the messages of the first view.
+  const opening = storyAt(address) ? await requestedOpening(id) : null;
   const [texts, script = ""] = await Promise.all([
-    scenario && loadTopicTexts(scenario.topic),
-    scenario && scriptOf(scenario),
-    loadMessages(),
+    opening ? [opening.text] : scenario && loadTopicTexts(scenario.topic),
+    opening?.script ?? (scenario && scriptOf(scenario)),
+    opening ? requestMessages() : loadMessages(),
   ]);
   const refuse = (reason: string): null => {
     lab.refuse(reason);
@@ -72,10 +76,13 @@ async function openAtStart(
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
   const unknownMark = (): null =>
     refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
-  const mark = entry ? entry.mark || scenario.mark : name;
-  if (mark && !marksOf(script).includes(mark)) return unknownMark();
-
   const isStory = text.moments.length > 1 && !entry;
+  const sweep = isStory ? text.sweeps[0] : undefined;
+  const opensSweep = sweep !== undefined && name === SWEEP_SCREEN;
+  const named = opensSweep ? text.moments.at(-1)?.key : name;
+  const mark = entry ? entry.mark || scenario.mark : named;
+  if (mark && !marksOf(script).includes(mark)) return loadMessages().then(unknownMark);
+
   const momentTexts = isStory ? text.moments : text.moments.slice(-1);
   const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;
   const startUp = setupMark ? 0 : countSteps(scriptPrefix(script, undefined), spare);
@@ -104,7 +111,8 @@ async function openAtStart(
   const quiet =
     selection?.kind === "flight" &&
     lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps });
+  const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps, sweep });
+  if (opensSweep) await player.goTo(moments.length);
   return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
 }
 

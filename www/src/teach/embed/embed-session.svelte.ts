@@ -1,7 +1,9 @@
-import { start, t } from "../../i18n/t.svelte";
+import { currentLanguage, start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
 import type { LabApi } from "../../engine/model/api";
+import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
+import { sweepIn } from "../../lab/what-if/sweep-query";
 import { type Guide, openAddress } from "../../manual/open-address";
 import type { Theme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";
@@ -26,6 +28,8 @@ export class EmbedSession {
   scenario = $state.raw<Guide | null>(null);
   /** The scenario, if it is a story whose text is shown. */
   story = $state.raw<Guide | null>(null);
+  /** The sweep that the link of the open run names. */
+  sweep = $state.raw<Topic | null>(null);
   /** The fragment of the open run, or null until one is open. */
   address = $state<string | null>(null);
   #chosenView = $state<StageView | null>(null);
@@ -43,6 +47,11 @@ export class EmbedSession {
   /** The view that the options or the parent page ask for. */
   get view(): StageView | null {
     return this.#chosenView;
+  }
+
+  /** The URL that opens the same content outside the embed. */
+  get pageLink(): string {
+    return `${window.location.pathname}?lang=${currentLanguage()}${this.address ?? ""}`;
   }
 
   /** Opens a fragment, or the default ensemble if `address` is null. */
@@ -104,6 +113,7 @@ export class EmbedSession {
     // A lesson with its text waits for the user.
     if (this.lesson && this.#options.rail) return;
     if (!(this.#options.autoplay ?? !namesStep) || lab.reducedMotion) return;
+    if (this.story?.player.sweep) return;
     if (this.story?.player.shown) this.story.player.isAutoplaying = true;
     else lab.player.play();
   }
@@ -115,6 +125,7 @@ export class EmbedSession {
     this.lesson = null;
     this.scenario = null;
     this.story = null;
+    this.sweep = null;
 
     if (step !== null && address !== null && /^#\/(scenario|bug)\//.test(address))
       address = await (await import("./released-runs")).releasedAddress(address);
@@ -131,6 +142,7 @@ export class EmbedSession {
         : openAddress(lab, address));
       if (!opened) return null;
       if (typeof opened === "object" && step === null) this.#follow(opened);
+      if (!lab.futureHidden) this.sweep = sweepIn(address ?? "");
     }
 
     if (!this.#options.rail) await this.lesson?.lesson.close();

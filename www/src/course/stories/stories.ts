@@ -1,5 +1,4 @@
-// The scenarios that are told as stories, and which of them the user has seen.
-import { readStored, writeStored } from "../engine/model/storage/browser-storage";
+// The scenarios that are told as stories, and their addresses. The build imports this module.
 
 /** The story that covers the whole protocol. */
 export const TOUR = "zab-in-ten-minutes";
@@ -30,13 +29,11 @@ export const STORY_ROWS = {
 
 export const STORIES: readonly string[] = [TOUR, ...Object.values(STORY_ROWS).flat()];
 
-const STORAGE_KEY = "zablab.seenStories";
+/** Stands in a story's address in place of a mark, and opens its sweep. */
+export const SWEEP_SCREEN = "try";
 
-/** The stories whose last moment the user has reached. */
-export const seenStories = (): string[] =>
-  readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
-
-export function markSeen(id: string): void {
-  const seen = seenStories();
-  if (!seen.includes(id)) writeStored("browser", STORAGE_KEY, [...seen, id]);
+/** Returns the story that an address opens. One with an entry of the index opens in the lab. */
+export function storyAt(address: string): string | undefined {
+  const id = /^#\/scenario\/([\w-]+)(?:\/[\w-]*)?(?:\?|$)/.exec(address)?.[1];
+  return STORIES.find((story) => story === id);
 }
