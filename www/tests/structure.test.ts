@@ -11,6 +11,7 @@ const ORDER = [
   "engine/model",
   "i18n",
   "ui",
+  "stage",
   "stage/pieces",
   "stage/tooltips",
   "stage/ensemble",
