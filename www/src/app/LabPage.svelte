@@ -1,4 +1,4 @@
-<!-- The lab: creates the model, opens simulated runs, and shows them on the workbench or as a story. -->
+<!-- The lab: creates the model, opens runs, and shows them on the workbench or as a story. -->
 <script lang="ts">
   import { onDestroy, tick, untrack } from "svelte";
 
@@ -46,7 +46,7 @@
 
   const workspace = new Workspace(untrack(() => settings));
   let reopensEditor = !isNewVisit && workspace.restore();
-  const launcher = new Launcher(lab, !isNewVisit);
+  const launcher = new Launcher(lab, !isNewVisit, window.location.hash);
 
   let workbench = $state<Workbench>();
   let dropZone = $state<DropZone>();
@@ -163,10 +163,11 @@
     if (launcher.hasStaleAddress) launcher.closeGuide();
   });
 
-  /** The bare address is that of free play. A scenario that the user has changed stays open. */
+  /** The bare address is that of free play. A run that the user has changed stays open. */
   function onhashchange(): void {
-    if (window.location.hash === "#/lab" && launcher.guide && !lab.canUndo)
-      startFreePlay(FREE_PLAY);
+    if (window.location.hash !== "#/lab" || !launcher.guide) return;
+    if (!lab.canUndo) startFreePlay(FREE_PLAY);
+    else if (showsStory) launcher.closeGuide();
   }
 
   $effect(() => {

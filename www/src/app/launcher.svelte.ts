@@ -31,8 +31,8 @@ export class Launcher {
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
   #loadingGuide = $state(false);
-  #loadingStory = $state(storyAt(window.location.hash) !== undefined);
-  #looksCloser = $state(asksForLab());
+  #loadingStory = $state(false);
+  #looksCloser = $state(false);
   #visits = 0;
   /** The address that the current run was opened from. */
   #address: string | null = null;
@@ -44,13 +44,19 @@ export class Launcher {
   readonly #name = $derived.by(() => this.name);
   readonly #isPaxos = $derived.by(() => this.#lab.stepPicture?.servers.some(({ paxos }) => paxos));
 
-  /** With `restore`, the first visit reopens the run that this tab had before a reload. */
+  /**
+   * With `restore`, the first visit reopens the run that this tab had before a reload.
+   * `fragment` is the URL's, so that a story shows its own page from the first frame.
+   */
   constructor(
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
     restore: boolean,
+    fragment = "",
   ) {
     this.#lab = lab;
     this.#restore = restore;
+    this.#loadingStory = storyAt(fragment) !== undefined;
+    this.#looksCloser = fragment.endsWith(LAB_QUERY);
   }
 
   /** The scenario of the current run. */
@@ -201,7 +207,7 @@ export class Launcher {
     return `#/scenario/${scenario.id}${player.index > 0 ? `/${screen}` : ""}`;
   }
 
-  /** Shows the story's run in the lab. It gets a history entry, so that Back returns to the story. */
+  /** Shows the story's run in the lab. The browser's Back button then returns to the story. */
   lookCloser(): void {
     this.#lab.player.pause();
     this.#looksCloser = true;

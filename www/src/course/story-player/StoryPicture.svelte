@@ -1,5 +1,5 @@
-<!-- The picture of a story: the view that the moment chooses, and at most one instrument. It fills a
-  flex column. -->
+<!-- The picture of a story: the view that the moment chooses, and at most one instrument.
+  It fills a flex column. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
   import type { Picture, Selection } from "../../engine/model/picture/picture";

@@ -1,5 +1,5 @@
-<!-- The heading and the text of the current screen. All texts share one cell, so that the longest one
-  decides the height, and the picture stays in place. -->
+<!-- The heading and the text of the current screen. All texts share one cell, so that the longest
+  one decides the height, and the picture stays in place. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
   import { currentLanguage, t } from "../../i18n/t.svelte";

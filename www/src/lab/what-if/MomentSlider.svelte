@@ -1,4 +1,4 @@
-<!-- The slider that moves a fault, or changes a value, over the bands and the axis in `children`. -->
+<!-- Moves a fault, or changes a value, over the bands and the axis in `children`. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 

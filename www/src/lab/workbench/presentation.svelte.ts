@@ -1,4 +1,4 @@
-/** Enlarges the page for a projector while `isPresenting`. Call it while a component initializes. */
+/** Enlarges the page while `isPresenting`. Call it while a component initializes. */
 export function followPresentation(isPresenting: () => boolean): void {
   $effect(() => {
     if (!isPresenting()) return;

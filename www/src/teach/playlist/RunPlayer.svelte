@@ -1,4 +1,5 @@
-<!-- A scenario that is not a story, or an author's run or exercise, in a simulator of its own. A remote moves between its key moments. -->
+<!-- A scenario that is not a story, or an author's run or exercise, in a simulator of its own.
+  A remote moves between its key moments. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
 
