@@ -275,7 +275,7 @@ describe("content", () => {
       ensemble(3, "crash 1", 'c2: set /config "v2"', "run for 1s"),
       ({ servers }) => !servers[0]?.up && servers[2]?.up?.tray?.of === "acks",
     );
-    expect(keyOf(sceneOf(proposing))).toEqual(expect.arrayContaining(["not on disk yet"]));
+    expect(keyOf(sceneOf(proposing))).toEqual(expect.arrayContaining(["in memory"]));
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
