@@ -41,7 +41,7 @@
     <li>
       <ClientPiece name="" {...clientLook(client, isRunning)} scale={0.45} />
       <b>{clientName(client)}</b>
-      {clientState(client, isRunning)}
+      <span data-spoiler>{clientState(client, isRunning)}</span>
     </li>
   {/each}
   {#each entries as entry, index (index)}
