@@ -181,7 +181,7 @@ function isCovered(element: Element, x: number, y: number): boolean {
   return above.some((other) => !other.contains(element) && paints(other, x, y));
 }
 
-/** True if an element fills a point with an opaque color. A line across a text leaves it legible. */
+/** True if an element has an opaque fill at a point. A line across a text leaves it legible. */
 function paints(element: Element, x: number, y: number): boolean {
   const isOpaque = (color: string, opacity: number): boolean => {
     const alpha = color === "none" ? 0 : Number(/^rgba\(.*, ([\d.]+)\)$/.exec(color)?.[1] ?? 1);

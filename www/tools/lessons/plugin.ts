@@ -1,5 +1,5 @@
-// Provides the texts, scripts and runs of a lesson or a challenge as one module, so that one request
-// loads them. It adds the names in the texts as the file `names.json`.
+// Provides the texts, scripts and runs of a lesson or a challenge as one module, so that one
+// request loads them. It adds the names in the texts as the file `names.json`.
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 

@@ -55,7 +55,7 @@ function textsOf(section: Section): string[] {
   return [...labels, ...passages];
 }
 
-/** Returns a run's initial state and, if the texts need them, its states at the steps and the end. */
+/** Returns a run's initial state and, if the texts need them, those at the steps and the end. */
 async function statesOf(
   simulator: WorkerClient,
   { script, steps: length }: LessonRun,

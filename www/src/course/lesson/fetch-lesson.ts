@@ -1,5 +1,5 @@
-// Fetches the two modules that the build makes of each lesson (tools/lessons, tools/plugins.ts). The
-// early script uses this module, so it imports only types.
+// Fetches the two modules that the build makes of each lesson (tools/lessons, tools/plugins.ts).
+// The early script uses this module, so it imports only types.
 import type { Known } from "../../engine/prerecorded-responses";
 
 const directories = import.meta.glob<Record<string, string>>("./*/en.md", {

@@ -52,7 +52,7 @@ export function laneCapacity(room: number): number {
   return Math.floor((room - bars - 2 * OUTER_ROOM.min) / LANE_SPACING_MIN) + 1;
 }
 
-/** Gives each named host a lane. If those would not be in view, the last other lanes are left out. */
+/** Gives each named host a lane. The last of the other lanes give way if the room is too low. */
 export function lanesFor(hosts: readonly Host[], named: ReadonlySet<Host>, room: number): Host[] {
   const all = [...new Set([...hosts, ...named])];
   if (named.size === 0) return all;

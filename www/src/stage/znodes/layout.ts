@@ -34,7 +34,7 @@ type Options = Omit<OutlineOptions, "pageSize" | "labelLength"> & {
 /** `headroom` is the height of a header above the room, whose middle is free for the root. */
 export type Room = { width: number; height: number; headroom?: number; toolsWidth?: number };
 
-/** Returns the first layout that shows the required paths without scrolling, or else the smallest. */
+/** Returns the first layout that shows the required paths without scrolling, or the smallest. */
 export function layoutTree(options: Options, room: Room): Scene {
   const { required = [], optional = [] } = options;
   let scene = arrange(options, room);
