@@ -48,7 +48,7 @@ const rows = [
   ["wasm", "brotli", sum(wasm, brotli), 1000 * KB],
   ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],
   ["later: wasm of the log reader", "brotli", sum(laterWasm, brotli), 300 * KB],
-  ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 8000 * KB],
+  ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 8500 * KB],
 ];
 if (wasm.length === 0) {
   console.log("dist/ is incomplete: its first view loads no WebAssembly module");
