@@ -34,7 +34,9 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
     page.locator(".playlist-page").evaluate((lecture: HTMLElement) => {
       const at = Number(lecture.dataset["at"]);
       if (lecture.querySelector(".playlist-slide h2")) return { at, position: 0 };
-      const isOpen = lecture.querySelector("main:not([hidden]) .playlist-item .playlist-run");
+      const isOpen = lecture.querySelector(
+        "main:not([hidden]) .playlist-item :is(.playlist-run, [data-story])",
+      );
       return isOpen && { at, position: window.zablab.lab.position };
     });
   async function press(key: string): Promise<void> {
