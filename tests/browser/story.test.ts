@@ -39,12 +39,14 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
 
   await button(page, "Look closer").click();
   await button(page, "Back to the story").waitFor();
+  await page.evaluate(() => window.zablab.lab.player.stepBack());
   await page.goBack();
+  await expect.poll(() => new URL(page.url()).hash).toBe(`${TOUR}/acknowledged`);
   await button(page, "Present").click();
   await page.keyboard.press("PageDown");
-  await reached(page, "answered");
-  await page.keyboard.press("PageUp");
   await reached(page, "committed");
+  await page.keyboard.press("PageUp");
+  await reached(page, "acknowledged");
   await close();
 });
 

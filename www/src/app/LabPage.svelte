@@ -155,7 +155,7 @@
   $effect(() => launcher.guide?.player.follow());
 
   $effect(() => {
-    const address = story?.player.shown && launcher.momentAddress;
+    const address = showsStory && story?.player.shown && launcher.momentAddress;
     if (address) launcher.replaceAddress(address);
   });
 

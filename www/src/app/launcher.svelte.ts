@@ -211,6 +211,8 @@ export class Launcher {
   lookCloser(): void {
     this.#lab.player.pause();
     this.#looksCloser = true;
+    // A link that failed to open has left the story without an address.
+    this.#address ??= this.momentAddress;
     window.history.pushState(OPENED, "", `${this.#address}${LAB_QUERY}`);
   }
 

@@ -43,7 +43,14 @@
 
 <div class="view" data-view={view ?? look.view}>
   <div class="cover">
-    <CurrentView {lab} view={view ?? look.view} focus={atRest?.hosts} spotlight={atRest} {onselect}>
+    <CurrentView
+      {lab}
+      view={view ?? look.view}
+      focus={atRest?.hosts}
+      {spotlight}
+      captioned
+      {onselect}
+    >
       {#if picture}
         <Stage
           {picture}
