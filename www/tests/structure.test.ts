@@ -11,7 +11,6 @@ const ORDER = [
   "engine/model",
   "i18n",
   "ui",
-  "stage",
   "stage/pieces",
   "stage",
   "stage/tooltips",
