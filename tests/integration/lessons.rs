@@ -15,6 +15,8 @@ mod challenges;
 mod fault_budget;
 #[path = "lessons/injected_bugs.rs"]
 mod injected_bugs;
+#[path = "lessons/script_facts.rs"]
+mod script_facts;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -101,23 +103,21 @@ fn check_link_round_trip(text: &str, played: &CompletedRun) -> Result<(), String
 
 /// Checks or regenerates a lesson's `run.json`, which holds the run's link and milestones so that
 /// the web UI does not have to run the script.
-fn check_run_json(
-    path: &Path,
-    text: &str,
-    played: &CompletedRun,
-    check: bool,
-) -> Result<(), String> {
+fn check_run_json(path: &Path, played: &CompletedRun, check: bool) -> Result<(), String> {
     let name = path.file_stem().and_then(|stem| stem.to_str()?.strip_prefix("script"));
     let Some(suffix) = name.filter(|_| path.with_file_name("en.md").exists()) else {
         return Ok(());
     };
     let file = path.with_file_name(format!("run{suffix}.json"));
-    let script = script::parse(text).map_err(|error| error.to_string())?;
+    // Line numbers and answers are those of the script with its current output.
+    let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
+    let script = script::parse(&text).map_err(|error| error.to_string())?;
     let link = zlab::to_link(&script::record(&script, played)).map_err(|e| e.to_string())?;
-    let prepared = serde_json::json!({
-        "link": link, "steps": played.timeline.position(), "milestones": played.milestones
-    });
-    let prepared = format!("{prepared:#}\n");
+    let mut prepared = script_facts::script_facts(&script);
+    prepared.insert("link".to_owned(), link.into());
+    prepared.insert("steps".to_owned(), played.timeline.position().into());
+    prepared.insert("milestones".to_owned(), serde_json::json!(played.milestones));
+    let prepared = format!("{:#}\n", serde_json::Value::Object(prepared));
     if !check {
         return fs::write(&file, prepared).map_err(|error| error.to_string());
     }
@@ -169,7 +169,7 @@ fn every_scenario_passes_and_can_be_rewound_and_shared() {
         let text = fs::read_to_string(&path).expect("the script can be read");
         let done = play(&path, &text, check_output).and_then(|played| {
             check_sync_counters(&played, &mut syncs)?;
-            check_run_json(&path, &text, &played, check_output)?;
+            check_run_json(&path, &played, check_output)?;
             if zablab_tests::sweep::includes_script(&path) {
                 check_link_round_trip(&text, &played)?;
                 check_rewind(played)?;

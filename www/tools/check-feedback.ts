@@ -34,7 +34,7 @@ export async function variantDefects(
   for (const question of steps.filter((step) => step.is === "question")) {
     for (const reply of sectionOf(texts.en, question.name)?.replies ?? []) {
       if (reply.kind !== "show") continue;
-      const { setup } = variantOf(runs.get(question.run)?.script ?? "", question, reply);
+      const { setup } = variantOf(runs.get(question.run), question, reply);
       const answer = (await lab.opener.openPlayed(setup, Infinity))
         ? await lab.queries.predict(question.line, {
             branch: LESSON_BRANCH,

@@ -2,6 +2,7 @@
 // picture share one width, so that the picture stays in place.
 import type { Part } from "./directives";
 import { type Setting, settingAt } from "./layout";
+import { factsOf } from "./script-facts";
 import { type LessonContent, PRACTICE } from "./steps";
 import type { Passage } from "./parse-text";
 
@@ -30,7 +31,7 @@ export function columnsOf({ texts, steps, runs }: LessonContent): Map<Passage, C
     for (const reply of [undefined, ...section.replies.filter(({ kind }) => kind === "why")]) {
       const passage = reply ?? section;
       const setting = settingAt(texts.en, section.name, reply);
-      const hosts = runs.get(setting.run)?.script.match(/^given (servers|site) .*/gm);
+      const { hosts } = factsOf(runs.get(setting.run));
       const picture =
         section.name === PRACTICE ? PRACTICE : [setting.figure ?? setting.view, hosts].join();
       if (groups.at(-1)?.picture !== picture) groups.push({ picture, needs: new Map() });

@@ -331,11 +331,7 @@ export class Lesson {
     const lab = this.#lab;
     const { step, variant, content } = this;
     if (!variant || step.is !== "question") return;
-    const { unchanged, script } = variantOf(
-      content.runs.get(step.run)?.script ?? "",
-      step,
-      variant,
-    );
+    const { unchanged, script } = variantOf(content.runs.get(step.run), step, variant);
 
     const isCurrent = this.#navigate();
     this.#showsVariant = true;

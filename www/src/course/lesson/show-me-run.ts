@@ -1,6 +1,7 @@
 // Builds the run behind "Show me": a question's script, changed so that another answer is correct.
 import type { Directives } from "./directives";
 import { runUntilAnswer } from "./generate-problem";
+import type { AnalyzedScript } from "./script-facts";
 import type { Question } from "./steps";
 
 /** Three scripts, each of which continues the one before. */
@@ -13,37 +14,31 @@ export type Variant = {
   script: string;
 };
 
-const RECORDED_OUTPUT = /^----\n(.+\n)*/gm;
-/** Lines that describe the original run, and may not hold in a variant. */
-const ASSERTION = /^(expect|predict) /;
-
 /** Applies the `@given` and `@change` lines of a passage. Throws if a line to change is missing. */
 export function variantOf(
-  original: string,
+  run: AnalyzedScript | undefined,
   question: Question,
   { givens, changes }: Directives,
 ): Variant {
-  const lines = original
-    .slice(0, original.search(new RegExp(`^predict ${question.name} `, "m")))
-    .replaceAll("\r", "")
-    .replace(RECORDED_OUTPUT, "")
-    .split("\n")
-    .filter((line) => !ASSERTION.test(line));
+  const facts = run?.questions?.[question.name];
+  if (!facts) throw new Error(`run.json has no question "${question.name}"`);
 
+  // Assertions describe the original run, and may not hold in a variant.
+  const source = run.script.split(/\r?\n/).slice(0, facts.line - 1);
+  const kept = source.filter((_, index) => !facts.assertions.includes(index + 1));
   for (const line of changes.keys()) {
-    if (!lines.includes(line)) throw new Error(`@change: no line "${line}" precedes the question`);
+    if (!kept.includes(line)) throw new Error(`@change: no line "${line}" precedes the question`);
   }
 
-  const isGiven = (line: string): boolean => line.startsWith("given ");
-  const isHeader = (line: string): boolean => line.startsWith("zablab script ");
-  lines.splice(lines.findLastIndex((line) => isHeader(line) || isGiven(line)) + 1, 0, ...givens);
+  const settings = [...kept.slice(0, facts.settings_end), ...givens];
+  const commands = kept.slice(facts.settings_end);
   const changed = (some: string[]): string =>
-    `${some.flatMap((line) => changes.get(line) ?? line).join("\n")}\n`;
+    `${[...settings, ...some].flatMap((line) => changes.get(line) ?? line).join("\n")}\n`;
 
-  const first = lines.findIndex((line) => changes.has(line) && !isGiven(line));
-  const setup = changed(lines);
+  const first = commands.findIndex((line) => changes.has(line));
+  const setup = changed(commands);
   return {
-    unchanged: first < 0 ? setup : changed(lines.slice(0, first)),
+    unchanged: first < 0 ? setup : changed(commands.slice(0, first)),
     setup,
     script: setup + runUntilAnswer(question.line),
   };

@@ -3,6 +3,7 @@ import { type Language, LANGUAGES } from "../../i18n/language";
 import { isLesson, loadLesson } from "../lesson/catalogue";
 import { isFormerName, loadFirstEdition } from "../lesson/first-edition";
 import { labelOf, replyOf, sectionOf } from "../lesson/parse-text";
+import { factsOf } from "../lesson/script-facts";
 
 export type Missed = {
   heading: string;
@@ -24,9 +25,8 @@ export async function loadMissed(
   const content = !isFormerName(part) && isLesson(lesson) ? await loadLesson(lesson) : null;
   const { texts, runs, steps = [] } = content ?? {};
 
-  // A script records the answer below each question, where the tests compare it with the run.
-  const script = runs?.get(steps.find(({ name }) => name === part)?.run ?? "")?.script ?? "";
-  const correct = [...script.matchAll(/^----\n(\S+) (\S+)$/gm)].find((m) => m[1] === part)?.[2];
+  const run = runs?.get(steps.find(({ name }) => name === part)?.run ?? "");
+  const correct = factsOf(run).questions?.[part]?.correct ?? null;
 
   const inLanguage = (language: Language): Missed | null => {
     if (former) {
@@ -48,7 +48,7 @@ export async function loadMissed(
       heading: section.heading,
       question: section.body,
       choice: labelOf(section.items, choice) || choice,
-      answer: labelOf(section.items, correct ?? null) || (why?.heading ?? ""),
+      answer: labelOf(section.items, correct) || (why?.heading ?? ""),
       explanation: [replyOf(section, "if", choice)?.body, why?.body].join("\n"),
     };
   };
