@@ -5,6 +5,7 @@ mod bug_definitions;
 mod check;
 mod corrected_runs;
 mod electors;
+mod encodings;
 mod explain;
 mod frames;
 mod fuzz;

@@ -2,11 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { beforeAll, beforeEach, expect, test } from "vitest";
 
+import encodings from "../../sim/tests/encodings.txt?raw";
 import { openRun } from "../src/app/open-file-or-paste";
 import { editScript, runScript } from "../src/lab/editor/simulator-requests";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { ensembleSetup } from "../src/engine/model/setups/presets";
-import { linkToFile } from "../src/engine/model/storage/run-file";
+import { linkToFile, readTextFile } from "../src/engine/model/storage/run-file";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;
@@ -107,6 +108,15 @@ test.each([
   expect(await traceOf(Buffer.from(scriptWith(bytes), "latin1"))).toBe(expected);
   expect(lab.problem?.message).toContain(`read as ${encoding}`);
 });
+
+test.each(encodings.split("\n").filter((line) => /^\w/.test(line)))(
+  "the encoding is guessed as in zablab-sim: %s",
+  async (line) => {
+    const [encoding, hex = "", ...words] = line.split(" ");
+    const read = await readTextFile(new Blob([Buffer.from(hex, "hex")]));
+    expect(read).toEqual({ encoding, text: words.join(" ") });
+  },
+);
 
 test("a zoo.cfg gives the same scenario however it was saved", async () => {
   const text = "tickTime=500\n# 心跳\nserver.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer\n";

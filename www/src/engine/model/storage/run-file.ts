@@ -52,7 +52,8 @@ function decode(bytes: Uint8Array, raw: string): FileText {
 
 /**
  * Chinese text has runs of byte pairs above ASCII. Western text has single accented letters, or two
- * of them inside a word. `zablab-sim` applies the same rule (sim/src/formats/input.rs).
+ * of them inside a word. Files are also read where no simulator runs, so `zablab-sim` has its own
+ * copy of this rule. Both are tested against sim/tests/encodings.txt.
  */
 function isProbablyGbk(raw: string): boolean {
   let votes = 0;
