@@ -47,6 +47,10 @@ pub struct Suspect {
     pub verdict: Verdict,
     /// What was done.
     pub phrase: Phrase,
+    /// What a run without it leaves out, if `phrase` also names a step that made it possible.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) omitted: Option<Phrase>,
     /// The assumption of the protocol that it breaks, if it is a cause.
     pub assumption: Option<Phrase>,
     /// The actions and settings that only made it possible.
@@ -148,7 +152,9 @@ impl Evidence<'_> {
 
         let joined = self.joined(&cause.parts);
         match joined.fault().and_then(|fault| wording::after_stop(fault, &joined.targets)) {
-            Some(merged) if !cause.enablers.is_empty() => suspect.phrase = merged,
+            Some(merged) if !cause.enablers.is_empty() => {
+                suspect.omitted = Some(std::mem::replace(&mut suspect.phrase, merged));
+            }
             _ => {
                 let enablers = cause.enablers.iter().map(|index| &self.plan.candidates[*index]);
                 suspect.enablers = enablers.map(|it| it.phrase.clone()).collect();
@@ -170,6 +176,7 @@ impl Evidence<'_> {
         Suspect {
             verdict,
             phrase: candidate.phrase.clone(),
+            omitted: None,
             assumption: None,
             enablers: Vec::new(),
             effects: if verdict.is_cause() {

@@ -3587,6 +3587,10 @@ verdict: Verdict,
  */
 phrase: Phrase, 
 /**
+ * What a run without it leaves out, if `phrase` also names a step that made it possible.
+ */
+omitted?: Phrase, 
+/**
  * The assumption of the protocol that it breaks, if it is a cause.
  */
 assumption: Phrase | null, 

@@ -33,8 +33,7 @@
   );
   const name = untrack(() => {
     // Of "S2 was stopped and wiped", the other run leaves out only the second part.
-    const { key, args } = omission.cause.phrase;
-    const omitted = { key: key.replace(/\.stopped$/, ""), args };
+    const omitted = omission.cause.omitted ?? omission.cause.phrase;
     const action = lab.stepPicture ? phraseText(lab.stepPicture, omitted) : "";
     return t("why.without.name", { action });
   });
