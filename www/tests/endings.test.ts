@@ -3,7 +3,10 @@ import { readdir, readFile } from "node:fs/promises";
 
 import { afterEach, beforeAll, expect, test } from "vitest";
 
-import { CauseSearch } from "../src/engine/model/reruns/cause-search.svelte";
+import {
+  AUTOMATIC_SEARCH_STEPS_MAX,
+  CauseSearch,
+} from "../src/engine/model/reruns/cause-search.svelte";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { PairedPlayback } from "../src/engine/model/reruns/paired-playback.svelte";
 import { SIDES } from "../src/engine/model/reruns/paired-runs";
@@ -67,6 +70,21 @@ async function keyCaptions(lines: string) {
     return captionOf(picture).text;
   });
 }
+
+test("a run without a wipe still stops the server", async () => {
+  const { search, scene } = await explain(LOST_WRITE);
+  const omitted = search.causes.map(({ omitted }) => omitted && phraseText(scene, omitted));
+  expect(omitted).toEqual(["S2's disk was wiped", undefined, undefined]);
+});
+
+test("in a long run, the search for causes begins only on request", async () => {
+  const { search } = await explain(EARLY_ACK);
+  const question = defined(search.questionAtCursor());
+  search.follow({ ...question, position: AUTOMATIC_SEARCH_STEPS_MAX + 1 });
+  expect([search.current?.state.is, search.hasAsked(question)]).toEqual(["offered", true]);
+  search.follow(question);
+  expect(search.current?.state.is).toBe("searching");
+});
 
 test("a lost write is stated with its three causes, and the slow link is none of them", async () => {
   const { search, scene, texts } = await explain(LOST_WRITE);

@@ -14,9 +14,16 @@ export type Question = Position & {
 
 export type SearchState =
   | { is: "searching"; reruns: number }
+  | { is: "offered" }
   | { is: "cancelled" }
   | { is: "failed"; message: string }
   | { is: "done"; explanation: Explanation };
+
+/**
+ * In a longer run, a search begins only on request. It repeats the run up to 500 times, and its
+ * copies of the run enlarge the simulator's memory for good.
+ */
+export const AUTOMATIC_SEARCH_STEPS_MAX = 20_000;
 
 export const isCause = ({ verdict }: Suspect): boolean =>
   verdict === "needed" || verdict === "alternative";
@@ -65,6 +72,12 @@ export class CauseSearch {
   hasAsked({ ending, actionCount }: Question): boolean {
     const asked = this.current?.question;
     return asked?.ending.id === ending.id && asked.actionCount === actionCount;
+  }
+
+  /** Starts a search that the user has not requested, or only offers one if the run is long. */
+  follow(question: Question): void {
+    if (question.position <= AUTOMATIC_SEARCH_STEPS_MAX) void this.ask(question);
+    else this.#search = { question, state: { is: "offered" } };
   }
 
   /** Starts a search, which replaces the previous one. */

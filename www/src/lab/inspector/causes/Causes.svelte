@@ -63,7 +63,7 @@
       </div>
     {:else}
       <p role="status">
-        {state.is === "failed" ? t("why.failed", { error: state.message }) : t("why.cancelled")}
+        {state.is === "failed" ? t("why.failed", { error: state.message }) : t(`why.${state.is}`)}
       </p>
       <div class="row">
         <button type="button" class="button" onclick={ask}>{t("why.search")}</button>

@@ -12,7 +12,7 @@ export function followEnding(search: () => CauseSearch): { readonly isNew: boole
   $effect(() => {
     if (!isNew) return;
     const timer = setTimeout(() => {
-      if (question && isNew) void search().ask(question);
+      if (question && isNew) search().follow(question);
     }, SEARCH_DELAY_MS);
     return () => clearTimeout(timer);
   });
