@@ -182,7 +182,7 @@ export class BranchingRun {
 
       await this.#seek(branch, end);
       try {
-        const abridged = end < UNABRIDGED_STEPS ? {} : { abridge_from: UNABRIDGED_STEPS };
+        const abridged = abridgedAfter(end);
         let done: Done | null = await this.request({
           do: "advance",
           until_us,
@@ -432,7 +432,9 @@ export class BranchingRun {
   /** Repeats the discarded steps. The scheduler picks the same ones. */
   async #restore(branch: number, steps: number): Promise<void> {
     await this.#seek(branch, this.#branches.length(branch));
-    await this.request({ do: "advance", until_us: Number.MAX_SAFE_INTEGER, max_steps: steps });
+    const abridged = abridgedAfter(this.#branches.length(branch));
+    const until_us = Number.MAX_SAFE_INTEGER;
+    await this.request({ do: "advance", until_us, max_steps: steps, ...abridged });
     this.#branches.truncate(branch, this.#branches.length(branch));
   }
 
@@ -556,6 +558,11 @@ export class BranchingRun {
     this.#last = next.catch(() => undefined);
     return next;
   }
+}
+
+/** The field that abridges the steps after a position, if the run is long by then. */
+function abridgedAfter(position: number): { abridge_from?: number } {
+  return position < UNABRIDGED_STEPS ? {} : { abridge_from: UNABRIDGED_STEPS };
 }
 
 /** A record that starts with this full frame. */
