@@ -67,7 +67,7 @@ describe.each(LANGUAGES)("a failover of five servers, in %s,", (language) => {
     await setLanguage(language);
     const captions = await play(await prepare(5, steps));
     expect.soft(captions.map(({ text }) => text)).toMatchSnapshot();
-    expect.soft(captions.length).toBeLessThanOrEqual(8);
+    expect.soft(captions.length).toBeLessThanOrEqual(9);
     expect.soft(captions.at(-1)?.ms).toBeLessThanOrEqual(20_000);
     const durations = captions.slice(1).map(({ ms }, index) => ms - defined(captions[index]).ms);
     expect(Math.min(...durations)).toBeGreaterThan(1_000);
@@ -97,10 +97,20 @@ test.each([
   expect(captions.map(({ text, ms }) => `${Math.round(ms / 1000)} s: ${text}`)).toMatchSnapshot();
 });
 
+test.each([
+  [3, "S1 switches its vote to S2: same epoch and zxid, higher server id."],
+  [5, "S1 and S2 switch their votes to S4."],
+])("with %i servers, one caption names the deciding votes", async (servers, expected) => {
+  const captions = await play(await prepare(servers, [`crash ${servers}`]));
+  const texts = captions.map(({ text }) => text);
+  expect(texts.filter((text) => text.includes("switch"))).toEqual([expected]);
+  expect(texts[texts.indexOf(expected) + 1]).toContain("wins the election");
+});
+
 test("a long step goes by phases, and Step and the setting give every message", async () => {
   const lab = await prepare(3, ["crash 3"]);
   const { position } = lab;
-  for (let count = 0; count < 2; count += 1) await lab.player.stepForward({ chapter: true });
+  for (let count = 0; count < 3; count += 1) await lab.player.stepForward({ chapter: true });
   expect(caption(lab)).toMatch(/^S2 wins the election/);
   lab.player.stepBack();
   expect(lab.picture?.summary).toBeUndefined();

@@ -41,7 +41,8 @@ macro_rules! summaries {
     () => {
         any_of! {
             ServersStart, ServersCrash, LeaderCrashes, LeaderCrashesWriting, ElectionAfterClose,
-            ElectionAfterTimeout, WinsByEpoch, WinsByZxid, WinsById, WinsTie, NewEpoch,
+            ElectionAfterTimeout, VotesSwitched, WinsByEpoch, WinsByZxid, WinsById, WinsTie,
+            NewEpoch,
             AlignedByTrunc, AlignedBySnap, AlignedByDiff, AlreadyAligned, WriteKept, WriteLost,
             PendingWriteKept, PendingWriteLost, WriteNeverProposed, WriteUnanswered, SessionEnded,
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,

@@ -58,6 +58,14 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::WinsByZxid { zxid, other, second } => {
             is_newest(it, zxid)? && zxid > second && last_zxid(&after.view(other)?) == second
         }
+        S::VotesSwitched { ref group, leader } => {
+            let votes_for_leader = |voter| {
+                let vote = after.view(voter).and_then(|view| view.vote);
+                voter != leader && vote.is_some_and(|vote| vote.leader == leader)
+            };
+            let has_switched = was?.vote.is_none_or(|vote| vote.leader != leader);
+            has_switched && group.count > 1 && all(group, votes_for_leader)
+        }
         S::WinsById => {
             let zxid = now?.vote?.zxid;
             leads && voters(it)?.all(|it| last_zxid(&it) == zxid && it.me <= sid)

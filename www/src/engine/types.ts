@@ -2051,6 +2051,7 @@ export const SENTENCES = {
   "phase.crash.writing": ["Phase", {client: "hosts", op: "op"}],
   "phase.election.closed": ["Phase", {leader: "hosts"}],
   "phase.election.timeout": ["Phase", {leader: "hosts"}],
+  "phase.votes": ["Phase", {servers: "hosts", count: "number", leader: "hosts"}],
   "phase.win.epoch": ["Phase", {epoch: "epoch"}],
   "phase.win.zxid": ["Phase", {zxid: "zxid", other: "hosts", second: "zxid"}],
   "phase.win.id": ["Phase", {}],

@@ -1,7 +1,8 @@
 //! Selects the key moments of a run, and summarizes the phase that each one ends or begins.
 //!
-//! A failover has these: the leader is lost, an election begins, a server wins, a new epoch, the
-//! logs are aligned, the service is back, and the outcome of the interrupted write.
+//! A failover has these: the leader is lost, an election begins, the deciding votes, a server
+//! wins, a new epoch, the logs are aligned, the service is back, and the outcome of the interrupted
+//! write.
 
 use zablab_core::trace::{Event, Phase, Role, RoleExitReason, SyncMode};
 use zablab_core::types::{ServerId, SessionId};
@@ -13,7 +14,7 @@ use super::overview::{EnsembleFrame, EnsemblePhase, VoteField};
 use super::reconfig;
 use super::sentence::{Group, Importance, Operation, Sentence, Statement, Subject};
 use super::step_context::StepContext;
-use super::votes::{first_difference, vote_for_self, vote_sort_key};
+use super::votes::{deciding_voters, first_difference, vote_for_self, vote_sort_key};
 use crate::ids::Host;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
@@ -114,6 +115,9 @@ fn is_key_server_event(scene: &StepContext<'_>, sid: ServerId, event: &Event) ->
         | Event::DiskFellBehind { .. }
         | Event::PauseDetected { .. }
         | Event::ListenFailed => failures <= 1,
+        Event::VoteChanged { vote, .. } => {
+            failures == 0 && deciding_voters(scene, sid, &vote).is_some()
+        }
         Event::Elected { vote } => {
             let joins = scene.up(vote.leader).is_some_and(|up| up.phase == Phase::Broadcast);
             failures == 0 && (vote.leader == sid || joins)
@@ -189,6 +193,10 @@ fn summarize_event(
                 _ => None,
             })
         }
+        // The step's own caption names a single switch, and gives its reason.
+        EventKind::Core(Event::VoteChanged { vote, .. }) => deciding_voters(scene, sid, &vote)
+            .filter(|group| group.count > 1)
+            .map(|group| Sentence::VotesSwitched { group, leader: vote.leader }),
         EventKind::Core(Event::Elected { vote }) if vote.leader == sid => explain_win(scene, &vote),
         EventKind::Core(Event::EpochProposed { epoch }) => Some(Sentence::NewEpoch { epoch }),
         EventKind::Core(Event::Applied { op, session, error: 0, .. })

@@ -386,6 +386,7 @@ sentences! {
         LeaderCrashesWriting { client: Host, op: Operation } = "phase.crash.writing", Major, Skipped;
         ElectionAfterClose { leader: ServerId } = "phase.election.closed", Major, Skipped;
         ElectionAfterTimeout { leader: ServerId } = "phase.election.timeout", Major, Skipped;
+        VotesSwitched { group: Group, leader: ServerId } = "phase.votes", Major, Skipped;
         WinsByEpoch { epoch: Epoch } = "phase.win.epoch", Major, Skipped;
         WinsByZxid { zxid: Zxid, other: ServerId, second: Zxid } = "phase.win.zxid", Major, Skipped;
         WinsById = "phase.win.id", Major, Skipped;
