@@ -212,14 +212,16 @@ impl FrameBuilder {
         let situation = self.current_situation(world);
 
         let text = step_text(step, &self.names);
-        let is_action =
-            step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. });
-        let describe = || Box::new(ActionDetails::of_step(step, &self.names));
+        let (action, action_details) = if is_action(step) {
+            (Some(text.clone()), Some(Box::new(ActionDetails::of_step(step, &self.names))))
+        } else {
+            (None, None)
+        };
         Frame {
             position: self.position,
             at_us: world.now(),
-            action: is_action.then(|| text.clone()),
-            action_details: is_action.then(describe),
+            action,
+            action_details,
             step: Some(text),
             told: if self.is_abridged {
                 Vec::new()
@@ -501,6 +503,10 @@ impl FrameBuilder {
         *before = ServerFrame { log, ..now };
         has_changed
     }
+}
+
+fn is_action(step: &Step) -> bool {
+    step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. })
 }
 
 fn is_paxos(world: &World) -> bool {
