@@ -312,8 +312,13 @@ impl FrameBuilder {
         } else {
             situation(&scene, ensemble, self.position)
         };
-        let state =
-            ending::State { scene: &scene, ensemble, faults: &self.faults, situation: &situation };
+        let state = ending::State {
+            scene: &scene,
+            ensemble,
+            faults: &self.faults,
+            situation: &situation,
+            needs_all: false,
+        };
         situation.ending = state.worst_ending();
         Some(situation)
     }
@@ -331,7 +336,8 @@ impl FrameBuilder {
         };
         let before = SortedMap::new();
         let scene = self.step_context(world, &[], &before);
-        ending::State { scene: &scene, ensemble, faults: &self.faults, situation }.has_harm(id)
+        let faults = &self.faults;
+        ending::State { scene: &scene, ensemble, faults, situation, needs_all: true }.has_harm(id)
     }
 
     /// Returns the previous state of the servers that the step may have changed.

@@ -24,6 +24,8 @@ pub(super) struct State<'a> {
     pub(super) ensemble: &'a EnsembleFrame,
     pub(super) faults: &'a FaultsFrame,
     pub(super) situation: &'a SituationFrame,
+    /// If false, a finder may stop at its first surprise, because surprises are never merged.
+    pub(super) needs_all: bool,
 }
 
 type Finder = fn(&State<'_>) -> Vec<EndingFrame>;

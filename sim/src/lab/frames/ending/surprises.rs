@@ -96,6 +96,9 @@ pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
             ending.mechanism.extend(only_server(state, Host::Client(write.client)));
         }
         endings.push(ending);
+        if !state.needs_all {
+            break;
+        }
     }
     endings
 }
