@@ -10,6 +10,7 @@ use zablab_core::paxos::{Ballot, Proposal, Stage};
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Epochs, MonoTime, ServerId, SessionId, Zxid};
 use zablab_core::view::TimerKind;
+use zablab_core::wire::client::ErrorCode;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
@@ -17,6 +18,7 @@ use crate::formats::input::TextKind;
 use crate::ids::Host;
 use crate::invariants::Invariant;
 use crate::lab::editor::messages as editor;
+use crate::lab::frames::key_moments::{KeyMomentFrame, SETTLED_MS};
 use crate::lab::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
 use crate::lab::frames::{
     AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, ConsoleFrame,
@@ -27,7 +29,7 @@ use crate::lab::frames::{
     QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
     SituationFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, TreeFrame, ViolationFrame,
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
-    ZnodeFrame, ZnodeKind, action_details,
+    ZnodeFrame, ZnodeKind, action_details, error_name,
 };
 use crate::lab::messages::request;
 use crate::lab::messages::{
@@ -57,10 +59,13 @@ export type TraceLine = {
 
 export type SentenceKey = keyof typeof SENTENCES;
 
-/** One sentence of narration. `trace` is the event, if the sentence only restates it. */
+/**
+ * One sentence of narration. `trace` is the event, if the sentence only restates it. A step's
+ * caption is the item with `is_caption`, or else the last one.
+ */
 export type Narration = {
   key: SentenceKey; host?: Host; args: { [name: string]: SentenceArg };
-  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine;
+  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine; is_caption?: boolean;
 };
 
 /** The response to a request. */
@@ -164,6 +169,7 @@ pub fn types() -> String {
     file.text += &sentences();
     file.add::<QuorumReached>();
     file.add::<MessageOutcome>();
+    file.add::<KeyMomentFrame>();
 
     file.add::<editor::EditorTask>();
     file.add::<editor::EditorReply>();
@@ -224,16 +230,24 @@ pub fn types() -> String {
     file.text + HANDWRITTEN_TYPES + &constants()
 }
 
-/// Generates the constants `REVISION` and `INVARIANTS`.
+/// Generates the constants that the page shares with the simulator.
 fn constants() -> String {
     let revision = Revision::LATEST.number();
     let row = |one: &Invariant| format!("  {one}: {},\n", !one.is_checked_at_end());
     let rows: String = Invariant::ALL.iter().map(row).collect();
+    let error =
+        |code: &ErrorCode| format!("  [{}, {:?}],\n", code.to_wire(), error_name(code.to_wire()));
+    let errors: String = ErrorCode::ALL.iter().map(error).collect();
+    let settled_us = SETTLED_MS * 1000;
     format!(
         "\n/** The protocol revision of the real server. */\n\
          export const REVISION = {revision};\n\
          \n/** All invariants: true if checked after each step, false if only at the end. */\n\
-         export const INVARIANTS = {{\n{rows}}} as const;\n"
+         export const INVARIANTS = {{\n{rows}}} as const;\n\
+         \n/** ZooKeeper's error names, by code. */\n\
+         export const ERROR_NAMES: readonly (readonly [number, string])[] = [\n{errors}];\n\
+         \n/** The time without a key moment after which a quiet period begins. */\n\
+         export const SETTLED_US = {settled_us};\n"
     )
 }
 

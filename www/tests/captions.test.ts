@@ -5,12 +5,13 @@ import { describe, expect, test } from "vitest";
 
 import {
   type ClientFrame,
-  Importance,
   type MessageFrame,
   type SentenceKey,
   SENTENCES,
 } from "../src/engine/types";
+import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { captionFor, type Scene, sentencesFor } from "../src/i18n/caption";
+import { captionItem } from "../src/i18n/caption-priority";
 import { LANGUAGES } from "../src/i18n/language";
 import messages from "../../messages/en/narration.json";
 import { setLanguage } from "../src/i18n/t.svelte";
@@ -78,13 +79,22 @@ describe("a step", () => {
   const leader = { hosts: ["s2"] };
   const switched = item("vote.adopted.Sid", "s1", {
     args: { leader },
-    importance: Importance.Major,
+    is_caption: true,
   });
   const quorum = item("votes.quorum", "s1", {
     args: { leader, have: { number: 2 }, all: { number: 3 } },
   });
 
-  test("has its most important item as the caption, and lists each sentence once", async () => {
+  test("has the simulator's most important item marked", async () => {
+    const frames = await playedFrames(`${SCRIPT_HEADER}\ngiven servers 3\nstart all\nadvance 1s`);
+    for (const { narration } of frames.filter((frame) => frame.narration.length > 0)) {
+      const highest = Math.max(...narration.map(({ importance }) => importance));
+      expect(captionItem(narration)).toBe(narration.findLast((it) => it.importance === highest));
+    }
+    expect(frames.some(({ narration }) => narration.some((it) => it.is_caption))).toBe(true);
+  });
+
+  test("has the marked item as the caption, and lists each sentence once", async () => {
     await setLanguage("en");
     expect(captionFor(EMPTY, [switched, quorum])).toMatchObject({
       text: "S1 switches its vote to S2: same epoch and zxid, higher server id.",

@@ -11,6 +11,7 @@ use super::deltas::{DeltaEncoder, Deltas};
 use super::frames::{Frame, FrameBuilder, has_messages_in_flight};
 use super::idle_periods::{Heartbeats, IdlePeriod};
 use super::interactive_run::InteractiveRun;
+use super::key_moments::{LONG_RUN_SPACING, Steps};
 use super::messages::{FramesRequest, Payload, Problem};
 use super::{Lab, Output, resolve_position, run_error};
 use crate::formats::trace_json::to_text;
@@ -61,8 +62,8 @@ impl Lab {
         let start = Bookmark { branch: run.timeline.branch(), position, world };
         let mut abridger = Abridger::new(run, start, abridge_from);
         abridger.read(run.timeline.position(), usize::MAX);
-        let (output, _) = abridger.finish();
-        Ok(output)
+        let (steps, end) = abridger.finish();
+        Ok(self.abridged_output(end.branch, steps, 1))
     }
 
     /// The frames may end before the range does. Without `abridge_from`, they begin with a full
@@ -90,10 +91,28 @@ impl Lab {
         }
         abridger.read(to, FRAMES_PER_RESPONSE);
 
-        let (output, end) = abridger.finish();
+        let (steps, end) = abridger.finish();
         self.bookmark = Some(Box::new(end));
-        Ok(output)
+        Ok(self.abridged_output(branch, steps, LONG_RUN_SPACING))
     }
+
+    fn abridged_output(&mut self, branch: BranchId, steps: Collected, spacing: usize) -> Output {
+        let Collected { mut frames, mut periods, mut encoder } = steps;
+        // Key moments depend on the situations, so those are encoded last.
+        self.link_frames(Steps { branch, frames: &mut frames, periods: &mut periods, spacing });
+        encoder.encode_situations(&mut frames);
+
+        let abridgement = Abridgement { periods, deltas: encoder.deltas };
+        Output { frames, more: Payload::Data(to_text(&abridgement)) }
+    }
+}
+
+/// What has been read for a response.
+#[derive(Default)]
+struct Collected {
+    frames: Vec<Frame>,
+    periods: Vec<IdlePeriod>,
+    encoder: DeltaEncoder,
 }
 
 /// Replays a branch, and collects its frames and idle periods.
@@ -101,9 +120,9 @@ struct Abridger<'a> {
     run: &'a InteractiveRun,
     at: Bookmark,
     builder: FrameBuilder,
-    frames: Vec<Frame>,
-    periods: Vec<IdlePeriod>,
-    encoder: DeltaEncoder,
+    steps: Collected,
+    /// An earlier position with its world, which is nearer than the run's checkpoints.
+    checkpoint: Option<(usize, World)>,
     /// The first position at which a period may begin.
     next_attempt: usize,
     /// The most steps that the next period may have. Halving it finds a change that no event shows,
@@ -117,9 +136,8 @@ impl<'a> Abridger<'a> {
             run,
             builder: run.frame_builder_at(&at.world, at.position).abridged(),
             at,
-            frames: Vec::new(),
-            periods: Vec::new(),
-            encoder: DeltaEncoder::default(),
+            steps: Collected::default(),
+            checkpoint: None,
             next_attempt: usize::try_from(abridge_from).unwrap_or(usize::MAX),
             period_steps_max: None,
         }
@@ -130,7 +148,7 @@ impl<'a> Abridger<'a> {
         while self.at.position < to {
             // The steps of one action are narrated together, so they must share a response.
             let next = self.run.step_info(self.at.branch, self.at.position + 1);
-            if self.frames.len() >= frames_max && next.is_some_and(|info| info.auto) {
+            if self.steps.frames.len() >= frames_max && next.is_some_and(|info| info.auto) {
                 return;
             }
             match self.idle_until(to) {
@@ -172,8 +190,10 @@ impl<'a> Abridger<'a> {
         let timeline = &self.run.timeline;
         let Bookmark { branch, position: from, .. } = self.at;
         let period = self.heartbeats().period(&self.at.world, from, end);
-        // A copy is costly, and is needed only by runs in which an attempt has failed before.
-        let copy = self.period_steps_max.map(|_| self.at.world.clone());
+        // A copy is costly, so each attempt has its own only after one has failed.
+        if self.checkpoint.is_none() || self.period_steps_max.is_some() {
+            self.checkpoint = Some((from, self.at.world.clone()));
+        }
 
         timeline.fast_forward(&mut self.at.world, branch, from..end - 1);
         let events = timeline.repeat_step(&mut self.at.world, branch, end - 1);
@@ -181,14 +201,16 @@ impl<'a> Abridger<'a> {
         if let Some(frame) =
             self.builder.frame_after_idling(&self.at.world, end as u64, step, &events)
         {
-            self.periods.push(period);
+            self.steps.periods.push(period);
             self.push(frame);
             self.at.position = end;
             self.period_steps_max = self.period_steps_max.map(|steps| (2 * steps).min(end));
             return;
         }
 
-        self.at.world = copy.unwrap_or_else(|| timeline.world_at(branch, from));
+        let (position, world) = self.checkpoint.take().expect("it was set above");
+        self.at.world = world;
+        timeline.fast_forward(&mut self.at.world, branch, position..from);
         self.builder = self.run.frame_builder_at(&self.at.world, from).abridged();
         let half = (end - from) / 2;
         if half >= 2 * PERIOD_STEPS_MIN {
@@ -205,13 +227,11 @@ impl<'a> Abridger<'a> {
 
     /// Adds the builder's last frame.
     fn push(&mut self, mut frame: Frame) {
-        self.encoder.encode(&mut frame, &self.builder);
-        self.frames.push(frame);
+        self.steps.encoder.encode(&mut frame, &self.builder);
+        self.steps.frames.push(frame);
     }
 
-    fn finish(self) -> (Output, Bookmark) {
-        let abridgement = Abridgement { periods: self.periods, deltas: self.encoder.deltas };
-        let more = Payload::Data(to_text(&abridgement));
-        (Output { frames: self.frames, more }, self.at)
+    fn finish(self) -> (Collected, Bookmark) {
+        (self.steps, self.at)
     }
 }

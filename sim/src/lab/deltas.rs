@@ -74,8 +74,14 @@ impl DeltaEncoder {
         }
 
         self.remove_repeated_fields(&mut frame.sent);
-        let waits = self.take_waits(&mut frame.situation);
-        self.deltas.waits.push(waits);
+    }
+
+    /// Encodes the situations of all frames, which [`DeltaEncoder::encode`] has left as they are.
+    pub(super) fn encode_situations(&mut self, frames: &mut [Frame]) {
+        for frame in frames {
+            let waits = self.take_waits(&mut frame.situation);
+            self.deltas.waits.push(waits);
+        }
     }
 
     fn remove_repeated_fields(&mut self, messages: &mut [MessageFrame]) {

@@ -3,6 +3,7 @@
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::interactive_run::InteractiveRun;
+use super::key_moments::Steps;
 use super::live::{Feed, saved_branches};
 use super::messages::request::Request;
 use super::messages::{
@@ -15,6 +16,7 @@ use super::{
 };
 use crate::formats::zlab::ExactStep;
 use crate::script::{Action, ActionTarget, FaultBudget, Version};
+use crate::simulation::timeline::BranchId;
 
 impl Lab {
     /// Executes a request. After an error, the run is unchanged.
@@ -30,11 +32,26 @@ impl Lab {
             self.bookmark = None;
         }
 
+        let (branch, is_abridged) = match &request {
+            Request::Frames(frames) => {
+                (Some(BranchId(frames.branch as usize)), frames.is_abridged())
+            }
+            Request::Feed { .. } => (Some(BranchId::ROOT), false),
+            Request::Advance { abridge_from, .. } => (None, abridge_from.is_some()),
+            _ => (None, false),
+        };
+
         let hidden = self.hidden_exercise.as_deref();
         let output = match hidden.and_then(|link| exercise::intercept(link, &request)) {
             Some(intercepted) => intercepted?,
             None => self.dispatch(request)?,
         };
+        // Abridged frames were linked before they lost the parts that they repeat.
+        if !is_abridged && let Some(run) = &self.run {
+            let branch = branch.unwrap_or(run.timeline.branch());
+            let frames = &mut output.frames;
+            self.link_frames(Steps { branch, frames, periods: &mut [], spacing: 1 });
+        }
         Ok(self.finish(output))
     }
 
@@ -158,7 +175,7 @@ impl Lab {
     }
 
     fn frames(&mut self, request: &FramesRequest) -> Result<Output, Problem> {
-        if request.abridge_from.is_some() || request.with_state {
+        if request.is_abridged() {
             return self.frames_abridged(request);
         }
 

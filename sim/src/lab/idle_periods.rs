@@ -15,13 +15,17 @@ use crate::world::World;
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub(crate) struct IdlePeriod {
     /// The position before the first step.
-    from: u64,
+    pub(super) from: u64,
     /// The simulated time of each step since the previous one, in microseconds.
     gaps_us: Vec<u64>,
     /// The positions of the steps that neither send nor deliver a message.
     silent: Vec<u64>,
     /// The last delivery between each pair of hosts, including that of the following step.
     contacts: Vec<Contact>,
+    /// The position of the step that is the key moment of a quiet period, if there is one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(super) quiet_from: Option<u64>,
 }
 
 /// The delivery of a heartbeat.
@@ -85,7 +89,7 @@ impl Heartbeats<'_> {
                 });
             }
         }
-        IdlePeriod { from: from as u64, gaps_us, silent, contacts }
+        IdlePeriod { from: from as u64, gaps_us, silent, contacts, quiet_from: None }
     }
 
     /// Returns the number of heartbeats that the step to a position sent, if it did nothing else.

@@ -12,6 +12,7 @@ use super::{CLIENTS_MAX, Output, run_error};
 use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
 use crate::ids::ClientId;
+use crate::lab::frames::key_moments::KeyMomentFinder;
 use crate::lab::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{Payload, Problem, ProblemKind};
 use crate::recorded::Replayer;
@@ -42,6 +43,8 @@ pub(super) struct InteractiveRun {
     pub(super) timeline: Timeline,
     /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
     pub(super) step_infos: Vec<Vec<StepInfo>>,
+    /// The search for key moments after some of the steps, by their place in `step_infos`.
+    pub(super) finders: SortedMap<(BranchId, usize), KeyMomentFinder>,
     clients: SortedMap<String, ClientId>,
     /// The number of clients that exist from the start.
     initial_client_count: usize,
@@ -90,6 +93,7 @@ impl InteractiveRun {
             frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),
             timeline: Timeline::from_world(world),
             step_infos: vec![Vec::new()],
+            finders: SortedMap::new(),
             initial_client_count: clients.len(),
             clients,
             first: Arc::clone(&driver),
@@ -284,6 +288,7 @@ impl InteractiveRun {
             }
             let own = self.timeline.branches()[branch.0].steps.len();
             self.step_infos[branch.0].truncate(own);
+            self.finders.retain(|(owner, place), _| *owner != branch || *place < own);
         }
         self.timeline.go_to(branch, position);
         self.restore_position_state();
@@ -383,6 +388,7 @@ impl InteractiveRun {
         replayer.forget(&mut self.timeline, count);
         self.step_infos.truncate(1);
         self.step_infos[0].drain(..count);
+        self.finders = SortedMap::new();
         self.request_budget = RequestBudget::default();
         self.restore_position_state();
     }
@@ -570,7 +576,11 @@ impl InteractiveRun {
     }
 
     /// Returns the branch that owns step number `position` of `branch`, and the step's index there.
-    fn branch_owning_step(&self, branch: BranchId, position: usize) -> Option<(BranchId, usize)> {
+    pub(super) fn branch_owning_step(
+        &self,
+        branch: BranchId,
+        position: usize,
+    ) -> Option<(BranchId, usize)> {
         let mut branch = branch;
         let last = position.checked_sub(1)?;
         while last < self.fork_position(branch) {

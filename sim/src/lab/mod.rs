@@ -16,6 +16,7 @@ mod export;
 pub mod frames;
 mod idle_periods;
 mod interactive_run;
+mod key_moments;
 mod legacy_responses;
 mod lesson_answers;
 mod live;
@@ -45,6 +46,7 @@ use crate::why::Search;
 use crate::why::sweep::Sweep;
 use abridged::Bookmark;
 use interactive_run::InteractiveRun;
+use key_moments::Steps;
 use live::Feed;
 #[cfg(feature = "ts")]
 pub(crate) use {
@@ -80,8 +82,8 @@ pub struct Lab {
     bookmark: Option<Box<Bookmark>>,
     /// Whether [`Lab::respond`] keeps today's script keywords.
     has_current_keywords: bool,
-    /// Whether [`Lab::respond`] leaves out the released form of the narration.
-    omits_untyped_narration: bool,
+    /// Whether frames have key moments, and lack the released form of the narration.
+    is_for_page: bool,
 }
 
 /// The frames and the request-specific payload that a request produced.
@@ -110,7 +112,7 @@ impl Lab {
 
     /// Creates a lab for the web UI, whose responses contain no legacy forms at all.
     pub fn for_page() -> Lab {
-        Lab { omits_untyped_narration: true, ..Lab::with_current_keywords() }
+        Lab { is_for_page: true, ..Lab::with_current_keywords() }
     }
 
     /// Gives the lab a monotonic clock, so that a search for causes can pause after `max_ms`. The
@@ -126,7 +128,7 @@ impl Lab {
         let mut result = self.execute(request);
         match (&mut result, self.has_current_keywords) {
             (Ok(done), false) => legacy_responses::convert(done, is_schedule),
-            (Ok(done), true) if self.omits_untyped_narration => {
+            (Ok(done), true) if self.is_for_page => {
                 done.frames.iter_mut().for_each(|frame| frame.told.clear())
             }
             _ => {}
@@ -158,12 +160,18 @@ impl Lab {
         self.run.as_mut().ok_or_else(|| run_error("no run is open"))
     }
 
-    /// Adds the summary of the run to a request's output.
-    fn finish(&self, Output { mut frames, more }: Output) -> Done {
-        let run = self.run.as_ref();
-        if let Some(run) = run {
-            frames::merge_compound_actions(&mut frames, run.timeline.world().config());
+    /// Adds to each frame what depends on the frames before it.
+    fn link_frames(&mut self, steps: Steps<'_>) {
+        let Some(run) = &mut self.run else { return };
+        frames::merge_compound_actions(steps.frames, run.timeline.world().config());
+        if self.is_for_page {
+            run.mark_key_moments(steps);
         }
+    }
+
+    /// Adds the summary of the run to a request's output.
+    fn finish(&self, Output { frames, more }: Output) -> Done {
+        let run = self.run.as_ref();
         let recording = self.feed.as_ref().map(|feed| feed.view(run));
         Done { view: View { recording, ..run.map(view).unwrap_or_default() }, frames, more }
     }

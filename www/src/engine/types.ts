@@ -203,6 +203,10 @@ consoles?: Array<ConsoleFrame>,
  */
 summary?: Array<Narration>, 
 /**
+ * Set if the step is a key moment. Only the web UI's responses have it.
+ */
+key_moment?: KeyMomentFrame, 
+/**
  * The situation, if it changed. A Paxos run has one only to carry its ending.
  */
 situation?: SituationFrame, };
@@ -2350,6 +2354,23 @@ tray: QuorumProgress, };
 export type MessageOutcome = "delivered" | "lost";
 
 /**
+ * A key moment, in the frame of its step.
+ */
+export type KeyMomentFrame = { 
+/**
+ * True if a quiet period begins, whose caption states the situation.
+ */
+is_quiet?: boolean, 
+/**
+ * True if it replaces the previous key moment, which has the same time.
+ */
+replaces?: boolean, 
+/**
+ * The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
+ */
+sentences?: Array<Narration>, };
+
+/**
  * A request of the editor.
  */
 export type EditorTask = { "is": "edit", 
@@ -3547,7 +3568,11 @@ silent: Array<number>,
 /**
  * The last delivery between each pair of hosts, including that of the following step.
  */
-contacts: Array<Contact>, };
+contacts: Array<Contact>, 
+/**
+ * The position of the step that is the key moment of a quiet period, if there is one.
+ */
+quiet_from?: number, };
 
 /**
  * The delivery of a heartbeat.
@@ -3653,10 +3678,13 @@ export type TraceLine = {
 
 export type SentenceKey = keyof typeof SENTENCES;
 
-/** One sentence of narration. `trace` is the event, if the sentence only restates it. */
+/**
+ * One sentence of narration. `trace` is the event, if the sentence only restates it. A step's
+ * caption is the item with `is_caption`, or else the last one.
+ */
 export type Narration = {
   key: SentenceKey; host?: Host; args: { [name: string]: SentenceArg };
-  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine;
+  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine; is_caption?: boolean;
 };
 
 /** The response to a request. */
@@ -3717,3 +3745,42 @@ export const INVARIANTS = {
   X4: true,
   X5: true,
 } as const;
+
+/** ZooKeeper's error names, by code. */
+export const ERROR_NAMES: readonly (readonly [number, string])[] = [
+  [0, "OK"],
+  [-1, "SYSTEMERROR"],
+  [-2, "RUNTIMEINCONSISTENCY"],
+  [-3, "DATAINCONSISTENCY"],
+  [-4, "CONNECTIONLOSS"],
+  [-5, "MARSHALLINGERROR"],
+  [-6, "UNIMPLEMENTED"],
+  [-7, "OPERATIONTIMEOUT"],
+  [-8, "BADARGUMENTS"],
+  [-12, "UNKNOWNSESSION"],
+  [-13, "NEWCONFIGNOQUORUM"],
+  [-14, "RECONFIGINPROGRESS"],
+  [-100, "APIERROR"],
+  [-101, "NONODE"],
+  [-102, "NOAUTH"],
+  [-103, "BADVERSION"],
+  [-108, "NOCHILDRENFOREPHEMERALS"],
+  [-110, "NODEEXISTS"],
+  [-111, "NOTEMPTY"],
+  [-112, "SESSIONEXPIRED"],
+  [-113, "INVALIDCALLBACK"],
+  [-114, "INVALIDACL"],
+  [-115, "AUTHFAILED"],
+  [-118, "SESSIONMOVED"],
+  [-119, "NOTREADONLY"],
+  [-120, "EPHEMERALONLOCALSESSION"],
+  [-121, "NOWATCHER"],
+  [-122, "REQUESTTIMEOUT"],
+  [-123, "RECONFIGDISABLED"],
+  [-124, "SESSIONCLOSEDREQUIRESASLAUTH"],
+  [-125, "QUOTAEXCEEDED"],
+  [-127, "THROTTLEDOP"],
+];
+
+/** The time without a key moment after which a quiet period begins. */
+export const SETTLED_US = 1000000;

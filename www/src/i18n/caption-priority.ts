@@ -1,12 +1,8 @@
-// Ranks the narration items of a step. The highest becomes the caption, and sets the reading time.
+// Finds the narration item that is the caption of its step, and that sets the reading time.
 import type { Narration } from "../engine/types";
 
 export { Importance } from "../engine/types";
 
-/** Returns the most important item. Of equals it returns the last, which is the step's outcome. */
-export function mostImportant(items: readonly Narration[]): Narration | undefined {
-  return items.reduce<Narration | undefined>(
-    (best, item) => (best && best.importance > item.importance ? best : item),
-    undefined,
-  );
-}
+/** The simulator marks the caption, unless it is the last item. */
+export const captionItem = (items: readonly Narration[]): Narration | undefined =>
+  items.find(({ is_caption }) => is_caption) ?? items.at(-1);

@@ -4,7 +4,7 @@ import { groupBy } from "../engine/model/group-by";
 import { called } from "../engine/model/hosts";
 import type { Picture } from "../engine/model/picture/picture";
 import { messagesOf } from "../engine/model/record/branch-record";
-import { mostImportant } from "./caption-priority";
+import { captionItem } from "./caption-priority";
 import { type Context, hostList, narrate, type Sentence } from "./narrate";
 import { joinSentenceParts, textOf } from "./parts";
 import { captionPauseMs, phaseMs } from "./reading-time";
@@ -53,7 +53,7 @@ function narrateAlike([first, ...rest]: readonly Narration[], context: Context):
 /** Returns the items that the caption at the cursor consists of. */
 export function captionItems({ summary, moment }: Picture): readonly Narration[] {
   if (summary?.length) return summary;
-  const item = mostImportant(moment?.narration ?? []);
+  const item = captionItem(moment?.narration ?? []);
   return item ? [item] : [];
 }
 
@@ -62,7 +62,7 @@ export const joinSentences = (sentences: readonly string[]): string =>
 
 /** Returns the caption of any step: the sentence of its most important item. */
 export function captionFor(scene: Scene, items: readonly Narration[]): Sentence {
-  const item = mostImportant(items);
+  const item = captionItem(items);
   return item ? narrate(item, contextOf(scene, items)) : EMPTY;
 }
 
@@ -79,7 +79,7 @@ function withoutDuplicates(sentences: readonly Sentence[]): Sentence[] {
 /** Returns how long playback at 1× waits for the caption to be read, in milliseconds. */
 export function readingTime(picture: Picture): number {
   if (picture.summary) return phaseMs(captionOf(picture).text);
-  const item = mostImportant(picture.moment?.narration ?? []);
+  const item = captionItem(picture.moment?.narration ?? []);
   return item ? captionPauseMs(captionOf(picture).text, item.importance) : 0;
 }
 

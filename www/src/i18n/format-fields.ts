@@ -1,5 +1,5 @@
 // Formats the fields of frames: rounds, zxids, error codes and paths.
-import type { Zxid } from "../engine/types";
+import { ERROR_NAMES, type Zxid } from "../engine/types";
 import { formatZxid } from "./format";
 
 type Fields = { readonly [field: string]: unknown };
@@ -31,33 +31,7 @@ export function zxidText(value: unknown): string | null {
   return formatZxid({ epoch, counter });
 }
 
-/** ZooKeeper's error names, by code. */
-const ERRORS = new Map([
-  [-1, "SYSTEMERROR"],
-  [-2, "RUNTIMEINCONSISTENCY"],
-  [-3, "DATAINCONSISTENCY"],
-  [-4, "CONNECTIONLOSS"],
-  [-5, "MARSHALLINGERROR"],
-  [-6, "UNIMPLEMENTED"],
-  [-7, "OPERATIONTIMEOUT"],
-  [-8, "BADARGUMENTS"],
-  [-12, "UNKNOWNSESSION"],
-  [-101, "NONODE"],
-  [-102, "NOAUTH"],
-  [-103, "BADVERSION"],
-  [-108, "NOCHILDRENFOREPHEMERALS"],
-  [-110, "NODEEXISTS"],
-  [-111, "NOTEMPTY"],
-  [-112, "SESSIONEXPIRED"],
-  [-114, "INVALIDACL"],
-  [-115, "AUTHFAILED"],
-  [-118, "SESSIONMOVED"],
-  [-119, "NOTREADONLY"],
-  [-121, "NOWATCHER"],
-  [-123, "RECONFIGDISABLED"],
-  [-125, "QUOTAEXCEEDED"],
-  [-127, "THROTTLEDOP"],
-]);
+const ERRORS = new Map(ERROR_NAMES);
 
 export function errorName(code: number): string {
   return ERRORS.get(code) ?? String(code);

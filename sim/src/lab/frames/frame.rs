@@ -12,6 +12,7 @@ use zablab_core::wire::election::{PeerState, Vote};
 use super::action_details::ActionDetails;
 use super::console::ConsoleFrame;
 use super::faults::FaultsFrame;
+use super::key_moments::KeyMomentFrame;
 pub use super::message_frame::{
     MessageCategory, MessageEnd, MessageFrame, MessageOutcome, PacketField,
 };
@@ -20,7 +21,7 @@ use super::overview::{
     DeposedFrame, EnsembleFrame, LinkDirection, ProcessFrame, SituationFrame, VoteComparison,
     VoteDecision,
 };
-use super::sentence::Statement;
+use super::sentence::{Statement, serialize_narration};
 use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
 use crate::compat::released::narration::{self as released_narration, Narration};
@@ -37,6 +38,7 @@ pub struct Frame {
     /// The step in the syntax of docs/reference/formats.md, section 2. Null for the initial frame.
     pub step: Option<String>,
     /// The narration of the step, in order. May be empty.
+    #[serde(serialize_with = "serialize_narration")]
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub narration: Vec<Statement>,
     /// The narration in its released, untyped form. Empty in the responses to the web UI.
@@ -115,6 +117,10 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
     pub summary: Option<Vec<Statement>>,
+    /// Set if the step is a key moment. Only the web UI's responses have it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) key_moment: Option<KeyMomentFrame>,
     /// The situation, if it changed. A Paxos run has one only to carry its ending.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]

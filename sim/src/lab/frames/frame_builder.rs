@@ -139,6 +139,7 @@ impl FrameBuilder {
             action_details: None,
             consoles: Consoles::full_frames(world),
             summary: None,
+            key_moment: None,
             situation: self.situation.clone(),
         }
     }
@@ -251,6 +252,7 @@ impl FrameBuilder {
             subject: client::accessed_znode(world, step, events),
             consoles: self.consoles.changed_frames(world),
             summary,
+            key_moment: None,
             situation: update_if_changed(&mut self.situation, situation).flatten(),
         }
     }

@@ -5,6 +5,8 @@
 //! always produce the same frame. Everything that requires protocol knowledge is computed here or
 //! in the core: quorum progress, message decoding, log entry states and narration.
 //!
+//! Only the key moments depend on earlier frames. The lab adds them to the finished frames.
+//!
 //! Rendering and the translated sentences belong to the web UI.
 
 pub(crate) mod action_details;
@@ -19,6 +21,7 @@ mod ensemble;
 mod faults;
 mod frame;
 mod frame_builder;
+pub(crate) mod key_moments;
 mod learner_sync;
 mod log_entries;
 mod message_decoder;

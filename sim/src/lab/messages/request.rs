@@ -155,6 +155,13 @@ pub(crate) struct FramesRequest {
     pub(crate) with_state: bool,
 }
 
+impl FramesRequest {
+    /// Returns true if the response leaves out what its frames repeat.
+    pub(crate) fn is_abridged(&self) -> bool {
+        self.abridge_from.is_some() || self.with_state
+    }
+}
+
 /// Searches for the causes of the ending at a position.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]

@@ -1,7 +1,6 @@
 // Chooses the events of a run that get a caption in a lesson, and folds those that repeat.
 import type { Frame, Host, Narration, SentenceKey, Topic } from "../../engine/types";
 import { captionFor, contextOf } from "../../i18n/caption";
-import { mostImportant } from "../../i18n/caption-priority";
 import { hostList } from "../../i18n/narrate";
 import { isName, joinParts, type Part as TextPart, textOf } from "../../i18n/parts";
 import { tParts } from "../../i18n/t.svelte";
@@ -57,9 +56,9 @@ function eventOf({ narration, noise, position }: Frame, { parts, speed }: Pace):
     topic === "Any" || PARTS[topic].some((part) => parts.has(part));
   // Of equally important items, the first is the cause of the others.
   const find = (is: "Decisive" | "Supporting"): Narration | undefined =>
-    mostImportant(
-      [...narration].reverse().filter(({ cue }) => cue.is === is && isShown(cue.topic)),
-    );
+    narration
+      .filter(({ cue }) => cue.is === is && isShown(cue.topic))
+      .sort((a, b) => b.importance - a.importance)[0];
   if (noise) return null;
   const decisive = find("Decisive");
   const item = decisive ?? (speed === "full" ? find("Supporting") : undefined);

@@ -180,20 +180,54 @@ impl Sentence {
     }
 }
 
+/// Returns the index of a step's caption: its most important statement. Of equally important ones
+/// it is the last, which is the step's outcome.
+pub(crate) fn caption_index(narration: &[Statement]) -> Option<usize> {
+    (0..narration.len()).max_by_key(|index| {
+        let (_, importance, _) = narration[*index].sentence.class();
+        importance as u32
+    })
+}
+
+/// Serializes a step's narration, and marks its caption unless that is the last statement.
+pub(super) fn serialize_narration<S: Serializer>(
+    narration: &[Statement],
+    out: S,
+) -> Result<S::Ok, S::Error> {
+    let marked = caption_index(narration).filter(|index| index + 1 < narration.len());
+    let form = |(index, statement)| StatementForm { statement, is_caption: marked == Some(index) };
+    out.collect_seq(narration.iter().enumerate().map(form))
+}
+
+struct StatementForm<'a> {
+    statement: &'a Statement,
+    is_caption: bool,
+}
+
 impl Serialize for Statement {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        let (subject, importance, cue) = self.sentence.class();
+        StatementForm { statement: self, is_caption: false }.serialize(out)
+    }
+}
+
+impl Serialize for StatementForm<'_> {
+    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
+        let Statement { host, sentence, event } = self.statement;
+        let (subject, importance, cue) = sentence.class();
         let mut map = out.serialize_map(None)?;
-        map.serialize_entry("key", self.sentence.key())?;
-        if let Some(host) = &self.host {
+        map.serialize_entry("key", sentence.key())?;
+        if let Some(host) = host {
             map.serialize_entry("host", host)?;
         }
-        map.serialize_entry("args", &self.sentence.args())?;
+        map.serialize_entry("args", &sentence.args())?;
         map.serialize_entry("subject", &subject)?;
         map.serialize_entry("importance", &(importance as u32))?;
         map.serialize_entry("cue", &cue)?;
-        if let Some(event) = &self.event {
-            map.serialize_entry("trace", &trace_line(event, &[self.sentence.reason()]))?;
+        if self.is_caption {
+            map.serialize_entry("is_caption", &true)?;
+        }
+        if let Some(event) = event {
+            map.serialize_entry("trace", &trace_line(event, &[sentence.reason()]))?;
         }
         map.end()
     }

@@ -176,7 +176,7 @@ function narrationAt(
     return { moment, situation, summary: situation.outcome };
   if (!key || !situation)
     return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
-  if (key.kind !== null) return { moment, situation, summary: key.sentences, hasNews: true };
+  if (!key.isQuiet) return { moment, situation, summary: key.sentences, hasNews: true };
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {
     const then = record.situation(record.story(false).positionAt(at_us + offset));

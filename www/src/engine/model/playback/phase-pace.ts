@@ -18,7 +18,7 @@ function shareOf(record: BranchRecord, from: number, to: number): number {
   const before = record.frame(from);
   const frame = record.frame(to);
   if (!before || !frame) return 1;
-  const isRetry = record.keyMoment(from)?.kind === null && frame.ended.length > 0;
+  const isRetry = record.keyMoment(from)?.isQuiet === true && frame.ended.length > 0;
   const isInstant = frame.at_us === before.at_us && frame.sent.length === 0;
   return isRetry || isInstant ? MINOR_SHARE : 1;
 }
@@ -30,7 +30,7 @@ function shareOf(record: BranchRecord, from: number, to: number): number {
 export function stepBeforeSilence(record: BranchRecord, position: number): number | null {
   const key = record.keyMoment(position);
   const next = record.keyMomentAfter(position);
-  if (!key?.kind || !next || next.at_us - key.at_us < 2 * SETTLED_US) return null;
+  if (!key || key.isQuiet || !next || next.at_us - key.at_us < 2 * SETTLED_US) return null;
   const last = next.position - 1;
   const isSoon = (record.frame(last)?.at_us ?? 0) - key.at_us < SETTLED_US;
   return isSoon && record.situation(last)?.waits.length ? last : null;

@@ -460,7 +460,8 @@ export class Playback {
     const { record, position, now } = this;
     if (!record || !this.#hasPhases)
       return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(story));
-    const isSituation = this.#narrates === "situation" || !record.keyMoment(position)?.kind;
+    const isSituation =
+      this.#narrates === "situation" || (record.keyMoment(position)?.isQuiet ?? true);
     const rate = phaseRate(record, story, { position, now, isSituation }, this.#reading);
     // The user needs time to release a held message.
     const isHeld = this.#picture?.flights.some(({ held }) => held);

@@ -26,7 +26,7 @@ import { DataHistory, type DataSnapshot } from "./data-history";
 import type { Deadline } from "../picture/timer-deadlines";
 import { endingAt, endingStart, type HarmPeriod, harmPeriods } from "./endings";
 import type { HeartbeatWindow } from "./heartbeat-window";
-import { isSuperseded, type KeyMoment, keyMomentOf, SETTLED_US } from "./key-moments";
+import { isSuperseded, type KeyMoment, keyMomentOf, quietMoment } from "./key-moments";
 import type { Heard } from "../picture/host-knowledge";
 import { type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
@@ -530,7 +530,7 @@ export class BranchRecord {
     return this.heartbeats?.has(position) && !this.#frames[position] ? this.heartbeats : null;
   }
 
-  #addPeriod({ from, gaps_us, silent, contacts }: IdlePeriod): void {
+  #addPeriod({ from, gaps_us, silent, contacts, quiet_from }: IdlePeriod): void {
     const tracks = this.#tracks;
     const to = from + gaps_us.length;
     const omitted = this.length - this.frameCount + gaps_us.length;
@@ -548,25 +548,15 @@ export class BranchRecord {
       this.#storyWithHeartbeats?.append(at_us, !isSilent);
     }
 
-    // The situation is constant, so only the first step after it has settled can state it.
-    const last = tracks.keyMoments.at(from);
-    const settled = last ? this.#story.positionAt(last.at_us + SETTLED_US - 1) + 1 : 0;
-    const position = Math.max(from + 1, settled);
-    if (position <= to) this.#addKeyMoment(omittedFrame(position, this.timeAt(position), from));
+    if (quiet_from !== undefined) {
+      tracks.keyMoments.push(quiet_from, quietMoment(quiet_from, this.timeAt(quiet_from)));
+    }
 
     for (const contact of contacts) {
       const message = this.heard(contact.to, contact.from, from)?.message ?? null;
       const track = tracks.heard.of(`${contact.to} ${contact.from}`);
       track.push(to + 1, { at_us: contact.at_us, message });
     }
-  }
-
-  #addKeyMoment(frame: Frame): void {
-    const { position } = frame;
-    const track = this.#tracks.keyMoments;
-    const situation = this.situation(position);
-    const keyMoment = situation && keyMomentOf(frame, situation, track.at(position));
-    if (keyMoment) track.push(position, keyMoment);
   }
 
   #add(frame: Frame, lead: Lead | null): void {
@@ -600,7 +590,8 @@ export class BranchRecord {
     // A frame has the fields of a moment, and a copy per step would add up in a long run.
     if (narration.length > 0) tracks.allMoments.push(position, frame);
     if (narration.length > 0 && !noise) tracks.moments.push(position, frame);
-    this.#addKeyMoment(frame);
+    const keyMoment = keyMomentOf(frame);
+    if (keyMoment) tracks.keyMoments.push(position, keyMoment);
     if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
     if (frame.broken.length > 0) {
       tracks.violations.push(position, [...this.broken(position), ...frame.broken]);

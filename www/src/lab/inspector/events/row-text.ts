@@ -1,7 +1,7 @@
 // The text of the rows in the Events tab.
 import type { Narration } from "../../../engine/types";
 import { captionFor, type Scene, sentencesFor } from "../../../i18n/caption";
-import { Importance, mostImportant } from "../../../i18n/caption-priority";
+import { captionItem, Importance } from "../../../i18n/caption-priority";
 import { currentLanguage } from "../../../i18n/t.svelte";
 import {
   type BranchRecord,
@@ -36,7 +36,7 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
 
   const { position, at_us, narration: items } = moment;
   const scene = sceneAt(record, moment);
-  const caption = mostImportant(items);
+  const caption = captionItem(items);
   const textOf = (items: readonly Narration[]): string[] =>
     sentencesFor(scene, items).map(({ text }) => text);
   const all = textOf(items);
