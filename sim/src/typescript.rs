@@ -186,6 +186,7 @@ pub fn types() -> String {
     file.add::<TextKind>();
     file.add::<ScriptWord>();
     file.add::<ScriptWordKind>();
+    add_script_analyses(&mut file);
 
     file.add::<request::Request>();
     file.add::<request::FramesRequest>();
@@ -281,6 +282,15 @@ fn add_actions(file: &mut TypeScriptFile) {
     file.add::<action_details::NamedHosts>();
     file.add::<crate::lab::Schedule>();
     file.add::<crate::lab::Settings>();
+}
+
+/// Adds the types with which the page reads and changes scripts.
+fn add_script_analyses(file: &mut TypeScriptFile) {
+    file.add::<crate::lab::editor::exercise::ExerciseSetup>();
+    file.add::<crate::lab::editor::exercise::ExerciseSettings>();
+    file.add::<crate::lab::editor::exercise::ExerciseEdit>();
+    file.add::<crate::lab::ScriptOutline>();
+    file.add::<crate::lab::MarkLine>();
 }
 
 /// Adds the types of the sweeps, and of the runs that they and the search for causes return.

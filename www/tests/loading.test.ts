@@ -7,7 +7,6 @@ import { loadChallenge } from "../src/course/challenge/load-challenge";
 import { openLesson } from "../src/course/lesson/open-lesson";
 import { CHALLENGES } from "../src/course/outline/challenges";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { WorkerClient } from "../src/engine/worker-client";
 import { openScenario } from "../src/manual/open-scenario";
 import type { ParentChannel } from "../src/teach/embed/parent-channel";
 import { EmbedSession } from "../src/teach/embed/embed-session.svelte";
@@ -19,8 +18,6 @@ import { labAfter } from "./support/scripted";
 beforeAll(loadCore);
 
 const ignore = (): void => undefined;
-const spare = (): WorkerClient =>
-  new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
 
 /** Expects that the lab shows nothing, or its final position, whenever it waits for the simulator. */
 async function expectOnlyStart(open: (lab: Lab) => Promise<unknown>): Promise<void> {
@@ -53,7 +50,7 @@ test("a challenge", async () => {
 });
 
 test("a scenario at a mark", () =>
-  expectOnlyStart((lab) => openScenario(lab, "#/scenario/stale-read/sync", spare)));
+  expectOnlyStart((lab) => openScenario(lab, "#/scenario/stale-read/sync")));
 
 test.each(["election", "lock"] as const)("the lab's example %s", (name) =>
   expectOnlyStart((lab) => new Launcher(lab, false).startExample(name)),

@@ -5,7 +5,6 @@ import { beforeAll, expect, test } from "vitest";
 import protocol from "../../messages/en/protocol.json";
 import { isLesson, LESSONS } from "../src/course/lesson/catalogue";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { addressOf, ENTRIES, describeEntry } from "../src/manual/index-entries";
 import { openScenario } from "../src/manual/open-scenario";
 import { LIBRARIES, excerptOf, EXAMPLES } from "../src/manual/recipes";
@@ -16,7 +15,8 @@ import {
   RELATED,
   SCENARIOS,
 } from "../src/manual/scenarios";
-import { marksOf, scriptOf } from "../src/manual/scripts";
+import { loadTopicTexts } from "../src/manual/load-scenario-texts";
+import { scriptOf } from "../src/manual/scripts";
 import { loadAllLessons, correctionsOf } from "../src/teach/misconception-steps";
 import { TEXTS, loadArticles } from "../src/manual/texts";
 import { currentId } from "../src/ui/old-ids";
@@ -31,7 +31,7 @@ beforeAll(async () => {
 
 const ROOT = new URL("../../", import.meta.url);
 const IDS = SCENARIOS.map(({ id }) => id);
-const open = (address: string) => openScenario(lab, address, () => spareCore(realPort()));
+const open = (address: string) => openScenario(lab, address);
 const keysOf = async (name: (typeof TEXTS)[number]): Promise<string[]> =>
   (await loadArticles(name)).map(({ key }) => key);
 
@@ -90,7 +90,8 @@ test.each(SCENARIOS)(
   "scenario $id has the mark and the bug that its entry names",
   async (scenario) => {
     const script = await scriptOf(scenario);
-    expect(marksOf(script)).toContain(scenario.mark ?? "start");
+    const text = (await loadTopicTexts(scenario.topic)).find(({ key }) => key === scenario.id);
+    expect(text?.marks).toContain(scenario.mark ?? "start");
     expect(scenario.bug).toBe(/^given bug (\w+)/m.exec(script)?.[1]);
     expect(scenario.id.startsWith("bug-")).toBe(scenario.bug !== undefined);
   },

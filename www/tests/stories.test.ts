@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { RichPart } from "../src/i18n/parts";
 import { loadTopicTexts } from "../src/manual/load-scenario-texts";
 import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../src/manual/scenarios";
-import { marksOf, scriptOf } from "../src/manual/scripts";
+import { scriptOf } from "../src/manual/scripts";
 import { STORIES, TOUR } from "../src/manual/stories";
 import type { Article } from "../src/manual/texts";
 import { parseScenarioTexts } from "../tools/stories/parse-texts";
@@ -62,12 +62,12 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
 
   test.each(scenarios)("$id has its moments at marks that the script checks", async (scenario) => {
     const { id, bug } = scenario;
-    const { moments, question } = defined(
+    const { moments, question, marks } = defined(
       (await loadTopicTexts(topic)).find(({ key }) => key === id),
     );
     const script = await scriptOf(scenario);
     const keys = moments.map(({ key }) => key);
-    expect(marksOf(script).filter((mark) => keys.includes(mark))).toEqual(keys);
+    expect(marks.filter((mark) => keys.includes(mark))).toEqual(keys);
     // A script with a bug also runs without it, and checks its point with `expect-violation`.
     if (!bug) expect(keys.filter((key) => !isChecked(script, key))).toEqual([]);
 

@@ -12,7 +12,7 @@ use super::messages::{
 };
 use super::{
     FRAMES_MAX, Lab, Output, completion, console_input, describe, editor, exercise, export,
-    lesson_answers, open, resolve_position, run_error, schedule,
+    lesson_answers, open, outline, resolve_position, run_error, schedule,
 };
 use crate::formats::zlab::ExactStep;
 use crate::script::{Action, ActionTarget, FaultBudget, Version};
@@ -42,7 +42,7 @@ impl Lab {
         };
 
         let hidden = self.hidden_exercise.as_deref();
-        let output = match hidden.and_then(|link| exercise::intercept(link, &request)) {
+        let mut output = match hidden.and_then(|link| exercise::intercept(link, &request)) {
             Some(intercepted) => intercepted?,
             None => self.dispatch(request)?,
         };
@@ -101,6 +101,8 @@ impl Lab {
             Request::Export { r#as: format } => Payload::Data(self.export(format)?),
             Request::Commands { text } => console_input::find_commands(&text)?,
             Request::Describe { lines } => describe::describe_lines(&lines),
+            Request::Outline { script } => outline::outline(&script)?,
+            Request::Rewrite { script, edit } => Payload::Data(editor::rewrite(script, &edit)),
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,
             Request::Variables { branch, position } => self.list_variables(branch, position)?,

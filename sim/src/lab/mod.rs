@@ -22,6 +22,7 @@ mod lesson_answers;
 mod live;
 pub mod messages;
 mod open;
+mod outline;
 mod reruns;
 mod restore;
 mod schedule;
@@ -54,6 +55,7 @@ pub(crate) use {
     causes::CauseSearchProgress,
     deltas::Deltas,
     idle_periods::{Contact, IdlePeriod},
+    outline::{MarkLine, ScriptOutline},
     reruns::OtherRun,
     schedule::{Schedule, Settings},
     sweeps::SweepProgress,

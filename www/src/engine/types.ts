@@ -2422,6 +2422,10 @@ script: string,
  */
 setup: Setup, 
 /**
+ * The exercise that they describe.
+ */
+exercise: ExerciseSetup, 
+/**
  * The errors and warnings, ordered by line.
  */
 diagnostics: Array<Diagnostic>, 
@@ -2650,6 +2654,52 @@ example: string | null, };
 export type ScriptWordKind = "command" | "setting" | "operation" | "function" | "constant" | "keyword";
 
 /**
+ * The content of the editor's form for an exercise.
+ */
+export type ExerciseSetup = { 
+/**
+ * Null if the script has neither a title nor a question.
+ */
+settings: ExerciseSettings | null, 
+/**
+ * The lines that change the run. The question can be asked after any of them.
+ */
+commands: Array<string>, 
+/**
+ * The index of the command that `mark question` follows.
+ */
+asked_after: number | null, };
+
+/**
+ * The `given` lines of an exercise.
+ */
+export type ExerciseSettings = { title: string, question: string, 
+/**
+ * If the script's own `predict` line is asked, `subject` is empty.
+ */
+asked: AskedFact, hidden: boolean, };
+
+/**
+ * A change to the exercise of a script.
+ */
+export type ExerciseEdit = { "settings": Array<string> } | { "ask_after": number | null } | "remove";
+
+/**
+ * The answer to `outline`, as JSON in `data`. Lines are counted from 1.
+ */
+export type ScriptOutline = { marks: Array<MarkLine>, 
+/**
+ * The last line that waits for the servers to start or the clients to connect, before anything
+ * else happens. It is 0 if there is none.
+ */
+setup_end: number, };
+
+/**
+ * A `mark` line.
+ */
+export type MarkLine = { name: string, line: number, };
+
+/**
  * A request from the page to the simulator.
  */
 export type Request = { "do": "open" } & Source | { "do": "feed", 
@@ -2740,7 +2790,7 @@ from: number, } | { "do": "export",
 /**
  * The export format.
  */
-as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.

@@ -1,9 +1,7 @@
 // Opens a scenario (`#/scenario/stale-read`), optionally at a mark (`…/sync`) or an index entry (`…/packet.reply`).
-import type { WorkerClient } from "../engine/worker-client";
 import { loadMessages, t } from "../i18n/t.svelte";
 import type { LabWith } from "../engine/model/api";
 import type { Selection } from "../engine/model/picture/picture";
-import { spareCore } from "../engine/model/reruns/spare-simulator";
 import { currentId } from "../ui/old-ids";
 import { ENTRIES, type Entry } from "./index-entries";
 import { loadTopicTexts } from "./load-scenario-texts";
@@ -16,7 +14,7 @@ import {
   isAboutClients,
   type Scenario,
 } from "./scenarios";
-import { marksOf, scriptOf, scriptPrefix } from "./scripts";
+import { scriptOf } from "./scripts";
 import { MomentPlayer } from "./story/moment-player.svelte";
 
 export type OpenScenario = {
@@ -40,17 +38,10 @@ export type OpenScenario = {
 type Lab = LabWith<"player" | "edits" | "opener" | "select" | "refuse">;
 
 /** On failure it returns null, and `lab.problem` has the reason. */
-export const openScenario = (
-  lab: Lab,
-  address: string,
-  spare: () => WorkerClient = spareCore,
-): Promise<OpenScenario | null> => lab.opener.whileOpening(() => openAtStart(lab, address, spare));
+export const openScenario = (lab: Lab, address: string): Promise<OpenScenario | null> =>
+  lab.opener.whileOpening(() => openAtStart(lab, address));
 
-async function openAtStart(
-  lab: Lab,
-  address: string,
-  spare: () => WorkerClient,
-): Promise<OpenScenario | null> {
+async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | null> {
   const [requested = "", ...rest] = address.replace(/^#\/scenario\//, "").split("/");
   const id = currentId(requested);
   const name = rest.join("/");
@@ -70,22 +61,20 @@ async function openAtStart(
     return refuse(t("scenario.tooManyClients", { command: commandOf(scenario) }));
 
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
-  const unknownMark = (): null =>
-    refuse(t("scenario.unknownMark", { id, name, all: marksOf(script) }));
+  const unknownMark = (): null => refuse(t("scenario.unknownMark", { id, name, all: text.marks }));
   const mark = entry ? entry.mark || scenario.mark : name;
-  if (mark && !marksOf(script).includes(mark)) return unknownMark();
+  if (mark && !text.marks.includes(mark)) return unknownMark();
 
   const isStory = text.moments.length > 1 && !entry;
   const momentTexts = isStory ? text.moments : text.moments.slice(-1);
   const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;
-  const startUp = setupMark ? 0 : countSteps(scriptPrefix(script, undefined), spare);
   const skipsReplication = isAboutClients(scenario) && !entry;
   if (!(await lab.opener.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
     return null;
   const run = lab.runs;
   // The simulator does not list the predefined mark `start`.
   const positionOf = (one: string): number => lab.scriptMarks.get(one) ?? 0;
-  const setupEnd = setupMark ? positionOf(setupMark) : await startUp;
+  const setupEnd = setupMark ? positionOf(setupMark) : text.setupSteps;
   const found = await findStart(lab, mark ? positionOf(mark) : setupEnd, entry);
   if (lab.runs !== run) return null;
   if (!found) return unknownMark();
@@ -106,15 +95,6 @@ async function openAtStart(
     lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
   const player = new MomentPlayer(lab, { moments, look: text.look, end: lab.preparedSteps });
   return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
-}
-
-/** Counts a script's steps in a second simulator, so that the lab's history is unaffected. A failure counts as 0. */
-async function countSteps(played: string, spare: () => WorkerClient): Promise<number> {
-  if (!played) return 0;
-  const core = spare();
-  const reply = await core.ask({ do: "open", played }).catch(() => null);
-  core.close();
-  return reply?.view.length ?? 0;
 }
 
 async function findStart(

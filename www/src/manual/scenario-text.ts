@@ -36,6 +36,10 @@ export type ScenarioText = Article & {
   question: Record<Language, string> | null;
   look: Look;
   moments: MomentText[];
+  /** The names of the script's marks. */
+  marks: string[];
+  /** The number of steps that start the servers and connect the clients. */
+  setupSteps: number;
   /** The sweeps that a story offers at its last moment. */
   sweeps: DeclaredTopic[];
 };

@@ -9,12 +9,12 @@ import type { QuorumProgress, Sid } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
 import type { Look } from "../../src/manual/scenario-text";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
-import { scriptPrefix } from "../../src/manual/scripts";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { simulatorPort } from "../simulator-port";
 import type { WrittenMoment, WrittenScenario } from "../stories/parse-texts";
 import { readTopic } from "../stories/resolve-texts";
+import { outlineOf } from "../stories/script-outline";
 import { subjectsIn } from "../stories/split-names";
 
 export type CoverMoment = {
@@ -69,14 +69,12 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
 }
 
 async function runUntil(script: string, { key, look, en }: WrittenMoment): Promise<CoverMoment> {
-  const prefix = scriptPrefix(script, key);
-  if (!prefix) throw new Error(`its script has no mark "${key}"`);
-
   const client = new WorkerClient(await simulatorPort(), {
     loading: ignore,
     ready: ignore,
     failed: ignore,
   });
+  const prefix = (await outlineOf(client, script)).upTo(key);
   const run = new BranchingRun(client);
   const { cursor } = await run.open({ played: prefix, from: Infinity }, ignore);
   client.close();

@@ -9,7 +9,9 @@ import { STAGE_VIEWS } from "../../src/ui/views";
 
 /** A moment whose names have not been resolved. */
 export type WrittenMoment = Article & { look: Look };
-export type WrittenScenario = Omit<ScenarioText, "moments"> & { moments: WrittenMoment[] };
+export type WrittenScenario = Omit<ScenarioText, "moments" | "marks" | "setupSteps"> & {
+  moments: WrittenMoment[];
+};
 
 const TRY = "@try ";
 const CAPTIONS = ["step", "phase", "situation"] as const;

@@ -4,11 +4,11 @@ import { readFile } from "node:fs/promises";
 import type { Frame } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
 import type { MomentText, ScenarioText } from "../../src/manual/scenario-text";
-import { scriptPrefix } from "../../src/manual/scripts";
 import type { Content } from "../../src/manual/texts";
 import { simulatorPort } from "../simulator-port";
 import { parseScenarioTexts, type WrittenMoment, type WrittenScenario } from "./parse-texts";
 import { resolverOf } from "./run-names";
+import { type OutlinedScript, outlineOf } from "./script-outline";
 import { candidatesIn, type Resolve, richPartsOf, subjectsIn } from "./split-names";
 
 /** The moments of a scenario that cannot be played have no names, and an entry in `errors`. */
@@ -32,23 +32,32 @@ export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
   const resolved: ResolvedTopic = { texts: [], errors: [] };
   for (const text of await readTopic(topic)) {
     let states: Frame[] = [];
+    let marks: string[] = [];
+    let setupSteps = 0;
     try {
-      states = await statesAt(simulator, await read(topic, `${text.key}.txt`), text.moments);
+      const script = await outlineOf(simulator, await read(topic, `${text.key}.txt`));
+      marks = script.marks;
+      states = await statesAt(simulator, script, text.moments);
+      if (script.setup) setupSteps = await countSteps(simulator, script.setup);
     } catch (cause) {
       resolved.errors.push(`cannot resolve the names in ${topic}/${text.key}: ${String(cause)}`);
     }
     const resolve = resolverOf(states);
     const moments = text.moments.map((moment) => resolveMoment(moment, resolve));
-    resolved.texts.push({ ...text, moments });
+    resolved.texts.push({ ...text, moments, marks, setupSteps });
   }
   simulator.close();
   return resolved;
 }
 
+async function countSteps(simulator: WorkerClient, played: string): Promise<number> {
+  return (await simulator.ask({ do: "open", played })).view.length;
+}
+
 /** Returns a script's initial state, and its states at the moments if their texts need them. */
 async function statesAt(
   simulator: WorkerClient,
-  script: string,
+  { script, upTo }: OutlinedScript,
   moments: readonly WrittenMoment[],
 ): Promise<Frame[]> {
   const last = moments.at(-1);
@@ -61,9 +70,7 @@ async function statesAt(
     return (await simulator.ask({ do: "open", script })).frames;
   }
 
-  const played = scriptPrefix(script, last.key);
-  if (!played) throw new Error(`its script has no mark "${last.key}"`);
-  const { frames, marks } = await simulator.ask({ do: "open", played });
+  const { frames, marks } = await simulator.ask({ do: "open", played: upTo(last.key) });
   const positions = new Map(marks);
   for (const { key } of moments) {
     const at = positions.get(key) ?? 0;

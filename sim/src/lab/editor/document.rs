@@ -86,6 +86,11 @@ impl Document {
         })
     }
 
+    /// Iterates over the valid commands, each with its line as it is written.
+    pub(super) fn commands(&self) -> impl Iterator<Item = (&Command, &str)> {
+        self.lines.iter().filter_map(|line| Some((line.command.as_ref()?, line.text.as_str())))
+    }
+
     /// Returns the number of the first `given` line that starts with `words`.
     pub(super) fn line_of_setting(&self, words: &str) -> Option<u32> {
         self.lines.iter().find(|line| line.is_setting(words)).map(|line| line.number)
@@ -125,6 +130,14 @@ impl Document {
         self.replace(&old, wanted.iter().map(|line| format!("given {line}")).collect(), at);
     }
 
+    /// Replaces the `given` lines that start with any of the `keywords`.
+    pub(super) fn set_any_givens(&mut self, keywords: &[&str], wanted: &[String]) {
+        let is_old = |line: &SourceLine| keywords.iter().any(|keyword| line.is_setting(keyword));
+        let old = self.indexes(0..self.lines.len(), is_old);
+        let at = self.givens_end();
+        self.replace(&old, wanted.iter().map(|line| format!("given {line}")).collect(), at);
+    }
+
     /// Replaces the valid `given` lines that satisfy `matches`.
     pub(super) fn replace_givens(&mut self, matches: impl Fn(&Given) -> bool, wanted: Vec<String>) {
         let old = self.indexes(
@@ -147,6 +160,24 @@ impl Document {
         let is_connect = |line: &SourceLine| matches!(line.action(), Some(Action::Client { .. }));
         let old = self.indexes(self.startup(), is_connect);
         self.replace(&old, wanted, self.startup().end);
+    }
+
+    /// Removes the commands that satisfy `matches`.
+    pub(super) fn remove_commands(&mut self, matches: fn(&Command) -> bool) {
+        self.lines.retain(|line| !line.command.as_ref().is_some_and(matches));
+    }
+
+    /// Inserts a line after a command and its output. `index` counts those that satisfy `matches`.
+    pub(super) fn insert_after(
+        &mut self,
+        matches: fn(&Command) -> bool,
+        index: usize,
+        text: String,
+    ) {
+        let is_counted = |line: &SourceLine| line.command.as_ref().is_some_and(matches);
+        if let Some(at) = self.indexes(0..self.lines.len(), is_counted).get(index) {
+            self.lines.insert(at + 1, SourceLine::new(text));
+        }
     }
 
     /// Replaces the text of the line with this number.
@@ -194,7 +225,7 @@ impl Document {
             let line = &mut self.lines[*index];
             let comment = split_comment(&line.text).1;
             match wanted.next() {
-                Some(new) if new.command == line.command => {}
+                Some(new) if new.command.is_some() && new.command == line.command => {}
                 Some(new) => {
                     line.text = format!("{} {comment}", new.text).trim_end().to_owned();
                     line.command = new.command;

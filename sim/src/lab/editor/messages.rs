@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
+use super::exercise::ExerciseSetup;
 use crate::formats::input::TextKind;
 use crate::script::completion::ScriptWord;
 
@@ -104,6 +105,8 @@ pub struct Scenario {
     pub script: String,
     /// The initial state that the script's valid lines describe.
     pub setup: Setup,
+    /// The exercise that they describe.
+    pub(crate) exercise: ExerciseSetup,
     /// The errors and warnings, ordered by line.
     pub diagnostics: Vec<Diagnostic>,
     /// The reason that the change was not applied.

@@ -4,6 +4,7 @@
 mod change;
 mod diagnostics;
 mod document;
+pub(crate) mod exercise;
 mod log_warning;
 mod logs;
 pub mod messages;
@@ -22,6 +23,7 @@ use crate::formats::input::identify;
 use crate::script::completion::words;
 use diagnostics::check_size;
 use document::Document;
+use exercise::ExerciseEdit;
 use messages::{Change, EditorReply, EditorTask, Scenario};
 
 /// Executes a task. Only [`EditorTask::Export`] needs an open run.
@@ -43,6 +45,16 @@ pub(super) fn execute(
     })
 }
 
+/// Returns a script with a changed exercise. One that is too large stays as it is.
+pub(super) fn rewrite(script: String, edit: &ExerciseEdit) -> String {
+    if check_size(&script).is_err() {
+        return script;
+    }
+    let mut document = Document::parse(&script);
+    exercise::apply(&mut document, edit);
+    document.to_string()
+}
+
 /// Applies a change and analyzes the result. A rejected change leaves the script as it is.
 fn edit(script: String, change: Option<&Change>) -> Scenario {
     let changed = change.map(|change| {
@@ -62,5 +74,6 @@ fn edit(script: String, change: Option<&Change>) -> Scenario {
     diagnostics
         .extend(changed_sync.and_then(|it| log_warning::shortened_logs(&document, &setup, it)));
     zablab_core::sorted::sort_by(&mut diagnostics, |a, b| a.line < b.line);
-    Scenario { script, setup, diagnostics, rejected, zoo_cfg }
+    let exercise = exercise::read(&document);
+    Scenario { script, setup, exercise, diagnostics, rejected, zoo_cfg }
 }

@@ -4,6 +4,7 @@ use serde::Deserialize;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::{ExportFormat, Source, StepSelection, TaskRange, WindowRequest};
+use crate::lab::editor::exercise::ExerciseEdit;
 use crate::lab::editor::messages::EditorTask;
 use crate::why::sweep::{During, Measure, ServerFault, VariableName};
 
@@ -121,6 +122,15 @@ pub(crate) enum Request {
     /// Returns script actions and exact steps as data. No run needs to be open.
     Describe {
         lines: Vec<String>,
+    },
+    /// Lists the marks of a script without playing it. No run needs to be open.
+    Outline {
+        script: String,
+    },
+    /// Changes the exercise that a script defines. No run needs to be open.
+    Rewrite {
+        script: String,
+        edit: ExerciseEdit,
     },
     Why(WhyRequest),
     Without(WithoutRequest),

@@ -1,6 +1,5 @@
 <!-- Lists the drafts that this browser has stored. -->
 <script lang="ts">
-  import { readSettings } from "../exercise/script-lines";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
@@ -14,15 +13,14 @@
   let open = $state(false);
 
   /** Without a title, the last line tells drafts apart best. */
-  function labelOf(script: string): string {
-    const { title, question } = readSettings(script) ?? {};
-    const label = title || question || (script.trimEnd().split("\n").at(-1) ?? "");
+  function labelOf({ script, title }: SavedDraft): string {
+    const label = title || (script.trimEnd().split("\n").at(-1) ?? "");
     return label.length > LABEL_MAX ? `${label.slice(0, LABEL_MAX)}…` : label;
   }
 
   function entries(): MenuEntry[] {
     const drafts = recentDrafts().map((draft) => ({
-      label: labelOf(draft.script) || t("editor.script"),
+      label: labelOf(draft) || t("editor.script"),
       hint: new Date(draft.savedAt).toLocaleString(currentLanguage()),
       onselect: () => onselect(draft),
     }));

@@ -3,7 +3,6 @@
   import { onDestroy, onMount, tick, untrack } from "svelte";
 
   import ExerciseFields from "../exercise/ExerciseFields.svelte";
-  import { readSettings, writeSettings } from "../exercise/script-lines";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
   import { freePlaySizeOf } from "../../engine/model/setups/free-play";
@@ -30,8 +29,8 @@
     start: EditorStart;
     /** Replaces the label of the Run button. */
     action?: string;
-    /** Called when the script has replaced the run. */
-    onopened: () => void;
+    /** Called when the script has replaced the run, with the title or question of its exercise. */
+    onopened: (title: string) => void;
     onclose: () => void;
   };
   let { lab, start, action, onopened, onclose }: Props = $props();
@@ -98,10 +97,10 @@
   }
 
   function save(): void {
-    const { script, zooCfg } = draft;
+    const { script, zooCfg, title } = draft;
     if (unedited === null || isClosed) return;
     if (script === unedited && zooCfg === "") closeDraft();
-    else isSaved = saveDraft(script, zooCfg);
+    else isSaved = saveDraft(script, zooCfg, title);
   }
   $effect(save);
 
@@ -175,11 +174,12 @@
     // Like the examples, the run opens with its servers started.
     const position = setup?.startup_steps ?? 0;
     // The author of an exercise watches the whole run. Only its link asks the question.
-    if (await lab.opener.openPlayed(readSettings(script) ? writeSettings(script, null) : script)) {
+    const played = draft.exercise && (await lab.queries.rewrite(script, "remove"));
+    if (await lab.opener.openPlayed(played ?? script)) {
       lab.opener.setSource(script);
       if (await lab.player.reach(position)) lab.player.seekPosition(position);
       close();
-      onopened();
+      onopened(draft.title);
       if (!lab.reducedMotion) lab.player.play();
       return;
     }
@@ -356,7 +356,7 @@
     <div class="side grid-column">
       {#if setup}
         {#if setup.kind !== "paxos"}<Preview {setup} />{/if}
-        <ExerciseFields script={draft.script} {setup} onchange={(script) => draft.type(script)} />
+        <ExerciseFields {draft} {setup} />
       {/if}
     </div>
   </div>

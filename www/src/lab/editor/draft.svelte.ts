@@ -1,6 +1,14 @@
 // The script that is being edited, and the simulator's analysis of it.
-import type { Change, Diagnostic, Issue, Scenario, ZooCfgReport } from "../../engine/types";
+import type {
+  Change,
+  Diagnostic,
+  ExerciseEdit,
+  Issue,
+  Scenario,
+  ZooCfgReport,
+} from "../../engine/types";
 import type { LabWith } from "../../engine/model/api";
+import { formValuesOf, settingLines, type Settings } from "../exercise/script-lines";
 import { editScript } from "./simulator-requests";
 
 /** Typed text is checked after a pause of this length. */
@@ -15,6 +23,8 @@ export class Draft {
   zooCfgResult = $state.raw<ZooCfgReport | Issue | null>(null);
 
   readonly #lab: LabWith<"queries">;
+  /** What was typed into the exercise's form. The script gets it later, and it may be invalid. */
+  #typedExercise = $state.raw<Settings | null>(null);
   #queue: Promise<unknown> = Promise.resolve();
   #timer: ReturnType<typeof setTimeout> | undefined;
   #appliedZooCfg = "";
@@ -27,14 +37,46 @@ export class Draft {
     return this.scenario?.diagnostics.find(({ is_error }) => is_error) ?? null;
   }
 
+  /** The exercise that the script defines, if it has one. */
+  get exercise(): Settings | null {
+    const settings = this.scenario?.exercise.settings;
+    return this.#typedExercise ?? (settings ? formValuesOf(settings) : null);
+  }
+
+  /** The title or the question of that exercise, or an empty string. */
+  get title(): string {
+    const { title, question = "" } = this.exercise ?? {};
+    return title || question;
+  }
+
+  async setExercise(settings: Settings): Promise<void> {
+    this.#typedExercise = settings;
+    await this.#rewrite({ settings: settingLines(settings) });
+    this.#checkLater();
+  }
+
+  async removeExercise(): Promise<void> {
+    await this.#rewrite("remove");
+    await this.check();
+    this.#typedExercise = null;
+  }
+
+  /** Moves the question after a command. With null, the default position applies. */
+  async askAfter(command: number | null): Promise<void> {
+    await this.#rewrite({ ask_after: command });
+    await this.check();
+  }
+
   /** Replaces the script with typed text. */
   type(script: string): void {
+    this.#typedExercise = null;
     this.script = script;
     this.#checkLater();
   }
 
   /** Replaces the script, and resolves when it has been analyzed. */
   load(script: string): Promise<void> {
+    this.#typedExercise = null;
     this.script = script.replace(/^\uFEFF/, "").replaceAll(/\r+\n?/g, "\n");
     this.typeZooCfg("");
     return this.check();
@@ -42,6 +84,7 @@ export class Draft {
 
   /** Loads a stored draft. Its script already has the values of its `zoo.cfg`, and later changes. */
   restore(script: string, zooCfg: string): Promise<void> {
+    this.#typedExercise = null;
     this.script = script;
     this.zooCfg = this.#appliedZooCfg = zooCfg;
     this.zooCfgResult = null;
@@ -72,7 +115,9 @@ export class Draft {
   async fix(line: number): Promise<void> {
     await this.check();
     const fix = this.scenario?.diagnostics.find((it) => it.line === line && it.fix)?.fix;
-    if (fix) await this.apply(fix);
+    if (!fix) return;
+    await this.apply(fix);
+    this.#typedExercise = null;
   }
 
   dispose(): void {
@@ -84,7 +129,17 @@ export class Draft {
     this.#timer = setTimeout(() => void this.check(), CHECK_DELAY_MS);
   }
 
-  /** Requests run one at a time, so that each change builds on the previous one. */
+  #rewrite(edit: ExerciseEdit): Promise<void> {
+    const send = async (): Promise<void> => {
+      const { script } = this;
+      const changed = await this.#lab.queries.rewrite(script, edit);
+      // The user has typed in the meantime.
+      if (script !== this.script) return send();
+      this.script = changed ?? script;
+    };
+    return this.#enqueue(send);
+  }
+
   #request(change: Change | null): Promise<Scenario | null> {
     const send = async (): Promise<Scenario | null> => {
       const { script, scenario: known } = this;
@@ -95,6 +150,11 @@ export class Draft {
       if (scenario) [this.script, this.scenario] = [scenario.script, scenario];
       return scenario;
     };
+    return this.#enqueue(send);
+  }
+
+  /** Requests run one at a time, so that each change builds on the previous one. */
+  #enqueue<T>(send: () => Promise<T>): Promise<T> {
     const result = this.#queue.then(send);
     this.#queue = result;
     return result;

@@ -8,7 +8,8 @@ import {
 } from "../../engine/model/storage/browser-storage";
 import { digest } from "../../engine/model/storage/student-work";
 
-export type SavedDraft = { script: string; zooCfg: string; savedAt: number };
+/** `title` is that of the script's exercise. Earlier releases did not store it. */
+export type SavedDraft = { script: string; zooCfg: string; savedAt: number; title?: string };
 
 /** `key` names the copy in the list that the tab's next change replaces. */
 type OwnDraft = SavedDraft & { key: string | null };
@@ -17,8 +18,11 @@ const OWN_KEY = "zablab.draft";
 const LIST_PREFIX = "zablab.drafts.";
 export const DRAFTS_MAX = 30;
 
-const isDraft = ({ script, zooCfg, savedAt }: SavedDraft): boolean =>
-  typeof script === "string" && typeof zooCfg === "string" && Number.isFinite(savedAt);
+const isDraft = ({ script, zooCfg, savedAt, title = "" }: SavedDraft): boolean =>
+  typeof script === "string" &&
+  typeof title === "string" &&
+  typeof zooCfg === "string" &&
+  Number.isFinite(savedAt);
 
 /** The draft that this tab has neither run nor canceled. */
 export const ownDraft = (): OwnDraft | undefined => readStored<OwnDraft>("tab", OWN_KEY, isDraft);
@@ -33,8 +37,8 @@ export const recentDrafts = (): (SavedDraft & { key: string })[] =>
     .sort((a, b) => b.savedAt - a.savedAt);
 
 /** Replaces this tab's draft. Returns false if it would not survive closing the tab. */
-export function saveDraft(script: string, zooCfg: string): boolean {
-  const draft: SavedDraft = { script, zooCfg, savedAt: Date.now() };
+export function saveDraft(script: string, zooCfg: string, title = ""): boolean {
+  const draft: SavedDraft = { script, zooCfg, savedAt: Date.now(), title };
   // The key depends on the content, so tabs with different drafts never write to the same one.
   const key = LIST_PREFIX + digest(`${script}\0${zooCfg}`);
   const previous = ownDraft()?.key ?? null;

@@ -1,4 +1,4 @@
-<!-- Edits the exercise of a script. The script is the only state. -->
+<!-- Edits the exercise of a script. -->
 <script lang="ts">
   import { onDestroy } from "svelte";
 
@@ -6,12 +6,12 @@
   import { Refused } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
+  import type { Draft } from "../editor/draft.svelte";
   import ExerciseForm from "./ExerciseForm.svelte";
   import { createPreview } from "./preview.svelte";
-  import { askAfter, commandsOf, DEFAULTS, readSettings, writeSettings } from "./script-lines";
+  import { DEFAULTS, settingLines } from "./script-lines";
 
-  type Props = { script: string; setup: Setup; onchange: (script: string) => void };
-  let { script, setup, onchange }: Props = $props();
+  let { draft, setup }: { draft: Draft; setup: Setup } = $props();
 
   const core = spareCore();
   onDestroy(() => core.close());
@@ -19,14 +19,18 @@
   let servers = $state.raw<readonly string[]>([]);
 
   const paxos = $derived(setup.kind === "paxos");
-  const written = $derived(readSettings(script));
-  const settings = $derived(written ?? { ...DEFAULTS, kind: paxos ? "chosen" : DEFAULTS.kind });
-  const { commands, asked } = $derived(commandsOf(script));
+  const isWritten = $derived(draft.exercise !== null);
+  const defaults = $derived({ ...DEFAULTS, kind: paxos ? "chosen" : DEFAULTS.kind } as const);
+  const { commands = [], asked_after = null } = $derived({ ...draft.scenario?.exercise });
 
   const preview = createPreview(
-    () => (written ? script : writeSettings(script, settings)),
-    async (played) => {
+    () => ({ script: draft.script, missing: isWritten ? null : settingLines(defaults) }),
+    async ({ script, missing }) => {
       try {
+        const edit = missing && { settings: missing };
+        const { data: played = script } = edit
+          ? await core.ask({ do: "rewrite", script, edit })
+          : {};
         const { view, exercise } = await core.ask({ do: "open", played });
         servers = view.servers.map(({ sid }) => String(sid));
         return exercise ?? t("exercise.form.invalid");
@@ -43,15 +47,15 @@
 <section>
   <div class="head">
     <h3>{t("exercise.form.heading")}</h3>
-    {#if written}
-      <button class="button quiet" onclick={() => onchange(writeSettings(script, null))}>
+    {#if isWritten}
+      <button class="button quiet" onclick={() => draft.removeExercise()}>
         {t("exercise.form.remove")}
       </button>
     {/if}
   </div>
   <ExerciseForm
-    {settings}
-    onchange={(changed) => onchange(writeSettings(script, changed))}
+    settings={draft.exercise ?? defaults}
+    onchange={(changed) => void draft.setExercise(changed)}
     preview={preview.current}
     {servers}
     clients={setup.client_names}
@@ -63,12 +67,11 @@
 
 {#snippet opensAt()}
   <select
-    value={asked !== null && asked >= 0 ? String(asked) : ""}
-    onchange={({ currentTarget: { value } }) =>
-      onchange(askAfter(script, value === "" ? null : Number(value)))}
+    value={String(asked_after ?? "")}
+    onchange={({ currentTarget: { value } }) => draft.askAfter(value === "" ? null : Number(value))}
   >
     <option value="">{t("exercise.form.start")}</option>
-    {#each commands as { text }, index (index)}
+    {#each commands as text, index (index)}
       <option value={String(index)}>{t("exercise.form.afterLine", { text })}</option>
     {/each}
   </select>

@@ -7,6 +7,7 @@ import type {
   EditorReply,
   EditorTask,
   Exercise,
+  ExerciseEdit,
   ExportFormat as AnyExportFormat,
   Frame,
   OtherRun,
@@ -158,5 +159,10 @@ export class SimulatorQueries {
   /** Executes a task of the scenario editor, which leaves the run unchanged. */
   editorTask(task: EditorTask): Promise<EditorReply | null> {
     return this.#session.query((run) => run.editorTask(this.#playback.cursor, task), null);
+  }
+
+  /** Returns a script with a changed exercise. */
+  rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
+    return this.#session.query((run) => run.rewrite(script, edit), null);
   }
 }

@@ -10,6 +10,7 @@ import type {
   EditorReply,
   EditorTask,
   Exercise,
+  ExerciseEdit,
   ExportFormat,
   Frame,
   OtherRun,
@@ -303,6 +304,13 @@ export class BranchingRun {
       if (task.is === "export") await this.#seek(place.branch, place.position);
       return (await this.#client.ask({ do: "editor", task })).editor ?? null;
     });
+  }
+
+  /** Returns a script with a changed exercise. */
+  rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
+    return this.serialize(
+      async () => (await this.#client.ask({ do: "rewrite", script, edit })).data ?? null,
+    );
   }
 
   /** Creates an exercise from a branch, with its question at a position. */
