@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy, onMount, tick, untrack } from "svelte";
 
-  import ExerciseFields from "../exercise/ExerciseFields.svelte";
+  import ExerciseFields from "./ExerciseFields.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
   import { freePlaySizeOf } from "../../engine/model/setups/free-play";

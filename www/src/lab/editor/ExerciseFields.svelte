@@ -6,10 +6,10 @@
   import { Refused } from "../../engine/worker-client";
   import { t } from "../../i18n/t.svelte";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
-  import type { Draft } from "../editor/draft.svelte";
-  import ExerciseForm from "./ExerciseForm.svelte";
-  import { createPreview } from "./preview.svelte";
-  import { DEFAULTS, settingLines } from "./script-lines";
+  import type { Draft } from "./draft.svelte";
+  import ExerciseForm from "../exercise/ExerciseForm.svelte";
+  import { createPreview } from "../exercise/preview.svelte";
+  import { DEFAULTS, settingLines } from "../exercise/script-lines";
 
   let { draft, setup }: { draft: Draft; setup: Setup } = $props();
 
