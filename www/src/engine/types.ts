@@ -203,6 +203,10 @@ consoles?: Array<ConsoleFrame>,
  */
 summary?: Array<Narration>, 
 /**
+ * Set if the step is a key moment. Only the web UI's responses have it.
+ */
+key_moment?: KeyMomentFrame, 
+/**
  * The situation, if it changed. A Paxos run has one only to carry its ending.
  */
 situation?: SituationFrame, };
@@ -2051,6 +2055,7 @@ export const SENTENCES = {
   "phase.crash.writing": ["Phase", {client: "hosts", op: "op"}],
   "phase.election.closed": ["Phase", {leader: "hosts"}],
   "phase.election.timeout": ["Phase", {leader: "hosts"}],
+  "phase.votes": ["Phase", {servers: "hosts", count: "number", leader: "hosts"}],
   "phase.win.epoch": ["Phase", {epoch: "epoch"}],
   "phase.win.zxid": ["Phase", {zxid: "zxid", other: "hosts", second: "zxid"}],
   "phase.win.id": ["Phase", {}],
@@ -2349,6 +2354,23 @@ tray: QuorumProgress, };
 export type MessageOutcome = "delivered" | "lost";
 
 /**
+ * A key moment, in the frame of its step.
+ */
+export type KeyMomentFrame = { 
+/**
+ * True if a quiet period begins, whose caption states the situation.
+ */
+is_quiet?: boolean, 
+/**
+ * True if it replaces the previous key moment, which has the same time.
+ */
+replaces?: boolean, 
+/**
+ * The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
+ */
+sentences?: Array<Narration>, };
+
+/**
  * A request of the editor.
  */
 export type EditorTask = { "is": "edit", 
@@ -2399,6 +2421,10 @@ script: string,
  * The initial state that the script's valid lines describe.
  */
 setup: Setup, 
+/**
+ * The exercise that they describe.
+ */
+exercise: ExerciseSetup, 
 /**
  * The errors and warnings, ordered by line.
  */
@@ -2628,6 +2654,52 @@ example: string | null, };
 export type ScriptWordKind = "command" | "setting" | "operation" | "function" | "constant" | "keyword";
 
 /**
+ * The content of the editor's form for an exercise.
+ */
+export type ExerciseSetup = { 
+/**
+ * Null if the script has neither a title nor a question.
+ */
+settings: ExerciseSettings | null, 
+/**
+ * The lines that change the run. The question can be asked after any of them.
+ */
+commands: Array<string>, 
+/**
+ * The index of the command that `mark question` follows.
+ */
+asked_after: number | null, };
+
+/**
+ * The `given` lines of an exercise.
+ */
+export type ExerciseSettings = { title: string, question: string, 
+/**
+ * If the script's own `predict` line is asked, `subject` is empty.
+ */
+asked: AskedFact, hidden: boolean, };
+
+/**
+ * A change to the exercise of a script.
+ */
+export type ExerciseEdit = { "settings": Array<string> } | { "ask_after": number | null } | "remove";
+
+/**
+ * The answer to `outline`, as JSON in `data`. Lines are counted from 1.
+ */
+export type ScriptOutline = { marks: Array<MarkLine>, 
+/**
+ * The last line that waits for the servers to start or the clients to connect, before anything
+ * else happens. It is 0 if there is none.
+ */
+setup_end: number, };
+
+/**
+ * A `mark` line.
+ */
+export type MarkLine = { name: string, line: number, };
+
+/**
  * A request from the page to the simulator.
  */
 export type Request = { "do": "open" } & Source | { "do": "feed", 
@@ -2718,7 +2790,7 @@ from: number, } | { "do": "export",
 /**
  * The export format.
  */
-as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.
@@ -3546,7 +3618,11 @@ silent: Array<number>,
 /**
  * The last delivery between each pair of hosts, including that of the following step.
  */
-contacts: Array<Contact>, };
+contacts: Array<Contact>, 
+/**
+ * The position of the step that is the key moment of a quiet period, if there is one.
+ */
+quiet_from?: number, };
 
 /**
  * The delivery of a heartbeat.
@@ -3586,6 +3662,10 @@ verdict: Verdict,
  * What was done.
  */
 phrase: Phrase, 
+/**
+ * What a run without it leaves out, if `phrase` also names a step that made it possible.
+ */
+omitted?: Phrase, 
 /**
  * The assumption of the protocol that it breaks, if it is a cause.
  */
@@ -3648,10 +3728,13 @@ export type TraceLine = {
 
 export type SentenceKey = keyof typeof SENTENCES;
 
-/** One sentence of narration. `trace` is the event, if the sentence only restates it. */
+/**
+ * One sentence of narration. `trace` is the event, if the sentence only restates it. A step's
+ * caption is the item with `is_caption`, or else the last one.
+ */
 export type Narration = {
   key: SentenceKey; host?: Host; args: { [name: string]: SentenceArg };
-  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine;
+  subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine; is_caption?: boolean;
 };
 
 /** The response to a request. */
@@ -3712,3 +3795,42 @@ export const INVARIANTS = {
   X4: true,
   X5: true,
 } as const;
+
+/** ZooKeeper's error names, by code. */
+export const ERROR_NAMES: readonly (readonly [number, string])[] = [
+  [0, "OK"],
+  [-1, "SYSTEMERROR"],
+  [-2, "RUNTIMEINCONSISTENCY"],
+  [-3, "DATAINCONSISTENCY"],
+  [-4, "CONNECTIONLOSS"],
+  [-5, "MARSHALLINGERROR"],
+  [-6, "UNIMPLEMENTED"],
+  [-7, "OPERATIONTIMEOUT"],
+  [-8, "BADARGUMENTS"],
+  [-12, "UNKNOWNSESSION"],
+  [-13, "NEWCONFIGNOQUORUM"],
+  [-14, "RECONFIGINPROGRESS"],
+  [-100, "APIERROR"],
+  [-101, "NONODE"],
+  [-102, "NOAUTH"],
+  [-103, "BADVERSION"],
+  [-108, "NOCHILDRENFOREPHEMERALS"],
+  [-110, "NODEEXISTS"],
+  [-111, "NOTEMPTY"],
+  [-112, "SESSIONEXPIRED"],
+  [-113, "INVALIDCALLBACK"],
+  [-114, "INVALIDACL"],
+  [-115, "AUTHFAILED"],
+  [-118, "SESSIONMOVED"],
+  [-119, "NOTREADONLY"],
+  [-120, "EPHEMERALONLOCALSESSION"],
+  [-121, "NOWATCHER"],
+  [-122, "REQUESTTIMEOUT"],
+  [-123, "RECONFIGDISABLED"],
+  [-124, "SESSIONCLOSEDREQUIRESASLAUTH"],
+  [-125, "QUOTAEXCEEDED"],
+  [-127, "THROTTLEDOP"],
+];
+
+/** The time without a key moment after which a quiet period begins. */
+export const SETTLED_US = 1000000;

@@ -139,6 +139,7 @@ impl FrameBuilder {
             action_details: None,
             consoles: Consoles::full_frames(world),
             summary: None,
+            key_moment: None,
             situation: self.situation.clone(),
         }
     }
@@ -212,14 +213,16 @@ impl FrameBuilder {
         let situation = self.current_situation(world);
 
         let text = step_text(step, &self.names);
-        let is_action =
-            step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. });
-        let describe = || Box::new(ActionDetails::of_step(step, &self.names));
+        let (action, action_details) = if is_action(step) {
+            (Some(text.clone()), Some(Box::new(ActionDetails::of_step(step, &self.names))))
+        } else {
+            (None, None)
+        };
         Frame {
             position: self.position,
             at_us: world.now(),
-            action: is_action.then(|| text.clone()),
-            action_details: is_action.then(describe),
+            action,
+            action_details,
             step: Some(text),
             told: if self.is_abridged {
                 Vec::new()
@@ -249,6 +252,7 @@ impl FrameBuilder {
             subject: client::accessed_znode(world, step, events),
             consoles: self.consoles.changed_frames(world),
             summary,
+            key_moment: None,
             situation: update_if_changed(&mut self.situation, situation).flatten(),
         }
     }
@@ -310,8 +314,13 @@ impl FrameBuilder {
         } else {
             situation(&scene, ensemble, self.position)
         };
-        let state =
-            ending::State { scene: &scene, ensemble, faults: &self.faults, situation: &situation };
+        let state = ending::State {
+            scene: &scene,
+            ensemble,
+            faults: &self.faults,
+            situation: &situation,
+            needs_all: false,
+        };
         situation.ending = state.worst_ending();
         Some(situation)
     }
@@ -329,7 +338,8 @@ impl FrameBuilder {
         };
         let before = SortedMap::new();
         let scene = self.step_context(world, &[], &before);
-        ending::State { scene: &scene, ensemble, faults: &self.faults, situation }.has_harm(id)
+        let faults = &self.faults;
+        ending::State { scene: &scene, ensemble, faults, situation, needs_all: true }.has_harm(id)
     }
 
     /// Returns the previous state of the servers that the step may have changed.
@@ -501,6 +511,10 @@ impl FrameBuilder {
         *before = ServerFrame { log, ..now };
         has_changed
     }
+}
+
+fn is_action(step: &Step) -> bool {
+    step.fault().is_some() || matches!(step, Step::Act { .. } | Step::Ask { .. })
 }
 
 fn is_paxos(world: &World) -> bool {

@@ -4,6 +4,7 @@ use serde::Deserialize;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::{ExportFormat, Source, StepSelection, TaskRange, WindowRequest};
+use crate::lab::editor::exercise::ExerciseEdit;
 use crate::lab::editor::messages::EditorTask;
 use crate::why::sweep::{During, Measure, ServerFault, VariableName};
 
@@ -122,6 +123,15 @@ pub(crate) enum Request {
     Describe {
         lines: Vec<String>,
     },
+    /// Lists the marks of a script without playing it. No run needs to be open.
+    Outline {
+        script: String,
+    },
+    /// Changes the exercise that a script defines. No run needs to be open.
+    Rewrite {
+        script: String,
+        edit: ExerciseEdit,
+    },
     Why(WhyRequest),
     Without(WithoutRequest),
     /// Lists the faults and numbers that `vary` can change in the run up to a position.
@@ -153,6 +163,13 @@ pub(crate) struct FramesRequest {
     #[serde(default)]
     #[cfg_attr(feature = "ts", ts(optional, as = "Option<bool>"))]
     pub(crate) with_state: bool,
+}
+
+impl FramesRequest {
+    /// Returns true if the response leaves out what its frames repeat.
+    pub(crate) fn is_abridged(&self) -> bool {
+        self.abridge_from.is_some() || self.with_state
+    }
 }
 
 /// Searches for the causes of the ending at a position.

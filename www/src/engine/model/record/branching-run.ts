@@ -10,6 +10,7 @@ import type {
   EditorReply,
   EditorTask,
   Exercise,
+  ExerciseEdit,
   ExportFormat,
   Frame,
   OtherRun,
@@ -182,7 +183,7 @@ export class BranchingRun {
 
       await this.#seek(branch, end);
       try {
-        const abridged = end < UNABRIDGED_STEPS ? {} : { abridge_from: UNABRIDGED_STEPS };
+        const abridged = abridgedAfter(end);
         let done: Done | null = await this.request({
           do: "advance",
           until_us,
@@ -303,6 +304,13 @@ export class BranchingRun {
       if (task.is === "export") await this.#seek(place.branch, place.position);
       return (await this.#client.ask({ do: "editor", task })).editor ?? null;
     });
+  }
+
+  /** Returns a script with a changed exercise. */
+  rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
+    return this.serialize(
+      async () => (await this.#client.ask({ do: "rewrite", script, edit })).data ?? null,
+    );
   }
 
   /** Creates an exercise from a branch, with its question at a position. */
@@ -432,7 +440,9 @@ export class BranchingRun {
   /** Repeats the discarded steps. The scheduler picks the same ones. */
   async #restore(branch: number, steps: number): Promise<void> {
     await this.#seek(branch, this.#branches.length(branch));
-    await this.request({ do: "advance", until_us: Number.MAX_SAFE_INTEGER, max_steps: steps });
+    const abridged = abridgedAfter(this.#branches.length(branch));
+    const until_us = Number.MAX_SAFE_INTEGER;
+    await this.request({ do: "advance", until_us, max_steps: steps, ...abridged });
     this.#branches.truncate(branch, this.#branches.length(branch));
   }
 
@@ -556,6 +566,11 @@ export class BranchingRun {
     this.#last = next.catch(() => undefined);
     return next;
   }
+}
+
+/** The field that abridges the steps after a position, if the run is long by then. */
+function abridgedAfter(position: number): { abridge_from?: number } {
+  return position < UNABRIDGED_STEPS ? {} : { abridge_from: UNABRIDGED_STEPS };
 }
 
 /** A record that starts with this full frame. */
