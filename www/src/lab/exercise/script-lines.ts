@@ -39,28 +39,6 @@ export const DEFAULTS: Settings = {
 export const TITLE_MAX = 120;
 export const QUESTION_MAX = 480;
 
-const SETTING = /^\s*given\s+(title|question)\s+(.*)$/;
-const UNESCAPED: Record<string, string> = { n: "\n", t: "\t" };
-
-/** Returns the string literal or the word at the start of a text. */
-function firstValue(text: string): string {
-  const literal = /^"((?:[^"\\]|\\.)*)"|^“([^”]*)”/.exec(text);
-  if (!literal) return /^[^\s#]*/.exec(text)?.[0] ?? "";
-  const content = literal[1] ?? literal[2] ?? "";
-  return content.replaceAll(/\\(.)/g, (_, char: string) => UNESCAPED[char] ?? char);
-}
-
-/** Returns null if the script is not an exercise. */
-export function readSettings(script: string): Pick<Settings, "title" | "question"> | null {
-  const matches = script.split("\n").map((line) => SETTING.exec(line.trimEnd()));
-  const found = new Map(matches.map((match) => [match?.[1], match?.[2] ?? ""]));
-  if (!found.has("title") && !found.has("question")) return null;
-  return {
-    title: firstValue(found.get("title") ?? ""),
-    question: firstValue(found.get("question") ?? ""),
-  };
-}
-
 /** Returns the values of the form for the settings that the simulator has read. */
 export function formValuesOf({ title, question, asked, hidden }: ExerciseSettings): Settings {
   const subject = "subject" in asked ? asked.subject : "";

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { ownLab } from "../../course/challenge/page-lab.svelte";
   import ScenarioEditor from "../../lab/editor/ScenarioEditor.svelte";
-  import { readSettings } from "../../lab/exercise/script-lines";
   import { t } from "../../i18n/t.svelte";
   import { Lab } from "../../engine/model/lab.svelte";
   import { shorten } from "../../engine/model/shorten";
@@ -20,10 +19,8 @@
   const lab = new Lab();
   ownLab(lab, () => settings.reduced);
 
-  function onopened(): void {
-    const source = lab.source ?? "";
-    const { title, question = "" } = readSettings(source) ?? {};
-    onkeep(source, shorten(title || question, TITLE_MAX));
+  function onopened(title: string): void {
+    onkeep(lab.source ?? "", shorten(title, TITLE_MAX));
   }
 </script>
 
