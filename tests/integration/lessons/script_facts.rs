@@ -9,6 +9,7 @@ pub fn script_facts(script: &Script) -> Map<String, Value> {
     let mut bugs = Vec::new();
     let mut hosts = Vec::new();
     let mut questions = Map::new();
+    let mut goals = Map::new();
     for (index, line) in script.lines.iter().enumerate() {
         match &line.command {
             Command::Given(Given::Bug(id)) => bugs.push(id.clone()),
@@ -18,6 +19,9 @@ pub fn script_facts(script: &Script) -> Map<String, Value> {
             Command::Predict(prediction) => {
                 let facts = question_facts(&script.lines[..index], line);
                 questions.insert(prediction.name.clone(), facts);
+            }
+            Command::Goal { name, .. } => {
+                goals.entry(name.clone()).or_insert(line.number.into());
             }
             _ => {}
         }
@@ -32,6 +36,9 @@ pub fn script_facts(script: &Script) -> Map<String, Value> {
     }
     if !questions.is_empty() {
         facts.insert("questions".to_owned(), questions.into());
+    }
+    if !goals.is_empty() {
+        facts.insert("goals".to_owned(), goals.into());
     }
     facts
 }

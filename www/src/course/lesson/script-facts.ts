@@ -20,6 +20,8 @@ export type AnalyzedScript = {
   /** Equal for scripts with the same servers and sites. */
   hosts?: string;
   questions?: Readonly<Record<string, QuestionFacts>>;
+  /** The line of each `goal`, counted from 1. */
+  goals?: Readonly<Record<string, number>>;
 };
 
 export const factsOf = (run: AnalyzedScript | undefined): AnalyzedScript => run ?? { script: "" };

@@ -5,6 +5,7 @@ import { MAIN_RUN } from "./directives";
 import { settingAt } from "./layout";
 import { type LessonText, parseLesson, sectionOf } from "./parse-text";
 import type { ResolvedTexts } from "./prose";
+import type { AnalyzedScript } from "./script-facts";
 
 /** The branch that holds a lesson's script. */
 export const LESSON_BRANCH = 0;
@@ -13,7 +14,7 @@ export const END = "end";
 
 /** The content of a `run.json`, which the simulator computes from a script. */
 export type PreparedRun = { link: string; steps: number; milestones: Milestone[] };
-export type LessonRun = PreparedRun & { script: string };
+export type LessonRun = PreparedRun & AnalyzedScript;
 export type LessonTexts = { readonly [L in Language]: LessonText };
 
 type Located = { name: string; run: string; position: number };
@@ -83,7 +84,11 @@ export const markedQuestions = ({
     .filter((step) => step.is === "question")
     .filter(({ name }) => sectionOf(texts.en, name)?.isMarked);
 
-function stepOf(name: string, run: string, { milestones, steps, script }: LessonRun): Step | null {
+function stepOf(
+  name: string,
+  run: string,
+  { milestones, steps, script, goals }: LessonRun,
+): Step | null {
   const index = milestones.findIndex((one) => one.name === name && !isCondition(one));
   const milestone = milestones[index];
   if (!milestone && (name === "start" || name === END)) {
@@ -96,8 +101,9 @@ function stepOf(name: string, run: string, { milestones, steps, script }: Lesson
     if (!isCondition(next)) break;
     conditions.push(next);
   }
-  const setup = script.slice(0, script.search(new RegExp(`^\\s*goal\\s+${name}\\s`, "m")));
-  return { ...milestone, run, conditions, setup: `${setup}\n` };
+  const lines = script.split("\n").slice(0, (goals?.[name] ?? 1) - 1);
+  const setup = lines.slice(0, lines.findLastIndex((line) => line.trim() !== "") + 1).join("\n");
+  return { ...milestone, run, conditions, setup: `${setup}\n\n` };
 }
 
 function isCondition(milestone: Milestone): milestone is Milestone & Condition {
