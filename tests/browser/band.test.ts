@@ -30,7 +30,7 @@ function disagreements(): string[] {
   if (at !== String(picture.moment?.position)) found.push(`the caption is at step ${at}`);
   picture.servers.forEach(({ sid, up, log }, row) => {
     expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
-    if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `, ${up.vote.leader})`);
+    if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `|S${up.vote.leader}`);
     const last = log.at(-1)?.zxid;
     if (last) expectIn(`[data-row="${row}"]`, `${last.epoch}:${last.counter}`);
   });

@@ -167,7 +167,7 @@ test("on a phone, a step's caption, tally, highlighted line and buttons are in v
     language: "zh-CN",
     route: "#/learn/answers",
   });
-  const [line, panel] = ["[data-line][aria-current]", ".dock [data-item]"];
+  const [line, panel] = ["[data-line][aria-current]", "[data-item^=count]"];
   const isInView = (selector: string): Promise<boolean> =>
     page
       .locator(`.lesson ${selector}`)
@@ -178,9 +178,9 @@ test("on a phone, a step's caption, tally, highlighted line and buttons are in v
       });
   for (const [step, ...selectors] of [
     ["locks/herd", "[data-caption]"],
-    ["sessions/granted-timeout", panel],
-    ["write-path/two-deliveries", panel, "[data-wait]"],
-    ["leader-election/two-votes", panel, "[data-expired]"],
+    ["sessions/granted-timeout", "[data-topic=ring]"],
+    ["write-path/two-deliveries", "[data-wait]"],
+    ["leader-election/two-votes", panel, "[data-notice] p"],
     ["write-path/slow-follower", panel, line],
     ["catching-up/far-behind", line],
   ] as const) {

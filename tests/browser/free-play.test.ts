@@ -26,7 +26,7 @@ async function distance(a: Locator, b: Locator): Promise<number> {
 
 test("free play opens calm, suggests what to try, and rests after each action", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
-  await page.getByText("pick a color under C1").waitFor();
+  await page.getByText("pick a color beside C1").waitFor();
   await page.locator("[data-row]").first().waitFor();
   await button(page, "Write pink").waitFor();
   const start = await state(page);

@@ -16,8 +16,9 @@ const SIZES = {
 
 /** The pictures that CI measures, at each size. */
 const SAMPLE: Record<string, RegExp | undefined> = {
-  phone: /^lesson\/(locks\/(herd|queue)|catching-up\/trunc|write-path\/zab)$|discarded\/point$/,
-  laptop: /^scenario\/(sync-snap|two-lock-holders)\//,
+  phone:
+    /^lesson\/(locks\/(herd|queue)|catching-up\/trunc|write-path\/zab)$|discarded\/point$|split-brain\/two-leaders|data-centers\/failover|proposals\/retried/,
+  laptop: /^scenario\/(sync-snap|two-lock-holders|newest-zxid-wins)\//,
 };
 
 const { GEOMETRY, GEOMETRY_SIZES, GEOMETRY_LANGUAGE, GEOMETRY_THEME } = process.env;

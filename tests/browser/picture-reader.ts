@@ -77,7 +77,10 @@ function read(selectors: typeof SELECTORS): Reading | null {
   return {
     view: view ?? "figure",
     texts,
-    hosts: things("[data-host], [data-server]", ({ host, server }) => host ?? `S${server}`),
+    hosts: things(
+      "[data-host], [data-item], [data-server]",
+      ({ host, item, server }) => host ?? item ?? `S${server}`,
+    ),
     znodes: view === "data" ? things("[data-znode]", ({ znode = "" }) => znode) : null,
     marks: things('[data-topic^="named "]', ({ topic = "" }) => topic),
     names: [...document.querySelectorAll<HTMLElement>(selectors.names)]

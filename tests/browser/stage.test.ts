@@ -179,10 +179,10 @@ async function checkDragPartitions(page: Page): Promise<void> {
     page.locator("button[data-host=s1]").boundingBox(),
   ]);
   if (!stage || !first) throw new Error("not visible");
-  const y = first.y + first.height + 40;
-  await page.mouse.move(stage.x + 3, y);
+  const x = first.x + first.width + 20;
+  await page.mouse.move(x, stage.y + stage.height - 3);
   await page.mouse.down();
-  await page.mouse.move(stage.x + stage.width - 3, y, { steps: 3 });
+  await page.mouse.move(x, stage.y + 3, { steps: 3 });
   await page.mouse.up();
   await page.locator("[data-partition]").click();
   expect(await selection(page)).toEqual({ kind: "partition" });

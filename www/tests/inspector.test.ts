@@ -5,7 +5,7 @@ import { assert, beforeAll, expect, test } from "vitest";
 import { INVARIANTS } from "../src/engine/types";
 import { invariantGroups } from "../src/lab/inspector/checks/invariants";
 import { violationsOf } from "../src/lab/inspector/checks/violations";
-import { ballotsAt } from "../src/lab/inspector/details/ballots";
+import { ballotsAt } from "../src/engine/model/record/paxos-ballots";
 import { foldFrames } from "../src/engine/model/record/fold-frames";
 import { corruptAction, listEntries, syncsAt } from "../src/lab/inspector/details/logs";
 import { isDamaged } from "../src/stage/logs/entries";

@@ -14,12 +14,13 @@ import { fill, generatePractice, replyFor } from "../src/course/lesson/generate-
 import { clearProgress, results, serializeResult } from "../src/course/lesson/saved-progress";
 import { ruleView } from "../src/lab/rules/rule-at-step";
 import { shownPassage } from "../src/course/lesson/shown-passage";
-import { evidenceOf, hasPanel } from "../src/course/lesson/step-evidence";
+import { evidenceOf } from "../src/course/lesson/step-evidence";
 import { rulesOf, staleUntil } from "../src/course/lesson/step-rules";
 import { lessonOf } from "../src/course/lesson/steps";
 import { parseLesson, replyOf, type Section, sectionOf } from "../src/course/lesson/parse-text";
 import { Lab } from "../src/engine/model/lab.svelte";
-import { comparisonOf, tallyOf } from "../src/stage/ensemble/dock/content";
+import { shownComparison, shownCounts } from "../src/stage/ensemble/evidence";
+import { NO_SUBJECT } from "../src/stage/subject";
 import { inheritedAt } from "../src/stage/quorum/find-overlapping-quorums";
 import { checkAttempts } from "../tools/check-attempts";
 import { missingFeedback, variantDefects } from "../tools/check-feedback";
@@ -370,8 +371,8 @@ describe("the player", () => {
   });
 
   test.each([
-    ["leader-election/two-votes", "Votes for S2 at S2: 2", ["decide s2 200000"]],
-    ["write-path/slow-follower", "ACKs for 1:2 at S3: 2", []],
+    ["leader-election/two-votes", "votes at S2: 2", ["decide s2 200000"]],
+    ["write-path/slow-follower", "acks at S3: 2", []],
     ["partial-partitions/leader-link", null, ["leader s1 10000000"]],
     ["epochs/no-current", "epoch", []],
     ["epochs/promise", null, []],
@@ -381,10 +382,12 @@ describe("the player", () => {
     const evidence = evidenceOf(lesson, defined(lab.recording).record, lab.position);
     const { decision, expiries = [] } = evidence ?? {};
 
-    const tally = decision && tallyOf(decision.picture, decision.selection);
-    const shown = lesson.setting.parts.has("tally")
-      ? tally && `${tally.title}: ${tally.progress.have}`
-      : decision && comparisonOf(decision.picture, tally ?? null)?.field;
+    const picture = defined(lab.picture);
+    const subject = { ...NO_SUBJECT, evidence: decision ?? null };
+    const [count] = decision && decision.kind !== "comparison" ? shownCounts(picture, subject) : [];
+    const shown = count
+      ? `${count.tray.of} at S${count.sid}: ${count.tray.have}`
+      : decision && shownComparison(picture, subject)?.field;
     expect(shown ?? null).toBe(panel);
     expect(
       expiries.map(({ kind, hosts, span_us }) => `${kind} ${hosts.join()} ${span_us}`),
@@ -394,11 +397,9 @@ describe("the player", () => {
   test("counts a follower's promise for only one of two leaders with the same epoch", async () => {
     const { lab, lesson } = await openAt("epochs/counted-once");
     const picture = defined(lab.picture);
-    const { of, epoch, have, need } = defined(
-      tallyOf(picture, { kind: "server", sid: 2 }),
-    ).progress;
+    const { of, epoch, have, need } = defined(shownCounts(picture, null)[0]).tray;
     expect([of, epoch, have, need]).toEqual(["promises", 4, 1, 2]);
-    expect(hasPanel({ picture, selection: null }, lesson.setting.parts)).toBe(true);
+    expect(lesson.setting.parts).toContain("tally");
   });
 
   test.each([

@@ -5,8 +5,8 @@ import { phasesOf, writeLines } from "../src/lab/actions/quick-write";
 import { drainRate, isRunningOut, nextDeadline } from "../src/engine/model/picture/timer-deadlines";
 import type { Picture } from "../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
+import { isGroup } from "../src/stage/pieces/marks";
 import { writtenValue } from "../src/stage/pieces/plain-message";
-import { stepPanels, timerPanel } from "../src/stage/ensemble/dock/arrange";
 import { buildScene } from "../src/stage/ensemble/scene";
 import { ownPicture } from "../src/stage/ensemble/see-as-host";
 import { momentAt, recordOf } from "./support/moments";
@@ -41,10 +41,10 @@ describe("knowledge", () => {
   function drawn(picture: Picture, viewpoint: string | null) {
     const scene = buildScene(picture, { ...STAGE, path: "/a", viewpoint });
     const own = ownPicture(picture, "s1");
-    const { panels, rest } = stepPanels(own, { ...STAGE.dock, selection: null, hidden: [] });
     const { hosts = [], notes, links, arrows, spots, partition } = scene ?? {};
-    if (!viewpoint) return [hosts[0], own.deadlines];
-    return [hosts, notes, links, arrows, spots, partition, panels, timerPanel(own, rest)];
+    const known = hosts[0]?.marks.filter((mark) => !(isGroup(mark) && mark.spoiler));
+    if (!viewpoint) return [known, own.deadlines];
+    return [hosts, notes, links, arrows, spots, partition];
   }
 
   test.each([

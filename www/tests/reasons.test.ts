@@ -3,14 +3,12 @@ import { beforeAll, expect, test } from "vitest";
 
 import { disclose } from "../src/course/lesson/introduced-parts";
 import type { Picture } from "../src/engine/model/picture/picture";
-import type { Mark } from "../src/stage/pieces/marks";
+import { isGroup, type Mark } from "../src/stage/pieces/marks";
 import { MESSAGE_FORMS, messageName, messagePill } from "../src/stage/pieces/message";
-import { stepPanels, timerPanel } from "../src/stage/ensemble/dock/arrange";
 import { figureContent } from "../src/stage/ensemble/server-figure";
-import { distanceToLine, segmentsOf } from "../src/stage/ensemble/geometry";
 import { placeMessages } from "../src/stage/ensemble/message-positions";
 import { hiddenAt } from "../src/stage/ensemble/detail-levels";
-import { withOpenings } from "../src/stage/ensemble/partition-boundary";
+import { describeDeadlines } from "../src/stage/ensemble/panels/content";
 import { buildScene } from "../src/stage/ensemble/scene";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf } from "./support/scripted";
@@ -33,10 +31,14 @@ function sceneOf(picture: Picture, viewpoint?: string) {
   return scene;
 }
 
-const note = (picture: Picture, key: string, viewpoint?: string): string =>
-  textOf(sceneOf(picture, viewpoint).notes.find((one) => one.key === key)?.marks);
-const deadlines = (picture: Picture): string =>
-  textOf(timerPanel(picture, { x: 0, y: 0, ...STAGE.dock })?.piece.marks);
+/** `key` is a host and a topic. */
+function note(picture: Picture, key: string, viewpoint?: string): string {
+  const [host, topic] = key.split(" ");
+  const marks = sceneOf(picture, viewpoint).hosts.find((one) => one.key === host)?.marks;
+  return textOf(marks?.filter((mark) => isGroup(mark) && mark.topic?.name === topic));
+}
+
+const deadlines = (picture: Picture): string => describeDeadlines(picture).join();
 
 test("a healthy ensemble has no notes and no deadlines", async () => {
   const picture = await after("c1: create /a", "advance 5s");
@@ -46,7 +48,9 @@ test("a healthy ensemble has no notes and no deadlines", async () => {
 
 test("a leader that is cut off shows its ACKs, and its followers what they will do", async () => {
   const picture = await after("partition 3 from 1,2", "c1: create /a", "advance 5s");
-  expect(note(picture, "s3 tally")).toContain("1:2 · ACKs: 1, needs 2");
+  expect(sceneOf(picture).notes.map(({ name }) => name)).toContain(
+    "1 of 3 ACKs for 1:2 at S3: 2 are needed",
+  );
   for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
 });
 
@@ -77,7 +81,8 @@ test("an ephemeral znode hangs on its session until the deletion commits", async
 
 test("only the votes of a finished election have an age", async () => {
   const lab = await labAfter(...STARTED, "crash 3", "advance 2s", "start 3");
-  const [drawn, compared] = [new Set<string>(), new Set<string>()];
+  const drawn = new Set<string>();
+  const ages = [];
   while (!pictureOf(lab).servers[2]?.up?.leader && (await lab.player.stepForward())) {
     const picture = pictureOf(lab);
     for (const { message, piece } of placeMessages(sceneOf(picture), picture.flights, {
@@ -90,11 +95,10 @@ test("only the votes of a finished election have an age", async () => {
       )
         drawn.add(`${message.from} ${message.reply}`);
     }
-    const { panels } = stepPanels(picture, { ...STAGE.dock, selection: null, hidden: [] });
-    for (const { piece } of panels) compared.add(textOf(piece.marks));
+    ages.push(picture.deliveredVoteAge_us ?? 0);
   }
   expect([...drawn].sort()).toEqual(["s1 false", "s2 false"]);
-  expect([...compared].join()).toMatch(/the received vote is at least 2(\.\d)? s old/);
+  expect(Math.max(...ages)).toBeGreaterThanOrEqual(2e6);
 });
 
 test("no form of a message abbreviates its name", async () => {
@@ -136,14 +140,6 @@ test.each([
   }
 });
 
-test("a boundary opens where a working link crosses it", () => {
-  const boundary = [0, 300].map((y) => ({ x: 100, y }));
-  const link = segmentsOf([0, 200].map((x) => ({ x, y: 150 })));
-  const gaps = withOpenings(boundary, link).map((part) => distanceToLine({ x: 100, y: 150 }, part));
-  expect(gaps).toEqual([36, 36].map((gap) => expect.closeTo(gap)));
-  expect(withOpenings(boundary, [])).toEqual([boundary]);
-});
-
 test("a server that is down needs DIFF, and SNAP once it has missed too much", async () => {
   const missing = async (count: number) =>
     pictureOf(
@@ -160,7 +156,7 @@ test("a server that is down needs DIFF, and SNAP once it has missed too much", a
   const behind = await missing(5);
   expect(note(behind, "s1 forecast")).toBe("needs SNAP");
   const asking = { ...STAGE, path: null, hidden: hiddenAt("protocol", true) };
-  expect(buildScene(behind, asking)?.notes).toEqual([]);
+  expect(textOf(buildScene(behind, asking)?.hosts[0]?.marks)).not.toContain("SNAP");
   expect(note(behind, "s1 forecast", "s1")).toBe("");
   expect(note(disclose(behind, new Set()), "s1 forecast")).toBe("");
 });

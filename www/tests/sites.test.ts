@@ -5,7 +5,6 @@ import { actionsFor } from "../src/lab/actions/available-actions";
 import { serverFlags } from "../src/stage/ensemble/flags";
 import { overlaps } from "../src/stage/ensemble/geometry";
 import { buildScene } from "../src/stage/ensemble/scene";
-import { siteSupport } from "../src/stage/ensemble/sites";
 import { outageLabels } from "../src/lab/timeline/phase-and-outage-labels";
 import { thinned } from "./support/part";
 import { loadCore } from "./support/real";
@@ -63,15 +62,16 @@ test.each(thinned(SITES, 5))(
       const scene = buildScene(picture, {
         ...stage,
         path: null,
-        sites: siteSupport,
       });
-      const client = scene?.notes.find(({ key }) => key === "c1 timeLeft");
+      const client = scene?.hosts.find(({ key }) => key === "c1");
       const texts = textsOf(client?.marks ?? []).map(({ text }) => text);
-      if (scene?.layout.clientSize !== "tiny")
-        expect.soft(texts.join(), window).toMatch(/8(\.0)? s/);
-      const members = scene?.sites?.regions.map((region) =>
-        scene.hosts.filter(({ box }) => overlaps(box, region.box)).map(({ key }) => key),
-      );
+      expect.soft(texts.join(), window).toMatch(/8(\.0)? s/);
+      const members = picture.faults?.sites?.map(({ name }) => {
+        const region = scene?.sites.find((one) => one.name === name)?.box;
+        return scene?.hosts
+          .filter(({ box }) => region && overlaps(box, region))
+          .map(({ key }) => key);
+      });
       const expected = picture.faults?.sites?.map(({ servers }) => servers.map((sid) => `s${sid}`));
       expect.soft(members, window).toEqual(expected);
     }

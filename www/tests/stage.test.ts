@@ -6,35 +6,29 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { WorkerClient } from "../src/engine/worker-client";
 import { placeTooltip } from "../src/stage/tooltips/place";
 import { explain } from "../src/stage/tooltips/texts";
-import { setLanguage } from "../src/i18n/t.svelte";
+import { setLanguage, t } from "../src/i18n/t.svelte";
+import { called } from "../src/engine/model/hosts";
 import type { FlightNow, Picture } from "../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { isGroup, type Mark } from "../src/stage/pieces/marks";
 import { messagePill } from "../src/stage/pieces/message";
 import { translatePath } from "../src/stage/pieces/outlines";
 import { logTile } from "../src/stage/pieces/tile";
-import { stepPanels } from "../src/stage/ensemble/dock/arrange";
-import { tallyOf } from "../src/stage/ensemble/dock/content";
+import { tallyOf } from "../src/stage/ensemble/panels/content";
 import { dragLine, dragMessage } from "../src/stage/ensemble/drag-to-partition-or-delay";
-import {
-  centerOf,
-  crosses,
-  distance,
-  distanceToBox,
-  linksBetween,
-  overlaps,
-  segmentsOf,
-} from "../src/stage/ensemble/geometry";
+import { centerOf, distance, distanceToBox, overlaps } from "../src/stage/ensemble/geometry";
 import { explainMessage } from "../src/stage/tooltips/message-texts";
-import { hitTest } from "../src/stage/ensemble/hit-test";
+import { hitTest, topicBoxes } from "../src/stage/ensemble/hit-test";
 import { keyItem } from "../src/stage/ensemble/legend-strip";
 import { boxAt, traveledBy } from "../src/stage/ensemble/message-glide";
 import { placeMessages } from "../src/stage/ensemble/message-positions";
 import { accessibleLinkName, hostName } from "../src/stage/ensemble/accessible-names";
-import type { Scene } from "../src/stage/ensemble/scene-items";
+import type { Scene, SceneOptions } from "../src/stage/ensemble/scene-items";
 import { buildScene } from "../src/stage/ensemble/scene";
 import { statusForms, statusOf } from "../src/stage/ensemble/quorum-status";
 import { pointAt, trackBetween } from "../src/stage/ensemble/link-routes";
+import { NO_SUBJECT } from "../src/stage/subject";
+import { defined } from "./support/defined";
 import { flight } from "./support/frames";
 import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "./support/moments";
 import { sweepOf } from "./support/part";
@@ -42,6 +36,7 @@ import { loadCore, realPort } from "./support/real";
 import { labAfter, SERVING } from "./support/scripted";
 import {
   keyMomentDefects,
+  LAB_STAGES,
   stageDefects,
   STAGES,
   textsOf,
@@ -49,6 +44,7 @@ import {
 } from "./support/stage-defects";
 
 const DESKTOP = STAGES["1920x1080"];
+const RING = { ...DESKTOP, arrangement: "ring" } as const;
 
 let client: WorkerClient;
 beforeAll(async () => {
@@ -92,13 +88,23 @@ function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP): Scen
   return scene;
 }
 
-function dockText({ picture }: KeyMoment, key: string): string {
-  const { panels } = stepPanels(picture, { ...DESKTOP.dock, selection: null, hidden: [] });
-  const marks = panels.find((panel) => panel.key === key)?.piece.marks ?? [];
-  return textsOf(marks)
-    .map(({ text }) => text)
-    .join(" ");
-}
+const countsOf = ({ notes }: Scene): unknown[] =>
+  notes.filter(({ key }) => key.startsWith("count")).map(({ name }) => name);
+
+const topicsAt = ({ hosts }: Scene, host: string): string[] =>
+  hosts
+    .filter(({ key }) => key === host)
+    .flatMap(({ marks, origin }) => topicBoxes(marks, origin).map(({ topic }) => topic));
+
+const tilesAt = (scene: Scene, host: string): unknown[] =>
+  topicsAt(scene, host)
+    .filter((topic) => topic.startsWith("tile "))
+    .map((topic) => topic.split(" ")[1]);
+
+const naming = (subject: Partial<NonNullable<SceneOptions["subject"]>>): StageSize => ({
+  ...DESKTOP,
+  subject: { ...NO_SUBJECT, ...subject },
+});
 
 function textOf(scene: Scene, key: string): string {
   const items = [...scene.hosts, ...scene.notes].filter(
@@ -170,11 +176,11 @@ describe("layout", () => {
     expect(labels).toHaveLength(3);
   });
 
-  test("puts the proposers above the acceptors on a phone", async () => {
+  test("puts the acceptors between the proposers, and turns them on a phone", async () => {
     const paxos = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
-    const slots = [...sceneOf(paxos, STAGES["390x844"]).layout.servers.values()];
-    expect(slots.map(({ facing }) => facing)).toEqual(["up", "up", "down", "down", "down"]);
-    expect(new Set(slots.map(({ anchor }) => anchor.y)).size).toBe(2);
+    const { layout, servers } = sceneOf(paxos, STAGES["390x844"]);
+    const names = [...layout.servers.keys()].map((host) => called(host, servers));
+    expect([layout.shape, ...names]).toEqual(["rows", "P1", "A1", "A2", "A3", "P2"]);
   });
 
   test("Chinese labels fit as well", async () => {
@@ -191,20 +197,10 @@ describe("layout", () => {
     expect(defects).toEqual([]);
   });
 
-  test("keeps roles and values on a phone, and goes clockwise from the top", async () => {
-    const five = await moment(ensemble(5));
-    expect(sceneOf(five).layout.size).toBe("full");
-    const phone = sceneOf(five, STAGES["390x844"]);
+  test("keeps roles, epochs, logs and values on a phone", async () => {
+    const phone = sceneOf(await moment(ensemble(5)), STAGES["390x844"]);
     for (const { key } of phone.hosts.slice(0, 5))
-      expect(textOf(phone, key)).toMatch(/(FOLLOW|LEAD)ING/);
-    for (const { key } of phone.hosts.slice(0, 5)) expect(textOf(phone, key)).toContain("v1");
-    const [first, second, , , fifth] = sceneOf(five).hosts.map(({ box }) => box);
-    expect([fifth, first, second].map((box) => box?.x).sort((a = 0, b = 0) => a - b)).toEqual([
-      fifth?.x,
-      first?.x,
-      second?.x,
-    ]);
-    expect(first?.y).toBeLessThan(second?.y ?? 0);
+      expect(textOf(phone, key)).toMatch(/1:3.*(FOLLOW|LEAD)ING epoch 1.*v1/);
   });
 
   test("hosts stay in place when roles and connections change", async () => {
@@ -219,7 +215,7 @@ describe("layout", () => {
     expect(new Set(origins).size).toBe(1);
   });
 
-  test("a stage that is too small for micro figures shrinks them", async () => {
+  test("a stage that is too small for the least pieces shrinks them", async () => {
     const tiny = { ...STAGES["390x844"], height: 170 };
     const defects = stageDefects(await moment(ensemble(5)), tiny);
     expect(defects.filter((defect) => !defect.endsWith("too small"))).toEqual([]);
@@ -234,13 +230,8 @@ describe("content", () => {
         servers.some((server) => server.deposed && data.read(server, "/a").stale),
     );
     const scene = sceneOf(split);
-    const viewerFacts = scene.notes.filter(({ marks }) =>
-      marks.some((mark) => isGroup(mark) && mark.spoiler),
-    );
-    expect(viewerFacts.map(({ key }) => key)).toEqual(
-      expect.arrayContaining(["s5 deposed", "s5 stale"]),
-    );
-    expect(viewerFacts.filter(({ host }) => host === "s4")).toEqual([]);
+    expect(topicsAt(scene, "s5")).toEqual(expect.arrayContaining(["deposed", "stale"]));
+    expect(topicsAt(scene, "s4")).not.toContain("deposed");
     expect(textOf(scene, "s5")).toContain('"0"');
     expect(statusOf(split.picture, [], true).forms[0]).toBe(
       "5 of 5 up · quorum 3 · last commit 2:1",
@@ -268,14 +259,16 @@ describe("content", () => {
   });
 
   test("the key explains the symbols on screen, and nothing else", async () => {
-    const keyOf = (scene: Scene): string[] =>
-      textsOf(keyItem(scene, [], null, false).marks).map(({ text }) => text);
-    expect(keyOf(sceneOf(await moment(ensemble(3))))).toEqual(["committed and applied"]);
+    const keyOf = (shown: KeyMoment): string[] => {
+      const key = keyItem(sceneOf(shown), shown.picture, [], null, false);
+      return textsOf(defined(key).marks).map(({ text }) => text);
+    };
+    expect(keyOf(await moment(ensemble(3)))).toEqual([t("stage.key.applied")]);
     const proposing = await moment(
       ensemble(3, "crash 1", 'c2: set /config "v2"', "run for 1s"),
       ({ servers }) => !servers[0]?.up && servers[2]?.up?.tray?.of === "acks",
     );
-    expect(keyOf(sceneOf(proposing))).toEqual(expect.arrayContaining(["in memory"]));
+    expect(keyOf(proposing)).toContain(t("stage.key.memory"));
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
@@ -305,11 +298,13 @@ describe("content", () => {
       await scenario("scenarios/elections/newest-zxid-wins"),
       ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
-    expect(dockText(switched, "comparison")).toMatch(
-      /epoch 1 1 equal zxid 1:123 1:122 decides id 1 3 skipped/,
+    const scene = sceneOf(switched);
+    expect(textOf(scene, "s3")).toMatch(
+      /epoch 1 zxid 1:122 S3 epoch 1 zxid 1:123 S1 adopted from S1/,
     );
-    expect(dockText(switched, "tally")).toMatch(/^Votes for S1 at S3/);
-    expect(sceneOf(switched).arrows).toContainEqual(
+    expect(countsOf(scene)).toEqual(["2 of 3 votes for S1 at S3: a quorum"]);
+    expect(scene.arrows).toEqual([]);
+    expect(sceneOf(switched, RING).arrows).toContainEqual(
       expect.objectContaining({ from: "s3", to: "s1" }),
     );
   });
@@ -358,8 +353,7 @@ describe("content", () => {
       ({ ending }) => ending?.kind === "write-lost",
     );
     const scene = sceneOf(lost);
-    const flags = scene.notes.filter(({ key }) => key.endsWith("violation"));
-    const text = flags.map(({ key }) => textOf(scene, key)).join("\n");
+    const text = scene.hosts.map(({ key }) => textOf(scene, key)).join("\n");
     expect(text).toMatch(/got OK for 1:\d/);
     expect(text).not.toMatch(/\b[ZKL]\d/);
     expect(scene.highlights).not.toEqual([]);
@@ -385,7 +379,7 @@ describe("content", () => {
       "jump-clock 3 5s",
     ];
     const faulty = await moment(ensemble(3, ...faults));
-    const scene = sceneOf(faulty);
+    const scene = sceneOf(faulty, RING);
     const items = [...scene.hosts, ...scene.notes];
     const all = items.map(({ key }) => textOf(scene, key)).join("\n");
     for (const text of ["S1 → S2", "250 ms", "paused", "low disk space", "clock +5 s"])
@@ -430,7 +424,7 @@ describe("content", () => {
       const texts = textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []);
       return texts.findLast(({ text }) => text.includes(":"))?.text;
     };
-    expect([lastTile(1), lastTile(0)]).toEqual(["1:9", "1:3"]);
+    expect([lastTile(1), lastTile(0)]).toEqual(["1:9", '1:3 "v1"']);
   });
 
   test("shows an empty log after a wipe, without an entry that was truncated before", async () => {
@@ -439,7 +433,7 @@ describe("content", () => {
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
     const truncated = new Map([[1, [entry]]]);
     const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
-    expect(scene && textOf(scene, "s1")).toMatch(/empty log.*epoch 0|epoch 0 empty log$/);
+    expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN epoch 0/);
   });
 
   test("accessible names give the direction of a one-way block", async () => {
@@ -463,19 +457,50 @@ describe("content", () => {
     expect(explainMessage(inFlight("1", { flight: ack }), String)).toContain(acknowledges);
   });
 
+  test("outlines the majority that chose a value, and the one that a later proposal asked", async () => {
+    const retried = await moment(
+      await scenario("scenarios/paxos/paxos-competing-proposals"),
+      ({ servers }) => servers.some(({ paxos }) => paxos?.up?.proposal?.ballot.round === 3),
+    );
+    const scene = sceneOf(retried);
+    expect(countsOf(scene)).toEqual([
+      "“v2” is chosen: A2 and A3 accepted 2·P1. A1 and A2 promised 3·P2",
+    ]);
+    const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
+    expect(textOf(scene, `s${proposer?.sid}`)).toMatch(
+      /A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
+    );
+  });
+
+  test("draws a shorter log shorter, and keeps a named entry in view", async () => {
+    const writes = ["a", "b", "c", "d"].map((name) => [`c2: create /${name}`, "run for 100ms"]);
+    const behind = await moment(
+      ensemble(3, ...writes.flat(), "crash 1", "c2: create /e", "run for 1s"),
+    );
+    const scene = sceneOf(behind);
+    expect([tilesAt(scene, "s1"), tilesAt(scene, "s2")]).toEqual([
+      ["1:6", "1:7"],
+      ["1:6", "1:7", "1:8"],
+    ]);
+    for (const stage of [DESKTOP, STAGES["390x844"]]) {
+      const named = sceneOf(behind, { ...naming({ zxids: ["1:3"] }), ...stage });
+      expect(tilesAt(named, "s2")).toEqual(["1:3", "1:7", "1:8"]);
+    }
+  });
+
   test("draws the working links of Paxos", async () => {
     const scene = sceneOf(
       await moment(await scenario("scenarios/paxos/paxos-competing-proposals")),
     );
     expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);
-    expect(textOf(scene, "s1")).toMatch(/Acceptor.* promised 3·P2 accepted/);
+    expect(textOf(scene, "s1")).toMatch(/promised 3·P2 accepted .*Acceptor/);
   });
 });
 
 describe("messages", () => {
   let scene: Scene;
   beforeAll(async () => {
-    scene = sceneOf(await moment(ensemble(3)));
+    scene = sceneOf(await moment(ensemble(3)), RING);
   });
   const place = (flights: FlightNow[], selected: string | null = null) =>
     placeMessages(scene, flights, { selected });
@@ -504,7 +529,7 @@ describe("messages", () => {
     const proposals = ({ flights }: Picture): boolean =>
       flights.filter(({ flight }) => flight.kind === "PROPOSAL").length === 4;
     const broadcast = await moment(ensemble(5), proposals);
-    const stage = STAGES["1280x720"];
+    const stage = LAB_STAGES["1366x768"];
     const placed = placeMessages(sceneOf(broadcast, stage), broadcast.picture.flights, {
       selected: null,
     });
@@ -543,124 +568,82 @@ describe("messages", () => {
 });
 
 describe("partitions", () => {
-  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])(
-    "a boundary crosses the links of %s",
-    async (sides) => {
-      const scene = sceneOf(await moment(ensemble(5, `partition ${sides}`)));
+  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])("%s makes two islands", async (sides) => {
+    const split = await moment(ensemble(5, `partition ${sides}`));
+    for (const stage of [RING, DESKTOP, STAGES["390x844"]]) {
+      const scene = sceneOf(split, stage);
       const { layout, partition } = scene;
-      const boundaries = partition?.boundaries.flatMap(segmentsOf) ?? [];
-      const [these = [], those = []] = partition?.sides ?? [];
-      expect([these.length, those.length]).toEqual([2, 3]);
-      for (const from of these) {
-        for (const to of those) {
-          const link = segmentsOf(trackBetween(layout, from, to)?.points ?? []);
-          expect(link.some(([a, b]) => boundaries.some(([c, d]) => crosses(a, b, c, d)))).toBe(
-            true,
-          );
-        }
+      expect(countsOf(scene)).toEqual([
+        "2 of 5 servers running: not a quorum",
+        "3 of 5 servers running: a quorum",
+      ]);
+      for (const [host, { anchor }] of [...layout.servers, ...layout.clients]) {
+        const under = layout.islands.filter(({ box }) => distanceToBox(anchor, box) === 0);
+        expect(under).toEqual(layout.islands.filter(({ hosts }) => hosts.includes(host)));
       }
-      for (const { box } of scene.hosts) {
-        expect(partition?.boxes.every((part) => distanceToBox(centerOf(part), box) > 0)).toBe(true);
-      }
-      const middle = partition?.boxes
-        .map(centerOf)
-        .map((point) => hitTest(point, scene, [])?.selects);
-      expect(middle).toContainEqual({ kind: "partition" });
-    },
-  );
-
-  test.each(["course/two-leaders/script", "scenarios/consistency/stale-read-after-sync"])(
-    "%s has one boundary, clear of working links",
-    async (name) => {
-      const split = await moment(await scenario(name), ({ servers }) =>
-        servers.some(({ deposed }) => deposed),
-      );
-      const { partition, links } = sceneOf(split);
-      expect(partition?.boundaries).toHaveLength(1);
-      const parts = partition?.boundaries.flatMap(segmentsOf) ?? [];
-      const crossed = links.filter(
-        ({ partitioned, track }) =>
-          !partitioned &&
-          segmentsOf(track.points).some((link) => parts.some((part) => crosses(...link, ...part))),
-      );
-      expect(crossed.map(({ name }) => name)).toEqual([]);
-    },
-  );
-
-  test("a client between two servers of one side does not draw the boundary between them", async () => {
-    const text = await scenario("scenarios/availability/four-servers");
-    const split = await moment(text, ({ cuts }) => cuts.length === 8);
-    for (const height of [310, 360, 420]) {
-      const { layout, partition } = sceneOf(split, { ...DESKTOP, width: 1000, height });
-      const parts = partition?.boundaries.flatMap(segmentsOf) ?? [];
-      const withinSides = partition?.sides.flatMap((side) =>
-        linksBetween(side.flatMap((host) => layout.servers.get(host)?.zone ?? [])),
-      );
-      expect(parts).not.toEqual([]);
-      expect(
-        withinSides?.filter((line) => parts.some((part) => crosses(...line, ...part))),
-      ).toEqual([]);
+      const gap = centerOf(defined(partition?.gaps[0]));
+      expect(hitTest(gap, scene, [])?.selects).toEqual({ kind: "partition" });
     }
   });
 
-  test("the boundary is straight if one line can separate the sides", async () => {
-    const text = await scenario("scenarios/availability/split-brain");
-    const split = await moment(text, ({ cuts }) => cuts.length === 12);
-    const { partition } = sceneOf(split, { ...DESKTOP, width: 1000, height: 360 });
-    expect(partition?.boundaries.flatMap(segmentsOf)).toHaveLength(1);
+  test("the servers have the order of a later partition from the start", async () => {
+    const record = recordOf(await playFrames(client, ensemble(3, "partition 2 from 1,3")));
+    expect([...sceneOf(momentAt(record, 1)).layout.servers.keys()]).toEqual(["s1", "s3", "s2"]);
   });
 
-  test.each(["half-quorum", "split-reconfig"])(
-    "the clients of %s stand on the side of their server",
-    async (name) => {
-      const text = await scenario(`challenges/${name}/script`);
-      const split = await moment(text, ({ cuts }) => cuts.length === 8);
-      // On a phone, the challenge's text leaves the stage this much room.
-      const phone = { ...STAGES["390x844"], height: 320 };
-      for (const size of [phone, STAGES["1280x720"], DESKTOP]) {
-        const { layout, partition } = sceneOf(split, size);
-        const parts = partition?.boundaries.flatMap(segmentsOf) ?? [];
-        expect(parts).not.toEqual([]);
-        expect(layout.clients.size).toBe(2);
-        for (const { anchor, home } of layout.clients.values()) {
-          const server = layout.servers.get(home ?? "")?.anchor ?? anchor;
-          expect(parts.filter((part) => crosses(anchor, server, ...part))).toEqual([]);
-        }
-      }
-    },
-  );
+  test("a client is on an island only if it is cut off with it", async () => {
+    const split = await moment(ensemble(3, "partition 1 from 2,3", "partition c1 from 2,3"));
+    expect(sceneOf(split).partition?.sides).toEqual([
+      ["s1", "c1"],
+      ["s2", "s3"],
+    ]);
+  });
 
-  test("a blocked message waits on its sender's side of the boundary", async () => {
-    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2,3")));
+  test("each island counts the ACKs of the entry that the text names", async () => {
+    const both = await moment(await scenario("scenarios/availability/split-brain"), ({ clients }) =>
+      clients.some(({ host, done }) => host === "c2" && done.some(({ op }) => op === "set")),
+    );
+    const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
+    expect(countsOf(sceneOf(both, naming(subject)))).toEqual([
+      "3 of 5 ACKs for 2:1 at S3: a quorum",
+      "2 of 5 ACKs for 1:4 at S5: 3 are needed",
+    ]);
+  });
+
+  test.each([
+    [["given weight 1: 3"], []],
+    [[], ["M30"]],
+  ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
+    const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
+    expect(countsOf(sceneOf(await moment(text), { ...DESKTOP, bugs }))).toEqual([
+      "1 of 3 servers running",
+      "2 of 3 servers running",
+    ]);
+  });
+
+  test("a blocked message waits on its sender's side of the gap", async () => {
+    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2,3")), RING);
     const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], {
       selected: null,
     });
-    if (!placed) throw new Error("not placed");
-    const boundaries = scene.partition?.boundaries.flatMap(segmentsOf) ?? [];
-    expect(
-      boundaries.some(([a, b]) => crosses(placed.track.from, centerOf(boxAt(placed, 1)), a, b)),
-    ).toBe(false);
+    const gap = defined(scene.partition?.gaps[0]);
+    expect(overlaps(defined(placed).box, gap)).toBe(false);
+    expect(centerOf(boxAt(defined(placed), 1)).x).toBeLessThan(gap.x);
   });
 
-  test("blocked messages without room on their link stay off the boundary", async () => {
-    const stage = { ...DESKTOP, width: 1020, height: 310 };
-    const scene = sceneOf(await moment(ensemble(3, "partition 3 from 1,2")), stage);
-    const flights = ["s1", "s2"].map((to, index) =>
-      inFlight("", {
-        cut: true,
-        flight: flight(`${index}a.1`, { from: "s3", to, zxid: { epoch: 1, counter: 2 } }),
-      }),
-    );
-    const placed = placeMessages(scene, flights, { selected: null, focus: new Set(["s3"]) });
-    expect(placed).toHaveLength(2);
-    const isOnBoundary = placed.map(({ box }) =>
-      scene.partition?.boxes.some((boundary) => overlaps(box, boundary)),
-    );
-    expect(isOnBoundary).toEqual([false, false]);
+  test("a line through the line-up separates the servers on its two sides", async () => {
+    const { layout } = sceneOf(await moment(ensemble(3)));
+    const [first, second] = [...layout.servers.values()].map(({ anchor }) => anchor.x);
+    const x = (defined(first) + defined(second)) / 2;
+    const dragged = dragLine(layout, { x, y: 0 }, { x, y: layout.height });
+    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual([
+      "1,2",
+      "1,3",
+    ]);
   });
 
   test("one blocked link is not a partition, and a dragged line blocks what it crosses", async () => {
-    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2")));
+    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2")), RING);
     expect(scene.partition).toBeNull();
     const track = trackBetween(scene.layout, "s1", "s2");
     if (!track) throw new Error("no link");
@@ -673,7 +656,7 @@ describe("partitions", () => {
     const dragged = dragLine(scene.layout, { x: 0, y }, { x: scene.layout.width, y });
     expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual([
       "1,2",
-      "1,3",
+      "2,3",
     ]);
   });
 });

@@ -10,8 +10,8 @@ import { serverPiece, type ServerLook } from "../stage/pieces/server";
 import { quorumSlot } from "../stage/pieces/slot";
 import { logTile } from "../stage/pieces/tile";
 import { writeToken } from "../stage/pieces/value";
-import { ballot } from "../stage/pieces/vote";
-import { boundaryMarks } from "../stage/ensemble/partition-boundary";
+import { ballot, voteCard } from "../stage/pieces/vote";
+import { crackMarks } from "../stage/pieces/partition";
 
 type LegendEntry = [id: string, piece: Piece];
 
@@ -37,6 +37,7 @@ const TILES = [
   "truncated",
   "torn",
 ] as const;
+const CARD = { height: 22, size: 12, named: false };
 const WAIT = { host: "", kind: "leader", due_us: 4e6, span_us: 1e7, frozen: false } as const;
 
 function pill(
@@ -63,10 +64,6 @@ function pill(
 
 /** Returns the entries by group, in the order in which they are shown. */
 export function legendEntries(): Record<string, LegendEntry[]> {
-  const boundary = [
-    { x: 8, y: 10 },
-    { x: 96, y: 10 },
-  ];
   return {
     servers: [
       ...ROLES.map((look): LegendEntry => [`role.${look}`, serverPiece({ id: 1, look })]),
@@ -89,6 +86,7 @@ export function legendEntries(): Record<string, LegendEntry[]> {
     ],
     votes: [
       ["vote", ballot("S3")],
+      ["voteCard", voteCard({ peer_epoch: 2, zxid: ZXID, leader: 3 }, CARD)],
       ["oldVote", flag(t("stage.vote.age", { time: "2 s" }), "viewer")],
       ["slot.in", quorumSlot("acks", true, "S1")],
       ["slot.open", quorumSlot("acks", false, "S1")],
@@ -114,7 +112,7 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ["watch", flag(`${t("stage.client.watches")} /config`, "neutral")],
     ],
     faults: [
-      ["partition", sized(104, 24, boundaryMarks(boundary, 18))],
+      ["partition", sized(104, 24, crackMarks({ x: 8, y: 12 }, { x: 96, y: 12 }, 5))],
       ["blocked", flag("S1 → S2", "fault", "cross")],
       ["fault.Pause", flag(t("stage.flag.paused"), "fault", "pause")],
       ["fault.FillDisk", flag(t("stage.flag.diskFull"), "fault", "disk")],

@@ -65,8 +65,7 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
     return refuse(t("scenario.tooManyClients", { command: commandOf(scenario) }));
 
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
-  const unknownMark = (): null =>
-    refuse(t("scenario.unknownMark", { id, name, all: text.marks }));
+  const unknownMark = (): null => refuse(t("scenario.unknownMark", { id, name, all: text.marks }));
   const isStory = text.moments.length > 1 && !entry;
   const sweep = isStory ? text.sweeps[0] : undefined;
   const opensSweep = sweep !== undefined && name === SWEEP_SCREEN;

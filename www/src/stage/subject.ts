@@ -1,6 +1,29 @@
-import type { Host } from "../engine/types";
+import type { Host, Sid } from "../engine/types";
 import { formatZxid } from "../i18n/format";
 import type { Name } from "../i18n/parts";
+
+export const EVIDENCE_KINDS = [
+  "tally",
+  "comparison",
+  "election",
+  "deadline",
+  "rule",
+  "calls",
+  "timeouts",
+  "none",
+] as const;
+
+/**
+ * The evidence that a text asks for. `election` is how a server decided its last election. `calls`
+ * is what the clients have sent and received, and `timeouts` adds their session timeouts to that.
+ */
+export type ChosenEvidence = {
+  kind: (typeof EVIDENCE_KINDS)[number];
+  /** The server whose evidence it is. Null accepts any. */
+  server: Sid | null;
+  /** The step at which it was decided. By default, the latest. */
+  position?: number;
+};
 
 /** What a text beside a picture names. Every view draws it, in view and legible. */
 export type Subject = {
@@ -8,6 +31,7 @@ export type Subject = {
   /** Log entries, in the form of `formatZxid`. */
   zxids: readonly string[];
   paths: readonly string[];
+  evidence?: ChosenEvidence | null;
 };
 
 export const NO_SUBJECT: Subject = { hosts: new Set(), zxids: [], paths: [] };

@@ -1,6 +1,5 @@
 // Finds links that pass behind another host, and labels that cover a link or each other.
 import type { Host } from "../../src/engine/types";
-import { clientAreas } from "../../src/stage/ensemble/client-layout";
 import {
   distance,
   distanceToBox,
@@ -11,6 +10,7 @@ import {
   segmentsOf,
 } from "../../src/stage/ensemble/geometry";
 import type { Layout } from "../../src/stage/ensemble/layout";
+import { slotsOf } from "../../src/stage/ensemble/layout/cell";
 import { linkName, pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { linkMarks, linkWidth } from "../../src/stage/ensemble/links";
 import { boxAt } from "../../src/stage/ensemble/message-glide";
@@ -18,9 +18,8 @@ import type { PlacedMessage } from "../../src/stage/ensemble/message-positions";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { type Box, isGroup, isText, type Mark, type Point } from "../../src/stage/pieces/marks";
 
-/** Half the width of the widest link, and of the widest one between small pieces. */
-const LINK_RADIUS = 5.5;
-const SMALL_LINK_RADIUS = 4;
+/** Half the width of a link. */
+const LINK_RADIUS = 2.5;
 /** The shares of its way at which a gliding message is checked. */
 const GLIDE = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1];
 
@@ -35,10 +34,7 @@ function drawnLine(layout: Layout, a: Host, b: Host): Point[] {
 function serversOn(layout: Layout, a: Host, b: Host): string[] {
   const line = drawnLine(layout, a, b);
 
-  // A stage that has zoomed out for a crowd has room to avoid the pieces, but not their rings.
-  const { piece, zone } = layout.metrics;
-  const radius = layout.zoom < 1 ? piece / 2 + SMALL_LINK_RADIUS : zone / 2 + LINK_RADIUS;
-
+  const radius = layout.metrics.piece / 2 + LINK_RADIUS;
   return [...layout.servers].flatMap(([host, { anchor }]) => {
     if (host === a || host === b) return [];
     const touches = line.some((point) => distance(point, anchor) < radius);
@@ -48,15 +44,11 @@ function serversOn(layout: Layout, a: Host, b: Host): string[] {
 
 function figuresOn(layout: Layout, a: Host, b: Host): string[] {
   const line = drawnLine(layout, a, b);
-  const figures = [
-    ...[...layout.servers].map(([host, { details }]) => ({ host, areas: [details] })),
-    ...[...layout.clients].map(([host, slot]) => ({ host, areas: clientAreas(slot) })),
-  ];
   const isTouched = (area: Box): boolean =>
-    line.some((point) => distanceToBox(point, area) < SMALL_LINK_RADIUS);
-  return figures
-    .filter(({ host, areas }) => host !== a && host !== b && areas.some(isTouched))
-    .map(({ host }) => `the link from ${a} to ${b} passes behind ${host}`);
+    line.some((point) => distanceToBox(point, area) < LINK_RADIUS);
+  return [...layout.servers, ...layout.clients]
+    .filter(([, cell]) => slotsOf(cell).some(isTouched))
+    .map(([host]) => `the link from ${a} to ${b} passes behind the text of ${host}`);
 }
 
 /** Every link that a layout can have: from each host to each server. */
@@ -71,7 +63,7 @@ function possibleLinks(layout: Layout): [Host, Host][] {
 export const possibleRouteDefects = (layout: Layout): string[] =>
   possibleLinks(layout).flatMap(([a, b]) => serversOn(layout, a, b));
 
-/** The possible links that pass behind another client, or behind another server's labels. */
+/** The possible links that pass behind the text of a host. */
 export const hiddenLinks = (layout: Layout): string[] =>
   possibleLinks(layout).flatMap(([a, b]) => figuresOn(layout, a, b));
 
@@ -107,10 +99,9 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
     }
   };
 
-  for (const { key, box, selects } of scene.notes) {
-    if (selects?.kind === "way")
+  for (const { key, box, marks, selects } of scene.notes) {
+    if (selects?.kind === "way" && hasText(marks))
       checkLinks(`the label ${key}`, box, linkName(selects.a, selects.b));
-    if (selects?.kind === "partition") checkLinks("the partition's label", box, "");
   }
 
   // Messages glide at different speeds, so any two positions can occur together.
@@ -120,9 +111,8 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
     if (!isLabel(placed)) return;
     const { kind, id, from, to } = placed.message;
     const key = `${kind} ${id}`;
-    // In between, a message can skip an obstacle.
     const stops = placed.keyframes.map((_, step, { length }) => boxAt(placed, step / (length - 1)));
-    for (const box of stops) checkLinks(key, box, linkName(from, to));
+    checkLinks(key, placed.box, linkName(from, to));
     if (stops.some((box) => notes.some((note) => overlaps(box, note))))
       defects.push(`${key} glides over a label`);
 

@@ -11,23 +11,21 @@ import type { LabApi } from "../../src/engine/model/api";
 import type { Picture, Selection } from "../../src/engine/model/picture/picture";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { t } from "../../src/i18n/t.svelte";
-import { ballotsAt } from "../../src/lab/inspector/details/ballots";
+import { ballotsAt } from "../../src/engine/model/record/paxos-ballots";
 import { corruptAction } from "../../src/lab/inspector/details/logs";
 import { truncatedAt } from "../../src/lab/inspector/details/truncated";
 import { roundsAt, tallyRows } from "../../src/lab/inspector/details/votes";
 import { firedWatchesAt } from "../../src/lab/inspector/details/watches";
 import { clientFigure, mainClaim } from "../../src/stage/ensemble/client-figure";
-import { stepPanels } from "../../src/stage/ensemble/dock/arrange";
 import { figureContent } from "../../src/stage/ensemble/server-figure";
-import { topicBoxes } from "../../src/stage/ensemble/hit-test";
-import { sidesOf } from "../../src/stage/ensemble/partition-boundary";
-import { buildScene } from "../../src/stage/ensemble/scene";
+import { METRICS } from "../../src/stage/ensemble/layout/sizes";
+import { sidesOf } from "../../src/stage/ensemble/sides";
+import { ephemeralNotes } from "../../src/stage/ensemble/reason-notes";
 import { clientLook } from "../../src/stage/pieces/client";
 import { hasStarted } from "../../src/engine/model/hosts";
-import { comparisonOf, tallyOf } from "../../src/stage/ensemble/dock/content";
-import { deadlinePanel } from "../../src/stage/ensemble/dock/panels";
+import { comparisonOf, tallyOf } from "../../src/stage/ensemble/panels/content";
+import { comparisonPanel, deadlineBars } from "../../src/stage/ensemble/panels/draw";
 import { serverFlags } from "../../src/stage/ensemble/flags";
-import { STAGES } from "../support/stage-defects";
 import Panel from "./Panel.svelte";
 import { label, type Subject, type World } from "./world";
 
@@ -81,8 +79,8 @@ export function showTooltips(picture: Picture, world: World, show: Show): void {
 
 function showClient(client: ClientFrame, picture: Picture): void {
   const running = picture.running.get(client.host);
-  const { marks } = clientFigure(client, picture.clients, running, "full");
-  for (const { topic } of topicBoxes(marks, { x: 0, y: 0 }))
+  const style = { metrics: METRICS.large, width: 200, align: 0 };
+  for (const { topic } of clientFigure(client, picture.clients, running, style).notes)
     explain(topic, client.host, { picture, path: null });
   const [{ offline, crashed }, claim] = [clientLook(client, running), mainClaim(client)];
   if (offline) t(crashed ? "pieces.crashed.is" : "pieces.offline.is");
@@ -92,14 +90,11 @@ function showClient(client: ClientFrame, picture: Picture): void {
 }
 
 function showEphemerals(picture: Picture, world: World, show: Show): void {
-  const options = { path: null, ...STAGES["1280x720"] };
   for (const client of world.clients) {
     const { host, session } = client;
     const owned = [...world.committed.values()].filter(({ owner }) => owner === host);
     const draw = () => {
-      // The boundary of a partition takes long to compute.
-      const notes = buildScene({ ...picture, cuts: [], clients: [client] }, options)?.notes;
-      if (notes?.some(({ key }) => key === `${host} ephemeral`)) t("pieces.ephemeral.is");
+      if (ephemeralNotes(client, picture).length > 0) t("pieces.ephemeral.is");
     };
     if (owned.length > 0)
       show({ client }, draw, [session, owned.map((one) => one.ephemeral_owner)]);
@@ -192,8 +187,8 @@ export function showSidePanel(
     show({}, () => tallyOf(picture, selection));
     showSlots(lab, picture, server, show);
     const comparison = comparisonOf(picture, tallyOf(picture, selection));
-    const dock = { width: 300, height: 400, selection, hidden: ["tally" as const] };
-    if (comparison) show({ comparison }, () => stepPanels(picture, dock), [comparison]);
+    const space = { width: 300, height: 400 };
+    if (comparison) show({ comparison }, () => comparisonPanel(comparison, space), [comparison]);
     const removed =
       frame.mark === "truncated" ? (truncatedAt(lab, position).get(server.sid) ?? []) : [];
     for (const entry of [...removed, ...server.log.slice(-1)])
@@ -232,7 +227,7 @@ export function showSidePanel(
     const server = world.server(deadline.host);
     show(
       { due_us: deadline.due_us, ...(server && { server }) },
-      () => deadlinePanel([deadline], picture.at_us, picture, { width: 300, height: 200 }),
+      () => deadlineBars([deadline], picture.at_us, picture, { width: 300, height: 200 }),
       [deadline],
     );
   }

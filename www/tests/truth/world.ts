@@ -15,7 +15,7 @@ import type {
   ZnodeFrame,
   Zxid,
 } from "../../src/engine/types";
-import type { Comparison } from "../../src/stage/ensemble/dock/content";
+import type { Comparison } from "../../src/stage/ensemble/panels/content";
 
 type Tree = ReadonlyMap<string, ZnodeFrame>;
 

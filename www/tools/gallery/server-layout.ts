@@ -3,7 +3,8 @@ import { serverHost } from "../../src/engine/model/hosts";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import type { ServerFrame } from "../../src/engine/types";
 import { COVER } from "../../src/manual/gallery/cards";
-import { boundaryMarks, sidesOf } from "../../src/stage/ensemble/partition-boundary";
+import { sidesOf } from "../../src/stage/ensemble/sides";
+import { wallMarks } from "../../src/stage/pieces/partition";
 import type { Mark, Point } from "../../src/stage/pieces/marks";
 import { box } from "../../src/stage/pieces/outlines";
 import { label } from "../../src/stage/pieces/text";
@@ -100,5 +101,5 @@ function siteAt(x: number, width: number, name: string): Mark[] {
 
 function boundaryAt(x: number): Mark[] {
   const ends = [16, COVER.height - 16].map((y) => ({ x, y }));
-  return boundaryMarks(ends, 9);
+  return wallMarks(ends, 9);
 }

@@ -5,6 +5,8 @@ import { parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import type { Language } from "../../src/i18n/language";
 import type { Look, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Article, Content } from "../../src/manual/texts";
+import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
+import { EVIDENCE_KINDS } from "../../src/stage/subject";
 import { STAGE_VIEWS } from "../../src/ui/views";
 
 /** A moment whose names have not been resolved. */
@@ -15,21 +17,12 @@ export type WrittenScenario = Omit<ScenarioText, "moments" | "marks" | "setupSte
 
 const TRY = "@try ";
 const CAPTIONS = ["step", "phase", "situation"] as const;
-const EVIDENCE_KINDS = [
-  "tally",
-  "comparison",
-  "election",
-  "deadline",
-  "rule",
-  "calls",
-  "timeouts",
-  "none",
-] as const;
 
 type Section = Content & { key: string; question: string | null; directives: string[] };
 
 const DEFAULT_LOOK: Look = {
   view: "servers",
+  arrangement: "line-up",
   server: null,
   path: null,
   evidence: null,
@@ -115,6 +108,10 @@ function readDirective(line: string): Partial<Look> | null {
     case "view": {
       const view = among([...STAGE_VIEWS, "quorum"]);
       return view ? { view, server } : null;
+    }
+    case "arrange": {
+      const arrangement = among(ARRANGEMENTS);
+      return arrangement ? { arrangement } : null;
     }
     case "evidence": {
       const kind = among(EVIDENCE_KINDS);

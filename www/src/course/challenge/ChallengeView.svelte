@@ -78,7 +78,6 @@
         outdated={loading}
         {allowed}
         {actionSlot}
-        docked={!viewport.phone && parts.has("tally")}
       />
       {#if harm}
         <p class="harm text-danger" data-harm>

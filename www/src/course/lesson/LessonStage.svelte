@@ -11,7 +11,7 @@
   import { sidOf } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
   import type { StagePart } from "../../stage/ensemble/detail-levels";
-  import DockedStage from "../../stage/ensemble/DockedStage.svelte";
+  import type { Arrangement } from "../../stage/ensemble/layout/types";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import Lazy from "../../ui/Lazy.svelte";
@@ -35,8 +35,6 @@
     viewpoint: string | null;
     /** Hides whatever would give away the answer to an open question. */
     spoilers: boolean;
-    /** Hides the stage's own count of ACKs, because a tally stands beside it. */
-    acks: boolean;
     /** Hides even the timers that are running out. */
     timers: boolean;
   };
@@ -45,7 +43,6 @@
   const NO_CONCEALMENT: Concealment = {
     viewpoint: null,
     spoilers: false,
-    acks: false,
     timers: false,
   };
 
@@ -54,6 +51,7 @@
     view: StageView;
     /** The name of a component in `figures/` that replaces the view. */
     figure?: string | null;
+    arrangement?: Arrangement | undefined;
     parts: ReadonlySet<Part>;
     /** The znode whose value the servers show. */
     path: string | null;
@@ -67,8 +65,6 @@
     allowed: readonly ActionId[] | null;
     /** The element that holds those actions. */
     actionSlot: HTMLElement | undefined;
-    /** Whether the stage has its own dock. */
-    docked?: boolean;
     emphasis?: Emphasis;
     /** What the step's text names. */
     subject?: Subject;
@@ -80,6 +76,7 @@
     lab,
     view,
     figure = null,
+    arrangement,
     parts,
     path,
     labels,
@@ -87,7 +84,6 @@
     outdated,
     allowed,
     actionSlot,
-    docked = false,
     emphasis = NO_EMPHASIS,
     subject = NO_SUBJECT,
     concealed = NO_CONCEALMENT,
@@ -99,12 +95,7 @@
   let actions = $state.raw<ActionController | null>(null);
 
   const { hosts, links, paths, introduced } = $derived(emphasis);
-  const {
-    viewpoint,
-    spoilers: hidesSpoilers,
-    acks: hidesAcks,
-    timers: hidesTimers,
-  } = $derived(concealed);
+  const { viewpoint, spoilers: hidesSpoilers, timers: hidesTimers } = $derived(concealed);
   const hasActions = $derived(allowed?.length !== 0);
   const hasCalls = $derived(parts.has("calls"));
   const highlighted = $derived(actions?.highlighted ?? hosts);
@@ -112,7 +103,6 @@
   const hidden = $derived.by(() => {
     const list: StagePart[] = [...hiddenParts(parts), "long-key"];
     if (hidesSpoilers) list.push("reasons");
-    if (hidesAcks) list.push("acks");
     return list;
   });
 
@@ -185,7 +175,7 @@
       {#if figure}
         <StepFigure {lab} name={figure} />
       {:else if lab.picture}
-        <DockedStage
+        <Stage
           picture={disclose(
             violations ? { ...lab.picture, broken: [...violations] } : lab.picture,
             parts,
@@ -194,22 +184,17 @@
           selection={lab.selection}
           {hidden}
           viewpoint={hostsNamed(viewpoint ?? "")[0]}
-          {docked}
-        >
-          {#snippet children(shown)}
-            <Stage
-              {...shown}
-              {path}
-              {truncated}
-              bugs={lab.bugs}
-              reduced={lab.reducedMotion}
-              focus={highlighted}
-              {overlay}
-              onselect={select}
-              onmenu={(selection) => select(selection) && actions?.openMenu()}
-            />
-          {/snippet}
-        </DockedStage>
+          {path}
+          {arrangement}
+          {subject}
+          {truncated}
+          bugs={lab.bugs}
+          reduced={lab.reducedMotion}
+          focus={highlighted}
+          {overlay}
+          onselect={select}
+          onmenu={(selection) => select(selection) && actions?.openMenu()}
+        />
       {/if}
     </CurrentView>
     {#if hasActions}

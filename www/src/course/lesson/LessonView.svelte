@@ -6,7 +6,6 @@
   import ConsoleDock from "../../lab/console/ConsoleDock.svelte";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { LabApi } from "../../engine/model/api";
-  import { ownPicture } from "../../stage/ensemble/see-as-host";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import Tabs from "../../ui/Tabs.svelte";
@@ -14,19 +13,18 @@
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../../ui/views";
   import { markAncestor } from "../../ui/mark-ancestor";
   import type { LessonId } from "./catalogue";
-  import { columnsOf, DOCK_PARTS } from "./column-width";
+  import { columnsOf } from "./column-width";
   import { type Part, showsTimers } from "./directives";
-  import { hostNamed } from "./introduced-parts";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
   import PlayNotice from "./PlayNotice.svelte";
   import { getPresentation } from "./lecture-context";
   import { hasVisited, recordVisit } from "./saved-progress";
   import { hasRules, rememberRules, rulesOf, staleUntil, wantsRules } from "./step-rules";
+  import { setProse } from "./prose";
   import { shownPassage } from "./shown-passage";
   import StepAside from "./StepAside.svelte";
-  import StepDock from "./StepDock.svelte";
-  import { clipFillsDock, evidenceOf, hasDeadline, hasPanel } from "./step-evidence";
+  import { describeExpiry, evidenceOf } from "./step-evidence";
   import { END } from "./steps";
   import StepStage from "./StepStage.svelte";
   import StepText from "./StepText.svelte";
@@ -48,6 +46,8 @@
 
   /** The parts that could give away the answer to an open question. */
   const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
+
+  setProse(() => lesson.prose);
 
   const presentation = getPresentation();
   /** On a projector, the lecture has the controls, and projected.css changes the layout. */
@@ -94,13 +94,6 @@
   const rules = $derived(showsRules ? offeredRules : []);
   const keepsRules = $derived(isSteady && showsRules && hasRules(lab));
   const column = $derived(keepsRules ? "wide" : ownColumn);
-  // A listing, except for a projector's single line, or a task on a phone leaves room only for a tally.
-  const isCrowded = $derived(
-    (rules.length > 0 && !projection) || (viewport.phone && mode === "task"),
-  );
-  const hasDock = $derived(
-    hasServers && (isCrowded ? parts.has("tally") : DOCK_PARTS.some((p) => parts.has(p))),
-  );
   // A timer that the lesson has not introduced only explains a wait during playback.
   const timers = $derived(isPlaying || showsTimers(parts) ? lesson.timers : "none");
   const isViolated = $derived(
@@ -131,31 +124,15 @@
     return false;
   });
   const viewpoint = $derived(showsAll ? null : seenAs);
-  const viewer = $derived(
-    viewpoint && lab.stepPicture ? hostNamed(viewpoint, lab.stepPicture) : undefined,
-  );
 
   const record = $derived(lab.recording?.record);
   const evidence = $derived(
-    hasDock && isAtRest && !viewpoint && record ? evidenceOf(lesson, record, lab.position) : null,
+    hasServers && isAtRest && !viewpoint && record
+      ? evidenceOf(lesson, record, lab.position)
+      : null,
   );
-  const isTimed = $derived(timers === "all");
-  const fillsDock = $derived.by(() => {
-    if (!hasDock || isAsking) return false;
-    // The dock keeps its place through a whole task or clip, so that nothing moves meanwhile.
-    if (mode === "task" || mode === "diverged" || evidence?.decision) return true;
-    if (isPlaying && record && player.clip) return clipFillsDock(record, player.clip, isTimed);
-    if (!lab.stepPicture) return false;
-
-    const picture = viewer ? ownPicture(lab.stepPicture, viewer) : lab.stepPicture;
-    if (hasPanel({ picture, selection: lab.selection }, parts)) return true;
-    return isTimed && hasDeadline(picture, parts);
-  });
-  const showsDock = $derived(fillsDock || evidence !== null);
   // The column stays between the listings of a clip, so that the picture stays in place.
-  const needsColumn = $derived(
-    showsDock || hasDetails || rules.length > 0 || (isPlaying && keepsRules),
-  );
+  const needsColumn = $derived(hasDetails || rules.length > 0 || (isPlaying && keepsRules));
   /** A snippet alone takes only the width of its code. */
   const hasAside = $derived(needsColumn || lesson.passage.code !== null);
 
@@ -173,6 +150,9 @@
     }
     if (mode === "task" && !seenAs)
       return lesson.attempt?.busy || lesson.attempt?.hasBegun ? "" : t("lesson.paused");
+    const { stepPicture } = lab;
+    if (stepPicture && evidence?.expiries.length)
+      return evidence.expiries.map((expiry) => describeExpiry(expiry, stepPicture)).join(" ");
     const isAtNewStart = lesson.hasNewRun && !seenAs && !evidence && mode !== "playing";
     return isAtNewStart ? t("lesson.newRun") : "";
   });
@@ -239,7 +219,6 @@
   data-mode={mode}
   data-steady={isSteady || undefined}
   data-shared={hasAside || undefined}
-  data-logs={parts.has("logs") || undefined}
   data-seeking={lesson.seeking || undefined}
   {@attach projection && markAncestor("main", "lesson")}
 >
@@ -251,8 +230,6 @@
     class:shared={hasAside}
     class:steady={isSteady}
     class:annotated={passage.blocks.some(({ is }) => is !== "note")}
-    class:docked={fillsDock}
-    style:--expiries={evidence?.expiries.length ?? 0}
     class:ruled={rules.length > 0}
     bind:this={middle}
   >
@@ -284,6 +261,7 @@
           {lab}
           {lesson}
           {isAtRest}
+          decision={evidence?.decision ?? null}
           view={view ?? "servers"}
           {parts}
           labels={isAtRest ? passage.labels.map(fill) : []}
@@ -291,7 +269,6 @@
           concealed={{
             viewpoint,
             spoilers: isAsking,
-            acks: fillsDock && parts.has("tally"),
             timers: timers === "none",
           }}
           {allowed}
@@ -339,18 +316,6 @@
       >
         {#if isViolated}
           <LazyComponent load={() => import("./Violation.svelte")} {lab} />
-        {/if}
-        {#if showsDock && lab.picture && lab.stepPicture}
-          <StepDock
-            picture={lab.picture}
-            stepPicture={lab.stepPicture}
-            selection={lab.selection}
-            {parts}
-            timed={isTimed}
-            viewpoint={viewer}
-            {evidence}
-            hasPanels={fillsDock}
-          />
         {/if}
         <StepAside {lab} {lesson} {section} {passage} {fill} {related} briefTask={!projection} />
         {#if rules.length > 0 && !lesson.seeking}
@@ -566,24 +531,15 @@
     }
 
     .middle {
-      /* The heights that must stay in view below the picture. */
-      --dock: 0rem;
+      /* The height that must stay in view below the picture. */
       --rule: 0rem;
       --stage-min: 13rem;
       flex-direction: column;
       overflow-y: auto;
     }
 
-    .docked {
-      --dock: 5.5rem;
-    }
-
     .ruled {
       --rule: 5.75rem;
-    }
-
-    .docked.ruled {
-      --rule: 4.5rem;
     }
 
     .shared {
@@ -596,12 +552,17 @@
 
     .steady .board {
       flex: none;
-      /* A lower stage has no room for logs and epochs, but the caption must stay in view. */
-      height: clamp(
-        18.5rem,
-        100% - var(--dock) - var(--rule) - var(--expiries) * 2.75rem,
-        max(23rem, 100dvh - 26rem)
-      );
+      --stage-min: 0rem;
+      height: clamp(min(18.5rem, 100%), 100% - var(--rule), max(23rem, 100dvh - 26rem));
+    }
+
+    /* The answers need the room of the caption. */
+    [data-mode="question"] .board > :global(.notice:not(.worded)) {
+      height: 1.25rem;
+    }
+
+    p.viewpoint {
+      line-height: 1.25rem;
     }
 
     .steady.annotated .board {

@@ -7,7 +7,6 @@
   import Blocks from "./Blocks.svelte";
   import type { Lesson } from "./lesson.svelte";
   import Paragraphs from "./Paragraphs.svelte";
-  import { setProse } from "./prose";
   import ApiSnippet from "./ApiSnippet.svelte";
   import StatCard from "./StatCard.svelte";
   import { END } from "./steps";
@@ -26,8 +25,6 @@
     briefTask: boolean;
   };
   let { lab, lesson, section, passage, fill, related, briefTask }: Props = $props();
-
-  setProse(() => lesson.prose);
 
   const { znode, code } = $derived(lesson.passage);
   const exam = $derived(replyOf(section, "exam"));

@@ -5,6 +5,7 @@
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
   import type { Host } from "../../engine/types";
+  import type { ChosenEvidence } from "../../stage/subject";
   import { actorsOf } from "./caption-cues";
   import { hostLookup } from "./host-names.svelte";
   import type { Lesson } from "./lesson.svelte";
@@ -18,8 +19,10 @@
     lesson: Lesson;
     /** False during playback, and once the user has changed the run. */
     isAtRest: boolean;
+    /** The tally or the comparison that decided the step. */
+    decision: ChosenEvidence | null;
   };
-  let { lab, lesson, isAtRest, ...stage }: Props = $props();
+  let { lab, lesson, isAtRest, decision, ...stage }: Props = $props();
 
   const hostsNamed = hostLookup(() => lab);
 
@@ -76,15 +79,16 @@
   }
 </script>
 
-<div class:tree={stage.view === "data" && stage.parts.has("calls") && !figure}>
+<div class:tree={stage.view === "data" && !figure}>
   <LessonStage
     {...stage}
     {lab}
     path={path && fill(path)}
     {figure}
+    arrangement={setting.arrangement}
     outdated={isOutdated}
     emphasis={{ hosts, links, paths, introduced }}
-    {subject}
+    subject={{ ...subject, evidence: decision }}
     {onpick}
   />
 </div>
@@ -94,7 +98,7 @@
     display: contents;
   }
 
-  /* A tree folds what the step does not name, which leaves room for the clients' calls. */
+  /* A tree folds what the step does not name, which leaves room for the caption and the calls. */
   @media (width < 45em) {
     .tree {
       --stage-min: 8.75rem;

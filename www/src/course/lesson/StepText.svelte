@@ -4,7 +4,6 @@
   import Icon from "../../ui/Icon.svelte";
   import type { Lesson } from "./lesson.svelte";
   import Paragraphs from "./Paragraphs.svelte";
-  import { setProse } from "./prose";
   import RichText from "./RichText.svelte";
   import { labelOf, type Passage, type Section } from "./parse-text";
 
@@ -16,8 +15,6 @@
     fill: (text: string) => string;
   };
   let { lesson, section, passage, fill }: Props = $props();
-
-  setProse(() => lesson.prose);
 
   const { step, choice, answer, explained, mode, showsVariant, showsMistake } = $derived(lesson);
   const isCorrect = $derived(lesson.solved || (explained && choice !== null && choice === answer));

@@ -1,26 +1,21 @@
 // Chooses the width of the column beside the servers or logs. Consecutive steps with the same
 // picture share one width, so that the picture stays in place.
-import type { Part } from "./directives";
 import { type Setting, settingAt } from "./layout";
 import { factsOf } from "./script-facts";
 import { type LessonContent, PRACTICE } from "./steps";
 import type { Passage } from "./parse-text";
 
-/** The dock, a task, a violation and a note fit a narrow column. Tables need a wide one. */
+/** A task, a violation and a note fit a narrow column. Tables need a wide one. */
 const COLUMNS = ["none", "narrow", "wide"] as const;
 export type Column = (typeof COLUMNS)[number];
-
-/** The parts that the dock shows. */
-export const DOCK_PARTS: readonly Part[] = ["tally", "votes", "timers", "session-timers"];
 
 const hasSteadyPicture = ({ view, figure }: Setting): boolean =>
   figure === null && (view === "servers" || view === "logs");
 
 function needOf({ znode, blocks }: Passage, setting: Setting, isTask: boolean): Column {
-  const { view, panel, parts } = setting;
+  const { panel, parts } = setting;
   if (znode || panel || blocks.some(({ is }) => is !== "note")) return "wide";
-  const hasDock = view === "servers" && DOCK_PARTS.some((part) => parts.has(part));
-  return isTask || hasDock || parts.has("violations") || blocks.length > 0 ? "narrow" : "none";
+  return isTask || parts.has("violations") || blocks.length > 0 ? "narrow" : "none";
 }
 
 /** Returns the column of each English passage that shows the servers or logs. */

@@ -2,6 +2,7 @@
 import { type DeclaredTopic, parseTopic } from "../../engine/model/reruns/parse-topic";
 import { ACTION_ICONS, type ActionId } from "../../lab/actions/available-actions";
 import { type Target, TARGETS } from "../../lab/inspector/targets";
+import { type Arrangement, ARRANGEMENTS } from "../../stage/ensemble/layout/types";
 import { STAGE_VIEWS, type StageView } from "../../ui/views";
 
 /** The families of messages between servers. `@show messages` adds them all. */
@@ -46,6 +47,8 @@ export type Layout = {
   /** The name of the run: `main`, or NAME for `script-NAME.txt`. */
   run: string;
   view: StageView | "none";
+  /** By default, the servers are lined up while their logs are shown. */
+  arrangement?: Arrangement;
   panel: Panel | null;
   /** The znode whose value the servers show. */
   path: string | null;
@@ -167,6 +170,7 @@ function panelOf([target, argument]: string[]): Panel | null {
 const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   run: (to, [name]) => (to.layout.run = nameOf(name)),
   view: (to, [view]) => (to.layout.view = oneOf([...STAGE_VIEWS, "quorum", "none"], view)),
+  arrange: (to, [name]) => (to.layout.arrangement = oneOf(ARRANGEMENTS, name)),
   tab: (to, words) => (to.layout.panel = panelOf(words)),
   path: (to, [path]) => (to.layout.path = path === "none" ? null : pathOf(path)),
   rule: (to, words) => (to.layout.rules = words[0] === "none" ? [] : words.map(nameOf)),

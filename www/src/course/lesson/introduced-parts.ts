@@ -1,23 +1,20 @@
 // Limits the stage to the parts that a lesson has introduced, and adds a step's labels.
-import type { ClientFrame, Host, QuorumKind } from "../../engine/types";
+import type { ClientFrame, Host, QuorumKind, ServerFrame } from "../../engine/types";
 import { called, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
-import { isGroup, type Mark, type Piece, sized } from "../../stage/pieces/marks";
+import { type Mark, type Piece, sized } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
-import { label, textWidth } from "../../stage/pieces/text";
-import type { Tally } from "../../stage/ensemble/dock/content";
+import { ellipsize, label, textWidth } from "../../stage/pieces/text";
 import { grown, outline } from "../../stage/ensemble/geometry";
 import { topicBoxes } from "../../stage/ensemble/hit-test";
-import { slotOf } from "../../stage/ensemble/layout";
 import type { StagePart } from "../../stage/ensemble/detail-levels";
-import { noteOf, placeBeside } from "../../stage/ensemble/flag-placement";
-import type { Placed } from "../../stage/ensemble/label-placement";
-import type { Scene } from "../../stage/ensemble/scene-items";
-import type { Overlay } from "../../stage/ensemble/scene";
+import type { Note } from "../../stage/ensemble/notes";
+import type { Overlay, Scene } from "../../stage/ensemble/scene-items";
 import { trackBetween, trackPath } from "../../stage/ensemble/link-routes";
+import { oncePer } from "../../ui/once-per";
 import { type Part, showsTimers } from "./directives";
-import { isClient, showsMessage } from "./playback-pace";
+import { showsMessage } from "./playback-pace";
 
 export type Disclosure = {
   parts: ReadonlySet<Part>;
@@ -27,6 +24,7 @@ export type Disclosure = {
   labels: ReadonlyMap<Host, string>;
 };
 
+const CALLOUT = { weight: 700, fill: "text" };
 const NO_CLIENTS: ClientFrame[] = [];
 /** The part of a lesson that reveals each part of the stage. */
 const REVEALED_BY: Partial<Record<StagePart, Part>> = {
@@ -35,7 +33,6 @@ const REVEALED_BY: Partial<Record<StagePart, Part>> = {
   logs: "logs",
   votes: "votes",
   tally: "tally",
-  acks: "broadcast",
   phases: "flags",
   beliefs: "flags",
   timers: "timers",
@@ -52,18 +49,12 @@ export const hiddenParts = (parts: ReadonlySet<Part>): StagePart[] => [
 ];
 
 /** The part that shows the messages which a tally counts. */
-const COUNTED: Record<QuorumKind, Part> = {
+export const COUNTED: Record<QuorumKind, Part> = {
   votes: "election",
   promises: "sync",
   synced: "sync",
   acks: "broadcast",
 };
-
-/** The dock also hides a tally of messages that are not drawn. */
-export function hiddenInDock(parts: ReadonlySet<Part>, tally: Tally | null): StagePart[] {
-  const hidden = hiddenParts(parts);
-  return !tally || parts.has(COUNTED[tally.progress.of]) ? hidden : [...hidden, "tally"];
-}
 
 /** Returns the host that a lesson calls `S2`, `A1` or `C1`. */
 export function hostNamed(name: string, { servers, clients }: Picture): Host | undefined {
@@ -74,7 +65,12 @@ export function hostNamed(name: string, { servers, clients }: Picture): Host | u
   );
 }
 
-/** Removes the clients, messages and deadlines that are hidden. */
+const withoutTally = oncePer((server: ServerFrame): ServerFrame => ({
+  ...server,
+  up: server.up && { ...server.up, tray: null },
+}));
+
+/** Removes the clients, messages, tallies and deadlines that are hidden. */
 export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = true): Picture {
   const { ensemble, servers } = picture;
   const running = servers.filter(({ up }) => up).map(({ sid }) => serverHost(sid));
@@ -85,6 +81,10 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = tru
 
   return {
     ...picture,
+    servers: servers.map((server) => {
+      const { up } = server;
+      return !up?.tray || parts.has(COUNTED[up.tray.of]) ? server : withoutTally(server);
+    }),
     clients: parts.has("clients") ? picture.clients : NO_CLIENTS,
     flights: picture.flights.filter(({ flight }) => showsMessage(flight, parts)),
     ...(parts.has("session-timers") && {
@@ -106,89 +106,69 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = tru
 }
 
 export const overlayOf = (disclosure: Disclosure): Overlay => ({
-  refine: (scene, picture) => refine(scene, picture, disclosure),
+  notes: (host, notes, { width }, picture) => notesOf(host, notes, width, picture, disclosure),
+  refine: (scene) => refine(scene, disclosure),
 });
 
-function refine(scene: Scene, picture: Picture, disclosure: Disclosure): Scene {
-  const { parts, introduced, links, labels } = disclosure;
-  const { layout, notes } = scene;
+function notesOf(
+  host: Host,
+  notes: readonly Note[],
+  width: number,
+  { servers }: Picture,
+  { parts, labels }: Disclosure,
+): Note[] {
+  const text = labels.get(host);
+  const up = servers.find(({ sid }) => serverHost(sid) === host)?.up;
+  const accepted = up && parts.has("accepted-epoch") && `acceptedEpoch ${up.epochs.accepted}`;
+  return [
+    ...(text ? [{ topic: "label", forms: calloutForms(text, width) }] : []),
+    ...(accepted ? [{ topic: "accepted-epoch", forms: [flag(accepted, "neutral")] }] : []),
+    ...notes.filter(
+      ({ spoiler, topic }) => !spoiler || topic === "violation" || parts.has("flags"),
+    ),
+  ];
+}
 
+function refine(scene: Scene, { introduced, links }: Disclosure): Scene {
   const topics = [...introduced].map((part) => TOPICS[part]);
   const news = scene.hosts
     .flatMap(({ marks, origin }) => topicBoxes(marks, origin))
     .filter(({ topic }) => topics.includes(topic))
     .map(({ box }): Mark => ({ d: outline(grown(box, 2), 10), stroke: "ring", width: 3 }));
+  const width = scene.layout.shape === "ring" ? 24 : 14;
   const spots = links
-    .flatMap(([from, to]) => trackBetween(layout, from, to) ?? [])
-    .map((track) => ({ d: trackPath(track), stroke: "spot", width: 36 }));
-
-  const pin = (key: string, host: Host, forms: Piece[]): void => {
-    // A label over a piece has one small line, so that it hides only the edge.
-    const placed = placeBeside(scene, host, forms) ?? placeOver(scene, host, forms[1] ?? forms[0]);
-    if (placed) notes.push(noteOf(`${key} ${host}`, placed));
-  };
-  for (const [host, text] of labels) pin("label", host, calloutForms(text));
-  for (const { sid, up } of parts.has("accepted-epoch") ? picture.servers : []) {
-    const text = `acceptedEpoch ${up?.epochs.accepted}`;
-    const host = serverHost(sid);
-    const piece = flag(text, "neutral");
-    const above = up && placeAbove(scene, host, piece);
-    if (above) notes.push(noteOf(`accepted-epoch ${host}`, above));
-    else if (up) pin("accepted-epoch", host, [piece]);
-  }
-
-  const hosts = parts.has("flags")
-    ? scene.hosts
-    : scene.hosts.map((item) => ({
-        ...item,
-        marks: item.marks.filter((mark) => !(isGroup(mark) && mark.spoiler)),
-      }));
-
+    .flatMap(([from, to]) => trackBetween(scene.layout, from, to) ?? [])
+    .map((track) => ({ d: trackPath(track), stroke: "ring", strokeAlpha: 0.25, width }));
   return {
     ...scene,
-    hosts,
-    spots: [...spots, ...scene.spots],
+    spots: [...scene.spots, ...spots],
     highlights: [...scene.highlights, ...news],
   };
 }
 
-/** A label over the crown leaves the links to the messages. The top row has no room for it. */
-function placeAbove(scene: Scene, host: Host, piece: Piece): Placed | null {
-  const zone = slotOf(scene.layout, host)?.zone;
-  const over = placeOver(scene, host, piece);
-  if (!zone || !over || zone.y < scene.layout.height / 3) return null;
-  return { piece, box: { ...over.box, y: zone.y - zone.height / 8 - over.box.height } };
-}
+/** The forms of a lesson's label. One that is too long for its cell takes two lines. */
+function calloutForms(text: string, room: number): Piece[] {
+  const forms = [callout([text], 14), callout([text], 12)];
+  if (forms.some(({ box }) => box.width <= room)) return forms;
 
-/** A label that has no room beside its host covers a server's lower edge, or tops a client. */
-function placeOver({ layout }: Scene, host: Host, piece: Piece | undefined): Placed | null {
-  const zone = slotOf(layout, host)?.zone;
-  if (!zone || !piece) return null;
-  const { width, height } = piece.box;
-  const x = Math.max(2, Math.min(zone.x + (zone.width - width) / 2, layout.width - width - 2));
-  const y = isClient(host) ? Math.max(0, zone.y - height) : zone.y + zone.height - height;
-  return { piece, box: { x, y, width, height } };
-}
-
-/** The forms of a lesson's label, largest first. */
-function calloutForms(text: string): Piece[] {
-  const forms = [callout([text], 15), callout([text], 12)];
-  const [split] = [...text.matchAll(/[ ，]/g)]
+  const half = Math.ceil(text.length / 2);
+  const [split = half] = [...text.matchAll(/[ ，]/g)]
     .map(({ index }) => index + 1)
-    .sort((a, b) => Math.abs(a - text.length / 2) - Math.abs(b - text.length / 2));
-  if (split) forms.push(callout([text.slice(0, split).trim(), text.slice(split)], 12));
-  return forms;
+    .sort((a, b) => Math.abs(a - half) - Math.abs(b - half));
+  const lines = [text.slice(0, split).trim(), text.slice(split)];
+  const fitted = lines.map((line) => ellipsize(line, room - 11, { ...CALLOUT, size: 12 }));
+  return [callout(fitted, 12)];
 }
 
 function callout(lines: readonly string[], size: number): Piece {
-  const style = { size, weight: 700, fill: "text" };
-  const width = Math.ceil(Math.max(...lines.map((line) => textWidth(line, style))) + size * 1.2);
+  const style = { ...CALLOUT, size };
+  const width = Math.ceil(Math.max(...lines.map((line) => textWidth(line, style))) + size * 0.8);
   const pitch = size + 2;
-  const height = lines.length * pitch + 8;
+  const height = lines.length * pitch + 6;
   return sized(width, height, [
-    { d: box(0, 0, width, height, 8), fill: "spot", stroke: "text", width: 1.2 },
+    { d: box(0, 0, width, height, 7), fill: "sel", stroke: "ring", width: 1.4 },
     ...lines.map((line, index) =>
-      label(line, width / 2, 4 + (index + 0.5) * pitch, style, "middle"),
+      label(line, width / 2, 3 + (index + 0.5) * pitch, style, "middle"),
     ),
   ]);
 }

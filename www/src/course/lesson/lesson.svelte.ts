@@ -161,7 +161,7 @@ export class Lesson {
 
   /**
    * A timer says what will happen next, so an open question shows none. The text before it shows
-   * only the rings that the lesson has introduced, without the dock's list of their effects.
+   * only the rings that the lesson has introduced, without their effects.
    */
   get timers(): "all" | "rings" | "none" {
     const { step } = this;

@@ -2,58 +2,32 @@
 // the time the explanation appears, so they are taken from earlier positions of the run.
 import type { Host } from "../../engine/types";
 import { START } from "../../engine/model/record/cursor";
-import { type Picture, pictureAt, type Selection } from "../../engine/model/picture/picture";
+import { type Picture, pictureAt } from "../../engine/model/picture/picture";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
-import { type Deadline, notableDeadlines } from "../../engine/model/picture/timer-deadlines";
-import { comparisonOf, tallyOf } from "../../stage/ensemble/dock/content";
+import { type Deadline, isDeciding } from "../../engine/model/picture/timer-deadlines";
+import { hostName } from "../../engine/model/hosts";
+import { t } from "../../i18n/t.svelte";
+import { formatDuration } from "../../stage/ensemble/flags";
+import type { ChosenEvidence } from "../../stage/subject";
 import type { Part } from "./directives";
-import { disclose, hiddenInDock } from "./introduced-parts";
+import { COUNTED } from "./introduced-parts";
 import type { Lesson } from "./lesson.svelte";
-import type { Clip } from "./playback-pace";
-
-/** A picture with a tally or a comparison, and the server whose tally it is. */
-export type Decision = { picture: Picture; selection: Selection };
 
 /** Timers of the same kind and length that have expired. */
 export type Expiry = Pick<Deadline, "kind" | "span_us"> & { hosts: Host[] };
 
-export type Evidence = { decision: Decision | null; expiries: Expiry[] };
+export type Evidence = { decision: ChosenEvidence | null; expiries: Expiry[] };
 
 const AT_REST = { heartbeats: false, reducedMotion: true };
 
 const pictureOf = (record: BranchRecord, position: number): Picture | null =>
   pictureAt(record, { ...START, position }, AT_REST);
 
-/** True if the dock would show a tally or a comparison. */
-export function hasPanel({ picture, selection }: Decision, parts: ReadonlySet<Part>): boolean {
-  const tally = tallyOf(picture, selection);
-  const hidden = hiddenInDock(parts, tally);
-  if (tally && !hidden.includes("tally")) return true;
-  if (hidden.includes("votes") || hidden.includes("names")) return false;
-  return comparisonOf(picture, tally) !== null;
-}
-
-/** True if the dock would list a running timer. */
-export const hasDeadline = (picture: Picture, parts: ReadonlySet<Part>): boolean =>
-  notableDeadlines(disclose(picture, parts)).length > 0;
-
-/** True if the dock has something to show at some point of a clip. */
-export function clipFillsDock(
-  record: BranchRecord,
-  { from, to, pace }: Clip,
-  isTimed: boolean,
-): boolean {
-  for (let position = from; position <= to; position += 1) {
-    const picture = pictureOf(record, position);
-    if (!picture) break;
-    if (hasPanel({ picture, selection: null }, pace.parts)) return true;
-
-    // A timer can begin to run out between two steps.
-    const at_us = record.frame(Math.min(position + 1, to))?.at_us ?? picture.at_us;
-    if (isTimed && hasDeadline({ ...picture, at_us }, pace.parts)) return true;
-  }
-  return false;
-}
+export const describeExpiry = ({ kind, hosts, span_us }: Expiry, picture: Picture): string =>
+  t(`lesson.expired.${kind}`, {
+    hosts: hosts.map((host) => hostName(host, picture)),
+    time: formatDuration(span_us),
+  });
 
 /** The position at which the events that the current text explains begin, if it explains any. */
 function explainedFrom(lesson: Lesson): number | undefined {
@@ -78,28 +52,27 @@ export function evidenceOf(lesson: Lesson, record: BranchRecord, to: number): Ev
   return decision || expiries.length > 0 ? { decision, expiries } : null;
 }
 
-/** The last quorum that was reached or vote that was compared, or else the last panel shown. */
+/** The last quorum that was reached, if the step shows tallies, or else the last change of a vote. */
 function decisionIn(
   record: BranchRecord,
   from: number,
   to: number,
   parts: ReadonlySet<Part>,
-): Decision | null {
-  let lastShown: Decision | null = null;
+): ChosenEvidence | null {
+  let kept: ChosenEvidence | null = null;
   for (let position = to; position >= from; position -= 1) {
-    const picture = pictureOf(record, position);
-    if (!picture) break;
+    const { filled = [], compared = [], servers = [] } = record.frame(position) ?? {};
+    const reached = filled.find(({ tray }) => parts.has(COUNTED[tray.of]));
+    if (parts.has("tally") && reached) return { kind: "tally", server: reached.sid, position };
+    const voter = servers.find(isDeciding);
+    if (parts.has("tally") && parts.has("election") && voter)
+      return { kind: "election", server: voter.sid };
 
-    // A tally of votes brings along the comparison that explains it.
-    const { filled, compared = [] } = picture.frame;
-    const [decider] = parts.has("tally") ? filled : compared;
-    const selection: Selection = decider ? { kind: "server", sid: decider.sid } : null;
-    const decision = { picture, selection };
-    if (!hasPanel(decision, parts)) continue;
-    if (decider) return decision;
-    lastShown ??= decision;
+    const [comparison] = parts.has("votes") && !parts.has("tally") ? compared : [];
+    if (comparison) kept = { kind: "comparison", server: comparison.sid, position };
+    if (comparison?.switched) return kept;
   }
-  return lastShown;
+  return kept;
 }
 
 function expiriesIn(

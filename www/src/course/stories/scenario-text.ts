@@ -4,12 +4,15 @@ import type { Sid } from "../../engine/types";
 import type { Article } from "../../i18n/article";
 import type { Language } from "../../i18n/language";
 import type { Name, RichPart } from "../../i18n/parts";
-import type { ChosenEvidence } from "../../lab/band/chosen-evidence";
+import type { Arrangement } from "../../stage/ensemble/layout/types";
+import type { ChosenEvidence } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
 
 /** What the lab shows beside a text. */
 export type Look = {
   view: StageView;
+  /** How the Servers view of a story arranges them. */
+  arrangement: Arrangement;
   /** The server whose tree the Data view shows. */
   server: Sid | null;
   /** The znode whose value the servers show. */

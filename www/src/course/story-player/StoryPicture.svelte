@@ -9,10 +9,12 @@
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { StagePart } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
+  import { NO_SUBJECT, subjectOf } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
   import type { MomentPlayer } from "./moment-player.svelte";
+  import { withClients } from "./named-clients";
   import { spotlightOf } from "./moment-spotlight";
 
   type Props = {
@@ -26,14 +28,21 @@
   };
   let { lab, text, player, view, variant }: Props = $props();
 
-  const HIDDEN: readonly StagePart[] = ["long-key", "status"];
+  const named = $derived(subjectOf(text.moments.flatMap(({ names }) => names)));
+  /** The ring shows the logs only in a story that names an entry. */
+  const hidden = $derived<readonly StagePart[]>([
+    "long-key",
+    "status",
+    "forecasts",
+    ...(text.look.arrangement === "ring" && named.zxids.length === 0 ? ["logs" as const] : []),
+  ]);
 
   const moment = $derived(variant ? undefined : player.current?.text);
   const look = $derived(moment?.look ?? text.look);
   /** What the text names. While the run plays to the moment, the picture does not match it yet. */
   const spotlight = $derived(moment ? spotlightOf(moment) : null);
   const atRest = $derived(player.shown ? spotlight : null);
-  const picture = $derived(variant ?? lab.picture);
+  const picture = $derived(variant ?? (lab.picture && withClients(lab.picture, named.hosts)));
   const hasInstrument = $derived(asksForCalls(spotlight) || spotlight?.evidence?.kind === "rule");
 
   function onselect(selection: Selection): void {
@@ -55,13 +64,14 @@
         <Stage
           {picture}
           selection={lab.selection}
-          hidden={HIDDEN}
+          {hidden}
           path={variant ? look.path : lab.shownPath}
           truncated={variant ? undefined : truncatedAt(lab, lab.position)}
           bugs={lab.bugs}
           reduced={lab.reducedMotion || variant !== undefined}
           focus={atRest?.hosts}
-          isSpotlit={atRest !== null}
+          subject={atRest ?? { ...NO_SUBJECT, hosts: spotlight?.hosts ?? NO_SUBJECT.hosts }}
+          arrangement={look.arrangement}
           {onselect}
         />
       {/if}

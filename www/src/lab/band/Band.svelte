@@ -53,7 +53,8 @@
   let chosen = $state<Pane | null>(null);
 
   const isLow = $derived(size.height / zoom <= LOW_HEIGHT + 1);
-  const showsLogs = $derived(hasLogs && !isLow);
+  const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
+  const showsLogs = $derived(hasLogs && !isLow && !isPaxos);
   const cards = followCards(() => ({
     lab,
     viewpoint,
@@ -100,7 +101,7 @@
         <BandCalls {lab} {spotlight} />
       {:else if pane === "causes"}
         {@render causes?.()}
-      {:else if lab.stepPicture && !isLow}
+      {:else if lab.stepPicture && !isLow && !isPaxos}
         <BandLogs
           {lab}
           picture={visiblePart(lab.stepPicture, viewpoint)}

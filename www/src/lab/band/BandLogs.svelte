@@ -1,4 +1,4 @@
-<!-- The left half of the band: the aligned logs, or the state of the Paxos acceptors. -->
+<!-- The left half of the band: the aligned logs. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";
@@ -10,7 +10,6 @@
   import { deduplicator } from "../../stage/ensemble/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
   import type { Mark, Size } from "../../stage/pieces/marks";
-  import { drawAcceptors } from "./acceptor-rows";
   import { drawLogs, type Marked } from "./log-rows";
 
   type Props = {
@@ -26,7 +25,6 @@
 
   let hint = $state("");
 
-  const isPaxos = $derived(picture.servers.some(({ paxos }) => paxos));
   const table = $derived(logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture)));
   const marked = $derived.by((): Marked => {
     const { ending } = picture;
@@ -37,9 +35,7 @@
   // Most steps change one row at most.
   const keepers: ((marks: Mark[]) => Mark[])[] = [];
   const groups = $derived.by(() => {
-    const drawn = isPaxos
-      ? drawAcceptors(picture.servers, space)
-      : drawLogs(table, space, marked, zxids);
+    const drawn = drawLogs(table, space, marked, zxids);
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 
@@ -66,8 +62,7 @@
       <g data-row={index > 0 ? index - 1 : undefined}><Marks {marks} /></g>
     {/each}
   </svg>
-  <!-- The stage's pieces already describe the acceptors. -->
-  {#if !isPaxos && !lab.playing}
+  {#if !lab.playing}
     <ul class="visually-hidden" aria-label={t("logs.title")}>
       {#each table.rows as row (row.server.sid)}<li>{describeEnd(row)}</li>{/each}
     </ul>

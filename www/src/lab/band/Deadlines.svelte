@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { Picture } from "../../engine/model/picture/picture";
   import { notableDeadlines } from "../../engine/model/picture/timer-deadlines";
-  import { describeDeadlines } from "../../stage/ensemble/dock/content";
-  import { deadlineBars } from "../../stage/ensemble/dock/panels";
+  import { describeDeadlines } from "../../stage/ensemble/panels/content";
+  import { deadlineBars } from "../../stage/ensemble/panels/draw";
   import Figure from "./Figure.svelte";
 
   /** While the run plays, the times change too quickly for a screen reader. */

@@ -3,8 +3,8 @@
   import type { Host } from "../../engine/types";
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
-  import { describeComparison, describeCount } from "../../stage/ensemble/dock/content";
-  import { comparisonPanel, tallySlots } from "../../stage/ensemble/dock/panels";
+  import { describeComparison, describeCount } from "../../stage/ensemble/panels/content";
+  import { comparisonPanel, tallySlots } from "../../stage/ensemble/panels/draw";
   import type { Size } from "../../stage/pieces/marks";
   import CodeText from "../../ui/CodeText.svelte";
   import Lines from "../rules/Lines.svelte";

@@ -4,18 +4,11 @@ import type { Sid } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
 import { pictureAt } from "../../engine/model/picture/picture";
+import type { ChosenEvidence } from "../../stage/subject";
 import { type Card, type Context, decisionCards, lastRuleCard, visiblePart } from "./evidence";
 import { electionsAt } from "./last-election";
 
-/**
- * `election` is the tally and the comparison with which a server decided its last election. `calls`
- * is what the clients have sent and received, and `timeouts` adds their session timeouts to that.
- */
-export type ChosenEvidence = {
-  kind: Card["kind"] | "election" | "calls" | "timeouts" | "none";
-  /** The server whose evidence it is. Null accepts any. */
-  server: Sid | null;
-};
+export type { ChosenEvidence };
 
 /** Bounds the search for an earlier tally or comparison. */
 const EARLIER_STEPS_MAX = 500;

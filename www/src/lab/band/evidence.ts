@@ -11,7 +11,7 @@ import {
   comparisonOf,
   type Tally,
   tallyOf,
-} from "../../stage/ensemble/dock/content";
+} from "../../stage/ensemble/panels/content";
 import { formatAge } from "../../stage/ensemble/flags";
 import { ownPicture } from "../../stage/ensemble/see-as-host";
 import { type Counted, countedIn } from "../../stage/pieces/slot";

@@ -12,12 +12,11 @@ const HEADING_AND_PADDING = 36;
 /** Makes the smallest text as large as that of the stage in presentation mode. */
 export const PRESENT_ZOOM = 1.05;
 
-/** The servers that have a row: in Paxos, only the acceptors. */
-export const listedServers = (servers: readonly ServerFrame[]): ServerFrame[] =>
-  servers.filter(({ paxos }) => paxos?.acceptor ?? true);
-
 export const fullHeight = (servers: readonly ServerFrame[]): number =>
-  Math.max(LEAST_HEIGHT, HEADING_AND_PADDING + LEAST_ROW * listedServers(servers).length);
+  Math.max(
+    LEAST_HEIGHT,
+    HEADING_AND_PADDING + LEAST_ROW * servers.filter(({ paxos }) => !paxos).length,
+  );
 
 /** The height of the band if it may take `room`, or 0 if there is no room for one. */
 export function bandHeight(servers: readonly ServerFrame[], room: number): number {

@@ -58,7 +58,7 @@
   const picture = $derived(lab.stepPicture);
   const overlay = $derived(doorOverlay(level));
   const hidden = $derived(
-    level === "simple" ? ([...HIDDEN_AT.simple, "beliefs", "acks"] as const) : [],
+    level === "simple" ? ([...HIDDEN_AT.simple, "beliefs", "count"] as const) : [],
   );
   const caption = $derived(
     picture && (level === "simple" ? doorCaption(picture, returned) : captionOf(picture).text),

@@ -1,4 +1,5 @@
 // The front door's arrangement of the stage, its large pawn, and its count of stored copies.
+import type { Host } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
@@ -9,13 +10,14 @@ import { client as pawn, clientLook } from "../../stage/pieces/client";
 import type { Piece, Point, Size } from "../../stage/pieces/marks";
 import { ackDots } from "../../stage/pieces/slot";
 import { Cache } from "../../stage/ensemble/cache";
-import { centered, centerOf } from "../../stage/ensemble/geometry";
-import { serverSlot, type Layout } from "../../stage/ensemble/layout";
+import { wallMarks } from "../../stage/pieces/partition";
 import type { Level } from "../../stage/ensemble/detail-levels";
-import { noteOf } from "../../stage/ensemble/flag-placement";
-import type { Item, Scene } from "../../stage/ensemble/scene-items";
-import type { Overlay } from "../../stage/ensemble/scene";
-import { type Facing, SERVER_METRICS } from "../../stage/ensemble/sizes";
+import { between, centered, centerOf, distance, union } from "../../stage/ensemble/geometry";
+import type { Cell, Layout } from "../../stage/ensemble/layout";
+import { type Facing, movedCell, stackedCell } from "../../stage/ensemble/layout/cell";
+import { crownTop, METRICS } from "../../stage/ensemble/layout/sizes";
+import type { Item, Overlay, Scene } from "../../stage/ensemble/scene-items";
+import { type Partition, sidesOf } from "../../stage/ensemble/sides";
 
 /** The centers of the controls and hints that stand on the stage. */
 export type Places = { swatches: Point; crash: Point; cut: Point; cutLine: [Point, Point] };
@@ -23,6 +25,10 @@ export type Places = { swatches: Point; crash: Point; cut: Point; cutLine: [Poin
 const WIDE: Size = { width: 900, height: 330 };
 const TALL: Size = { width: 340, height: 480 };
 const PAWN_SCALE = 1.5;
+const WALL = { length: 190, width: 18 };
+const RIGHT: Facing = { side: "right", flow: "down" };
+const ABOVE: Facing = { side: "across", flow: "up" };
+const BELOW: Facing = { side: "across", flow: "down" };
 
 const isWide = ({ width, height }: Size): boolean => width > 1.25 * height;
 
@@ -33,9 +39,9 @@ function planOf(area: Size): Plan {
   if (isWide(area)) {
     return {
       servers: [
-        [from(180, -82), "right"],
-        [from(180, 92), "right"],
-        [from(-70, 0), "down"],
+        [from(180, -82), RIGHT],
+        [from(180, 92), RIGHT],
+        [from(-70, 0), BELOW],
       ],
       client: from(-330, 0),
       swatches: from(-330, 100),
@@ -46,9 +52,9 @@ function planOf(area: Size): Plan {
   }
   return {
     servers: [
-      [from(-88, -92), "up"],
-      [from(88, -92), "up"],
-      [from(-10, 62), "right"],
+      [from(-88, -92), ABOVE],
+      [from(88, -92), ABOVE],
+      [from(-10, 62), RIGHT],
     ],
     client: from(-128, 182),
     swatches: from(55, 188),
@@ -70,24 +76,35 @@ function layOut({ width, height }: Size): Layout {
     const zoom = Math.min(width / plan.width, height / plan.height);
     const area = { width: width / zoom, height: height / zoom };
     const { servers, client, swatches } = planOf(area);
-    const size = wide ? "full" : "mini";
-    const metrics = { ...SERVER_METRICS[size], piece: wide ? 112 : 94, zone: wide ? 132 : 112 };
+    const metrics = wide
+      ? { ...METRICS.medium, piece: 112, zone: 132 }
+      : { ...METRICS.small, piece: 94, zone: 112 };
+    const slots = {
+      width: wide ? 180 : 116,
+      column: metrics.line,
+      notes: metrics.line * (wide ? 2 : 1),
+    };
+    const cellAt = ([anchor, facing]: [Point, Facing]): Cell => {
+      const reach = facing === ABOVE ? crownTop(metrics) : metrics.zone / 2;
+      const cell = stackedCell(metrics, facing, slots, reach);
+      // Beside a piece this large, the slots are level with it.
+      const y = facing === RIGHT ? -metrics.line : 0;
+      const { zone } = movedCell(cell, anchor);
+      return { ...movedCell(cell, { ...anchor, y: anchor.y + y }), anchor, zone };
+    };
     const zone = centered(client, { width: 76, height: 100 });
+    const bare = { status: null, column: null, notes: { ...client, width: 0, height: 0 }, zone };
     return {
       ...area,
       zoom,
-      size,
+      shape: "ring",
       metrics,
-      clientSize: "full",
-      servers: new Map(
-        servers.map(([anchor, facing], index) => [
-          serverHost(index + 1),
-          serverSlot(metrics, anchor, facing),
-        ]),
-      ),
-      clients: new Map([["c1", { box: zone, zone, anchor: client, home: null }]]),
-      regions: [],
-      key: { x: 0, y: 0, width: 0, height: 0 },
+      servers: new Map(servers.map((place, index) => [serverHost(index + 1), cellAt(place)])),
+      clients: new Map([["c1", { ...cellAt([client, BELOW]), ...bare }]]),
+      islands: [],
+      sites: [],
+      arcRoom: 0,
+      key: null,
       reserved: [centered(swatches, { width: 190, height: 90 })],
     };
   });
@@ -102,12 +119,43 @@ function copies({ up, log }: Picture["servers"][number]): Piece | null {
   return ackDots(tray, t("door.enough", { need: tray.need, all: tray.slots.length }), color);
 }
 
-function removeButton(note: Item, { width }: Size): Item {
+/** The pieces here never move, so a wall stands in front of each server that is cut off. */
+function wallsOf({ servers }: Layout, sides: readonly Host[][]): [Point, Point][] {
+  const alone = sides.filter((side) => side.length === 1).flat();
+  return [...servers]
+    .filter(([host]) => alone.includes(host))
+    .map(([, own]) => {
+      const others = [...servers.values()].filter((cell) => cell !== own);
+      const facing = centerOf(union(others.map(({ zone }) => zone)));
+      const middle = between(own.anchor, facing, 0.5);
+      const reach = WALL.length / 2 / distance(own.anchor, facing);
+      const [x, y] = [(facing.y - own.anchor.y) * reach, (own.anchor.x - facing.x) * reach];
+      return [
+        { x: middle.x + x, y: middle.y + y },
+        { x: middle.x - x, y: middle.y - y },
+      ];
+    });
+}
+
+function partition(layout: Layout, { cuts }: Picture): Partition | null {
+  const sides = sidesOf([...layout.servers.keys()], cuts);
+  const stones = Math.ceil(WALL.length / WALL.width);
+  const gaps = wallsOf(layout, sides).flatMap((wall) =>
+    Array.from({ length: stones + 1 }, (_, index) =>
+      centered(between(...wall, index / stones), { width: WALL.width, height: WALL.width }),
+    ),
+  );
+  return sides.length > 1 ? { sides, gaps } : null;
+}
+
+/** The button stands at the upper end of the wall. */
+function removeButton(wall: [Point, Point], { width }: Size): Item {
   const name = t("door.reconnect");
   const { marks, box: size } = flag(name, "fault", "cross");
-  const box = centered(centerOf(note.box), size);
+  const box = centered(wall[0].y < wall[1].y ? wall[0] : wall[1], size);
   box.x = Math.max(2, Math.min(box.x, width - box.width - 2));
-  return { ...note, name, marks, origin: box, box, boxes: [box] };
+  const selects = { kind: "partition" } as const;
+  return { key: "partition", name, marks, origin: box, box, boxes: [box], selects };
 }
 
 function refine(scene: Scene, picture: Picture, level: Level): Scene {
@@ -130,29 +178,24 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     ({ connected, busy, blocked, down }) =>
       blocked.includes(true) || (!down && (connected || busy.includes(true))),
   );
-  const notes = scene.notes
-    .filter(({ selects }) => selects?.kind !== "way")
-    .filter(({ host, key }) => level === "protocol" || host === undefined || key === `${host} ring`)
-    .map((note) => (note.key === "partition" ? removeButton(note, scene.layout) : note));
+  const walls = wallsOf(scene.layout, scene.partition?.sides ?? []);
+  const notes = walls.slice(0, 1).map((wall) => removeButton(wall, scene.layout));
   for (const server of level === "simple" ? picture.servers : []) {
     const piece = copies(server);
-    const slot = scene.layout.servers.get(serverHost(server.sid));
-    if (!piece || !slot) continue;
-    // At the simple level, the space for the details is empty.
-    const { x, y, width, height } = slot.details;
-    const box = centered(
-      {
-        x: x + (slot.facing === "right" ? 56 : width / 2),
-        y: y + (slot.facing === "down" ? 24 : height / 2),
-      },
-      piece.box,
-    );
-    notes.push(noteOf(`copies ${server.sid}`, { piece, box }));
+    const cell = scene.layout.servers.get(serverHost(server.sid));
+    if (!piece || !cell?.status || !cell.column) continue;
+    // At the simple level, these two slots are empty.
+    const { x, y } = centerOf(union([cell.status, cell.column]));
+    const box = centered({ x: cell.align === 0 ? cell.status.x + 56 : x, y }, piece.box);
+    notes.push({ key: `copies ${server.sid}`, origin: box, marks: piece.marks, box, boxes: [box] });
   }
-  return { ...scene, hosts, links, notes };
+  const spots = walls.flatMap((wall) => wallMarks(wall, WALL.width));
+  return { ...scene, hosts, links, notes, spots };
 }
 
 export const doorOverlay = (level: Level): Overlay => ({
   layOut,
+  partition,
+  notes: (_, notes) => notes.filter(({ topic }) => level === "protocol" || topic === "ring"),
   refine: (scene, picture) => refine(scene, picture, level),
 });

@@ -6,9 +6,9 @@
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
-  import type { Corners } from "../../stage/ensemble/layout";
-  import type { Overlay } from "../../stage/ensemble/scene";
-  import { COLOR_BUTTONS } from "../../stage/ensemble/sizes";
+  import type { Corners } from "../../stage/ensemble/layout/types";
+  import type { Overlay } from "../../stage/ensemble/scene-items";
+  import { COLOR_BUTTONS } from "../../stage/ensemble/layout/sizes";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
   import { buffered } from "../../ui/buffered.svelte";
@@ -62,11 +62,7 @@
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
   const truncated = $derived(truncatedAt(lab, lab.position));
-  const hidden = $derived.by(() => {
-    const parts = hiddenAt(workspace.level, lab.futureHidden, hasBand);
-    // Above a scenario's text, a phone's stage is so small that these flags would cover the servers.
-    return viewport.phone && workspace.spotlight ? [...parts, "beliefs" as const] : parts;
-  });
+  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, hasBand));
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );
@@ -98,7 +94,8 @@
     {overlay}
     {bugs}
     {focus}
-    isSpotlit={workspace.spotlight !== null}
+    subject={workspace.spotlight}
+    arrangement={picture.servers[0]?.paxos ? "line-up" : "ring"}
     {onselect}
     {onlog}
     onmenu={(selection) => onselect(selection) && actions?.openMenu()}

@@ -12,8 +12,8 @@
   import type { Selection } from "../../engine/model/picture/picture";
   import { textWidth } from "../../stage/pieces/text";
   import { setLook } from "../../stage/ensemble/export-appearance";
-  import type { Corners } from "../../stage/ensemble/layout";
-  import type { Overlay } from "../../stage/ensemble/scene";
+  import type { Corners } from "../../stage/ensemble/layout/types";
+  import type { Overlay } from "../../stage/ensemble/scene-items";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";

@@ -1,7 +1,7 @@
 <!-- The ensemble at the selected line, and the comparison of votes that the line causes. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
-  import { comparisonPanel } from "../../stage/ensemble/dock/panels";
+  import { comparisonPanel } from "../../stage/ensemble/panels/draw";
   import Piece from "../../stage/pieces/Piece.svelte";
   import ReplayButton from "./ReplayButton.svelte";
   import { sceneOf, statusOf } from "./scene";

@@ -16,18 +16,21 @@
   import { Cache, deduplicator } from "./cache";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
-  import { cropped, grown, outline } from "./geometry";
+  import { cropped, grown, outline, union } from "./geometry";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
   import { keyItem } from "./legend-strip";
-  import { type Corners, slotOf, type Layout } from "./layout";
-  import { loadedSiteSupport } from "./load-sites.svelte";
+  import { cellOf, type Layout } from "./layout";
+  import { areasOf } from "./layout/cell";
+  import { isSmall } from "./layout/sizes";
+  import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, traveledBy } from "./message-glide";
   import { placeMessages } from "./message-positions";
   import { accessibleLinkName, hostName } from "./accessible-names";
-  import type { Item, StageGeometry } from "./scene-items";
-  import { buildScene, type SceneOptions } from "./scene";
+  import { followLayout } from "./moving-layout.svelte";
+  import type { Item, SceneOptions, StageGeometry } from "./scene-items";
+  import { buildScene, layoutOf } from "./scene";
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
   import TimerLayer from "./TimerLayer.svelte";
@@ -44,8 +47,9 @@
     ondrag?: ((dragged: Dragged) => void) | undefined;
     /** The hosts to highlight. */
     focus?: ReadonlySet<Host> | undefined;
-    /** True if a text beside the stage names those hosts. */
-    isSpotlit?: boolean;
+    /** What a text beside the stage names. With it, the hosts outside `focus` are dimmed. */
+    subject?: SceneOptions["subject"];
+    arrangement?: SceneOptions["arrangement"];
     /** Whether to avoid animation. */
     reduced: boolean;
     /** The znode whose value the servers show. */
@@ -75,7 +79,8 @@
     onlog,
     ondrag,
     focus,
-    isSpotlit = false,
+    subject = null,
+    arrangement,
     reduced,
     path = null,
     truncated,
@@ -124,6 +129,10 @@
   );
   const { step, moving } = $derived(steps);
 
+  const focusKey = $derived(viewpoint ? "" : [...(focus ?? [])].join());
+  const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
+  const captioned = $derived(subject ? new Set<Host>() : highlighted);
+
   // The parent computes some options again at every step.
   const keepOptions = deduplicator<SceneOptions>();
   const sceneOptions = buffered(() =>
@@ -138,14 +147,19 @@
       truncated,
       hidden,
       viewpoint,
+      arrangement,
+      subject,
+      bugs,
+      focused: subject && highlighted.size > 0 ? [...highlighted, ...subject.hosts] : [],
     }),
   );
-  const scene = $derived.by(() => {
-    const options = sceneOptions.current;
-    const sites = step.faults?.sites ? loadedSiteSupport() : null;
-    if (!options.width || !options.height || sites === undefined) return null;
-    return buildScene(step, { ...options, sites: sites ?? undefined, overlay });
-  });
+  const options = $derived({ ...sceneOptions.current, overlay });
+  const targetLayout = $derived(options.width && options.height ? layoutOf(step, options) : null);
+  const shownLayout = followLayout(
+    () => targetLayout,
+    () => reduced,
+  );
+  const scene = $derived(buildScene(step, options, shownLayout.current));
 
   const keepers = new Cache<(item: Item) => Item>(64);
   const keepItem = (item: Item): Item => keepers.get(item.key, deduplicator)(item);
@@ -155,9 +169,6 @@
   const sceneScale = buffered(() => (scene ? clientWidth / scene.layout.width : 1));
   const scale = $derived(sceneScale.current);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
-  const actor = $derived(step.moment?.narration[0]?.host);
-  const focusKey = $derived(viewpoint ? "" : [...(focus ?? [])].join());
-  const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
 
   // Between steps, messages only glide, so that their forms do not flicker.
   const messages = $derived.by(() => {
@@ -176,7 +187,8 @@
   const strip = $derived.by(() => {
     if (!scene || toy || viewpoint) return [];
     const isBrief = hidden?.includes("long-key");
-    return [keepItem(keyItem(scene, messages, status, hasRings.current, isBrief))];
+    const key = keyItem(scene, step, messages, status, hasRings.current, isBrief);
+    return key ? [keepItem(key)] : [];
   });
   const messageBoxes = $derived(
     messages.map((placed) => ({
@@ -303,7 +315,10 @@
     return item && { d: disc(item.box.width / 2 + 2), transform };
   });
   /** The pool of light around the host whose view is shown. */
-  const light = $derived(scene && viewpoint && slotOf(scene.layout, viewpoint)?.box);
+  const light = $derived.by(() => {
+    const cell = scene && viewpoint && cellOf(scene.layout, viewpoint);
+    return cell && union([...areasOf(cell), grown(cell.zone, cell.zone.width / 8)]);
+  });
   const isLit = ({ host }: Item): boolean => viewpoint !== null && host === viewpoint;
 </script>
 
@@ -313,7 +328,8 @@
   role="group"
   aria-label={t("stage.label")}
   class:toy
-  data-stage={scene?.layout.size}
+  data-stage={scene?.layout.shape}
+  data-small={(scene && isSmall(scene.layout.metrics)) || undefined}
   data-theme={viewpoint ? "dark" : undefined}
   data-motion={reduced ? undefined : ""}
   bind:this={root}
@@ -331,10 +347,10 @@
         <path
           class="light"
           data-theme="light"
-          d={outline(cropped(grown(light, 8), layout, 3), 28)}
+          d={outline(cropped(grown(light, 2), layout, 1), 20)}
         />
       {/if}
-      <Marks marks={backdrop(scene, selection, highlighted, actor, isSpotlit)} />
+      <Marks marks={backdrop(scene, selection, captioned)} />
       {#each scene.arrows as arrow (arrow.from)}
         <Marks marks={arrow.marks} />{/each}
     </svg>

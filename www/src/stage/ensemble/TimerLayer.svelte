@@ -5,11 +5,12 @@
   import type { Picture } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Box, Mark, Point } from "../pieces/marks";
-  import { ringLabel, ringMarks, TIME_SLOT, timeLeftText } from "../pieces/timer-ring";
+  import { ringMarks, TIME_SLOT, timeLeftText } from "../pieces/timer-ring";
   import { label } from "../pieces/text";
   import { buffered } from "../../ui/buffered.svelte";
   import { Cache, deduplicator } from "./cache";
-  import { slotOf } from "./layout";
+  import { topicBoxes } from "./hit-test";
+  import { cellOf } from "./layout";
   import type { Scene } from "./scene-items";
   import { pointAt, trackBetween } from "./link-routes";
 
@@ -28,7 +29,7 @@
 
   /** The room around a ring for its number. */
   const MARGIN = 4;
-  const TIME = { size: 13.5, weight: 800, fill: "text" };
+  const TIME = { size: 12.5, weight: 800, fill: "text" };
   const SECOND_US = 1e6;
 
   type Ring = { key: string; host: Host; zone: Box; layer: number; marks: Mark[] };
@@ -38,27 +39,32 @@
   const at_us = $derived(
     reduced && moving ? Math.floor(picture.at_us / SECOND_US) * SECOND_US : picture.at_us,
   );
-  const noteAt = (host: Host, topic: string): Box | undefined =>
-    scene.notes.find(({ key }) => key === `${host} ${topic}`)?.box;
+  /** The notes of all hosts, by host and topic. */
+  const notes = $derived(
+    new Map(
+      scene.hosts.flatMap(({ key, marks, origin }) =>
+        topicBoxes(marks, origin).map(({ topic, box }) => [`${key} ${topic}`, box] as const),
+      ),
+    ),
+  );
+  const noteAt = (host: Host, topic: string): Box | undefined => notes.get(`${host} ${topic}`);
   const keepRings = deduplicator<Ring[]>();
   const rings = buffered(() =>
     keepRings(
       picture.deadlines.flatMap((deadline) => {
         const { host, pinned } = deadline;
-        const slot = slotOf(scene.layout, host);
+        const slot = cellOf(scene.layout, host);
         const isUrgent = isRunningOut(deadline, picture.at_us);
         if (!slot || !(isUrgent || pinned || noteAt(host, "ephemeral"))) return [];
         const { zone, anchor } = slot;
         const radius = zone.width / 2;
         const layers = [ringMarks(deadline, at_us, radius)];
         const note = noteAt(host, "ring");
-        // On a paused server, a bare time would be taken for the rest of the pause.
-        const isPaused = deadline.frozen && deadline.kind !== "session";
         if (note) {
           const x = note.x - anchor.x + 6;
           const y = note.y - anchor.y + TIME_SLOT.height / 2;
           layers.push([label(timeLeftText(deadline, at_us), x, y, TIME)]);
-        } else if (isUrgent && !isPaused) layers.push(ringLabel(deadline, at_us, radius, zone.x));
+        }
         return layers.map((marks, layer) => {
           const key = `${host} ${layer}`;
           return { key, host, zone, layer, marks: keepers.get(key, deduplicator)(marks) };

@@ -35,10 +35,11 @@ export function memoized<Args extends unknown[], Value>(
   return (...args) => cache.get(JSON.stringify([currentLanguage(), args]), () => draw(...args));
 }
 
-/** Compares plain data and maps of it. */
+/** Compares plain data and maps and sets of it. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (a instanceof Map) return b instanceof Map && isEqual([...a], [...b]);
+  if (a instanceof Set) return b instanceof Set && isEqual([...a], [...b]);
   if (!(a instanceof Object && b instanceof Object)) return false;
   const keys = Object.keys(a);
   return (

@@ -1,15 +1,13 @@
-// A client on the stage: its pawn, its lock, its last call and its watches. The origin is the
-// center of the pawn.
+// A client on the stage: its pawn, its lock, its last call and its watches.
 import type { CallFrame, ClaimFrame, ClientFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { flag } from "../pieces/chip";
 import { client as pawn, clientLook } from "../pieces/client";
-import { explained, type Piece } from "../pieces/marks";
 import { methodOf } from "../pieces/message";
 import { ellipsize, textWidth, type TextStyle } from "../pieces/text";
 import type { Flag } from "./flags";
-import { type Figure, textLine } from "./figure-rows";
-import { CLIENT_SLOTS, type ClientSize } from "./sizes";
+import { inColumn, inRow, textLine } from "./figure-rows";
+import { flagNote, type Note } from "./notes";
+import type { Figure, FigureStyle } from "./server-figure";
 
 const CODE: TextStyle = { size: 12.5, weight: 700, fill: "text", mono: true };
 const PLAIN: TextStyle = { size: 12.5, weight: 500, fill: "muted" };
@@ -28,62 +26,56 @@ const CLAIM_KINDS = {
   other: "other",
 } as const;
 
-/** The client's most important state as a flag, with a shorter text for small clients. */
-function stateFlag(
-  client: ClientFrame,
-  clients: readonly ClientFrame[],
-): (Flag & { short: string }) | null {
+/** The client's most important state as a flag. */
+function stateFlag(client: ClientFrame, clients: readonly ClientFrame[]): Flag | null {
   const claim = mainClaim(client);
   const kind = CLAIM_KINDS[claim?.resource ?? "other"];
   if (claim?.lost) {
     const [text, short] = [t(`stage.claim.lost.${kind}`), t("stage.claim.lost.short")];
-    return { topic: "claim", text, short, tone: "viewer", icon: "eye" };
-  }
-  if (client.expired_unaware) {
-    const text = t("stage.client.Expired");
-    return {
-      topic: "expired",
-      text,
-      short: t("stage.client.expiredShort"),
-      tone: "viewer",
-      icon: "eye",
-    };
+    return { topic: "claim", text, shorter: [short], tone: "viewer", icon: "eye" };
   }
   if (!claim) return null;
   if (claim.held) {
     const text = t(`stage.claim.held.${kind}`);
     const short = kind === "member" ? text : t("stage.claim.held.short");
-    return { topic: "claim", text, short, tone: "ok", icon: kind === "lock" ? "lock" : "check" };
+    return {
+      topic: "claim",
+      text,
+      shorter: [short],
+      tone: "ok",
+      icon: kind === "lock" ? "lock" : "check",
+    };
   }
   const ahead = clients.find(({ host }) => host === claim.waits_for)?.name.toUpperCase();
   const short = t("stage.claim.waiting");
   const text = ahead ? t("stage.claim.waitsFor", { client: ahead }) : short;
-  return { topic: "claim", text, short, tone: "neutral", icon: "wait" };
+  return { topic: "claim", text, shorter: [short], tone: "neutral", icon: "wait" };
 }
+
+const expiredFlag = (): Flag => ({
+  topic: "expired",
+  text: t("stage.client.Expired"),
+  shorter: [t("stage.client.expiredShort")],
+  tone: "viewer",
+  icon: "eye",
+});
 
 /** For `exists`, NONODE is an answer and not an error. */
 export const isAbsence = ({ op, result }: CallFrame): boolean =>
   op === "exists" && result === "NONODE";
 
 /** The result of a call, or the state of a client that is not connected. */
-function outcome(
-  client: ClientFrame,
-  call: CallFrame | undefined,
-  size: ClientSize,
-): [string, TextStyle] | null {
+function outcome(client: ClientFrame, call: CallFrame | undefined): [string, TextStyle] | null {
   // That error says more than "not connected", which the hollow pawn shows too.
   const hasLostCall = client.state === "Disconnected" && call?.result === "CONNECTIONLOSS";
-  if (client.state !== "Connected" && !(hasLostCall && size === "full"))
+  if (client.state !== "Connected" && !hasLostCall)
     return [t(`stage.client.${client.state}`), PLAIN];
   if (!call) return null;
-  if (call.result === null)
-    return [t(size === "full" ? "stage.call.pending" : "stage.call.pendingShort"), PLAIN];
+  if (call.result === null) return [t("stage.call.pending"), PLAIN];
   if (isAbsence(call)) return [t("stage.read.absent"), { ...PLAIN, weight: 700 }];
   if (call.result !== "OK") return [call.result, { ...CODE, fill: "danger" }];
+  if (call.found === null) return ["OK", { ...PLAIN, weight: 800, fill: "ok" }];
   // A result may be outdated by now, so it must not look like a current value.
-  // A small client has no line for the call, so its result names the operation.
-  if (call.found === null)
-    return [size === "full" ? "OK" : `${methodOf(call)} OK`, { ...PLAIN, weight: 700 }];
   const found = call.op === "get" ? `"${call.found}"` : call.found || "[]";
   return [found, { ...CODE, fill: "muted" }];
 }
@@ -109,78 +101,67 @@ function callText(frame: CallFrame, room: number): string {
   return fits ? `${call} "${ellipsize(value, left, CODE)}"` : call;
 }
 
-/** `running` is false once the client has crashed. `gap` stays free between the pawn and the text. */
-export function clientFigure(
-  client: ClientFrame,
-  clients: readonly ClientFrame[],
-  running: boolean | undefined,
-  size: ClientSize,
-  gap = 0,
-): Figure {
-  const { width: room, height, scale, radius } = CLIENT_SLOTS[size];
-  const name = client.name.toUpperCase();
-  const isLong = textWidth(name, { size: 13, weight: 800 }) > 32 && size !== "tiny";
-  const { marks } = pawn({
-    name: isLong ? name.charAt(0) : name,
-    ...clientLook(client, running),
-    scale,
-  });
-  const boxes = [{ x: -radius, y: -radius, width: 2 * radius, height: 2 * radius }];
-  const state = stateFlag(client, clients);
-  if (size === "tiny") {
-    const sign =
-      state && explained(state.topic, radius - 20, -radius, flag("", state.tone, state.icon));
-    return {
-      marks: sign ? [...marks, { ...sign, spoiler: state.tone === "viewer" }] : marks,
-      boxes,
-    };
-  }
-
-  let y = radius + gap;
-  const addLine = (topic: string, piece: Piece | undefined, spoiler = false): void => {
-    if (!piece || y + piece.box.height > height + gap - radius + 1) return;
-    const x = -piece.box.width / 2;
-    marks.push({ ...explained(topic, x, y, piece), spoiler });
-    boxes.push({ ...piece.box, x, y });
-    y += piece.box.height;
-  };
-  const fitting = (forms: Piece[]): Piece | undefined => forms.find(({ box }) => box.width <= room);
-  if (state) {
-    const { topic, text, short, tone, icon } = state;
-    const forms = [flag(text, tone, icon), flag(text, tone), flag(short, tone, icon)];
-    addLine(topic, fitting(forms), tone === "viewer");
-  }
-  if (client.expired_unaware && state?.topic !== "expired")
-    addLine("expired", fitting([flag(t("stage.client.Expired"), "viewer")]), true);
-  if (isLong) addLine("host", textLine(name, FLAG_TEXT, room));
-  if (running === false) {
-    addLine("host", textLine(t("stage.client.crashed"), PLAIN, room));
-    return { marks, boxes };
+/** The last call and its result. Without room for the call, the result names the operation. */
+function callNote(client: ClientFrame, { width, align }: FigureStyle): Note | null {
+  const claim = mainClaim(client);
+  if (claim && client.state === "Connected" && !client.pending[0]) {
+    const style = { ...CODE, weight: 500, fill: "muted" };
+    return { topic: "claim", forms: [textLine(claim.path, style, width)] };
   }
 
   const last = client.done.at(-1);
   // "Not connected" replaces the result, so a call that has succeeded would look pending.
   const hidesLast = client.state !== "Connected" && last?.result === "OK";
   const call = client.pending[0] ?? (hidesLast ? undefined : last);
-  const claim = mainClaim(client);
-  if (claim && client.state === "Connected" && !client.pending[0]) {
-    addLine("claim", textLine(claim.path, { ...CODE, weight: 500, fill: "muted" }, room));
-  } else {
-    if (call && size === "full") addLine("call", textLine(callText(call, room), CODE, room));
-    const result = outcome(client, call, size);
-    if (result) addLine("call", textLine(...result, room));
-  }
-  const [watch, ...more] = client.watches;
-  if (watch && !client.expired_unaware) {
-    const style = { ...FLAG_TEXT, weight: 600, fill: "m-client" };
-    const count = more.length > 0 ? ` +${more.length}` : "";
-    const text = withPath(
-      t("stage.client.watches"),
-      watch.path,
-      room - textWidth(count, style),
-      style,
-    );
-    addLine("watch", textLine(text + count, style, room));
-  }
-  return { marks, boxes };
+  const said = outcome(client, call);
+  if (!said) return null;
+  const result = textLine(...said, width);
+  if (!call) return { topic: "call", forms: [result] };
+
+  const request = textLine(callText(call, width), CODE, width);
+  const brief = call.result === "OK" ? [inRow([textLine(methodOf(call), CODE), result], 2)] : [];
+  const forms = [inColumn([request, result], align), inRow([request, result], 4), ...brief, result];
+  return { topic: "call", forms };
+}
+
+function watchNote({ watches, expired_unaware }: ClientFrame, width: number): Note | null {
+  const [watch, ...more] = watches;
+  if (!watch || expired_unaware) return null;
+  const style = { ...FLAG_TEXT, weight: 600, fill: "m-client" };
+  const count = more.length > 0 ? ` +${more.length}` : "";
+  const room = width - textWidth(count, style);
+  const text = withPath(t("stage.client.watches"), watch.path, room, style);
+  return { topic: "watch", forms: [textLine(text + count, style, width)] };
+}
+
+/** `running` is false once the client has crashed. */
+export function clientFigure(
+  client: ClientFrame,
+  clients: readonly ClientFrame[],
+  running: boolean | undefined,
+  style: FigureStyle,
+): Figure {
+  const { metrics, width } = style;
+  const name = client.name.toUpperCase();
+  const isLong = textWidth(name, { size: 13, weight: 800 }) > Math.max(28, 32 * metrics.pawn);
+  const { marks } = pawn({
+    name: isLong ? name.charAt(0) : name,
+    ...clientLook(client, running),
+    scale: metrics.pawn,
+  });
+
+  const line = (text: string, textStyle: TextStyle): Note => ({
+    topic: "host",
+    forms: [textLine(text, textStyle, width)],
+  });
+  const flags = [stateFlag(client, clients), client.expired_unaware ? expiredFlag() : null];
+  const activity =
+    running === false
+      ? [line(t("stage.client.crashed"), PLAIN)]
+      : [callNote(client, style), watchNote(client, width)];
+  return {
+    piece: marks,
+    status: isLong ? line(name, FLAG_TEXT) : null,
+    notes: [...flags.map((one) => one && flagNote(one)), ...activity].filter((one) => one !== null),
+  };
 }

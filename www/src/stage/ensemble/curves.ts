@@ -5,12 +5,6 @@ import { between } from "./geometry";
 /** `via` is the control point. */
 export type Curve = { from: Point; via: Point; to: Point };
 
-export const straight = (from: Point, to: Point): Curve => ({
-  from,
-  via: between(from, to, 0.5),
-  to,
-});
-
 export const pointOnCurve = ({ from, via, to }: Curve, share: number): Point =>
   between(between(from, via, share), between(via, to, share), share);
 

@@ -3,8 +3,9 @@
 /**
  * `roles` are the shapes of the pieces and `words` their names. `beliefs` are the facts that only
  * the viewer knows, `names` those of messages, and `timers` heartbeats and ephemeral znodes.
- * `acks` is the tally beside a leader.
- * `reasons` are all notes that foretell the next event. `long-key` is the longer wording of the key.
+ * `count` is the tally under an ensemble that is not partitioned.
+ * `reasons` are all notes that foretell the next event, and `forecasts` those that name a
+ * synchronization. `long-key` is the longer wording of the key.
  */
 export type StagePart =
   | "roles"
@@ -13,8 +14,9 @@ export type StagePart =
   | "logs"
   | "votes"
   | "tally"
-  | "acks"
+  | "count"
   | "reasons"
+  | "forecasts"
   | "phases"
   | "beliefs"
   | "names"
@@ -34,5 +36,5 @@ export const HIDDEN_AT: Record<Level, readonly StagePart[]> = {
 export const hiddenAt = (level: Level, isAsking: boolean, hasBand = false): StagePart[] => [
   ...HIDDEN_AT[level],
   ...(isAsking ? ["reasons" as const] : []),
-  ...(hasBand ? ["acks" as const] : []),
+  ...(hasBand ? ["count" as const] : []),
 ];

@@ -3,8 +3,8 @@
 import type { MessageFrame } from "../../engine/types";
 import { sidOf } from "../../engine/model/hosts";
 import type { Point } from "../pieces/marks";
-import { crosses, distance, distanceToBox, fitsIn } from "./geometry";
-import { slotOf, type Layout } from "./layout";
+import { crosses, distance, distanceToBox, fitsIn, segmentsOf } from "./geometry";
+import { cellOf, type Layout } from "./layout";
 import { pointAt, trackBetween } from "./link-routes";
 
 export type Dragged =
@@ -20,15 +20,20 @@ const REACH = 60;
 
 export function dragLine(layout: Layout, from: Point, to: Point): Dragged | null {
   const servers = [...layout.servers].map(([host, { anchor }]) => ({
+    host,
     sid: sidOf(host) ?? 0,
     ...anchor,
   }));
   const isLeft = ({ x, y }: Point): boolean =>
     (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
+  const isCrossed = (a: (typeof servers)[number], b: typeof a): boolean => {
+    const drawn = segmentsOf(trackBetween(layout, a.host, b.host)?.points ?? []);
+    return !isLeft(b) && [[a, b] as const, ...drawn].some((part) => crosses(from, to, ...part));
+  };
   const links = servers
     .filter(isLeft)
     .flatMap((a) =>
-      servers.filter((b) => crosses(from, to, a, b)).map((b): [number, number] => [a.sid, b.sid]),
+      servers.filter((b) => isCrossed(a, b)).map((b): [number, number] => [a.sid, b.sid]),
     );
   return links.length > 0 ? { is: "line", links } : null;
 }
@@ -40,8 +45,8 @@ export function dragMessage(
 ): Dragged | null {
   if (!fitsIn({ ...point, width: 0, height: 0 }, layout)) return { is: "off", id };
   const track = trackBetween(layout, from, to);
-  const sender = slotOf(layout, from);
-  const receiver = slotOf(layout, to);
+  const sender = cellOf(layout, from);
+  const receiver = cellOf(layout, to);
   if (!track || !sender || !receiver) return null;
   if (distanceToBox(point, receiver.zone) === 0) return { is: "along", id, share: 1, at: point };
   const visible = Array.from({ length: POSITIONS }, (_, index) =>

@@ -1,4 +1,5 @@
 // Points, boxes and polylines.
+import { oncePer } from "../../ui/once-per";
 import { fix, type Box, type Point, type Size } from "../pieces/marks";
 import { box as rounded } from "../pieces/outlines";
 
@@ -118,43 +119,20 @@ export const outline = ({ x, y, width, height }: Box, corner: number): string =>
 export const linePath = (points: readonly Point[]): string =>
   `M${points.map(({ x, y }) => `${fix(x)} ${fix(y)}`).join("L")}`;
 
-/**
- * Every position of a box of this size on a grid that covers the area, except blocked ones.
- * `corners` limits the positions of the box's top left corner.
- */
-export function freeSpots(
-  size: Size,
-  area: Size,
-  obstacles: readonly Box[],
-  gap: number,
-  corners: Box = { x: 0, y: 0, width: area.width, height: area.height },
-): Box[] {
-  const STEP = 14;
-  const MARGIN = 6;
-  const offsets = (room: number): number[] => {
-    // An even number of steps puts one position in the middle.
-    const steps = 2 * Math.max(1, Math.round(room / STEP / 2));
-    if (room < 0) return [];
-    return Array.from({ length: steps + 1 }, (_, step) => MARGIN + (room * step) / steps);
-  };
-  const columns = offsets(area.width - size.width - 2 * MARGIN).filter(
-    (x) => x >= corners.x && x <= corners.x + corners.width,
-  );
-  const spots: Box[] = [];
-  for (const y of offsets(area.height - size.height - 2 * MARGIN)) {
-    if (y < corners.y || y > corners.y + corners.height) continue;
-    const row = { x: 0, y, width: area.width, height: size.height };
-    const inRow = obstacles.filter((obstacle) => overlaps(row, obstacle, gap));
-    for (const x of columns) {
-      const spot = { x, y, width: size.width, height: size.height };
-      if (isClear(spot, inRow, gap)) spots.push(spot);
+/** Polylines that a label must not cover, and the distance to keep from their middles. */
+export type Lines = { lines: readonly (readonly Point[])[]; gap: number };
+
+const boundsOf = oncePer((line: readonly Point[]) =>
+  union(line.map((point) => ({ ...point, width: 0, height: 0 }))),
+);
+
+export function coversLine(box: Box, { lines, gap }: Lines): boolean {
+  const area = grown(box, gap);
+  for (const line of lines) {
+    if (!overlaps(area, boundsOf(line))) continue;
+    for (let index = 1; index < line.length; index += 1) {
+      if (lengthInside(line[index - 1] as Point, line[index] as Point, area) > 0) return true;
     }
   }
-  return spots;
-}
-
-/** The straight lines between all pairs of boxes. */
-export function linksBetween(boxes: readonly Box[]): Segment[] {
-  const centers = boxes.map(centerOf);
-  return centers.flatMap((a, index) => centers.slice(index + 1).map((b): Segment => [a, b]));
+  return false;
 }

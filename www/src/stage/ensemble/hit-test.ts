@@ -50,18 +50,14 @@ export function hitTest(
     }
   }
   const box = centered(point, SPOT);
-  if (
-    scene.partition?.boundaries.some(
-      (boundary) => distanceToLine(point, boundary) <= LINE_REACH + slack,
-    )
-  ) {
+  if (scene.partition?.gaps.some((gap) => distanceToBox(point, gap) <= slack)) {
     return { selects: { kind: "partition" }, topic: "partition", host: null, box };
   }
   const distances = scene.links.map(({ track }) => distanceToLine(point, track.points));
   const least = Math.min(...distances);
   const link = least <= LINE_REACH + slack ? scene.links[distances.indexOf(least)] : undefined;
   if (!link) {
-    const site = scene.sites?.regions.find((region) => distanceToBox(point, region.box) === 0);
+    const site = scene.sites.find((region) => distanceToBox(point, region.box) === 0);
     return site
       ? { selects: { kind: "site", name: site.name }, topic: "site", host: null, box }
       : null;
@@ -90,11 +86,11 @@ export function boxOf(
 ): Box | null {
   if (selection?.kind === "flight")
     return messages.find(({ id }) => id === selection.id)?.box ?? null;
-  const region = scene.sites?.regions.find(({ name }) => isSame({ kind: "site", name }, selection));
+  const region = scene.sites.find(({ name }) => isSame({ kind: "site", name }, selection));
   if (region) return region.box;
   const item = [...scene.hosts, ...scene.notes].find(({ selects }) => isSame(selects, selection));
   if (item) return item.box;
-  if (selection?.kind === "partition") return scene.partition?.boxes[0] ?? null;
+  if (selection?.kind === "partition") return scene.partition?.gaps[0] ?? null;
   const track =
     selection?.kind === "way" ? trackBetween(scene.layout, selection.a, selection.b) : null;
   return track && centered(pointAt(track, 0.5), SPOT);

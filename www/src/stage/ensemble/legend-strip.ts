@@ -1,11 +1,15 @@
 // The strip along the bottom of the stage: a key to the symbols on screen, and the ensemble's status.
+import { sidOf } from "../../engine/model/hosts";
+import type { Picture } from "../../engine/model/picture/picture";
 import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { at, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
 import { arc } from "../pieces/outlines";
+import { crackMarks } from "../pieces/partition";
 import { label, textWidth } from "../pieces/text";
 import { logTile } from "../pieces/tile";
 import { VOTE_FIELDS } from "../pieces/vote";
+import { timeLeft, withTimeLeft } from "./flags";
 import { topicBoxes } from "./hit-test";
 import type { PlacedMessage } from "./message-positions";
 import type { Item, Scene } from "./scene-items";
@@ -48,6 +52,21 @@ function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entr
   return entries.flatMap(([isShown, symbol, text]) => (isShown ? { symbol, texts: [text] } : []));
 }
 
+/** A client stands beside the islands, and can reach all of them. */
+function partitionEntry(picture: Picture): Entry {
+  const { clients, cuts } = picture;
+  const sparesClients =
+    clients.length > 0 && cuts.every(({ from, to }) => sidOf(from) !== null && sidOf(to) !== null);
+  const texts = [
+    t(sparesClients ? "stage.partition.servers" : "stage.partition"),
+    t("stage.partition"),
+  ];
+  return {
+    symbol: sized(24, 14, crackMarks({ x: 0, y: 7 }, { x: 24, y: 7 }, 3)),
+    texts: texts.map((text) => withTimeLeft(text, timeLeft(picture, cuts))),
+  };
+}
+
 /** Spells out an abbreviation. */
 function spelled(short: string, meaning: string): Entry {
   const style = { ...TEXT, weight: 800, fill: "text" };
@@ -83,12 +102,14 @@ export const tileKey = (topics: readonly string[], room: number): Piece =>
 /** The status is at the right. */
 export function keyItem(
   scene: Scene,
+  picture: Picture,
   messages: readonly PlacedMessage[],
   status: Status | null,
   hasRings: boolean,
   isBrief = false,
-): Item {
+): Item | null {
   const { key: area } = scene.layout;
+  if (!area) return null;
   const topics = scene.hosts.flatMap(({ marks, origin }) =>
     topicBoxes(marks, origin).map(({ topic }) => topic),
   );
@@ -96,9 +117,10 @@ export function keyItem(
   const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
   // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
+    ...(scene.partition ? [partitionEntry(picture)] : []),
     ...tileEntries(topics, [...UNSETTLED, "snapshot"]),
     ...symbolEntries(scene, hasRings),
-    ...(topics.includes("vote") ? [spelled(t("stage.vote"), `(${fields.join(", ")})`)] : []),
+    ...(topics.includes("vote") ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
     ...tileEntries(topics, ["applied"]),
   ];

@@ -1,52 +1,44 @@
-// The route of each link: straight if possible, otherwise curved around the hosts in between. A link
-// never passes through a server. It passes behind a client or a label only if it has no other way.
+// The route of each link. In a line-up it is an arc, and in the ring the flattest curve that passes
+// no other piece and no text.
 import type { Host } from "../../engine/types";
-import { type Box, fix, type Point } from "../pieces/marks";
+import { fix, type Point } from "../pieces/marks";
 import { cachePer } from "./cache";
-import { clientAreas } from "./client-layout";
-import { angleOnCurve, type Curve, pointOnCurve, sampled, straight } from "./curves";
-import { between, distance, fitsIn, grown, segmentsOf } from "./geometry";
-import { slotOf, type Layout } from "./layout";
-import { avoidsServers, detour, hiddenLength, type Terrain } from "./link-detours";
+import { angleOnCurve, type Curve, pointOnCurve, sampled } from "./curves";
+import {
+  between,
+  distance,
+  distanceToLine,
+  fitsIn,
+  grown,
+  lengthInside,
+  segmentsOf,
+} from "./geometry";
+import { type Cell, cellOf, type Layout } from "./layout";
+import { slotsOf } from "./layout/cell";
 
-/** Most tracks are one curve. `points` approximates all of them as a polyline. */
-export type Track = {
-  from: Point;
-  to: Point;
-  curves: (Curve & { length: number })[];
-  points: Point[];
-  length: number;
-};
+/** `points` approximates the curve as a polyline. `inset` is what a piece hides of each end. */
+export type Track = Curve & { points: Point[]; length: number; inset: number };
 
 /** The name of a link, which is the same for both directions. */
 export const linkName = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
 
 const SAMPLES = 10;
 /** The sideways offsets of the control point, in order of preference. */
-const BENDS = [0, 30, -30, 60, -60, 90, -90, 120, -120, 155, -155, 190, -190, 230, -230, 270, -270];
-/** A wider curve around its own labels could take a link across a partition. */
-const GENTLE_BENDS = BENDS.filter((bend) => Math.abs(bend) <= 120);
-/** The distance of the middle of a link from a figure. Links between small pieces are thinner. */
-const FIGURE_GAP = 8;
-const SMALL_FIGURE_GAP = 5;
-const STAGE_MARGIN = 5;
+const BENDS = [0, 30, 60, 90, 120, 155, 190, 230, 270].flatMap((bend) =>
+  bend ? [bend, -bend] : 0,
+);
+/** The distance of the middle of a link from a text or a timer ring. */
+const CLEARANCE = 5;
+/** The costs of entering a piece and of leaving the stage, as lengths of link behind text. */
+const PIECE_COST = 4;
+const OUTSIDE_COST = 1000;
+/** The height of the arc between neighbors, as a share of the highest one. */
+const LOWEST_ARC = 0.58;
 
-/** The curve that holds a share of a track, and the share of that curve. */
-function locate({ curves, length }: Track, share: number): [Curve, number] {
-  let rest = share * length;
-  for (const curve of curves) {
-    if (rest <= curve.length || curve === curves.at(-1)) return [curve, rest / curve.length];
-    rest -= curve.length;
-  }
-  throw new Error("a track has no curve");
-}
-
-export const pointAt = (track: Track, share: number): Point =>
-  pointOnCurve(...locate(track, share));
+export const pointAt: (track: Track, share: number) => Point = pointOnCurve;
 
 /** The direction of a track in degrees, clockwise from the right. */
-export const angleAt = (track: Track, share: number): number =>
-  angleOnCurve(...locate(track, share));
+export const angleAt: (track: Track, share: number) => number = angleOnCurve;
 
 /** The point at `share`, moved by `offset` to the right of the direction of travel. */
 export function pointBeside(track: Track, share: number, offset: number): Point {
@@ -56,11 +48,18 @@ export function pointBeside(track: Track, share: number, offset: number): Point 
   return { x: x - (to.y - from.y) * scale, y: y + (to.x - from.x) * scale };
 }
 
-export function trackPath({ from, curves }: Track): string {
-  const parts = curves.map(
-    ({ via, to }) => `Q${fix(via.x)} ${fix(via.y)} ${fix(to.x)} ${fix(to.y)}`,
+/** The part between the pieces, because a dimmed piece is translucent. */
+export function trackPath(track: Track): string {
+  const hidden = (control: Point): number =>
+    Math.min(0.45, track.inset / (2 * distance(control, track.via) || 1));
+  const [first, last] = [hidden(track.from), 1 - hidden(track.to)];
+  const [from, to] = [pointAt(track, first), pointAt(track, last)];
+  const via = between(
+    between(track.from, track.via, first),
+    between(track.via, track.to, first),
+    last,
   );
-  return `M${fix(from.x)} ${fix(from.y)}${parts.join("")}`;
+  return `M${fix(from.x)} ${fix(from.y)}Q${fix(via.x)} ${fix(via.y)} ${fix(to.x)} ${fix(to.y)}`;
 }
 
 const tracks = cachePer<Track | null>(1000);
@@ -73,102 +72,80 @@ export function trackBetween(layout: Layout, from: Host, to: Host): Track | null
   });
 }
 
-const reversed = ({ from, to, curves, points, length }: Track): Track => ({
-  from: to,
-  to: from,
-  curves: curves.map((curve) => ({ ...curve, from: curve.to, to: curve.from })).reverse(),
-  points: [...points].reverse(),
-  length,
+const reversed = (track: Track): Track => ({
+  ...track,
+  from: track.to,
+  to: track.from,
+  points: [...track.points].reverse(),
 });
 
-function trackOf(from: Point, to: Point, parts: readonly Curve[]): Track {
-  const points = [from];
-  let total = 0;
-  const curves = parts.map((curve) => {
-    const isStraight = distance(curve.via, between(curve.from, curve.to, 0.5)) < 0.01;
-    const line = sampled(curve, isStraight ? 1 : SAMPLES);
-    const length = segmentsOf(line).reduce((sum, [a, b]) => sum + distance(a, b), 0);
-    points.push(...line.slice(1));
-    total += length;
-    return { ...curve, length };
-  });
-  return { from, to, curves, points, length: total };
-}
-
-/**
- * The distances of a link from the center of another server. The first keeps it off the highlight
- * and the selection ring too. The second is for tight spots: it clears the timer ring, or only the
- * piece on a stage that has zoomed out for a crowd.
- */
-const clearancesOf = ({ metrics: { zone }, zoom }: Layout): number[] => [
-  0.65 * zone,
-  zoom < 1 ? 0.54 * zone : zone / 2 + 6.5,
-];
-
-function terrainOf(layout: Layout, a: Host, b: Host, clearance: number): Terrain {
-  const isOther = ([host]: [Host, unknown]): boolean => host !== a && host !== b;
-  const servers = [...layout.servers].filter(isOther).map(([, slot]) => slot);
-  const clients = [...layout.clients].filter(isOther).map(([, slot]) => slot);
-  const figures = [
-    ...servers.map(({ details }) => details),
-    ...clients.flatMap(clientAreas),
-    ...layout.reserved,
-  ];
-  const gap = layout.size === "mini" || layout.size === "micro" ? SMALL_FIGURE_GAP : FIGURE_GAP;
-  return {
-    servers: servers.map(({ anchor }) => anchor),
-    clearance,
-    figures: figures.map((box) => grown(box, gap)),
-    isOnStage: (point) => fitsIn({ ...point, width: 0, height: 0 }, layout, STAGE_MARGIN),
-  };
-}
-
-/** A client's link also avoids the labels of its own two ends, if a gentle curve is enough for that. */
-function ownLabels({ servers, clients }: Layout, a: Host, b: Host): Box[] {
-  const client = clients.get(a) ?? clients.get(b);
-  const server = servers.get(a) ?? servers.get(b);
-  return client && server ? [server.details, ...clientAreas(client).slice(1)] : [];
+function trackOf({ metrics }: Layout, curve: Curve): Track {
+  const isStraight = distance(curve.via, between(curve.from, curve.to, 0.5)) < 0.01;
+  const points = sampled(curve, isStraight ? 1 : SAMPLES);
+  const length = segmentsOf(points).reduce((sum, [a, b]) => sum + distance(a, b), 0);
+  return { ...curve, points, length, inset: 0.42 * metrics.piece };
 }
 
 function route(layout: Layout, a: Host, b: Host): Track | null {
-  const from = slotOf(layout, a)?.anchor;
-  const to = slotOf(layout, b)?.anchor;
-  if (!from || !to || a === b) return null;
-
-  // No layout has pieces that touch each other all around a host, so this is always replaced.
-  let best = trackOf(from, to, [straight(from, to)]);
-  let leastHidden = Infinity;
-  for (const clearance of clearancesOf(layout)) {
-    const terrain = terrainOf(layout, a, b, clearance);
-    const withOwn = { ...terrain, figures: [...terrain.figures, ...ownLabels(layout, a, b)] };
-    const curve = clearCurve(withOwn, from, to, GENTLE_BENDS) ?? clearCurve(terrain, from, to);
-    if (curve) return trackOf(from, to, [curve]);
-
-    const curves = detour(terrain, from, to);
-    if (!curves) continue;
-    const track = trackOf(from, to, curves);
-    const hidden = hiddenLength(terrain, track.points);
-    if (hidden < leastHidden) {
-      best = track;
-      leastHidden = hidden;
-    }
-    if (hidden === 0) break;
-  }
-  return best;
+  const [start, end] = [cellOf(layout, a), cellOf(layout, b)];
+  if (!start || !end || a === b) return null;
+  const isInLine = Math.abs(start.anchor.y - end.anchor.y) < layout.metrics.zone;
+  const isArc = layout.shape === "rows" || (layout.shape === "line-up" && isInLine);
+  return isArc ? arc(layout, start.anchor, end.anchor) : flattestCurve(layout, start, end);
 }
 
-/** The flattest curve that stays on the stage and touches no other host, if there is one. */
-function clearCurve(terrain: Terrain, from: Point, to: Point, bends = BENDS): Curve | null {
+/** An arc is higher the more hosts it spans, so that the arcs of one host end apart. */
+function arc(layout: Layout, from: Point, to: Point): Track {
+  const { shape, servers, clients, arcRoom } = layout;
+  const along = shape === "rows" ? "y" : "x";
+  const cells = [...servers.values(), ...clients.values()].filter(
+    ({ anchor }) => shape === "rows" || anchor.y === from.y,
+  );
+  const spanned = cells.filter(
+    ({ anchor }) => (anchor[along] - from[along]) * (anchor[along] - to[along]) < 0,
+  );
+  const share = Math.sqrt(spanned.length / Math.max(1, cells.length - 2));
+  const offset = 2 * (arcRoom - 4) * (LOWEST_ARC + (1 - LOWEST_ARC) * share);
+  const { x, y } = between(from, to, 0.5);
+  return trackOf(layout, {
+    from,
+    via: shape === "rows" ? { x: x - offset, y } : { x, y: y - offset },
+    to,
+  });
+}
+
+function flattestCurve(layout: Layout, start: Cell, end: Cell): Track {
+  const [from, to] = [start.anchor, end.anchor];
+  const cells = [...layout.servers.values(), ...layout.clients.values()];
+  const pieces = cells.filter((cell) => cell !== start && cell !== end);
+  const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
+  const texts = [...cells.flatMap(slotsOf), ...captions, ...layout.reserved].map((box) =>
+    grown(box, CLEARANCE),
+  );
+  const costOf = ({ points }: Track): number => {
+    const isOutside = points.some((point) => !fitsIn({ ...point, width: 0, height: 0 }, layout));
+    let cost = isOutside ? OUTSIDE_COST : 0;
+    for (const { anchor, zone } of pieces) {
+      const depth = zone.width / 2 + CLEARANCE - distanceToLine(anchor, points);
+      cost += PIECE_COST * Math.max(0, depth) ** 2;
+    }
+    for (const [a, b] of segmentsOf(points))
+      for (const box of texts) cost += lengthInside(a, b, box);
+    return cost;
+  };
+
   const middle = between(from, to, 0.5);
-  const span = distance(from, to);
-  for (const bend of bends) {
-    const via = {
-      x: middle.x - ((to.y - from.y) * bend) / span,
-      y: middle.y + ((to.x - from.x) * bend) / span,
-    };
-    const points = sampled({ from, via, to }, bend === 0 ? 1 : SAMPLES);
-    const isClear = avoidsServers(terrain, points) && hiddenLength(terrain, points) === 0;
-    if (isClear && points.every(terrain.isOnStage)) return { from, via, to };
+  const span = distance(from, to) || 1;
+  const bent = (bend: number): Track => {
+    const x = middle.x - ((to.y - from.y) * bend) / span;
+    return trackOf(layout, { from, via: { x, y: middle.y + ((to.x - from.x) * bend) / span }, to });
+  };
+  let best = { track: bent(0), cost: Infinity };
+  for (const bend of BENDS) {
+    const track = bent(bend);
+    const cost = costOf(track);
+    if (cost < best.cost) best = { track, cost };
+    if (cost === 0) break;
   }
-  return null;
+  return best.track;
 }

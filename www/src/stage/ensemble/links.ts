@@ -12,10 +12,10 @@ import { writtenValue } from "../pieces/plain-message";
 import { label, textWidth } from "../pieces/text";
 import { cachePer } from "./cache";
 import { formatDuration, timeLeft, withTimeLeft } from "./flags";
-import { type Segment, segmentsOf } from "./geometry";
-import type { Lines } from "./label-placement";
+import type { Lines } from "./geometry";
+import type { Partition } from "./sides";
 import type { Layout } from "./layout";
-import type { Partition } from "./partition-boundary";
+import { isSmall } from "./layout/sizes";
 import {
   angleAt,
   linkName,
@@ -37,7 +37,7 @@ export type Link = {
   blocked: [boolean, boolean];
   /** The descriptions of the delays and other faults. */
   faults: [string[], string[]];
-  /** Whether a partition boundary crosses the link. */
+  /** Whether its ends are on different sides of a partition. */
   partitioned: boolean;
   /** Whether the server at either end is down. */
   down: boolean;
@@ -113,22 +113,16 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
   return [...links.values()];
 }
 
-/** The working links of the clients, which a partition between servers does not block. */
-export const clientSegments = ({ clients }: Layout, links: readonly Link[]): Segment[] =>
-  links
-    .filter(({ a, b, blocked }) => blocked.includes(false) && (clients.has(a) || clients.has(b)))
-    .flatMap(({ track }) => segmentsOf(track.points));
-
 type LinkScene = { layout: Layout; links: readonly Link[]; arrows: readonly unknown[] };
 
 /** Links get thinner as the stage fills. */
 export function linkWidth({ layout, links, arrows }: LinkScene): number {
-  if (links.length > 18) return 3;
-  if (links.length > 12 || arrows.length > 3) return 5;
-  return layout.size === "mini" || layout.size === "micro" ? 8 : 11;
+  if (links.length > 18 || (layout.shape === "rows" && links.length > 3)) return 3;
+  if (links.length > 12 || arrows.length > 3 || layout.shape !== "ring") return 5;
+  return isSmall(layout.metrics) ? 8 : 11;
 }
 
-/** The boundary of a partition stands for the links that it blocks, except for connections. */
+/** The gap between two islands stands for the links that it blocks, except for connections. */
 const isDrawn = ({ partitioned, connected }: Link): boolean => !partitioned || connected;
 
 /** The gap between a label and the edge of a link that it does not belong to. */
@@ -170,6 +164,7 @@ export function linkMarks(link: Link, width: number): Mark[] {
     cap: "round",
   } as const;
   if (blocked[0] && blocked[1]) return [dotted];
+  const isIdle = width < 8 && !link.connected && !busy.includes(true);
   const thin = { d, stroke: "peg", width: 2.5 };
   if (blocked[0] || blocked[1]) {
     // The direction that still works runs beside the blocked one.
@@ -177,7 +172,7 @@ export function linkMarks(link: Link, width: number): Mark[] {
     const beside = pointBeside(track, 0.5, blocked[0] ? -8 : 8);
     return [dotted, { ...thin, dx: beside.x - middle.x, dy: beside.y - middle.y }];
   }
-  if (down) return [thin];
+  if (down || isIdle) return [thin];
   const marks: Mark[] = [{ d, stroke: color ?? "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
     marks.push({
@@ -191,17 +186,19 @@ export function linkMarks(link: Link, width: number): Mark[] {
   return marks;
 }
 
-/** The labels of a link. Each comes in several forms, largest first. */
+/** `forms` go from the longest to the shortest, and `sign` is only an icon. */
+type LinkLabel = { topic: string; sender: Host; forms: Piece[]; sign: Piece };
+
 export function linkLabels(
   link: Link,
   picture: Pick<Picture, "servers" | "faults" | "at_us" | "cuts">,
-): { topic: string; forms: Piece[] }[] {
+): LinkLabel[] {
   const { a, b, track, blocked, faults } = link;
   const first = called(a, picture.servers);
   const second = called(b, picture.servers);
   const directions = [`${first} → ${second}`, `${second} → ${first}`];
   const angles = [angleAt(track, 0.5), angleAt(track, 0.5) + 180];
-  const labels = [];
+  const labels: LinkLabel[] = [];
   if (!link.partitioned && (blocked[0] || blocked[1])) {
     const direction = blocked[0] ? 0 : 1;
     const both = blocked[0] && blocked[1];
@@ -210,27 +207,31 @@ export function linkLabels(
     const left = timeLeft(picture, picture.cuts.filter(isOnLink));
     labels.push({
       topic: `blocked ${link.name}`,
+      sender: direction === 0 ? a : b,
       forms: [
         flag(withTimeLeft(t("stage.link.blocked", { link: text }), left), "fault", "cross"),
         ...(left
           ? [flag(withTimeLeft(text, left), "fault", "cross"), flag(left, "fault", "cross")]
           : []),
         flag(text, "fault", "cross"),
-        both ? flag("", "fault", "cross") : blockedArrow(angles[direction] ?? 0),
       ],
+      sign: both ? flag("", "fault", "cross") : blockedArrow(angles[direction] ?? 0),
     });
   }
   const [forward, backward] = faults.map((texts) => texts.join(", "));
   const topic = `slow ${link.name}`;
-  if (forward && forward === backward) labels.push({ topic, forms: [linkChip(forward, null)] });
-  else {
+  const sign = flag("", "fault", "clock");
+  if (forward && forward === backward) {
+    const forms = [linkChip(`${first} ↔ ${second} · ${forward}`, null), linkChip(forward, null)];
+    labels.push({ topic, sender: a, forms, sign });
+  } else {
     [forward, backward].forEach((text, direction) => {
       if (!text) return;
       const forms = [
         linkChip(`${directions[direction]} · ${text}`, null),
         linkChip(text, angles[direction] ?? 0),
       ];
-      labels.push({ topic, forms });
+      labels.push({ topic, sender: direction === 0 ? a : b, forms, sign });
     });
   }
   return labels;
@@ -245,13 +246,13 @@ function blockedArrow(angle: number): Piece {
   ]);
 }
 
-export function linkChip(text: string, angle: number | null): Piece {
+function linkChip(text: string, angle: number | null): Piece {
   const style = { size: 12.5, weight: 700, fill: "text" };
   const left = angle === null ? 7 : 21;
   const width = Math.ceil(left + textWidth(text, style) + 7);
-  return sized(width, 22, [
-    { d: box(0, 0, width, 22, 7), fill: "surface", stroke: "line", width: 1.2 },
-    ...(angle === null ? [] : [icon("arrow", 11, 11, "text", angle)]),
-    label(text, left, 11, style),
+  return sized(width, 20, [
+    { d: box(0, 0, width, 20, 7), fill: "surface", stroke: "line", width: 1.2 },
+    ...(angle === null ? [] : [icon("arrow", 11, 10, "text", angle)]),
+    label(text, left, 10, style),
   ]);
 }

@@ -3,13 +3,11 @@
 // A position on a track is a `share` of its length, from 0 at the sender to 1 at the receiver. Two
 // rules keep moving messages readable:
 //
-// - A message waits in front of an obstacle, and then jumps past it. Notes are obstacles for every
-//   message. Figures and other links are obstacles only for a message with a label.
+// - A message with a label stops in front of a piece or a text.
 // - The paths of two messages never overlap if either has a label. The less important one stops.
 import type { FlightNow } from "../../engine/model/picture/picture";
 import type { Box } from "../pieces/marks";
-import { isClear, moved, overlaps, union } from "./geometry";
-import { coversLine, type Lines } from "./label-placement";
+import { isClear, type Lines, moved, overlaps, union } from "./geometry";
 import { pointAt, type Track } from "./link-routes";
 
 /** A position on a track, and a message's bounding box there. */
@@ -21,7 +19,7 @@ type Placement = Position & { track: Track };
 export type MovingMessage = Placement & {
   /** The position at which the message reaches its receiver, or is blocked. */
   lastShare: number;
-  /** The other links, which its label must not cover. Null if the message has no label. */
+  /** The other links, which its label must not cover at rest. Null if the message has no label. */
   avoids: Lines | null;
 };
 
@@ -33,8 +31,6 @@ type Reservation = { message: MovingMessage; areas: Box[] };
 
 /** The longest move. It is shorter than the smallest message, so that no obstacle is missed. */
 const MOVE_LENGTH = 14;
-/** The distance that a message keeps from an obstacle. */
-const OBSTACLE_GAP = 1;
 
 /**
  * Returns the keyframes of each message: its positions at equal intervals of time. `messages` are
@@ -42,28 +38,28 @@ const OBSTACLE_GAP = 1;
  */
 export function planKeyframes(
   messages: readonly MovingMessage[],
-  figures: readonly Box[],
-  notes: readonly Box[],
+  obstacles: readonly Box[],
 ): number[][] {
   const reservations = messages.map((message): Reservation => ({ message, areas: [message.box] }));
-  const figuresAndNotes = [...figures, ...notes];
 
   const keyframes: number[][] = [];
   for (const { message, areas } of reservations) {
-    const obstacles = hasLabel(message) ? figuresAndNotes : notes;
     const reserved = reservations
       .filter((other) => mustStayApart(message, other.message))
       .flatMap((other) => other.areas);
 
     // With nothing to avoid, the moves need not be checked one by one.
-    if (!hasLabel(message) && obstacles.length === 0 && reserved.length === 0) {
+    if (!hasLabel(message) && reserved.length === 0) {
       keyframes.push(steadyKeyframes(message, message.lastShare));
       continue;
     }
 
-    const moves = stopBefore(reserved, movesToReceiver(message));
+    const moves = stopBefore(
+      hasLabel(message) ? [...reserved, ...obstacles] : reserved,
+      movesToReceiver(message),
+    );
     areas.push(...moves.map((move) => move.sweptArea));
-    keyframes.push(keyframesPast(obstacles, message, moves));
+    keyframes.push(steadyKeyframes(message, moves.at(-1)?.share ?? message.share));
   }
   return keyframes;
 }
@@ -118,33 +114,6 @@ function stopBefore(reserved: readonly Box[], moves: readonly Move[]): readonly 
   return firstBlocked === -1 ? moves : moves.slice(0, firstBlocked);
 }
 
-/** Returns keyframes in which the message waits instead of moving onto an obstacle or a link. */
-function keyframesPast(
-  obstacles: readonly Box[],
-  message: MovingMessage,
-  moves: readonly Move[],
-): number[] {
-  const nearby = boxesNear(moves, obstacles);
-
-  const keyframes = [message.share];
-  let share = message.share;
-  let hasWaited = false;
-  for (const move of moves) {
-    if (isClear(move.box, nearby, OBSTACLE_GAP) && !coversOtherLink(message, move.box)) {
-      share = move.share;
-    } else {
-      hasWaited = true;
-    }
-    keyframes.push(share);
-  }
-
-  return hasWaited ? keyframes : steadyKeyframes(message, share);
-}
-
-function coversOtherLink({ avoids }: MovingMessage, box: Box): boolean {
-  return avoids !== null && coversLine(box, avoids);
-}
-
 /** Keyframes are costly, so a constant speed gets only as many as the track has points. */
 function steadyKeyframes({ share, track }: Placement, endShare: number): number[] {
   return evenlySpaced(share, endShare, track.points.length - 1);
@@ -154,7 +123,7 @@ function steadyKeyframes({ share, track }: Placement, endShare: number): number[
 function boxesNear(moves: readonly Move[], boxes: readonly Box[]): Box[] {
   if (moves.length === 0) return [];
   const bounds = union(moves.map((move) => move.sweptArea));
-  return boxes.filter((box) => overlaps(box, bounds, OBSTACLE_GAP));
+  return boxes.filter((box) => overlaps(box, bounds));
 }
 
 /** Returns `intervals + 1` numbers, from `first` to `last`. */

@@ -1,8 +1,7 @@
-// Places the messages in flight. Each gets the largest form that fits near its true position. None
-// overlaps another message or any item of the scene.
+// Places the messages in flight on their links. Each gets the largest form that fits near its true
+// position, and none overlaps another message or any item of the scene.
 //
-// The smallest form is the token, which has no label and may therefore touch another link. A
-// message that is placed away from its link gets a pointer: a thin line to its true position.
+// The smallest form is the token, which has no label and may therefore touch another link.
 import type { MessageFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { FlightNow } from "../../engine/model/picture/picture";
@@ -13,24 +12,8 @@ import { plainMessage } from "../pieces/plain-message";
 import { ballot } from "../pieces/vote";
 import { memoized } from "./cache";
 import { formatAge } from "./flags";
-import {
-  centerOf,
-  distance,
-  distanceToBox,
-  fitsIn,
-  isClear,
-  lengthInside,
-  moved,
-  union,
-} from "./geometry";
-import {
-  coversLine,
-  hasClearPointer,
-  type Lines,
-  nearestFreeBox,
-  NO_LINES,
-  withPointer,
-} from "./label-placement";
+import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from "./geometry";
+import { isSmall } from "./layout/sizes";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
 import { type MovingMessage, planKeyframes } from "./message-glide";
@@ -65,13 +48,9 @@ type Board = {
   /** The number of votes in flight. */
   votes: number;
   taken: Box[];
-  /** The lines from displaced messages to their links. They are drawn over later messages. */
-  pointers: Point[][];
   placed: Resting[];
 };
 
-/** Sideways offsets from the link, in order of preference. */
-const OFFSETS = [18, -18, 32, -32];
 /** The distance between the positions that are tried along a link. */
 const STEP = 12;
 /** A label that is moved to the left or right keeps this much of its end on its link. */
@@ -82,10 +61,8 @@ const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, slim: 20,
 const FOLD_LIMIT = 30;
 /** With more votes than this, all but a selected or held one are drawn as small ballots. */
 const VOTE_LIMIT = 1;
-/** With at most this many messages, the stage has room for long pointers. */
-const LONG_POINTER_LIMIT = 4;
-/** The radius of the dot at the end of a pointer. */
-const POINTER_GAP = 3;
+/** The size of the arrowhead before a message that has no arrow of its own. */
+const HEAD = 7;
 const COUNT_WIDTH = 34;
 
 const cachedBallot = memoized(ballot);
@@ -105,7 +82,6 @@ export function placeMessages(
     flights,
     votes: flights.filter(({ flight, cut }) => flight.vote && !cut).length,
     taken: [...figures, ...notes],
-    pointers: [],
     placed: [],
   };
 
@@ -117,7 +93,7 @@ export function placeMessages(
   }
   stack(board, unplaced);
 
-  const keyframes = planKeyframes(board.placed, figures, notes);
+  const keyframes = planKeyframes(board.placed, [...figures, ...notes]);
   // Important messages are drawn last, on top of any that pass them.
   return board.placed
     .map((one, index) => ({ ...one, keyframes: keyframes[index] ?? [] }))
@@ -158,36 +134,29 @@ function choose(board: Board, request: Request): Choice | null {
       continue;
 
     const avoids = form === "token" ? null : otherLinks;
-    const spot =
-      spotOnLink(board, request, piece.box, avoids) ??
-      spotAside(board, request, form, piece.box, avoids);
+    const spot = spotOnLink(board, request, piece.box, avoids);
     if (spot) return { ...spot, form, piece, avoids };
   }
-  return null;
+
+  // The first message must be placed, because there is no other yet to count it in a "+N".
+  if (board.placed.length > 0) return null;
+  const piece = pillOf(now, "token", angleAt(lane.track, share), scene);
+  const spot = spotOnLink(board, request, piece.box, null, FAR_FROM_LINK);
+  return { point: pointAt(lane.track, share), share, ...spot, form: "token", piece, avoids: null };
 }
 
-function put({ taken, pointers, placed }: Board, request: Request, choice: Choice): void {
+function put({ taken, placed }: Board, request: Request, choice: Choice): void {
   const { now, lane } = request;
   const { track } = lane;
-  const { point, share } = choice;
-
-  // If another item covers the true position, a pointer would seem to refer to that item.
-  const onLink = pointAt(track, share);
-  const isVisible = taken.every((other) => distanceToBox(onLink, other) > 0);
-  const hasPointer = isVisible && hasClearPointer(moved(choice.piece.box, point), onLink, taken);
-  const piece = hasPointer ? withPointer(choice.piece, point, onLink) : choice.piece;
+  const { point, share, piece } = choice;
 
   const box = moved(piece.box, point);
-  if (piece !== choice.piece) pointers.push([centerOf(box), onLink]);
   const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
   const lastShare = Math.max(share, Math.min(request.end, request.last - overhang));
   const { flight: message, progress } = now;
   taken.push(box);
-  placed.push({ ...choice, piece, message, box, stacked: [], track, progress, lastShare });
+  placed.push({ ...choice, message, box, stacked: [], track, progress, lastShare });
 }
-
-const coversPointer = ({ pointers }: Board, box: Box): boolean =>
-  coversLine(box, { lines: pointers, gap: POINTER_GAP });
 
 /** Links are FIFO, so a message must not be drawn ahead of an older one. */
 function allowedShares({ placed }: Board, { now, lane, last }: Request): [number, number] {
@@ -206,7 +175,10 @@ function allowedShares({ placed }: Board, { now, lane, last }: Request): [number
 type Shift = { offset: number; dx: number; cost: number };
 
 const ON_LINK: Shift = { offset: 0, dx: 0, cost: 0 };
-const BESIDE_LINK = OFFSETS.map((offset): Shift => ({ offset, dx: 0, cost: 5 * Math.abs(offset) }));
+const beside = (offset: number): Shift[] =>
+  [offset, -offset].map((signed) => ({ offset: signed, dx: 0, cost: 5 * offset }));
+const BESIDE_LINK = [12, 22].flatMap(beside);
+const FAR_FROM_LINK = [12, 22, 32, 42, 52].flatMap(beside);
 
 /** Horizontal shifts that can move a label off another link, while it still covers its own. */
 function labelShifts({ width }: Box): Shift[] {
@@ -219,20 +191,23 @@ function labelShifts({ width }: Box): Shift[] {
 }
 
 /** The free position on or beside the link that is nearest to the true one. */
-function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | null): Spot | null {
+function spotOnLink(
+  board: Board,
+  request: Request,
+  box: Box,
+  avoids: Lines | null,
+  aside = isMinor(board, request) ? [] : BESIDE_LINK,
+): Spot | null {
   const { scene, taken } = board;
   const { track } = request.lane;
-  const boundaries = request.now.cut ? (scene.partition?.boxes ?? []) : [];
+  const gaps = request.now.cut ? (scene.partition?.gaps ?? []) : [];
   const isFree = (area: Box): boolean =>
     fitsIn(area, scene.layout, 2) &&
     isClear(area, taken, 2) &&
-    isClear(area, boundaries, 0) &&
-    !coversPointer(board, area) &&
+    isClear(area, gaps, 0) &&
     !(avoids && coversLine(area, avoids));
 
-  const shifts = [ON_LINK];
-  if (avoids) shifts.push(...labelShifts(box));
-  if (!isMinor(board, request)) shifts.push(...BESIDE_LINK);
+  const shifts = [ON_LINK, ...(avoids ? labelShifts(box) : []), ...aside];
 
   const [low, high] = allowedShares(board, request);
   const step = STEP / track.length;
@@ -250,58 +225,13 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
       const { x, y } = pointBeside(track, share, offset);
       const point = { x: x + dx, y };
       const area = moved(box, point);
-      if (isFree(area) && (offset === 0 || hasClearPointer(area, pointAt(track, share), taken))) {
+      if (isFree(area)) {
         best = { point, share };
         lowest = total;
       }
     }
   }
   return best;
-}
-
-/** How far a message may be moved from its true position if its link has no room, or 0. */
-function reachOf(board: Board, request: Request, form: MessageForm): number {
-  const { now, lane, priority } = request;
-  const isSmall = form === "token" || (form === "slim" && board.flights.length <= FORM_LIMITS.full);
-  if (priority < 2 && !(isSmall && lane.flights[0] === now)) return 0;
-  // The first message must be placed, because there is no other yet to count it in a "+N".
-  if (form === "token" && board.placed.length === 0) return Infinity;
-  if (priority === 3) return 220;
-  if (isMinor(board, request) && priority < 2) return 24;
-  if (!isSmall) return 70;
-  // The slim form is the smallest with a label. If there is room, move it further to keep that.
-  return form === "slim" && board.flights.length <= LONG_POINTER_LIMIT ? 150 : 90;
-}
-
-/** The free position that is nearest to the true one, without crossing a partition. */
-function spotAside(
-  board: Board,
-  request: Request,
-  form: MessageForm,
-  box: Box,
-  avoids: Lines | null,
-): Spot | null {
-  const reach = reachOf(board, request, form);
-  if (reach === 0) return null;
-
-  const { scene, taken } = board;
-  const { share, lane, now } = request;
-  const target = pointAt(lane.track, share);
-  // A pointer must not cross another item. A token whose true position is covered gets no
-  // pointer, so that restriction does not apply to it.
-  const solid = avoids || taken.every((other) => distanceToBox(target, other) > 0) ? taken : [];
-  const search = (boundaries: readonly Box[], barriers: readonly Box[]): Box | null => {
-    const accepts = (area: Box): boolean =>
-      !coversLine(area, avoids ?? NO_LINES) &&
-      !coversPointer(board, area) &&
-      hasClearPointer(area, target, barriers) &&
-      boundaries.every((other) => lengthInside(target, centerOf(area), other) === 0);
-    return nearestFreeBox(scene.layout, box, { target, reach }, [...taken, ...boundaries], accepts);
-  };
-
-  let found = search(now.cut ? (scene.partition?.boxes ?? []) : [], solid);
-  if (reach === Infinity) found ??= search([], solid) ?? search([], []);
-  return found && { point: { x: found.x - box.x, y: found.y - box.y }, share };
 }
 
 /** Adds each message without room to the count of a message on its link, or of the nearest one. */
@@ -327,9 +257,8 @@ function stack(board: Board, unplaced: readonly Request[]): void {
       { x: -COUNT_WIDTH / 2, y: y + height - 3 },
     ].find((corner) => {
       const box = moved(union([one.piece.box, moved(count.box, corner)]), one.point);
-      const coversLink = coversLine(box, one.avoids ?? NO_LINES);
-      const isStruck = coversPointer(board, moved(moved(count.box, corner), one.point));
-      return fitsIn(box, scene.layout) && isClear(box, others, 0) && !coversLink && !isStruck;
+      const coversLink = one.avoids !== null && coversLine(box, one.avoids);
+      return fitsIn(box, scene.layout) && isClear(box, others, 0) && !coversLink;
     });
     if (!spot) continue;
     const box = union([one.piece.box, moved(count.box, spot)]);
@@ -363,21 +292,32 @@ function withAge(piece: Piece, { voteAge_us }: FlightNow): Piece {
   };
 }
 
+/** Adds an arrowhead where a line from the center of a piece leaves it in the direction of travel. */
+function withHead(piece: Piece, angle: number): Piece {
+  const [dx, dy] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
+  const { width, height } = piece.box;
+  const edge = Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
+  const tip = { x: dx * (edge + HEAD - 1), y: dy * (edge + HEAD - 1) };
+  const head = { d: `M0 0L${-HEAD} -4.5V4.5Z`, dx: tip.x, dy: tip.y, turn: angle, fill: "text" };
+  return {
+    marks: [head, ...piece.marks],
+    box: union([piece.box, { ...tip, width: 0, height: 0 }]),
+  };
+}
+
 function pillOf(
   { flight, held, lost }: FlightNow,
   form: MessageForm,
   angle: number,
   { layout, hidden, servers }: Scene,
 ): Piece {
-  const small = layout.size === "mini" || layout.size === "micro";
   const state = lost ? "dropped" : held ? "held" : "flight";
-  const isPlain = hidden.includes("names") && !servers[0]?.paxos;
-  if (
-    state === "flight" &&
-    flight.ballot !== null &&
-    (isPlain || form === "slim" || form === "token")
-  )
-    return cachedBallot(`S${flight.ballot}`);
-  if (isPlain && state === "flight") return plainMessage(flight, servers, form === "token");
-  return messagePill(flight, { form, angle, state, small });
+  const isPlain = hidden.includes("names") && !servers[0]?.paxos && state === "flight";
+  const isBrief = form === "slim" || form === "token";
+  if (state === "flight" && flight.ballot !== null && (isPlain || isBrief))
+    return withHead(cachedBallot(`S${flight.ballot}`), angle);
+  if (isPlain) return withHead(plainMessage(flight, servers, form === "token"), angle);
+
+  const pill = messagePill(flight, { form, angle, state, small: isSmall(layout.metrics) });
+  return isBrief ? withHead(pill, angle) : pill;
 }

@@ -22,13 +22,13 @@ type Lane = VisiblePart & { track: Track; flights: FlightNow[] };
 
 const visibleParts = cachePer<VisiblePart>(4);
 
-function visiblePart(track: Track, sender: Box[], receiver: Box[], boundaries: Box[]): VisiblePart {
+function visiblePart(track: Track, sender: Box[], receiver: Box[], gaps: Box[]): VisiblePart {
   const points = Array.from({ length: SAMPLES + 1 }, (_, i) => pointAt(track, i / SAMPLES));
   const near = (boxes: readonly Box[], reach: number) => (point: Point) =>
     boxes.some((box) => distanceToBox(point, box) < reach);
-  const first = (points.findLastIndex(near(sender, 16)) + 1) / SAMPLES;
-  const last = (points.findIndex(near(receiver, 16)) - 1) / SAMPLES;
-  const boundary = points.findIndex(near(boundaries, 22));
+  const first = (points.findLastIndex(near(sender, 8)) + 1) / SAMPLES;
+  const last = (points.findIndex(near(receiver, 8)) - 1) / SAMPLES;
+  const boundary = points.findIndex(near(gaps, 12));
   const middle = (first + last) / 2;
   return {
     first: Math.min(first, middle),
@@ -40,7 +40,7 @@ function visiblePart(track: Track, sender: Box[], receiver: Box[], boundaries: B
 /** Groups messages by link direction. */
 function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
   const boxesOf = (host: Host): Box[] =>
-    scene.hosts.find((item) => item.host === host)?.boxes ?? [];
+    scene.hosts.filter((item) => item.host === host).map(({ box }) => box);
   const lanes = new Map<string, Lane>();
   for (const now of flights) {
     const { from, to } = now.flight;
@@ -49,7 +49,7 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
     if (!track) continue;
     let lane = lanes.get(key);
     if (!lane) {
-      const covers = [boxesOf(from), boxesOf(to), scene.partition?.boxes ?? []] as const;
+      const covers = [boxesOf(from), boxesOf(to), scene.partition?.gaps ?? []] as const;
       const part = visibleParts(track).get(JSON.stringify(covers), () =>
         visiblePart(track, ...covers),
       );

@@ -1,16 +1,20 @@
-// A Paxos process on the stage: its piece with its value, and its ballots beside it. The origin is
-// the center of the piece.
+// A Paxos process on the stage: its piece, an acceptor's promise and accepted proposal, and what has
+// been reported to a proposer.
 import type { Ballot, PaxosFrame, Proposal, ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
+import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { numberChip } from "../pieces/chip";
-import type { Piece } from "../pieces/marks";
+import { epochLook } from "../pieces/epoch-colors";
+import { at, type Mark, type Piece, type Size } from "../pieces/marks";
+import { box } from "../pieces/outlines";
 import { paxosLook, serverPiece } from "../pieces/server";
-import { textWidth } from "../pieces/text";
-import { fitsFace } from "../pieces/value";
-import type { FigureStyle } from "./server-figure";
-import { inRow, stack, textLine, type Figure } from "./figure-rows";
-import { detailsOf, zoneOf } from "./sizes";
+import { countDots } from "../pieces/slot";
+import { ellipsize, label, textWidth } from "../pieces/text";
+import { inRow, textLine } from "./figure-rows";
+import type { Metrics } from "./layout/sizes";
+import type { Note } from "./notes";
+import type { Figure, FigureStyle } from "./server-figure";
 
 export type PaxosRole = "proposer" | "acceptor" | "learner" | "peer";
 
@@ -69,54 +73,138 @@ export function paxosActivity({ up, proposer }: PaxosFrame): string {
   return proposer && up.stage !== "Idle" ? t(`stage.paxos.stage.${up.stage}`) : "";
 }
 
-const ROW_HEIGHT = 19;
+const TILE_WIDTH = 168;
+const MUTED = { size: 12, weight: 600, fill: "muted" };
 
-function rowPiece(
+const quoted = (value: string | null): string => (value === null ? "" : `"${value}"`);
+
+/** A row as a tile in the color of its round, or as an empty socket. */
+function stateTile(
   row: PaxosRow,
   servers: readonly ServerFrame[],
-  width: number,
-  size: number,
-): Piece {
-  const { name, short, ballot, value } = row;
-  const muted = { size: 12, weight: 600, fill: "muted" };
-  const style = { size, weight: 700, fill: "text", mono: true };
+  size: Size,
+  font: number,
+): Mark[] {
+  const { name, short = name, ballot, value } = row;
+  const d = box(0, 0, size.width, size.height, size.height / 4);
+  const centered = (forms: string[], fill: string): Mark => {
+    const style = { size: font, weight: 700, fill };
+    const room = size.width - 8;
+    const text = forms.find((form) => textWidth(form, style) <= room) ?? forms.at(-1) ?? "";
+    return label(ellipsize(text, room, style), size.width / 2, size.height / 2, style, "middle");
+  };
+  if (!ballot) {
+    const forms = [name, short].map((word) => `${word} –`);
+    return [{ d, fill: "holec", stroke: "edge" }, centered(forms, "muted")];
+  }
+
+  const content = `${formatBallot(ballot, servers)} ${quoted(value)}`.trim();
+  const { fill, lip } = epochLook(ballot.round);
+  return [
+    { d, fill: lip, dy: 2 },
+    { d, fill, stroke: "cell-ink", width: 1 },
+    centered([`${name} ${content}`, `${short} ${content}`, content], "cell-ink"),
+  ];
+}
+
+/** An acceptor's promise, and then its accepted proposal. The origin is the top left corner. */
+export function acceptorColumn(
+  paxos: PaxosFrame,
+  servers: readonly ServerFrame[],
+  slot: Size,
+  { tile, font }: Metrics,
+): Mark[] {
+  const isStacked = slot.height >= 2 * tile;
+  const half = isStacked
+    ? { ...slot, height: slot.height / 2 }
+    : { ...slot, width: slot.width / 2 };
+  const size = {
+    width: Math.min(TILE_WIDTH, half.width - 4),
+    height: Math.min(tile, half.height - 3),
+  };
+  return paxosRows(paxos)
+    .slice(0, 2)
+    .map((row, index) => {
+      const x = (half.width - size.width) / 2 + (isStacked ? 0 : index * half.width);
+      const y = (half.height - size.height) / 2 + (isStacked ? index * half.height : 0);
+      return at(x, y, stateTile(row, servers, size, Math.max(12, font - 1)));
+    });
+}
+
+function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureStyle): Note {
+  const { name, ballot, value } = row;
+  const { metrics, width } = style;
   const chip = ballot ? [numberChip(formatBallot(ballot, servers), ballot.round, 12)] : [];
-  const text = value === null ? (ballot ? "" : "–") : `"${value}"`;
-  const room = width - (chip[0]?.box.width ?? 0) - 4;
-  // The value matters more than the name of its row.
-  const spare = room - (text ? textWidth(text, { ...style, size: 12 }) + 6 : 0) - 4;
-  const title = [name, short].find((form) => form && textWidth(form, muted) <= spare);
-  const head = title ? [textLine(title, muted, width)] : [];
-  const left = room - (head[0]?.box.width ?? 0);
-  const fitted = textWidth(text, style) <= left - 4 ? style : { ...style, size: 12 };
-  const shown = textWidth(text, fitted) <= left - 4 ? text : (value ?? "");
-  return inRow([...head, ...chip, ...(text ? [textLine(shown, fitted, left)] : [])], 2);
+  const code = { size: metrics.font, weight: 700, fill: "text", mono: true };
+  const room = width - (chip[0]?.box.width ?? 0) - 2;
+  const content = [...chip, ...(value === null ? [] : [textLine(quoted(value), code, room)])];
+  return {
+    topic: "host",
+    forms: [inRow([textLine(name, MUTED), ...content], 2), inRow(content, 2)],
+  };
+}
+
+/** The answers that a proposer has counted in its current phase. */
+function answersNote({ up }: PaxosFrame, servers: readonly ServerFrame[]): Note[] {
+  const phase = up?.stage === "Accepting" || up?.stage === "Done" ? "accepts" : "promises";
+  if (!up || !["Preparing", "Ready", "Accepting", "Done"].includes(up.stage)) return [];
+  const names = up.counted.map((sid) => called(serverHost(sid), servers).replace(/^A/, ""));
+  const dots = countDots(names, up.need, up.stage === "Ready" || up.stage === "Done");
+  return [
+    { topic: "tally", forms: [inRow([dots, textLine(t(`stage.paxos.${phase}`), MUTED)], 3)] },
+  ];
+}
+
+/** What the acceptors have reported with the promises that a proposer has counted. */
+function reportNotes(row: BallotRow | undefined, servers: readonly ServerFrame[]): Note[] {
+  const reports = (row?.promises?.from ?? []).map((sid) => ({
+    acceptor: called(serverHost(sid), servers),
+    reported: row?.responses[serverHost(sid)]?.reported,
+  }));
+  return reports.flatMap(({ acceptor, reported }): Note[] => {
+    if (!reported) return [];
+    const proposal = `${formatBallot(reported.ballot, servers)} ${quoted(reported.value)}`;
+    const texts = [t("stage.paxos.reported", { acceptor, proposal }), `${acceptor}: ${proposal}`];
+    return [
+      { topic: "host", forms: texts.map((text) => textLine(text, { ...MUTED, fill: "text" })) },
+    ];
+  });
 }
 
 export function paxosFigure(
-  { paxos, paused }: ServerFrame & { paxos: PaxosFrame },
+  { sid, paxos, paused }: ServerFrame & { paxos: PaxosFrame },
   servers: readonly ServerFrame[],
-  { size, metrics, facing }: FigureStyle,
+  ballots: readonly BallotRow[],
+  style: FigureStyle,
 ): Figure {
-  const { width, height } = metrics.details;
-  const rows = paxosRows(paxos);
-  const held = rows.find(({ value }) => value !== null)?.value ?? "";
-  const value = metrics.piece >= 50 && fitsFace(held, metrics.piece) ? held : undefined;
+  const { metrics, width } = style;
   const piece = serverPiece({
     id: paxos.name,
     look: paxosLook(paxos),
     size: metrics.piece,
     paused,
-    value,
   });
-  const lines = rows.map((row) => rowPiece(row, servers, width, size === "full" ? 16 : 13));
-  const capacity = Math.floor((height + 1) / (ROW_HEIGHT + 1));
+
   const role = t(`stage.paxos.role.${paxosRole(paxos)}`);
-  const title = [role, paxosActivity(paxos)].filter(Boolean);
-  const style = { size: 12.5, weight: 800, fill: paxos.up ? "text" : "muted" };
-  const both = title.join(" · ");
-  const heading = textWidth(both, style) <= width - 4 ? both : (title.at(-1) ?? role);
-  if (lines.length < capacity) lines.unshift(textLine(heading, style, width));
-  const details = stack(lines.slice(0, capacity), detailsOf(metrics, facing), facing, 1);
-  return { marks: [...piece.marks, ...details.marks], boxes: [zoneOf(metrics), ...details.boxes] };
+  const activity = paxosActivity(paxos);
+  const heading = { size: metrics.font, weight: 800, fill: paxos.up ? "text" : "muted" };
+  const titles = activity ? [`${role} · ${activity}`, activity] : [role];
+  const forms: Piece[] = titles.map((title, index) =>
+    textLine(title, heading, index === titles.length - 1 ? width : Infinity),
+  );
+
+  const rows = paxosRows(paxos)
+    .slice(paxos.acceptor ? 2 : 0)
+    .filter(({ ballot, value }) => ballot !== null || value !== null);
+  const round = paxos.up?.ballot?.round;
+  const own = ballots.findLast(({ ballot }) => ballot.proposer === sid && ballot.round === round);
+  return {
+    piece: piece.marks,
+    status: { topic: "host", forms },
+    notes: [
+      ...rows.map((row) => rowNote(row, servers, style)),
+      ...reportNotes(own, servers),
+      ...answersNote(paxos, servers),
+    ],
+  };
 }

@@ -4,7 +4,7 @@ import { t } from "../../i18n/t.svelte";
 import type { Picture } from "../../engine/model/picture/picture";
 
 /** The frames report the size of a correct quorum, which servers with bug M30 do not use. */
-const hasWrongQuorum = (bugs: readonly string[] = []): boolean => bugs.includes("M30");
+export const hasWrongQuorum = (bugs: readonly string[] = []): boolean => bugs.includes("M30");
 
 /** Returns the forms of the line, from the longest to the shortest. */
 export function statusForms(

@@ -2,7 +2,7 @@
 import { untrack } from "svelte";
 
 import type { ServerFrame } from "../../engine/types";
-import { imminentDeadlines } from "../../engine/model/picture/timer-deadlines";
+import { imminentDeadlines, isRunningOut } from "../../engine/model/picture/timer-deadlines";
 import type { FlightNow, Picture } from "../../engine/model/picture/picture";
 import { isEqual } from "./cache";
 
@@ -59,7 +59,8 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
     const { servers, flights, faults, moment, at_us, cursor } = next;
     const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
     const imminent = imminentDeadlines(next).map(({ host }) => host);
-    const extras = [countdowns, imminent.join(), currentExtra];
+    const urgent = next.deadlines.filter((one) => isRunningOut(one, at_us)).map(({ host }) => host);
+    const extras = [countdowns, imminent.join(), urgent.join(), currentExtra];
     if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
     const isNewStep =
       servers !== last.servers || flights.length !== last.flights.length || moment !== last.moment;

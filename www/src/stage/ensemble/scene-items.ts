@@ -1,15 +1,49 @@
-// The parts of a scene.
-import type { Host, ServerFrame } from "../../engine/types";
-import type { Selection } from "../../engine/model/picture/picture";
-import type { Box, Mark, Point } from "../pieces/marks";
-import type { Layout } from "./layout";
-import type { Link } from "./links";
-import type { Partition } from "./partition-boundary";
+// What a scene is built from, and its parts.
+import type { Host, LogEntry, ServerFrame, Sid } from "../../engine/types";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
+import type { Box, Mark, Point, Size } from "../pieces/marks";
+import type { Subject } from "../subject";
 import type { StagePart } from "./detail-levels";
+import type { Partition } from "./sides";
+import type { Layout } from "./layout";
+import type { Arrangement, LayoutInput } from "./layout/types";
+import type { Link } from "./links";
+import type { Note } from "./notes";
+import type { FigureContent, FigureStyle } from "./server-figure";
 import type { VoteArrow } from "./vote-arrows";
 
-/** The regions of the sites, their marks for the backdrop, and their names and latencies. */
-export type SiteDrawing = { regions: { name: string; box: Box }[]; marks: Mark[]; notes: Item[] };
+/** The size is in sixteenths of a rem. */
+export type SceneOptions = Size &
+  Pick<LayoutInput, "corners" | "present" | "buttons"> & {
+    /** The znode whose value the servers show. */
+    path: string | null;
+    /** By default, the servers are lined up if the stage shows their logs or Paxos. */
+    arrangement?: Arrangement | undefined;
+    hidden?: readonly StagePart[] | undefined;
+    /** True if the band shows the logs. */
+    omitsLogs?: boolean | undefined;
+    /** What a text beside the stage names. */
+    subject?: Subject | null | undefined;
+    /** If there are any, the other hosts are dimmed. */
+    focused?: readonly Host[] | undefined;
+    /** Shows the ensemble as this host believes it to be. */
+    viewpoint?: Host | null | undefined;
+    /** The entries that each server removed in its last truncation. */
+    truncated?: ReadonlyMap<Sid, readonly LogEntry[]> | undefined;
+    /** The bugs that are injected into the run. */
+    bugs?: readonly string[] | undefined;
+    overlay?: Overlay | undefined;
+  };
+
+/** Lets a page choose the layout, change what a cell shows, and change the finished scene. */
+export type Overlay = {
+  layOut?: (size: Size) => Layout;
+  /** Finds the partition, for a layout that has no islands. */
+  partition?: (layout: Layout, picture: Picture) => Partition | null;
+  content?: (content: FigureContent, server: ServerFrame) => FigureContent;
+  notes?: (host: Host, notes: Note[], style: FigureStyle, picture: Picture) => Note[];
+  refine?: (scene: Scene, picture: Picture) => Scene;
+};
 
 /** A drawing at `origin`. Its `boxes` are in stage coordinates and overlap no other item. */
 export type Item = {
@@ -33,12 +67,12 @@ export type Scene = {
   /** The servers whose state the scene shows. */
   servers: readonly ServerFrame[];
   hosts: Item[];
-  /** The flags of hosts, and the labels of links and boundaries. */
+  /** The captions of islands and sites, and the labels of links. */
   notes: Item[];
   links: Link[];
   arrows: VoteArrow[];
   partition: Partition | null;
-  sites: SiteDrawing | null;
+  sites: { name: string; box: Box }[];
   /** Further marks under and over everything else. */
   spots: Mark[];
   highlights: Mark[];

@@ -8,16 +8,16 @@ import type { Heard } from "../../engine/model/picture/host-knowledge";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { client as pawn } from "../pieces/client";
-import type { Mark, Piece } from "../pieces/marks";
+import type { Mark } from "../pieces/marks";
 import { messageName } from "../pieces/message";
 import { disc } from "../pieces/outlines";
 import { serverPiece, type ServerLook } from "../pieces/server";
 import { label } from "../pieces/text";
-import { moved } from "./geometry";
-import { slotOf, type Layout } from "./layout";
-import { stack, textLine } from "./figure-rows";
+import { textLine } from "./figure-rows";
+import { union } from "./geometry";
+import { cellItem } from "./host-items";
+import { cellOf, type Layout } from "./layout";
 import type { Item } from "./scene-items";
-import { CLIENT_SLOTS } from "./sizes";
 import { trackBetween, trackPath } from "./link-routes";
 
 /** The picture without other hosts' facts. The host's own figure is drawn from it. */
@@ -67,11 +67,12 @@ const ageText = (age_us: number): string =>
     time: `${age_us < 1e7 ? (age_us / 1e6).toFixed(1) : Math.floor(age_us / 1e6)} s`,
   });
 
-/** The other hosts, each with the age and content of its last message, and the believed connections. */
+/** The other hosts, each with the age and content of its last message, and the believed connections. A client that it has not heard of appears only if it is `named`. */
 export function beliefs(
   layout: Layout,
   picture: Picture,
   host: Host,
+  named: ReadonlySet<Host> | undefined,
 ): { items: Item[]; links: Mark[] } {
   const up = picture.servers.find(({ sid }) => serverHost(sid) === host)?.up;
   const own = picture.clients.find((client) => client.host === host);
@@ -79,10 +80,10 @@ export function beliefs(
   const style = { size: 12, weight: 600, fill: "muted" };
   const links: Mark[] = [];
   const items = [...layout.servers.keys(), ...layout.clients.keys()].flatMap((peer): Item[] => {
-    const slot = slotOf(layout, peer);
+    const cell = cellOf(layout, peer);
     const sid = sidOf(peer);
     const heard = picture.heard(host, peer);
-    if (peer === host || !slot || (sid === null && !heard)) return [];
+    if (peer === host || !cell || (sid === null && !heard && !named?.has(peer))) return [];
     const isOwnServer = own?.state === "Connected" && own.server === sid;
     const look = sid === null ? undefined : isOwnServer ? "Plain" : believedLook(up, sid);
     const track = look && look !== "Looking" && trackBetween(layout, host, peer);
@@ -92,7 +93,7 @@ export function beliefs(
     const name =
       picture.clients.find((one) => one.host === peer)?.name.toUpperCase() ??
       called(peer, picture.servers);
-    const { scale, width, height, radius } = CLIENT_SLOTS[layout.clientSize];
+    const scale = layout.metrics.pawn;
     const unknown: Mark[] = [
       { d: disc(size * 0.44), fill: "board", stroke: "line", width: 2.5, dash: "9 7" },
       label(
@@ -104,37 +105,26 @@ export function beliefs(
       ),
     ];
     const piece =
-      sid === null ? pawn({ name, scale }) : look && serverPiece({ id: sid, look, size });
-    const server = layout.servers.get(peer);
-    const area = server
-      ? moved(server.details, { x: -slot.anchor.x, y: -slot.anchor.y })
-      : { x: -width / 2, y: radius, width, height: height - 2 * radius };
+      sid === null ? heard && pawn({ name, scale }) : look && serverPiece({ id: sid, look, size });
     const texts = heard
       ? [ageText(picture.at_us - heard.at_us), lastWords(heard)]
       : [t("stage.belief.never")];
-    const age = flag(texts[0] ?? "", "neutral", "clock");
-    const rows: Piece[] = texts
-      .filter(Boolean)
-      .map((text, index) =>
-        heard && index === 0 && age.box.width <= area.width
-          ? age
-          : textLine(text, style, area.width, 15),
-      );
-    const details = stack(
-      rows.slice(0, Math.floor(area.height / 17)),
-      area,
-      server?.facing ?? "down",
-      0,
-    );
+    const [status = null, ...notes] = texts.filter(Boolean).map((text, index) => ({
+      topic: "belief",
+      forms: [
+        ...(heard && index === 0 ? [flag(text, "neutral", "clock")] : []),
+        textLine(text, style, cell.notes.width, 15),
+      ],
+    }));
+    const marks = piece ? [{ marks: piece.marks, alpha: 0.85 }] : unknown;
+    // The second line takes the place of the column, which the host cannot know.
+    const column = cell.status && cell.column;
+    const slots = column ? { ...cell, notes: union([column, cell.notes]) } : cell;
     const role = look && look !== "Plain" ? look.toUpperCase() : "";
     return [
       {
-        key: peer,
+        ...cellItem(peer, slots, { piece: marks, status, notes }),
         name: [name, role, ...texts].filter(Boolean).join(t("stage.name.separator")),
-        origin: slot.anchor,
-        marks: [...(piece ? [{ marks: piece.marks, alpha: 0.85 }] : unknown), ...details.marks],
-        box: slot.zone,
-        boxes: [slot.zone, ...details.boxes.map((box) => moved(box, slot.anchor))],
       },
     ];
   });

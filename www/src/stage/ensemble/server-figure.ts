@@ -1,24 +1,19 @@
-// A server on the stage: its piece, and beside it the role, the epoch, the end of the log and a
-// value. It shows only what that server knows. The origin is the center of the piece.
-import type { LogEntry, ServerFrame } from "../../engine/types";
-import { formatZxid } from "../../i18n/format";
+// A server on the stage: its piece, and its role, epoch and value. It shows only what that server
+// knows.
+import type { ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
 import type { Read } from "../../engine/model/record/data-history";
 import { awaitsCommit } from "../../engine/model/picture/uncommitted-writes";
 import { epochChip } from "../pieces/chip";
-import { at, explained, sized, type Mark, type Piece } from "../pieces/marks";
-import { box } from "../pieces/outlines";
+import { explained, type Mark, type Piece } from "../pieces/marks";
 import { roleOf, serverPiece, type ServerLook } from "../pieces/server";
-import { ellipsize, label, textWidth } from "../pieces/text";
-import { logTile, shownState, tileWidth, type TileState } from "../pieces/tile";
+import { ellipsize, textWidth } from "../pieces/text";
 import { fitsFace, writeToken } from "../pieces/value";
-import { voteText } from "../pieces/vote";
 import type { StagePart } from "./detail-levels";
-import { about, inRow, stack, textLine, type Figure } from "./figure-rows";
-import { detailsOf, zoneOf, type Facing, type FigureMetrics, type FigureSize } from "./sizes";
-
-type Tile = { zxid: LogEntry["zxid"]; state: TileState };
+import { inColumn, inRow, textLine } from "./figure-rows";
+import { type Metrics, METRICS } from "./layout/sizes";
+import type { Note } from "./notes";
 
 /** All that a figure shows. Most steps leave it unchanged. */
 export type FigureContent = {
@@ -27,33 +22,20 @@ export type FigureContent = {
   observer: boolean;
   paused: boolean;
   epoch: number;
-  /** The end of the log, and whether it has earlier entries. */
-  tiles: Tile[];
-  hasEarlier: boolean;
-  /** The current vote, while the server is LOOKING. */
-  vote: string | null;
   /** The znode in the server's tree. `data` is null without one. */
   read: { path: string; data: string | null; refused: boolean } | null;
   /** The value of a logged write to that znode whose commit the server has not applied. */
   proposed: string | undefined;
   hidden: readonly StagePart[];
-  /** A last row, in several forms. The longest that fits is shown. */
-  footer?: string[];
 };
 
-export type FigureStyle = { size: FigureSize; metrics: FigureMetrics; facing: Facing };
+/** `width` is that of the cell's slots, and `align` the place of a line in them. */
+export type FigureStyle = { metrics: Metrics; width: number; align: number };
 
-const ROWS = {
-  full: { head: 20, role: 13.5, epoch: 13, tile: 26, zxid: 14, line: 20, value: 16, gap: 3 },
-  compact: { head: 19, role: 12, epoch: 12, tile: 23, zxid: 13, line: 18, value: 14, gap: 2 },
-  mini: { head: 15, role: 12, epoch: 12, tile: 20, zxid: 12, line: 16, value: 13, gap: 1 },
-  micro: { head: 15, role: 12, epoch: 12, tile: 19, zxid: 12, line: 16, value: 12, gap: 1 },
-};
-const TILES_MAX = 3;
-const TILE_GAP = 3;
-/** The width of the sign that the log continues to the left. */
-const EARLIER = 13;
-export const FOOTER_HEIGHT = 18;
+/** A piece around the origin, its status line if it has one, and its notes. */
+export type Figure = { piece: Mark[]; status: Note | null; notes: Note[] };
+
+const MUTED = { size: 12, weight: 600, fill: "muted" };
 
 export function figureContent(
   server: ServerFrame,
@@ -61,13 +43,7 @@ export function figureContent(
   hasStarted: boolean,
   hidden: readonly StagePart[],
 ): FigureContent {
-  const { sid, up, log, damaged, observer, paused } = server;
-  const isDamaged = ({ zxid }: LogEntry): boolean =>
-    damaged !== undefined && formatZxid(damaged) === formatZxid(zxid);
-  const tiles = log.slice(-TILES_MAX).map((entry): Tile => ({
-    zxid: entry.zxid,
-    state: isDamaged(entry) ? "damaged" : shownState(server, entry.state),
-  }));
+  const { sid, up, log, observer, paused } = server;
   const write = log.findLast(({ path, state }) => path === read?.path && state !== "truncated");
   const isPending = write !== undefined && write.state !== "applied";
   // Between roles, the tree includes writes that may never commit. They stay beside the piece.
@@ -82,9 +58,6 @@ export function figureContent(
     observer,
     paused,
     epoch: up?.epochs.current ?? server.current_epoch ?? 0,
-    tiles,
-    hasEarlier: server.earlier > 0 || log.length > tiles.length || log[0]?.state === "snapshot",
-    vote: up?.role === "Looking" && up.vote && !up.read_only ? voteText(up.vote) : null,
     read: up &&
       read && {
         path: read.path,
@@ -98,10 +71,12 @@ export function figureContent(
 
 export function serverFigure(content: FigureContent, style: FigureStyle): Figure {
   const { sid, look, observer, paused, read, proposed } = content;
-  const { size, metrics, facing } = style;
+  const { metrics } = style;
   const data = read?.data;
-  const value = typeof data === "string" && fitsFace(data, metrics.piece) ? data : undefined;
-  const marks = serverPiece({
+  const hasFace = metrics.piece >= METRICS.small.piece;
+  const value =
+    typeof data === "string" && hasFace && fitsFace(data, metrics.piece) ? data : undefined;
+  const { marks } = serverPiece({
     id: sid,
     look,
     size: metrics.piece,
@@ -109,56 +84,30 @@ export function serverFigure(content: FigureContent, style: FigureStyle): Figure
     paused,
     value,
     pale: read?.refused,
-  }).marks;
+  });
   if (colorOf(proposed)) {
     const radius = Math.max(8, metrics.piece * 0.15);
     const offset = metrics.zone / 2 - radius - 1;
     marks.push(explained("proposed", offset, offset, writeToken(proposed, "proposed", radius)));
   }
-  const rows = rowsOf(content, value !== undefined && !read?.refused, style);
-  const details = stack(rows, detailsOf(metrics, facing), facing, ROWS[size].gap);
-  return { marks: [...marks, ...details.marks], boxes: [zoneOf(metrics), ...details.boxes] };
+  const note = valueNote(content, value !== undefined && !read?.refused, style);
+  return { piece: marks, status: statusOf(content, style), notes: note ? [note] : [] };
 }
 
-function rowsOf(
-  content: FigureContent,
-  isOnFace: boolean,
-  { size, metrics }: FigureStyle,
-): Piece[] {
-  const { look, epoch, footer } = content;
-  const shows = (part: StagePart): boolean => !content.hidden.includes(part);
-  const { width } = metrics.details;
-  const rows = ROWS[size];
+/** If there is little room, the shape of the piece has to say the role. */
+function statusOf(content: FigureContent, { metrics, width, align }: FigureStyle): Note | null {
+  const { look, epoch, hidden } = content;
   const isStopped = look === "Down" || look === "Off";
-  // The disk of a stopped server is still shown, but faded.
-  const faded = (piece: Piece): Piece =>
-    isStopped ? { ...piece, marks: [{ marks: piece.marks, alpha: 0.7 }] } : piece;
   const word = roleWord(content);
-  const role = word
-    ? [
-        textLine(
-          word,
-          { size: rows.role, weight: 800, fill: isStopped ? "muted" : "text" },
-          width,
-          rows.head,
-        ),
-      ]
-    : [];
-  const chip = shows("epochs") ? [faded(about("epoch", epochChip(epoch, rows.epoch)))] : [];
-  const log = (room: number, padding: number): Piece[] =>
-    shows("logs") ? [faded(logRow(content, room, size, padding))] : [];
-  const last = lastRow(content, isOnFace, size, width);
-  const plain = { size: 12, weight: 500, fill: "muted" };
-  const fitting = footer?.find((text) => textWidth(text, plain) <= width - 4) ?? footer?.at(-1);
-  const foot = fitting ? [textLine(fitting, plain, width, FOOTER_HEIGHT - rows.gap)] : [];
-  const blank = sized(0, rows.line, []);
-  const joined = (pieces: Piece[]): Piece[] => (pieces.length > 0 ? [inRow(pieces, 3)] : []);
-  if (size === "micro") return [...role, ...(last ? [last] : log(width, 0)), ...foot];
-  if (size === "mini") {
-    const room = width - (chip[0] ? chip[0].box.width + 3 : 0);
-    return [...role, ...joined([...chip, ...log(room, 0)]), last ?? blank, ...foot];
-  }
-  return [...joined([...role, ...chip]), ...log(width, 3), last ?? blank, ...foot];
+  const style = { size: metrics.font, weight: 800, fill: isStopped ? "muted" : "text" };
+  const role = word ? textLine(word, style, width) : null;
+  if (hidden.includes("epochs") || (look === "Off" && epoch === 0))
+    return role && { topic: "host", forms: [role] };
+
+  const plain = epochChip(epoch, Math.min(13, metrics.font));
+  const chip = { ...plain, marks: [explained("epoch", 0, 0, plain)] };
+  const forms = role ? [inRow([role, chip], 3), inColumn([role, chip], align)] : [];
+  return { topic: "host", forms: [...forms, role && (isStopped || epoch === 0) ? role : chip] };
 }
 
 function roleWord({ look, hidden }: FigureContent): string {
@@ -169,86 +118,39 @@ function roleWord({ look, hidden }: FigureContent): string {
   return look === "Down" || look === "Halted" ? t("stage.server.down") : "";
 }
 
-/** The server's own last entries, so that a gap can only mean that the log is short. */
-function logRow(
-  { tiles, hasEarlier }: FigureContent,
-  width: number,
-  size: FigureSize,
-  padding: number,
-): Piece {
-  const { tile, zxid } = ROWS[size];
-  const height = tile + 2 * padding;
-  const marks: Mark[] = [
-    { d: box(0, 0, width, height, 6 + padding), fill: "holec", stroke: "edge" },
-  ];
-  const muted = { size: 12, weight: 600, fill: "muted" };
-  if (tiles.length === 0) {
-    const text = t(width > 80 ? "stage.log.empty" : "stage.log.emptyShort");
-    return about(
-      "log",
-      sized(width, height, [...marks, label(text, width / 2, height / 2, muted, "middle")]),
-    );
-  }
-  const left = padding + (width > 80 ? EARLIER : 0);
-  const room = width - left - padding + TILE_GAP;
-  const widest = Math.max(...tiles.map((one) => tileWidth(one.zxid, zxid))) + TILE_GAP;
-  const count = Math.max(1, Math.min(TILES_MAX, Math.floor(room / widest)));
-  const isCut = left > padding && (hasEarlier || tiles.length > count);
-  if (isCut) marks.push(label("…", left / 2 + 1, height / 2 - 3, muted, "middle"));
-  const options = { width: room / count - TILE_GAP, height: tile, size: zxid };
-  // A single tile shows the last zxid, which is not that of a truncated entry.
-  const last = count === 1 ? tiles.findLast(({ state }) => state !== "truncated") : undefined;
-  (last ? [last] : tiles.slice(-count)).forEach(({ zxid, state }, index) => {
-    const x = (isCut ? left : padding) + (index * room) / count;
-    marks.push(
-      explained(`tile ${formatZxid(zxid)} ${state}`, x, padding, logTile(zxid, state, options)),
-    );
-  });
-  return about("log", sized(width, height, [at(0, 0, marks)]));
-}
-
-/** The vote, or else what a read would return. A value on the face leaves only its path here. */
-function lastRow(
-  { look, vote, read, hidden }: FigureContent,
+/** What a read would return. A value on the face leaves only its path here. */
+function valueNote(
+  { look, read, hidden }: FigureContent,
   isOnFace: boolean,
-  size: FigureSize,
-  width: number,
-): Piece | null {
-  const { line, value: valueSize } = ROWS[size];
-  const muted = { size: 12, weight: 600, fill: "muted" };
+  { metrics, width }: FigureStyle,
+): Note | null {
   const isSimple = hidden.includes("names");
-  if (vote && !hidden.includes("votes") && !isSimple) {
-    const style = { size: Math.min(13.5, valueSize), weight: 700, fill: "text" };
-    const named = `${t("stage.vote")} ${vote}`;
-    return about(
-      "vote",
-      textLine(textWidth(named, style) <= width - 4 ? named : vote, style, width, line),
-    );
-  }
+  const note = (...forms: Piece[]): Note => ({ topic: "value", forms });
+
   // SETTLING is not one of ZooKeeper's states, so it needs an explanation.
   if (look === "Settling" && !isSimple)
-    return textLine(t("stage.server.settling"), muted, width, line);
+    return { topic: "host", forms: [textLine(t("stage.server.settling"), MUTED, width)] };
   if (!read || (isSimple && (isOnFace || read.refused))) return null;
-  const { path } = read;
-  const data = read.refused ? undefined : read.data;
-  const style =
-    typeof data === "string" ? { size: valueSize, weight: 700, fill: "text", mono: true } : muted;
-  const text =
-    typeof data === "string"
-      ? `"${data}"`
-      : t(data === null ? "stage.read.absent" : "stage.read.refused");
-  const fitted = textWidth(text, style) <= width - 4 ? style : { ...style, size: 12 };
-  const value = isOnFace ? [] : [textLine(text, fitted, width, line)];
-  const pathStyle = { ...muted, weight: 500, mono: true };
-  const room = width - (value[0]?.box.width ?? 0);
-  const isLegible = data !== undefined && room - 4 >= Math.min(58, textWidth(path, pathStyle));
+  // The vote says more, and a LOOKING server never serves.
+  if (read.refused && look === "Looking" && !hidden.includes("votes")) return null;
+  if (read.refused) return note(textLine(t("stage.read.refused"), MUTED, width));
+
+  const pathStyle = { ...MUTED, weight: 500, mono: true };
+  const pathIn = (room: number): Piece =>
+    textLine(ellipsize(read.path, room - 4, pathStyle, true), pathStyle);
+  if (isOnFace) return note(pathIn(width));
+
+  const style = { size: metrics.font + 1, weight: 700, fill: "text", mono: true };
+  const value =
+    read.data === null
+      ? textLine(t("stage.read.absent"), MUTED)
+      : textLine(`"${read.data}"`, style, width);
+  const room = width - value.box.width;
+  const hasPath = room - 4 >= Math.min(58, textWidth(read.path, pathStyle));
   // "not found" alone would seem to be about the server.
-  if (data === null && !isLegible) {
-    const short = ellipsize(t("stage.read.absentPath", { path }), width - 4, muted);
-    return about("value", textLine(short, muted, width, line));
-  }
-  const name = isLegible
-    ? [textLine(ellipsize(path, room - 4, pathStyle, true), pathStyle, room, line)]
-    : [];
-  return about("value", inRow([...name, ...value], 0));
+  const short =
+    read.data === null
+      ? textLine(t("stage.read.absentPath", { path: read.path }), MUTED, width)
+      : value;
+  return hasPath ? note(inRow([pathIn(room), value], 0), short) : note(short);
 }

@@ -23,4 +23,22 @@
   :global([data-motion]) g :global([data-eased]) {
     transition: fill 300ms;
   }
+
+  :global([data-motion]) g :global([data-enters]) {
+    animation: enter 200ms backwards;
+  }
+
+  :global([data-motion]) g :global([data-enters="second"]) {
+    animation-delay: 200ms;
+  }
+
+  :global([data-motion]) g :global([data-enters="third"]) {
+    animation-delay: 450ms;
+  }
+
+  @keyframes enter {
+    from {
+      opacity: 0;
+    }
+  }
 </style>

@@ -8,7 +8,7 @@ import { at, sized, type Ink, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
 import { ellipsize, label, textWidth, type TextStyle } from "./text";
 import { familyInk, token, type TokenState } from "./message-token";
-import { voteText } from "./vote";
+import { voteCard } from "./vote";
 
 /** From largest to smallest. A name is never abbreviated, so a `token` has no text. */
 export const MESSAGE_FORMS = ["full", "name", "slim", "token"] as const;
@@ -56,7 +56,7 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
   const style = { size, weight: 700, fill, mono: true };
   const code = (text: string, keepEnd = false): Piece[] =>
     text ? [textPiece(ellipsize(text, PAYLOAD_WIDTH, style, keepEnd), style)] : [];
-  if (message.vote) return [textPiece(voteText(message.vote), { size, weight: 600, fill })];
+  if (message.vote) return [voteCard(message.vote, { height: 20, size: 12, named: false })];
   const word = (text: string): Piece[] => [textPiece(text, { size, weight: 600, fill })];
   const proposal = proposalOf(message);
   if (proposal) {

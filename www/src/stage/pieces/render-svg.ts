@@ -23,7 +23,8 @@ const needsTransform = (mark: Mark): boolean =>
 function flatten(marks: readonly Mark[], x: number, y: number, flat: Placed[] = []): Placed[] {
   for (const mark of marks) {
     const [dx, dy] = isText(mark) ? [x, y] : [x + (mark.dx ?? 0), y + (mark.dy ?? 0)];
-    const isPlain = isGroup(mark) && !mark.topic && !mark.spoiler && mark.alpha === undefined;
+    const isPlain =
+      isGroup(mark) && !mark.topic && !mark.spoiler && !mark.enters && mark.alpha === undefined;
     if (isPlain && !needsTransform(mark)) flatten(mark.marks, dx, dy, flat);
     else flat.push({ mark, dx, dy });
   }
@@ -49,6 +50,7 @@ function attributesOf({ mark, dx, dy }: Placed): Attributes {
       opacity: mark.alpha,
       "data-topic": mark.topic?.name,
       "data-spoiler": mark.spoiler ? "" : undefined,
+      "data-enters": mark.enters,
     };
   }
   return {

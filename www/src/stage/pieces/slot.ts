@@ -52,3 +52,19 @@ export function ackDots({ slots }: QuorumProgress, caption: string, color?: stri
   });
   return sized(width, 38, [...dots, label(caption, width / 2, 30, style, "middle")]);
 }
+
+/** One filled dot for each counted answer, with the name of its sender, and open ones up to `need`. */
+export function countDots(names: readonly string[], need: number, isEnough: boolean): Piece {
+  const pitch = 20;
+  const count = Math.max(need, names.length);
+  const style = { size: 12, weight: 800, fill: "surface" };
+  const dots = Array.from({ length: count }, (_, index): Mark[] => {
+    const [name, dx] = [names[index], (index + 0.5) * pitch];
+    if (name === undefined) return [{ d: disc(8), dx, dy: 10, stroke: "text", width: 1.5 }];
+    return [
+      { d: disc(9), dx, dy: 10, fill: isEnough ? "ok" : "text" },
+      label(name, dx, 10, style, "middle"),
+    ];
+  });
+  return sized(count * pitch, 20, dots.flat());
+}

@@ -16,6 +16,8 @@ export type TileOptions = {
   size?: number;
   /** Omits the zxid, for a sample of the style. */
   blank?: boolean;
+  /** The value that the entry writes. It follows the zxid if there is room. */
+  value?: string | undefined;
 };
 
 /** A server cannot know that a quorum has an entry, and one that is down awaits no commit. */
@@ -48,7 +50,9 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
     if (options.blank) return sign ? [icon(sign, width / 2, height / 2, ink)] : [];
     const extra = sign ? CHECK_WIDTH : 0;
     const style = { size, weight: 700, fill: ink };
-    const text = fitZxid(formatZxid(zxid), width - extra - 3, style);
+    const whole = `${formatZxid(zxid)} "${options.value}"`;
+    const hasValue = options.value && textWidth(whole, style) <= width - CHECK_WIDTH - PADDING;
+    const text = hasValue ? whole : fitZxid(formatZxid(zxid), width - extra - 3, style);
     const fitted = textWidth(text, style);
     const left = (width - fitted - extra) / 2;
     return [

@@ -2,8 +2,7 @@
 import { t } from "../../i18n/t.svelte";
 import { type Deadline, isRunningOut, shareLeft } from "../../engine/model/picture/timer-deadlines";
 import { fix, type Mark } from "./marks";
-import { arc, box, disc } from "./outlines";
-import { label, textWidth } from "./text";
+import { arc, disc } from "./outlines";
 
 /** A ring has this many positions, so that it is not drawn again in every frame. */
 const POSITIONS = 90;
@@ -24,7 +23,7 @@ export const deadlineEffect = ({ kind, frozen }: Deadline): string =>
   t(`stage.deadline.${!frozen ? kind : kind === "session" ? "frozenSession" : "frozen"}`);
 
 /** The room for the time in a note that states a timer's effect. */
-export const TIME_SLOT = { width: 62, height: 22 };
+export const TIME_SLOT = { width: 54, height: 20 };
 
 export const deadlineInk = ({ kind, frozen }: Deadline): string =>
   frozen ? "ice-edge" : kind === "session" ? "m-client" : "m-heartbeat";
@@ -43,29 +42,5 @@ export function ringMarks(deadline: Deadline, at_us: number, radius: number): Ma
     { d: disc(middle), stroke: "groove", width },
     { d: arc(middle, share), stroke, width, ...(deadline.frozen && { dash: "6 2" }) },
     ...(seconds >= 2 && seconds <= NOTCHES_MAX && !deadline.frozen ? [notches] : []),
-  ];
-}
-
-/** The time that is left, in the corner that a pawn or a crowned piece leaves free. */
-export function ringLabel(
-  deadline: Deadline,
-  at_us: number,
-  radius: number,
-  roomAtLeft = Infinity,
-): Mark[] {
-  const style = { size: 12, weight: 800, fill: "text" };
-  const text = timeLeftText(deadline, at_us);
-  const width = Math.ceil(textWidth(text.replace(/[0-9]/g, "0"), style)) + 6;
-  const height = style.size + 5;
-  const x = Math.max(2 - radius - roomAtLeft, Math.min(-radius - 2, -radius / 5 - width));
-  const y = deadline.kind === "session" ? -radius - 2 : radius - height;
-  return [
-    {
-      d: box(x, y, width, height, 6),
-      fill: "surface",
-      stroke: deadlineInk(deadline),
-      width: 1.2,
-    },
-    label(text, x + width / 2, y + height / 2, style, "middle"),
   ];
 }

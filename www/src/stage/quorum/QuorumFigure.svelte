@@ -154,7 +154,9 @@
         style:padding={rem(coin * 0.62)}
       ></div>
     {/if}
-    <div class="centered" style:left={x} style:top={rem(coinY)}><Piece piece={draw(coin)} /></div>
+    <div class="centered" data-item={key} style:left={x} style:top={rem(coinY)}>
+      <Piece piece={draw(coin)} />
+    </div>
     <div
       class="centered groove"
       class:named={isNamed}

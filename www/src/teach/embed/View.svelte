@@ -84,7 +84,7 @@
           bugs={lab.bugs}
           reduced={lab.reducedMotion}
           {focus}
-          isSpotlit={spotlight !== null}
+          subject={spotlight}
           onselect={select}
           onmenu={(selection) => select(selection) && actions.openMenu()}
         />

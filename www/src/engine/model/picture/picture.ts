@@ -87,6 +87,8 @@ export type Picture = {
   ending?: EndingFrame | null;
   /** False if the caption only states the situation, or narrates a step that is long past. */
   hasNews?: boolean;
+  /** The recorded steps of the branch, also those after the cursor. */
+  history?: Pick<BranchRecord, "frame" | "cutsBetween">;
   /** The frame at the cursor. */
   frame: Frame;
   /** All invariant violations so far. */
@@ -152,6 +154,7 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
     at_us,
     flights: flightsAt(record, story, position, now, drawn, voteAges),
     pulses,
+    history: record,
     frame,
     broken: record.broken(position),
     ending: record.ending(position),

@@ -80,6 +80,10 @@ export function drainRate(deadlines: readonly Deadline[], at_us: number): number
   return span_us >= SLOWED_SPAN_US ? span_us / DRAIN_MS : Infinity;
 }
 
+/** Whether a LOOKING server has a quorum of votes, and only waits for a better one. */
+export const isDeciding = ({ up }: ServerFrame): boolean =>
+  up?.timers.some(([timer]) => timer === "Decide") ?? false;
+
 function waitOf({ up, paxos }: ServerFrame): [DeadlineKind, number] | null {
   if (paxos?.up?.timer) return ["retry", paxos.up.timer.due_us];
   for (const [timer, due_us] of up?.timers ?? []) {

@@ -4,7 +4,7 @@
   import type { LabWith } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { formatBallot } from "../../../stage/ensemble/paxos-figure";
-  import { ballotsAt } from "./ballots";
+  import { ballotsAt } from "../../../engine/model/record/paxos-ballots";
   import TimeLink from "./TimeLink.svelte";
 
   let { lab }: { lab: LabWith<"player" | "select"> } = $props();

@@ -3,17 +3,18 @@ import type { ClientFrame, Hex, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import { serverHost } from "../../../engine/model/hosts";
 import type { Picture } from "../../../engine/model/picture/picture";
-import { FOOTER_HEIGHT } from "../../../stage/ensemble/server-figure";
-import { moved } from "../../../stage/ensemble/geometry";
-import type { Item, Scene } from "../../../stage/ensemble/scene-items";
-import type { Overlay } from "../../../stage/ensemble/scene";
+import { textLine } from "../../../stage/ensemble/figure-rows";
+import type { Note } from "../../../stage/ensemble/notes";
+import type { Item, Overlay } from "../../../stage/ensemble/scene-items";
 import type { LiveEnsemble } from "../live-ensemble.svelte";
 import type { Status } from "../status-types";
 import { type Footer, presentFooter, recordedFooter } from "./footer";
-import { presentDetail, recordedDetail, sessionFigure } from "./session-figure";
+import { presentDetail, recordedDetail, type SessionLabels, sessionNotes } from "./session-figure";
 
 /** What the page knows besides the picture. `status` is null unless the picture shows the present. */
 type Context = { status: Status | null; ownSession: Hex | null; replaying: boolean };
+
+const FOOTER = { size: 12, weight: 500, fill: "muted" };
 
 /** The overlay for a saved recording. */
 export const RECORDED_OVERLAY = overlayOf({ status: null, ownSession: null, replaying: true });
@@ -34,21 +35,25 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
     return server ? presentFooter(server) : recordedFooter(frame);
   }
 
-  function clientItem(item: Item, client: ClientFrame, { layout }: Scene): Item {
+  /** Null for a client that is simulated, or has no session yet. */
+  function labelsOf(client: ClientFrame | undefined): SessionLabels | null {
+    if (!client?.real || !client.session) return null;
     const own = client.session === ownSession;
-    const labels = {
+    return {
       own,
       kind: t(own ? "live.client.own" : "live.client.real"),
-      session: client.session ?? "",
+      session: client.session,
       detail: status ? presentDetail(client, status) : recordedDetail(client),
     };
-    const { marks, boxes } = sessionFigure(client, labels, layout.clientSize);
-    const placed = boxes.map((box) => moved(box, item.origin));
-    const nameSuffix = suffix(labels.kind, labels.session, labels.detail);
-    return { ...item, marks, boxes: placed, nameSuffix };
   }
 
-  function refineItem(item: Item, scene: Scene, picture: Picture): Item {
+  function footerNote(server: ServerFrame, width: number): Note {
+    const { left, right } = footerOf(server);
+    const long = left ? [textLine(`${left} · ${right}`, FOOTER)] : [];
+    return { topic: "host", forms: [...long, textLine(right, FOOTER, width)] };
+  }
+
+  function refineItem(item: Item, picture: Picture): Item {
     const server = picture.servers.find(({ sid }) => serverHost(sid) === item.host);
     const client = picture.clients.find(({ host }) => host === item.host);
     if (server) {
@@ -57,21 +62,24 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
       const name = t("stage.name.server", { sid: String(server.sid) });
       return { ...item, name: name + suffix("DOWN", left, right) };
     }
-    return client?.real && client.session ? clientItem(item, client, scene) : item;
+    const labels = labelsOf(client);
+    return labels
+      ? { ...item, nameSuffix: suffix(labels.kind, labels.session, labels.detail) }
+      : item;
   }
 
   return {
-    extraHeight: FOOTER_HEIGHT,
-    content(content, server) {
-      const { left, right } = footerOf(server);
-      const hidden = isUnknown(server)
-        ? ([...content.hidden, "epochs", "logs"] as const)
-        : content.hidden;
-      return { ...content, hidden, footer: left ? [`${left} · ${right}`, right] : [right] };
+    content: (content, server) =>
+      isUnknown(server) ? { ...content, hidden: [...content.hidden, "epochs", "logs"] } : content,
+    notes(host, notes, { width }, { servers, clients }) {
+      const server = servers.find(({ sid }) => serverHost(sid) === host);
+      if (server) return [...notes, footerNote(server, width)];
+      const labels = labelsOf(clients.find((client) => client.host === host));
+      return labels ? sessionNotes(labels, width) : notes;
     },
     refine: (scene, picture) => ({
       ...scene,
-      hosts: scene.hosts.map((item) => refineItem(item, scene, picture)),
+      hosts: scene.hosts.map((item) => refineItem(item, picture)),
     }),
   };
 }

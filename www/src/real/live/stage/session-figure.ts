@@ -1,11 +1,9 @@
-// A real client on the stage: its pawn and its session. The origin is the center of the pawn.
+// What the stage says about the session of a real client.
 import type { ClientFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
-import { client as pawn } from "../../../stage/pieces/client";
-import { at, type Box, type Mark } from "../../../stage/pieces/marks";
 import { ellipsize, type TextStyle, textWidth } from "../../../stage/pieces/text";
 import { textLine } from "../../../stage/ensemble/figure-rows";
-import { CLIENT_SLOTS, type ClientSize } from "../../../stage/ensemble/sizes";
+import type { Note } from "../../../stage/ensemble/notes";
 import type { Status } from "../status-types";
 
 /** `own` is true for the page's own session. */
@@ -14,6 +12,8 @@ export type SessionLabels = { kind: string; own: boolean; session: string; detai
 const KIND: TextStyle = { size: 12.5, weight: 700, fill: "text" };
 const SESSION: TextStyle = { size: 12, weight: 500, fill: "text", mono: true };
 const DETAIL: TextStyle = { size: 12, weight: 500, fill: "muted" };
+/** A longer detail has a short form, which fits the cell of a client in most layouts. */
+const DETAIL_WIDTH = 144;
 
 /** The numbers of the session's ephemeral znodes and watches, unless they are zero or unknown. */
 export function presentDetail({ session, state }: ClientFrame, status: Status): string {
@@ -25,9 +25,7 @@ export function presentDetail({ session, state }: ClientFrame, status: Status): 
       .filter(Boolean)
       .join(" · ");
   const long = counts("live.ephemerals");
-  return textWidth(long, DETAIL) <= CLIENT_SLOTS.full.width - 4
-    ? long
-    : counts("live.ephemerals.short");
+  return textWidth(long, DETAIL) <= DETAIL_WIDTH ? long : counts("live.ephemerals.short");
 }
 
 /** The client's pending or last call. */
@@ -38,29 +36,11 @@ export function recordedDetail({ state, expired_unaware, pending, done }: Client
   return call ? [call.op, call.path].filter(Boolean).join(" ") : "";
 }
 
-export function sessionFigure(
-  { name, state }: ClientFrame,
-  { kind, own, session, detail }: SessionLabels,
-  size: ClientSize,
-): { marks: Mark[]; boxes: Box[] } {
-  const { width, scale, radius } = CLIENT_SLOTS[size];
-  const body = pawn({ name: name.toUpperCase(), offline: state !== "Connected", scale });
+export function sessionNotes({ kind, own, session, detail }: SessionLabels, width: number): Note[] {
   const kindLine = textLine(kind, KIND, width);
   // Session ids of one server differ only at the end.
   const sessionLine = textLine(ellipsize(session, width - 4, SESSION, true), SESSION, width);
-  const lines = {
-    full: [kindLine, sessionLine, ...(detail ? [textLine(detail, DETAIL, width)] : [])],
-    small: [own ? kindLine : sessionLine],
-    tiny: [],
-  }[size];
-  const marks = [...body.marks];
-  const boxes = [{ x: -radius, y: -radius, width: 2 * radius, height: 2 * radius }];
-  let y = radius;
-  for (const line of lines) {
-    const x = -line.box.width / 2;
-    marks.push(at(x, y, line.marks));
-    boxes.push({ ...line.box, x, y });
-    y += line.box.height;
-  }
-  return { marks, boxes };
+  const lines = own ? [kindLine, sessionLine] : [sessionLine, kindLine];
+  if (detail) lines.push(textLine(detail, DETAIL, width));
+  return lines.map((line) => ({ topic: "host", forms: [line] }));
 }

@@ -1,7 +1,7 @@
 // The ballots of a Paxos run, with each acceptor's responses.
-import type { Ballot, Host, Proposal } from "../../../engine/types";
-import { serverHost } from "../../../engine/model/hosts";
-import { foldFrames, traceEvents } from "../../../engine/model/record/fold-frames";
+import type { Ballot, Host, Proposal, Sid } from "../../types";
+import { serverHost } from "../hosts";
+import { foldFrames, traceEvents } from "./fold-frames";
 
 export type Responses = {
   promised?: true;
@@ -20,6 +20,8 @@ export type BallotRow = {
   /** True if the proposer had to adopt the value from a promise. */
   adopted?: boolean;
   responses: { [host: Host]: Responses };
+  /** The acceptors whose promises the proposer has counted, and whether they are a majority. */
+  promises?: { from: readonly Sid[]; areEnough: boolean };
   /** The step at which a quorum had accepted it. */
   chosen?: number;
 };
@@ -74,6 +76,15 @@ export const ballotsAt = foldFrames<readonly BallotRow[]>([], (before, frame) =>
         update(ballot, {}, line.host, { accepted: true });
         break;
     }
+  }
+  for (const { sid, of, voters, need } of frame.tallies ?? []) {
+    const ballot = rows.findLast((row) => row.ballot.proposer === sid)?.ballot;
+    if (of !== "PROMISE" || !ballot) continue;
+    const isReady = frame.servers.some(
+      (one) => one.sid === sid && one.paxos?.up?.stage === "Ready",
+    );
+    const areEnough = need === null || isReady;
+    update(ballot, { promises: { from: voters, areEnough } });
   }
   for (const ballot of frame.chosen ?? []) update(ballot, { chosen: frame.position });
   return rows;

@@ -1,4 +1,4 @@
-// Draws the panels of the dock and the band. Each fits the space that it is given, or is null.
+// Draws the panels of the band and of the log reader. Each fits the space that it is given, or is null.
 import type { ClientFrame, ServerFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
 import {
@@ -8,7 +8,6 @@ import {
 } from "../../../engine/model/picture/timer-deadlines";
 import { hostName } from "../../../engine/model/hosts";
 import { flag } from "../../pieces/chip";
-import { icon } from "../../pieces/icons";
 import { at, sized, type Mark, type Piece, type Size } from "../../pieces/marks";
 import { box } from "../../pieces/outlines";
 import { deadlineEffect, deadlineInk, timeLeftText } from "../../pieces/timer-ring";
@@ -29,17 +28,17 @@ const title = (text: string, { width, height }: Size): Mark => {
 };
 
 /** The sizes of a row of slots. `pitch` is the most that a slot and its gap may take. */
-type SlotStyle = { pitch: number; height: number; gap: number; hasOthers: boolean };
+type SlotStyle = { pitch: number; height: number; gap: number };
 
 const LINE_ROOM = 7;
 const COUNT: TextStyle = { ...SMALL, weight: 700, fill: "text" };
 
-/** The voters, counted ones first. `line` is the x at which the quorum is reached, and `end` that of the last slot. */
+/** The voters, counted ones first. `end` is the x at which the last slot ends. */
 function slotRow(
   { progress, names, others }: Tally,
   width: number,
-  { height, gap, hasOthers, ...style }: SlotStyle,
-): { marks: Mark[]; line: number; end: number } {
+  { height, gap, ...style }: SlotStyle,
+): { marks: Mark[]; end: number } {
   const { slots, need } = progress;
   const pitch = Math.min(style.pitch, (width - LINE_ROOM - 4) / slots.length);
   const ordered = slots
@@ -54,35 +53,18 @@ function slotRow(
       quorumSlot(countedIn(progress), state === "in", text, pitch - gap, height).marks,
     );
     const other = others.find(([voter]) => voter === sid)?.[1];
-    if (other === undefined || !hasOthers || state === "in") return [slot];
+    if (other === undefined || state === "in") return [slot];
     const vote = pitch < 36 ? `→${other}` : `→S${other}`;
     return [slot, label(vote, x + (pitch - gap) / 2, height + 10, SMALL, "middle")];
   });
   const line = need * pitch + (LINE_ROOM - gap) / 2 + 1;
   marks.push({ d: `M${line} -3V${height + 4}`, stroke: "text", width: 2, cap: "round" });
-  return { marks, line, end: slots.length * pitch + LINE_ROOM };
-}
-
-/** A tally under its title, with a line where the quorum is reached. */
-export function tallyPanel(tally: Tally, space: Size): Piece {
-  const isLarge = space.height >= LARGE;
-  const top = isLarge ? 42 : 20;
-  const style = isLarge ? { pitch: 52, height: 32, gap: 5 } : { pitch: 34, height: 22, gap: 2 };
-  const { line, ...row } = slotRow(tally, space.width, { ...style, hasOthers: isLarge });
-  const marks = [title(tally.title, space), at(0, top, row.marks)];
-  const count = describeCount(tally);
-  if (isLarge) {
-    const isLeft = line + 12 + textWidth(count, COUNT) > space.width;
-    if (tally.progress.candidate !== null)
-      marks.push(at(line, top - 14, [icon("crown", 0, 0, "leading")], { scale: 1.4 }));
-    marks.push(label(count, line + (isLeft ? -12 : 12), top - 13, COUNT, isLeft ? "end" : "start"));
-  } else marks.push(label(count, 0, top + style.height + 13, COUNT));
-  return sized(space.width, top + style.height + 22, marks);
+  return { marks, end: slots.length * pitch + LINE_ROOM };
 }
 
 /** A tally in one row, with its count at the right. */
 export function tallySlots(tally: Tally, width: number): Piece {
-  const style = { pitch: 52, height: 25, gap: 5, hasOthers: true };
+  const style = { pitch: 52, height: 25, gap: 5 };
   const count = describeCount(tally);
   const { marks, end } = slotRow(tally, width - textWidth(count, COUNT) - 8, style);
   const height = style.height + (tally.progress.of === "votes" ? 18 : 8);
@@ -206,19 +188,4 @@ export function deadlineBars(
   const bottom = shown.length * pitch;
   marks.push({ d: `M${axis} 2V${bottom - 2}`, stroke: "text", width: 1.5 });
   return sized(space.width, bottom, marks);
-}
-
-/** The deadlines under their title. */
-export function deadlinePanel(
-  deadlines: readonly Deadline[],
-  at_us: number,
-  hosts: Hosts,
-  space: Size,
-): Piece | null {
-  const isLarge = space.height >= LARGE;
-  const top = isLarge ? 24 : 16;
-  const below = { width: space.width, height: space.height - top };
-  const bars = deadlineBars(deadlines, at_us, hosts, below, isLarge ? 27 : 16);
-  const heading = title(t("stage.deadline.title"), space);
-  return bars && sized(space.width, top + bars.box.height, [heading, at(0, top, bars.marks)]);
 }

@@ -1,4 +1,4 @@
-// Chooses the quorum tally and the comparison of votes that the dock and the band show.
+// Chooses the quorum tally and the comparison of votes that the band shows.
 import type { QuorumProgress, ServerFrame, VoteComparison } from "../../../engine/types";
 import { formatZxid } from "../../../i18n/format";
 import { t } from "../../../i18n/t.svelte";

@@ -1,0 +1,91 @@
+// The line under an island: the answers that one of its servers has counted, or else its voters.
+import type { Host, ServerFrame } from "../../engine/types";
+import { isUp, isVoter, serverHost } from "../../engine/model/hosts";
+import type { Picture } from "../../engine/model/picture/picture";
+import { formatZxid } from "../../i18n/format";
+import { t } from "../../i18n/t.svelte";
+import type { Piece } from "../pieces/marks";
+import { countDots, countedIn } from "../pieces/slot";
+import type { Count } from "./evidence";
+import { inRow, textLine } from "./figure-rows";
+
+/** `text` is the longest form. `isEnough` is null if a number of servers does not decide. */
+export type CountLine = { topic: string; text: string; forms: Piece[]; isEnough: boolean | null };
+
+function lineOf(texts: string[], isEnough: boolean | null, size: number, dots?: Piece): Piece[] {
+  const style = { size, weight: 700, fill: isEnough ? "ok" : "text" };
+  const lines = texts.flatMap((text) =>
+    [style, { ...style, size: 12 }].map((one) => textLine(text, one)),
+  );
+  return dots ? [...lines.map((line) => inRow([dots, line], 5)), ...lines.slice(-1), dots] : lines;
+}
+
+const withVerdict = (count: string, isEnough: boolean | null): string =>
+  isEnough === null ? count : t(isEnough ? "stage.count.enough" : "stage.count.tooFew", { count });
+
+export const countedServers = ({ tray }: Count): number[] =>
+  tray.slots.filter(({ state }) => state === "in").map(({ sid }) => sid);
+
+/** `isBySize` is false if weights or an injected bug decide what a quorum is. */
+export function tallyLine(count: Count, isBySize: boolean, size: number): CountLine {
+  const { sid, tray, isReached } = count;
+  const { have, need, slots, candidate, zxid } = tray;
+  const isEnough = isReached || (isBySize ? false : null);
+  const judged = (text: string): string =>
+    isEnough === false
+      ? t("stage.count.needs", { count: text, need })
+      : withVerdict(text, isEnough);
+  const of = countedIn(tray);
+  const kind = of === "votes" && candidate === null ? "anyVotes" : of;
+  const numbers = { have, all: slots.length };
+  const long = t(`stage.count.${kind}`, {
+    ...numbers,
+    server: `S${sid}`,
+    candidate: `S${candidate}`,
+    zxid: zxid ? formatZxid(zxid) : "",
+  });
+  const short = t(`stage.count.${kind === "anyVotes" ? "votes" : kind}.short`, numbers);
+  const texts = [judged(long), judged(short), short];
+  const names = countedServers(count).map(String);
+  const dots = countDots(names, isBySize ? need : have, isEnough === true);
+  return {
+    topic: "tally",
+    text: texts[0] ?? "",
+    forms: lineOf(texts, isEnough, size, dots),
+    isEnough,
+  };
+}
+
+/** The running voters among the hosts of an island. */
+export function votersLine(
+  hosts: readonly Host[],
+  { servers, faults, ensemble }: Picture,
+  hasVerdict: boolean,
+  size: number,
+): CountLine {
+  const votes = (one: ServerFrame): boolean => one.paxos?.acceptor ?? isVoter(one, faults);
+  // While servers disagree about the members, no single number is a quorum.
+  const isAgreed = servers.every(
+    (one) =>
+      (one.up?.members?.voters.length ?? ensemble?.voters) === ensemble?.voters &&
+      (votes(one) || one.observer || one.up === null || one.up.members !== null),
+  );
+  const voters = servers.filter((one) => !isAgreed || votes(one));
+  const own = voters.filter((one) => hosts.includes(serverHost(one.sid)));
+  const have = own.filter((one) => isUp(one) && !one.paused).length;
+  // The simulator says whether the voters that reach each other are a quorum, and who they are.
+  const isEnough =
+    hasVerdict && isAgreed && faults
+      ? faults.quorum && own.some(({ sid }) => !faults.away.includes(sid))
+      : null;
+  const kind = servers[0]?.paxos
+    ? "acceptors"
+    : voters.length < servers.length
+      ? "voters"
+      : "servers";
+  const numbers = { have, all: voters.length };
+  const short = t("stage.count.short", numbers);
+  const long = withVerdict(t(`stage.count.${kind}`, numbers), isEnough);
+  const forms = lineOf([long, withVerdict(short, isEnough), short], isEnough, size);
+  return { topic: "partition", text: long, forms, isEnough };
+}

@@ -1,0 +1,231 @@
+// Fills the cell of each host: its piece, its status line, its column and its notes.
+import type {
+  ClientFrame,
+  Host,
+  LogEntry,
+  ServerFrame,
+  Sid,
+  VoteDecision,
+} from "../../engine/types";
+import { hasStarted, serverHost } from "../../engine/model/hosts";
+import type { Picture, Selection } from "../../engine/model/picture/picture";
+import type { BallotRow } from "../../engine/model/record/paxos-ballots";
+import { formatZxid } from "../../i18n/format";
+import { t } from "../../i18n/t.svelte";
+import { DIMMED } from "../dimming";
+import { at, type Box, explained, type Mark } from "../pieces/marks";
+import { memoized } from "./cache";
+import { clientFigure } from "./client-figure";
+import type { StagePart } from "./detail-levels";
+import { faultFlags, type Flag, serverFlags } from "./flags";
+import type { Cell, Layout } from "./layout";
+import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
+import { flagNote, type Note, placeNotes } from "./notes";
+import { acceptorColumn, paxosFigure } from "./paxos-figure";
+import { ephemeralNotes, forecastNotes, sentNotes, timerNotes } from "./reason-notes";
+import type { Item, SceneOptions } from "./scene-items";
+import { type Figure, figureContent, type FigureStyle, serverFigure } from "./server-figure";
+import { brokenReplyFlags } from "./violation-marks";
+import { voteNotes } from "./vote-notes";
+
+/** What the cells show besides the state of their hosts. */
+export type CellContext = {
+  layout: Layout;
+  picture: Picture;
+  options: SceneOptions;
+  comparison: VoteDecision | undefined;
+  ballots: readonly BallotRow[];
+  /** The faults of links that have no room for their labels. */
+  linkNotes: ReadonlyMap<Host, Note[]>;
+};
+
+// Most steps change one figure at most.
+const cachedFigure = memoized(serverFigure);
+const cachedLog = memoized(drawLog);
+
+export const styleOf = ({ metrics }: Layout, { notes, align }: Cell): FigureStyle => ({
+  metrics,
+  width: notes.width,
+  align,
+});
+
+/** Draws a figure into its cell. The origin of `column` is the top left corner of that slot. */
+export function cellItem(
+  key: string,
+  cell: Cell,
+  { piece, status, notes }: Figure,
+  { column = [], isDimmed = false }: { column?: Mark[]; isDimmed?: boolean } = {},
+): Item {
+  const { anchor, zone } = cell;
+  const first = status ? [status] : [];
+  const placed = cell.status
+    ? [
+        ...placeNotes(first, cell.status, { ...cell, flow: "middle" }),
+        ...placeNotes(notes, cell.notes, cell),
+      ]
+    : placeNotes([...first, ...notes], cell.notes, cell);
+
+  const written = placed.map(({ note, piece: form, box }): Mark => ({
+    ...explained(note.topic, box.x - anchor.x, box.y - anchor.y, form),
+    spoiler: note.spoiler ?? false,
+    ...(isDimmed && !note.spoiler && { alpha: DIMMED.host }),
+  }));
+  const slot = column.length > 0 ? cell.column : null;
+  return {
+    key,
+    origin: anchor,
+    marks: [
+      { marks: piece, alpha: isDimmed ? DIMMED.entry : 1 },
+      ...(slot ? [at(slot.x - anchor.x, slot.y - anchor.y, column)] : []),
+      ...written,
+    ],
+    box: zone,
+    // Messages must not stop behind the buttons.
+    boxes: [zone, slot, cell.buttons, ...placed.map(({ box }) => box)].filter(
+      (box): box is Box => box !== null,
+    ),
+  };
+}
+
+function hostItem(
+  { layout, picture, options }: CellContext,
+  selects: NonNullable<Selection>,
+  [host, cell]: [Host, Cell],
+  figure: Figure,
+  column: Mark[] = [],
+): Item {
+  const { overlay, focused } = options;
+  const notes =
+    overlay?.notes?.(host, figure.notes, styleOf(layout, cell), picture) ?? figure.notes;
+  const isDimmed = focused !== undefined && focused.length > 0 && !focused.includes(host);
+  return { ...cellItem(host, cell, { ...figure, notes }, { column, isDimmed }), host, selects };
+}
+
+function flagsOf(server: ServerFrame, { picture, options }: CellContext): Flag[] {
+  const { path, truncated, hidden = [], viewpoint } = options;
+  const isStale = path !== null && picture.data.read(server, path).stale;
+  const flags = [
+    ...truncationFlags(server.sid, picture, truncated),
+    ...serverFlags(server, picture, isStale),
+  ];
+  const hides = ({ tone, icon }: Flag): boolean =>
+    tone === "viewer"
+      ? Boolean(viewpoint) || hidden.includes("beliefs")
+      : (icon === "sync" && hidden.includes("phases")) ||
+        (icon === "scissors" && hidden.includes("names"));
+  return flags.filter((one) => !hides(one));
+}
+
+/** New entries often replace the truncated ones in the same step. */
+function truncationFlags(
+  sid: Sid,
+  { frame }: Picture,
+  truncated: ReadonlyMap<Sid, readonly LogEntry[]> | undefined,
+): Flag[] {
+  const [removed, ...more] = truncated?.get(sid) ?? [];
+  if (!removed || frame.mark !== "truncated" || !frame.servers.some((one) => one.sid === sid))
+    return [];
+  const zxid = formatZxid(removed.zxid) + (more.length > 0 ? ` +${more.length}` : "");
+  const text = t("stage.flag.truncated", { zxid });
+  return [{ topic: "tile.truncated", text, tone: "neutral", icon: "scissors" }];
+}
+
+const hasForecasts = (hidden: readonly StagePart[]): boolean =>
+  !hidden.some((part) => part === "reasons" || part === "names" || part === "forecasts");
+
+/** The notes of a server in order of importance. `own` are those of its figure. */
+function serverNotes(server: ServerFrame, own: Note[], context: CellContext): Note[] {
+  const { layout, picture, comparison, linkNotes } = context;
+  const { hidden = [] } = context.options;
+  const host = serverHost(server.sid);
+  const hasNames = !hidden.includes("names");
+  const hasReasons = !hidden.includes("reasons");
+  const compared = comparison?.sid === server.sid ? comparison : undefined;
+  return [
+    ...voteNotes(server, compared, layout.metrics, hidden),
+    ...own,
+    ...flagsOf(server, context).map(flagNote),
+    ...(layout.shape === "rows" && hasNames ? sentNotes(host, picture) : []),
+    ...timerNotes(host, picture, hasReasons),
+    ...(linkNotes.get(host) ?? []),
+    ...(hasForecasts(hidden) ? forecastNotes(server.sid, picture) : []),
+  ];
+}
+
+/** `all` includes the servers that a viewpoint leaves out. */
+export function serverItems(context: CellContext, all: readonly ServerFrame[]): Item[] {
+  const { layout, picture, options, ballots } = context;
+  const { path, truncated, overlay, hidden = [] } = options;
+  const named = options.subject?.zxids ?? [];
+  const servers = picture.servers.map((server) =>
+    picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
+  );
+  const slot = [...layout.servers.values()].find(({ column }) => column)?.column;
+  const size = slot && { width: slot.width, height: slot.height };
+  const positions = size ? shownPositions(servers, named, size, layout.metrics) : [];
+
+  return servers.flatMap((server): Item[] => {
+    const { sid, paxos } = server;
+    const host = serverHost(sid);
+    const cell = layout.servers.get(host);
+    if (!cell) return [];
+    const style = styleOf(layout, cell);
+    const item = (figure: Figure, column: Mark[]): Item => {
+      const notes = serverNotes(server, figure.notes, context);
+      return hostItem(context, { kind: "server", sid }, [host, cell], { ...figure, notes }, column);
+    };
+
+    if (paxos) {
+      const column = cell.column ? acceptorColumn(paxos, all, cell.column, layout.metrics) : [];
+      return [item(paxosFigure({ ...server, paxos }, all, ballots, style), column)];
+    }
+
+    const read = path === null ? null : { ...picture.data.read(server, path), path };
+    const plain = figureContent(server, read, hasStarted(server, picture), hidden);
+    const content = overlay?.content?.(plain, server) ?? plain;
+    const hasLog = size && !content.hidden.includes("logs");
+    const log = hasLog ? cachedLog(logRows(server, positions, named), size, layout.metrics) : [];
+    const forecast = picture.ensemble?.sync_forecasts?.find(({ learner }) => learner === sid);
+    const drawn = item(cachedFigure(content, style), log);
+    if (!forecast || !hasForecasts(hidden)) return [drawn];
+    const nameSuffix = `${t("stage.name.separator")}${t("stage.needs")} ${forecast.mode}`;
+    return [{ ...drawn, nameSuffix }];
+  });
+}
+
+function clientNotes(client: ClientFrame, own: Note[], context: CellContext): Note[] {
+  const { picture, linkNotes } = context;
+  const { hidden = [], viewpoint } = context.options;
+  const { host } = client;
+  const hasReasons = !hidden.includes("reasons");
+  // The ice says that a client is paused, but not for how long.
+  const faults = faultFlags(host, picture).filter(({ shorter }) => shorter);
+  return [
+    ...[...brokenReplyFlags(client, picture), ...faults].map(flagNote),
+    ...own,
+    ...timerNotes(host, picture, hasReasons),
+    ...(hasReasons && !hidden.includes("timers") && !viewpoint
+      ? ephemeralNotes(client, picture)
+      : []),
+    ...(linkNotes.get(host) ?? []),
+  ];
+}
+
+export function clientItems(context: CellContext): Item[] {
+  const { layout, picture } = context;
+  return picture.clients.flatMap((client): Item[] => {
+    const { host } = client;
+    const cell = layout.clients.get(host);
+    if (!cell) return [];
+    // The result of a call in an earlier session would look like one of the current session.
+    const isEarlier = client.done.at(-1)?.call === picture.callBeforeSession?.(host);
+    const figure = clientFigure(
+      isEarlier ? { ...client, done: [] } : client,
+      picture.clients,
+      picture.running.get(host),
+      styleOf(layout, cell),
+    );
+    const notes = clientNotes(client, figure.notes, context);
+    return [hostItem(context, { kind: "client", host }, [host, cell], { ...figure, notes })];
+  });
+}

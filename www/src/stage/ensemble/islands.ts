@@ -1,0 +1,106 @@
+// Draws the sides of a partition as islands, and under each side, or the whole ensemble, its count.
+import { serverHost } from "../../engine/model/hosts";
+import type { Picture } from "../../engine/model/picture/picture";
+import { type Box, explained, type Mark } from "../pieces/marks";
+import { crackMarks } from "../pieces/partition";
+import { type CountLine, tallyLine, votersLine } from "./counts";
+import type { StagePart } from "./detail-levels";
+import type { Count } from "./evidence";
+import { centerOf, outline } from "./geometry";
+import type { Layout } from "./layout";
+import type { Frame } from "./layout/types";
+import { type Majority, majorityCaptions, majorityMarks } from "./majorities";
+import { type Note, placeNotes } from "./notes";
+import type { Item } from "./scene-items";
+import type { Partition } from "./sides";
+
+export type IslandContent = {
+  counts: readonly Count[];
+  majorities: readonly Majority[];
+  hidden: readonly StagePart[];
+  /** False if an injected bug decides what a quorum is. */
+  isBySize: boolean;
+};
+
+export function partitionOf({ islands, shape }: Layout): Partition | null {
+  if (islands.length < 2) return null;
+  const gaps = islands.slice(1).map(({ box: next }, index): Box => {
+    const { x, y, width, height } = islands[index]?.box ?? next;
+    return shape === "rows"
+      ? { x, y: y + height, width, height: next.y - y - height }
+      : { x: x + width, y, width: next.x - x - width, height };
+  });
+  return { sides: islands.map(({ hosts }) => hosts), gaps };
+}
+
+function crackIn(gap: Box): Mark[] {
+  const { x, y } = centerOf(gap);
+  return gap.width < gap.height
+    ? crackMarks({ x, y: gap.y + 6 }, { x, y: gap.y + gap.height - 6 }, 7)
+    : crackMarks({ x: gap.x + 6, y }, { x: gap.x + gap.width - 6, y }, 3);
+}
+
+function captionItem({ caption, index }: Frame, notes: Note[], name: string): Item[] {
+  const placed = placeNotes(notes, caption, { align: 0.5, flow: "middle" });
+  if (placed.length === 0) return [];
+  const marks = placed.map(({ note, piece, box }) => explained(note.topic, box.x, box.y, piece));
+  const boxes = placed.map(({ box }) => box);
+  return [{ key: `count ${index}`, name, origin: { x: 0, y: 0 }, marks, box: caption, boxes }];
+}
+
+function lineOf(
+  { hosts }: Frame,
+  layout: Layout,
+  picture: Picture,
+  { counts, hidden, isBySize }: IslandContent,
+): CountLine | null {
+  const size = layout.metrics.font + 1;
+  const hasVerdict = isBySize && !picture.situation?.has_weights;
+  const count = counts.find(({ sid }) => hosts.includes(serverHost(sid)));
+  if (count && !hidden.includes("tally") && !hidden.includes("reasons"))
+    return tallyLine(count, hasVerdict, size);
+  if (layout.islands.length < 2) return null;
+  // A lesson introduces quorums with one of these two parts.
+  const knowsQuorums = !hidden.includes("tally") || !hidden.includes("status");
+  const isOpen = !knowsQuorums || hidden.includes("reasons");
+  return votersLine(hosts, picture, hasVerdict && !isOpen, size);
+}
+
+/** Returns the marks under the hosts, and the captions. */
+export function drawIslands(
+  layout: Layout,
+  picture: Picture,
+  content: IslandContent,
+): { marks: Mark[]; notes: Item[] } {
+  const { majorities } = content;
+  const partition = partitionOf(layout);
+  const lines = layout.islands.map((island) => lineOf(island, layout, picture, content));
+
+  // An island that has no quorum is darker.
+  const grounds = (partition ? layout.islands : []).map(({ box }, index): Mark => {
+    const fill = lines[index]?.isEnough === false ? "bg" : "surface";
+    return { d: outline(box, layout.shape === "rows" ? 12 : 20), fill, stroke: "hair", width: 1.5 };
+  });
+  const marks = [...grounds, ...(partition?.gaps.flatMap(crackIn) ?? [])];
+
+  const [whole] = layout.islands;
+  if (whole && !partition && whole.caption.height > 0 && majorities.length > 0) {
+    const notes = majorities.map((one) => ({
+      topic: "majority",
+      forms: majorityCaptions(one, layout.metrics.font),
+    }));
+    const name = majorities.map(({ texts }) => texts[0]).join(". ");
+    return { marks: majorityMarks(layout, majorities), notes: captionItem(whole, notes, name) };
+  }
+
+  const notes = layout.islands.flatMap((island, index) => {
+    const line = lines[index];
+    return line ? captionItem(island, [line], line.text) : [];
+  });
+  // The keyboard selects a partition at its first gap.
+  const handles = (partition?.gaps.slice(0, 1) ?? []).map((box): Item => {
+    const selects = { kind: "partition" } as const;
+    return { key: "partition", origin: box, marks: [], box, boxes: [], selects };
+  });
+  return { marks, notes: [...notes, ...handles] };
+}

@@ -1,0 +1,261 @@
+// Chooses the shape, the size of the pieces and the zoom, and centers the picture. The result depends
+// only on the stage, on which hosts exist and on the partitions, never on the state of a host.
+import type { Host } from "../../../engine/types";
+import type { Box, Point, Size } from "../../pieces/marks";
+import { Cache } from "../cache";
+import { centerOf, isClear, moved, union } from "../geometry";
+import { areasOf, type Cell, movedCell } from "./cell";
+import { lineUp, lowLineUp } from "./line-up";
+import { narrowRing, wideRing } from "./ring";
+import { rows } from "./rows";
+import { METRICS, type Metrics } from "./sizes";
+import type { Arrange, Frame, Layout, LayoutInput, Placement, Plan, Seat, Shape } from "./types";
+
+export type { Cell, Layout };
+
+type Attempt = Pick<Plan, "metrics" | "lines" | "logRows"> & {
+  shape: Shape;
+  arrange: Arrange;
+  zoom: number;
+  hasKey: boolean;
+  /** The most lines for counts under an ensemble that is not partitioned. */
+  countLines: number;
+};
+
+/** Turns the smallest text, 12 units, into 20 px in presentation mode at 1920 by 1080. */
+const PRESENT_ZOOM = 1.05;
+/** A last resort for crowds and very small stages, because it makes text smaller than 12 px. */
+const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
+const TOP_BAR = 52;
+const BOTTOM_BAR = 88;
+const KEY_STRIP = 21;
+const MARGIN = 3;
+const WIDE_MARGIN = 14;
+const NARROW = 520;
+/** The width of stage that each client with color buttons needs. */
+const WIDTH_PER_BUTTONS = 480;
+/** The shares of spare room that are tried, from the most to none. */
+const SPARE = Array.from({ length: 21 }, (_, index) => 1 - index / 20);
+
+const { large, medium, row, small, tiny, least } = METRICS;
+
+const tries =
+  (shape: Shape, arrange: Arrange) =>
+  (metrics: Metrics, lines: number, zooms = [1], more: Partial<Attempt> = {}): Attempt[] =>
+    zooms.map((zoom) => ({
+      shape,
+      arrange,
+      metrics,
+      lines,
+      logRows: 3,
+      zoom,
+      hasKey: true,
+      countLines: 2,
+      ...more,
+    }));
+
+const wide = tries("ring", wideRing);
+const narrow = tries("ring", narrowRing);
+const line = tries("line-up", lineUp);
+const low = tries("line-up", lowLineUp);
+const turned = tries("rows", rows);
+const NO_KEY = { hasKey: false };
+const BARE = { hasKey: false, countLines: 1 };
+
+// Each list goes from the most generous to the most frugal.
+const RINGS = [
+  wide(large, 3, [1.3, 1.15]),
+  wide(large, 2, [1.15, 1]),
+  wide(medium, 2, [1.1, 1]),
+  narrow(large, 2),
+  narrow(medium, 2),
+  wide(small, 2),
+  narrow(small, 2),
+].flat();
+const LINE_UPS = [
+  line(large, 3, [1.5, 1.3, 1.15]),
+  line(large, 2, [1.15, 1]),
+  line(medium, 2, [1.1]),
+  low(large, 2),
+  line(medium, 2),
+  low(medium, 2, [1.1, 1]),
+  line(small, 2),
+  low(small, 2),
+  line(small, 2, [1], { logRows: 2, ...NO_KEY }),
+].flat();
+const ROWS = [
+  turned(row, 3),
+  turned(row, 2),
+  turned(small, 2),
+  turned(small, 2, [1], NO_KEY),
+  turned(small, 1),
+  turned(tiny, 1),
+  turned(tiny, 1, [1], NO_KEY),
+].flat();
+const FRUGAL = [
+  wide(small, 1, [1], BARE),
+  turned(least, 1, [1], BARE),
+  narrow(small, 1, [1], BARE),
+  turned(tiny, 0, [1], BARE),
+  turned(least, 0, [1], BARE),
+  wide(small, 0, [1], BARE),
+  narrow(small, 0, [1], BARE),
+].flat();
+
+function attemptsFor({ arrangement, column, width, present }: LayoutInput): Attempt[] {
+  const lineUps = width < NARROW ? ROWS : LINE_UPS;
+  const rings = column ? RINGS : [...RINGS, ...narrow(small, 1)];
+  const order = arrangement === "ring" ? [rings, lineUps] : [lineUps, rings];
+  return [...order.flat(), ...(width < NARROW ? [] : ROWS), ...FRUGAL].map((attempt) => ({
+    ...attempt,
+    zoom: Math.max(attempt.zoom, present ? PRESENT_ZOOM : 1),
+  }));
+}
+
+const layouts = new Cache<Layout | null>(64);
+
+/** Returns null if the stage is too small for any picture. */
+export function layOut(input: LayoutInput): Layout | null {
+  return layouts.get(JSON.stringify(input), () => {
+    const attempts = attemptsFor(input);
+    const kept = withKeptClients(input);
+    const shrunk = SHRUNK_ZOOMS.flatMap((zoom) => FRUGAL.map((attempt) => ({ ...attempt, zoom })));
+    return (
+      firstFit(input, attempts) ??
+      firstFit(kept, attempts) ??
+      firstFit({ ...kept, otherSeats: [] }, [...attempts, ...shrunk])
+    );
+  });
+}
+
+function firstFit(input: LayoutInput, attempts: readonly Attempt[]): Layout | null {
+  for (const attempt of attempts) {
+    const layout = fit(input, input.seats, attempt);
+    if (layout && input.otherSeats.every((seats) => fit(input, seats, attempt))) return layout;
+  }
+  return null;
+}
+
+function withKeptClients(input: LayoutInput): LayoutInput {
+  const kept = (seats: readonly Seat[]): Seat[] =>
+    seats.filter(({ host, isClient }) => !isClient || (input.keptClients?.includes(host) ?? true));
+  return { ...input, seats: kept(input.seats), otherSeats: input.otherSeats.map(kept) };
+}
+
+/** The buttons keep their size on the screen at any zoom. */
+function buttonsOf({ buttons, width }: LayoutInput, seats: readonly Seat[], zoom: number) {
+  if (!buttons) return new Map<Host, Size>();
+  const size = { width: buttons.width / zoom, height: buttons.height / zoom };
+  const clients = seats.filter(({ isClient }) => isClient).map(({ host }) => host);
+  const first = clients.sort().slice(0, Math.max(1, Math.floor(width / WIDTH_PER_BUTTONS)));
+  return new Map(first.map((host) => [host, size]));
+}
+
+function cornersOf({ corners }: LayoutInput, stage: Size, zoom: number): Box[] {
+  const [left, right, bottom = 0] = corners.map((width = 0) => width / zoom) as [number, number];
+  const [topHeight, bottomHeight] = [TOP_BAR / zoom, BOTTOM_BAR / zoom];
+  return [
+    { x: 0, y: 0, width: left, height: topHeight },
+    { x: stage.width - right, y: 0, width: right, height: topHeight },
+    { x: 0, y: stage.height - KEY_STRIP - bottomHeight, width: bottom, height: bottomHeight },
+  ].filter(({ width }) => width > 0);
+}
+
+/** The boxes of a placement that hold something. */
+function boxesOf({ servers, clients, islands, sites }: Placement): Box[] {
+  const frames = islands.length > 1 ? [...islands, ...sites] : sites;
+  return [
+    ...[...servers.values(), ...clients.values()].flatMap(areasOf),
+    ...frames.map(({ box }) => box),
+  ];
+}
+
+const boundsOf = (placement: Placement): Box =>
+  union([...boxesOf(placement), ...placement.islands.map(({ box }) => box)]);
+
+/** Returns the shares that fit, from the most to none. If one fits, so does each smaller one. */
+function fittingShares(fits: (share: number) => boolean): number[] {
+  let [low, high] = [0, SPARE.length - 1];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (fits(SPARE[middle] ?? 0)) high = middle;
+    else low = middle + 1;
+  }
+  return SPARE.slice(low);
+}
+
+/** Gives the picture as much spare room as the stage has outside its reserved corners. */
+function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layout | null {
+  const { shape, arrange, metrics, zoom, hasKey } = attempt;
+  const { column } = input;
+  const countLines = Math.min(input.countLines, attempt.countLines);
+  const plan = { ...attempt, seats, column, countLines, buttons: buttonsOf(input, seats, zoom) };
+  const stage = { width: input.width / zoom, height: input.height / zoom };
+  const corners = cornersOf(input, stage, zoom);
+  const bottom = stage.height - (hasKey ? KEY_STRIP + 2 : MARGIN);
+  const key = hasKey
+    ? { x: 12, y: bottom + 4, width: stage.width - 24, height: KEY_STRIP - 3 }
+    : null;
+
+  const tightest = boundsOf(arrange(plan, { x: 0, y: 0 }));
+  const widthAt = (x: number): number => boundsOf(arrange(plan, { x, y: 0 })).width;
+  const heightAt = (y: number): number => boundsOf(arrange(plan, { x: 0, y })).height;
+
+  for (const top of corners.length > 0
+    ? [MARGIN, TOP_BAR / zoom]
+    : [input.width < NARROW ? MARGIN : 2 * MARGIN]) {
+    const side = input.width < NARROW ? MARGIN : WIDE_MARGIN;
+    const area = { x: side, y: top, width: stage.width - 2 * side, height: bottom - top };
+    if (tightest.width > area.width || tightest.height > area.height) return null;
+
+    const [y = 0] = fittingShares((share) => heightAt(share) <= area.height);
+    for (const x of fittingShares((share) => widthAt(share) <= area.width)) {
+      const placement = centeredIn(area, arrange(plan, { x, y }));
+      if (!boxesOf(placement).every((box) => isClear(box, corners, 0))) continue;
+      const reserved = key ? [...corners, key] : corners;
+      return { ...stage, ...placement, zoom, shape, metrics, key, reserved };
+    }
+  }
+  return null;
+}
+
+/** Centers the pieces rather than their slots, which are seldom full. */
+function centeredIn(area: Box, placement: Placement): Placement {
+  const bounds = boundsOf(placement);
+  const pieces = union([...placement.servers.values()].map(({ zone }) => zone));
+  const wanted = centerOf(area).x - centerOf(pieces).x;
+  const isRow = pieces.width < pieces.height && placement.arcRoom > 0;
+  const spare = area.width - bounds.width;
+  const left = isRow ? spare / 2 : Math.max(0, Math.min(spare, bounds.x + wanted - area.x));
+  const by = {
+    x: Math.round(area.x + left - bounds.x),
+    y: Math.round(centerOf(area).y - centerOf(bounds).y),
+  };
+
+  const movedFrame = (frame: Frame): Frame => ({
+    ...frame,
+    box: moved(frame.box, by),
+    caption: moved(frame.caption, by),
+  });
+  return {
+    ...withMovedCells(placement, () => by),
+    islands: placement.islands.map(movedFrame),
+    sites: placement.sites.map(movedFrame),
+  };
+}
+
+export function withMovedCells<Whole extends Placement>(
+  whole: Whole,
+  offsetOf: (host: Host, cell: Cell) => Point,
+): Whole {
+  const move = (cells: ReadonlyMap<Host, Cell>): Map<Host, Cell> =>
+    new Map([...cells].map(([host, cell]) => [host, movedCell(cell, offsetOf(host, cell))]));
+  return { ...whole, servers: move(whole.servers), clients: move(whole.clients) };
+}
+
+export const cellOf = (layout: Layout, host: Host): Cell | undefined =>
+  layout.servers.get(host) ?? layout.clients.get(host);
+
+/** The areas that hosts may fill in any state. */
+export const hostAreas = ({ servers, clients }: Layout): Box[] =>
+  [...servers.values(), ...clients.values()].flatMap(areasOf);

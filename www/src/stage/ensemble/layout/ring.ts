@@ -1,0 +1,115 @@
+// The ring: the hosts alternate between an upper and a lower lane, with their text facing outward.
+// The links run between the lanes, and a partition only has to open a gap.
+import { union } from "../geometry";
+import { type Facing, movedCell, stackedCell } from "./cell";
+import {
+  borderBetween,
+  extentOf,
+  isPartitioned,
+  type Seated,
+  WIDE_FRAMES,
+  withFrames,
+} from "./frames";
+import { crownTop } from "./sizes";
+import type { Arrange, Plan, Seat } from "./types";
+
+/** The least and the greatest value of a dimension. */
+type Range = readonly [number, number];
+
+type RingStyle = {
+  /** Whether the text is beside the pieces, or else above and below them. */
+  isBeside: boolean;
+  textWidth: Range;
+  /** The distances between neighbors and between the lanes, as multiples of a piece's zone. */
+  step: Range;
+  corridor: Range;
+};
+
+const CELL_GAP = 6;
+/** With five servers or more, the outer two stand this far into the corridor, which rounds it. */
+const ROUNDING = 0.42;
+
+const within = ([least, most]: Range, share: number): number =>
+  Math.round(least + (most - least) * share);
+
+const scaled = ([least, most]: Range, factor: number): Range => [least * factor, most * factor];
+
+function facingOf(place: number, isUpper: boolean, isBeside: boolean): Facing {
+  return {
+    side: isBeside ? (place < 0 ? "left" : "right") : "across",
+    flow: isUpper ? "up" : "down",
+  };
+}
+
+function ring(style: RingStyle): Arrange {
+  return (plan, spare) => {
+    const { seats, metrics } = plan;
+    const servers = seats.filter(({ isClient }) => !isClient);
+    const first = seats.findIndex(({ isClient }) => !isClient);
+    const center = first + (servers.length - 1) / 2;
+    const middle = Math.floor(center);
+
+    // One server and its clients, or two servers, need no second lane.
+    const isFlat =
+      servers.length === 1 ? first <= 1 && seats.length - first <= 2 : seats.length < 3;
+    const isBeside = style.isBeside && !isFlat;
+    const hasBorders = isPartitioned(seats) || servers.some(({ site }) => site !== null);
+    const isRounded = isBeside && servers.length >= 5 && !hasBorders;
+    const corridor = within(scaled(style.corridor, metrics.zone), spare.y);
+    const step = within(scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1)), spare.x);
+    const width = within(style.textWidth, Math.min(1, 2 * spare.x));
+
+    const all: Seated[] = [];
+    const laneEnds = [-Infinity, -Infinity];
+    seats.forEach((seat, index) => {
+      // The middle server is in the upper lane, unless it is the only one.
+      const lane = isFlat ? 1 : Math.abs(index - middle + Number(servers.length === 1)) % 2;
+      const cell = cellOf(seat, plan, facingOf(index - center, lane === 0, isBeside), width);
+      const extent = extentOf({ seat, cell }, metrics);
+
+      const previous = all.at(-1);
+      const border = previous ? borderBetween([previous.seat, seat], plan, WIDE_FRAMES) : null;
+      if (border !== null) laneEnds.fill(Math.max(...laneEnds) + border - CELL_GAP);
+      const x = previous
+        ? Math.max(previous.cell.anchor.x + step, (laneEnds[lane] ?? 0) + CELL_GAP - extent.x)
+        : 0;
+      laneEnds[lane] = x + extent.x + extent.width;
+
+      const isOuter = isRounded && (seat === servers[0] || seat === servers.at(-1));
+      const inward = isOuter ? Math.round(ROUNDING * corridor) : 0;
+      all.push({ seat, cell: movedCell(cell, { x, y: lane === 0 ? inward : corridor - inward }) });
+    });
+
+    const { y, height } = union(all.map((one) => extentOf(one, metrics)));
+    const framed = withFrames(all, plan, WIDE_FRAMES, (box) => ({ ...box, y, height }));
+    return { ...framed, arcRoom: 0 };
+  };
+}
+
+function cellOf(seat: Seat, plan: Plan, facing: Facing, width: number): Seated["cell"] {
+  const { metrics, column, lines } = plan;
+  const columnLines = !seat.hasColumn || !column ? 0 : column === "log" ? 1 : 2;
+  const buttons = plan.buttons.get(seat.host) ?? null;
+  const notes = Math.max(0, buttons ? lines - 1 : lines) * metrics.line;
+  const reach = facing.flow === "up" && !seat.isClient ? crownTop(metrics) : metrics.zone / 2;
+  return stackedCell(
+    metrics,
+    facing,
+    { width, column: columnLines * metrics.line, notes, buttons },
+    reach,
+  );
+}
+
+export const wideRing = ring({
+  isBeside: true,
+  textWidth: [150, 200],
+  step: [1.2, 3],
+  corridor: [1.7, 3.2],
+});
+
+export const narrowRing = ring({
+  isBeside: false,
+  textWidth: [112, 190],
+  step: [0.9, 2.6],
+  corridor: [1.8, 3.6],
+});

@@ -1,0 +1,108 @@
+// The order of the hosts. It keeps the sides of a run's partitions together, and its sites.
+import type { Host, LinkDirection, ServerFrame } from "../../../engine/types";
+import { serverHost } from "../../../engine/model/hosts";
+import type { Picture } from "../../../engine/model/picture/picture";
+import { isCutOff, type Sides, sidesOf } from "../sides";
+import type { Seat } from "./types";
+
+/** A long run can have many partitions. Only the first few decide the order. */
+const PARTITIONS_MAX = 4;
+const STEPS_MAX = 20_000;
+
+/** The partitions of the whole recorded run, also those after the cursor. */
+function partitionsOf({ history }: Picture, servers: readonly Host[]): LinkDirection[][] {
+  const distinct = new Map<string, LinkDirection[]>();
+  for (const { state: cuts } of history?.cutsBetween(0, STEPS_MAX) ?? []) {
+    const sides = sidesOf(servers, cuts);
+    if (sides.length > 1) distinct.set(sides.join("|"), cuts);
+    if (distinct.size === PARTITIONS_MAX) break;
+  }
+  return [...distinct.values()];
+}
+
+/** Gathers the members of each group, and otherwise changes the order as little as possible. */
+function gathered(order: readonly Host[], groups: Sides): Host[] {
+  const rankOf = (host: Host): number => {
+    const members = groups.find((group) => group.includes(host)) ?? [host];
+    const places = members.map((member) => order.indexOf(member));
+    const middle = places.reduce((sum, place) => sum + place) / places.length;
+    // A group whose middle is that of another one follows it if it begins later.
+    return middle + Math.min(...places) / (order.length * order.length);
+  };
+  return [...order].sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** Observers come last. In Paxos, the acceptors stand between the proposers. */
+function byRole(servers: readonly ServerFrame[]): ServerFrame[] {
+  const proposers = servers.filter(({ paxos }) => paxos?.proposer && !paxos.acceptor);
+  const first = proposers.slice(0, Math.ceil(proposers.length / 2));
+  const rankOf = (server: ServerFrame): number => {
+    const { paxos, observer } = server;
+    if (!paxos) return Number(observer);
+    return first.includes(server) ? 0 : paxos.acceptor ? 1 : paxos.proposer ? 2 : 3;
+  };
+  return [...servers].sort((a, b) => rankOf(a) - rankOf(b));
+}
+
+/** The clients at the two ends, each at the end that is nearer to its first server. */
+function withClients(servers: readonly Seat[], clients: readonly Seat[]): Seat[] {
+  const middle = (servers.length - 1) / 2;
+  const placeOf = ({ home }: Seat): number =>
+    home === null ? middle : servers.findIndex(({ host }) => host === home);
+  const free = clients.filter(({ side }) => side === null).sort((a, b) => placeOf(a) - placeOf(b));
+  const half = Math.ceil(free.length / 2);
+  const least = Math.min(half + 1, free.filter((one) => placeOf(one) < middle).length);
+  const most = Math.max(half - 1, free.filter((one) => placeOf(one) <= middle).length);
+  const left = Math.max(least, Math.min(most, half));
+
+  // A client that is cut off stands on its island.
+  const inside = servers.flatMap((server, index) => {
+    const isLast = servers[index + 1]?.side !== server.side;
+    return [server, ...(isLast ? clients.filter(({ side }) => side === server.side) : [])];
+  });
+  return [...free.slice(0, left), ...inside, ...free.slice(left)];
+}
+
+/**
+ * Returns the seats of a picture, and then those during each partition of its run. `cuts` are the
+ * blocked links that the picture may show.
+ */
+export function seatsOf(picture: Picture, cuts: readonly LinkDirection[]): Seat[][] {
+  const servers = byRole(picture.servers);
+  const hosts = servers.map(({ sid }) => serverHost(sid));
+  const sites = (picture.faults?.sites ?? []).map((site) => site.servers.map(serverHost));
+  const partitions = partitionsOf(picture, hosts);
+  const order = partitions.reduceRight(
+    (earlier, blocked) => gathered(earlier, sidesOf(hosts, blocked)),
+    gathered(hosts, sites),
+  );
+
+  return [cuts, ...partitions].map((blocked) => {
+    const sides = sidesOf(hosts, blocked);
+    const seats = gathered(gathered(order, sites), sides).map((host): Seat => {
+      const site = sites.findIndex((members) => members.includes(host));
+      return {
+        host,
+        isClient: false,
+        side: sides.findIndex((side) => side.includes(host)),
+        site: site < 0 ? null : site,
+        home: null,
+        hasColumn: servers[hosts.indexOf(host)]?.paxos?.acceptor ?? true,
+      };
+    });
+    const clients = picture.clients.map(({ host }): Seat => {
+      const first = picture.firstServers.get(host);
+      const home = hosts.find((one) => first !== undefined && one === serverHost(first)) ?? null;
+      const side = sides.findIndex((members) => isCutOff(host, members, hosts, blocked));
+      return {
+        host,
+        isClient: true,
+        side: side < 0 ? null : side,
+        site: null,
+        home: sides[side]?.[0] ?? home,
+        hasColumn: false,
+      };
+    });
+    return withClients(seats, clients);
+  });
+}

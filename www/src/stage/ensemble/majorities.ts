@@ -1,0 +1,102 @@
+// Outlines around two majorities, so that the servers which they share can be seen.
+import type { Host, ServerFrame } from "../../engine/types";
+import { called, serverHost } from "../../engine/model/hosts";
+import type { BallotRow } from "../../engine/model/record/paxos-ballots";
+import { formatZxid } from "../../i18n/format";
+import { t } from "../../i18n/t.svelte";
+import { epochLook } from "../pieces/epoch-colors";
+import { type Box, type Ink, type Mark, type Piece, sized } from "../pieces/marks";
+import { box } from "../pieces/outlines";
+import { countedServers } from "./counts";
+import type { Count } from "./evidence";
+import { inRow, textLine } from "./figure-rows";
+import { grown, outline, union } from "./geometry";
+import type { Layout } from "./layout";
+import { areasOf } from "./layout/cell";
+import { formatBallot } from "./paxos-figure";
+
+/** `texts` say what its members did, from the longest form to the shortest. */
+export type Majority = { members: Host[]; fill: Ink; stroke: Ink; texts: string[] };
+
+function inRound(round: number): Pick<Majority, "fill" | "stroke"> {
+  const { fill, lip } = epochLook(round);
+  return { fill, stroke: lip };
+}
+
+/** The acceptors that chose the value, and those whose promises a later proposal has counted. */
+export function paxosMajorities(
+  ballots: readonly BallotRow[],
+  servers: readonly ServerFrame[],
+): Majority[] {
+  const first = ballots.find(({ chosen }) => chosen !== undefined);
+  const names = (members: Host[]): string[] => members.map((host) => called(host, servers));
+
+  const chosen = (first ? [first] : []).map(({ ballot, responses, value = "" }): Majority => {
+    const members = Object.keys(responses).filter((host) => responses[host]?.accepted);
+    const args = { value, acceptors: names(members.sort()), ballot: formatBallot(ballot, servers) };
+    const texts = [t("stage.majority.chosen", args), t("stage.majority.chosen.short", args)];
+    return { members, texts, ...inRound(ballot.round) };
+  });
+
+  const promised = ballots
+    .slice(first ? ballots.indexOf(first) + 1 : 0)
+    .filter(({ promises }) => promises?.areEnough)
+    .slice(chosen.length - 2)
+    .map(({ ballot, promises }): Majority => {
+      const members = (promises?.from ?? []).map(serverHost).sort();
+      const args = { acceptors: names(members), ballot: formatBallot(ballot, servers) };
+      const texts = [t("stage.majority.promised", args), t("stage.majority.promised.short", args)];
+      return { members, texts, ...inRound(ballot.round) };
+    });
+  return [...chosen, ...promised];
+}
+
+/** The quorum that acknowledged a write, and the one that elected a later leader. */
+export function zabMajorities(counts: readonly Count[]): Majority[] {
+  const [acks, votes] = (["acks", "votes"] as const).map((kind) =>
+    counts.find(({ tray, isReached }) => tray.of === kind && isReached),
+  );
+  if (!acks?.tray.zxid || !votes || acks.sid === votes.tray.candidate) return [];
+  const { zxid } = acks.tray;
+  return [
+    {
+      members: countedServers(acks).map(serverHost),
+      texts: [t("stage.majority.acknowledged", { zxid: formatZxid(zxid) })],
+      ...inRound(zxid.epoch),
+    },
+    {
+      members: countedServers(votes).map(serverHost),
+      texts: [t("stage.majority.elected", { server: `S${votes.tray.candidate}` })],
+      fill: "m-election",
+      stroke: "m-election",
+    },
+  ];
+}
+
+const tinted = (d: string, { fill, stroke }: Majority): Mark[] => [
+  { d, fill, fillAlpha: 0.16, stroke, width: 2.2 },
+];
+
+/** Members that are not neighbors get an outline each. The second outline lies inside the first. */
+export function majorityMarks(layout: Layout, majorities: readonly Majority[]): Mark[] {
+  return majorities.flatMap((majority, index) => {
+    const runs: Box[][] = [[]];
+    for (const [host, cell] of layout.servers) {
+      const isMember = majority.members.includes(host);
+      const areas = layout.shape === "ring" ? [cell.zone] : areasOf(cell);
+      if (isMember) runs.at(-1)?.push(...areas);
+      if (!isMember || layout.shape === "ring") runs.push([]);
+    }
+    const margin = (layout.shape === "line-up" ? 6 : 3) - 4 * index;
+    return runs
+      .filter((run) => run.length > 0)
+      .flatMap((run) => tinted(outline(grown(union(run), margin), 16 + margin), majority));
+  });
+}
+
+/** What a majority did, after a sample of its outline. */
+export function majorityCaptions(majority: Majority, size: number): Piece[] {
+  const sample = sized(22, 16, tinted(box(1, 1, 20, 14, 5), majority));
+  const style = { size, weight: 700, fill: "text" };
+  return majority.texts.map((text) => inRow([sample, textLine(text, style)], 3));
+}

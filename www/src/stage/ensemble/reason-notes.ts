@@ -1,0 +1,85 @@
+// The notes that explain the next events: what a timer is about to do, the ephemeral znodes that
+// depend on a session, the synchronization that a server needs, and what it has sent.
+import type { ClientFrame, Host, ZnodeFrame } from "../../engine/types";
+import { t } from "../../i18n/t.svelte";
+import { imminentDeadlines, isRunningOut } from "../../engine/model/picture/timer-deadlines";
+import type { Picture } from "../../engine/model/picture/picture";
+import { syncChip } from "../pieces/chip";
+import { at, type Piece, sized } from "../pieces/marks";
+import { messagePill } from "../pieces/message";
+import { box } from "../pieces/outlines";
+import { label, textWidth } from "../pieces/text";
+import { deadlineEffect, deadlineInk, TIME_SLOT } from "../pieces/timer-ring";
+import { cachePer } from "./cache";
+import { fitPath } from "./client-figure";
+import { inRow, textLine } from "./figure-rows";
+import type { Note } from "./notes";
+
+const TEXT = { size: 12, weight: 700, fill: "text" };
+const MUTED = { ...TEXT, weight: 500, fill: "muted" };
+
+/** The left end is free for TimerLayer.svelte, which draws the time. */
+export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): Note[] {
+  const deadline = picture.deadlines.find((one) => one.host === host);
+  if (!deadline || !(deadline.pinned ?? isRunningOut(deadline, picture.at_us))) return [];
+  // On a paused server, a bare time would be taken for the rest of the pause.
+  if (deadline.frozen && deadline.kind !== "session") return [];
+
+  const form = (text: string): Piece => {
+    const { height } = TIME_SLOT;
+    const width = TIME_SLOT.width + (text ? textWidth(text, TEXT) + 6 : 0);
+    const d = box(0.7, 0.7, width - 1.4, height - 1.4, 6);
+    return sized(width, height, [
+      { d, fill: "surface", stroke: deadlineInk(deadline), width: 1.4 },
+      ...(text ? [label(text, TIME_SLOT.width, height / 2, TEXT)] : []),
+    ]);
+  };
+  const isNext = hasEffect && (deadline.pinned ?? imminentDeadlines(picture).includes(deadline));
+  const forms = [...(isNext ? [form(deadlineEffect(deadline))] : []), form("")];
+  // Every election ends with this wait, and the votes matter more.
+  return [{ topic: "ring", forms, isOptional: deadline.kind === "decide" }];
+}
+
+const ephemerals = cachePer<ZnodeFrame[]>(1);
+
+export function ephemeralNotes({ host, session }: ClientFrame, picture: Picture): Note[] {
+  // Most trees have none, and searching a large one after every commit would be slow.
+  if (!picture.servers.some(({ up }) => up?.sessions.some((one) => one.ephemerals > 0))) return [];
+  const tree = picture.data.committed;
+  const [first, ...more] = ephemerals(tree)
+    .get("", () => tree.all().filter(({ owner }) => owner))
+    .filter((znode) => znode.owner === host && (!session || znode.ephemeral_owner === session));
+  if (!first) return [];
+
+  const count = more.length > 0 ? ` +${more.length}` : "";
+  const style = { ...TEXT, mono: true };
+  const tag = (room: number, words: Piece[]): Piece => {
+    const content = inRow([textLine(fitPath(first.path, room, style) + count, style), ...words], 2);
+    const width = content.box.width + 8;
+    return sized(width, 20, [
+      { d: box(1, 1, width - 2, 18, 6), fill: "surface", stroke: "m-client", width: 1.8 },
+      at(4, 1.5, content.marks),
+    ]);
+  };
+  const word = textLine(t("stage.ephemeral"), MUTED);
+  return [{ topic: "ephemeral", forms: [tag(100, [word]), tag(100, []), tag(60, [])] }];
+}
+
+export function forecastNotes(sid: number, { ensemble }: Picture): Note[] {
+  const forecast = ensemble?.sync_forecasts?.find(({ learner }) => learner === sid);
+  if (!forecast) return [];
+  const forms = [t("stage.needs"), ""].map((word) => syncChip(word, forecast));
+  return [{ topic: "forecast", forms, spoiler: true }];
+}
+
+/** Names a server's newest message, for links that have no room for labels. */
+export function sentNotes(host: Host, { flights }: Picture): Note[] {
+  const sent = flights.findLast(
+    ({ flight, lost, cut }) => flight.from === host && flight.ballot === null && !lost && !cut,
+  );
+  if (!sent) return [];
+  const { marks, box: bounds } = messagePill(sent.flight, { form: "slim" });
+  const pill = sized(bounds.width, bounds.height - 1, [at(-bounds.x, -bounds.y, marks)]);
+  const forms = [inRow([textLine(t("stage.sends"), MUTED), pill], 1), pill];
+  return [{ topic: `message ${sent.flight.id}`, forms }];
+}

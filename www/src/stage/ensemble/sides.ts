@@ -1,0 +1,37 @@
+// The sides of a network partition.
+import type { Host, LinkDirection } from "../../engine/types";
+import { groupCuts } from "../../engine/model/record/partition-periods";
+import type { Box } from "../pieces/marks";
+import { cachePer } from "./cache";
+
+/** Groups of hosts between which every link is blocked in both directions. */
+export type Sides = readonly (readonly Host[])[];
+
+/** `gaps` lie between the sides. Blocked messages stop there. */
+export type Partition = { sides: Host[][]; gaps: Box[] };
+
+const known = cachePer<Host[][]>(2);
+
+/** In the order of their first servers. Without a partition, all servers are on one side. */
+export function sidesOf(servers: readonly Host[], cuts: readonly LinkDirection[]): Host[][] {
+  if (cuts.length === 0) return [[...servers]];
+  return known(cuts).get(servers.join(), () => {
+    const { groups } = groupCuts(cuts, servers);
+    const placeOf = ([first = ""]: Host[]): number => servers.indexOf(first);
+    return groups.length > 0 ? groups.sort((a, b) => placeOf(a) - placeOf(b)) : [[...servers]];
+  });
+}
+
+/** Whether a client reaches a server of one side, and none of another. */
+export function isCutOff(
+  client: Host,
+  side: readonly Host[],
+  servers: readonly Host[],
+  cuts: readonly LinkDirection[],
+): boolean {
+  const isBlocked = (from: Host, to: Host): boolean =>
+    cuts.some((cut) => cut.from === from && cut.to === to);
+  const reached = servers.filter((one) => !isBlocked(client, one) || !isBlocked(one, client));
+  const hasOtherSide = side.length < servers.length;
+  return hasOtherSide && reached.length > 0 && reached.every((one) => side.includes(one));
+}

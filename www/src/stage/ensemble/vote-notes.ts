@@ -1,0 +1,46 @@
+// A LOOKING server's vote as a card in its cell, with the vote that it has been compared with.
+import type { ServerFrame, VoteDecision } from "../../engine/types";
+import { t } from "../../i18n/t.svelte";
+import { comparedCards, VOTE_FIELDS, voteCard } from "../pieces/vote";
+import type { StagePart } from "./detail-levels";
+import { textLine } from "./figure-rows";
+import type { Metrics } from "./layout/sizes";
+import type { Note } from "./notes";
+
+const VERDICT = { size: 12, weight: 700, fill: "text" };
+
+export function voteNotes(
+  { up }: ServerFrame,
+  decision: VoteDecision | undefined,
+  { tile, font }: Metrics,
+  hidden: readonly StagePart[],
+): Note[] {
+  if (hidden.includes("votes") || hidden.includes("names")) return [];
+  const styles = [
+    { height: tile, size: font, named: true },
+    { height: 20, size: 12, named: true },
+    { height: 20, size: 12, named: false },
+  ];
+
+  const field = VOTE_FIELDS.find((name) => name === decision?.field);
+  if (decision && field) {
+    const { winner, loser, switched, from } = decision;
+    const [own, received] = switched ? [loser, winner] : [winner, loser];
+    const votes = { own, received, field, isAdopted: switched };
+    const [stacked = [], beside = []] = [true, false].map((isStacked) =>
+      styles.map((style) => comparedCards(votes, style, isStacked)),
+    );
+    const verdict = t(`stage.vote.${switched ? "adopted" : "rejected"}`, { server: `S${from}` });
+    return [
+      {
+        topic: "vote",
+        forms: [...stacked, ...beside],
+        sign: voteCard(winner, { height: 20, size: 12, named: false }),
+      },
+      { topic: "compared", forms: [textLine(verdict, VERDICT)], isOptional: true },
+    ];
+  }
+
+  const vote = up?.role === "Looking" && !up.read_only ? up.vote : null;
+  return vote ? [{ topic: "vote", forms: styles.map((style) => voteCard(vote, style)) }] : [];
+}

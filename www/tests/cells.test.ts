@@ -1,0 +1,138 @@
+// In every layout, the cells are apart and on the stage, and links avoid other hosts and all text.
+import { expect, test } from "vitest";
+
+import { SERVERS_MAX } from "../src/engine/model/setups/presets";
+import { centerOf, fitsIn, overlaps, union } from "../src/stage/ensemble/geometry";
+import { type Layout, layOut } from "../src/stage/ensemble/layout";
+import { areasOf } from "../src/stage/ensemble/layout/cell";
+import { COLOR_BUTTONS } from "../src/stage/ensemble/layout/sizes";
+import {
+  type Arrangement,
+  ARRANGEMENTS,
+  type LayoutInput,
+  type Seat,
+} from "../src/stage/ensemble/layout/types";
+import { partlyMoved } from "../src/stage/ensemble/moving-layout.svelte";
+import { defined } from "./support/defined";
+import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
+import { LAB_STAGES, STAGES } from "./support/stage-defects";
+
+type Stage = Pick<LayoutInput, "width" | "height" | "corners" | "present" | "buttons">;
+
+/** Besides the usual windows: a small phone, an embed, the lab, and a 4:3 projector. */
+const SIZES: Stage[] = [
+  ...Object.values(STAGES),
+  { width: 302, height: 300, corners: [0, 0], present: false },
+  { width: 620, height: 280, corners: [0, 0], present: false },
+  LAB_STAGES["1366x768"],
+  { ...LAB_STAGES["390x844"], corners: [56, 88], buttons: COLOR_BUTTONS.touch },
+  { width: 768, height: 310, corners: [0, 0], present: false },
+];
+
+/** `groups` has the number of servers on each side, or in each site. */
+function seatsFor(groups: number[], clients: number, kind: "side" | "site" = "side"): Seat[] {
+  const servers = groups
+    .flatMap((size, group) => Array.from({ length: size }, () => group))
+    .map((group, index) => ({
+      host: `s${index + 1}`,
+      isClient: false,
+      side: kind === "side" ? group : 0,
+      site: kind === "site" ? group : null,
+      home: null,
+      hasColumn: true,
+    }));
+  const others = Array.from({ length: clients }, (_, index) => ({
+    host: `c${index + 1}`,
+    isClient: true,
+    side: null,
+    site: null,
+    home: `s${(index % servers.length) + 1}`,
+    hasColumn: false,
+  }));
+  const half = Math.ceil(clients / 2);
+  return [...others.slice(0, half), ...servers, ...others.slice(half)];
+}
+
+function layoutOf(seats: Seat[], stage: Stage, arrangement: Arrangement, others: Seat[][] = []) {
+  const column = arrangement === "line-up" ? "log" : null;
+  const input = {
+    ...stage,
+    arrangement,
+    seats,
+    otherSeats: others,
+    column,
+    countLines: 1,
+  } as const;
+  return defined(layOut(input));
+}
+
+function cellDefects(layout: Layout): string[] {
+  const cells = [...layout.servers, ...layout.clients];
+  const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
+  return cells.flatMap(([host, cell], index) => {
+    const own = areasOf(cell);
+    const others = cells.slice(index + 1).flatMap(([, other]) => areasOf(other));
+    const taken = [...others, ...captions, ...layout.reserved];
+    const strangers = layout.islands.filter(({ hosts }) => !hosts.includes(host));
+    const foreign = layout.islands.length > 1 ? strangers.map(({ box }) => box) : [];
+    return [
+      own.some((box) => !fitsIn(box, layout)) && `${host} is clipped`,
+      own.some((box) => taken.some((other) => overlaps(box, other, -0.01))) && `${host} overlaps`,
+      own.some((box) => foreign.some((other) => overlaps(box, other))) && `${host} is on an island`,
+    ].filter((defect) => defect !== false);
+  });
+}
+
+function defectsOf(seats: Seat[], checksText: boolean): string[] {
+  return SIZES.flatMap((stage) =>
+    ARRANGEMENTS.flatMap((arrangement) => {
+      const layout = layoutOf(seats, stage, arrangement);
+      const defects = cellDefects(layout);
+      if (checksText) defects.push(...possibleRouteDefects(layout), ...hiddenLinks(layout));
+      return defects.map((defect) => `${stage.width}x${stage.height} ${arrangement}: ${defect}`);
+    }),
+  );
+}
+
+const COUNTS = Array.from({ length: SERVERS_MAX }, (_, index) => index + 1);
+
+test.each(COUNTS)("%i servers and their clients have room", (count) => {
+  for (const clients of [0, 1, 2, 4, 8]) {
+    const defects = defectsOf(seatsFor([count], clients), count <= 5 && clients <= 2);
+    expect.soft(defects, `${clients} clients`).toEqual([]);
+  }
+});
+
+test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1, 1, 1]]])(
+  "islands and sites of sizes %j have room",
+  (groups) => {
+    expect(defectsOf(seatsFor(groups, 2), false)).toEqual([]);
+    expect(defectsOf(seatsFor(groups, 2, "site"), false)).toEqual([]);
+  },
+);
+
+test("one server stands in the middle, between its two clients", () => {
+  const layout = layoutOf(seatsFor([1], 2), STAGES["1280x720"], "ring");
+  const [first, second] = [...layout.clients.values()].map(({ anchor }) => anchor);
+  const { anchor } = defined(layout.servers.get("s1"));
+  expect(anchor.x).toBeCloseTo(layout.width / 2, -0.5);
+  expect([first?.y, second?.y]).toEqual([anchor.y, anchor.y]);
+  expect(anchor.x - defined(first).x).toBe(defined(second).x - anchor.x);
+});
+
+test.each(ARRANGEMENTS)("a partition opens a gap in the %s, and keeps the sizes", (arrangement) => {
+  const [whole, split] = [seatsFor([5], 2), seatsFor([3, 2], 2)];
+  const before = layoutOf(whole, STAGES["1280x720"], arrangement, [split]);
+  const after = layoutOf(split, STAGES["1280x720"], arrangement, [split]);
+  expect([after.shape, after.metrics, after.zoom]).toEqual([
+    before.shape,
+    before.metrics,
+    before.zoom,
+  ]);
+
+  const anchors = ({ servers }: Layout) => [...servers.values()].map(({ anchor }) => anchor);
+  expect(anchors(partlyMoved(before, after, 0))).toEqual(anchors(before));
+  expect(anchors(partlyMoved(before, after, 1))).toEqual(anchors(after));
+  const pieces = union([...before.servers.values()].map(({ zone }) => zone));
+  expect(Math.abs(centerOf(pieces).x - before.width / 2)).toBeLessThan(30);
+});
