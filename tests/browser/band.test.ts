@@ -171,11 +171,11 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
 
 const places = (page: Page): Promise<unknown> =>
   page
-    .locator("[data-host], [data-band], footer")
+    .locator("[data-stage], [data-band], footer")
     .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
 
 test.for(["desktop", "phone"] as const)(
-  "on a %s, nothing moves when the caption becomes an ending",
+  "on a %s, no panel moves when the caption becomes an ending",
   async (size, { lab }) => {
     const { page, close } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
     await page.locator("[data-row]").first().waitFor();

@@ -16,7 +16,7 @@ test("a first visit plays a write, and a later one opens the lab", async ({ lab 
   const isDone = () => page.getByText("All three servers have pink.").isVisible();
   expect(await runUntil(page, isDone, 5_000)).toBe(true);
   await page.getByRole("button", { name: "Protocol" }).click();
-  expect(await page.locator("[data-item=s3]").textContent()).toMatch(/LEADING.*1:3/);
+  expect(await page.locator("[data-item=s3]").textContent()).toMatch(/1:3.*LEADING/);
 
   await page.getByRole("link", { name: "Free play" }).click();
   await page.getByRole("slider").waitFor();

@@ -42,7 +42,7 @@ test("every directory with a lesson text is in the course", () => {
 test.each([
   ["disks", "none narrow none"],
   ["stale-reads", "none narrow none"],
-  ["write-path", "narrow none narrow"],
+  ["write-path", "none narrow none"],
 ] as const)("in %s, the side column changes only with the picture", async (id, expected) => {
   const columns = [...columnsOf(await loadLesson(id)).values()];
   expect(columns.filter((one, index) => one !== columns[index - 1]).join(" ")).toBe(expected);

@@ -20,6 +20,7 @@ import { centerOf, distance, distanceToBox, overlaps } from "../src/stage/ensemb
 import { explainMessage } from "../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../src/stage/ensemble/hit-test";
 import { keyItem } from "../src/stage/ensemble/legend-strip";
+import { withAlignedLogs } from "../src/stage/ensemble/log-positions";
 import { boxAt, traveledBy } from "../src/stage/ensemble/message-glide";
 import { placeMessages } from "../src/stage/ensemble/message-positions";
 import { accessibleLinkName, hostName } from "../src/stage/ensemble/accessible-names";
@@ -302,7 +303,7 @@ describe("content", () => {
     expect(textOf(scene, "s3")).toMatch(
       /epoch 1 zxid 1:122 S3 epoch 1 zxid 1:123 S1 adopted from S1/,
     );
-    expect(countsOf(scene)).toEqual(["2 of 3 votes for S1 at S3: a quorum"]);
+    expect(countsOf(scene)).toEqual(["S3 counts 2 of 3 votes for S1: a quorum"]);
     expect(scene.arrows).toEqual([]);
     expect(sceneOf(switched, RING).arrows).toContainEqual(
       expect.objectContaining({ from: "s3", to: "s1" }),
@@ -488,6 +489,20 @@ describe("content", () => {
     }
   });
 
+  test.each(["availability/three-data-centers", "membership/growing-too-fast"])(
+    "logs that agree end in the same row in %s, also after a snapshot",
+    async (name) => {
+      const end = await moment(await scenario(`scenarios/${name}`), ({ servers }) =>
+        servers.every(({ up }) => up?.serving && up.epochs.current === 2),
+      );
+      const ends = withAlignedLogs(end.picture.servers).map(
+        (one) => one.log_index + one.log.length,
+      );
+      expect(end.picture.servers.map(({ log }) => log[0]?.state)).toContain("snapshot");
+      expect(new Set(ends).size).toBe(1);
+    },
+  );
+
   test("draws the working links of Paxos", async () => {
     const scene = sceneOf(
       await moment(await scenario("scenarios/paxos/paxos-competing-proposals")),
@@ -500,7 +515,7 @@ describe("content", () => {
 describe("messages", () => {
   let scene: Scene;
   beforeAll(async () => {
-    scene = sceneOf(await moment(ensemble(3)), RING);
+    scene = sceneOf(await moment(ensemble(3)), { ...RING, width: 1800 });
   });
   const place = (flights: FlightNow[], selected: string | null = null) =>
     placeMessages(scene, flights, { selected });
@@ -574,8 +589,8 @@ describe("partitions", () => {
       const scene = sceneOf(split, stage);
       const { layout, partition } = scene;
       expect(countsOf(scene)).toEqual([
-        "2 of 5 servers running: not a quorum",
-        "3 of 5 servers running: a quorum",
+        "2 of 5 servers are up on this side: not a quorum",
+        "3 of 5 servers are up on this side: a quorum",
       ]);
       for (const [host, { anchor }] of [...layout.servers, ...layout.clients]) {
         const under = layout.islands.filter(({ box }) => distanceToBox(anchor, box) === 0);
@@ -605,8 +620,8 @@ describe("partitions", () => {
     );
     const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
     expect(countsOf(sceneOf(both, naming(subject)))).toEqual([
-      "3 of 5 ACKs for 2:1 at S3: a quorum",
-      "2 of 5 ACKs for 1:4 at S5: 3 are needed",
+      "S3 has 3 of 5 ACKs for 2:1: a quorum",
+      "S5 has 2 of 5 ACKs for 1:4: 3 are needed",
     ]);
   });
 
@@ -616,8 +631,8 @@ describe("partitions", () => {
   ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
     const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
     expect(countsOf(sceneOf(await moment(text), { ...DESKTOP, bugs }))).toEqual([
-      "1 of 3 servers running",
-      "2 of 3 servers running",
+      "1 of 3 servers are up on this side",
+      "2 of 3 servers are up on this side",
     ]);
   });
 

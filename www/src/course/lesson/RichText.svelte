@@ -2,11 +2,17 @@
   A string is an author's Markdown, which has names if it belongs to the surrounding lesson. A text
   that can quote the user must be a list of parts. -->
 <script lang="ts">
+  import type { Zxid } from "../../engine/types";
   import { isEmphasized, type RichPart } from "../../i18n/parts";
   import { epochLook } from "../../stage/pieces/epoch-colors";
   import { getProse, partsIn } from "./prose";
 
-  let { text }: { text: string | readonly RichPart[] } = $props();
+  type Props = {
+    text: string | readonly RichPart[];
+    /** Whether no server knows that an entry is committed. */
+    isPending?: (zxid: Zxid) => boolean;
+  };
+  let { text, isPending }: Props = $props();
 
   const ROUTES: Record<string, string> = {
     term: "#/learn/glossary/",
@@ -46,7 +52,14 @@
       <span data-name={part.is}>{part.text}</span>
     {:else if part.is === "zxid"}
       {@const { fill } = epochLook(part.zxid.epoch)}
-      <b class="tile" data-name={part.is} style:background="var(--{fill})">{part.text}</b>
+      <b
+        class="tile"
+        class:pending={isPending?.(part.zxid)}
+        data-name={part.is}
+        style:background="var(--{fill})"
+      >
+        {part.text}
+      </b>
     {:else}
       <b data-name={part.is}>{part.text}</b>
     {/if}
@@ -68,6 +81,10 @@
     margin-inline: 0.05em;
     color: var(--cell-ink);
     font-size: max(0.75rem, 0.92em);
+  }
+
+  .pending {
+    border-style: dashed;
   }
 
   strong {

@@ -1,10 +1,10 @@
-<!-- The text of a moment. Hosts are bold, and a zxid looks like its tile in the picture. -->
+<!-- The text of a moment. A zxid is dashed like its tile while its commit is unknown. -->
 <script lang="ts">
   import type { Picture } from "../../engine/model/picture/picture";
   import type { Zxid } from "../../engine/types";
   import { formatZxid } from "../../i18n/format";
-  import { isEmphasized, type RichPart } from "../../i18n/parts";
-  import { epochLook } from "../../stage/pieces/epoch-colors";
+  import type { RichPart } from "../../i18n/parts";
+  import RichText from "../lesson/RichText.svelte";
 
   let { parts, picture }: { parts: readonly RichPart[]; picture: Picture | null } = $props();
 
@@ -21,47 +21,4 @@
   }
 </script>
 
-{#snippet inline(list: readonly RichPart[])}
-  {#each list as part, index (index)}
-    {#if typeof part === "string"}
-      {part}
-    {:else if "parts" in part}
-      <svelte:element this={part.is}>{@render inline(part.parts)}</svelte:element>
-    {:else if part.is === "zxid"}
-      <b
-        class="tile"
-        class:pending={isPending(part.zxid)}
-        style:background="var(--{epochLook(part.zxid.epoch).fill})"
-      >
-        {part.text}
-      </b>
-    {:else if isEmphasized(part)}
-      <b>{part.text}</b>
-    {:else}
-      {part.text}
-    {/if}
-  {/each}
-{/snippet}
-
-{@render inline(parts)}
-
-<style>
-  b,
-  strong {
-    color: var(--text);
-    font-weight: 650;
-  }
-
-  .tile {
-    padding-inline: 0.25em;
-    border: 1px solid;
-    border-radius: 0.3em;
-    color: var(--cell-ink);
-    font-size: 0.92em;
-    white-space: nowrap;
-  }
-
-  .pending {
-    border-style: dashed;
-  }
-</style>
+<RichText text={parts} {isPending} />

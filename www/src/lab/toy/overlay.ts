@@ -80,13 +80,19 @@ function layOut({ width, height }: Size): Layout {
       ? { ...METRICS.medium, piece: 112, zone: 132 }
       : { ...METRICS.small, piece: 94, zone: 112 };
     const slots = {
-      width: wide ? 180 : 116,
+      width: wide ? 180 : 142,
       column: metrics.line,
       notes: metrics.line * (wide ? 2 : 1),
     };
     const cellAt = ([anchor, facing]: [Point, Facing]): Cell => {
       const reach = facing === ABOVE ? crownTop(metrics) : metrics.zone / 2;
-      const cell = stackedCell(metrics, facing, slots, reach);
+      const room = facing === RIGHT ? area.width - anchor.x - metrics.zone / 2 - 6 : Infinity;
+      const cell = stackedCell(
+        metrics,
+        facing,
+        { ...slots, width: Math.min(room, slots.width) },
+        reach,
+      );
       // Beside a piece this large, the slots are level with it.
       const y = facing === RIGHT ? -metrics.line : 0;
       const { zone } = movedCell(cell, anchor);
@@ -105,7 +111,7 @@ function layOut({ width, height }: Size): Layout {
       sites: [],
       arcRoom: 0,
       key: null,
-      reserved: [centered(swatches, { width: 190, height: 90 })],
+      reserved: [centered(swatches, { width: 170, height: 76 })],
     };
   });
 }
@@ -127,7 +133,7 @@ function wallsOf({ servers }: Layout, sides: readonly Host[][]): [Point, Point][
     .map(([, own]) => {
       const others = [...servers.values()].filter((cell) => cell !== own);
       const facing = centerOf(union(others.map(({ zone }) => zone)));
-      const middle = between(own.anchor, facing, 0.5);
+      const middle = between(own.anchor, facing, 0.53);
       const reach = WALL.length / 2 / distance(own.anchor, facing);
       const [x, y] = [(facing.y - own.anchor.y) * reach, (own.anchor.x - facing.x) * reach];
       return [
@@ -148,11 +154,11 @@ function partition(layout: Layout, { cuts }: Picture): Partition | null {
   return sides.length > 1 ? { sides, gaps } : null;
 }
 
-/** The button stands at the upper end of the wall. */
+/** The button stands at the end of the wall that is further from the links of the client. */
 function removeButton(wall: [Point, Point], { width }: Size): Item {
   const name = t("door.reconnect");
   const { marks, box: size } = flag(name, "fault", "cross");
-  const box = centered(wall[0].y < wall[1].y ? wall[0] : wall[1], size);
+  const box = centered(wall[0].x + wall[0].y > wall[1].x + wall[1].y ? wall[0] : wall[1], size);
   box.x = Math.max(2, Math.min(box.x, width - box.width - 2));
   const selects = { kind: "partition" } as const;
   return { key: "partition", name, marks, origin: box, box, boxes: [box], selects };

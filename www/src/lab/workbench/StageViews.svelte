@@ -64,7 +64,7 @@
   /** A title that is wider than this, in em, takes two smaller lines. */
   const TITLE_WIDTH = 16;
   /** The stage and the caption need this much of the board, in sixteenths of a rem. */
-  const HEIGHT_ABOVE_BAND = 284;
+  const HEIGHT_ABOVE_BAND = { wide: 284, phone: 350 };
   /** The room for the buttons that add hosts, in rem. They load later, and must not move the pieces. */
   const SIZE_WIDTH = { phone: 3.5, wide: 8.5 };
   /** On a phone, Why? appears in a corner of the stage. */
@@ -125,7 +125,7 @@
     if (!VIEWS_WITH_BAND.includes(workspace.view)) return 0;
     if (workspace.view === workspace.viewWithoutBand) return 0;
     const picture = lab.stepPicture;
-    const room = (board.height - HEIGHT_ABOVE_BAND) / zoom;
+    const room = (board.height - HEIGHT_ABOVE_BAND[viewport.phone ? "phone" : "wide"]) / zoom;
     const isLow = viewport.phone && picture && needsTallStage(picture);
     return bandHeight(picture?.servers ?? [], isLow ? Math.min(room, LOW_HEIGHT) : room);
   });

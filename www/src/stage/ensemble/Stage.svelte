@@ -21,7 +21,7 @@
   import { keyItem } from "./legend-strip";
   import { cellOf, type Layout } from "./layout";
   import { areasOf } from "./layout/cell";
-  import { isSmall } from "./layout/sizes";
+  import { METRICS } from "./layout/sizes";
   import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
@@ -160,6 +160,10 @@
     () => reduced,
   );
   const scene = $derived(buildScene(step, options, shownLayout.current));
+
+  const isCramped = $derived(
+    !toy && scene !== null && scene.layout.metrics.piece * scene.layout.zoom < METRICS.small.piece,
+  );
 
   const keepers = new Cache<(item: Item) => Item>(64);
   const keepItem = (item: Item): Item => keepers.get(item.key, deduplicator)(item);
@@ -329,7 +333,7 @@
   aria-label={t("stage.label")}
   class:toy
   data-stage={scene?.layout.shape}
-  data-small={(scene && isSmall(scene.layout.metrics)) || undefined}
+  data-cramped={isCramped || undefined}
   data-theme={viewpoint ? "dark" : undefined}
   data-motion={reduced ? undefined : ""}
   bind:this={root}

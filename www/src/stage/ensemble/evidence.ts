@@ -100,6 +100,8 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
   const find = (accepts: (count: Count) => boolean): Count[] =>
     open.some(accepts) ? open.filter(accepts).slice(0, 1) : reachedEarlier(picture, accepts);
 
+  if (asked.kind === "comparison")
+    return open.filter((one) => isAsked(one) && one.tray.of === "votes");
   if (asked.position !== undefined) return reachedEarlier(picture, isAsked, asked.position);
 
   const own =

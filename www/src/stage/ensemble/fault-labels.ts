@@ -1,5 +1,5 @@
 // Puts the label of a link's fault on that link. If it has room only for an icon, the words go into
-// the cell of the sender.
+// the cell of the sender, unless the icon says it all.
 import type { Host } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 import { type Box, explained, type Piece } from "../pieces/marks";
@@ -49,7 +49,8 @@ export function faultLabels(
     linkLabels(link, picture).forEach(({ topic, sender, forms, sign }, index) => {
       if (taken.length === 0) taken.push(...layout.reserved, ...hostAreas(layout), ...captions);
       const placed = placeOn(scene, link, [...forms, sign], taken);
-      if (!placed || placed.piece === sign)
+      const isPlain = link.blocked[0] && link.blocked[1];
+      if (!placed || (placed.piece === sign && !isPlain))
         notes.set(sender, [...(notes.get(sender) ?? []), { topic, forms: forms.slice(0, 2) }]);
       if (!placed) return;
 

@@ -19,6 +19,7 @@ import { clientFigure } from "./client-figure";
 import type { StagePart } from "./detail-levels";
 import { faultFlags, type Flag, serverFlags } from "./flags";
 import type { Cell, Layout } from "./layout";
+import { withAlignedLogs } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
 import { flagNote, type Note, placeNotes } from "./notes";
 import { acceptorColumn, paxosFigure } from "./paxos-figure";
@@ -157,12 +158,13 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const { layout, picture, options, ballots } = context;
   const { path, truncated, overlay, hidden = [] } = options;
   const named = options.subject?.zxids ?? [];
-  const servers = picture.servers.map((server) =>
+  const servers = withAlignedLogs(picture.servers).map((server) =>
     picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
   );
-  const slot = [...layout.servers.values()].find(({ column }) => column)?.column;
-  const size = slot && { width: slot.width, height: slot.height };
-  const positions = size ? shownPositions(servers, named, size, layout.metrics) : [];
+  const [slot] = [...layout.servers.values()]
+    .flatMap(({ column }) => column ?? [])
+    .sort((a, b) => a.width - b.width);
+  const positions = slot ? shownPositions(servers, named, slot, layout.metrics) : [];
 
   return servers.flatMap((server): Item[] => {
     const { sid, paxos } = server;
@@ -183,8 +185,9 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
     const read = path === null ? null : { ...picture.data.read(server, path), path };
     const plain = figureContent(server, read, hasStarted(server, picture), hidden);
     const content = overlay?.content?.(plain, server) ?? plain;
-    const hasLog = size && !content.hidden.includes("logs");
-    const log = hasLog ? cachedLog(logRows(server, positions, named), size, layout.metrics) : [];
+    const own = cell.column && { width: cell.column.width, height: cell.column.height };
+    const hasLog = own && !content.hidden.includes("logs");
+    const log = hasLog ? cachedLog(logRows(server, positions, named), own, layout.metrics) : [];
     const forecast = picture.ensemble?.sync_forecasts?.find(({ learner }) => learner === sid);
     const drawn = item(cachedFigure(content, style), log);
     if (!forecast || !hasForecasts(hidden)) return [drawn];

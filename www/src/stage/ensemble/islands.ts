@@ -9,7 +9,7 @@ import type { Count } from "./evidence";
 import { centerOf, outline } from "./geometry";
 import type { Layout } from "./layout";
 import type { Frame } from "./layout/types";
-import { type Majority, majorityCaptions, majorityMarks } from "./majorities";
+import { type Majority, majorityCaption, majorityMarks } from "./majorities";
 import { type Note, placeNotes } from "./notes";
 import type { Item } from "./scene-items";
 import type { Partition } from "./sides";
@@ -87,9 +87,9 @@ export function drawIslands(
   if (whole && !partition && whole.caption.height > 0 && majorities.length > 0) {
     const notes = majorities.map((one) => ({
       topic: "majority",
-      forms: majorityCaptions(one, layout.metrics.font),
+      forms: [majorityCaption(one, layout.metrics.font + 1)],
     }));
-    const name = majorities.map(({ texts }) => texts[0]).join(". ");
+    const name = majorities.map((one) => one.name).join(". ");
     return { marks: majorityMarks(layout, majorities), notes: captionItem(whole, notes, name) };
   }
 

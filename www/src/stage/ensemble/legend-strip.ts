@@ -118,7 +118,7 @@ export function keyItem(
   // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
     ...(scene.partition ? [partitionEntry(picture)] : []),
-    ...tileEntries(topics, [...UNSETTLED, "snapshot"]),
+    ...tileEntries(topics, [...UNSETTLED, "snapshot", "stored"]),
     ...symbolEntries(scene, hasRings),
     ...(topics.includes("vote") ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),

@@ -32,6 +32,8 @@ const CLEARANCE = 5;
 /** The costs of entering a piece and of leaving the stage, as lengths of link behind text. */
 const PIECE_COST = 4;
 const OUTSIDE_COST = 1000;
+/** A pawn hides no more of a link than this. */
+const INSET_MAX = 26;
 /** The height of the arc between neighbors, as a share of the highest one. */
 const LOWEST_ARC = 0.58;
 
@@ -83,7 +85,7 @@ function trackOf({ metrics }: Layout, curve: Curve): Track {
   const isStraight = distance(curve.via, between(curve.from, curve.to, 0.5)) < 0.01;
   const points = sampled(curve, isStraight ? 1 : SAMPLES);
   const length = segmentsOf(points).reduce((sum, [a, b]) => sum + distance(a, b), 0);
-  return { ...curve, points, length, inset: 0.42 * metrics.piece };
+  return { ...curve, points, length, inset: Math.min(0.42 * metrics.piece, INSET_MAX) };
 }
 
 function route(layout: Layout, a: Host, b: Host): Track | null {

@@ -50,7 +50,7 @@ export function shownPositions(
   const ends = servers.flatMap(({ log, log_index }) =>
     log.length > 0 ? log_index + log.length - 1 : [],
   );
-  const needed = new Set([...ofNamed, ...ends.sort((a, b) => b - a)]);
+  const needed = new Set([...ofNamed, ...ends.sort((a, b) => b - a)].filter((one) => one >= 0));
 
   // Two tiles beside each other have room for their values.
   const capacity = capacityOf(servers, slot, metrics);

@@ -15,8 +15,8 @@ import type { Layout } from "./layout";
 import { areasOf } from "./layout/cell";
 import { formatBallot } from "./paxos-figure";
 
-/** `texts` say what its members did, from the longest form to the shortest. */
-export type Majority = { members: Host[]; fill: Ink; stroke: Ink; texts: string[] };
+/** `text` says what its members did, and `name` also who they are. */
+export type Majority = { members: Host[]; fill: Ink; stroke: Ink; text: string; name: string };
 
 function inRound(round: number): Pick<Majority, "fill" | "stroke"> {
   const { fill, lip } = epochLook(round);
@@ -34,8 +34,8 @@ export function paxosMajorities(
   const chosen = (first ? [first] : []).map(({ ballot, responses, value = "" }): Majority => {
     const members = Object.keys(responses).filter((host) => responses[host]?.accepted);
     const args = { value, acceptors: names(members.sort()), ballot: formatBallot(ballot, servers) };
-    const texts = [t("stage.majority.chosen", args), t("stage.majority.chosen.short", args)];
-    return { members, texts, ...inRound(ballot.round) };
+    const [name, text] = [t("stage.majority.chosen", args), t("stage.majority.chosen.short", args)];
+    return { members, name, text, ...inRound(ballot.round) };
   });
 
   const promised = ballots
@@ -45,8 +45,11 @@ export function paxosMajorities(
     .map(({ ballot, promises }): Majority => {
       const members = (promises?.from ?? []).map(serverHost).sort();
       const args = { acceptors: names(members), ballot: formatBallot(ballot, servers) };
-      const texts = [t("stage.majority.promised", args), t("stage.majority.promised.short", args)];
-      return { members, texts, ...inRound(ballot.round) };
+      const [name, text] = [
+        t("stage.majority.promised", args),
+        t("stage.majority.promised.short", args),
+      ];
+      return { members, name, text, ...inRound(ballot.round) };
     });
   return [...chosen, ...promised];
 }
@@ -58,20 +61,26 @@ export function zabMajorities(counts: readonly Count[]): Majority[] {
   );
   if (!acks?.tray.zxid || !votes || acks.sid === votes.tray.candidate) return [];
   const { zxid } = acks.tray;
+  const acknowledged = t("stage.majority.acknowledged", { zxid: formatZxid(zxid) });
+  const elected = t("stage.majority.elected", { server: `S${votes.tray.candidate}` });
   return [
     {
       members: countedServers(acks).map(serverHost),
-      texts: [t("stage.majority.acknowledged", { zxid: formatZxid(zxid) })],
+      text: acknowledged,
+      name: acknowledged,
       ...inRound(zxid.epoch),
     },
     {
       members: countedServers(votes).map(serverHost),
-      texts: [t("stage.majority.elected", { server: `S${votes.tray.candidate}` })],
+      text: elected,
+      name: elected,
       fill: "m-election",
       stroke: "m-election",
     },
   ];
 }
+
+const CAPTION_WIDTH = 240;
 
 const tinted = (d: string, { fill, stroke }: Majority): Mark[] => [
   { d, fill, fillAlpha: 0.16, stroke, width: 2.2 },
@@ -95,8 +104,8 @@ export function majorityMarks(layout: Layout, majorities: readonly Majority[]): 
 }
 
 /** What a majority did, after a sample of its outline. */
-export function majorityCaptions(majority: Majority, size: number): Piece[] {
+export function majorityCaption(majority: Majority, size: number): Piece {
   const sample = sized(22, 16, tinted(box(1, 1, 20, 14, 5), majority));
   const style = { size, weight: 700, fill: "text" };
-  return majority.texts.map((text) => inRow([sample, textLine(text, style)], 3));
+  return inRow([sample, textLine(majority.text, style, CAPTION_WIDTH)], 3);
 }

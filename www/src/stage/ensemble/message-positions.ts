@@ -140,9 +140,14 @@ function choose(board: Board, request: Request): Choice | null {
 
   // The first message must be placed, because there is no other yet to count it in a "+N".
   if (board.placed.length > 0) return null;
-  const piece = pillOf(now, "token", angleAt(lane.track, share), scene);
-  const spot = spotOnLink(board, request, piece.box, null, FAR_FROM_LINK);
-  return { point: pointAt(lane.track, share), share, ...spot, form: "token", piece, avoids: null };
+  const angle = angleAt(lane.track, share);
+  const dot = messagePill(now.flight, { form: "token" });
+  const tokens = [pillOf(now, "token", angle, scene), withHead(dot, angle), dot].map((piece) => ({
+    piece,
+    point: pointNearLink(board, request, piece.box),
+  }));
+  const { piece = dot, point = pointAt(lane.track, share) } = tokens.find((one) => one.point) ?? {};
+  return { point, share, form: "token", piece, avoids: null };
 }
 
 function put({ taken, placed }: Board, request: Request, choice: Choice): void {
@@ -178,7 +183,7 @@ const ON_LINK: Shift = { offset: 0, dx: 0, cost: 0 };
 const beside = (offset: number): Shift[] =>
   [offset, -offset].map((signed) => ({ offset: signed, dx: 0, cost: 5 * offset }));
 const BESIDE_LINK = [12, 22].flatMap(beside);
-const FAR_FROM_LINK = [12, 22, 32, 42, 52].flatMap(beside);
+const FAR_FROM_LINK = [0, 12, 22, 32, 42, 52, 62].flatMap(beside);
 
 /** Horizontal shifts that can move a label off another link, while it still covers its own. */
 function labelShifts({ width }: Box): Shift[] {
@@ -191,13 +196,7 @@ function labelShifts({ width }: Box): Shift[] {
 }
 
 /** The free position on or beside the link that is nearest to the true one. */
-function spotOnLink(
-  board: Board,
-  request: Request,
-  box: Box,
-  avoids: Lines | null,
-  aside = isMinor(board, request) ? [] : BESIDE_LINK,
-): Spot | null {
+function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | null): Spot | null {
   const { scene, taken } = board;
   const { track } = request.lane;
   const gaps = request.now.cut ? (scene.partition?.gaps ?? []) : [];
@@ -207,6 +206,7 @@ function spotOnLink(
     isClear(area, gaps, 0) &&
     !(avoids && coversLine(area, avoids));
 
+  const aside = isMinor(board, request) ? [] : BESIDE_LINK;
   const shifts = [ON_LINK, ...(avoids ? labelShifts(box) : []), ...aside];
 
   const [low, high] = allowedShares(board, request);
@@ -232,6 +232,23 @@ function spotOnLink(
     }
   }
   return best;
+}
+
+/** For a link that is too short for a token: the nearest place along all of it, or beside it. */
+function pointNearLink(
+  { scene, taken }: Board,
+  { lane, share }: Request,
+  box: Box,
+): Point | undefined {
+  const { track } = lane;
+  const truth = pointAt(track, share);
+  const count = Math.ceil(track.length / STEP);
+  const points = Array.from({ length: count + 1 }, (_, index) =>
+    FAR_FROM_LINK.map(({ offset }) => pointBeside(track, index / count, offset)),
+  ).flat();
+  return points
+    .sort((a, b) => distance(a, truth) - distance(b, truth))
+    .find((one) => fitsIn(moved(box, one), scene.layout) && isClear(moved(box, one), taken, 0));
 }
 
 /** Adds each message without room to the count of a message on its link, or of the nearest one. */

@@ -6,7 +6,7 @@ import { called, serverHost } from "../../engine/model/hosts";
 import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { numberChip } from "../pieces/chip";
 import { epochLook } from "../pieces/epoch-colors";
-import { at, type Mark, type Piece, type Size } from "../pieces/marks";
+import { at, type Mark, type Size } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { paxosLook, serverPiece } from "../pieces/server";
 import { countDots } from "../pieces/slot";
@@ -146,10 +146,10 @@ function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureSt
 
 /** The answers that a proposer has counted in its current phase. */
 function answersNote({ up }: PaxosFrame, servers: readonly ServerFrame[]): Note[] {
-  const phase = up?.stage === "Accepting" || up?.stage === "Done" ? "accepts" : "promises";
-  if (!up || !["Preparing", "Ready", "Accepting", "Done"].includes(up.stage)) return [];
+  const phase = up?.stage === "Accepting" ? "accepted" : "promised";
+  if (!up || !["Preparing", "Ready", "Accepting"].includes(up.stage)) return [];
   const names = up.counted.map((sid) => called(serverHost(sid), servers).replace(/^A/, ""));
-  const dots = countDots(names, up.need, up.stage === "Ready" || up.stage === "Done");
+  const dots = countDots(names, up.need, up.stage === "Ready");
   return [
     { topic: "tally", forms: [inRow([dots, textLine(t(`stage.paxos.${phase}`), MUTED)], 3)] },
   ];
@@ -164,10 +164,10 @@ function reportNotes(row: BallotRow | undefined, servers: readonly ServerFrame[]
   return reports.flatMap(({ acceptor, reported }): Note[] => {
     if (!reported) return [];
     const proposal = `${formatBallot(reported.ballot, servers)} ${quoted(reported.value)}`;
+    const isAdopted = row?.adopted === true && row.value === reported.value;
+    const style = isAdopted ? { ...MUTED, weight: 800, fill: "text" } : MUTED;
     const texts = [t("stage.paxos.reported", { acceptor, proposal }), `${acceptor}: ${proposal}`];
-    return [
-      { topic: "host", forms: texts.map((text) => textLine(text, { ...MUTED, fill: "text" })) },
-    ];
+    return [{ topic: "host", forms: texts.map((text) => textLine(text, style)) }];
   });
 }
 
@@ -188,10 +188,7 @@ export function paxosFigure(
   const role = t(`stage.paxos.role.${paxosRole(paxos)}`);
   const activity = paxosActivity(paxos);
   const heading = { size: metrics.font, weight: 800, fill: paxos.up ? "text" : "muted" };
-  const titles = activity ? [`${role} · ${activity}`, activity] : [role];
-  const forms: Piece[] = titles.map((title, index) =>
-    textLine(title, heading, index === titles.length - 1 ? width : Infinity),
-  );
+  const forms = [textLine(activity || role, heading, width)];
 
   const rows = paxosRows(paxos)
     .slice(paxos.acceptor ? 2 : 0)
@@ -203,7 +200,7 @@ export function paxosFigure(
     status: { topic: "host", forms },
     notes: [
       ...rows.map((row) => rowNote(row, servers, style)),
-      ...reportNotes(own, servers),
+      ...(paxos.up?.stage === "Done" ? [] : reportNotes(own, servers)),
       ...answersNote(paxos, servers),
     ],
   };

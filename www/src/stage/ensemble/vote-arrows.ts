@@ -11,9 +11,6 @@ import { pointBeside, trackBetween } from "./link-routes";
 export type VoteArrow = { from: Host; to: Host; points: Point[]; marks: Mark[] };
 
 const SAMPLES = 28;
-/** How far an arrow swings out from its link, as a share of the size of a piece. */
-const SWING = 0.3;
-
 /** The part of a line from one piece to another that is further than `reach` from both. */
 function shaftOf(along: (share: number) => Point, reach: number): Point[] {
   // Finds where the line leaves a piece, so that all arrows end equally close to theirs.
@@ -45,6 +42,8 @@ const routes = cachePer<VoteArrow>(100);
 
 export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): VoteArrow[] {
   const reach = layout.metrics.piece * 0.5;
+  // An arrow swings out from its link only as far as the link keeps from the other pieces.
+  const room = layout.metrics.zone / 2 - reach;
   return servers.flatMap(({ sid, up }) => {
     if (up?.role !== "Looking" || !up.vote) return [];
     const from = serverHost(sid);
@@ -53,7 +52,7 @@ export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): Vot
     if (!voter || !layout.servers.has(to)) return [];
     return routes(layout).get(`${from} ${to}`, () => {
       const track = trackBetween(layout, from, to);
-      const swing = (share: number): number => SWING * 2 * reach * Math.sin(Math.PI * share);
+      const swing = (share: number): number => room * Math.sin(Math.PI * share);
       const points = track
         ? shaftOf((share) => pointBeside(track, share, swing(share)), reach)
         : loop(voter, reach);

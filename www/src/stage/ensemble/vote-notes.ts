@@ -37,7 +37,7 @@ export function voteNotes(
         forms: [...stacked, ...beside],
         sign: voteCard(winner, { height: 20, size: 12, named: false }),
       },
-      { topic: "compared", forms: [textLine(verdict, VERDICT)], isOptional: true },
+      { topic: "comparison", forms: [textLine(verdict, VERDICT)], isOptional: true },
     ];
   }
 

@@ -103,12 +103,8 @@ export function comparedCards(votes: ComparedVotes, style: CardStyle, isStacked:
   const frames = isStacked
     ? [frame(0, 2 * height + 1)]
     : [frame(0, height), frame(second.x, height)];
-  // The deciding field stays legible.
-  const lines = [
-    left > 0 ? `M3 ${height / 2}H${left}` : "",
-    right < width ? `M${right} ${height / 2}H${width - 3}` : "",
-  ];
-  const strike = { d: lines.join(""), stroke: "text", width: 1.6 };
+  // The line is thin, so that the deciding field stays legible.
+  const strike = { d: `M3 ${height / 2}H${width - 3}`, stroke: "text", width: 1 };
   return sized(second.x + width, second.y + height, [
     ...cardMarks(own, edges, style, deciding, isAdopted),
     at(second.x, second.y, cardMarks(received, edges, style, deciding, !isAdopted), {

@@ -6,8 +6,8 @@ const SCALES = [0.9375, 0.875, 0.8125, 0.75];
 const SETTLE_MS = 50;
 /** An overflow up to this height hides only padding. */
 const SLACK_PX = 12;
-/** A stage with small pieces has little room for their notes. */
-const REDUCED_STAGE = "main:not([hidden]) [data-stage][data-small]";
+/** A cramped stage has little room for their notes. */
+const REDUCED_STAGE = "main:not([hidden]) [data-stage][data-cramped]";
 /** These scroll to their current line, or are used with the mouse. */
 const SELF_SCROLLING = "[data-listing], [role=log], [role=menu], [role=dialog], [role=tabpanel]";
 

@@ -11,7 +11,7 @@ const CELL_WIDTH = { least: 132, most: 200 };
 const GAPS_MAX = 260;
 const CLIENT_TEXT_WIDTH = 168;
 const CLIENT_TEXT_HEIGHT = 62;
-const CLIENT_TEXT_LIFT = 12;
+const CLIENT_TEXT_LIFT = 18;
 const CLIENT_GAP = 10;
 /** The height that the arcs get above the crowns. */
 const ARC_ROOM = { least: 22, most: 64 };

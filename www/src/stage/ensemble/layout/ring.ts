@@ -26,6 +26,9 @@ type RingStyle = {
 };
 
 const CELL_GAP = 6;
+const CROWD = 6;
+/** The length of link that a message needs between two neighbors in one lane. */
+const LEAST_LINK = 56;
 /** With five servers or more, the outer two stand this far into the corridor, which rounds it. */
 const ROUNDING = 0.42;
 
@@ -55,8 +58,11 @@ function ring(style: RingStyle): Arrange {
     const isBeside = style.isBeside && !isFlat;
     const hasBorders = isPartitioned(seats) || servers.some(({ site }) => site !== null);
     const isRounded = isBeside && servers.length >= 5 && !hasBorders;
-    const corridor = within(scaled(style.corridor, metrics.zone), spare.y);
-    const step = within(scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1)), spare.x);
+    // The links of a crowd are long and flat, and need a wider corridor to pass the pieces.
+    const [narrowest, widest] = scaled(style.corridor, metrics.zone);
+    const corridor = within([narrowest * Math.max(1, servers.length / CROWD), widest], spare.y);
+    const steps = scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1));
+    const step = Math.max(isFlat ? metrics.zone + LEAST_LINK : 0, within(steps, spare.x));
     const width = within(style.textWidth, Math.min(1, 2 * spare.x));
 
     const all: Seated[] = [];
