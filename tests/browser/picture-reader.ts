@@ -35,7 +35,8 @@ export type Reading = {
 };
 
 const SELECTORS = {
-  picture: ".stage, .logs-view, .data-view, .diagram, [data-band], [data-view], [role=tabpanel]",
+  picture:
+    ".stage, .logs-view, .data-view, .diagram, [data-band], .instrument, [data-view], [role=tabpanel]",
   views: { servers: ".stage", logs: ".logs-view", data: ".data-view", diagram: ".diagram" },
   names: ":is([data-moment], [data-step-text]) [data-name]",
 };
