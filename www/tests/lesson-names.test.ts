@@ -72,7 +72,7 @@ test("a practice problem's names are filled with its draw", () => {
 test("a step's subject is its focus and the names in its text", async () => {
   const lesson = await open("guarantees", "publish");
   expect(stepSubject(lesson, { hosts: ["s3"], paths: ["/a"] })).toEqual({
-    hosts: new Set(["s3", "c1", "c2"]),
+    hosts: new Set(["s3", "c2"]),
     zxids: [],
     paths: ["/a", "/host", "/port", "/ready"],
   });
