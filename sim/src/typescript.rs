@@ -18,15 +18,15 @@ use crate::formats::input::TextKind;
 use crate::ids::Host;
 use crate::invariants::Invariant;
 use crate::lab::editor::messages as editor;
-use crate::lab::frames::key_moments::{KeyMomentFrame, SETTLED_MS};
+use crate::lab::frames::key_moments::SETTLED_MS;
 use crate::lab::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
 use crate::lab::frames::{
     AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, ConsoleFrame,
     DeposedFrame, DiskFrame, EnsembleFrame, EnsemblePhase, FaultEndFrame, FaultsFrame, Frame,
-    LearnerFrame, LinkDirection, LogEntry, LogEntryState, MembersFrame, MessageCategory,
-    MessageEnd, MessageFrame, MessageId, MessageOutcome, NotificationFrame, PacketField,
-    PaxosFrame, PaxosState, ProcessFrame, QuorumKind, QuorumProgress, QuorumReached, QuorumSlot,
-    QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
+    KeyMomentFrame, LearnerFrame, LinkDirection, LogEntry, LogEntryState, MembersFrame,
+    MessageCategory, MessageEnd, MessageFrame, MessageId, MessageOutcome, NotificationFrame,
+    PacketField, PaxosFrame, PaxosState, ProcessFrame, QuorumKind, QuorumProgress, QuorumReached,
+    QuorumSlot, QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
     SituationFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, TreeFrame, ViolationFrame,
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
     ZnodeFrame, ZnodeKind, action_details, error_name,

@@ -12,7 +12,6 @@ use zablab_core::wire::election::{PeerState, Vote};
 use super::action_details::ActionDetails;
 use super::console::ConsoleFrame;
 use super::faults::FaultsFrame;
-use super::key_moments::KeyMomentFrame;
 pub use super::message_frame::{
     MessageCategory, MessageEnd, MessageFrame, MessageOutcome, PacketField,
 };
@@ -125,6 +124,24 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub situation: Option<SituationFrame>,
+}
+
+/// A key moment, in the frame of its step.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct KeyMomentFrame {
+    /// True if a quiet period begins, whose caption states the situation.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub(crate) is_quiet: bool,
+    /// True if it replaces the previous key moment, which has the same time.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub(crate) replaces: bool,
+    /// The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
+    pub(crate) sentences: Vec<Statement>,
 }
 
 impl Frame {

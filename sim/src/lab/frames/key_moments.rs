@@ -5,36 +5,17 @@
 
 use std::sync::Arc;
 
-use serde::Serialize;
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::MonoTime;
 
 use super::action_details::Target;
-use super::frame::Frame;
+use super::frame::{Frame, KeyMomentFrame};
 use super::overview::SituationFrame;
 use super::sentence::{Importance, SentenceArg, Statement, Subject, caption_index};
 use crate::ids::Host;
 
 /// The time without a key moment after which a quiet period begins.
 pub(crate) const SETTLED_MS: u64 = 1_000;
-
-/// A key moment, in the frame of its step.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct KeyMomentFrame {
-    /// True if a quiet period begins, whose caption states the situation.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
-    pub(crate) is_quiet: bool,
-    /// True if it replaces the previous key moment, which has the same time.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
-    pub(crate) replaces: bool,
-    /// The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
-    pub(crate) sentences: Vec<Statement>,
-}
 
 /// Reads the frames of a branch in order. It is cheap to copy.
 #[derive(Clone, Debug, Default)]

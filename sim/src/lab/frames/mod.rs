@@ -54,6 +54,8 @@ pub(crate) use ensemble::committing_leader;
 #[cfg(feature = "ts")]
 pub(crate) use faults::RepairFrame;
 pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
+#[cfg(feature = "ts")]
+pub(crate) use frame::KeyMomentFrame;
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
     LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
