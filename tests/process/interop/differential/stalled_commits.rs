@@ -1,5 +1,8 @@
 //! Compares the replies to clients that reconnect while their writes cannot commit.
 
+use std::fs::{self, File};
+use std::io::Read;
+
 use zablab_core::wire::client::{ErrorCode, Request};
 use zablab_harness::requests::{create, get_data};
 use zablab_harness::{Fault, RawSession, STARTUP_TIMEOUT, four_letter, wait_for};
@@ -19,30 +22,31 @@ fn replies_after_a_reconnect_match_zookeeper() {
         let mut cluster = Cluster::start(program, SETTINGS, 0);
         for server in [FIRST_LEADER, CLIENT_SERVER] {
             let path = format!("/write-{server}");
-            let replies = reconnect(&mut cluster, create(&path), server, server, create(&path));
+            let replies = reconnect(&mut cluster, &path, server, server, create(&path));
             assert_eq!(replies, (1, exists), "{program:?}: a write on server {server}");
 
             let path = format!("/read-{server}");
-            let replies = reconnect(&mut cluster, create(&path), server, server, get_data(&path));
+            let replies = reconnect(&mut cluster, &path, server, server, get_data(&path));
             assert_eq!(replies, (1, 0), "{program:?}: a read on server {server}");
         }
 
         // The documented limit: another server cannot distinguish the two writes.
         let replies =
-            reconnect(&mut cluster, create("/a"), FIRST_LEADER, CLIENT_SERVER, create("/a"));
+            reconnect(&mut cluster, "/moved", FIRST_LEADER, CLIENT_SERVER, create("/moved"));
         assert_eq!(replies, (1, 0), "{program:?}: a write after moving");
     }
 }
 
-/// Sends `old` to the server `from` and then `new` to the server `to`, both with the xid 1 and
-/// while nothing commits. Returns the reply to `new`.
-fn reconnect(cluster: &mut Cluster, old: Request, from: u16, to: u16, new: Request) -> (i32, i32) {
+/// Creates `path` on the server `from` and then sends `new` to the server `to`, both with the xid 1
+/// and while nothing commits. Returns the reply to `new`.
+fn reconnect(cluster: &mut Cluster, path: &str, from: u16, to: u16, new: Request) -> (i32, i32) {
     let mut session = cluster.open_session(from);
     // The leader answers the sync once it has applied everything, including this session.
     cluster.open_session(FIRST_LEADER).expect_success(&Request::Sync { path: "/".into() });
 
     cluster.ensemble.inject(Fault::Pause, &[NEEDED_FOLLOWER]);
-    send_and_wait(cluster, from, &mut session, &old);
+    send_and_wait(cluster, from, &mut session, &create(path));
+    wait_until_proposed(cluster, path);
     drop(session.stream);
     let resumed = RawSession::resume(cluster.ensemble.address(to), session.session, TIMEOUTS);
     let mut session = resumed.expect("the session is alive");
@@ -63,4 +67,22 @@ fn send_and_wait(cluster: &Cluster, server: u16, session: &mut RawSession, reque
         connections.lines().find(|line| has_read(line)).map(str::to_owned)
     });
     assert!(found.is_some(), "server {server} has not read the request");
+}
+
+/// Waits until the leader has logged the creation of `path`. If the session moved any earlier, the
+/// leader would reject the write with `SessionMoved`.
+fn wait_until_proposed(cluster: &Cluster, path: &str) {
+    let directory = cluster.ensemble.data_dir(FIRST_LEADER).join("version-2");
+    let has_path = |file: File| {
+        // The rest of a log is preallocated.
+        let mut start = Vec::new();
+        file.take(64 * 1024).read_to_end(&mut start).expect("the log is readable");
+        start.windows(path.len()).any(|bytes| bytes == path.as_bytes())
+    };
+    let found = wait_for(STARTUP_TIMEOUT, || {
+        let entries = fs::read_dir(&directory).ok()?.flatten();
+        let logs = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with("log."));
+        logs.flat_map(|log| File::open(log.path())).any(has_path).then_some(())
+    });
+    assert!(found.is_some(), "the leader has not proposed {path}");
 }
