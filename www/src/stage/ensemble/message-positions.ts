@@ -183,7 +183,8 @@ const ON_LINK: Shift = { offset: 0, dx: 0, cost: 0 };
 const beside = (offset: number): Shift[] =>
   [offset, -offset].map((signed) => ({ offset: signed, dx: 0, cost: 5 * offset }));
 const BESIDE_LINK = [12, 22].flatMap(beside);
-const FAR_FROM_LINK = [0, 12, 22, 32, 42, 52, 62].flatMap(beside);
+/** The horizontal and vertical distances that are tried for a token without room on its link. */
+const NEARBY = Array.from({ length: 25 }, (_, index) => (index - 12) * (STEP / 2));
 
 /** Horizontal shifts that can move a label off another link, while it still covers its own. */
 function labelShifts({ width }: Box): Shift[] {
@@ -234,18 +235,14 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
   return best;
 }
 
-/** For a link that is too short for a token: the nearest place along all of it, or beside it. */
+/** For a link that has no room for a token: the nearest free place in any direction. */
 function pointNearLink(
   { scene, taken }: Board,
   { lane, share }: Request,
   box: Box,
 ): Point | undefined {
-  const { track } = lane;
-  const truth = pointAt(track, share);
-  const count = Math.ceil(track.length / STEP);
-  const points = Array.from({ length: count + 1 }, (_, index) =>
-    FAR_FROM_LINK.map(({ offset }) => pointBeside(track, index / count, offset)),
-  ).flat();
+  const truth = pointAt(lane.track, share);
+  const points = NEARBY.flatMap((dx) => NEARBY.map((dy) => ({ x: truth.x + dx, y: truth.y + dy })));
   return points
     .sort((a, b) => distance(a, truth) - distance(b, truth))
     .find((one) => fitsIn(moved(box, one), scene.layout) && isClear(moved(box, one), taken, 0));
