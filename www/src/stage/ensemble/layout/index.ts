@@ -20,6 +20,8 @@ type Attempt = Pick<Plan, "metrics" | "lines" | "logRows"> & {
   hasKey: boolean;
   /** The most lines for counts under an ensemble that is not partitioned. */
   countLines: number;
+  /** Whether the picture is not centered, but starts after the upper left corner's controls. */
+  isIndented: boolean;
 };
 
 /** Turns the smallest text, 12 units, into 20 px in presentation mode at 1920 by 1080. */
@@ -51,6 +53,7 @@ const tries =
       zoom,
       hasKey: true,
       countLines: 2,
+      isIndented: false,
       ...more,
     }));
 
@@ -100,6 +103,7 @@ const FRUGAL = [
   turned(least, 0, [1], BARE),
   wide(small, 0, [1], BARE),
   narrow(small, 0, [1], BARE),
+  narrow(small, 1, [1], { ...BARE, isIndented: true }),
 ].flat();
 
 function attemptsFor({ arrangement, column, width, present }: LayoutInput): Attempt[] {
@@ -205,7 +209,10 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
     ? [MARGIN, TOP_BAR / zoom]
     : [input.width < NARROW ? MARGIN : 2 * MARGIN]) {
     const side = input.width < NARROW ? MARGIN : WIDE_MARGIN;
-    const area = { x: side, y: top, width: stage.width - 2 * side, height: bottom - top };
+    const left = attempt.isIndented ? Math.max(side, (input.corners[0] ?? 0) / zoom) : side;
+    const room = stage.width - side - left;
+    const width = attempt.isIndented ? Math.min(room, tightest.width) : room;
+    const area = { x: left, y: top, width, height: bottom - top };
     if (tightest.width > area.width || tightest.height > area.height) return null;
 
     const [y = 0] = fittingShares((share) => heightAt(share) <= area.height);
