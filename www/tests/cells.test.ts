@@ -73,8 +73,8 @@ function cellDefects(layout: Layout): string[] {
     const own = areasOf(cell);
     const others = cells.slice(index + 1).flatMap(([, other]) => areasOf(other));
     const taken = [...others, ...captions, ...layout.reserved];
-    const strangers = layout.islands.filter(({ hosts }) => !hosts.includes(host));
-    const foreign = layout.islands.length > 1 ? strangers.map(({ box }) => box) : [];
+    const otherIslands = layout.islands.filter(({ hosts }) => !hosts.includes(host));
+    const foreign = layout.islands.length > 1 ? otherIslands.map(({ box }) => box) : [];
     return [
       own.some((box) => !fitsIn(box, layout)) && `${host} is clipped`,
       own.some((box) => taken.some((other) => overlaps(box, other, -0.01))) && `${host} overlaps`,

@@ -1,4 +1,4 @@
-//! The request `outline`, which tells the page's build where the parts of a script end.
+//! The request `outline`, which returns where the parts of a script end, for the page's build.
 
 use serde::Serialize;
 

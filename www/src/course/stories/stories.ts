@@ -1,4 +1,4 @@
-// The scenarios that are told as stories, and their addresses. The build imports this module.
+// The scenarios that play as stories, and their addresses. The build imports this module.
 
 /** The story that covers the whole protocol. */
 export const TOUR = "zab-in-ten-minutes";

@@ -23,7 +23,7 @@
     view?: StageView | null;
     /** False if the page's header shows the question. */
     showsQuestion?: boolean;
-    /** False leaves only the headings, for a lecturer who tells the story. */
+    /** False leaves only the headings, for a lecturer who narrates. */
     showsText?: boolean;
     /** Whether the arrow keys and a presenter remote turn the pages. */
     hasKeys?: boolean;

@@ -23,7 +23,7 @@ const isSameStage = (a: Layout, b: Layout): boolean =>
   Math.abs(a.width * a.zoom - b.width * b.zoom) + Math.abs(a.height * a.zoom - b.height * b.zoom) <
   1;
 
-/** Call it while a component initializes. A stage that changes its size is drawn anew at once. */
+/** Call it while a component initializes. A stage that changes its size is redrawn at once. */
 export function followLayout(
   target: () => Layout | null,
   isReduced: () => boolean,

@@ -67,7 +67,10 @@ const ageText = (age_us: number): string =>
     time: `${age_us < 1e7 ? (age_us / 1e6).toFixed(1) : Math.floor(age_us / 1e6)} s`,
   });
 
-/** The other hosts, each with the age and content of its last message, and the believed connections. A client that it has not heard of appears only if it is `named`. */
+/**
+ * The other hosts, each with the age and content of its last message, and the believed
+ * connections. A client that is unknown to the host appears only if it is `named`.
+ */
 export function beliefs(
   layout: Layout,
   picture: Picture,
