@@ -141,6 +141,7 @@ test("the page explains a stale token, and a stopped ensemble", async ({ lab }) 
   await page.getByRole("toolbar").waitFor();
   // The ensemble also serves the page, which may still be loading its optional scripts.
   allowError(/\/assets\/.*: net::ERR_|net::ERR_.*\/assets\//);
+  allowError(/Failed to fetch dynamically imported module|Unable to preload CSS/);
   await stop();
   await page.getByRole("region", { name: "Connection lost" }).waitFor();
   await page.getByRole("toolbar").locator("[data-action]").first().click();
