@@ -18,7 +18,7 @@ test("a first visit plays a write, and a later one opens the lab", async ({ lab 
   await page.getByRole("button", { name: "Protocol" }).click();
   expect(await page.locator("[data-item=s3]").textContent()).toMatch(/1:3.*LEADING/);
 
-  await page.getByRole("link", { name: "Free play" }).click();
+  await page.getByRole("banner").getByRole("link", { name: "Free play" }).click();
   await page.getByRole("slider").waitFor();
   await page.goto(`${lab.url}?lang=en`);
   await page.getByRole("slider").waitFor();

@@ -1,4 +1,4 @@
-// The gallery, and the lists of scenarios and known bugs beside it.
+// The gallery and its filters.
 import { readdirSync } from "node:fs";
 
 import { expect } from "vitest";
@@ -14,14 +14,16 @@ const BUG_SCENARIOS = readdirSync(new URL("../../lessons/scenarios", import.meta
 
 test("each story has a picture, without the simulator or the scenarios' texts", async ({ lab }) => {
   const { page, requests, close } = await lab.open({ calm: true, route: "#/learn" });
-  await page.getByRole("link", { name: "Lab", exact: true }).click();
+  await page.getByRole("link", { name: "Scenarios", exact: true }).click();
   const cards = page.locator("main a[href^='#/scenario/']", { has: page.locator("svg text") });
   await expect.poll(() => cards.count()).toBe(STORIES.length);
   expect(requests.filter((url) => /worker|wasm|sync-scenarios/.test(url))).toEqual([]);
+  await cards.filter({ hasText: "Can two leaders both commit?" }).waitFor();
   expect(await axeFindings(page)).toEqual([]);
 
-  await page.getByRole("link", { name: "The classic textbook examples" }).click();
+  await page.getByRole("link", { name: "Textbook examples" }).click();
   await cards.filter({ hasText: "9 9 9 8 8" }).waitFor();
+  expect(await page.locator("a[href$=polling-election]").count()).toBe(0);
   await page.getByRole("link", { name: "中文" }).click();
   await cards.filter({ hasText: "5台服务器选举" }).waitFor();
   await close();
@@ -46,6 +48,7 @@ test("a link reveals a scenario in its list, and a bug's scenario among the bugs
   const { page, close } = await lab.open({ calm: true, route: "#/learn/scenarios/acls" });
   await page.locator("li:focus a[href='#/scenario/acls']").waitFor();
   expect(await page.locator("a[href^='#/scenario/bug-']").count()).toBe(0);
+  expect(await page.locator("a[href$=polling-election]").isVisible()).toBe(false);
   await page.getByRole("searchbox", { name: "Filter" }).fill("PAXOS-livelock");
   await page.getByText("1 scenario", { exact: true }).waitFor();
 

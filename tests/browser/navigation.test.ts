@@ -10,19 +10,20 @@ test("every page has the same header, which marks its section", async ({ lab }) 
   expect(requests.filter((url) => /worker|wasm/.test(url))).toEqual([]);
   const menu = page.getByRole("navigation", { name: "Main menu" });
   for (const [route, section] of [
-    ["learn/scenarios", "Lab"],
+    ["learn/scenarios", "Scenarios"],
     ["learn/review/recovery", "Course"],
     ["live", "Real servers"],
     ["challenge/half-quorum", "Course"],
     ["learn/answers", "Teach"],
-    ["pieces", "Lab"],
+    ["pieces", "Manual"],
     ["learn/glossary", "Manual"],
   ]) {
     await page.evaluate((route) => (window.location.hash = `#/${route}`), route);
     await expect.poll(() => menu.locator("[aria-current]").allInnerTexts()).toEqual([section]);
     expect(await menu.getByRole("link").allInnerTexts()).toEqual([
       "Course",
-      "Lab",
+      "Scenarios",
+      "Free play",
       "Real servers",
       "Teach",
       "Manual",

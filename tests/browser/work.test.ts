@@ -37,7 +37,6 @@ test("an editor's draft and an exercise's answer are kept", async ({ lab }) => {
     calm: true,
     route: "#/learn/answers",
   });
-  await page.getByRole("link", { name: "Lab", exact: true }).click();
   await page.getByRole("link", { name: "Free play" }).click();
   await opened(page);
   await button(page, "Edit").click();

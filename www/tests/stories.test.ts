@@ -5,7 +5,7 @@ import type { RichPart } from "../src/i18n/parts";
 import { loadTopicTexts } from "../src/manual/load-scenario-texts";
 import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../src/manual/scenarios";
 import { scriptOf } from "../src/manual/scripts";
-import { STORIES, TOUR } from "../src/course/stories/stories";
+import { playsAsStory, TOUR } from "../src/course/stories/stories";
 import type { Article } from "../src/manual/texts";
 import { parseScenarioTexts } from "../tools/stories/parse-texts";
 import { resolverOf } from "../tools/stories/run-names";
@@ -71,7 +71,7 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
     // A script with a bug also runs without it, and checks its point with `expect-violation`.
     if (!bug) expect(keys.filter((key) => !isChecked(script, key))).toEqual([]);
 
-    if (!STORIES.includes(id)) {
+    if (!playsAsStory(id)) {
       expect([question, moments.length]).toEqual([null, hasTooManyClients(scenario) ? 0 : 1]);
       return;
     }

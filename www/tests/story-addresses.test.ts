@@ -1,9 +1,16 @@
 // The addresses of stories and of sweeps.
 import { expect, test } from "vitest";
 
-import { STORIES, storyAt, SWEEP_SCREEN } from "../src/course/stories/stories";
+import { LESSONS } from "../src/course/lesson/catalogue";
+import { nextStory, STORIES, storyAt, SWEEP_SCREEN } from "../src/course/stories/stories";
 import { type ExactTopic, sweepIn, withSweep } from "../src/lab/what-if/sweep-query";
-import { findScenario } from "../src/manual/scenarios";
+import {
+  findScenario,
+  isObsolete,
+  neighborsOf,
+  relatedToLesson,
+  SCENARIOS,
+} from "../src/manual/scenarios";
 import { scriptOf } from "../src/manual/scripts";
 import { defined } from "./support/defined";
 
@@ -13,9 +20,25 @@ test.each([
   ["#/scenario/split-brain", "split-brain"],
   ["#/scenario/split-brain/two-leaders?lab", "split-brain"],
   ["#/scenario/sync-trunc/packet.TRUNC", undefined],
+  ["#/scenario/sync-trunc/compared", "sync-trunc"],
+  ["#/scenario/five-server-election", "five-server-election"],
   ["#/scenario/acls", undefined],
 ])("%s opens the story %s", (address, story) => {
   expect(storyAt(address)).toBe(story);
+});
+
+test("a merged story is not offered, and continues like the one that replaces it", () => {
+  expect(STORIES).not.toContain("five-server-election");
+  expect(nextStory("five-server-election")).toBe("epoch-beats-zxid");
+});
+
+test("only an obsolete election algorithm leads to another", () => {
+  const offered = [
+    ...LESSONS.flatMap(relatedToLesson),
+    ...SCENARIOS.filter((scenario) => !isObsolete(scenario)).flatMap(neighborsOf),
+  ];
+  expect(SCENARIOS.filter(isObsolete)).toHaveLength(6);
+  expect(offered.filter(isObsolete)).toEqual([]);
 });
 
 test("no story has a mark with the name of its sweep", async () => {

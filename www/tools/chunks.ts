@@ -37,7 +37,7 @@ type Page = keyof typeof PAGES;
 /** What the early script can preload. The gallery needs no chunk other than `main`. */
 export const PRELOADS = {
   ...PAGES,
-  gallery: [moduleId("manual/gallery/Gallery.svelte")],
+  gallery: [moduleId("manual/gallery/Gallery.svelte"), "\0gallery:story-covers"],
   story: [
     ...PAGES.lab,
     moduleId("app/story/StoryPage.svelte"),

@@ -8,7 +8,13 @@
   import { acceptFiles } from "../ui/file-drop.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
-  import { isGallery, type LessonRoute, lessonRouteOf, type Route, routeOf } from "../ui/route";
+  import {
+    galleryRouteOf,
+    type LessonRoute,
+    lessonRouteOf,
+    type Route,
+    routeOf,
+  } from "../ui/route";
   import { Settings } from "../ui/settings.svelte";
   import SiteHeader from "../ui/SiteHeader.svelte";
   import { opensAtDoor } from "./early-downloads";
@@ -38,6 +44,8 @@
   let labMounted = $state(initial.name === "lab");
   let liveMounted = $state(initial.name === "live");
   let term = $state<string | null>(null);
+
+  const gallery = $derived(route.name === "learn" ? galleryRouteOf(route.path) : null);
 
   function onhashchange(): void {
     term = null;
@@ -103,9 +111,9 @@
       {#key use + path}<PlaylistPage {settings} {use} {path} />{/key}
     {/snippet}
   </Lazy>
-{:else if isGallery(route)}
-  <SiteHeader {settings} page="scenarios" />
-  <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView />
+{:else if gallery}
+  <SiteHeader {settings} page={gallery.filter} />
+  <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView {...gallery} />
 {:else if route.name === "learn"}
   {@const { path } = route}
   <LazyComponent load={() => import("./LearnPages.svelte")} isFirstView {settings} {path} />

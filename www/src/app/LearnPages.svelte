@@ -1,4 +1,4 @@
-<!-- The pages under `#/learn`: the course map, Review, the lists of scenarios, Teach, the manual and the reference. -->
+<!-- The pages under `#/learn`: the course map, Review, Teach, the manual and the reference. -->
 <script lang="ts">
   import { parseDrill } from "../course/outline/drills";
   import ItemHeader from "../course/outline/ItemHeader.svelte";
@@ -8,7 +8,6 @@
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
   import { t } from "../i18n/t.svelte";
-  import { sectionOf } from "../ui/navigation";
   import { manualPathOf, pageOf } from "./learn-route";
 
   /** `path` is the part of the route after `#/learn/`. */
@@ -17,7 +16,6 @@
   const drill = $derived(parseDrill(path));
   const page = $derived(pageOf(path));
   const address = $derived(`#/learn/${path}`);
-  const isInLab = $derived(sectionOf(page) === "lab");
   const isProblem = $derived(/^practice\/./.test(path));
   /** The manual sets the title, the focus and the scroll position itself. */
   const isManual = $derived(page === "manual" || page === "testing");
@@ -50,7 +48,7 @@
       place={isProblem ? { kind: "problem", address } : undefined}
     />
   {/if}
-  <main class:filled={isProblem} class:wide={isInLab} tabindex="-1" bind:this={main}>
+  <main class:filled={isProblem} tabindex="-1" bind:this={main}>
     {#if page === "review"}
       <LazyComponent load={() => import("../course/review/ReviewPage.svelte")} {settings} {path} />
     {:else if page === "teach" || page === "handout"}
@@ -65,7 +63,7 @@
         load={() => import("../manual/docs/Manual.svelte")}
         path={manualPathOf(path)}
       />
-    {:else if page && page !== "map" && page !== "scenarios"}
+    {:else if page && page !== "map"}
       <LazyComponent
         load={() => import("../manual/ReferencePage.svelte")}
         {page}
@@ -93,9 +91,6 @@
     margin-inline: auto;
     padding: 1rem clamp(0.875rem, 3vw, 2rem) 3rem;
     outline: none;
-  }
-  .wide {
-    width: min(100%, 110rem);
   }
   [role="alert"] {
     color: var(--danger);

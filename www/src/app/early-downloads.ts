@@ -7,7 +7,7 @@ import type { Known } from "../engine/prerecorded-responses";
 import { preloadWorker } from "../engine/spawn-worker";
 import { fetchMessages } from "../i18n/fetch-messages";
 import { wantedLanguage } from "../i18n/language-preference";
-import { isGallery, lessonRouteOf, routeOf } from "../ui/route";
+import { galleryRouteOf, lessonRouteOf, routeOf } from "../ui/route";
 import { hasVisited } from "./first-visit";
 
 const lesson = lessonRouteOf(window.location.hash);
@@ -47,7 +47,7 @@ if (lesson) {
   const startSimulator = preloadWorker();
   void messages.then(startSimulator);
 }
-if (route.name === "learn") preloadScripts(isGallery(route) ? "gallery" : "learn");
+if (route.name === "learn") preloadScripts(galleryRouteOf(route.path) ? "gallery" : "learn");
 
 const [navigation] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
 

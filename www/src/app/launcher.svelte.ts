@@ -110,7 +110,7 @@ export class Launcher {
     const bugs = this.#bugs;
     const count = this.#serverCount;
     if (this.#name) return isolate(this.#name);
-    if (count === undefined) return t("nav.scenarios");
+    if (count === undefined) return t("header.scenarios");
     if (bugs.length > 0) return t("title.bug", { bugs: [...bugs] });
     if (this.isFreePlay) return t("title.freePlay");
     if (this.#isPaxos) return t("title.paxos");

@@ -1,12 +1,10 @@
 // Finds the page for a route under `#/learn`, including the routes of earlier releases.
+// The gallery has its own (`galleryRouteOf`).
 import { parseDrill } from "../course/outline/drills";
 
 const PAGES = [
   "map",
   "review",
-  "scenarios",
-  "examples",
-  "bugs",
   "testing",
   "teach",
   "mark",
@@ -18,7 +16,7 @@ const PAGES = [
   "recipes",
   "search",
 ] as const;
-type LearnPage = (typeof PAGES)[number] | "allScenarios";
+type LearnPage = (typeof PAGES)[number];
 
 const ALIASES = new Map<string, LearnPage>([
   ["", "map"],
@@ -30,8 +28,7 @@ const ALIASES = new Map<string, LearnPage>([
 
 /** `path` is the part of the route after `#/learn/`. */
 export function pageOf(path: string): LearnPage | undefined {
-  const [name = "", entry] = path.split("/");
-  if (name === "scenarios" && entry) return entry.startsWith("bug-") ? "bugs" : "allScenarios";
+  const [name = ""] = path.split("/");
   return parseDrill(path) ? "review" : (ALIASES.get(name) ?? PAGES.find((page) => page === name));
 }
 

@@ -27,7 +27,7 @@ export function scenarioMenu(
     { label: t("title.freePlay"), icon: "restart", onselect: onfreeplay },
     { label: t("scenario.new"), icon: "plus", onselect: () => workspace.edit({ blank: true }) },
     { label: t("scenario.open"), icon: "open", onselect: openDialog("open") },
-    { label: t("nav.scenarios"), icon: "book", href: "#/learn/scenarios" },
+    { label: t("header.scenarios"), icon: "book", href: "#/learn/scenarios" },
     { label: t("scenario.bugs"), icon: "bug", onselect: openDialog("bugs") },
     { label: t("scenario.faults"), icon: "warning", onselect: () => onfaults(false) },
     { label: t("scenario.randomFaults"), icon: "dice", onselect: () => onfaults(true) },

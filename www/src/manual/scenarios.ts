@@ -18,12 +18,7 @@ export type Scenario = {
 export const RELATED: Readonly<Record<string, readonly string[]>> = {
   "why-zookeeper": ["master-election", "service-discovery", "standalone-server"],
   ensemble: ["five-servers-two-crash", "rolling-restart", "standalone-server"],
-  "leader-election": [
-    "startup-election",
-    "leader-crashes",
-    "fast-leader-election",
-    "polling-election",
-  ],
+  "leader-election": ["startup-election", "leader-crashes", "fast-leader-election"],
   "write-path": ["broadcast-packets", "slow-follower", "slow-leader-disk"],
   "newest-wins": [
     "newest-zxid-wins",
@@ -109,6 +104,19 @@ export const findScenario = (id: string): Scenario | undefined =>
 /** Fifty clients do not fit on the stage. These run only in the command-line simulator. */
 export const hasTooManyClients = ({ id }: Scenario): boolean => id.endsWith("-50-clients");
 
+/** The scenarios of the election algorithms that FastLeaderElection has replaced. */
+const OBSOLETE: readonly string[] = [
+  "polling-election",
+  "polling-candidate-crashes",
+  "polling-election-time",
+  "authenticated-election",
+  "forged-vote",
+  "lost-udp-vote",
+];
+
+/** Only the complete list, the search and their own kind offer these. */
+export const isObsolete = ({ id }: Pick<Scenario, "id">): boolean => OBSOLETE.includes(id);
+
 export const fileOf = ({ id, topic }: Scenario): string => `lessons/scenarios/${topic}/${id}.txt`;
 
 export const commandOf = (scenario: Scenario): string => `zablab-sim run ${fileOf(scenario)}`;
@@ -124,7 +132,12 @@ const NEIGHBORS_MAX = 3;
 
 /** Returns the closest scenarios in the same topic. Variants of a scenario are listed next to it. */
 export function neighborsOf(scenario: Scenario): Scenario[] {
-  const all = SCENARIOS.filter((item) => item.topic === scenario.topic && !hasTooManyClients(item));
+  const all = SCENARIOS.filter(
+    (item) =>
+      item.topic === scenario.topic &&
+      isObsolete(item) === isObsolete(scenario) &&
+      !hasTooManyClients(item),
+  );
   const start = Math.max(0, Math.min(all.indexOf(scenario) - 1, all.length - NEIGHBORS_MAX - 1));
   return all.slice(start, start + NEIGHBORS_MAX + 1).filter((item) => item !== scenario);
 }

@@ -1,4 +1,4 @@
-<!-- The header of every page: the five sections, the search and the language. A second row holds the
+<!-- The header of every page: the sections, the search and the language. A second row holds the
      page's own controls, or else the section's pages. In a small window, the sections become a menu. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
@@ -8,7 +8,6 @@
   import Header from "./Header.svelte";
   import HeaderSearch from "./HeaderSearch.svelte";
   import Icon from "./Icon.svelte";
-  import LabTabs from "./LabTabs.svelte";
   import LoadError from "./LoadError.svelte";
   import Menu from "./Menu.svelte";
   import type { MenuEntry } from "./menu";
@@ -54,8 +53,13 @@
   const isMap = $derived(page === "map" && !children);
   /** In a small window, a lesson or exercise cannot spare a second row. */
   const isTight = $derived(!roomy.current && place !== undefined);
-  const listsPages = $derived(!children && section !== "lab" && !isMap && !isTight);
-  const pages = $derived(section && listsPages ? pagesOf(section) : []);
+  const listsPages = $derived(
+    !children && section !== "lab" && section !== "scenarios" && !isMap && !isTight,
+  );
+  /** The search has its own place in the header. */
+  const pages = $derived(
+    section && listsPages ? pagesOf(section).filter(([name]) => name !== "search") : [],
+  );
 
   let back = $state.raw<Place>();
   $effect.pre(() => {
@@ -90,7 +94,8 @@
 
   /** The lab stays mounted while the user is in a lesson. */
   function onhashchange(): void {
-    if (section === "lab" || section === "real") back = wayBackFrom(undefined);
+    if (section === "scenarios" || section === "lab" || section === "real")
+      back = wayBackFrom(undefined);
   }
 </script>
 
@@ -157,7 +162,6 @@
     {#if hasLanguageFailed}<LoadError retry={switchLanguage} />{/if}
   {/snippet}
 </Header>
-{#if section === "lab" && !children}<LabTabs {page} />{/if}
 
 <style>
   nav {

@@ -1,15 +1,14 @@
-// The five sections of the app, and the addresses of their pages. A section opens at its first page.
+// The sections of the app, and the addresses of their pages. A section opens at its first page.
 
 export const SECTIONS = {
   course: { map: "#/learn", review: "#/learn/review" },
-  lab: {
-    scenarios: "#/learn/scenarios",
-    lab: "#/lab",
-    bugs: "#/learn/bugs",
+  scenarios: {
+    stories: "#/learn/scenarios",
     examples: "#/learn/examples",
     allScenarios: "#/learn/scenarios/all",
-    legend: "#/pieces",
+    bugs: "#/learn/bugs",
   },
+  lab: { lab: "#/lab" },
   real: {
     live: "#/live",
     logs: "#/real/logs",
@@ -23,12 +22,15 @@ export const SECTIONS = {
     index: "#/learn/index",
     rules: "#/learn/rules",
     recipes: "#/learn/recipes",
+    legend: "#/pieces",
     search: "#/learn/search",
   },
 } as const;
 
 export type Section = keyof typeof SECTIONS;
 export type Page = { [Name in Section]: keyof (typeof SECTIONS)[Name] }[Section];
+
+export type GalleryFilter = keyof typeof SECTIONS.scenarios;
 
 export const SECTION_NAMES = Object.keys(SECTIONS) as Section[];
 

@@ -1,4 +1,5 @@
 // Hash routes: `#/start`, `#/lab`, `#/lab/z1.…`, `#/lesson/leader-election`, `#/bug/M02`, `#/scenario/stale-read`, `#/challenge/half-quorum`, `#/learn`, `#/lecture/CODE`, `#/assignment/CODE`, `#/live/TOKEN`, `#/real/logs`, `#/recording` and `#/pieces`.
+import type { GalleryFilter } from "./navigation";
 
 /** `link` names the run, lesson, scenario or known bug that the lab opens. */
 export type Route =
@@ -33,9 +34,20 @@ export function routeOf(hash: string): Route {
   return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
 }
 
-/** The gallery has a script of its own, so that it loads without the other pages under `#/learn`. */
-export const isGallery = (route: Route | LessonRoute): boolean =>
-  route.name === "learn" && /^scenarios\/*$/.test(route.path);
+/** `anchor` is the scenario, topic or bug to scroll to. */
+export type GalleryRoute = { filter: GalleryFilter; anchor: string };
+
+/**
+ * Parses the part of a route after `#/learn/`. The gallery has a script of its own, so that it loads
+ * without the other pages there.
+ */
+export function galleryRouteOf(path: string): GalleryRoute | null {
+  const [name, anchor = ""] = path.split("/");
+  if (name === "examples" || name === "bugs") return { filter: name, anchor };
+  if (name !== "scenarios") return null;
+  if (anchor === "") return { filter: "stories", anchor };
+  return { filter: anchor.startsWith("bug-") ? "bugs" : "allScenarios", anchor };
+}
 
 export type LessonRoute = { name: "lesson"; address: string };
 

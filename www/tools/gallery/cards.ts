@@ -1,11 +1,11 @@
-// Builds the cards of the stories and of the classic examples, in both languages.
+// Builds the cards of the stories and of the textbook examples, in both languages.
 import { type Language, LANGUAGES } from "../../src/i18n/language";
 import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
-import type { Card, CardRow, StoryCards } from "../../src/manual/gallery/cards";
-import { STORY_ROWS, TOUR } from "../../src/course/stories/stories";
+import type { Card, CardRow, Covers, StoryCards } from "../../src/course/stories/cards";
+import { findScenario, isObsolete } from "../../src/manual/scenarios";
+import { STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
-import type { WrittenScenario } from "../stories/parse-texts";
 import { drawCover } from "./cover";
 import { coverMomentsOf } from "./cover-moments";
 
@@ -15,10 +15,20 @@ type Entry = { path: string; example?: Article | undefined };
 /** One error for each card that is left out because it cannot be drawn. */
 export const errors: Error[] = [];
 
+/** "Zab in ten minutes" has twenty moments. */
+const MINUTES_PER_MOMENT = 0.5;
+
+const storyCovers: Covers = {};
+const exampleCovers: Covers = {};
+
 // Messages and texts can be imported only while the plugin evaluates this module.
 await loadMessages();
-export const stories: StoryCards = await storyCards();
-export const examples: CardRow[] = await exampleRows();
+export const modules: Record<string, unknown> = {
+  stories: await storyCards(),
+  examples: await exampleRows(),
+  "story-covers": storyCovers,
+  "example-covers": exampleCovers,
+};
 
 async function storyCards(): Promise<StoryCards> {
   const [tour] = await cardsOf([{ path: TOUR }]);
@@ -38,7 +48,8 @@ async function exampleRows(): Promise<CardRow[]> {
       path,
       example: articles.find((article) => article.key === key),
     }));
-    rows.push(await rowOf(`examples.${name}`, entries));
+    const current = entries.filter(({ path }) => !isObsolete({ id: path }));
+    rows.push(await rowOf(`examples.${name}`, current));
   }
   return rows;
 }
@@ -62,18 +73,21 @@ async function cardsOf(entries: Entry[]): Promise<Card[]> {
 async function cardOf({ path, example }: Entry): Promise<Card> {
   const [scenario = ""] = path.split("/");
   const { text, moments } = await coverMomentsOf(scenario);
-  const contents = await localize((language) => ({
-    title: (example ?? text)[language].title,
-    note: example?.[language].paragraphs[0] ?? noteOf(text),
-    covers: moments.map(drawCover),
-  }));
-  return { scenario, route: `#/scenario/${path}`, ...contents };
-}
+  const covers = STORIES.includes(scenario) ? storyCovers : exampleCovers;
+  covers[scenario] ??= await localize(() => moments.map(drawCover));
 
-/** The number of a story's moments, and its first sweep. */
-function noteOf({ moments, sweeps: [sweep] }: WrittenScenario): string {
-  const count = t("gallery.moments", { count: moments.length });
-  return sweep ? `${count} · ${t(`story.try.${sweep.value ?? "moment"}`)}` : count;
+  const texts = await localize((language) => ({
+    title: (example ?? text)[language].title,
+    // Only the tour has no question.
+    note: example?.[language].paragraphs[0] ?? text.question?.[language] ?? t("gallery.tour"),
+  }));
+  return {
+    scenario,
+    route: `#/scenario/${path}`,
+    lesson: findScenario(scenario)?.lesson ?? "",
+    minutes: Math.ceil(text.moments.length * MINUTES_PER_MOMENT),
+    ...texts,
+  };
 }
 
 /** The language of `t` is global, so calls must not overlap. Changing it copies all messages. */

@@ -2,7 +2,7 @@
 import { serverHost } from "../../src/engine/model/hosts";
 import type { CallFrame, ClientFrame } from "../../src/engine/types";
 import { t } from "../../src/i18n/t.svelte";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { isAbsence } from "../../src/stage/ensemble/client-figure";
 import { formatOperation } from "../../src/stage/logs/entries";
 import { flag } from "../../src/stage/pieces/chip";

@@ -1,7 +1,7 @@
 // The shapes and placements that all pictures of the gallery share.
 import { hasStarted } from "../../src/engine/model/hosts";
 import type { ServerFrame } from "../../src/engine/types";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { between, distance, linePath } from "../../src/stage/ensemble/geometry";
 import { at, type Mark, type Piece, type Point, sized } from "../../src/stage/pieces/marks";
 import { roleOf, serverPiece } from "../../src/stage/pieces/server";

@@ -1,7 +1,7 @@
 // A card's picture of the logs: a few aligned columns, and how the leader synchronizes a learner.
 import { formatZxid } from "../../src/i18n/format";
 import { t } from "../../src/i18n/t.svelte";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
 import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";

@@ -2,7 +2,7 @@
 import { serverHost } from "../../src/engine/model/hosts";
 import type { PaxosFrame, ServerFrame } from "../../src/engine/types";
 import { t } from "../../src/i18n/t.svelte";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { inRow } from "../../src/stage/ensemble/figure-rows";
 import { formatBallot, type PaxosRow, paxosRows } from "../../src/stage/ensemble/paxos-figure";
 import { flag, numberChip } from "../../src/stage/pieces/chip";

@@ -1,4 +1,5 @@
-// Provides the cards of the gallery as the modules `gallery:stories` and `gallery:examples`.
+// Provides the cards of the gallery as the modules `gallery:stories` and `gallery:examples`, and
+// their pictures as `gallery:story-covers` and `gallery:example-covers`.
 import { readdir } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -44,7 +45,7 @@ export const gallery: Plugin = {
     filter: { id: /^.gallery:/ },
     async handler(id) {
       const { cards, files } = await (drawing ??= drawCards());
-      const { stories, examples, errors } = cards;
+      const { modules, errors } = cards;
       for (const file of files) this.addWatchFile(file);
 
       // While a story is being written, the development server still shows the others.
@@ -52,7 +53,7 @@ export const gallery: Plugin = {
       if (report && this.environment.mode === "build") this.error(report);
       if (report) this.warn(report);
 
-      const json = JSON.stringify(id.endsWith("stories") ? stories : examples, roundNumbers);
+      const json = JSON.stringify(modules[id.slice("\0gallery:".length)], roundNumbers);
       // Browsers parse JSON faster than the equivalent object literal.
       return `export default JSON.parse(${JSON.stringify(json)});`;
     },

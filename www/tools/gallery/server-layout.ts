@@ -2,7 +2,7 @@
 import { serverHost } from "../../src/engine/model/hosts";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import type { ServerFrame } from "../../src/engine/types";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { sidesOf } from "../../src/stage/ensemble/sides";
 import { wallMarks } from "../../src/stage/pieces/partition";
 import type { Mark, Point } from "../../src/stage/pieces/marks";

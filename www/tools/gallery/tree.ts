@@ -2,7 +2,7 @@
 import type { Tree } from "../../src/engine/model/record/data-history";
 import type { ZnodeFrame } from "../../src/engine/types";
 import { t } from "../../src/i18n/t.svelte";
-import { COVER } from "../../src/manual/gallery/cards";
+import { COVER } from "../../src/course/stories/cards";
 import { inRow } from "../../src/stage/ensemble/figure-rows";
 import { formatOperation } from "../../src/stage/logs/entries";
 import { zxidChip } from "../../src/stage/pieces/chip";

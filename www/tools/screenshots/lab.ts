@@ -23,7 +23,7 @@ async function write(tab: Tab, command: string, zxid: string): Promise<void> {
 export async function lab(open: OpenTab): Promise<void> {
   const tab = await open("", { hasMotion: true });
   const { page } = tab;
-  await tab.choose("header.lab", "nav.lab");
+  await tab.choose("header.lab");
   await page.getByRole("button", { name: tab.text("scenario.label", { title: "" }) }).click();
   await tab.choose("example.election");
   await watchUntil(tab, tab.message("step.state.all", { host: "S3", epoch: 1, count: 3 }));

@@ -5,7 +5,7 @@ import { basename, dirname, join } from "node:path";
 
 import type { Plugin } from "vite";
 
-import { STORIES } from "../../src/course/stories/stories.ts";
+import { playsAsStory } from "../../src/course/stories/stories.ts";
 import { loadRecorder } from "../plugins.ts";
 import { resolvedTopic, SCENARIOS } from "./plugin.ts";
 
@@ -17,7 +17,7 @@ async function indexModule(): Promise<string> {
   const loaders: string[] = [];
   for (const file of (await readdir(SCENARIOS, { recursive: true })).sort()) {
     const id = basename(file, ".txt");
-    if (!file.endsWith(".txt") || !STORIES.includes(id)) continue;
+    if (!file.endsWith(".txt") || !playsAsStory(id)) continue;
     loaders.push(`"${id}": () => import("openings:${dirname(file)}/${id}")`);
   }
   return `export default { ${loaders.join(", ")} };`;

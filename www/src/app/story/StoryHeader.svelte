@@ -53,7 +53,11 @@
 
 {#if isCompact}
   <header>
-    <a class="button quiet icon" href={SECTIONS.lab.scenarios} aria-label={t("story.gallery")}>
+    <a
+      class="button quiet icon"
+      href={SECTIONS.scenarios.stories}
+      aria-label={t("header.scenarios")}
+    >
       <Icon name="back" />
     </a>
     {#if title}<h1 class="ellipsis">{title}</h1>{/if}
@@ -65,7 +69,7 @@
     {/if}
   </header>
 {:else}
-  <SiteHeader {settings} page="scenarios">
+  <SiteHeader {settings} page="stories">
     {#if story}
       <h1 class="page-title">{title}</h1>
       <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>

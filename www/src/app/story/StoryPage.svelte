@@ -4,7 +4,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import { markSeen } from "../../course/stories/seen-stories";
-  import { STORIES } from "../../course/stories/stories";
+  import { nextStory } from "../../course/stories/stories";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
   import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
   import type { LabApi } from "../../engine/model/api";
@@ -34,7 +34,7 @@
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
 
-  const nextId = $derived(story && STORIES[STORIES.indexOf(story.scenario.id) + 1]);
+  const nextId = $derived(story && nextStory(story.scenario.id));
   const sequel = $derived(nextId ? { label: t("story.nextScenario"), open: openNext } : undefined);
   const hasKeys = $derived(visible && workspace.dialog === null);
 

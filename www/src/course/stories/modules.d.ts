@@ -4,3 +4,24 @@ declare module "openings:index" {
   const openings: Record<string, () => Promise<Module>>;
   export default openings;
 }
+
+// The modules that tools/gallery/plugin.ts provides.
+declare module "gallery:stories" {
+  const stories: import("./cards").StoryCards;
+  export default stories;
+}
+
+declare module "gallery:examples" {
+  const rows: import("./cards").CardRow[];
+  export default rows;
+}
+
+declare module "gallery:story-covers" {
+  const covers: import("./cards").Covers;
+  export default covers;
+}
+
+declare module "gallery:example-covers" {
+  const covers: import("./cards").Covers;
+  export default covers;
+}

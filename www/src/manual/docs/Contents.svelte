@@ -3,17 +3,13 @@
   import { CONTENTS } from "manual:index";
 
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import { pagesOf, SECTIONS } from "../../ui/navigation";
+  import { pagesOf } from "../../ui/navigation";
   import { type Entry, HOME, MANUAL_ROUTE, routeOfPage } from "./page";
   import SideNav from "./SideNav.svelte";
 
   let { id }: { id: string } = $props();
 
-  const REFERENCE = [
-    ...pagesOf("manual").filter(([name]) => name !== "manual" && name !== "search"),
-    ["scenarios", SECTIONS.lab.scenarios],
-    ["legend", SECTIONS.lab.legend],
-  ] as const;
+  const REFERENCE = pagesOf("manual").filter(([name]) => name !== "manual" && name !== "search");
 
   /** A directory's entry also stands for its files. */
   const isCurrent = (entry: Entry): boolean => `${id}/`.startsWith(`${entry.id}/`);

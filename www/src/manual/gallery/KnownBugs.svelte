@@ -6,6 +6,7 @@
   import { scriptOfBug } from "../../lab/bugs/scripts";
   import Icon from "../../ui/Icon.svelte";
   import { revealIf } from "../anchor";
+  import "../reference.css";
   import { findScenario, routeOfScenario, SCENARIOS } from "../scenarios";
 
   /** `anchor` is the bug to scroll to, or its scenario. */
@@ -21,6 +22,7 @@
 </script>
 
 <section class="ref-card">
+  <p class="muted">{t("bugs.how")}</p>
   <BugList heading="h2" attachment={(bug) => revealIf(bug === target)}>
     {#snippet actions(bug, description)}
       {@const demo = demoOf(bug)}
@@ -39,6 +41,6 @@
 <style>
   section {
     max-width: 68rem;
-    padding-block: 0.5rem;
+    padding-block: 1rem 0.5rem;
   }
 </style>

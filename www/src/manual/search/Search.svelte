@@ -1,15 +1,13 @@
-<!-- The search field. While it has a query, the results replace `children`. -->
+<!-- The search field, and the results of its query. -->
 <script lang="ts">
   import { shorten } from "../../engine/model/shorten";
-  import { onMount, type Snippet } from "svelte";
+  import { onMount } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import { QUERY_LENGTH_MAX } from "../../ui/navigation";
   import { preloadIndex } from "./preload";
-
-  let { children: content }: { children: Snippet } = $props();
 
   const parameters = () => new URLSearchParams(/\?.*/.exec(window.location.hash)?.[0]);
   const queryInUrl = (): string => shorten(parameters().get("q") ?? "", QUERY_LENGTH_MAX);
@@ -72,8 +70,6 @@
       <Results {index} {query} onsearch={searchFor} onstatus={(text) => (status = text)} />
     {/snippet}
   </Lazy>
-{:else}
-  {@render content()}
 {/if}
 
 <style>

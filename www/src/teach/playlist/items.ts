@@ -4,7 +4,7 @@ import { cardOf, isLesson } from "../../course/lesson/catalogue";
 import { plainText } from "../../course/lesson/parse-text";
 import { drillAddress } from "../../course/outline/drills";
 import { isDrill, isTopic, topicTitle } from "../../course/problem/topics";
-import { STORIES } from "../../course/stories/stories";
+import { playsAsStory } from "../../course/stories/stories";
 import type { Article } from "../../manual/texts";
 import { currentId } from "../../ui/old-ids";
 import { isRunLink, type Item, type Playlist } from "./playlist-format";
@@ -23,7 +23,7 @@ export function itemTitle(item: Item, scenarios: readonly Article[]): string {
 }
 
 export const isStory = (item: Item): boolean =>
-  item.is === "scenario" && STORIES.includes(currentId(item.id));
+  item.is === "scenario" && playsAsStory(currentId(item.id));
 
 /** The route at which a student can open an item without the playlist, if there is one. */
 export function itemAddress(item: Item): string | undefined {

@@ -2,23 +2,27 @@
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import { seenStories } from "../../course/stories/seen-stories";
+  import { seenStories } from "./seen-stories";
   import type { Card } from "./cards";
   import Cover from "./Cover.svelte";
 
   let { card }: { card: Card } = $props();
 
-  const { title, covers } = $derived(card[currentLanguage()]);
+  const COVER_COUNT = 4;
+
+  const { title, note } = $derived(card[currentLanguage()]);
   const isSeen = $derived(seenStories().includes(card.scenario));
 </script>
 
 <a href={card.route}>
   <div>
     <h2>{title}</h2>
-    <p>{t("gallery.tour")}</p>
+    <p>{note}</p>
   </div>
   <div class="covers">
-    {#each covers as marks, index (index)}<div><Cover {marks} /></div>{/each}
+    {#each { length: COVER_COUNT }, index}<div>
+        <Cover scenario={card.scenario} {index} />
+      </div>{/each}
   </div>
   <span class="button large">
     {t(isSeen ? "gallery.watchAgain" : "gallery.watch")}<Icon name="arrow" />
