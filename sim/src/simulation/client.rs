@@ -90,6 +90,9 @@ pub(crate) struct Notification {
 /// The number of notifications that a client keeps for display.
 const NOTIFICATIONS_KEPT: usize = 8;
 
+/// The least number of calls by which the capacity of a history grows.
+const HISTORY_GROWTH_MIN: usize = 4;
+
 /// The number of calls at which a real client's history is shortened to a quarter.
 const REAL_HISTORY_MAX: usize = 64;
 
@@ -341,7 +344,12 @@ impl Client {
             called: now,
             returned: None,
         };
-        Arc::make_mut(&mut self.history).push(call);
+        let history = Arc::make_mut(&mut self.history);
+        // Each checkpoint of a run keeps a copy, with its unused capacity, so it must not double.
+        if history.len() == history.capacity() {
+            history.reserve_exact(HISTORY_GROWTH_MIN.max(history.len() / 8));
+        }
+        history.push(call);
     }
 
     pub(crate) fn record_response(&mut self, id: CallId, outcome: Outcome, now: MonoTime) {
@@ -374,5 +382,20 @@ impl Client {
             if self.away { None } else { self.session.as_ref().and_then(Session::deadline) };
         let recipes = self.recipes.as_ref().and_then(Recipes::deadline);
         [session, recipes, self.console.deadline()].into_iter().flatten().min()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_history_keeps_little_unused_capacity() {
+        let mut client = Client::default();
+        for id in 0..1_100 {
+            client.record_call(CallId(id), Request::Ping, MonoTime(0));
+            let unused = client.history.capacity() - client.history.len();
+            assert!(unused <= HISTORY_GROWTH_MIN.max(client.history.len() / 8), "call {id}");
+        }
     }
 }
