@@ -137,7 +137,10 @@ pub(super) fn deciding_voters(
         let is_electing = scene.role(other) == Some(Role::Looking)
             && world.checker().quorums().is_voter(other)
             && (other == sid || can_communicate(world, sid, other));
-        let Some(own) = scene.vote(other).filter(|_| is_electing) else { continue };
+        if !is_electing {
+            continue;
+        }
+        let Some(own) = scene.vote(other) else { continue };
         if vote_sort_key(&own) == vote_sort_key(vote) {
             supporters.push(other);
         } else if vote_sort_key(&own) > vote_sort_key(vote) && !world.bugs().reorders_votes() {
