@@ -35,6 +35,11 @@ export function shareOnce(frame: object): void {
   if (!skipped.delete(frame)) shareParts(frame);
 }
 
+/** Empties the cache, which also holds parts that no frame has kept. */
+export function forgetRecentParts(): void {
+  recent.fill(undefined);
+}
+
 /** Replaces the parts of a JSON array or object with equal cached ones. Returns its hash. */
 export function shareParts(value: object): number {
   return Array.isArray(value) ? shareElements(value) : shareFields(value as Parts);

@@ -1,6 +1,7 @@
 // One run: the requests to the simulator, and the records built from its responses. The simulator
 // has a single current position, so requests are serialized.
 import { type WorkerClient, Refused } from "../../worker-client";
+import { forgetRecentParts } from "../../deduplicate-frames";
 import { takeRerunNotice } from "../../rerun-notice";
 import type {
   ActionDetails,
@@ -471,6 +472,7 @@ export class BranchingRun {
       record.appendSteps(steps);
     }
     await Promise.all(requests);
+    forgetRecentParts();
   }
 
   /** With `resume`, the steps continue those of the previous request. They may end before `to`. */
