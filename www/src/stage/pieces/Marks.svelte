@@ -24,12 +24,9 @@
     transition: fill 300ms;
   }
 
+  /* A fade would make the browser divide the stage into layers, and draw them in every frame. */
   :global([data-motion]) g :global([data-enters]) {
-    animation: enter 200ms backwards;
-  }
-
-  :global([data-motion]) g :global([data-enters="second"]) {
-    animation-delay: 200ms;
+    animation: enter 0s 200ms backwards;
   }
 
   :global([data-motion]) g :global([data-enters="third"]) {
@@ -38,7 +35,7 @@
 
   @keyframes enter {
     from {
-      opacity: 0;
+      visibility: hidden;
     }
   }
 </style>

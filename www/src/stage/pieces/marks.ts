@@ -49,8 +49,8 @@ export type GroupMark = {
   topic?: { name: string; box: Box };
   /** Hidden while a lesson waits for a prediction. */
   spoiler?: boolean;
-  /** Its turn in the comparison of two votes. It fades in then, unless motion is reduced. */
-  enters?: "first" | "second" | "third";
+  /** Its turn in the comparison of two votes. It appears then, unless motion is reduced. */
+  enters?: "second" | "third";
 };
 
 export type Mark = PathMark | TextMark | GroupMark;

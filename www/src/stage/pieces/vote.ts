@@ -107,9 +107,7 @@ export function comparedCards(votes: ComparedVotes, style: CardStyle, isStacked:
   const strike = { d: `M3 ${height / 2}H${width - 3}`, stroke: "text", width: 1 };
   return sized(second.x + width, second.y + height, [
     ...cardMarks(own, edges, style, deciding, isAdopted),
-    at(second.x, second.y, cardMarks(received, edges, style, deciding, !isAdopted), {
-      enters: "first",
-    }),
+    at(second.x, second.y, cardMarks(received, edges, style, deciding, !isAdopted)),
     { marks: frames, enters: "second" },
     at(loser.x, loser.y, [strike], { enters: "third" }),
   ]);
