@@ -204,7 +204,22 @@ test("of three ballots, one is rejected, one is chosen, and one adopts the chose
     },
   ]);
   expect(rows(lab).map(({ chosen }) => chosen !== undefined)).toEqual([false, true, false]);
+  expect(rows(lab).map(({ wanted }) => wanted)).toEqual(["v1", "v2", "v1"]);
   expect([openTarget(lab, "votes"), sections.requested]).toEqual(["details", "ballots"]);
+});
+
+test("a ballot keeps its proposer's value if a later command is ignored", async () => {
+  const script = [
+    "zablab script 2",
+    "given paxos acceptors 3",
+    "given paxos proposers 1",
+    'P1: prepare 2 "first"',
+    'P1: prepare 1 "too low"',
+    "run for 1s",
+  ];
+  const rows = (lab: Lab) => ballotsAt(lab, lab.cursor.position);
+  const lab = await play(`${script.join("\n")}\n`, (lab) => rows(lab)[0]?.promises?.areEnough);
+  expect(rows(lab).map(({ wanted }) => wanted)).toEqual(["first"]);
 });
 
 test("a target keeps the selection only if its section is shown with it", async () => {

@@ -469,7 +469,7 @@ describe("content", () => {
     ]);
     const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
     expect(textOf(scene, `s${proposer?.sid}`)).toMatch(
-      /A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
+      /3·P2 "v1" "v2" A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
     );
   });
 

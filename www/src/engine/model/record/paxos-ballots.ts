@@ -15,6 +15,8 @@ export type BallotRow = {
   ballot: Ballot;
   /** The step at which the ballot first appeared. */
   position: number;
+  /** The value that the proposer was asked to propose. */
+  wanted?: string | undefined;
   /** The proposed value, from phase 2 on. */
   value?: string;
   /** True if the proposer had to adopt the value from a promise. */
@@ -42,6 +44,8 @@ export const ballotsAt = foldFrames<readonly BallotRow[]>([], (before, frame) =>
       ballot,
       position: frame.position,
       responses: {},
+      // A proposer that retries by itself keeps its value.
+      wanted: rows.findLast((earlier) => earlier.ballot.proposer === ballot.proposer)?.wanted,
       ...rows[index],
       ...changes,
     };
@@ -53,6 +57,13 @@ export const ballotsAt = foldFrames<readonly BallotRow[]>([], (before, frame) =>
     const accepted = paxos?.up?.accepted;
     if (accepted)
       update(accepted.ballot, { value: accepted.value }, serverHost(sid), { accepted: true });
+  }
+  for (const { key, host, args } of frame.narration) {
+    if (key !== "paxos.prepare" && key !== "paxos.propose") continue;
+    // A frame lacks a proposer that has ignored the command.
+    const ballot = frame.servers.find(({ sid }) => serverHost(sid) === host)?.paxos?.up?.ballot;
+    const value = args["value"];
+    if (ballot && value && "text" in value) update(ballot, { wanted: value.text });
   }
   for (const line of traceEvents(frame)) {
     const ballot = line["ballot"] as Ballot;
