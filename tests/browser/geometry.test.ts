@@ -17,7 +17,7 @@ const SIZES = {
 /** The pictures that CI measures, at each size. */
 const SAMPLE: Record<string, RegExp | undefined> = {
   phone:
-    /^lesson\/(locks\/(herd|queue)|catching-up\/trunc|write-path\/zab)$|discarded\/point$|split-brain\/two-leaders|data-centers\/failover|proposals\/retried/,
+    /^lesson\/(locks\/(herd|queue)|catching-up\/trunc|write-path\/zab|guarantees\/publish)$|discarded\/point$|split-brain\/two-leaders|data-centers\/failover|proposals\/retried/,
   laptop: /^scenario\/(sync-snap|two-lock-holders|newest-zxid-wins)\//,
 };
 

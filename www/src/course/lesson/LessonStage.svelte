@@ -16,6 +16,7 @@
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
+  import { rem } from "../../ui/measure";
   import type { StageView } from "../../ui/views";
   import type { Part } from "./directives";
   import { hostLookup } from "./host-names.svelte";
@@ -93,6 +94,7 @@
   const hostsNamed = hostLookup(() => lab);
 
   let actions = $state.raw<ActionController | null>(null);
+  let treeHeight = $state(0);
 
   const { hosts, links, paths, introduced } = $derived(emphasis);
   const { viewpoint, spoilers: hidesSpoilers, timers: hidesTimers } = $derived(concealed);
@@ -159,7 +161,7 @@
   class:outdated={outdated && lab.picture}
   data-view={figure ?? view}
 >
-  <div class="view">
+  <div class="view" style:--tree-height={rem(treeHeight)}>
     <CurrentView
       {lab}
       view={figure ? null : view}
@@ -171,6 +173,7 @@
       versions={parts.has("versions")}
       zxids={parts.has("logs")}
       onselect={select}
+      onneed={(height) => (treeHeight = height)}
     >
       {#if figure}
         <StepFigure {lab} name={figure} />
@@ -244,6 +247,13 @@
 
   .tree .view {
     min-height: calc(var(--stage-min, 0rem) * 1.25);
+  }
+
+  /* On a phone, the details below a tree give way to the znodes that the text names. */
+  @media (width < 45em) {
+    .tree .view {
+      min-height: max(var(--stage-min, 0rem) * 1.25, var(--tree-height));
+    }
   }
 
   /* The views fill their parent, whose height comes from the flex layout. */

@@ -33,6 +33,8 @@
     zxids?: boolean;
     /** The width that the parent's buttons take at the top right, in sixteenths of a rem. */
     toolsWidth?: number;
+    /** Called with the least height that shows what the subject names, in sixteenths of a rem. */
+    onneed?: ((height: number) => void) | undefined;
   };
   let {
     lab,
@@ -42,6 +44,7 @@
     versions = false,
     zxids = true,
     toolsWidth = 0,
+    onneed,
     focus,
     paths = [],
     labels,
@@ -98,21 +101,26 @@
     headroom: hasSearch ? 0 : heightWithHeader - height,
     toolsWidth,
   });
-  const scene = $derived.by(() => {
+  const options = $derived.by(() => {
     const { tree, clients } = source;
     if (tree.size === 0 || size.width === 0) return null;
     const { required, optional } = needs;
+    const { zxids } = subject;
     const choices = { reveal: reveal ?? shownPath, expanded, pageStarts };
-    return layoutTree(
-      { tree, clients, deleted, versions, required, optional, zxids: subject.zxids, ...choices },
-      room,
-    );
+    return { tree, clients, deleted, versions, required, optional, zxids, ...choices };
   });
+  const scene = $derived(options && layoutTree(options, room));
   const rise = $derived(scene ? riseOf(scene, room) : 0);
   /** True if the first row needs more room beside the picker than the bare root does. */
   const hasWideTop = $derived.by(() => {
     const top = scene?.nodes[0]?.item;
     return top?.kind === "znode" && (top.folded > 0 || top.path !== ROOT);
+  });
+
+  $effect(() => {
+    if (!onneed) return;
+    const least = options?.required.length ? layoutTree(options, { ...room, height: 0 }) : null;
+    onneed(least ? least.height + PADDING.y : 0);
   });
 
   $effect.pre(() => {
