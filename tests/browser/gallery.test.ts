@@ -31,7 +31,7 @@ test("each story has a picture, without the simulator or the scenarios' texts", 
 
 test("on a phone, a story is two clicks from the front door", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
-  await page.getByRole("link", { name: "Failure scenarios" }).click();
+  await page.getByRole("link", { name: "Scenarios" }).click();
   const card = page.getByRole("link", { name: /^Split brain/ });
   await card.waitFor();
   expect(await sideways(page, "[data-scroller]")).toEqual([]);

@@ -67,6 +67,7 @@ const SCREENS: Record<string, Screen> = {
   mixed: route("#/learn/practice", "[data-topic]"),
   legend: route("#/pieces", "main h2:visible"),
   answers: route("#/learn/answers", "textarea"),
+  end: route("#/learn/map/hour/end", "a[href='#/live'] b"),
   course: route("#/learn/map/zab", "a[href^='#/lesson/leader-election']"),
 };
 
@@ -104,7 +105,7 @@ test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
     await page.locator("button[data-host=s1]").waitFor();
     const atDoor = await defects(page);
     await picture(page, `door-${size}-${language}-${theme}`);
-    await page.locator('main a[href="#/lab"]').click();
+    await page.evaluate(() => (window.location.hash = "#/lab"));
     await opened(page);
     await page.getByRole("slider").waitFor();
     if (language === "longer") expect(await page.locator("body").innerText()).toContain("ëñ");

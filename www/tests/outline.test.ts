@@ -2,12 +2,13 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
 import { pageOf } from "../src/app/learn-route";
-import { LESSONS } from "../src/course/lesson/catalogue";
+import { cardOf, isLesson, LESSONS } from "../src/course/lesson/catalogue";
 import { PATHS } from "../src/course/lesson/course-paths";
 import { clearProgress, recordResult, recordVisit } from "../src/course/lesson/saved-progress";
 import { CHALLENGES } from "../src/course/outline/challenges";
 import { DRILL_NAMES } from "../src/course/outline/drills";
 import { ITEMS, itemsAfter, itemsOf, pathOf, resumeItem } from "../src/course/outline/course-order";
+import { followRoute, nextStop, SHORT_ROUTES } from "../src/course/outline/short-routes";
 import { recordSolved } from "../src/course/outline/solved-challenges";
 import { routeOf } from "../src/ui/route";
 import { forgetWayBack, type Place, wayBackFrom } from "../src/ui/way-back";
@@ -35,13 +36,14 @@ test.for(PATHS)("on the path %s, an exercise follows the lessons that it needs",
 
 test("the paths part after the basics, and meet again at the real servers", () => {
   expect(PATHS.map((path) => itemsAfter("ensemble", path)[0]?.id)).toEqual([
-    "znodes",
     "leader-election",
+    "znodes",
   ]);
   for (const id of ["lock-queue", "finding-bugs"])
     expect(itemsAfter(id)[0]?.chapter.name).toBe("operation");
-  recordVisit("epochs", "end");
   expect(pathOf("running")).toBe("zab");
+  recordVisit("locks", "end");
+  expect(pathOf("running")).toBe("using");
 });
 
 test("Continue follows the list, and does not return to a skipped challenge", () => {
@@ -57,6 +59,19 @@ test("Continue follows the list, and does not return to a skipped challenge", ()
   expect(resumeItem()?.id).toBe("voter");
   for (const id of LESSONS) recordVisit(id, "end");
   expect(resumeItem()).toBeUndefined();
+});
+
+test("the one-hour route takes less than an hour, and Next leaves it only at its end", () => {
+  const lessons = SHORT_ROUTES.hour.filter(isLesson);
+  expect(lessons.reduce((sum, id) => sum + cardOf(id).minutes, 10)).toBeLessThan(60);
+
+  followRoute("hour");
+  expect(nextStop("write-path")?.address).toBe("#/lesson/newest-wins");
+  expect(nextStop("uncommitted")?.address).toBe("#/learn/map/hour/end");
+  expect(nextStop("majority")).toBeNull();
+  followRoute(null);
+  expect(nextStop("write-path")).toBeNull();
+  expect(nextStop("zab-in-ten-minutes")?.address).toBe("#/learn/map/ten-minutes/end");
 });
 
 test("detours nest, and each way back leads to the step that was left", () => {

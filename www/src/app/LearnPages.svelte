@@ -7,6 +7,8 @@
   import type { Settings } from "../ui/settings.svelte";
   import "../course/map/course.css";
   import CourseMap from "../course/map/CourseMap.svelte";
+  import RoutePage from "../course/map/RoutePage.svelte";
+  import { parseShortRoute } from "../course/outline/short-routes";
   import { t } from "../i18n/t.svelte";
   import { manualPathOf, pageOf } from "./learn-route";
 
@@ -14,13 +16,21 @@
   let { settings, path }: { settings: Settings; path: string } = $props();
 
   const drill = $derived(parseDrill(path));
+  const shortRoute = $derived(parseShortRoute(path));
   const page = $derived(pageOf(path));
   const address = $derived(`#/learn/${path}`);
   const isProblem = $derived(/^practice\/./.test(path));
   /** The manual sets the title, the focus and the scroll position itself. */
   const isManual = $derived(page === "manual" || page === "testing");
   /** Changes when the content is replaced, but not with a tab of the map or an anchor. */
-  const content = $derived(page === "review" ? path.split("/", 2).join() : page);
+  const content = $derived.by(() => {
+    if (shortRoute) return path;
+    return page === "review" ? path.split("/", 2).join() : page;
+  });
+  const title = $derived.by(() => {
+    if (shortRoute) return t(`route.${shortRoute.name}`);
+    return t(drill ? `drill.${drill.name}` : `nav.${page ?? "map"}`);
+  });
 
   let main: HTMLElement;
   $effect(() => {
@@ -30,8 +40,7 @@
     main.focus({ preventScroll: true });
   });
   $effect(() => {
-    if (!isManual)
-      document.title = `${t(drill ? `drill.${drill.name}` : `nav.${page ?? "map"}`)} · Zablab`;
+    if (!isManual) document.title = `${title} · Zablab`;
     return () => {
       document.title = t("page.title");
     };
@@ -69,6 +78,8 @@
         {page}
         anchor={path.split("/")[1]}
       />
+    {:else if shortRoute}
+      <RoutePage {...shortRoute} />
     {:else}
       {#if !page}<p role="alert">{t("course.unknown", { path })}</p>{/if}
       <CourseMap tab={path.split("/")[1]} />

@@ -1,18 +1,21 @@
 // Builds the cards of the stories and of the textbook examples, in both languages.
+import { CHAPTERS } from "../../src/course/lesson/catalogue";
+import { storiesOfChapter } from "../../src/course/map/chapter-stories";
 import { type Language, LANGUAGES } from "../../src/i18n/language";
 import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
 import type { Card, CardRow, Covers, StoryCards } from "../../src/course/stories/cards";
-import { findScenario, isObsolete } from "../../src/manual/scenarios";
-import { STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
+import { findScenario, isObsolete, TOPIC_NAMES } from "../../src/manual/scenarios";
+import { playsAsStory, STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
+import { readTopic } from "../stories/resolve-texts";
 import { drawCover } from "./cover";
 import { coverMomentsOf } from "./cover-moments";
 
 /** `path` is the part of the route after `#/scenario/`. An example has its own title and note. */
 type Entry = { path: string; example?: Article | undefined };
 
-/** One error for each card that is left out because it cannot be drawn. */
+/** One error for each card that cannot be drawn, and for each story that is not offered. */
 export const errors: Error[] = [];
 
 /** "Zab in ten minutes" has twenty moments. */
@@ -37,7 +40,21 @@ async function storyCards(): Promise<StoryCards> {
     const entries = STORY_ROWS[name].map((path) => ({ path }));
     rows.push(await rowOf(`gallery.row.${name}`, entries));
   }
+  await checkMap(rows.flatMap(({ cards }) => cards));
   return { tour, rows };
+}
+
+/** Every scenario that is written as a story must be on the course map. */
+async function checkMap(cards: Card[]): Promise<void> {
+  const offered = [TOUR, ...CHAPTERS.flatMap(({ lessons }) => storiesOfChapter(lessons, cards))];
+  const texts = (await Promise.all(TOPIC_NAMES.map((topic) => readTopic(topic)))).flat();
+  for (const { key, moments } of texts) {
+    const isMerged = playsAsStory(key) && !STORIES.includes(key);
+    if (moments.length > 1 && !isMerged && !offered.includes(key))
+      errors.push(
+        new Error(`the course map does not offer the story ${key}: list it in stories.ts`),
+      );
+  }
 }
 
 async function exampleRows(): Promise<CardRow[]> {

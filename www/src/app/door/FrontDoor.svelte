@@ -1,4 +1,4 @@
-<!-- The page of a first visit: what ZooKeeper is for, a toy, and the ways to the course and the lab. -->
+<!-- The page of a first visit: what ZooKeeper is for, a toy, and the way to the course. -->
 <script lang="ts">
   import { onDestroy } from "svelte";
 
@@ -32,14 +32,12 @@
       <Toy {level} reduced={settings.reduced} recorded={opensAtDoor ? firstRun : null} />
     </div>
     <nav aria-label={t("door.onward")}>
-      <a class="button large primary" href="#/lesson/why-zookeeper">
-        {t("door.course")}<Icon name="arrow" />
-      </a>
-      <a class="button large" href="#/scenario/zab-in-ten-minutes">
-        <Icon name="play" size={14} />{t("door.tour")}
-      </a>
-      <a class="button large" href="#/learn/scenarios">{t("door.scenarios")}</a>
-      <a class="button large" href="#/lab">{t("nav.lab")}</a>
+      <a class="button large primary" href="#/learn">{t("door.course")}<Icon name="arrow" /></a>
+      <a href="#/scenario/zab-in-ten-minutes">{t("route.ten-minutes")}</a>
+      <a href="#/learn/map/hour">{t("route.hour")}</a>
+      <a href="#/learn/map/election">{t("route.election")}</a>
+      <!-- On a phone, the header's sections are in a menu. -->
+      {#if viewport.phone}<a href="#/learn/scenarios">{t("header.scenarios")}</a>{/if}
     </nav>
   </main>
 </div>
@@ -80,12 +78,24 @@
   nav {
     display: flex;
     flex-wrap: wrap;
+    align-items: center;
     justify-content: center;
-    gap: 1rem;
+    gap: 0 1.75rem;
   }
 
   nav .button {
-    min-width: min(12rem, 20%);
+    min-width: 14rem;
+  }
+
+  nav a:not(.button) {
+    display: grid;
+    place-items: center;
+    min-height: var(--control);
+    color: inherit;
+    font-size: 0.9375rem;
+    line-height: 1.2;
+    text-align: center;
+    text-underline-offset: 3px;
   }
 
   @media (width < 45em) {
@@ -100,15 +110,16 @@
     nav {
       display: grid;
       grid-template-columns: 1fr 1fr;
-      gap: 0.5rem;
+      gap: 0 0.5rem;
     }
 
     nav .button {
-      min-width: 0;
-      line-height: 1.2;
-      text-align: center;
-      white-space: normal;
-      padding-inline: 0.5rem;
+      grid-column: 1 / -1;
+      margin-bottom: 0.25rem;
+    }
+
+    nav a:not(.button) {
+      min-height: 2.25rem;
     }
   }
 </style>

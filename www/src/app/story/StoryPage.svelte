@@ -3,6 +3,7 @@
   import { untrack } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
 
+  import { nextStop } from "../../course/outline/short-routes";
   import { markSeen } from "../../course/stories/seen-stories";
   import { nextStory } from "../../course/stories/stories";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
@@ -34,12 +35,19 @@
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
 
-  const nextId = $derived(story && nextStory(story.scenario.id));
-  const sequel = $derived(nextId ? { label: t("story.nextScenario"), open: openNext } : undefined);
+  // The user may choose another route while this page is hidden.
+  const sequel = $derived(story && visible ? sequelOf(story.scenario.id) : undefined);
   const hasKeys = $derived(visible && workspace.dialog === null);
 
-  function openNext(): void {
-    window.location.hash = `#/scenario/${nextId}`;
+  function sequelOf(id: string): { label: string; open: () => void } | undefined {
+    const following = nextStory(id);
+    const inGallery = following && {
+      label: t("story.nextScenario"),
+      address: `#/scenario/${following}`,
+    };
+    const link = nextStop(id) ?? inGallery;
+    if (!link) return undefined;
+    return { label: link.label, open: () => (window.location.hash = link.address) };
   }
 
   function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {

@@ -1,7 +1,7 @@
 // The two paths through the course. Both begin and end with the same lessons.
 import { type Chapter, chapterOf, CHAPTERS, type LessonId } from "./catalogue";
 
-export const PATHS = ["using", "zab"] as const;
+export const PATHS = ["zab", "using"] as const;
 export type Path = (typeof PATHS)[number];
 
 export const isPath = (name: string | undefined): name is Path =>

@@ -1,4 +1,4 @@
-<!-- A chapter on the course map: its picture, its progress and its items. -->
+<!-- A chapter on the course map: its picture, its progress, its items and its stories. -->
 <script lang="ts">
   import type { ComponentProps } from "svelte";
 
@@ -8,12 +8,16 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import { cardOf, type Chapter } from "../lesson/catalogue";
   import { doneItems } from "../outline/course-order";
+  import SmallCards from "../stories/SmallCards.svelte";
+  import { STORY_CARDS } from "../stories/story-cards";
+  import { storiesOfChapter } from "./chapter-stories";
   import ItemList from "./ItemList.svelte";
 
   let { chapter, ...list }: { chapter: Chapter } & ComponentProps<typeof ItemList> = $props();
 
   const done = $derived(doneItems().filter((item) => list.items.includes(item)).length);
   const minutes = $derived(chapter.lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0));
+  const stories = $derived(list.detailed ? [] : storiesOfChapter(chapter.lessons, STORY_CARDS));
 </script>
 
 <section class="course-card">
@@ -29,6 +33,7 @@
     </small>
   </h2>
   <div class="items"><ItemList {...list} /></div>
+  {#if stories.length > 0}<div class="stories"><SmallCards ids={stories} /></div>{/if}
 </section>
 
 <style>
@@ -59,6 +64,10 @@
   }
   .items {
     grid-area: items;
+  }
+  .stories {
+    grid-column: 1 / -1;
+    margin-top: 0.375rem;
   }
 
   @media (width < 45em) {

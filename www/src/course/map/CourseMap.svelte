@@ -1,14 +1,30 @@
-<!-- The course map: where to continue, what to review, and the chapters of a path. -->
+<!-- The course map: where to continue, what to review, the short routes, and the chapters of a path. -->
 <script lang="ts">
+  import { onMount } from "svelte";
+
   import { t } from "../../i18n/t.svelte";
-  import Icon from "../../ui/Icon.svelte";
   import { CHAPTERS, numberOf } from "../lesson/catalogue";
   import { isPath, PATHS } from "../lesson/course-paths";
   import { lastLesson } from "../lesson/saved-progress";
-  import { describe, doneItems, ITEMS, itemsOf, pathOf, resumeItem } from "../outline/course-order";
+  import {
+    describe,
+    doneItems,
+    type Item,
+    ITEMS,
+    itemsOf,
+    pathOf,
+    resumeItem,
+  } from "../outline/course-order";
+  import { followRoute, ROUTE_NAMES } from "../outline/short-routes";
   import { topicTitle } from "../problem/topics";
   import { standings } from "../review/choose-next-topic";
+  import { seenStories } from "../stories/seen-stories";
+  import { TOUR } from "../stories/stories";
+  import { storyCardOf } from "../stories/story-cards";
+  import TourBanner from "../stories/TourBanner.svelte";
   import ChapterCard from "./ChapterCard.svelte";
+  import ContinueCard from "./ContinueCard.svelte";
+  import RouteLink from "./RouteLink.svelte";
 
   /** Without a `tab`, the map shows the path that the user is on. */
   let { tab }: { tab: string | undefined } = $props();
@@ -22,39 +38,26 @@
   );
   const done = $derived(doneItems().filter((item) => items.includes(item)).length);
   const weak = $derived(standings().filter(({ level }) => level === "weak"));
-  const buttonLabel = $derived.by(() => {
-    if (!next) return t("header.real");
-    return t(lastLesson() ? "lesson.continue" : "course.start");
-  });
+  /** For a newcomer, the path on Zab begins with the tour. */
+  const tour = $derived(
+    shown === "zab" && !lastLesson() && !seenStories().includes(TOUR)
+      ? storyCardOf(TOUR)
+      : undefined,
+  );
+
+  onMount(() => followRoute(null));
+
+  function placeOf(item: Item): string {
+    const kind =
+      item.kind === "lesson"
+        ? t("lesson.number", { number: numberOf(item.id) })
+        : t(`kind.${item.kind}`);
+    return `${t(`chapter.${item.chapter.name}`)} · ${kind}`;
+  }
 </script>
 
 <div class="map grid-column">
   <h1 class="visually-hidden">{t("nav.map")}</h1>
-  <div class="row cards">
-    <a class="course-card next" data-continue href={next ? describe(next).address : "#/live"}>
-      <span class="text">
-        {#if next}
-          {t(`chapter.${next.chapter.name}`)} ·
-          {next.kind === "lesson"
-            ? t("lesson.number", { number: numberOf(next.id) })
-            : t(`kind.${next.kind}`)}
-        {/if}
-        <b>{next ? describe(next).title : t("course.complete")}</b>
-      </span>
-      <span class="button large">
-        {buttonLabel}
-        <Icon name="arrow" />
-      </span>
-    </a>
-    {#if weak[0]}
-      <a class="course-card" href="#/learn/review">
-        <span class="text">
-          <b>{t("course.weak", { count: weak.length })}</b>{topicTitle(weak[0].topic)}
-        </span>
-        <span class="button large">{t("nav.review")}</span>
-      </a>
-    {/if}
-  </div>
   <div class="row">
     <div class="segment" role="group" aria-label={t("course.paths")}>
       {#each TABS as name (name)}
@@ -73,10 +76,49 @@
     </p>
   </div>
   <p class="muted">{t(`path.${shown}.about`)}</p>
+  {#if tour}
+    <TourBanner card={tour} startsCourse />
+  {:else}
+    <div class="row cards">
+      {#if next}
+        <ContinueCard
+          href={describe(next).address}
+          place={placeOf(next)}
+          title={describe(next).title}
+          action={t(lastLesson() ? "lesson.continue" : "course.start")}
+        />
+      {:else}
+        <ContinueCard
+          href="#/live"
+          place=""
+          title={t("course.complete")}
+          action={t("header.real")}
+        />
+      {/if}
+      {#if weak[0]}
+        <a class="course-card row weak" href="#/learn/review">
+          <span><b>{t("course.weak", { count: weak.length })}</b>{topicTitle(weak[0].topic)}</span>
+          <span class="button large">{t("nav.review")}</span>
+        </a>
+      {/if}
+    </div>
+  {/if}
+  {#if shown === "zab"}
+    <nav class="course-links" aria-label={t("route.list")}>
+      {#each ROUTE_NAMES.filter((name) => !tour || name !== "ten-minutes") as name (name)}
+        <RouteLink {name} />
+      {/each}
+    </nav>
+  {/if}
   {#each CHAPTERS as chapter (chapter.name)}
     {@const own = items.filter((item) => item.chapter === chapter)}
     {#if own.length > 0}
-      <ChapterCard {chapter} items={own} current={next} detailed={!isPath(shown)} />
+      <ChapterCard
+        {chapter}
+        items={own}
+        current={tour ? undefined : next}
+        detailed={!isPath(shown)}
+      />
     {/if}
   {/each}
   <p class="muted">{t("course.about")}</p>
@@ -89,40 +131,34 @@
     margin-inline: auto;
     font-size: var(--t-14);
   }
-  .row,
-  .cards a {
+  .row {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
     justify-content: space-between;
     gap: 0.75rem;
   }
-  .row {
-    flex-wrap: wrap;
-  }
   .cards {
     align-items: stretch;
-    margin-block: 0.25rem;
   }
-  .cards a {
+  .weak {
     flex: 1 1 21rem;
     color: inherit;
     text-decoration: none;
-  }
-  .cards .next {
-    flex-grow: 9;
-    background: var(--ink-btn);
-    color: var(--ink-btn-text);
-  }
-  .text {
-    flex: 1;
   }
   b {
     display: block;
     font-size: var(--t-16);
   }
-  .next b {
-    font-size: clamp(1.125rem, 2vw, 1.375rem);
-    line-height: 1.3;
+  nav {
+    gap: 0.75rem;
+  }
+  nav > :global(a) {
+    flex-basis: 9.5rem;
+    line-height: 1.25;
+    justify-content: start;
+    gap: 0.125rem;
+    padding: 0.625rem 1rem;
   }
   .segment button {
     min-height: var(--control);

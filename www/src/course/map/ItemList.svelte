@@ -4,6 +4,8 @@
   import Icon from "../../ui/Icon.svelte";
   import { numberOf } from "../lesson/catalogue";
   import { describe, doneItems, type Item } from "../outline/course-order";
+  import { SHORT_ROUTES } from "../outline/short-routes";
+  import "./course.css";
 
   /** `current` is highlighted. With `detailed`, each title has its description below it. */
   type Props = { items: readonly Item[]; current?: Item | undefined; detailed?: boolean };
@@ -18,12 +20,13 @@
     {@const isDone = done.includes(item)}
     <li>
       <a
+        class="course-item"
         href={address}
         title={detailed ? undefined : about}
         data-course-item={item.id}
         aria-current={item === current ? "step" : undefined}
       >
-        <span class="mark muted" class:done={isDone}>
+        <span class="course-mark" class:done={isDone}>
           {#if isDone}
             <Icon name="check" size={14} /><span class="visually-hidden">
               {t("lesson.finished")}
@@ -38,6 +41,9 @@
           {title}{#if detailed}<small class="muted">{about}</small>{/if}
         </span>
         {#if item.kind !== "lesson"}<span class="kind muted">{t(`kind.${item.kind}`)}</span>{/if}
+        {#if SHORT_ROUTES.hour.includes(item.id)}<span class="kind route">
+            {t("route.hour.mark")}
+          </span>{/if}
       </a>
     </li>
   {/each}
@@ -50,45 +56,6 @@
   }
   li {
     break-inside: avoid;
-  }
-  a {
-    display: flex;
-    align-items: center;
-    gap: 0.625rem;
-    min-height: var(--control);
-    padding: 0.1875rem 0.5rem;
-    border-radius: var(--r-m);
-    color: inherit;
-    font-size: 0.9375rem;
-    line-height: 1.3;
-    text-decoration: none;
-  }
-  a:hover {
-    background: var(--raised);
-  }
-  a[aria-current] {
-    background: var(--spot);
-    font-weight: 700;
-  }
-  .mark {
-    display: grid;
-    flex: none;
-    place-content: center;
-    width: 1.625rem;
-    height: 1.625rem;
-    border: 1.5px solid var(--peg);
-    border-radius: 50%;
-    font-size: var(--t-12);
-    font-weight: 700;
-  }
-  .done,
-  [aria-current] .mark {
-    border-color: transparent;
-    background: var(--ink-btn);
-    color: var(--ink-btn-text);
-  }
-  .done {
-    background: var(--ok);
   }
   .name {
     flex: 1;
@@ -104,5 +71,9 @@
     background: var(--groove);
     font-size: var(--t-12);
     font-weight: 650;
+  }
+  .route {
+    background: none;
+    box-shadow: inset 0 0 0 1px var(--line);
   }
 </style>

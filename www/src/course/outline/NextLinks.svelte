@@ -5,12 +5,16 @@
   import { forgetWayBack } from "../../ui/way-back";
   import { PATHS } from "../lesson/course-paths";
   import { describe, ITEMS, itemsAfter, pathOf } from "./course-order";
+  import { nextStop } from "./short-routes";
 
   /** With `skips`, the link leads past the chapter's drills and challenges. */
   type Props = { id: string; skips?: boolean; class?: string };
   let { id, skips = false, class: look = "large primary" }: Props = $props();
 
   const links = $derived.by(() => {
+    const stop = nextStop(id);
+    if (stop) return [stop];
+
     const next = itemsAfter(id).find(({ kind }) => !skips || kind === "lesson");
     if (!next)
       return [{ label: t("next.summary"), address: `#/learn/recap/${pathOf(id)}`, title: null }];

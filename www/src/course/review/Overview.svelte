@@ -4,6 +4,7 @@
   import { numberOf } from "../lesson/catalogue";
   import { clearProgress, results, scoreOf } from "../lesson/saved-progress";
   import { isDrill, topicTitle } from "../problem/topics";
+  import { forgetSeenStories } from "../stories/seen-stories";
   import Icon from "../../ui/Icon.svelte";
   import MissedQuestion from "./MissedQuestion.svelte";
   import { practiceAddress } from "./route";
@@ -24,6 +25,7 @@
   function clear(): void {
     if (!window.confirm(t("practice.confirmClear"))) return;
     clearProgress();
+    forgetSeenStories();
     window.location.hash = "#/learn";
   }
 </script>

@@ -6,15 +6,18 @@
   import type { Card } from "./cards";
   import Cover from "./Cover.svelte";
 
-  let { card }: { card: Card } = $props();
+  let { card, startsCourse = false }: { card: Card; startsCourse?: boolean } = $props();
 
   const COVER_COUNT = 4;
 
   const { title, note } = $derived(card[currentLanguage()]);
-  const isSeen = $derived(seenStories().includes(card.scenario));
+  const action = $derived.by(() => {
+    if (startsCourse) return t("course.start");
+    return t(seenStories().includes(card.scenario) ? "gallery.watchAgain" : "gallery.watch");
+  });
 </script>
 
-<a href={card.route}>
+<a href={card.route} data-continue={startsCourse || undefined}>
   <div>
     <h2>{title}</h2>
     <p>{note}</p>
@@ -25,14 +28,14 @@
       </div>{/each}
   </div>
   <span class="button large">
-    {t(isSeen ? "gallery.watchAgain" : "gallery.watch")}<Icon name="arrow" />
+    {action}<Icon name="arrow" />
   </span>
 </a>
 
 <style>
   a {
     display: grid;
-    grid-template-columns: minmax(0, 1fr) 58% auto;
+    grid-template-columns: minmax(0, 1fr) 56% auto;
     align-items: center;
     gap: 0.75rem 1.375rem;
     padding: 1.125rem 1.5rem;

@@ -7,6 +7,8 @@ const STORAGE_KEY = "zablab.seenStories";
 export const seenStories = (): string[] =>
   readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
 
+export const forgetSeenStories = (): void => void writeStored("browser", STORAGE_KEY, []);
+
 export function markSeen(id: string): void {
   const seen = seenStories();
   if (!seen.includes(id)) writeStored("browser", STORAGE_KEY, [...seen, id]);

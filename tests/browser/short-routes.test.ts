@@ -1,0 +1,90 @@
+// A newcomer with little time finds a route from the front door, and Next follows it to its end.
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+
+import { STORIES } from "../../www/src/course/stories/stories";
+import { test } from "./fixtures";
+import { axeFindings, sideways, SIZES } from "./harness";
+
+const TOUR = "scenario/zab-in-ten-minutes";
+const HOUR = [
+  "leader-election",
+  "write-path",
+  "newest-wins",
+  "epochs",
+  "two-leaders",
+  "uncommitted",
+];
+
+/** Waits for a lesson or story, goes to its last screen, and presses the main button there. */
+async function finishStop(page: Page, stop: string): Promise<void> {
+  await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
+  const isLesson = stop.startsWith("lesson/");
+  await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Key moments/ }).click();
+  await page
+    .locator("[role^=menuitem]")
+    .filter({ hasText: /^\s*\d+\. / })
+    .last()
+    .click();
+  const name = /^(Next \w+ \(\d\/\d\)|What next\?)$/;
+  await page.getByRole(isLesson ? "link" : "button", { name }).click();
+}
+
+test.for([
+  { title: "Zab in ten minutes", stops: [TOUR], sequel: "Zab in one hour" },
+  {
+    title: "Zab in one hour",
+    stops: [TOUR, ...HOUR.map((id) => `lesson/${id}`)],
+    sequel: "How Zab works",
+  },
+  {
+    title: "Leader election only",
+    stops: [
+      "lesson/leader-election",
+      "scenario/leader-crashes",
+      "lesson/newest-wins",
+      "lesson/epochs",
+    ],
+    sequel: "Be a voter",
+  },
+])("$title", { timeout: 240_000 }, async ({ title, stops, sequel }, { lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/start" });
+  await page.getByRole("link", { name: "Start the course" }).click();
+  await page.locator("[data-continue]").waitFor();
+  await page.getByRole("link", { name: new RegExp(`^${title}`) }).click();
+  if (stops.length > 1) {
+    await page.getByRole("heading", { name: title, level: 1 }).waitFor();
+    await page.locator("[data-continue]").click();
+  }
+  for (const stop of stops) await finishStop(page, stop);
+
+  await page.getByRole("heading", { name: `The end of “${title}”` }).waitFor();
+  expect(await page.locator(".route p").innerText()).toContain(
+    `${stops.length} of ${stops.length} done`,
+  );
+  expect(await page.locator(".route .primary b").innerText()).toBe(sequel);
+  expect(await axeFindings(page)).toEqual([]);
+  await close();
+});
+
+test("the map offers every story, and Next then follows the course again", async ({ lab }) => {
+  const { page, close } = await lab.open({
+    calm: true,
+    route: "#/learn/map/hour",
+    size: SIZES.phone,
+  });
+  await page.getByRole("link", { name: "Course map" }).click();
+  const offered: string[] = [];
+  for (const path of ["How Zab works", "Using ZooKeeper"]) {
+    await page.getByRole("button", { name: path }).click();
+    await page.getByRole("button", { name: path, pressed: true }).waitFor();
+    const links = await page.locator("main a[href^='#/scenario/']").all();
+    for (const link of links) offered.push((await link.getAttribute("href")) ?? "");
+    expect(await sideways(page, "[data-scroller]")).toEqual([]);
+  }
+  expect(new Set(offered)).toEqual(new Set(STORIES.map((id) => `#/scenario/${id}`)));
+
+  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
+  await page.getByRole("link", { name: "Next challenge" }).waitFor();
+  await close();
+});
