@@ -22,8 +22,8 @@ const READERS: Record<string, Reader> = {
   ...(process.env["PICTURES"] ? { phone: { size: SIZES.phone, language: "zh-CN" } } : {}),
 };
 
-/** The limit for a whole screen. Chinese has no spaces, so only English can exceed it. */
-const WORDS_MAX = 150;
+/** The limit for a screen and its header. Chinese has no spaces, so only English can exceed it. */
+const WORDS_MAX = 152;
 
 type Card = {
   part: string;

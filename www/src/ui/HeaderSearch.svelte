@@ -46,15 +46,15 @@
   form {
     display: flex;
     align-items: center;
-    width: clamp(2.5rem, 100vw - 50rem, 16rem);
+    width: clamp(2.5rem, 100vw - 55rem, 16rem);
   }
 
   /* Beside six sections, a narrow field covers them while it is in use. */
-  @media (width < 60em) {
+  @media (width < 63em) {
     form:focus-within {
       position: relative;
       width: 16rem;
-      margin-inline-start: calc(max(2.5rem, 100vw - 50rem) - 16rem);
+      margin-inline-start: calc(max(2.5rem, 100vw - 55rem) - 16rem);
     }
   }
 
