@@ -2859,7 +2859,11 @@ replace?: ServerFault,
 /**
  * The number to vary. Without it, the fault is moved.
  */
-value?: VariableName, measure?: Measure, };
+value?: VariableName, measure?: Measure, 
+/**
+ * Adds a point at each time at which the outcome changes.
+ */
+edges?: boolean, };
 
 /**
  * Returns one run of the last sweep.
@@ -3041,7 +3045,11 @@ is_major: boolean, phase: "election" | "discovery" | "synchronization" | "broadc
 /**
  * The measure of the run with this value, unless the outage or the write did not end.
  */
-measure_us: number | null, };
+measure_us: number | null, 
+/**
+ * True if the outcome changes at this very time: the previous millisecond has another one.
+ */
+is_edge?: boolean, };
 
 /**
  * Neighboring points with the same outcome.

@@ -227,6 +227,10 @@ pub(crate) struct VaryRequest {
     pub(crate) value: Option<VariableName>,
     #[cfg_attr(feature = "ts", ts(optional))]
     pub(crate) measure: Option<Measure>,
+    /// Adds a point at each time at which the outcome changes.
+    #[serde(default)]
+    #[cfg_attr(feature = "ts", ts(optional, as = "Option<bool>"))]
+    pub(crate) edges: bool,
 }
 
 /// Returns one run of the last sweep.

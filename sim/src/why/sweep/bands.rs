@@ -5,7 +5,7 @@ use super::result::{Band, SweepResult, Tone};
 use crate::why::wording::Phrase;
 
 /// The outcomes of the finished runs.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Outcomes {
     distinct: Vec<RunOutcome>,
     /// For each run, its index in `distinct`.
@@ -17,12 +17,20 @@ impl Outcomes {
         self.runs.len()
     }
 
-    pub(super) fn push(&mut self, outcome: RunOutcome) {
+    pub(super) fn insert(&mut self, index: usize, outcome: RunOutcome) {
         let known = self.distinct.iter().position(|other| *other == outcome);
-        self.runs.push(known.unwrap_or(self.distinct.len()));
+        self.runs.insert(index, known.unwrap_or(self.distinct.len()));
         if known.is_none() {
             self.distinct.push(outcome);
         }
+    }
+
+    /// Returns true if one more run at `index` would begin a band.
+    pub(super) fn changes_at(&self, index: usize, run: RunOutcome, outline: &SweepResult) -> bool {
+        let (mut outcomes, mut result) = (self.clone(), outline.clone());
+        outcomes.insert(index, run);
+        outcomes.describe(&mut result);
+        result.bands.iter().any(|band| band.first == index)
     }
 
     /// Adds the bands to a result, and the summary once all its points have been run.

@@ -2,9 +2,10 @@
 //!
 //! `window` and `moments` make the runs for a fault, and `variables` and `values` those for a
 //! number. Each `trial` runs until it has settled, `outcome` examines it, and `bands` joins equal
-//! outcomes.
+//! outcomes. `edges` finds the exact time at which they change.
 
 mod bands;
+mod edges;
 mod faults;
 mod labels;
 mod moments;
@@ -48,6 +49,8 @@ pub struct Topic {
     pub(crate) during: Option<During>,
     /// Another fault to move instead.
     pub(crate) replace: Option<ServerFault>,
+    /// Adds a point at each time at which the outcome changes.
+    pub(crate) edges: bool,
 }
 
 /// Why a sweep cannot be made.
@@ -174,7 +177,8 @@ impl Sweep {
         let variable = variables.find(|it| it.name == name && it.fault == self.topic.fault);
         let variable = variable.ok_or(SweepError::Unknown("value"))?;
         let measure = self.topic.measure.unwrap_or_else(|| Measure::default_for(name, plan, end));
-        Ok(Stage::Running(Box::new(Series::of_values(variable, fault, measure))))
+        let series = Series::of_values(variable, fault, measure, self.topic.edges);
+        Ok(Stage::Running(Box::new(series)))
     }
 
     /// Returns the result so far, once the points are known.

@@ -19,7 +19,7 @@ use crate::world::World;
 /// The endings that only restate the result of a request, which the facts already have.
 const RESTATED_ENDINGS: [&str; 3] = ["applied-despite-error", "write-failed", "request-denied"];
 
-#[derive(PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug)]
 pub(super) struct RunOutcome {
     /// The facts about the interrupted request come first.
     pub(super) facts: Vec<Phrase>,

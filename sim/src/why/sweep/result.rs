@@ -143,6 +143,10 @@ pub struct SweepPoint {
     pub(super) epoch: Option<Epoch>,
     /// The measure of the run with this value, unless the outage or the write did not end.
     pub measure_us: Option<u64>,
+    /// True if the outcome changes at this very time: the previous millisecond has another one.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(optional, as = "Option<bool>"))]
+    pub(super) is_edge: bool,
 }
 
 impl SweepPoint {
@@ -154,6 +158,7 @@ impl SweepPoint {
             phase: None,
             epoch: None,
             measure_us: None,
+            is_edge: false,
         }
     }
 }

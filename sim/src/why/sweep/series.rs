@@ -4,6 +4,7 @@ use zablab_core::types::ServerId;
 
 use super::SweepError;
 use super::bands::Outcomes;
+use super::edges::EdgeSearch;
 use super::faults::{PlannedFault, ServerFault, ServerFaultKind};
 use super::labels::points_of;
 use super::moments::MovedFault;
@@ -20,6 +21,9 @@ use crate::why::rerun::RecordedRerun;
 use crate::why::simulation::Simulation;
 use crate::why::wording::{self, Phrase};
 
+/// Bounds the search in a run whose outcome changes with every value.
+const EDGES_MAX: usize = 6;
+
 #[derive(Debug)]
 pub(super) struct Series {
     variation: Variation,
@@ -27,6 +31,9 @@ pub(super) struct Series {
     outline: SweepResult,
     outcomes: Outcomes,
     current: Option<Trial>,
+    /// How many more edges may be searched for.
+    edges_left: usize,
+    search: Option<EdgeSearch>,
 }
 
 #[derive(Debug)]
@@ -84,6 +91,7 @@ impl Series {
         variable: Variable,
         fault: Option<PlannedFault>,
         measure: Measure,
+        finds_edges: bool,
     ) -> Series {
         let points = variable.values.iter().copied().map(SweepPoint::new).collect();
         let mut outline = SweepResult::new(variable.label.clone(), points);
@@ -94,11 +102,14 @@ impl Series {
         if variable.name == VariableName::Servers {
             outline.caveats.push(Phrase::new("sweep.servers"));
         }
-        Series::new(Variation::Value(Box::new(ChangedValue { variable, fault })), outline)
+        let edges_left = if finds_edges && variable.unit() == "us" { EDGES_MAX } else { 0 };
+        let variation = Variation::Value(Box::new(ChangedValue { variable, fault }));
+        Series { edges_left, ..Series::new(variation, outline) }
     }
 
     fn new(variation: Variation, outline: SweepResult) -> Series {
-        Series { variation, outline, outcomes: Outcomes::default(), current: None }
+        let outcomes = Outcomes::default();
+        Series { variation, outline, outcomes, current: None, edges_left: 0, search: None }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -109,41 +120,88 @@ impl Series {
     pub(super) fn advance(&mut self, plan: &Plan, budget: &mut u64) -> bool {
         while self.outcomes.len() < self.len() {
             let index = self.outcomes.len();
-            let Some(mut trial) = self.current.take().or_else(|| self.trial(plan, index).ok())
-            else {
-                self.outcomes.push(RunOutcome::unknown("outcome.invalid"));
-                continue;
+            let value = self.outline.points[index].value;
+            let Some((outcome, measure_us)) = self.run(plan, index, value, budget) else {
+                return false;
             };
+            self.outline.points[index].measure_us = measure_us;
+            self.outcomes.insert(index, outcome);
+        }
+        self.find_edges(plan, budget)
+    }
 
-            let outcome = match trial.advance(plan, budget) {
-                None => {
-                    self.current = Some(trial);
+    /// Returns true once no edge is left to search for.
+    fn find_edges(&mut self, plan: &Plan, budget: &mut u64) -> bool {
+        while let Some(mut search) = self.search.take().or_else(|| self.next_search()) {
+            while let Some(value) = search.next_value() {
+                let Some((outcome, measure_us)) = self.run(plan, search.index, value, budget)
+                else {
+                    self.search = Some(search);
                     return false;
-                }
-                Some(Completion::Impossible) => RunOutcome::unknown("outcome.impossible"),
-                Some(Completion::TooLong) => RunOutcome::unknown("outcome.tooLong"),
-                Some(Completion::Settled) => self.examine(index, &trial.rerun.simulation),
-            };
-            self.outcomes.push(outcome);
+                };
+                let has_changed =
+                    self.outcomes.changes_at(search.index, outcome.clone(), &self.outline);
+                let point = SweepPoint { measure_us, ..SweepPoint::new(value) };
+                search.narrow(point, outcome, has_changed);
+            }
+
+            let EdgeSearch { index, found, .. } = search;
+            if let Some((point, outcome)) = found {
+                self.outline.points.insert(index, point);
+                self.outline.own = self.outline.own.map(|own| own + usize::from(own >= index));
+                self.outcomes.insert(index, outcome);
+            }
+            self.outline.points[index].is_edge = true;
         }
         true
     }
 
-    fn trial(&mut self, plan: &Plan, index: usize) -> Result<Trial, Failure> {
-        match &mut self.variation {
-            Variation::Moment(moved) => Ok(moved.trial(plan, index)),
-            Variation::Value(changed) => changed.trial(plan, index),
+    fn next_search(&mut self) -> Option<EdgeSearch> {
+        self.edges_left = self.edges_left.checked_sub(1)?;
+        let SweepResult { bands, points, .. } = self.result();
+        let band = bands.iter().skip(1).find(|band| !points[band.first].is_edge)?;
+        Some(EdgeSearch::before(&points, band.first))
+    }
+
+    /// Continues the run for a moment's index, or for a value. Returns its outcome and its measure,
+    /// or `None` if the budget is used up first.
+    fn run(
+        &mut self,
+        plan: &Plan,
+        index: usize,
+        value: u64,
+        budget: &mut u64,
+    ) -> Option<(RunOutcome, Option<u64>)> {
+        let Some(mut trial) = self.current.take().or_else(|| self.trial(plan, index, value).ok())
+        else {
+            return Some((RunOutcome::unknown("outcome.invalid"), None));
+        };
+
+        match trial.advance(plan, budget) {
+            None => {
+                self.current = Some(trial);
+                None
+            }
+            Some(Completion::Impossible) => Some((RunOutcome::unknown("outcome.impossible"), None)),
+            Some(Completion::TooLong) => Some((RunOutcome::unknown("outcome.tooLong"), None)),
+            Some(Completion::Settled) => Some(self.examine(&trial.rerun.simulation)),
         }
     }
 
-    fn examine(&mut self, index: usize, simulation: &Simulation) -> RunOutcome {
-        self.outline.points[index].measure_us =
-            self.outline.measure.and_then(|it| it.read(simulation));
+    fn trial(&mut self, plan: &Plan, index: usize, value: u64) -> Result<Trial, Failure> {
+        match &mut self.variation {
+            Variation::Moment(moved) => Ok(moved.trial(plan, index)),
+            Variation::Value(changed) => changed.trial(plan, value),
+        }
+    }
+
+    fn examine(&self, simulation: &Simulation) -> (RunOutcome, Option<u64>) {
+        let measure_us = self.outline.measure.and_then(|it| it.read(simulation));
         let start = match &self.variation {
             Variation::Moment(moved) => Some(moved.window.start.simulation.world()),
             Variation::Value(_) => None,
         };
-        RunOutcome::of(simulation, start)
+        (RunOutcome::of(simulation, start), measure_us)
     }
 
     pub(super) fn result(&self) -> SweepResult {
@@ -153,7 +211,7 @@ impl Series {
     }
 
     pub(super) fn preview(&mut self, plan: &Plan, index: usize) -> Result<Simulation, Failure> {
-        let mut trial = self.trial(plan, index)?;
+        let mut trial = self.trial(plan, index, self.outline.points[index].value)?;
         if let Variation::Value(_) = self.variation {
             trial.finish(plan);
         }
@@ -161,9 +219,10 @@ impl Series {
     }
 
     pub(super) fn record(&self, plan: &Plan, index: usize) -> Result<RecordedRerun, Failure> {
+        let value = self.outline.points[index].value;
         let (given, mut trial) = match &self.variation {
             Variation::Moment(moved) => (plan.given.clone(), moved.recorded_trial(plan, index)?),
-            Variation::Value(changed) => (changed.given(plan, index), changed.trial(plan, index)?),
+            Variation::Value(changed) => (changed.given(plan, value), changed.trial(plan, value)?),
         };
         trial.rerun.taken.get_or_insert_default();
         trial.finish(plan);

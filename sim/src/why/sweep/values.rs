@@ -89,9 +89,8 @@ pub(super) struct ChangedValue {
 }
 
 impl ChangedValue {
-    /// Returns the settings of the run with one of the values.
-    pub(super) fn given(&self, plan: &Plan, index: usize) -> Vec<Given> {
-        let value = self.variable.values[index];
+    /// Returns the settings of the run with a value.
+    pub(super) fn given(&self, plan: &Plan, value: u64) -> Vec<Given> {
         let mut given = plan.given.clone();
         if self.fault.is_some() || self.variable.own == Some(value) {
             return given;
@@ -110,9 +109,8 @@ impl ChangedValue {
         given
     }
 
-    /// Returns the start of the run with one of the values.
-    pub(super) fn trial(&self, plan: &Plan, index: usize) -> Result<Trial, Failure> {
-        let value = self.variable.values[index];
+    /// Returns the start of the run with a value.
+    pub(super) fn trial(&self, plan: &Plan, value: u64) -> Result<Trial, Failure> {
         let mut operations = plan.operations.clone();
         if self.variable.own != Some(value) {
             self.change(plan, &mut operations, value);
@@ -129,7 +127,7 @@ impl ChangedValue {
             _ => operations.len(),
         };
 
-        let mut rerun = Rerun::from_start(plan, &self.given(plan, index), operations)?;
+        let mut rerun = Rerun::from_start(plan, &self.given(plan, value), operations)?;
         // A fault's number cannot affect what came before the fault.
         let (_, start_us) =
             self.fault.as_ref().and_then(|it| it.candidate.place).unwrap_or_default();

@@ -25,7 +25,7 @@
   };
   let { lab, topic, hidden = [], stage, onlink }: Props = $props();
 
-  const sweep = untrack(() => new Sweep(lab, { picturesValues: true }));
+  const sweep = untrack(() => new Sweep(lab, { isTrack: true }));
   const scene = untrack(() => sceneOf(lab));
 
   onMount(() => {

@@ -47,7 +47,7 @@
   const bands = $derived(wordBands(scene, result));
   const current = $derived(bandAt(bands, sweep.selected));
   // Until all borders are known, the steps keep equal widths, so that they do not move.
-  const isComplete = $derived(result.finished === pointCount);
+  const isComplete = $derived(sweep.status === "done");
   const scale = $derived(
     stepScale(isComplete ? bands : [{ first: 0, last: pointCount - 1 }], width, BAND_WIDTH),
   );

@@ -76,25 +76,25 @@ export function formatExactly(micros: number): string {
   return `${Math.round(micros / 1000) / 1000} s`;
 }
 
-/** Rounds the times of a sweep over values to three digits: 11.868 s becomes 11.9 s. */
+/** Rounds the times of a sweep over values to three digits: 11.868 s becomes 11.9 s. An edge is exact. */
 export function withRoundTimes(result: SweepResult): SweepResult {
   if (!result.unit) return result;
   const round = (micros: number): number => Number(micros.toPrecision(3));
   const points = result.points.map((point) => ({
     ...point,
-    value: round(point.value),
+    value: point.is_edge ? point.value : round(point.value),
     measure_us: point.measure_us && round(point.measure_us),
   }));
   return { ...result, points };
 }
 
-/** Names the border before a point. The outcome changes somewhere between two tried values. */
+/** Names the border before a point. Unless it is an edge, it lies between two tried values. */
 export function borderText(scene: Scene, result: SweepResult, point: number): string {
   const [before, after] = [result.points[point - 1], result.points[point]];
   if (!result.unit || !before || !after) return optionalText(scene, after?.label);
 
   const value = valueText(result, point);
-  if (after.value - before.value === 1) return t("whatIf.values.from", { value });
+  if (after.is_edge || after.value - before.value === 1) return t("whatIf.values.from", { value });
   return t("whatIf.values.between", { before: valueText(result, point - 1), value });
 }
 

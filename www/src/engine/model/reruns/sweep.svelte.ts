@@ -27,7 +27,7 @@ export class Sweep {
   picture = $state.raw<Picture | null>(null);
 
   readonly #lab: LabWith<"queries">;
-  readonly #picturesValues: boolean;
+  readonly #isTrack: boolean;
   #end: Position = { branch: 0, position: 0 };
   #during: During = "previous";
   #chosenPoint = $state<number | null>(null);
@@ -35,10 +35,10 @@ export class Sweep {
   #generation = 0;
   #isLoadingPicture = false;
 
-  /** The picture of a value repeats its whole run, so it is loaded only with `picturesValues`. */
-  constructor(lab: LabWith<"queries">, { picturesValues = false } = {}) {
+  /** Only a track has the exact edges between values, and their pictures. Both take further runs. */
+  constructor(lab: LabWith<"queries">, { isTrack = false } = {}) {
     this.#lab = lab;
-    this.#picturesValues = picturesValues;
+    this.#isTrack = isTrack;
   }
 
   /** The index of the selected point. At first, that is the run itself. */
@@ -119,7 +119,7 @@ export class Sweep {
     this.status = request ? "running" : "done";
     if (!request) return;
 
-    const choice = { during: this.#during, ...request };
+    const choice = { during: this.#during, edges: this.#isTrack, ...request };
     await runInSlices({
       request: (resume) => this.#lab.queries.vary(this.#end, choice, resume || hasPoints),
       isWanted: () => generation === this.#generation && this.status === "running",
@@ -138,8 +138,13 @@ export class Sweep {
     if (is_done) this.status = "done";
     if (!sweep) return;
 
+    const previous = this.hasPoints ? this.result?.points : undefined;
     this.result = sweep;
-    if (this.hasPoints) return;
+    if (previous?.length === sweep.points.length) return;
+
+    // An edge is a new point, which moves those after it.
+    const chosen = previous?.[this.#chosenPoint ?? -1];
+    if (chosen) this.#chosenPoint = sweep.points.findIndex(({ value }) => value === chosen.value);
     this.hasPoints = true;
     void this.#loadPicture();
   }
@@ -155,7 +160,7 @@ export class Sweep {
   async #loadPicture(): Promise<void> {
     const { request, selected } = this;
     if (this.#isLoadingPicture || !this.hasPoints) return;
-    if (request?.value && !this.#picturesValues) return;
+    if (request?.value && !this.#isTrack) return;
     const original = this.#lab.recording?.record;
     if (!original) return;
 
