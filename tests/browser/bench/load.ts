@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 
+import { STORIES } from "../../../www/src/course/stories/stories";
 import { DIST } from "../harness";
 import { slowHost } from "./slow-host";
 import { newTab } from "./tab";
@@ -11,14 +12,16 @@ import { quantile, type Row } from "./table";
 const SETTLE_MS = 2_000;
 /** Matches a lesson once its picture is there and its buttons act. */
 const STEP_SHOWN = "[data-part]:not([data-seeking])";
+const MOMENT_SHOWN = "[data-story]:has([data-moment]) [data-next-moment]";
 const LESSONS =
   process.env["LESSON"]?.split(" ") ??
   readdirSync(new URL("../../../lessons/course/", import.meta.url));
+const STORY_IDS = process.env["STORY"]?.split(" ") ?? STORIES;
+const STORY_ROUTES = STORY_IDS.map((id) => `#/scenario/${id}`);
 const PAGES = [
   { name: "front door", route: "", button: "button[data-host=s1]" },
   { name: "lab", route: "#/lab", button: "button[data-host=s1]" },
   { name: "course map", route: "#/learn", button: "[data-continue]" },
-  { name: "story", route: "#/scenario/split-brain", button: "[data-next-moment]" },
   { name: "scenario gallery", route: "#/learn/scenarios", button: "a[href^='#/scenario/']" },
 ];
 
@@ -92,11 +95,12 @@ async function visit(route: string, button: string, directory: string): Promise<
   return { ...seen, ready, usable };
 }
 
-/** Visits each page and each lesson. The builds take turns, so that they meet the same load. */
+/** Visits each page, lesson and story. The builds take turns, so that they meet the same load. */
 async function visitAll(directories: readonly string[]): Promise<Map<string, Visit>[]> {
   const builds = directories.map((directory) => ({ directory, visits: new Map<string, Visit>() }));
   const lessons = LESSONS.map((id) => ({ name: id, route: `#/lesson/${id}`, button: STEP_SHOWN }));
-  for (const { name, route, button } of [...PAGES, ...lessons]) {
+  const stories = STORY_ROUTES.map((route) => ({ name: route, route, button: MOMENT_SHOWN }));
+  for (const { name, route, button } of [...PAGES, ...lessons, ...stories]) {
     for (const { directory, visits } of builds) {
       visits.set(name, await visit(route, button, directory));
     }
@@ -129,6 +133,8 @@ function rowsOf(visits: ReadonlyMap<string, Visit>, label: string): Row[] {
     ...PAGES.flatMap(({ name }) => firstClick(name, [name])),
     ...firstClick("median lesson", LESSONS),
     { measure: "first click, slowest lesson", figure: worst(LESSONS, "ready"), unit: "s" },
+    ...firstClick("median story", STORY_ROUTES),
+    { measure: "first click, slowest story", figure: worst(STORY_ROUTES, "ready"), unit: "s" },
     { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 7 },
     { measure: "usable, slowest lesson", figure: worst(LESSONS, "usable"), unit: "s", most: 7 },
     { measure: "layout shift, worst", figure: worst(all, "shift"), unit: "", most: 0.02 },

@@ -1,11 +1,20 @@
-// "Try every moment" for a leader that crashes during a write: its first opening, and dragging.
+// "Try every moment" for a leader that crashes during a write, and dragging at the end of a story.
+import type { Page } from "playwright-core";
+
 import { CRASHED_IN_WRITE, prepare } from "../core";
-import { pausedTab } from "./tab";
+import { newTab, pausedTab } from "./tab";
 import { quantile, type Row } from "./table";
 
 const DRAG_COUNT = 60;
 /** The shares of the track that the drag visits in turn. Each is another step. */
 const DRAG_TARGETS = [0.05, 0.3, 0.55, 0.95, 0.7, 0.4];
+const STORY_TARGETS = [0.02, 0.5, 0.98, 0.35, 0.8];
+/** A story for each kind of track. The picture of a value is the end of its whole run. */
+const STORY_ENDINGS = {
+  moment: "uncommitted-write-survives",
+  duration: "split-brain",
+  setting: "gc-pause",
+};
 
 /**
  * Runs in the page. Measures from the next event of a type until the stage of the finished sweep
@@ -36,26 +45,46 @@ function timeUntilPainted(type: string): { elapsed_ms: Promise<number> } {
   return { elapsed_ms: measure() };
 }
 
-export async function everyMoment(): Promise<Row[]> {
-  const { page, close } = await pausedTab();
-  async function timed(type: string, act: () => Promise<void>): Promise<number> {
-    const timer = await page.evaluateHandle(timeUntilPainted, type);
-    await act();
-    return timer.evaluate(({ elapsed_ms }) => elapsed_ms);
-  }
+async function timed(page: Page, type: string, act: () => Promise<void>): Promise<number> {
+  const timer = await page.evaluateHandle(timeUntilPainted, type);
+  await act();
+  return timer.evaluate(({ elapsed_ms }) => elapsed_ms);
+}
 
-  await prepare(page, ...CRASHED_IN_WRITE);
-  const complete = await timed("pointerup", () => page.locator("[data-fault-at]").last().click());
-
-  const track = await page.getByRole("dialog").getByRole("slider").boundingBox();
+/** Drags the handle of the open sweep, and returns the time of each repaint. */
+async function drag(page: Page, targets: readonly number[]): Promise<number[]> {
+  const track = await page.locator("[data-sweep=done]").getByRole("slider").boundingBox();
   if (!track) throw new Error("the sweep has no track");
   await page.locator("[data-handle]").hover();
   await page.mouse.down();
   const repaints = [];
   for (let move = 0; move < DRAG_COUNT; move += 1) {
-    const x = track.x + track.width * (DRAG_TARGETS[move % DRAG_TARGETS.length] ?? 0);
-    repaints.push(await timed("pointermove", () => page.mouse.move(x, track.y)));
+    const x = track.x + track.width * (targets[move % targets.length] ?? 0);
+    repaints.push(await timed(page, "pointermove", () => page.mouse.move(x, track.y)));
   }
+  return repaints;
+}
+
+export async function storyEnding(): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const [varied, id] of Object.entries(STORY_ENDINGS)) {
+    const { page, go, close } = await newTab();
+    await go(`#/scenario/${id}/try`);
+    await page.locator("[data-sweep=done] [role=slider]").press("End");
+    const figure = quantile(await drag(page, STORY_TARGETS), 0.95);
+    await close();
+    const measure = `a story's ending, ${varied}: drag to paint, p95`;
+    rows.push({ measure, figure, unit: "ms", most: 100 });
+  }
+  return rows;
+}
+
+export async function everyMoment(): Promise<Row[]> {
+  const { page, close } = await pausedTab();
+  await prepare(page, ...CRASHED_IN_WRITE);
+  const fault = page.locator("[data-fault-at]").last();
+  const complete = await timed(page, "pointerup", () => fault.click());
+  const repaints = await drag(page, DRAG_TARGETS);
   await close();
 
   return [
