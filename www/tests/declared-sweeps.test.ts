@@ -4,6 +4,8 @@ import { beforeAll, expect, test } from "vitest";
 import { LESSONS, loadLesson } from "../src/course/lesson/catalogue";
 import { linkBeforeFault } from "../src/course/lesson/link-before-fault";
 import { sectionOf } from "../src/course/lesson/parse-text";
+import type { Step } from "../src/course/lesson/steps";
+import { withSweepLast } from "../src/course/lesson/sweep-last";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { type DeclaredTopic, parseTopic } from "../src/engine/model/reruns/parse-topic";
 import { spareCore } from "../src/engine/model/reruns/spare-simulator";
@@ -25,32 +27,23 @@ const THREE_OUTCOMES = [NO_WRITE, WRITE_WITH_ERROR, WRITE_WITH_OK];
 
 /** What each band with an outcome must say. A band of values begins with their range. */
 const CLAIMS: Record<string, RegExp[]> = {
-  "sessions/every-timeout": [/^4 s–12 s.*expire/, /^16 s–40 s.*worker exists/],
+  "sessions/every-timeout": [/^4 s–12 s.*expire/, /^13.297 s–40 s.*worker exists/],
   "majority/every-size": [/^\d–4, 10–10 s/, /^5–7, 0–0 s/],
   "two-leaders/every-timeout": [/^1–5, 2–10 s.*election/, /^6–10, 11–11 s.*leader stays/],
   "uncommitted/every-moment": THREE_OUTCOMES,
   "commit-messages-lost moment": THREE_OUTCOMES,
   "crash-before-proposal moment": THREE_OUTCOMES,
-  "crash-before-proposal delay": [WRITE_WITH_OK, WRITE_WITH_ERROR, NO_WRITE],
-  "disconnect-or-expiry session-timeout": [/^4 s–4 s.*expire/, /^8 s–40 s.*e exists/],
+  "disconnect-or-expiry session-timeout": [/^4 s–4 s.*expire/, /^5.361 s–40 s.*e exists/],
   "gc-pause sync-limit": [/^1–4.*CONNECTIONLOSS/, /^5–6.*election/, /^7–10.*leader stays/],
-  "gc-pause duration": [/–9 s,.*leader stays/, /^12 s.*10–10 s.*election/],
   "leader-crashes moment": THREE_OUTCOMES,
-  "leader-crashes sync-limit": [/^1–10, 0–0 s.*election/],
-  "one-way-partition moment": [WRITE_WITH_ERROR, WRITE_WITH_OK],
   "one-way-partition sync-limit": [/^1–5.*CONNECTIONLOSS/, /^6–10.*gets OK/],
-  "quorum-lost moment": THREE_OUTCOMES,
   "quorum-lost servers": [/^5–5, 4–4 s/, /^6–6, 4–4 s/, /^7–7, 0–0 s/],
   "reply-lost moment": [/^One /, /twice/],
-  "rolling-restart-too-fast moment": [/LOSS.*LOSS/, /OK.*LOSS/, /OK.*OK/],
   "rolling-restart-too-fast servers": [/^2–2.*no quorum/, /^3–4, 2–2 s/, /^5–7, 0–0 s/],
-  "split-brain moment": THREE_OUTCOMES,
   "split-brain duration": [/–9 s,.*leader stays/, /10–10 s.*election/],
-  "three-data-centers moment": THREE_OUTCOMES,
-  "three-data-centers duration": [/–8 s,.*leader stays/, /^12 s.*election/],
+  "three-data-centers duration": [/–8 s,.*leader stays/, /^9.991 s.*election/],
   "uncommitted-write-discarded duration": [/a exists/, /a does not exist/],
   "uncommitted-write-survives moment": THREE_OUTCOMES,
-  "uncommitted-write-survives delay": [/gets OK/, /gets CONNECTIONLOSS/],
   "wiped-disk-loses-write moment": [NO_WRITE, /is lost, although C1 got OK/],
 };
 
@@ -75,10 +68,10 @@ async function storySweeps(): Promise<Declared[]> {
   const found: Declared[] = [];
   for (const scenario of SCENARIOS) {
     const text = (await loadTopicTexts(scenario.topic)).find(({ key }) => key === scenario.id);
-    for (const topic of text?.sweeps ?? []) {
-      const name = `${scenario.id} ${topic.value ?? "moment"}`;
-      found.push({ name, script: await scriptOf(scenario), topic });
-    }
+    const topic = text?.sweep;
+    if (!topic) continue;
+    const name = `${scenario.id} ${topic.value ?? "moment"}`;
+    found.push({ name, script: await scriptOf(scenario), topic });
   }
   return found;
 }
@@ -104,14 +97,27 @@ test.each(DECLARED)("$name shows what its text claims", async ({ name, script, t
   const lab = new Lab(realPort());
   await lab.opener.openPlayed(script, 0);
   await lab.player.reach(lab.preparedSteps);
-  const sweep = new Sweep(lab);
+  const sweep = new Sweep(lab, { isTrack: true });
   await sweep.open({ ...topic, end: lab.preparedSteps });
 
   expect([sweep.status, sweep.error]).toEqual(["done", null]);
   if (topic.fault) expect(sweep.fault?.action).toContain(topic.fault);
   const claims = CLAIMS[name]?.map((claim): unknown => expect.stringMatching(claim));
-  expect(describeBands(lab, defined(sweep.result))).toEqual(claims);
+  const result = defined(sweep.result);
+  expect(describeBands(lab, result)).toEqual(claims);
+  const borders = result.unit === "us" ? result.bands.slice(1) : [];
+  expect(borders.filter(({ first }) => !result.points[first]?.is_edge)).toEqual([]);
   lab.dispose();
+});
+
+test.each(LESSONS)("in the course, %s has no step between a sweep and its end", async (id) => {
+  const content = await loadLesson(id);
+  const isSweep = ({ name }: Step): boolean => Boolean(sectionOf(content.texts.en, name)?.sweep);
+  const { steps } = withSweepLast(content);
+  expect(steps.filter((step) => !isSweep(step))).toEqual(
+    content.steps.filter((one) => !isSweep(one)),
+  );
+  if (steps.some(isSweep)) expect(steps.findIndex(isSweep)).toBe(steps.length - 2);
 });
 
 test("a lesson opens a run in the lab just before its fault", async () => {

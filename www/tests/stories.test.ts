@@ -133,8 +133,15 @@ test("a moment inherits its scenario's directives, also in a file saved on Windo
   );
 });
 
+test("a moment's terms are those of its text, and the messages that it shows", () => {
+  const en = EN.replace("More.", "@show Reply\nTwo ACKs of S1 for epoch 2, and no voter.");
+  const [text] = parseScenarioTexts({ en, "zh-CN": ZH });
+  expect(text?.moments[0]?.terms).toEqual(["ACK", "epoch", "Reply"]);
+});
+
 test.each([
   ["@view data S2", "@view tree", 'invalid directive "@view tree" in "a"'],
+  ["? Why?", "@try servers\n@try delay\n? Why?", 'invalid directive "@try delay" in "a"'],
   ["### m: M", "### n: M", 'en.md has "a, n", but zh-CN.md has "a, m"'],
   ["### m: M", "### M", 'expected a heading "key: title", found "M"'],
   ["? Why?", "", "a has a question in only one language"],

@@ -67,7 +67,7 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
   const unknownMark = (): null => refuse(t("scenario.unknownMark", { id, name, all: text.marks }));
   const isStory = text.moments.length > 1 && !entry;
-  const sweep = isStory ? text.sweeps[0] : undefined;
+  const sweep = (isStory && text.sweep) || undefined;
   const opensSweep = sweep !== undefined && name === SWEEP_SCREEN;
   const named = opensSweep ? text.moments.at(-1)?.key : name;
   const mark = entry ? entry.mark || scenario.mark : named;

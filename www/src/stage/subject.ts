@@ -32,7 +32,13 @@ export type Subject = {
   zxids: readonly string[];
   paths: readonly string[];
   evidence?: ChosenEvidence | null;
+  /** The messages and concepts that a story's text uses. A view leaves out the others. */
+  terms?: readonly string[] | undefined;
 };
+
+/** Without a list of terms, a picture shows everything. */
+export const usesTerm = ({ terms }: Pick<Subject, "terms">, term: string): boolean =>
+  terms?.includes(term) ?? true;
 
 export const NO_SUBJECT: Subject = { hosts: new Set(), zxids: [], paths: [] };
 

@@ -5,14 +5,35 @@ import type { Frame } from "../../src/engine/types";
 import { formatZxid } from "../../src/i18n/format";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
+import { messageName } from "../../src/stage/pieces/message";
 import type { MomentText } from "../../src/course/stories/scenario-text";
 import { subjectsIn } from "../../tools/stories/split-names";
+import { termsIn } from "../../tools/stories/terms";
 import { momentAt, recordOf } from "./moments";
 
 function hostsIn(picture: Picture, { look }: MomentText) {
   const clients = look.view === "logs" ? [] : picture.clients.map(({ host }) => host);
   const hosts = [...picture.servers.map(({ sid }) => serverHost(sid)), ...clients];
   return hosts.map((host) => hostName(host, picture));
+}
+
+/** Other messages leave a trace in the picture, such as a tile, a tally or the mode of a repair. */
+const TRACELESS = [
+  "NOTIFICATION",
+  "FOLLOWERINFO",
+  "LEADERINFO",
+  "ACKEPOCH",
+  "NEWLEADER",
+  "UPTODATE",
+];
+
+/** The messages of `@show`, and those without a trace, must be in flight. */
+function missingMessages({ en, terms = [] }: MomentText, { flights }: Picture): string[] {
+  const written = termsIn([en.title, ...en.paragraphs].join(" "));
+  const inFlight = flights.map(({ flight }) => messageName(flight));
+  return terms
+    .filter((term) => TRACELESS.includes(term) || !written.includes(term))
+    .filter((term) => !inFlight.includes(term));
 }
 
 /** Each moment of a story has a later step, with the hosts and log entries that its text names. */
@@ -32,8 +53,11 @@ export function momentDefects(
     const { columns } = logsTable(picture.servers, picture.ensemble, repairsAt(source, position));
     const shown = [...hostsIn(picture, moment), ...columns.map((zxid) => zxid && formatZxid(zxid))];
     // A text may say that a znode does not exist.
-    return subjectsIn(moment.en.paragraphs.join(" "))
+    const missing = subjectsIn(moment.en.paragraphs.join(" "))
       .filter(({ is, text }) => (is === "host" || is === "zxid") && !shown.includes(text))
-      .map(({ text }) => `${moment.key} names ${text}, which is not shown`);
+      .map(({ text }) => text);
+    return [...missing, ...missingMessages(moment, picture)].map(
+      (name) => `${moment.key} names ${name}, which is not shown`,
+    );
   });
 }

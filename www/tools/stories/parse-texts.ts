@@ -8,17 +8,25 @@ import type { Article, Content } from "../../src/manual/texts";
 import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
 import { EVIDENCE_KINDS } from "../../src/stage/subject";
 import { STAGE_VIEWS } from "../../src/ui/views";
+import { termsIn } from "./terms";
 
 /** A moment whose names have not been resolved. */
-export type WrittenMoment = Article & { look: Look };
+export type WrittenMoment = Article & { look: Look; terms: string[] };
 export type WrittenScenario = Omit<ScenarioText, "moments" | "marks" | "setupSteps"> & {
   moments: WrittenMoment[];
 };
 
 const TRY = "@try ";
+const SHOW = "@show ";
 const CAPTIONS = ["step", "phase", "situation"] as const;
 
-type Section = Content & { key: string; question: string | null; directives: string[] };
+type Section = Content & {
+  key: string;
+  question: string | null;
+  directives: string[];
+  /** The messages that the text describes without their names. */
+  shown: string[];
+};
 
 const DEFAULT_LOOK: Look = {
   view: "servers",
@@ -46,17 +54,18 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
     }
     if (!en.question !== !zh.question) throw new Error(`${id} has a question in only one language`);
 
-    const sweepLines = en.directives.filter((line) => line.startsWith(TRY));
-    const directives = en.directives.filter((line) => !sweepLines.includes(line));
+    const sweepLine = en.directives.find((line) => line.startsWith(TRY));
+    const directives = en.directives.filter((line) => line !== sweepLine);
     const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
     return {
       ...articleOf(en, zh),
       question: en.question && zh.question ? { en: en.question, "zh-CN": zh.question } : null,
       look,
-      sweeps: sweepLines.map((line) => parseTopic(line.slice(TRY.length))),
+      sweep: sweepLine ? parseTopic(sweepLine.slice(TRY.length)) : null,
       moments: moments.map((moment, index) => ({
         ...articleOf(moment, translations[index] ?? moment),
         look: lookOf(moment, look),
+        terms: [...termsIn([moment.title, ...moment.paragraphs].join(" ")), ...moment.shown],
       })),
     };
   });
@@ -77,7 +86,10 @@ function sectionOf(text: string): Section {
     key,
     title,
     question: lines.find((line) => line.startsWith("? "))?.slice(2) ?? null,
-    directives: lines.filter((line) => line.startsWith("@")),
+    directives: lines.filter((line) => line.startsWith("@") && !line.startsWith(SHOW)),
+    shown: lines
+      .filter((line) => line.startsWith(SHOW))
+      .flatMap((line) => line.split(" ").slice(1)),
     paragraphs: lines.filter((line) => !/^(@|\? )/.test(line)),
   };
 }

@@ -10,6 +10,7 @@
   import LessonHeader from "../../course/lesson/LessonHeader.svelte";
   import NextLinks from "../../course/outline/NextLinks.svelte";
   import { keepStep, savedStep, stepPath } from "../../course/lesson/saved-step.svelte";
+  import { withSweepLast } from "../../course/lesson/sweep-last";
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
   import { Lab } from "../../engine/model/lab.svelte";
@@ -48,7 +49,13 @@
     isRestored = false;
     await closing;
     lab.dismiss();
-    const opened = await openLesson(lab, address, () => current === visits, savedStep);
+    const opened = await openLesson(
+      lab,
+      address,
+      () => current === visits,
+      savedStep,
+      withSweepLast,
+    );
     if (current !== visits) return;
     hasFailed = false;
     open = opened;

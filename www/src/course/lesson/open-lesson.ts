@@ -8,7 +8,7 @@ import { Lesson } from "./lesson.svelte";
 import LessonView from "./LessonView.svelte";
 import { recordResult } from "./saved-progress";
 import { type SavedStep, stepPath } from "./saved-step.svelte";
-import { PRACTICE } from "./steps";
+import { type LessonContent, PRACTICE } from "./steps";
 import { sectionOf } from "./parse-text";
 
 export type OpenLesson = { View: typeof LessonView; id: LessonId; lesson: Lesson };
@@ -17,13 +17,14 @@ export type OpenLesson = { View: typeof LessonView; id: LessonId; lesson: Lesson
  * Opens `#/lesson/ID`, `#/lesson/ID/STEP` or `#/lesson/ID/practice/SEED`. The text is ready at once,
  * and `ready` resolves when the lab shows the step. For an unknown lesson it returns null, and
  * `lab.problem` has the reason. It also returns null if `isWanted` is false after the download.
- * `recall` returns the answer or the attempt to continue with.
+ * `recall` returns the answer or the attempt to continue with, and `arrange` may reorder the steps.
  */
 export async function openLesson(
   lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
   address: string,
   isWanted: () => boolean = () => true,
   recall?: (id: LessonId) => SavedStep | undefined,
+  arrange = (content: LessonContent): LessonContent => content,
 ): Promise<(OpenLesson & { ready: Promise<void> }) | null> {
   const [requested = "", ...rest] = address.split("/").slice(2);
   const id = currentId(requested);
@@ -36,7 +37,7 @@ export async function openLesson(
     return null;
   }
 
-  const content = await loadLesson(id);
+  const content = arrange(await loadLesson(id));
   if (!isWanted()) return null;
   const lesson = new Lesson(lab, content, ({ is, name }, correct, choice) =>
     recordResult(id, name === PRACTICE ? PRACTICE : is, name, correct, choice),

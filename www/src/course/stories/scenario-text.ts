@@ -32,6 +32,8 @@ export type MomentText = Article & {
   parts: Record<Language, RichPart[]>;
   /** What the English title and paragraphs name, each once. */
   names: Name[];
+  /** The protocol's terms in them, and the messages of `@show`. Without it, all is drawn. */
+  terms?: string[];
 };
 
 /** `key` is the scenario's id. The last moment is its point, and only a story has others. */
@@ -43,6 +45,6 @@ export type ScenarioText = Article & {
   marks: string[];
   /** The number of steps that start the servers and connect the clients. */
   setupSteps: number;
-  /** The first one is the last screen of a story. */
-  sweeps: DeclaredTopic[];
+  /** The last screen of a story. */
+  sweep: DeclaredTopic | null;
 };

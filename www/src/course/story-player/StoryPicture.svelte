@@ -2,19 +2,20 @@
   It fills a flex column. -->
 <script lang="ts">
   import type { LabWith } from "../../engine/model/api";
+  import { NO_PATH } from "../../engine/model/commands/selection-state.svelte";
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { asksForCalls } from "../../lab/band/spotlight";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
-  import type { StagePart } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import { NO_SUBJECT, subjectOf } from "../../stage/subject";
+  import { setPlainPicture } from "../../stage/plain-picture";
+  import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
+  import { calmPicture, hiddenParts, introducedHosts } from "./calm-picture";
   import type { MomentPlayer } from "./moment-player.svelte";
-  import { withClients } from "./named-clients";
   import { spotlightOf } from "./moment-spotlight";
 
   type Props = {
@@ -28,22 +29,28 @@
   };
   let { lab, text, player, view, variant }: Props = $props();
 
-  const named = $derived(subjectOf(text.moments.flatMap(({ names }) => names)));
-  /** The ring shows the logs only in a story that names an entry. */
-  const hidden = $derived<readonly StagePart[]>([
-    "long-key",
-    "status",
-    "forecasts",
-    ...(text.look.arrangement === "ring" && named.zxids.length === 0 ? ["logs" as const] : []),
-  ]);
+  const NO_EVIDENCE = { kind: "none", server: null } as const;
+
+  setPlainPicture();
 
   const moment = $derived(variant ? undefined : player.current?.text);
   const look = $derived(moment?.look ?? text.look);
+  const ownPath = $derived(look.path === NO_PATH ? null : look.path);
   /** What the text names. While the run plays to the moment, the picture does not match it yet. */
   const spotlight = $derived(moment ? spotlightOf(moment) : null);
-  const atRest = $derived(player.shown ? spotlight : null);
-  const picture = $derived(variant ?? (lab.picture && withClients(lab.picture, named.hosts)));
   const hasInstrument = $derived(asksForCalls(spotlight) || spotlight?.evidence?.kind === "rule");
+  /** An instrument takes the place of the tallies on the stage. */
+  const atRest = $derived.by((): Subject | null => {
+    if (!player.shown || !spotlight) return null;
+    const evidence = hasInstrument ? NO_EVIDENCE : spotlight.evidence;
+    return { ...spotlight, evidence, terms: moment?.terms };
+  });
+  const subject = $derived({ ...(spotlight ?? NO_SUBJECT), terms: moment?.terms });
+  const hidden = $derived(hiddenParts(text, moment));
+  const hosts = $derived(introducedHosts(text, moment));
+  const picture = $derived(
+    variant ?? (lab.picture && calmPicture(lab.picture, hosts, moment, atRest)),
+  );
 
   function onselect(selection: Selection): void {
     if (!variant) lab.select(selection);
@@ -56,7 +63,9 @@
       {lab}
       view={view ?? look.view}
       focus={atRest?.hosts}
+      {subject}
       {spotlight}
+      zxids={subject.zxids.length > 0}
       captioned
       {onselect}
     >
@@ -65,7 +74,7 @@
           {picture}
           selection={lab.selection}
           {hidden}
-          path={variant ? look.path : lab.shownPath}
+          path={variant ? ownPath : lab.shownPath}
           truncated={variant ? undefined : truncatedAt(lab, lab.position)}
           bugs={lab.bugs}
           reduced={lab.reducedMotion || variant !== undefined}

@@ -13,7 +13,7 @@ export type Screen = {
   isAnswer: boolean;
 };
 
-export function screensOf({ moments, question, sweeps: [sweep] }: ScenarioText): Screen[] {
+export function screensOf({ moments, question, sweep }: ScenarioText): Screen[] {
   const language = currentLanguage();
   const screens = moments.map((moment): Screen => ({
     key: moment.key,

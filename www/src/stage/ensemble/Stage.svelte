@@ -17,6 +17,7 @@
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
   import { cropped, grown, outline, union } from "./geometry";
+  import { isPlainPicture, pieceElement } from "../plain-picture";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
   import { keyItem } from "./legend-strip";
   import { cellOf, type Layout } from "./layout";
@@ -120,6 +121,7 @@
     () => undefined,
   );
 
+  const isPlain = isPlainPicture();
   const unit = $derived(remProbe ? remInPixels() / 16 : 1);
 
   const steps = followSteps(
@@ -375,11 +377,15 @@
     {#each items as item (item.key)}
       {@const { host, selects, box } = item}
       {#if selects}
-        <button
-          class="plain-button"
-          type="button"
+        {@const { tag, attributes } = pieceElement(
+          isPlain,
+          toy ? undefined : isSame(selects, selection),
+        )}
+        <svelte:element
+          this={tag}
+          {...attributes}
+          class="piece plain-button"
           aria-label={nameOf(item)}
-          aria-pressed={toy ? undefined : isSame(selects, selection)}
           data-host={host}
           data-site={selects.kind === "site" ? selects.name : undefined}
           data-partition={selects.kind === "partition" ? "" : undefined}
@@ -387,9 +393,9 @@
           style:top="{box.y * scale}px"
           style:width="{box.width * scale}px"
           style:height="{box.height * scale}px"
-          onclick={(event) => activate(event, selects)}
-          onkeydown={(event) => onkeydown(event, host)}
-        ></button>
+          onclick={(event: MouseEvent) => activate(event, selects)}
+          onkeydown={(event: KeyboardEvent) => onkeydown(event, host)}
+        ></svelte:element>
       {:else if item.name}
         <p class="visually-hidden" data-export="skip">{item.name}</p>
       {/if}
@@ -466,7 +472,7 @@
     touch-action: pinch-zoom;
   }
 
-  button[data-host] {
+  .piece[data-host] {
     border-radius: 50%;
   }
 
@@ -476,7 +482,7 @@
     stroke-width: 3;
   }
 
-  button {
+  .piece {
     position: absolute;
     border-radius: 1rem;
   }

@@ -10,6 +10,7 @@
   import { formatZxid } from "../../i18n/format";
   import { t } from "../../i18n/t.svelte";
   import { rem } from "../../ui/measure";
+  import { isPlainPicture, pieceElement } from "../plain-picture";
   import { describeCell, describeRow } from "./labels";
   import type { Layout } from "./layout";
   import { cellsIn, coinX } from "./scene";
@@ -31,6 +32,8 @@
     ArrowUp: [-1, 0],
     ArrowDown: [1, 0],
   };
+
+  const isPlain = isPlainPicture();
 
   let root: HTMLElement;
 
@@ -76,23 +79,29 @@
   }
 </script>
 
-<div role="group" aria-label={t("logs.keys")} data-export="skip" bind:this={root}>
+<div
+  role="group"
+  aria-label={isPlain ? undefined : t("logs.keys")}
+  data-export="skip"
+  bind:this={root}
+>
   {#each rows as { row, targets } (row.server.sid)}
     {@const { sid } = row.server}
     {@const y = layout.yOf(sid)}
-    <button
-      type="button"
+    {@const { tag, attributes } = pieceElement(isPlain, selected === sid)}
+    <svelte:element
+      this={tag}
+      {...attributes}
       class="server plain-button"
       data-server={sid}
       aria-label={describeRow(row, table)}
-      aria-pressed={selected === sid}
       style:left={rem(coinX(layout) - coin / 2)}
       style:top={rem(y - coin / 2)}
       style:width={rem(coin)}
       style:height={rem(coin)}
       onclick={() => onserver(sid)}
-    ></button>
-    {#each targets as target (target.zxid)}
+    ></svelte:element>
+    {#each isPlain ? [] : targets as target (target.zxid)}
       {@const { slot, column, cell, zxid, isPicked } = target}
       <button
         class="plain-button"
@@ -113,7 +122,7 @@
 </div>
 
 <style>
-  button {
+  .plain-button {
     position: absolute;
     border-radius: 0.875rem;
     outline-offset: -0.125rem;

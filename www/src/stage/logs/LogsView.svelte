@@ -6,6 +6,7 @@
   import type { Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { litHosts } from "../dimming";
+  import { namedFlights } from "../named-flights";
   import Marks from "../pieces/Marks.svelte";
   import { NO_SUBJECT, type Subject } from "../subject";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
@@ -66,7 +67,8 @@
   );
   const layout = $derived(layoutLogs(table, size, [pickedColumn, ...namedColumns]));
   const scene = $derived(drawScene(table, layout, subject, litHosts(focus, subject)));
-  const motion = $derived(drawMotion(table, layout, lab.picture?.flights ?? [], elapsed));
+  const flights = $derived(namedFlights(lab.picture?.flights ?? [], lab.playing ? {} : subject));
+  const motion = $derived(drawMotion(table, layout, flights, elapsed));
   const selected = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
 
   const entryText = $derived.by(() => {

@@ -9,7 +9,7 @@ import { at, type Mark } from "../pieces/marks";
 import { box, hatchBox } from "../pieces/outlines";
 import { roleOf, serverPiece } from "../pieces/server";
 import { ellipsize, label, textWidth } from "../pieces/text";
-import { NO_SUBJECT, type Subject } from "../subject";
+import { NO_SUBJECT, type Subject, usesTerm } from "../subject";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
@@ -54,10 +54,12 @@ export function drawScene(
     const zxid = row.base && row.base.kind !== "earlier" ? formatZxid(row.base.zxid) : "";
     return inRow(row, zxid, drawBase(row, layout));
   });
+  const hasCache = usesTerm(subject, "committedLog");
+  const brackets = hasCache ? table.rows.flatMap((row) => drawBracket(row, layout)) : [];
   return [
     { key: "rows", x: 0, marks: fixed },
     { key: "highlights", x: 0, marks: drawHighlights(table, layout, subject.zxids) },
-    { key: "committedLog", x: 0, marks: drawCommittedLog(table, layout) },
+    { key: "committedLog", x: 0, marks: hasCache ? drawCommittedLog(table, layout) : [] },
     { key: "reasons", x: 0, marks: table.rows.flatMap((row) => drawReason(row, table, layout)) },
     { key: "bases", x: 0, marks: bases },
     ...layout.slots.map((slot, index) => ({
@@ -65,10 +67,10 @@ export function drawScene(
       x: slot.x,
       marks: [
         ...table.rows.flatMap((row) => inRow(row, zxidOf(slot), drawSlot(row, slot, layout))),
-        ...drawOperation(table, slot, layout),
+        ...(usesTerm(subject, "operations") ? drawOperation(table, slot, layout) : []),
       ],
     })),
-    { key: "brackets", x: 0, marks: table.rows.flatMap((row) => drawBracket(row, layout)) },
+    { key: "brackets", x: 0, marks: brackets },
     { key: "committed", x: 0, marks: drawCommitted(table, layout) },
   ];
 }

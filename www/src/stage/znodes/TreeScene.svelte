@@ -5,6 +5,7 @@
   import type { Selection } from "../../engine/model/picture/picture";
   import { DIMMED, isOutside } from "../dimming";
   import { clientLook } from "../pieces/client";
+  import { isPlainPicture, pieceElement } from "../plain-picture";
   import ClientPiece from "../pieces/ClientPiece.svelte";
   import { rem } from "../../ui/measure";
   import { clientName, watchText } from "./labels";
@@ -72,6 +73,7 @@
     return isOtherPath(path) && isOtherPath(parentOf(path));
   }
 
+  const isPlain = isPlainPicture();
   const at = ({ x, y }: Point): string => `left:${rem(x)};top:${rem(y)}`;
   const inBox = (box: Box): string =>
     `${at(box)};width:${rem(box.width)};height:${rem(box.height)}`;
@@ -79,12 +81,14 @@
 
 {#snippet pawn(client: ClientFrame, label: string, size: number)}
   {@const selected = client.host === selectedHost}
-  <button
+  {@const { tag, attributes } = pieceElement(isPlain, selected)}
+  <svelte:element
+    this={tag}
+    {...attributes}
     class="plain-button client"
     data-host={client.host}
     aria-label={label}
     style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
-    aria-pressed={selected}
     onclick={() => onselect({ kind: "client", host: client.host })}
   >
     <ClientPiece
@@ -93,7 +97,7 @@
       expired={client.expired_unaware}
       scale={size}
     />
-  </button>
+  </svelte:element>
 {/snippet}
 
 <div class="scene" style:width={rem(scene.width)} style:height={rem(scene.height)}>
@@ -113,7 +117,7 @@
           dimmed={isDimmed(item)}
           onclick={() => onselect({ kind: "znode", path })}
         />
-        {#if folded > 0 || (selected && path !== ROOT && item.children.length > 0)}
+        {#if folded > 0 || (selected && !isPlain && path !== ROOT && item.children.length > 0)}
           <button
             class="fold"
             aria-expanded={folded === 0}

@@ -3,6 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import { DIMMED } from "../dimming";
   import ZxidChip from "../pieces/ZxidChip.svelte";
+  import { isPlainPicture } from "../plain-picture";
   import { clientName, ordinal } from "./labels";
   import type { ZnodeItem } from "./visible-subtree";
   import { hasSubtitle, previewOf } from "./scene";
@@ -20,11 +21,14 @@
   };
   let { item, compact, selected, changed, named, dimmed, zxids, onclick }: Props = $props();
 
+  const isPlain = isPlainPicture();
   const { znode, owner, claim } = $derived(item);
   const preview = $derived(previewOf(item));
 </script>
 
-<button
+<svelte:element
+  this={isPlain ? "div" : "button"}
+  role={isPlain ? "group" : undefined}
   class="znode"
   class:compact
   class:changed
@@ -36,7 +40,7 @@
   style:opacity={dimmed ? DIMMED.entry : undefined}
   data-znode={item.path}
   title={item.path}
-  aria-pressed={selected}
+  aria-pressed={isPlain ? undefined : selected}
   {onclick}
 >
   <span class="title">
@@ -55,7 +59,7 @@
       {#if zxids}czxid <ZxidChip zxid={znode.czxid} />{/if}
     </span>
   {/if}
-</button>
+</svelte:element>
 {#if item.rank !== null}
   <span class="rank" title={t("data.rank", { rank: item.rank })}>{ordinal(item.rank)}</span>
 {/if}
