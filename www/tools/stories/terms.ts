@@ -7,7 +7,7 @@ const CONCEPTS = {
   epoch: /\bepochs?\b/i,
   vote: /\bvot(e|es|ed|ing)\b/i,
   discovery: /\bdiscovery\b/i,
-  timer: /\btime(out|s out| out)\b|\bseconds\b|\bsteps down\b|\d ms\b/i,
+  timer: /\btime(out|s out| out)\b|\bseconds\b|\d ms\b/i,
 };
 
 export function termsIn(text: string): string[] {

@@ -14,7 +14,9 @@ function told({ moments }: ScenarioText, moment: MomentText | undefined): Moment
 }
 
 export function hiddenParts(text: ScenarioText, moment: MomentText | undefined): StagePart[] {
-  const namesEntries = text.moments.some(({ names }) => names.some(({ is }) => is === "zxid"));
+  const namesEntries = told(text, moment).some(({ names }) =>
+    names.some(({ is }) => is === "zxid"),
+  );
   const isUnused = {
     logs: text.look.arrangement === "ring" && !namesEntries,
     epochs: !told(text, moment).some((one) => usesTerm(one, "epoch")),

@@ -192,8 +192,8 @@
   );
   const strip = $derived.by(() => {
     if (!scene || toy || viewpoint) return [];
-    const isBrief = hidden?.includes("long-key");
-    const key = keyItem(scene, step, messages, status, hasRings.current, isBrief);
+    const wording = { isBrief: hidden?.includes("long-key") ?? false, explainsNumbers: isPlain };
+    const key = keyItem(scene, step, messages, status, hasRings.current, wording);
     return key ? [keepItem(key)] : [];
   });
   const messageBoxes = $derived(

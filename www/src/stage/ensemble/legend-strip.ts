@@ -106,7 +106,7 @@ export function keyItem(
   messages: readonly PlacedMessage[],
   status: Status | null,
   hasRings: boolean,
-  isBrief = false,
+  { isBrief = false, explainsNumbers = false } = {},
 ): Item | null {
   const { key: area } = scene.layout;
   if (!area) return null;
@@ -115,13 +115,21 @@ export function keyItem(
   );
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
+  const hasVotes = topics.includes("vote");
+  // A story may show votes and log entries without explaining their numbers.
+  const explainsVotes = explainsNumbers && hasVotes && scene.hidden.includes("epochs");
+  const zxid = explainsNumbers && topics.findLast((name) => /^tile \d/.test(name))?.split(" ")[1];
   // A narrow key omits the last entries, so the least obvious symbols come first.
   const entries = [
+    ...(explainsVotes
+      ? [spelled("epoch", t("stage.key.epoch")), spelled("zxid", t("stage.key.lastZxid"))]
+      : []),
     ...(scene.partition ? [partitionEntry(picture)] : []),
     ...tileEntries(topics, [...UNSETTLED, "snapshot", "stored"]),
     ...symbolEntries(scene, hasRings),
-    ...(topics.includes("vote") ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
+    ...(hasVotes ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
+    ...(zxid ? [spelled(zxid, t("stage.key.zxid"))] : []),
     ...tileEntries(topics, ["applied"]),
   ];
   const style = { ...TEXT, weight: 600, fill: status?.alarming ? "danger" : "muted" };

@@ -46,9 +46,10 @@ export function drawScene(
   const inRow = (row: Row, zxid: string, marks: Mark[]): Mark[] =>
     dimmedIf(dimsLogs ? isOtherHost(hostOf(row)) : isOtherZxid(zxid), marks, DIMMED.entry);
 
+  const hasEpochs = usesTerm(subject, "epoch");
   const fixed = table.rows.flatMap((row) => [
     ...drawGroove(row, layout),
-    ...dimmedIf(isOtherHost(hostOf(row)), drawHead(row.server, layout), DIMMED.host),
+    ...dimmedIf(isOtherHost(hostOf(row)), drawHead(row.server, layout, hasEpochs), DIMMED.host),
   ]);
   const bases = table.rows.flatMap((row) => {
     const zxid = row.base && row.base.kind !== "earlier" ? formatZxid(row.base.zxid) : "";
@@ -112,7 +113,7 @@ function drawGroove({ server }: Row, { left, right, tile, yOf, isNarrow }: Layou
 /** The center of a server's piece. */
 export const coinX = ({ isNarrow, coin }: Layout): number => (isNarrow ? 27 : 18 + coin / 2);
 
-function drawHead(server: ServerFrame, layout: Layout): Mark[] {
+function drawHead(server: ServerFrame, layout: Layout, hasEpoch: boolean): Mark[] {
   const { sid, observer, current_epoch, deposed, paused } = server;
   const { coin, isNarrow, pitch } = layout;
   const x = coinX(layout);
@@ -135,7 +136,7 @@ function drawHead(server: ServerFrame, layout: Layout): Mark[] {
 
   const isTall = pitch >= 72;
   marks.push(label(roleName(server), textX, y - 10, style));
-  if (current_epoch !== undefined && (isTall || !fact)) {
+  if (hasEpoch && current_epoch !== undefined && (isTall || !fact)) {
     marks.push(at(textX - 1, y, epochChip(current_epoch, pitch < 48 ? 12 : 13).marks));
   }
   if (fact) marks.push(at(textX - 1, y + (isTall ? 24 : -1), flag(fact, "viewer").marks));
