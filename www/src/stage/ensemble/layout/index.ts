@@ -39,7 +39,7 @@ const WIDTH_PER_BUTTONS = 480;
 /** The shares of spare room that are tried, from the most to none. */
 const SPARE = Array.from({ length: 21 }, (_, index) => 1 - index / 20);
 
-const { large, medium, row, small, tiny, least } = METRICS;
+const { huge, large, medium, row, small, tiny, least } = METRICS;
 
 const tries =
   (shape: Shape, arrange: Arrange) =>
@@ -67,8 +67,13 @@ const BARE = { hasKey: false, countLines: 1 };
 
 // Each list goes from the most generous to the most frugal.
 const RINGS = [
-  wide(large, 3, [1.3, 1.15]),
-  wide(large, 2, [1.15, 1]),
+  wide(huge, 3, [1.3, 1.15]),
+  wide(huge, 2, [1.15]),
+  wide(large, 3, [1.15]),
+  wide(huge, 2, [1.05]),
+  wide(large, 2, [1.15]),
+  wide(huge, 2),
+  wide(large, 2),
   wide(medium, 2, [1.1, 1]),
   narrow(large, 2),
   narrow(medium, 2),

@@ -31,6 +31,8 @@ const CROWD = 6;
 const LEAST_LINK = 56;
 /** With five servers or more, the outer two stand this far into the corridor, which rounds it. */
 const ROUNDING = 0.42;
+/** A link of this length has room for two labeled messages. More would only flatten the ring. */
+const STEP_MAX = 280;
 
 const within = ([least, most]: Range, share: number): number =>
   Math.round(least + (most - least) * share);
@@ -62,7 +64,9 @@ function ring(style: RingStyle): Arrange {
     const [narrowest, widest] = scaled(style.corridor, metrics.zone);
     const corridor = within([narrowest * Math.max(1, servers.length / CROWD), widest], spare.y);
     const steps = scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1));
-    const step = Math.max(isFlat ? metrics.zone + LEAST_LINK : 0, within(steps, spare.x));
+    const step = isFlat
+      ? Math.max(metrics.zone + LEAST_LINK, within(steps, spare.x))
+      : Math.min(STEP_MAX, within(steps, spare.x));
     const width = within(style.textWidth, Math.min(1, 2 * spare.x));
 
     const all: Seated[] = [];
