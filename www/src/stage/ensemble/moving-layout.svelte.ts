@@ -9,7 +9,7 @@ const MOVE_MS = 400;
 /** The layout `to`, with its pieces `share` of the way from their places in `from`. */
 export function partlyMoved(from: Layout, to: Layout, share: number): Layout {
   const ratio = from.zoom / to.zoom;
-  return withMovedCells(to, (host, { anchor }) => {
+  return withMovedCells({ ...to, destination: to }, (host, { anchor }) => {
     const old = cellOf(from, host)?.anchor;
     if (!old) return { x: 0, y: 0 };
     return {

@@ -69,6 +69,8 @@ export type Layout = Size &
     key: Box | null;
     /** The areas that nothing else may cover. */
     reserved: Box[];
+    /** While the pieces slide, the layout in which they will rest. */
+    destination?: Layout;
   };
 
 /** The choices that a shape is drawn with. */
