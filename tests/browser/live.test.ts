@@ -59,11 +59,16 @@ test("the page shows the real servers, and its faults reach their processes", as
   await press(page, "Resume");
   await expect.poll(() => server(id)).toMatchObject({ process: "running" });
 
-  // The Znodes tab opens the page's own session, which is a client like any other.
+  // The Znodes tab opens the page's own session, which only the list of sessions shows.
   await openPanel(page, "Znodes");
-  await page.getByRole("button", { name: /this page/ }).click();
-  const [session] = (await ensemble.status()).sessions.items;
+  await page.locator("[role=treeitem][title='/zookeeper']").waitFor();
+  await page.evaluate(() => window.zablabLive.lab.select(null));
   await openPanel(page, "Details");
+  const ownRow = page.getByRole("listitem").filter({ hasText: "this page" });
+  await ownRow.waitFor();
+  expect(await page.getByRole("button", { name: /this page/ }).count()).toBe(0);
+  await ownRow.getByRole("button").click();
+  const [session] = (await ensemble.status()).sessions.items;
   await page.getByRole("definition").getByText(String(session?.id)).waitFor();
   expect(await axeFindings(page, { within: "aside" })).toEqual([]);
   await press(page, "Expire session");
@@ -119,12 +124,19 @@ test("an embed loads no live code and sends no request to the control API", asyn
   await close();
 });
 
-test("a static host explains how to start real servers", async ({ lab }) => {
+test("a static host plays a recorded failover, beside the command that starts real servers", async ({
+  lab,
+}) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);
   await page.getByRole("link", { name: "Real servers" }).click();
-  await page.locator("[data-reason=absent]").waitFor();
+  await page.getByRole("region", { name: "Recording, not live" }).waitFor();
+  await page.getByRole("region", { name: "Start your own" }).getByText("$ zablab up").waitFor();
+  await describes(page, 3).toContain("DOWN");
+  await page.getByRole("slider").waitFor();
   expect(await axeFindings(page)).toEqual([]);
+  await page.getByRole("slider").press("End");
+  await describes(page, 2).toContain("LEADING, epoch 2");
   await close();
 });
 

@@ -50,6 +50,30 @@ test("the last election plays on the stage", async ({ lab }) => {
   await close();
 });
 
+test("the Znodes tab's session and watches are hidden, but the console's are not", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  const watches = (): Promise<string[][] | undefined> =>
+    page.evaluate(() =>
+      window.zablabLive.lab.picture?.clients.map((one) => one.watches.map(({ path }) => path)),
+    );
+  await waitFor(page, () => window.zablabLive?.lab.backend.current);
+  await openPanel(page, "Znodes");
+  await expect.poll(async () => (await ensemble.status()).watches.total).toBeGreaterThan(0);
+  await waitFor(page, () =>
+    window.zablabLive.lab.backend.replayed?.clients.some(({ done }) => done.length > 0),
+  );
+  await expect.poll(watches).toEqual([]);
+
+  await press(page, "Console");
+  const prompt = page.getByRole("textbox", { name: "zkCli command" });
+  await prompt.fill("get -w /zookeeper/config");
+  await prompt.press("Enter");
+  await expect.poll(watches).toEqual([["/zookeeper/config"]]);
+  await close();
+});
+
 test("a real write and election are replayed, branched, saved and reopened", async ({ lab }) => {
   const { page, close } = await lab.open({ ...ensemble.live, calm: true });
   await waitFor(page, () => window.zablabLive?.lab.backend.current);

@@ -10,6 +10,7 @@ import {
   outageLabels,
   phaseLabels,
 } from "../src/lab/timeline/phase-and-outage-labels";
+import { spacedDots } from "../src/lab/timeline/spaced-dots";
 import { branchName } from "../src/lab/timeline/branch-name";
 import {
   mergeFolds,
@@ -256,4 +257,10 @@ describe("the layout", () => {
   test("has room for what has been played", () => {
     fc.assert(fc.property(fc.nat(1e8), (played) => trackLength(played) >= played));
   });
+});
+
+test("the dots of key moments never touch, and a thousand writes have none", () => {
+  const shown = (xs: number[]): number[] => spacedDots(xs.map((x) => ({ x }))).map(({ x }) => x);
+  const writes = Array.from({ length: 1000 }, (_, index) => 100 + index / 2);
+  expect(shown([0, 4, 8, 12, 50, ...writes, 700])).toEqual([0, 12, 50, 700]);
 });

@@ -1,9 +1,11 @@
-<!-- The page at `#/live`: the live ensemble if this tab has a token, and otherwise instructions. -->
+<!-- The page at `#/live`: the live ensemble if this tab has a token, and otherwise
+     instructions or, without any servers, a recording. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
   import Instructions from "../real/live/Instructions.svelte";
   import { takeToken } from "../real/live/access-token";
+  import LazyComponent from "../ui/LazyComponent.svelte";
   import type { Settings } from "../ui/settings.svelte";
   import { hasLiveEnsemble } from "./early-downloads";
   import LivePage from "./LivePage.svelte";
@@ -21,6 +23,8 @@
 
 {#if token !== null}
   {#key token}<LivePage {settings} {token} {visible} />{/key}
+{:else if visible && hasLiveEnsemble}
+  <Instructions {settings} reason="noToken" />
 {:else if visible}
-  <Instructions {settings} reason={hasLiveEnsemble ? "noToken" : "absent"} />
+  <LazyComponent load={() => import("./FailoverPage.svelte")} {settings} />
 {/if}

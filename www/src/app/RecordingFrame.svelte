@@ -20,8 +20,18 @@
     /** Entries for the header's menu, before the links to other pages. */
     items?: readonly MenuEntry[];
     panels?: CustomPanels;
+    /** Replaces the banner of a saved recording. */
+    fileBanner?: Snippet;
   };
-  let { lab, items = [], panels = {}, banner: presentBanner, notice, ...props }: Props = $props();
+  let {
+    lab,
+    items = [],
+    panels = {},
+    banner: presentBanner,
+    fileBanner,
+    notice,
+    ...props
+  }: Props = $props();
 
   let workbench = $state<Workbench>();
 
@@ -46,7 +56,7 @@
 
 <Workbench bind:this={workbench} {...props} {lab} page="live" heading={props.title} items={menu}>
   {#snippet afterPresent()}
-    {#if lab.backend.hasRecording}
+    {#if lab.backend.hasRecording && !fileBanner}
       <HeaderButton
         icon="download"
         label={t("recording.save")}
@@ -57,6 +67,8 @@
   {#snippet banner()}
     {#if lab.backend.atPresent}
       {@render presentBanner?.()}
+    {:else if fileBanner && lab.backend.mode === "file"}
+      {@render fileBanner()}
     {:else}
       <RecordingBanner
         {lab}

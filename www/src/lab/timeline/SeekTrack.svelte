@@ -18,6 +18,7 @@
   } from "./phase-and-outage-labels";
   import { grabFault } from "./grab-fault";
   import MomentMarks from "./MomentMarks.svelte";
+  import { spacedDots } from "./spaced-dots";
   import { trackLength, trackScale } from "./track-scale";
   import TrackLabels from "./TrackLabels.svelte";
 
@@ -79,6 +80,9 @@
     const moments = record.keyMoments(lastKeyMoment.position, KEY_MOMENTS_MAX);
     return moments.map((moment) => ({ ...moment, story: story.at(moment.position) }));
   });
+  const dots = $derived(
+    spacedDots(keyMoments.map(({ position, story }) => ({ position, x: scale.xOf(story) }))),
+  );
   const moments = $derived(
     (outline?.moments ?? []).map((position) => ({ position, story: storyOf(position) })),
   );
@@ -208,8 +212,8 @@
     {slim}
     measuring={measured !== null}
   />
-  {#each keyMoments as { position, story } (position)}
-    <i style:left="{scale.xOf(story)}px"></i>
+  {#each dots as { position, x } (position)}
+    <i style:left="{x}px"></i>
   {/each}
   <div class="window">
     {#if hasUnseenSteps.current}

@@ -23,8 +23,16 @@ export class LiveEnsemble {
   connection = $state<Connection>("connecting");
   /** The id of the page's own ZooKeeper session, while it has one. */
   ownSession = $state<Hex | null>(null);
+  /** True once the user has entered a command in the console, which uses that session. */
+  #hasUsedConsole = $state(false);
   /** The actions that have not taken effect yet, oldest first. */
   pendingActions = $state.raw<readonly string[]>([]);
+
+  /** The page's own session, as long as it only serves the Znodes tab and owns no znode. */
+  readonly hiddenSession: Hex | null = $derived.by(() => {
+    const own = this.status?.sessions.items.find(({ id }) => id === this.ownSession);
+    return this.#hasUsedConsole || own?.ephemerals ? null : this.ownSession;
+  });
 
   readonly #lifetime = new AbortController();
 
@@ -57,6 +65,11 @@ export class LiveEnsemble {
   /** The name of a session's client on the stage, such as `C1`. */
   clientName(session: Hex): string | null {
     return this.servers.clientNames.get(session)?.toUpperCase() ?? null;
+  }
+
+  onConsoleCommand(line: string): void {
+    this.#hasUsedConsole = true;
+    this.servers.browserReads.onCommand(line);
   }
 
   /** Performs an action such as `crash 3` on the real ensemble. On failure, see `lab.problem`. */

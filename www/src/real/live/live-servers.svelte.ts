@@ -1,5 +1,5 @@
 // The servers of `zablab up` as the live page shows them at the present, and the actions on them.
-import type { Frame, Hex, ZnodeFrame } from "../../engine/types";
+import type { ClientFrame, Frame, Hex, ZnodeFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { Action } from "../../engine/model/record/branching-run";
 import type { Picture } from "../../engine/model/picture/picture";
@@ -13,6 +13,8 @@ import type { Status } from "./status-types";
 export type Ensemble = {
   readonly lab: RecordedLab;
   readonly status: Status | null;
+  /** A session that the stage leaves out. */
+  readonly hiddenSession: Hex | null;
   perform(action: string): Promise<boolean>;
 };
 
@@ -41,10 +43,10 @@ export class LiveServers implements RecordedServers {
 
   /** Comes from the recording if that is up to date, and otherwise from the status. */
   readonly picture: Picture | null = $derived.by(() => {
-    const { lab, status } = this.#ensemble;
+    const { lab, status, hiddenSession } = this.#ensemble;
     const { current, replayed } = lab.backend;
-    if (current && replayed) return presentPicture(replayed, lab.selection);
-    return status && statusPicture(status, this.clientNames, lab.selection);
+    if (current && replayed) return presentPicture(replayed, lab.selection, hiddenSession);
+    return status && statusPicture(status, this.clientNames, lab.selection, hiddenSession);
   });
 
   constructor(ensemble: Ensemble) {
@@ -69,6 +71,10 @@ export class LiveServers implements RecordedServers {
     if ("line" in action) return this.#ensemble.perform(action.line);
     this.#ensemble.lab.refuse(t("live.action.simulatorOnly"));
     return false;
+  }
+
+  showClient(client: ClientFrame): ClientFrame {
+    return this.browserReads.withoutWatches(client);
   }
 
   isNoise(frame: Frame): boolean {

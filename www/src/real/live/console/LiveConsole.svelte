@@ -33,7 +33,7 @@
     session.post<Completion>("complete", { line }).catch(() => ({ head: line, candidates: [] }));
 
   function onenter(text: string): void {
-    live.servers.browserReads.onCommand(text);
+    live.onConsoleCommand(text);
     input.enter(text);
   }
 

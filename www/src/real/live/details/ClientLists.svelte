@@ -19,6 +19,12 @@
     return (item: { server: Sid; session: Hex }): boolean =>
       item.server === server || item.session === session;
   });
+
+  const watches = $derived.by(() => {
+    const { items: all, total } = status.watches;
+    const items = all.filter((one) => !live.servers.browserReads.ownsWatch(one.session, one.path));
+    return { items, total: total - (all.length - items.length) };
+  });
 </script>
 
 {#snippet client(id: Hex)}
@@ -68,7 +74,7 @@
   {/snippet}
 </BoundedList>
 
-<BoundedList id="watches" title={t("live.details.watches")} list={status.watches} {filter}>
+<BoundedList id="watches" title={t("live.details.watches")} list={watches} {filter}>
   {#snippet row({ session, path, kind })}
     <div class="inspector-line">
       <span>{@render client(session)} <bdi class="inspector-code">{path}</bdi></span>

@@ -18,8 +18,11 @@
   };
   let { lab, recording, onplay, children }: Props = $props();
 
-  const percentLeft = $derived(
-    recording?.state === "on" ? Math.round(100 * (1 - recording.bytes / recording.capacity)) : null,
+  /** Below this, the end of the recording is too far away to mention. */
+  const PERCENT_MIN = 50;
+
+  const percent = $derived(
+    recording?.state === "on" ? Math.round((100 * recording.bytes) / recording.capacity) : 0,
   );
 </script>
 
@@ -28,7 +31,7 @@
     {@render children()}
     {#if lab.backend.hasRecording && !lab.backend.stop}
       <small class="ellipsis muted">
-        {#if percentLeft !== null}{t("recording.capacity", { percent: percentLeft })}{/if}
+        {#if percent >= PERCENT_MIN}{t("recording.capacity", { percent })}{/if}
         {#if !lab.backend.current}{t("recording.catchingUp")}
         {:else if lab.backend.firstStep > 0}{t("recording.present.window")}
         {:else}{t("recording.present")}{/if}

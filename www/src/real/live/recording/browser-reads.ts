@@ -1,5 +1,6 @@
-// Recognizes the steps in which the Znodes tab reads the tree, so that they count as routine.
-import type { CallFrame, Frame, Hex, MessageId } from "../../../engine/types";
+// Recognizes the steps in which the Znodes tab reads the tree, so that they count as routine,
+// and the watches that it sets, so that they are not shown.
+import type { CallFrame, ClientFrame, Frame, Hex, MessageId } from "../../../engine/types";
 
 /** The tab's requests that set no watch. */
 const UNWATCHED = ["getAcl", "removeWatches", "multiRead"];
@@ -14,7 +15,7 @@ export class BrowserReads {
   readonly #messages = new Set<MessageId>();
 
   onCommand(line: string): void {
-    if (!/\s-w\b|getAcl|removewatches/i.test(line)) return;
+    if (!/\s-w\b|getAcl|addWatch|removewatches/i.test(line)) return;
     for (const word of line.split(/[\s"']+/)) this.#typed.add(word);
   }
 
@@ -28,6 +29,16 @@ export class BrowserReads {
     if ((!isRequest && !isDelivery) || mark !== null) return false;
     for (const { id } of sent) this.#messages.add(id);
     return true;
+  }
+
+  /** True for a watch of the tab, as opposed to one that the user has set in the console. */
+  ownsWatch(session: Hex | null, path: string): boolean {
+    return this.sessions.has(session ?? "") && !this.#typed.has(path);
+  }
+
+  withoutWatches(client: ClientFrame): ClientFrame {
+    const watches = client.watches.filter(({ path }) => !this.ownsWatch(client.session, path));
+    return watches.length < client.watches.length ? { ...client, watches } : client;
   }
 
   #isRead(call: CallFrame | undefined): boolean {

@@ -1,6 +1,6 @@
 // The backend for a recording of real servers, live or from a file. Branch 0 is the recording, and
 // every other branch is simulated.
-import type { Frame, Host, Marker, RecordingWindow } from "../../../engine/types";
+import type { ClientFrame, Frame, Host, Marker, RecordingWindow } from "../../../engine/types";
 import type { ViewState } from "../../../engine/model/api";
 import type { RunSource } from "../../../engine/model/record/branching-run";
 import { type Cursor, START } from "../../../engine/model/record/cursor";
@@ -27,6 +27,8 @@ export interface RecordedServers extends RealServers {
   readonly isRecording: boolean;
   /** Whether a step only serves the page itself. */
   isNoise(frame: Frame): boolean;
+  /** Removes from a client what only serves the page itself. */
+  showClient(client: ClientFrame): ClientFrame;
 }
 
 /** Returns a recording's bytes from an offset on. */
@@ -104,6 +106,7 @@ export class RecordedBackend implements RunBackend, Replay {
     this.#run.onframe = (frame) => {
       if (servers?.isNoise(frame)) frame.noise = true;
     };
+    if (servers) this.#run.showClient = (client) => servers.showClient(client);
   }
 
   get mode(): ReplayMode {

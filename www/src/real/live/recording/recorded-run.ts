@@ -1,6 +1,13 @@
 // A run whose first branch replays a recording. That branch grows only with the recording's bytes:
 // the simulator neither extends it nor discards its steps.
-import type { Done, Frame, RecordingOutline, RecordingView, Request } from "../../../engine/types";
+import type {
+  ClientFrame,
+  Done,
+  Frame,
+  RecordingOutline,
+  RecordingView,
+  Request,
+} from "../../../engine/types";
 import { BranchingRun } from "../../../engine/model/record/branching-run";
 import { toBase64 } from "../base64";
 
@@ -15,6 +22,8 @@ const NO_OUTLINE: RecordingOutline = { from: 0, full: false, markers: [], omitte
 export class RecordedRun extends BranchingRun {
   /** Sees each new frame of the recording before it is indexed. */
   onframe: (frame: Frame) => void = () => undefined;
+  /** Returns what the page shows of a client, on any branch. */
+  showClient: (client: ClientFrame) => ClientFrame = (client) => client;
 
   #view: RecordingView | null = null;
   #outline = NO_OUTLINE;
@@ -81,6 +90,7 @@ export class RecordedRun extends BranchingRun {
 
   protected override async request(request: Request): Promise<Done> {
     const done = await super.request(request);
+    for (const frame of done.frames) frame.clients = frame.clients.map(this.showClient);
     this.#view = done.view.recording ?? null;
     if (request.do === "open") this.#outline = NO_OUTLINE;
     else if ((request.do === "feed" || request.do === "window") && done.data !== undefined) {

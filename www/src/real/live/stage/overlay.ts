@@ -43,7 +43,7 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
       own,
       kind: t(own ? "live.client.own" : "live.client.real"),
       session: client.session,
-      detail: status ? presentDetail(client, status) : recordedDetail(client),
+      detail: status ? presentDetail(client, status, own) : recordedDetail(client),
     };
   }
 

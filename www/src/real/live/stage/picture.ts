@@ -37,18 +37,28 @@ const NO_STEP: Frame = {
 };
 
 /** The oldest open sessions, so that short-lived ones do not move the others, and the selected one. */
-function shownClients(clients: readonly ClientFrame[], selection: Selection): ClientFrame[] {
+function shownClients(
+  clients: readonly ClientFrame[],
+  selection: Selection,
+  hidden: Hex | null,
+): ClientFrame[] {
   const open = clients.filter(
     ({ state, session, expired_unaware }) =>
       session !== null && state !== "Closed" && state !== "Expired" && !expired_unaware,
   );
   const selected = selection?.kind === "client" ? selection.host : null;
-  return open.filter(({ host }, index) => index < CLIENTS_SHOWN || host === selected);
+  return open
+    .filter(({ host, session }) => session !== hidden || host === selected)
+    .filter(({ host }, index) => index < CLIENTS_SHOWN || host === selected);
 }
 
 /** The end of the recording as the present. Real messages and heartbeats are too quick to follow. */
-export function presentPicture(replayed: Picture, selection: Selection): Picture {
-  const clients = shownClients(replayed.clients, selection);
+export function presentPicture(
+  replayed: Picture,
+  selection: Selection,
+  hiddenSession: Hex | null = null,
+): Picture {
+  const clients = shownClients(replayed.clients, selection, hiddenSession);
   return { ...replayed, clients, flights: [], deadlines: [], moment: null, real: true };
 }
 
@@ -57,13 +67,14 @@ export function statusPicture(
   status: Status,
   names: ReadonlyMap<Hex, string>,
   selection: Selection,
+  hiddenSession: Hex | null = null,
 ): Picture {
   const logs = status.servers.map(knownState).map((state) => (state ? logOf(state) : []));
   const longest = Math.max(0, ...logs.map((log) => log.length));
   const servers = status.servers.map((server, index) =>
     serverFrame(server, logs[index] ?? [], longest),
   );
-  const clients = shownClients(clientFrames(status, names), selection);
+  const clients = shownClients(clientFrames(status, names), selection, hiddenSession);
   const voters = status.servers.filter(({ observer }) => !observer);
   return {
     cursor: { branch: 0, position: 0, fraction: 0 },

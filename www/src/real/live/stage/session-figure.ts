@@ -16,10 +16,13 @@ const DETAIL: TextStyle = { size: 12, weight: 500, fill: "muted" };
 const DETAIL_WIDTH = 144;
 
 /** The numbers of the session's ephemeral znodes and watches, unless they are zero or unknown. */
-export function presentDetail({ session, state }: ClientFrame, status: Status): string {
+export function presentDetail(client: ClientFrame, status: Status, isOwn: boolean): string {
+  const { session, state } = client;
   if (state !== "Connected") return t("live.client.disconnected");
-  const { ephemerals = 0, watches = 0 } =
-    status.sessions.items.find(({ id }) => id === session) ?? {};
+  const reported = status.sessions.items.find(({ id }) => id === session);
+  const ephemerals = reported?.ephemerals ?? 0;
+  // The status also counts the watches of the Znodes tab.
+  const watches = isOwn ? client.watches.length : (reported?.watches ?? 0);
   const counts = (key: "live.ephemerals" | "live.ephemerals.short"): string =>
     [ephemerals && t(key, { count: ephemerals }), watches && t("live.watches", { count: watches })]
       .filter(Boolean)
