@@ -37,6 +37,7 @@ const LONG_TESTS = [
   "recording-window",
   "reference",
   "released",
+  "released-scenarios",
   "same-moment",
   "sites",
   "stage",

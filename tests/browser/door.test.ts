@@ -44,6 +44,7 @@ test("a click crashes and restarts, and the keyboard cuts off a server", async (
 test("a finger cuts the network", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, size: SIZES.phone });
   await says(page, /All three servers have pink/);
+  await page.getByText("Tap a server to crash it").waitFor();
   expect(await clipped(page)).toEqual([]);
   const follower = await page.locator("button[data-host=s1]").boundingBox();
   const y = (follower?.y ?? 0) + (follower?.height ?? 0) + 15;

@@ -33,7 +33,7 @@ test("every page has the same header, which marks its section", async ({ lab }) 
   await page.keyboard.type("marking\n");
   await page.locator("main li a[href='#/learn/mark']").waitFor();
   await page.getByRole("link", { name: "中文" }).click();
-  await page.getByRole("link", { name: "手册" }).waitFor();
+  await page.getByRole("navigation", { name: "主菜单" }).getByText("手册").waitFor();
   await close();
 });
 

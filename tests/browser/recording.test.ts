@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 
 import type { Page } from "playwright-core";
-import { afterAll, beforeAll, expect } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished } from "vitest";
 
 import type { RecordedLab } from "../../www/src/real/live/recording/recorded-lab";
 import { card, type Ensemble, startEnsemble } from "./ensemble";
@@ -53,14 +53,17 @@ test("the last election plays on the stage", async ({ lab }) => {
 test("the Znodes tab's session and watches are hidden, but the console's are not", async ({
   lab,
 }) => {
-  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  // The other tests count the sessions and writes of the shared ensemble.
+  const own = await startEnsemble();
+  onTestFinished(own.stop);
+  const { page, close } = await lab.open({ ...own.live, calm: true });
   const watches = (): Promise<string[][] | undefined> =>
     page.evaluate(() =>
       window.zablabLive.lab.picture?.clients.map((one) => one.watches.map(({ path }) => path)),
     );
   await waitFor(page, () => window.zablabLive?.lab.backend.current);
   await openPanel(page, "Znodes");
-  await expect.poll(async () => (await ensemble.status()).watches.total).toBeGreaterThan(0);
+  await expect.poll(async () => (await own.status()).watches.total).toBeGreaterThan(0);
   await waitFor(page, () =>
     window.zablabLive.lab.backend.replayed?.clients.some(({ done }) => done.length > 0),
   );

@@ -13,6 +13,7 @@ import {
 } from "../src/i18n/format";
 import { chooseLanguage, languageOf, LANGUAGES } from "../src/i18n/language";
 import { bugMessages } from "../tools/messages";
+import { withTouchWording } from "../src/i18n/touch-wording";
 
 type Catalogue = { readonly [key: string]: Message };
 const files = import.meta.glob<{ default: Catalogue }>("../../messages/*/*.json", {
@@ -167,4 +168,9 @@ describe("the language", () => {
       null,
     ]);
   });
+});
+
+test("a touch screen is told to tap", () => {
+  const messages = { a: "Click it, or click {name}.", b: "Shift-click, or use a clicker." };
+  expect(withTouchWording(messages)).toEqual({ ...messages, a: "Tap it, or tap {name}." });
 });

@@ -8,6 +8,7 @@ import type { Key } from "./keys";
 import type { Language } from "./language";
 import { rememberLanguage, wantedLanguage } from "./language-preference";
 import type { Part as TextPart } from "./parts";
+import { withTouchWording } from "./touch-wording";
 
 export type { Key };
 
@@ -104,7 +105,8 @@ async function load(part: Part): Promise<void> {
   const added = loadedParts.includes(part) ? [] : [part];
   const isAddition = target === loadedLanguage;
   const needed = isAddition ? added : [...loadedParts, ...added];
-  const catalogues = await Promise.all(needed.map((one) => fetchWithFallback(target, one)));
+  const fetched = await Promise.all(needed.map((one) => fetchWithFallback(target, one)));
+  const catalogues = target === "en" && isTouchScreen() ? fetched.map(withTouchWording) : fetched;
 
   // Another call may have changed the language or added a part in the meantime.
   const isCurrent =
@@ -117,6 +119,9 @@ async function load(part: Part): Promise<void> {
   if (isAddition) addMessages(catalogues);
   else replaceMessages(target, catalogues);
 }
+
+const isTouchScreen = (): boolean =>
+  typeof matchMedia === "function" && matchMedia("(pointer: coarse)").matches;
 
 function addMessages(catalogues: readonly Catalogue[]): void {
   Object.assign(messages, ...catalogues);

@@ -105,7 +105,7 @@
   {#if back}
     {@const label = t(`header.back.${back.kind}`, { number: back.number ?? 0 })}
     <a class="button quiet back" href={back.address} aria-label={label}>
-      <Icon name="back" size={16} />{isTight ? back.number : label}
+      <Icon name="back" size={16} />{roomy.current ? label : back.number}
     </a>
   {/if}
 {/snippet}
@@ -122,7 +122,7 @@
     <Menu label={`${t("header.menu")} ${name}`.trim()} class="button quiet strong" {items}>
       {#snippet trigger()}<Icon name="menu" />{name}{/snippet}
     </Menu>
-    {#if isTight}{@render backLink()}{/if}
+    {@render backLink()}
     {@render children?.()}
   {/if}
   {#snippet tools()}
@@ -145,9 +145,9 @@
     <SettingsMenu {settings} actions={settingsActions} />
   {/snippet}
   {#snippet below()}
-    {#if (back && !isTight) || pages.length > 0 || (roomy.current && children)}
+    {#if pages.length > 0 || (roomy.current && (back || children))}
       <div class="bar" class:wraps={pages.length > 0}>
-        {#if !isTight}{@render backLink()}{/if}
+        {#if roomy.current}{@render backLink()}{/if}
         {#each pages as [name, href] (name)}
           <a class="button quiet" {href} aria-current={name === page ? "page" : undefined}>
             {t(`nav.${name}`)}

@@ -51,7 +51,8 @@
   onDestroy(() => lab.dispose());
   void lab.opener.openPlayed(DOOR_SCRIPT, Infinity).then(proceed);
 
-  const hints = new SvelteSet(["crash", "cut"]);
+  /** The gestures that the visitor has not tried. Only the first has a hint. */
+  const untried = new SvelteSet(["crash", "cut"]);
   let returned = $state<number | null>(null);
   let chosen = $state<Color>("pink");
 
@@ -98,7 +99,7 @@
   }
 
   function cutOff(sid: number): void {
-    hints.delete("cut");
+    untried.delete("cut");
     void act([`partition ${sid} from ${SERVERS.filter((other) => other !== sid).join()}`]);
   }
 
@@ -113,7 +114,7 @@
     if (selection?.kind === "partition") heal();
     if (selection?.kind !== "server") return;
     const { sid } = selection;
-    hints.delete("crash");
+    untried.delete("crash");
     const isUp = lab.picture?.servers.some((server) => server.sid === sid && server.up);
     void act([`${isUp ? "crash" : "start"} ${sid}`], isUp ? null : sid);
   }
@@ -179,10 +180,9 @@
             <div><ColorButtons current={chosen} onwrite={write} /></div>
             <p>{t("door.pick")}</p>
           </div>
-          {#if level === "simple" && hints.has("crash")}
+          {#if level === "simple" && untried.has("crash")}
             {@render hint(t("door.hint.crash"), places.crash, layout.width, scale)}
-          {/if}
-          {#if level === "simple" && hints.has("cut")}
+          {:else if level === "simple" && untried.has("cut")}
             {@render hint(t("door.hint.cut"), places.cut, layout.width, scale)}
             <svg class="line cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
               <circle cx={places.cutLine[0].x} cy={places.cutLine[0].y} r="4" />
@@ -238,6 +238,8 @@
   .hint {
     width: max-content;
     max-width: min(8.8em, var(--room) - 0.5rem);
+    /* Chinese breaks at its comma. */
+    word-break: keep-all;
   }
 
   .swatches > div {
