@@ -75,8 +75,9 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
 
   await next.tap();
   await page.getByRole("region", { name: "One-way partition" }).waitFor();
-  await page.getByRole("link", { name: "All stories" }).click();
-  await page.getByRole("link", { name: "Free play" }).click();
+  await page.getByRole("link", { name: "Scenarios" }).click();
+  await page.getByRole("button", { name: "Main menu Scenarios" }).click();
+  await page.getByRole("menuitem", { name: "Free play" }).click();
   await button(page, "Scenario: Free play").waitFor();
   await close();
 });
