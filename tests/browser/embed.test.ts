@@ -79,6 +79,36 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   await close();
 });
 
+test("the released commands and messages work in the embed of a story", async () => {
+  const address = `${host.url}?embed&autoplay=0&origin=${site.url}#/scenario/split-brain/two-leaders`;
+  const { page, close } = await slides(
+    `<iframe src="${address}" width="800" height="760"></iframe>`,
+  );
+  const frame = page.frameLocator("iframe");
+  const reached = (mark: string) => frame.locator(`[data-moment=${mark}]`).waitFor();
+  const position = () => frame.locator("main").evaluate(() => window.zablab.lab.position);
+  const receives = (notification: object) =>
+    expect
+      .poll(() => page.evaluate(() => received))
+      .toContainEqual(expect.objectContaining({ zablab: 1, ...notification }));
+  await reached("two-leaders");
+  const linked = await position();
+  await receives({ is: "ready", position: linked, bugs: [] });
+
+  await send(page, { do: "seek", position: linked - 1 });
+  await reached("proposed");
+  await send(page, { do: "step", by: 1 });
+  await reached("two-leaders");
+  await send(page, { do: "setView", view: "data" });
+  await frame.getByRole("region", { name: "Znode tree" }).waitFor();
+  await send(page, { do: "goto", to: "#/scenario/split-brain/discarded" });
+  await reached("discarded");
+  await receives({ is: "event", position: await position(), broken: [] });
+  await send(page, { do: "goto", to: "#/scenario/split-brain", step: 40 });
+  await receives({ is: "ready", position: 40 });
+  await close();
+});
+
 test("an embed loads when it becomes visible, and exchanges messages with the given origin", async () => {
   const address = `${host.url}?embed=1&lesson=leader-election&step=3&theme=dark&origin=${site.url}`;
   const { page, requests, close } = await slides(

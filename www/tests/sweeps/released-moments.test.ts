@@ -1,0 +1,32 @@
+// The addresses of the stories' moments that release 56064f86 gave out.
+import { readFileSync } from "node:fs";
+
+import { beforeAll, expect, test } from "vitest";
+
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { formatZxid } from "../../src/i18n/format";
+import { openScenario } from "../../src/manual/open-scenario";
+import { casesOfPart, thinned } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+
+const FILE = new URL("../../../tests/released/56064f86/moments.txt", import.meta.url);
+const MOMENTS = readFileSync(FILE, "utf8").trimEnd().split("\n");
+
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  lab = new Lab(realPort());
+});
+
+/** Each server's role and last zxid, or what it has accepted in Paxos. */
+const serversIn = ({ stepPicture }: Lab): string[] =>
+  (stepPicture?.servers ?? []).map(({ up, paxos }) => {
+    if (paxos) return JSON.stringify(paxos.up?.accepted ?? null);
+    return up ? `${up.role}@${formatZxid(up.last_logged)}` : "down";
+  });
+
+test.each(casesOfPart(thinned(MOMENTS, 4)))("%s", async (line) => {
+  const [address = ""] = line.split(" ");
+  expect(await openScenario(lab, address)).not.toBeNull();
+  expect([address, ...serversIn(lab)].join(" ")).toBe(line);
+});
