@@ -8,6 +8,7 @@ mod marks;
 mod real_clients;
 mod recorded_branches;
 mod sites;
+mod story;
 
 use zablab_core::types::MonoTime;
 use zablab_sim::formats::zlab::ExactStep;

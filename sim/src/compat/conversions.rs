@@ -52,14 +52,22 @@ pub(crate) fn unreleased_line(line: u32, text: &dyn Display, function: &str) -> 
 ///
 /// The first list has the fields or variants that are the same in both. Those under `converting`
 /// have a released type themselves, or name the field that has one. Arms under `decode` and
-/// `encode` come first. A variant that only the current type has needs no entry.
+/// `encode` come first. A variant that only the current type has needs no entry. The optional
+/// fields under `without` exist only in the current type, and are dropped.
 macro_rules! conversions {
-    (struct $name:ident { $($same:ident),* } converting { $($field:ident),* }) => {
+    (
+        struct $name:ident { $($same:ident),* } converting { $($field:ident),* }
+        $(without { $($added:ident),* })?
+    ) => {
         impl $crate::compat::conversions::Convert for $name {
             type Current = current::$name;
 
             fn into_current(self) -> current::$name {
-                current::$name { $($same: self.$same,)* $($field: self.$field.into_current(),)* }
+                current::$name {
+                    $($same: self.$same,)*
+                    $($field: self.$field.into_current(),)*
+                    $($($added: None,)*)?
+                }
             }
 
             fn from_current(value: current::$name) -> Option<Self> {

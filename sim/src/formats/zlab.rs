@@ -7,6 +7,7 @@ pub(crate) mod file;
 pub(crate) mod moves;
 pub(crate) mod run;
 pub(crate) mod share_link;
+pub(crate) mod story;
 mod text;
 
 pub use moves::{ExactStep, ParseStepError};

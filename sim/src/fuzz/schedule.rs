@@ -134,6 +134,7 @@ impl Schedule {
             tab: None,
             lesson: None,
             hash: hash.value(),
+            story: None,
         })
     }
 

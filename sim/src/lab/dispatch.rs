@@ -12,7 +12,7 @@ use super::messages::{
 };
 use super::{
     FRAMES_MAX, Lab, Output, completion, console_input, describe, editor, exercise, export,
-    lesson_answers, open, outline, resolve_position, run_error, schedule,
+    lesson_answers, open, outline, resolve_position, run_error, schedule, story,
 };
 use crate::formats::zlab::ExactStep;
 use crate::script::{Action, ActionTarget, FaultBudget, Version};
@@ -102,6 +102,10 @@ impl Lab {
             Request::Commands { text } => console_input::find_commands(&text)?,
             Request::Describe { lines } => describe::describe_lines(&lines),
             Request::Outline { script } => outline::outline(&script)?,
+            Request::Story { script, base } => {
+                story::attach(self.open_run()?, &script, base.as_deref())?;
+                Payload::Nothing
+            }
             Request::Rewrite { script, edit } => Payload::Data(editor::rewrite(script, &edit)),
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,

@@ -43,7 +43,9 @@ pub(super) fn all_branches(run: &InteractiveRun) -> Result<RecordedRun, Problem>
         branches.push(Branch { from, moves });
     }
     let cursor = branch_position(run, timeline.branch(), timeline.position());
-    Ok(recording(run, branches, cursor))
+    let length = timeline.len(BranchId::ROOT) as u64;
+    let story = run.story.as_ref().and_then(|story| story.truncated(length));
+    Ok(RecordedRun { story, ..recording(run, branches, cursor) })
 }
 
 /// Returns a recording of the whole current branch alone, with the cursor at the current position.
@@ -65,6 +67,7 @@ fn recording(run: &InteractiveRun, branches: Vec<Branch>, cursor: BranchPosition
         tab: None,
         lesson: None,
         hash: run.hash().value(),
+        story: None,
     }
 }
 

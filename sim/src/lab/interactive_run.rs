@@ -10,6 +10,7 @@ use zablab_core::types::MonoTime;
 
 use super::{CLIENTS_MAX, Output, run_error};
 use crate::formats::trace_json::TraceHash;
+use crate::formats::zlab::story::Story;
 use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
 use crate::ids::ClientId;
 use crate::lab::frames::key_moments::KeyMomentFinder;
@@ -36,6 +37,8 @@ pub(super) struct InteractiveRun {
     pub(super) given: Vec<Given>,
     /// The script's marks, if the run was opened by playing a script.
     pub(super) marks: Option<Vec<MarkPosition>>,
+    /// The texts of the run, if it is a story. Its positions count steps.
+    pub(super) story: Option<Story>,
     /// The events emitted before the first step.
     pub(super) initial_events: Vec<TraceEvent>,
     /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
@@ -88,6 +91,7 @@ impl InteractiveRun {
         InteractiveRun {
             given,
             marks: None,
+            story: None,
             initial_events,
             forgotten_hash: None,
             frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),

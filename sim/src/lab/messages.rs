@@ -15,6 +15,7 @@ use zablab_core::types::{ElectionEpoch, Epochs, MonoTime, ServerId, Zxid};
 use zablab_core::view::ServerView;
 use zablab_core::wire::election::Vote;
 
+use super::story::StoryView;
 use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
 use crate::lab::editor::messages::EditorReply;
@@ -319,20 +320,25 @@ impl Response {
 
     /// Encodes the response as JSON.
     pub fn encode(&self) -> String {
-        self.encode_with_marks(None)
+        self.encode_with_marks(None, None)
     }
 
-    /// Encodes the response as JSON, and adds the marks if the request has succeeded.
-    pub(crate) fn encode_with_marks(&self, marks: Option<&[MarkPosition]>) -> String {
-        to_text(&self.form(marks))
+    /// Encodes the response as JSON, and adds the marks and the story if the request has succeeded.
+    pub(crate) fn encode_with_marks(
+        &self,
+        marks: Option<&[MarkPosition]>,
+        story: Option<&StoryView>,
+    ) -> String {
+        to_text(&self.form(marks, story))
     }
 
     fn form<'a>(
         &'a self,
         marks: Option<&'a [MarkPosition]>,
+        story: Option<&'a StoryView>,
     ) -> VersionedMessage<Option<u64>, ResponseBody<'a>> {
         let (ok, done, error) = match &self.result {
-            Ok(done) => (true, Some(DoneForm { marks, ..done.into() }), None),
+            Ok(done) => (true, Some(DoneForm { marks, story, ..done.into() }), None),
             Err(problem) => (false, None, Some(problem)),
         };
         VersionedMessage { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }
@@ -341,7 +347,7 @@ impl Response {
 
 impl Serialize for Response {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        self.form(None).serialize(out)
+        self.form(None, None).serialize(out)
     }
 }
 
@@ -434,6 +440,10 @@ pub(crate) struct DoneForm<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<[string, number]>"))]
     marks: Option<&'a [MarkPosition]>,
+    /// For `story`, and for `open` with the link of a story.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    story: Option<&'a StoryView>,
 }
 
 impl<'a> From<&'a Done> for DoneForm<'a> {
@@ -451,6 +461,7 @@ impl<'a> From<&'a Done> for DoneForm<'a> {
             changes: None,
             exercise: None,
             marks: None,
+            story: None,
         };
         match more {
             Payload::Nothing => form,

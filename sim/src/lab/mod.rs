@@ -26,6 +26,7 @@ mod outline;
 mod reruns;
 mod restore;
 mod schedule;
+mod story;
 mod sweeps;
 #[doc(hidden)]
 pub mod transcript;
@@ -49,6 +50,7 @@ use abridged::Bookmark;
 use interactive_run::InteractiveRun;
 use key_moments::Steps;
 use live::Feed;
+pub(crate) use story::StoryView;
 #[cfg(feature = "ts")]
 pub(crate) use {
     abridged::Abridgement,
@@ -58,6 +60,7 @@ pub(crate) use {
     outline::{MarkLine, ScriptOutline},
     reruns::OtherRun,
     schedule::{Schedule, Settings},
+    story::MomentView,
     sweeps::SweepProgress,
 };
 
@@ -147,15 +150,13 @@ impl Lab {
     }
 
     /// Like [`Lab::respond_to_json`], but returns JSON text. That text also has the `marks` of a
-    /// played script, for which the exhaustive [`Done`] has no field.
+    /// played script and the `story` of a run, for which the exhaustive [`Done`] has no fields.
     #[doc(hidden)]
     pub fn respond_as_text(&mut self, request: &serde_json::Value) -> String {
         let response = self.respond_to_json(request);
-        let marks = match &self.run {
-            Some(run) if request["do"] == "open" => run.marks.as_deref(),
-            _ => None,
-        };
-        response.encode_with_marks(marks)
+        let run = self.run.as_ref().filter(|_| request["do"] == "open" || request["do"] == "story");
+        let story = run.and_then(|run| run.story.as_ref()).map(StoryView::from);
+        response.encode_with_marks(run.and_then(|run| run.marks.as_deref()), story.as_ref())
     }
 
     fn open_run(&mut self) -> Result<&mut InteractiveRun, Problem> {

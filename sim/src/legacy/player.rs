@@ -139,7 +139,8 @@ pub(super) fn walk<S: Clone>(
             let place = BranchPosition { branch: index, position };
             let next = units.next();
             let is_fork = forks.contains(&key(place));
-            if is_fork || place == run.cursor || next.is_none() {
+            let is_told = index == 0 && run.story.as_ref().is_some_and(|it| it.refers_to(position));
+            if is_fork || is_told || place == run.cursor || next.is_none() {
                 visit(&mut state, Visit::Place(place))?;
             }
             if is_fork {

@@ -268,6 +268,7 @@ fn examine_moves(given: Vec<Given>, moves: Vec<Move>) -> Option<Findings> {
         tab: None,
         lesson: None,
         hash: 0,
+        story: None,
     };
     examine(&run).ok()
 }

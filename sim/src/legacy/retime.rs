@@ -58,6 +58,9 @@ pub(super) fn retime(run: &RecordedRun, given: Vec<Given>) -> Result<RecordedRun
             .map(|(old, moves)| Branch { from: old.from.map(moved), moves })
             .collect(),
         cursor: moved(run.cursor),
+        story: run.story.as_ref().map(|story| {
+            story.with_positions(|position| moved(BranchPosition { branch: 0, position }).position)
+        }),
         given,
         hash,
         ..run.clone()

@@ -7,7 +7,7 @@ use zablab_sim::lab::Lab;
 const SCRIPT: &str = "zablab script 2\ngiven servers 3\nmark cold\nhold 1->2 *\nstart all\n\
     advance 1s\nmark question\npartition 3 from 1,2\nmark apart\nadvance 1s\nmark after\n";
 
-fn respond(lab: &mut Lab, mut request: Value) -> Value {
+pub fn respond(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = json!(1);
     request["id"] = json!(1);
     serde_json::from_str(&lab.respond_as_text(&request)).expect("a response is JSON")

@@ -79,6 +79,12 @@
     void tick().then(() => workbench?.focusView());
   }
 
+  /** Called when the user's script, file or link has replaced the run. */
+  function onopened(): void {
+    leaveRun();
+    void launcher.showOwnStory();
+  }
+
   function start(setup: Example): void {
     leaveRun();
     workspace.show("servers");
@@ -93,7 +99,7 @@
 
   function openPrevious(): void {
     leaveRun();
-    void lab.opener.openPreviousRun();
+    void lab.opener.openPreviousRun().then(() => launcher.showOwnStory());
   }
 
   function takeOver(): void {
@@ -152,7 +158,7 @@
     if (file) untrack(() => void dropZone?.open(file, others));
   });
 
-  $effect(() => launcher.guide?.player.follow());
+  $effect(() => (launcher.guide ?? story)?.player.follow());
 
   $effect(() => {
     const address = showsStory && story?.player.shown && launcher.momentAddress;
@@ -190,6 +196,7 @@
     {settings}
     {workspace}
     {story}
+    scenario={launcher.guide?.scenario}
     {visible}
     onlookcloser={lookCloser}
     ontakeover={takeOver}
@@ -272,7 +279,7 @@
     bind:this={dropZone}
     {lab}
     ondrop={() => (workspace.dialog = null)}
-    onopened={() => visible && leaveRun()}
+    onopened={() => visible && onopened()}
     onedit={(start) => workspace.edit(start)}
   />
 {/if}
@@ -288,7 +295,7 @@
         storyAddress={launcher.momentAddress}
         viewElement={workbench?.viewElement()}
         onstart={start}
-        onopened={leaveRun}
+        {onopened}
       />
     {/snippet}
   </Lazy>

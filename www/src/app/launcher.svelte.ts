@@ -1,4 +1,5 @@
 // Opens runs: from the URL, from the tab's saved session, or from a menu.
+import type { OpenStory } from "../course/story-player/own-story";
 import { storyAt, SWEEP_SCREEN } from "../course/stories/stories";
 import { isolate } from "../i18n/format";
 import { currentLanguage, t } from "../i18n/t.svelte";
@@ -14,6 +15,7 @@ import {
   storedRun,
   storedView,
 } from "../engine/model/storage/restore-after-reload.svelte";
+import { sweepIn } from "../lab/what-if/sweep-query";
 import { type Guide, openAddress } from "../manual/open-address";
 import { type Example, type ExampleName, EXAMPLES } from "./example-runs";
 
@@ -28,6 +30,7 @@ const pathInUrl = (): string => window.location.hash.replace(/\?.*/, "");
 export class Launcher {
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">;
   #guide = $state.raw<Guide | null>(null);
+  #ownStory = $state.raw<(OpenStory & { run: number }) | null>(null);
   #example = $state.raw<{ name: ExampleName; run: number } | null>(null);
   #failedAddress = $state<string | null>(null);
   #loadingGuide = $state(false);
@@ -64,8 +67,9 @@ export class Launcher {
     return this.#guide?.run === this.#lab.runs ? this.#guide : null;
   }
 
-  /** The scenario, if it is a story and has finished loading. */
-  get story(): Guide | null {
+  /** The user's story, or the scenario if it is a story and has finished loading. */
+  get story(): OpenStory | null {
+    if (this.#ownStory?.run === this.#lab.runs) return this.#ownStory;
     return this.guide?.isStory && !this.#loadingGuide ? this.guide : null;
   }
 
@@ -82,9 +86,9 @@ export class Launcher {
     () => this.isFreePlay || this.#example?.run === this.#lab.runs,
   );
 
-  /** True while a scenario is open or loading. */
+  /** True while a scenario or story is open or loading. */
   get guided(): boolean {
-    return this.#loadingGuide || this.guide !== null;
+    return this.#loadingGuide || this.guide !== null || this.story !== null;
   }
 
   /** True while a scenario that is not a story is open or loading. */
@@ -100,7 +104,8 @@ export class Launcher {
   /** The name of the current run, or an empty string. */
   get name(): string {
     const { exercise, runs, title } = this.#lab;
-    if (this.guide) return this.guide.text[currentLanguage()].title;
+    const text = (this.guide ?? this.story)?.text;
+    if (text) return text[currentLanguage()].title;
     if (this.#example?.run === runs) return t(`example.${this.#example.name}`);
     return exercise?.title || (title ?? "");
   }
@@ -134,7 +139,7 @@ export class Launcher {
     this.#loadingStory = address !== null && storyAt(address) !== undefined;
     this.#looksCloser = asksForLab();
     this.#address = address;
-    if (restore && !isGuided && (await restoreRun(this.#lab))) return;
+    if (restore && !isGuided && (await restoreRun(this.#lab))) return this.showOwnStory();
     const [stored, view] = restore && isGuided ? [storedRun(), storedView()] : [];
     if (address !== null) {
       await this.open(address).catch((error: unknown) => {
@@ -159,6 +164,19 @@ export class Launcher {
     this.#loadingStory = false;
     if (this.showsStory && this.story?.player.hasDiverged) this.lookCloser();
     if (!this.#lab.picture) await this.startFreePlay(FREE_PLAY);
+    await this.showOwnStory();
+  }
+
+  /** Call it when the user's script or link has opened. Between two moments, it stays in the lab. */
+  async showOwnStory(): Promise<void> {
+    const lab = this.#lab;
+    if (!lab.ownStory) return;
+    const module = await import("../course/story-player/own-story").catch(() => null);
+    if (!module) return lab.refuse(t("lazy.failed"));
+    const story = await module.openOwnStory(lab);
+    if (!story) return;
+    this.#ownStory = { ...story, run: lab.runs };
+    this.#looksCloser = !story.player.shown || sweepIn(window.location.hash) !== null;
   }
 
   /** Rejects if a download fails. */
@@ -199,10 +217,10 @@ export class Launcher {
     if (lab.runs === run && (!prepare || play.length > 0)) this.#autoplay();
   }
 
-  /** The address of the story's current moment, unless the user has changed the run. */
+  /** The address of a built-in story's current moment, unless the user has changed the run. */
   get momentAddress(): string | null {
-    if (!this.story || this.story.player.hasDiverged) return null;
-    const { scenario, player } = this.story;
+    if (!this.guide || !this.story || this.story.player.hasDiverged) return null;
+    const { scenario, player } = this.guide;
     const screen = player.sweep ? SWEEP_SCREEN : player.moments[player.index]?.text.key;
     return `#/scenario/${scenario.id}${player.index > 0 ? `/${screen}` : ""}`;
   }
@@ -211,6 +229,8 @@ export class Launcher {
   lookCloser(): void {
     this.#lab.player.pause();
     this.#looksCloser = true;
+    // The user's story has no address of its own.
+    if (!this.guide) return;
     // A link that failed to open has left the story without an address.
     this.#address ??= this.momentAddress;
     window.history.pushState(OPENED, "", `${this.#address}${LAB_QUERY}`);
@@ -226,7 +246,7 @@ export class Launcher {
   /** Follows Back and Forward between a story and its run in the lab. */
   followHistory(): void {
     if (asksForLab()) this.#looksCloser = true;
-    else if (this.#looksCloser) void this.returnToStory();
+    else if (this.#looksCloser && this.guide) void this.returnToStory();
   }
 
   /** Puts another address of the open run into the URL, so that a reload returns there. */
@@ -246,6 +266,7 @@ export class Launcher {
   /** Closes the scenario and keeps its run. */
   closeGuide(): void {
     this.#guide = null;
+    this.#ownStory = null;
     this.clearAddress();
   }
 

@@ -61,9 +61,9 @@ export async function openRun(
   const { kind, text, notice } = input;
   if (kind === "zoo-cfg") return { zooCfg: text };
   if (kind === "link") return (await lab.opener.openLink(text)) || refuse(t("input.damaged"));
-  if (await lab.opener.openPlayed(text)) {
+  if (await lab.opener.openOwnScript(text)) {
     if (notice) lab.refuse(notice);
-    if (!lab.reducedMotion && !lab.exercise) lab.player.play();
+    if (!lab.reducedMotion && !lab.exercise && !lab.ownStory) lab.player.play();
     return true;
   }
   const tooLarge = await sizeError(lab, text);

@@ -2700,6 +2700,32 @@ setup_end: number, };
 export type MarkLine = { name: string, line: number, };
 
 /**
+ * The texts of a run that is a story. All of them are plain text.
+ */
+export type StoryView = { 
+/**
+ * Empty if the script does not begin with a comment.
+ */
+title: string, 
+/**
+ * At least one, at ascending positions of the first branch.
+ */
+moments: Array<MomentView>, 
+/**
+ * The position at which the script ends.
+ */
+end: number, };
+
+/**
+ * The comments of the marks at one position.
+ */
+export type MomentView = { position: number, heading: string, 
+/**
+ * May be empty.
+ */
+text: string, };
+
+/**
  * A request from the page to the simulator.
  */
 export type Request = { "do": "open" } & Source | { "do": "feed", 
@@ -2790,7 +2816,16 @@ from: number, } | { "do": "export",
 /**
  * The export format.
  */
-as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+as: ExportFormat, } | { "do": "window" } & RecordingWindow | { "do": "commands", text: string, } | { "do": "describe", lines: Array<string>, } | { "do": "outline", script: string, } | { "do": "story", 
+/**
+ * The script that the run has played.
+ */
+script: string, 
+/**
+ * A script that is not a story, and from which this one was made. Its comments alone do
+ * not make one.
+ */
+base?: string | null, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.
@@ -3397,7 +3432,11 @@ export type Done = { view: View, frames: Array<Frame>, server?: unknown, answer?
 /**
  * For `open` with `played`: the name and position of each `mark` line, in script order.
  */
-marks?: Array<[string, number]>, };
+marks?: Array<[string, number]>, 
+/**
+ * For `story`, and for `open` with the link of a story.
+ */
+story?: StoryView, };
 
 /**
  * The error returned for a failed request.

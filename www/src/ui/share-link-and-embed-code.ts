@@ -11,6 +11,9 @@ export function linkTo(link: string): string {
 /** The URL of a route for other people, or null if they could not open it. */
 export const publicLink = (hash: string): string | null => (isHosted() ? linkTo(hash) : null);
 
+/** Leaves room for the text of a story above its picture. */
+export const STORY_EMBED_HEIGHT_PX = 760;
+
 /** The HTML that embeds the run at `url` in another page. */
 export function embedCode(
   url: string,

@@ -77,6 +77,7 @@ impl Display for Move {
 
 conversions! {
     struct RecordedRun { core, given, cursor, select, tab, lesson, hash } converting { branches }
+    without { story }
 }
 
 conversions! {

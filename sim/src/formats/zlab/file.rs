@@ -104,6 +104,7 @@ mod tests {
             tab: Some("votes".into()),
             lesson: None,
             hash: 0x0123_4567_89ab_cdef,
+            story: None,
         }
     }
 
@@ -148,6 +149,25 @@ mod tests {
             old = old.replace(current, legacy);
         }
         assert_eq!(text::read(&old), Ok(run));
+    }
+
+    #[test]
+    fn story_follows_the_hash() {
+        let story = "story 20\n# Title\nmark one 3\n# Heading\n# Text\nmark two 20\n# 结束\n";
+        let read = |story: &str| text::read(&(text::write(&example()) + story));
+        let run = read(story).expect("the story is valid");
+        assert_eq!(text::write(&run), text::write(&example()) + story);
+        for (old, new) in [
+            ("story 20", "story 999"),
+            ("two 20", "two 21"),
+            ("two 20", "two 2"),
+            ("mark two", "crash"),
+            ("# 结束\n", ""),
+            ("# Text", "# Text\rcrash 1"),
+            (&story[8..], "\n"),
+        ] {
+            assert!(read(&story.replace(old, new)).is_err(), "{old} -> {new}");
+        }
     }
 
     #[test]

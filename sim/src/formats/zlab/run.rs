@@ -1,6 +1,7 @@
 //! A run with its branches, as a `.zlab` file stores it.
 
 use super::moves::Move;
+use super::story::Story;
 use crate::script::syntax::ast::Given;
 
 /// A recorded run that can be replayed.
@@ -23,6 +24,8 @@ pub struct RecordedRun {
     pub lesson: Option<String>,
     /// The hash of the trace up to the cursor.
     pub hash: u64,
+    /// The texts of the run, if it is a story.
+    pub(crate) story: Option<Story>,
 }
 
 /// A sequence of moves that continues from the initial state or from an earlier branch.

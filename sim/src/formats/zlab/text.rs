@@ -4,11 +4,12 @@ use std::fmt::Write as _;
 
 use super::moves::Move;
 use super::run::{Branch, BranchPosition, RecordedRun};
+use super::story::{Story, StoryMark};
 use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX};
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::Command;
 use crate::script::syntax::ast::Given;
-use crate::script::{LINE_LEN_MAX, ParseError, RequestBudget};
+use crate::script::{LINE_LEN_MAX, LINES_MAX, ParseError, RequestBudget};
 
 /// The first line of the content.
 const CONTENT_HEADER: &str = "zablab run 1";
@@ -44,7 +45,7 @@ pub(super) fn write(run: &RecordedRun) -> String {
         }
     }
     line(format_args!("hash {:016x}", run.hash));
-    text
+    text + &run.story.as_ref().map(Story::to_string).unwrap_or_default()
 }
 
 fn replace_line_breaks(text: &str) -> String {
@@ -78,8 +79,9 @@ pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
         Ok(_) | Err(_) => return lines.error_at_previous("16 hex digits"),
     };
 
+    let story = lines.parse_story(branches[0].units())?;
     match lines.take() {
-        None => Ok(RecordedRun { core, given, branches, cursor, select, tab, lesson, hash }),
+        None => Ok(RecordedRun { core, given, branches, cursor, select, tab, lesson, hash, story }),
         Some(_) => lines.error_at_previous("the end of the file"),
     }
 }
@@ -190,6 +192,47 @@ impl<'a> Lines<'a> {
             branch.moves.push(step);
         }
         Ok(branches)
+    }
+
+    /// Parses the story, if there is one. `length` is that of the first branch.
+    fn parse_story(&mut self, length: u64) -> Result<Option<Story>, ParseError> {
+        let Some(end) = self.parse_optional_field("story")? else { return Ok(None) };
+        let Some(end) = end.parse().ok().filter(|end| *end <= length) else {
+            return self.error_at_previous("a position of the first branch");
+        };
+        let title = self.parse_comment()?.join(" ");
+
+        let mut marks: Vec<StoryMark> = Vec::new();
+        while marks.is_empty() || (self.peek().is_some() && marks.len() < LINES_MAX) {
+            let positions = marks.last().map_or(0, |last| last.position)..=end;
+            let mark = self.take().and_then(|line| line.rsplit_once(' ')).and_then(|(mark, at)| {
+                let position = at.parse().ok().filter(|at| positions.contains(at))?;
+                let Ok(Command::Mark(name)) = parse_line(mark) else { return None };
+                Some((name, position))
+            });
+            let Some((name, position)) = mark else {
+                return self.error_at_previous("\"mark\", a name and a position of the story");
+            };
+            let comment = self.parse_comment()?;
+            if comment.is_empty() {
+                return self.error_at_previous("a mark with a comment");
+            }
+            marks.push(StoryMark { name, position, comment });
+        }
+        Ok(Some(Story { title, marks, end }))
+    }
+
+    fn parse_comment(&mut self) -> Result<Vec<String>, ParseError> {
+        let mut comment = Vec::new();
+        while let Some(text) = self.peek().and_then(|line| line.strip_prefix("# ")) {
+            self.at += 1;
+            // A script that is made from the run must not get commands from a comment.
+            if text.contains('\r') || text.chars().count() > LINE_LEN_MAX {
+                return self.error_at_previous(&format!("one line of {LINE_LEN_MAX} characters"));
+            }
+            comment.push(text.to_owned());
+        }
+        Ok(comment)
     }
 
     fn parse_fork_point(

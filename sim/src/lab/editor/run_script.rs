@@ -3,6 +3,7 @@
 use zablab_core::text::pasted::split_lines;
 
 use crate::formats::zlab::moves::Move;
+use crate::formats::zlab::story::{Story, StoryMark};
 use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
@@ -11,6 +12,7 @@ use crate::script::parsing::parse::parse_syntax;
 use crate::script::syntax::ast::{Command, Given, ServerSelector};
 use crate::script::{Action, STEPS_MAX, Version};
 use crate::simulation::step::Step;
+use crate::simulation::timeline::BranchId;
 
 /// Returns the script, and whether it reproduces the branch. It covers every action of the branch,
 /// also those after the cursor. Lines of `source` that the branch did not follow become comments.
@@ -23,30 +25,56 @@ pub(super) fn script_of(
     let branch = run.timeline.branch();
     let steps: Vec<(&Step, bool)> =
         run.timeline.steps(branch).zip(run.scheduled_flags(branch)).collect();
-    let SplitSource { head, position, tail } = source
-        .and_then(|source| split_source(run, source, &steps))
-        .unwrap_or_else(|| SplitSource::generated(run));
+    let split = source.and_then(|source| split_source(run, source, &steps));
+    // Without its script, a story gets its marks back as far as the branch follows it.
+    let story = run.story.as_ref().filter(|_| split.is_none()).and_then(|story| {
+        let first = run.timeline.steps(BranchId::ROOT);
+        story.truncated(first.zip(&steps).take_while(|(a, (b, _))| a == b).count() as u64)
+    });
+    let SplitSource { head, position, tail } =
+        split.unwrap_or_else(|| SplitSource::generated(run, story.as_ref()));
 
     let last_action = steps.iter().rposition(|(_, auto)| !auto).map_or(0, |index| index + 1);
     let end = last_action.max(position).max(if to_cursor { run.timeline.position() } else { 0 });
-    let moves = merge_starts(steps_to_moves(run, steps[position..end].iter().copied())?);
+    let end = end.max(story.as_ref().map_or(0, |story| story.end as usize));
+
+    // Each part has the moves up to a mark, and that mark's lines.
+    let marks = story.iter().flat_map(|story| &story.marks);
+    let marks = marks.map(|mark| (mark.position as usize, mark_lines(mark)));
+    let mut parts = Vec::new();
+    let mut from = position;
+    for (to, mark) in marks.chain([(end, String::new())]) {
+        parts.push((merge_starts(steps_to_moves(run, steps[from..to].iter().copied())?), mark));
+        from = to;
+    }
 
     let script = |with_exact_steps: bool| {
-        let lines = moves.iter().filter_map(|step| match step {
+        let line = |step: &Move| match step {
             Move::Auto(count) => Some(format!("step {count}\n")),
             Move::Act(action) => Some(format!("{action}\n")),
             Move::Step(exact) if with_exact_steps => Some(format!("# step {exact}\n")),
             Move::Step(_) => None,
-        });
+        };
+        let lines = parts
+            .iter()
+            .flat_map(|(moves, mark)| moves.iter().filter_map(line).chain([mark.clone()]));
         format!("{head}{}{tail}", lines.collect::<String>())
     };
 
     // The script's `hold` and `drop` rules may cause the steps that have no action.
-    let is_exact = !moves.iter().any(|step| matches!(step, Move::Step(_)))
+    let is_exact = !parts
+        .iter()
+        .flat_map(|(moves, _)| moves)
+        .any(|step| matches!(step, Move::Step(_)))
         || parse_syntax(&script(false)).is_ok_and(|script| {
             dry_run(&script, STEPS_MAX).steps.iter().eq(steps[..end].iter().map(|(step, _)| *step))
         });
     Ok((script(!is_exact), is_exact))
+}
+
+fn mark_lines(StoryMark { name, comment, .. }: &StoryMark) -> String {
+    let comment: String = comment.iter().map(|line| format!("# {line}\n")).collect();
+    format!("\n{comment}mark {name}\n")
 }
 
 /// The text before and after the generated lines.
@@ -58,9 +86,14 @@ struct SplitSource {
 }
 
 impl SplitSource {
-    fn generated(run: &InteractiveRun) -> SplitSource {
+    fn generated(run: &InteractiveRun, story: Option<&Story>) -> SplitSource {
+        let title = story.filter(|it| !it.title.is_empty()).map(|it| format!("# {}\n", it.title));
         let preamble = Version::LATEST.print_preamble(&given_lines(run));
-        SplitSource { head: preamble + "\n", position: 0, tail: String::new() }
+        SplitSource {
+            head: title.unwrap_or_default() + &preamble + "\n",
+            position: 0,
+            tail: String::new(),
+        }
     }
 }
 

@@ -127,6 +127,16 @@ pub(crate) enum Request {
     Outline {
         script: String,
     },
+    /// Makes the open run a story, if the comments above the marks of its script tell one.
+    Story {
+        /// The script that the run has played.
+        script: String,
+        /// A script that is not a story, and from which this one was made. Its comments alone do
+        /// not make one.
+        #[serde(default)]
+        #[cfg_attr(feature = "ts", ts(optional = nullable))]
+        base: Option<String>,
+    },
     /// Changes the exercise that a script defines. No run needs to be open.
     Rewrite {
         script: String,

@@ -45,6 +45,7 @@ pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> R
         tab: None,
         lesson: None,
         hash,
+        story: None,
     }
 }
 

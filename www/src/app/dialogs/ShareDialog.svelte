@@ -23,6 +23,7 @@
     isHosted,
     linkTo,
     SAFE_LINK_LENGTH,
+    STORY_EMBED_HEIGHT_PX,
   } from "../../ui/share-link-and-embed-code";
   import LoadError from "../../ui/LoadError.svelte";
   import SaveAsHtml from "../../ui/SaveAsHtml.svelte";
@@ -56,8 +57,10 @@
   // An unanswered exercise has its title in the run.
   const query = $derived(linkQuery(lab.futureHidden ? "" : title, workspace.linkView(view)));
   const link = $derived(fragment && linkTo(fragment + query));
+  const height = $derived(lab.ownStory ? STORY_EMBED_HEIGHT_PX : undefined);
   const embed = $derived(
-    fragment && embedCode(linkTo(fragment), title || t("page.title"), currentLanguage(), view),
+    fragment &&
+      embedCode(linkTo(fragment), title || t("page.title"), currentLanguage(), view, height),
   );
 
   const saveAs = (file: string, content: BlobPart, type?: string): void =>
@@ -132,7 +135,7 @@
         </button>
       {/if}
       <button aria-pressed={mode === "run"} onclick={() => (mode = "run")}>
-        {t("share.asRun")}
+        {t(lab.ownStory ? "story.share" : "share.asRun")}
       </button>
       <button aria-pressed={mode === "exercise"} onclick={() => (mode = "exercise")}>
         {t("share.asExercise")}

@@ -3,15 +3,19 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import LinkField from "../../ui/LinkField.svelte";
   import SaveAsHtml from "../../ui/SaveAsHtml.svelte";
-  import { embedCode, isHosted, linkTo } from "../../ui/share-link-and-embed-code";
+  import {
+    embedCode,
+    isHosted,
+    linkTo,
+    STORY_EMBED_HEIGHT_PX,
+  } from "../../ui/share-link-and-embed-code";
 
   let { address, title }: { address: string; title: string } = $props();
 
-  /** Leaves room for the text above the picture. */
-  const EMBED_HEIGHT_PX = 760;
-
   const link = $derived(linkTo(address));
-  const embed = $derived(embedCode(link, title, currentLanguage(), "servers", EMBED_HEIGHT_PX));
+  const embed = $derived(
+    embedCode(link, title, currentLanguage(), "servers", STORY_EMBED_HEIGHT_PX),
+  );
 </script>
 
 <p>{t("story.share.about")}</p>

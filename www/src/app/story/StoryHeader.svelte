@@ -1,9 +1,10 @@
 <!-- A story's header. In a small window, it is one row with the title and a menu. -->
 <script lang="ts">
   import { numberOf } from "../../course/lesson/catalogue";
+  import type { OpenStory } from "../../course/story-player/own-story";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { Workspace } from "../../lab/workbench/workspace.svelte";
-  import type { OpenScenario } from "../../manual/open-scenario";
+  import type { Scenario } from "../../manual/scenarios";
   import Icon from "../../ui/Icon.svelte";
   import type { IconName } from "../../ui/icons";
   import type { MenuEntry } from "../../ui/menu";
@@ -17,12 +18,13 @@
   type Props = {
     settings: Settings;
     workspace: Workspace;
-    story: OpenScenario | null;
+    story: OpenStory | null;
+    lesson: Scenario["lesson"] | undefined;
     isCompact: boolean;
     onlookcloser: () => void;
     ontakeover: () => void;
   };
-  let { settings, workspace, story, isCompact, onlookcloser, ontakeover }: Props = $props();
+  let { settings, workspace, story, lesson, isCompact, onlookcloser, ontakeover }: Props = $props();
 
   type Command = { label: string; icon: IconName; onselect: () => void };
 
@@ -33,18 +35,18 @@
     { label: t("header.share"), icon: "share", onselect: () => (workspace.dialog = "share") },
   ]);
 
-  function menuOf({ scenario: { lesson } }: OpenScenario): MenuEntry[] {
+  function menuOf(): MenuEntry[] {
     const back = wayBackFrom(undefined);
     const entries: MenuEntry[] = [
       ...commands,
       { label: t("story.takeOver"), icon: "branch", onselect: ontakeover },
-      "separator",
-      {
-        label: t("ref.lesson", { number: numberOf(lesson) }),
-        icon: "book",
-        href: `#/lesson/${lesson}`,
-      },
     ];
+    if (!lesson) return entries;
+    entries.push("separator", {
+      label: t("ref.lesson", { number: numberOf(lesson) }),
+      icon: "book",
+      href: `#/lesson/${lesson}`,
+    });
     if (!back) return entries;
     const label = t(`header.back.${back.kind}`, { number: back.number ?? 0 });
     return [...entries, { label, icon: "back", href: back.address }];
@@ -62,7 +64,7 @@
     </a>
     {#if title}<h1 class="ellipsis">{title}</h1>{/if}
     {#if story}
-      <Menu label={t("story.more")} class="button quiet icon" align="end" items={menuOf(story)}>
+      <Menu label={t("story.more")} class="button quiet icon" align="end" items={menuOf()}>
         {#snippet trigger()}<Icon name="more" />{/snippet}
       </Menu>
       <SettingsMenu {settings} />
@@ -71,7 +73,7 @@
 {:else}
   <SiteHeader {settings} page="stories">
     {#if story}
-      <h1 class="page-title">{title}</h1>
+      <h1 class="page-title ellipsis">{title}</h1>
       <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>
     {/if}
     {#snippet tools()}
@@ -100,6 +102,7 @@
 
   .page-title {
     flex: none;
+    max-width: 32vw;
   }
 
   .question {

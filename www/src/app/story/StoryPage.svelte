@@ -4,6 +4,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import { nextStop } from "../../course/outline/short-routes";
+  import type { OpenStory } from "../../course/story-player/own-story";
   import { markSeen } from "../../course/stories/seen-stories";
   import { nextStory } from "../../course/stories/stories";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
@@ -13,7 +14,7 @@
   import { followPresentation } from "../../lab/workbench/presentation.svelte";
   import type { Workspace } from "../../lab/workbench/workspace.svelte";
   import LessonLink from "../../manual/LessonLink.svelte";
-  import type { OpenScenario } from "../../manual/open-scenario";
+  import type { Scenario } from "../../manual/scenarios";
   import Icon from "../../ui/Icon.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import RequestError from "../../ui/RequestError.svelte";
@@ -25,18 +26,21 @@
     settings: Settings;
     workspace: Workspace;
     /** Null while the story is loading. */
-    story: OpenScenario | null;
+    story: OpenStory | null;
+    /** Undefined for the user's own story. */
+    scenario: Scenario | undefined;
     /** False while another page is shown. */
     visible: boolean;
     onlookcloser: () => void;
     ontakeover: () => void;
   };
-  let { lab, settings, workspace, story, visible, onlookcloser, ontakeover }: Props = $props();
+  let { lab, settings, workspace, story, scenario, visible, onlookcloser, ontakeover }: Props =
+    $props();
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
 
   // The user may choose another route while this page is hidden.
-  const sequel = $derived(story && visible ? sequelOf(story.scenario.id) : undefined);
+  const sequel = $derived(story && scenario && visible ? sequelOf(scenario.id) : undefined);
   const hasKeys = $derived(visible && workspace.dialog === null);
 
   function sequelOf(id: string): { label: string; open: () => void } | undefined {
@@ -60,7 +64,7 @@
   $effect(() => lab.player.configure({ reducedMotion: settings.reduced }));
 
   $effect(() => {
-    if (story?.player.isFinished) markSeen(story.scenario.id);
+    if (scenario && story?.player.isFinished) markSeen(scenario.id);
   });
 
   // Look closer and Share begin with the moment's view.
@@ -91,7 +95,7 @@
 {/snippet}
 
 {#snippet ending()}
-  {#if story}<LessonLink id={story.scenario.lesson} />{/if}
+  {#if scenario}<LessonLink id={scenario.lesson} />{/if}
   <button class="button large" title={t("story.takeOver.help")} onclick={ontakeover}>
     {t("story.takeOver")}
   </button>
@@ -103,6 +107,7 @@
       {settings}
       {workspace}
       {story}
+      lesson={scenario?.lesson}
       isCompact={!roomy.current}
       {onlookcloser}
       {ontakeover}

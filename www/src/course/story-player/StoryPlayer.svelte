@@ -101,6 +101,9 @@
 
   .top {
     grid-area: top;
+    /* A user's text can have any length. */
+    max-height: 45dvh;
+    overflow-y: auto;
     padding: 0.75rem 1.5rem;
     border-bottom: 1px solid var(--hair);
     background: var(--surface);
@@ -131,8 +134,8 @@
 
     .top {
       padding: 0.5rem 0.875rem;
+      max-height: none;
       border-bottom: 0;
-      overflow-y: auto;
     }
 
     .middle {

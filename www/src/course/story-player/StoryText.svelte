@@ -31,7 +31,7 @@
     screen.isAnswer || screen === screens[0] ? question : undefined;
 
   const announcement = $derived.by(() => {
-    const isSentence = /[?？]$/.test(current.title);
+    const isSentence = /[.?!。？！]$/.test(current.title);
     const title = isSentence ? current.title : t("story.heading", { title: current.title });
     const prose = plainTextOf(current.parts);
     const sentences = current.isAnswer
@@ -46,9 +46,10 @@
     {@const isCurrent = screen === current}
     <div class="text" class:reserved={!isCurrent} class:shown={isCurrent && player.shown}>
       {#if showsQuestion && questionAt(screen)}<p class="question">{question}</p>{/if}
-      <h2>{screen.title}</h2>
+      <h2 dir="auto">{screen.title}</h2>
       <p
         class="body muted"
+        dir="auto"
         hidden={!showsText}
         data-moment={isCurrent && isReached ? screen.key : undefined}
       >

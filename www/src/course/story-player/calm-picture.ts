@@ -14,8 +14,8 @@ function told({ moments }: ScenarioText, moment: MomentText | undefined): Moment
 }
 
 export function hiddenParts(text: ScenarioText, moment: MomentText | undefined): StagePart[] {
-  const namesEntries = told(text, moment).some(({ names }) =>
-    names.some(({ is }) => is === "zxid"),
+  const namesEntries = told(text, moment).some(
+    ({ names, terms }) => !terms || names.some(({ is }) => is === "zxid"),
   );
   const isUnused = {
     logs: text.look.arrangement === "ring" && !namesEntries,
@@ -40,7 +40,8 @@ export function calmPicture(
   moment: MomentText | undefined,
   atRest: Subject | null,
 ): Picture {
-  const isShown = (host: Host): boolean => sidOf(host) !== null || hosts.has(host);
+  const showsAll = moment !== undefined && !moment.terms;
+  const isShown = (host: Host): boolean => showsAll || sidOf(host) !== null || hosts.has(host);
   const flights = namedFlights(picture.flights, atRest ?? {});
   const hasTimers = !moment || usesTerm(moment, "timer");
   return {

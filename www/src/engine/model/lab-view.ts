@@ -1,5 +1,5 @@
 // The read-only view of a lab's run. Every property is reactive.
-import type { Frame, Host, Request } from "../types";
+import type { Frame, Host, Request, StoryView } from "../types";
 import type { ActionAt, Arrival, BranchRecord, Moment } from "./record/branch-record";
 import type { Lane } from "./record/branches";
 import type { OpenExercise } from "./record/branching-run";
@@ -97,7 +97,7 @@ export class LabView {
     return this.#commands.linkView;
   }
 
-  /** The script that the run was opened from, with its comments, which a link does not contain. */
+  /** The script that the run was opened from, with all its comments, unlike a link. */
   get source(): string | null {
     return this.#commands.source;
   }
@@ -110,6 +110,11 @@ export class LabView {
   /** The position of each mark, if the run was opened by playing a script. */
   get scriptMarks(): ReadonlyMap<string, number> {
     return this.#session.run.scriptMarks;
+  }
+
+  /** The texts that the user's script or link has for the run. */
+  get ownStory(): StoryView | null {
+    return this.#session.run.ownStory;
   }
 
   /** Null unless `RunOpener.setOutline` was called for the open run. */

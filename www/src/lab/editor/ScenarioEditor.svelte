@@ -175,12 +175,15 @@
     const position = setup?.startup_steps ?? 0;
     // The author of an exercise watches the whole run. Only its link asks the question.
     const played = draft.exercise && (await lab.queries.rewrite(script, "remove"));
-    if (await lab.opener.openPlayed(played ?? script)) {
+    // The comments of a built-in scenario were not written as a story.
+    const base = lab.ownStory ? null : lab.source;
+    if (await (played ? lab.opener.openPlayed(played) : lab.opener.openOwnScript(script, base))) {
+      const story = lab.ownStory;
       lab.opener.setSource(script);
-      if (await lab.player.reach(position)) lab.player.seekPosition(position);
+      if (!story && (await lab.player.reach(position))) lab.player.seekPosition(position);
       close();
-      onopened(draft.title);
-      if (!lab.reducedMotion) lab.player.play();
+      onopened(story?.title ?? draft.title);
+      if (!story && !lab.reducedMotion) lab.player.play();
       return;
     }
     // The check while typing covers only the start of a long run.

@@ -10,7 +10,7 @@
   import ExerciseCard from "../../lab/exercise/ExerciseCard.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
-  import { isRunLink } from "../playlist/playlist-format";
+  import { openSource } from "../playlist/open-source";
   import RunView from "../playlist/RunView.svelte";
 
   type Props = {
@@ -24,9 +24,7 @@
   const lab = new Lab(startWorker(), { readingTime, hidesFuture: true });
   ownLab(lab, () => settings.reduced);
 
-  onMount(
-    () => void (isRunLink(source) ? lab.opener.openLink(source) : lab.opener.openPlayed(source)),
-  );
+  onMount(() => void openSource(lab, source));
 </script>
 
 <RequestError {lab} />

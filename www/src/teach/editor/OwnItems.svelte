@@ -25,11 +25,15 @@
     try {
       const { editor } = await client.ask({ do: "editor", task: { is: "identify", text } });
       const isLink = editor?.is === "identify" && editor.kind === "link";
-      const { exercise } = await client.ask({
+      const opened = await client.ask({
         do: "open",
         ...(isLink ? { link: text } : { played: text }),
       });
-      const title = exercise?.title || exercise?.question || (parseLinkQuery(text).title ?? "");
+      const { exercise } = opened;
+      const { story } =
+        isLink || exercise ? opened : await client.ask({ do: "story", script: text });
+      const title =
+        exercise?.title || exercise?.question || (parseLinkQuery(text).title ?? story?.title ?? "");
       const exported =
         isLink && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
       const source = exported ? withSweep(exported, sweepIn(text)) : text;

@@ -1,14 +1,19 @@
 <!-- A story in an embed, with its title and the embed's buttons above it. -->
 <script lang="ts">
+  import type { OpenStory } from "../../course/story-player/own-story";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
   import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
   import { currentLanguage, t } from "../../i18n/t.svelte";
-  import type { Guide } from "../../manual/open-address";
   import Icon from "../../ui/Icon.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { EmbedSession } from "./embed-session.svelte";
 
-  type Props = { session: EmbedSession; story: Guide; hasKeys: boolean; onlookcloser: () => void };
+  type Props = {
+    session: EmbedSession;
+    story: OpenStory;
+    hasKeys: boolean;
+    onlookcloser: () => void;
+  };
   let { session, story, hasKeys, onlookcloser }: Props = $props();
 
   const { lab } = $derived(session);

@@ -1,10 +1,11 @@
 import { currentLanguage, start, t } from "../../i18n/t.svelte";
 import type { OpenLesson } from "../../course/lesson/open-lesson";
+import type { OpenStory } from "../../course/story-player/own-story";
 import type { LabApi } from "../../engine/model/api";
 import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { actionsOf, DEFAULT, scriptOf } from "../../engine/model/setups/presets";
 import { sweepIn } from "../../lab/what-if/sweep-query";
-import { type Guide, openAddress } from "../../manual/open-address";
+import { openAddress } from "../../manual/open-address";
 import type { Theme } from "../../ui/settings.svelte";
 import type { StageView } from "../../ui/views";
 import type { Command, ParentChannel } from "./parent-channel";
@@ -25,9 +26,9 @@ export class EmbedSession {
   readonly lab: LabApi;
   lesson = $state.raw<OpenLesson | null>(null);
   /** Null if the embed names a step of the scenario, which then opens as a plain run. */
-  scenario = $state.raw<Guide | null>(null);
+  scenario = $state.raw<OpenStory | null>(null);
   /** The scenario, if it is a story whose text is shown. */
-  story = $state.raw<Guide | null>(null);
+  story = $state.raw<OpenStory | null>(null);
   /** The sweep that the link of the open run names. */
   sweep = $state.raw<Topic | null>(null);
   /** The fragment of the open run, or null until one is open. */
@@ -141,8 +142,12 @@ export class EmbedSession {
         ? lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT))
         : openAddress(lab, address));
       if (!opened) return null;
-      if (typeof opened === "object" && step === null) this.#follow(opened);
+      if (typeof opened === "object" && step === null) this.#follow(opened, opened.isStory);
       if (!lab.futureHidden) this.sweep = sweepIn(address ?? "");
+      if (lab.ownStory && step === null && !this.sweep) {
+        const story = await (await import("../../course/story-player/own-story")).openOwnStory(lab);
+        if (story?.player.shown) this.#follow(story, true);
+      }
     }
 
     if (!this.#options.rail) await this.lesson?.lesson.close();
@@ -155,10 +160,10 @@ export class EmbedSession {
     return address ?? "#/lab";
   }
 
-  #follow(scenario: Guide): void {
+  #follow(scenario: OpenStory, isStory: boolean): void {
     this.scenario = scenario;
     const hasRoom = window.innerHeight >= STORY_HEIGHT_MIN_PX;
-    if (scenario.isStory && this.#options.rail && hasRoom) this.story = scenario;
+    if (isStory && this.#options.rail && hasRoom) this.story = scenario;
   }
 
   async #goToStep(step: number): Promise<void> {

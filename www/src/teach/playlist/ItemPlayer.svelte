@@ -33,6 +33,9 @@
   let lazy = $state<{ isLoading(): boolean }>();
   let player = $state<Remote & { currentLab(): LabWith<"player" | "queries"> | undefined }>();
 
+  /** Only the simulator can tell whether a run is a story. */
+  let isOwnStory = $state(false);
+
   const id = $derived("id" in item ? currentId(item.id) : "");
   const sweep = $derived(item.is === "run" && isRunLink(item.source) ? sweepIn(item.source) : null);
 
@@ -60,10 +63,11 @@
     <Slide slide={item} />
   {:else if item.is === "toy"}
     <ToyPlayer reduced={settings.reduced} />
-  {:else if isStory(item)}
+  {:else if (item.is === "scenario" && isStory(item)) || (item.is === "run" && isOwnStory)}
+    {@const story = item}
     <Lazy bind:this={lazy} load={() => import("./StoryItem.svelte")}>
       {#snippet children({ default: StoryItem })}
-        <StoryItem bind:this={player} {settings} {id} {atEnd} {onnext} />
+        <StoryItem bind:this={player} {settings} item={story} {atEnd} {onnext} />
       {/snippet}
     </Lazy>
   {:else if item.is === "run" && sweep}
@@ -84,6 +88,7 @@
           {atEnd}
           given={given[0]}
           onchoose={asking.onchoose}
+          onstory={() => (isOwnStory = true)}
         />
       {/snippet}
     </Lazy>

@@ -19,6 +19,7 @@
   import type { Settings } from "../../ui/settings.svelte";
   import type { StageView } from "../../ui/views";
   import { keyMoments } from "./moments";
+  import { openSource } from "./open-source";
   import { isRunLink, type Item } from "./playlist-format";
   import RunView from "./RunView.svelte";
 
@@ -29,8 +30,10 @@
     atEnd: boolean;
     /** The answer that has already been given to the exercise. */
     given: string | undefined;
+    /** Called if the run has texts of its own, and so belongs in the story player. */
+    onstory: () => void;
   };
-  let { settings, item, atEnd, given, onchoose }: Props = $props();
+  let { settings, item, atEnd, given, onchoose, onstory }: Props = $props();
 
   /** The longest time for playing from one moment to the next, at speed 1. */
   const PLAY_MS = 6_000;
@@ -75,8 +78,8 @@
   }
 
   async function openRun(source: string): Promise<void> {
-    if (!(await (isRunLink(source) ? lab.opener.openLink(source) : lab.opener.openPlayed(source))))
-      return;
+    if (!(await openSource(lab, source))) return;
+    if (lab.ownStory) return onstory();
     if (lab.exercise) return setMoments([lab.position]);
     if (isRunLink(source)) lab.player.toEnd();
     else if (await lab.player.reach(lab.preparedSteps)) lab.player.seekPosition(lab.preparedSteps);
@@ -100,6 +103,7 @@
       if (scenario.skipsReplication) lab.player.configure({ heartbeats: false });
       await planPrepared(scenario.start, scenario.player.moments.at(-1)?.position);
     }
+    if (lab.ownStory) return;
     if (guess !== undefined) await reveal(guess);
     const moments = untrack(() => script)?.moments ?? [];
     lab.player.seekKeyMoment(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);

@@ -4,6 +4,7 @@
 
   import { ownLab } from "../../course/challenge/page-lab.svelte";
   import { getPresentation } from "../../course/lesson/lecture-context";
+  import { type OpenStory, openOwnStory } from "../../course/story-player/own-story";
   import { SWEEP_SCREEN } from "../../course/stories/stories";
   import BackToStory from "../../course/story-player/BackToStory.svelte";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
@@ -13,43 +14,50 @@
   import { startWorker } from "../../engine/worker-client";
   import { readingTime } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
-  import { type OpenScenario, openScenario } from "../../manual/open-scenario";
+  import { openScenario } from "../../manual/open-scenario";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
+  import { openSource } from "./open-source";
+  import type { Item } from "./playlist-format";
   import RunView from "./RunView.svelte";
 
   type Props = {
     settings: Settings;
-    id: string;
+    item: Item & { is: "scenario" | "run" };
     /** Opens the last screen. */
     atEnd: boolean;
     /** Leads from the last screen to the next item. */
     onnext: (() => void) | undefined;
   };
-  let { settings, id, atEnd, onnext }: Props = $props();
+  let { settings, item, atEnd, onnext }: Props = $props();
 
   const presentation = getPresentation();
   const lab = new Lab(startWorker(), { readingTime });
   ownLab(lab, () => settings.reduced);
 
-  let story = $state.raw<OpenScenario | null>(null);
+  let story = $state.raw<OpenStory | null>(null);
   let looksCloser = $state(false);
 
   const player = $derived(story?.player);
 
   /** A lecture stores a moment as its position. */
-  const stepOf = ({ player }: OpenScenario, screen: number): string =>
+  const stepOf = ({ player }: OpenStory, screen: number): string =>
     String(player.moments[screen]?.position ?? SWEEP_SCREEN);
 
-  function firstScreen({ player }: OpenScenario): number {
+  function firstScreen({ player }: OpenStory): number {
     const step = presentation?.start?.step;
     if (step === SWEEP_SCREEN || (step === undefined && atEnd)) return player.screenCount - 1;
     const reached = player.moments.findLastIndex(({ position }) => position <= Number(step));
     return Math.max(0, reached);
   }
 
+  async function openItem(): Promise<OpenStory | null> {
+    if (item.is === "scenario") return openScenario(lab, `#/scenario/${item.id}`);
+    return (await openSource(lab, item.source)) ? openOwnStory(lab) : null;
+  }
+
   async function open(): Promise<void> {
-    const opened = await openScenario(lab, `#/scenario/${id}`);
+    const opened = await openItem();
     await opened?.player.goTo(firstScreen(opened));
     story = opened;
   }

@@ -6,7 +6,7 @@ import type { Outline } from "../record/outline";
 import type { Playback } from "../playback/playback.svelte";
 import type { LabState } from "./run-backend";
 import type { RunCommands, ViewState } from "./run-commands.svelte";
-import { reach } from "../playback/seek-and-step";
+import { reach, seekPosition } from "../playback/seek-and-step";
 import type { SelectionState } from "./selection-state.svelte";
 import { parseLinkQuery } from "../storage/share-link-query";
 import type { SimulatorSession } from "./simulator-session.svelte";
@@ -42,6 +42,20 @@ export class RunOpener {
    */
   openPlayed(script: string, from = 0, isRoutine?: (frame: Frame) => boolean): Promise<boolean> {
     return this.#commands.open({ played: script, from, isRoutine });
+  }
+
+  /**
+   * Like `openPlayed`, for a script that the user wrote. If it has comments above its marks, other
+   * than those of `base`, it is a story and opens at its first moment.
+   */
+  openOwnScript(script: string, base: string | null = null): Promise<boolean> {
+    return this.whileOpening(async () => {
+      if (!(await this.#commands.open({ played: script, from: 0, own: { base } }))) return false;
+      const position = this.#session.run.ownStory?.moments[0]?.position;
+      if (position && (await reach(this.#playback, position)))
+        seekPosition(this.#playback, position, 0);
+      return true;
+    });
   }
 
   /** Opens a script at its end, where it rests until the user acts. */

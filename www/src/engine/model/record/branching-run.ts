@@ -18,6 +18,7 @@ import type {
   RecordingWindow,
   Request,
   SweepProgress,
+  StoryView,
   TaskRange,
   Variables,
 } from "../../types";
@@ -51,7 +52,15 @@ const REQUESTS_AHEAD_MAX = 8;
 /** About how many steps of a busy run an abridged response covers. */
 const STEPS_PER_RESPONSE = 1_000;
 /** The requests that change the simulator's state. */
-const MUTATING: readonly Request["do"][] = ["open", "advance", "step", "act", "seek", "without"];
+const MUTATING: readonly Request["do"][] = [
+  "open",
+  "story",
+  "advance",
+  "step",
+  "act",
+  "seek",
+  "without",
+];
 
 /**
  * The source of a run. `prepared` is the link of a prepared run, whose steps after `from` the user has
@@ -64,7 +73,13 @@ export type RunSource =
   | { recording: string }
   | { window: RecordingWindow }
   | { prepared: string; from: number; answered?: OpenExercise }
-  | { played: string; from: number; isRoutine?: ((frame: Frame) => boolean) | undefined };
+  | {
+      played: string;
+      from: number;
+      isRoutine?: ((frame: Frame) => boolean) | undefined;
+      /** Set if the user wrote the script, whose commented marks then make it a story. */
+      own?: { base: string | null };
+    };
 
 const requestOf = (from: RunSource): Request => {
   if ("window" in from) return { do: "window", ...from.window };
@@ -86,6 +101,7 @@ export class BranchingRun {
   /** The number of prepared steps on the first branch. */
   #preparedSteps = 0;
   #scriptMarks: ReadonlyMap<string, number> = new Map();
+  #ownStory: StoryView | null = null;
   #exercise: OpenExercise | null = null;
   /** Repeats the last sweep in one slice. In the journal, it precedes each of its runs. */
   #wholeSweep: Request | null = null;
@@ -108,6 +124,10 @@ export class BranchingRun {
 
   get scriptMarks(): ReadonlyMap<string, number> {
     return this.#scriptMarks;
+  }
+
+  get ownStory(): StoryView | null {
+    return this.#ownStory;
   }
 
   /** The bugs injected into the servers. */
@@ -142,6 +162,10 @@ export class BranchingRun {
       const isRerun = takeRerunNotice(done);
       // An exercise opens at its question, whether it comes from a script or a link.
       const from = done.exercise ? { zlab: done.exercise.link } : source;
+      const { story = null } =
+        "played" in from && from.own
+          ? await this.request({ do: "story", script: from.played, ...from.own })
+          : done;
       const isPrepared = "prepared" in from || "played" in from;
       this.#isRoutine = "played" in from ? from.isRoutine : undefined;
       const branches = new Branches();
@@ -155,11 +179,12 @@ export class BranchingRun {
       this.#branches = branches;
       this.scriptOutline = null;
       this.#scriptMarks = new Map(done.marks);
+      this.#ownStory = story;
       this.#bugs = done.view.bugs;
       await this.#loadUpTo(branch, record, position);
       this.#finished.clear();
       this.#exercise = done.exercise ?? ("answered" in source ? source.answered : null) ?? null;
-      this.#preparedSteps = isPrepared ? done.view.length : 0;
+      this.#preparedSteps = isPrepared ? done.view.length : (story?.end ?? 0);
       const at = "prepared" in from ? Math.min(from.from, position) : position;
       // A script has no recorded hash to compare with.
       const isSame = "played" in from || done.value !== false;

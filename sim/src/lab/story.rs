@@ -1,0 +1,144 @@
+//! Makes a story of a script: the comment above each `mark` is the heading and text of a moment.
+
+use serde::Serialize;
+use zablab_core::text::pasted::{is_invisible, split_lines, starts_comment, strip_markup};
+
+use super::interactive_run::InteractiveRun;
+use super::messages::Problem;
+use super::run_error;
+use crate::formats::zlab::story::{Story, StoryMark};
+use crate::script::LINE_LEN_MAX;
+use crate::script::parsing::parse::parse_syntax;
+use crate::script::syntax::ast::{Command, Given};
+use crate::simulation::timeline::BranchId;
+
+/// The most characters in a heading or title.
+const HEADING_MAX: usize = 80;
+
+/// The texts of a run that is a story. All of them are plain text.
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct StoryView {
+    /// Empty if the script does not begin with a comment.
+    title: String,
+    /// At least one, at ascending positions of the first branch.
+    moments: Vec<MomentView>,
+    /// The position at which the script ends.
+    end: usize,
+}
+
+/// The comments of the marks at one position.
+#[derive(Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct MomentView {
+    position: usize,
+    heading: String,
+    /// May be empty.
+    text: String,
+}
+
+impl From<&Story> for StoryView {
+    fn from(story: &Story) -> StoryView {
+        let moment = |marks: &[StoryMark]| {
+            let StoryMark { name, position, comment } = &marks[0];
+            let (heading, rest) = split_heading(&comment[0]).unwrap_or((name, &comment[0]));
+            let lines = marks.iter().flat_map(|mark| &mark.comment).skip(1).map(String::as_str);
+            let text = join_lines(std::iter::once(rest).chain(lines));
+            MomentView { position: *position as usize, heading: heading.to_owned(), text }
+        };
+        let moments = story.marks.chunk_by(|a, b| a.position == b.position).map(moment).collect();
+        StoryView { title: story.title.clone(), moments, end: story.end as usize }
+    }
+}
+
+/// Gives a run the story of the script that it has played. A script has none if all comments of
+/// its marks are also in `base`.
+pub(super) fn attach(
+    run: &mut InteractiveRun,
+    script: &str,
+    base: Option<&str>,
+) -> Result<(), Problem> {
+    let positions = run.marks.as_ref().ok_or_else(|| run_error("no script has been played"))?;
+    let Comments { title, marks } = Comments::read(script)?;
+    let inherited = base.and_then(|base| Comments::read(base).ok()).unwrap_or_default().marks;
+    if marks.iter().all(|mark| inherited.contains(mark)) {
+        return Ok(());
+    }
+
+    let marks = positions.iter().filter_map(|(name, position)| {
+        let (name, comment) = marks.iter().find(|(other, _)| other == name)?.clone();
+        Some(StoryMark { name, position: *position as u64, comment })
+    });
+    let end = run.timeline.len(BranchId::ROOT) as u64;
+    run.story = Story { title, marks: marks.collect(), end }.truncated(end);
+    Ok(())
+}
+
+/// The comments of a script that a story shows.
+#[derive(Default)]
+struct Comments {
+    title: String,
+    /// The name and the comment of each mark that has one.
+    marks: Vec<(String, Vec<String>)>,
+}
+
+impl Comments {
+    fn read(text: &str) -> Result<Comments, Problem> {
+        let script = parse_syntax(text).map_err(|error| Problem::from(&error))?;
+        let lines = split_lines(text);
+        let mut comments = Comments::default();
+        // The index of the first line after the previous command and its output.
+        let mut from = 0;
+        let mut is_in_preamble = true;
+        for line in &script.lines {
+            let at = line.number as usize - 1;
+            let mut blocks = comment_blocks(lines.get(from..at).unwrap_or_default());
+            if let Command::Mark(name) = &line.command {
+                comments.marks.extend(blocks.pop().map(|comment| (name.clone(), comment)));
+            }
+            if is_in_preamble && let Some(block) = blocks.first() {
+                comments.title = split_heading(&block[0]).unwrap_or_default().0.to_owned();
+            }
+            // The title may follow the header, which the parser turns into a revision.
+            is_in_preamble &=
+                blocks.is_empty() && matches!(line.command, Command::Given(Given::Revision(_)));
+            from = line.expected.as_ref().map_or(at + 1, |it| it.number as usize + it.lines.len());
+        }
+        Ok(comments)
+    }
+}
+
+/// Returns each group of consecutive comment lines that has any text.
+fn comment_blocks(lines: &[&str]) -> Vec<Vec<String>> {
+    let lines = Vec::from_iter(lines.iter().map(|line| strip_markup(line).text));
+    let blocks = lines.split(|line| !starts_comment(line));
+    let blocks = blocks.map(|block| Vec::from_iter(block.iter().filter_map(|it| comment_text(it))));
+    blocks.filter(|block| !block.is_empty()).collect()
+}
+
+/// Removes the comment sign. Returns `None` for an empty comment or a rule such as `# -----`.
+fn comment_text(line: &str) -> Option<String> {
+    let text = line.strip_prefix("//").unwrap_or_else(|| line.trim_start_matches(['#', '＃']));
+    let text = text.trim_matches(|c: char| c.is_whitespace() || is_invisible(c));
+    text.contains(|c| !" #-=*_~/".contains(c)).then(|| text.chars().take(LINE_LEN_MAX).collect())
+}
+
+/// Splits a comment's first line into a heading and the rest. A long line ends its heading with its
+/// first sentence. Returns `None` if that is too long as well.
+fn split_heading(line: &str) -> Option<(&str, &str)> {
+    let Some((limit, _)) = line.char_indices().nth(HEADING_MAX) else { return Some((line, "")) };
+    let ends = line[..limit].match_indices(['.', '?', '!', '。', '？', '！']);
+    let mut parts = ends.map(|(at, sign)| (sign.is_ascii(), line.split_at(at + sign.len())));
+    let (_, (heading, rest)) = parts.find(|(is_ascii, it)| !is_ascii || it.1.starts_with(' '))?;
+    Some((heading, rest.trim_start()))
+}
+
+/// Joins lines with spaces, except next to Chinese, which has none.
+fn join_lines<'a>(lines: impl Iterator<Item = &'a str>) -> String {
+    let is_chinese = |c| matches!(c, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ff65}');
+    lines.fold(String::new(), |text, line| {
+        let is_joined =
+            text.is_empty() || text.ends_with(is_chinese) || line.starts_with(is_chinese);
+        text + if is_joined { "" } else { " " } + line
+    })
+}

@@ -1,0 +1,101 @@
+// A user's script with commented marks: in the lab, and in its link, file, embed and lecture.
+import { readFile } from "node:fs/promises";
+
+import type { Page } from "playwright-core";
+import { expect } from "vitest";
+
+import { addressOf } from "../../www/src/teach/playlist/playlist-format";
+import { test } from "./fixtures";
+import { axeFindings } from "./harness";
+import { opened, saved } from "./reader";
+
+const GUIDE = await readFile(new URL("../../docs/guide/scenarios.md", import.meta.url), "utf8");
+const MARKUP = "<img src=x> **S2** [a](https://example.org) 过半";
+const SCRIPT = (/```text\n([^`]+)```/.exec(GUIDE)?.[1] ?? "").replace(/It is in two.*/, MARKUP);
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const shows = (page: Page, name: string) => page.getByRole("heading", { name }).waitFor();
+
+async function expectSecondMoment(page: Page): Promise<void> {
+  await shows(page, "The write commits without S1");
+  const text = page.locator("[data-moment]:visible");
+  expect((await text.innerText()).trim()).toBe(MARKUP);
+  expect(await text.locator("*").count()).toBe(0);
+}
+
+async function runInEditor(page: Page, script?: string): Promise<void> {
+  await button(page, "Edit").click();
+  await page.getByRole("tab", { name: "Script" }).click();
+  const field = page.getByRole("textbox", { name: "Script" });
+  await field.getByText("given").first().waitFor();
+  if (script) await field.fill(script);
+  await button(page, "Run").click();
+}
+
+test("a pasted script plays as a story, and keeps its texts when it is shared", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await runInEditor(page, SCRIPT);
+  await shows(page, "A follower catches up");
+  await shows(page, "S1 is down");
+  await button(page, "Next").click();
+  await expectSecondMoment(page);
+  await page.locator("[data-host=c1]").waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await saved(page);
+  await page.reload();
+  await expectSecondMoment(page);
+
+  await button(page, "Share").click();
+  const field = page.getByRole("dialog").getByRole("textbox", { name: "Link" });
+  await expect.poll(() => field.inputValue()).toContain("#/lab/z1.");
+  const link = await field.inputValue();
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: /\.zlab/ }).click(),
+  ]);
+  for (const address of [link.replace("#", "?embed#"), link]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    await expectSecondMoment(page);
+  }
+
+  // The link has no script, so the editor writes one.
+  await button(page, "Look closer").click();
+  await runInEditor(page);
+  await shows(page, "S1 is down");
+
+  await button(page, "Look closer").click();
+  await page.evaluate(() => window.zablab.lab.opener.open("zablab script 2\nstart all\n"));
+  const bytes = [...(await readFile(await file.path()))];
+  await page.evaluate((bytes) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array(bytes)], "run.zlab"));
+    document.body.dispatchEvent(
+      new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }),
+    );
+  }, bytes);
+  await expectSecondMoment(page);
+
+  for (const source of [SCRIPT, new URL(link).hash.replace(/\?.*/, "")]) {
+    const items = [{ is: "run", title: "Mine", source }] as const;
+    await page.goto(
+      link.replace(/#.*/, addressOf({ use: "lecture", title: source.slice(0, 6), items })),
+    );
+    await button(page, "Start").click();
+    await shows(page, "S1 is down");
+    await page.keyboard.press("PageDown");
+    await expectSecondMoment(page);
+  }
+  await close();
+});
+
+test("the comments of an edited scenario do not make a story", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/scenario/split-brain?lab", calm: true });
+  await button(page, "Back to the story").waitFor();
+  const runs = await page.evaluate(() => window.zablab.lab.runs);
+  await runInEditor(page);
+  await expect.poll(() => page.evaluate(() => window.zablab.lab.runs)).toBeGreaterThan(runs);
+  expect(await page.evaluate(() => window.zablab.lab.ownStory)).toBeNull();
+  await close();
+});
