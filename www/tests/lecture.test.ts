@@ -14,7 +14,9 @@ import { setLanguage } from "../src/i18n/t.svelte";
 import { loadArticles } from "../src/manual/texts";
 import { armor } from "../src/teach/playlist/code-encoding";
 import { itemAddress, stepsOf } from "../src/teach/playlist/items";
+import { STORIES } from "../src/course/stories/stories";
 import {
+  estimateMinutes,
   itemMinutes,
   minutesOf,
   scheduleOf,
@@ -136,9 +138,9 @@ test("a shortened copy drops the exercises, and names the problems, that it does
 
   const { lecture } = defined(findReady("zab-short"));
   const items = lecture.items.flatMap((item): Item[] => {
+    if (item.is === "scenario" && item.id === "commit-messages-lost") return [];
     if (item.is !== "lesson") return [item];
-    const steps = defined(item.steps).filter(({ name }) => name !== "by-epoch");
-    return item.id === "uncommitted" ? [] : [{ ...item, steps }];
+    return [{ ...item, steps: defined(item.steps).filter(({ name }) => name !== "by-epoch") }];
   });
   expect(taughtExercises({ ...lecture, items })).toEqual(["six-servers", "slow-leader-disk"]);
   expect(untaughtProblems({ ...lecture, items })).toEqual([4]);
@@ -171,6 +173,27 @@ test("the short lecture leaves time for questions, and the long ones have a brea
   }
 });
 
+test("each ready lecture has stories, with at least their estimated time", () => {
+  for (const { name, lecture } of readyLectures()) {
+    const stories = lecture.items.filter((item) => item.is === "scenario");
+    expect(stories.length, name).toBeGreaterThanOrEqual(2);
+    for (const item of stories) {
+      expect(STORIES).toContain(item.id);
+      expect(item.minutes, item.id).toBeGreaterThanOrEqual(estimateMinutes(item));
+    }
+  }
+});
+
+test("the ready homework keeps the ids that its released hand-in codes name", async () => {
+  const ids: string[] = [];
+  for (const language of LANGUAGES) {
+    await setLanguage(language);
+    ids.push(...readyLectures().map(({ lecture }) => idOf(lecture.homework)));
+  }
+  await setLanguage("en");
+  expect(ids).toEqual(["1gsq9ud", "16l2ggj", "1syfbw9", "1e3v508", "fxzkfc", "17zjr7s"]);
+});
+
 test("the drill has four minutes for pairs, and one for each decision", async () => {
   await loadCore();
   const item = defined(findReady("zab")?.lecture.items.find(({ is }) => is === "problem"));
@@ -186,9 +209,12 @@ test.each(Object.entries(PLANS))(
     expect(parts.slice(0, 2).map(({ key }) => key)).toEqual(["zookeeper", "failures"]);
     expect(handoutSlides(lecture)[0]?.text?.match(/^\d\. /gm)).toHaveLength(goals.length);
 
-    for (const id of goals.flat()) {
+    // A story always asks a question.
+    const stories = parts.flatMap((part) => (part.is === "scenario" ? part.id : []));
+    for (const id of goals.flat().filter((id) => !stories.includes(id))) {
       const item = lecture.items.find((one) => one.is === "lesson" && one.id === id);
-      const shown = item?.is === "lesson" ? stepsOf((await loadLesson(id)).steps, item) : [];
+      const steps = isLesson(id) ? (await loadLesson(id)).steps : [];
+      const shown = item?.is === "lesson" ? stepsOf(steps, item) : [];
       expect(
         shown.map(({ is }) => is),
         id,
@@ -197,30 +223,32 @@ test.each(Object.entries(PLANS))(
   },
 );
 
-/** The slides and steps that an exercise, a written question or any variant of a problem needs. */
+const RECOVERED = "uncommitted/recovered|commit-messages-lost";
+
+/** The slides, stories and steps that an exercise, a written question or any variant of a problem needs. */
 const PREREQUISITES: Record<string, string[]> = {
   "six-servers": ["failures", "commit-rule"],
   "slow-leader-disk": ["write-path/slow-follower", "commit-rule"],
-  "commit-messages-lost": ["newest-wins/by-zxid", "uncommitted/recovered"],
-  "epoch-beats-zxid": ["newest-wins/by-epoch", "uncommitted/on-the-old-leader"],
+  "commit-messages-lost": ["newest-wins/by-zxid", RECOVERED],
+  "epoch-beats-zxid": ["newest-wins/by-epoch", "recovery-rule"],
   "one-way-partition": ["uncommitted/every-moment|lost-answer/look"],
   "disconnect-or-expiry": ["sessions/server-crash", "session-rule"],
   "monotonic-reads": ["stale-reads/lagging-server"],
   "fencing-a-paused-master": ["fencing/fenced-write"],
-  "zab-question": ["write-path/who-replies", "uncommitted/first-view"],
+  "zab-question": ["write-path/who-replies", "uncommitted/first-view|commit-messages-lost"],
   "using-question": ["fencing/late-write", "fencing/token"],
-  majority: ["commit-rule", "two-leaders/which-commits"],
+  majority: ["commit-rule", "split-brain"],
   "write-path": ["write-path/slow-follower", "commit-rule"],
   "newest-wins": ["newest-wins/by-zxid", "newest-wins/by-epoch", "election-rule"],
   epochs: ["epochs/next-epoch"],
-  uncommitted: ["uncommitted/recovered", "uncommitted/on-the-old-leader", "recovery-rule"],
+  uncommitted: [RECOVERED, "uncommitted/on-the-old-leader|split-brain", "recovery-rule"],
   "catching-up": ["catching-up/slightly-behind", "catching-up/repaired", "recovery-rule"],
   voter: ["voter"],
   znodes: ["znodes/versions", "znodes/conditional-write"],
   sessions: ["sessions/granted-timeout", "session-rule"],
-  watches: ["watches/three-writes", "watches/events"],
+  watches: ["one-time-watch", "watches/events"],
   "stale-reads": ["stale-reads/lagging-read", "stale-reads/fresh"],
-  "lost-answer": ["why-zookeeper/race", "lost-answer/blind-retry", "lost-answer/look"],
+  "lost-answer": ["why-zookeeper/race", "reply-lost", "lost-answer/look"],
   locks: ["locks/handover", "locks/predecessor-gone", "session-rule"],
   fencing: ["fencing/token", "fencing/fenced-write"],
 };
@@ -290,6 +318,8 @@ test("a playlist in the released format keeps its code, its id and its plain tex
 test.each<[Item, number, string | undefined]>([
   [{ is: "lesson", id: "epochs", from: "promise" }, 12, "#/lesson/epochs/promise"],
   [{ is: "scenario", id: "six-servers" }, 4, "#/scenario/six-servers"],
+  [{ is: "scenario", id: "split-brain" }, 5, "#/scenario/split-brain"],
+  [{ is: "scenario", id: "zab-in-ten-minutes" }, 15, "#/scenario/zab-in-ten-minutes"],
   [{ is: "problem", id: "epochs", seed: 7 }, 3, "#/lesson/epochs/practice/7"],
   [{ is: "problem", id: "voter", seed: 7 }, 6, "#/learn/drill/voter/7"],
   [{ is: "run", title: "", source: "start all" }, 4, undefined],

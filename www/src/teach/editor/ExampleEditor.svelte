@@ -6,12 +6,13 @@
   import { Lab } from "../../engine/model/lab.svelte";
   import { shorten } from "../../engine/model/shorten";
   import type { Settings } from "../../ui/settings.svelte";
-  import { TITLE_MAX } from "../playlist/playlist-format";
+  import { storyMinutes } from "../playlist/estimate-duration";
+  import { type Item, TITLE_MAX } from "../playlist/playlist-format";
 
   type Props = {
     settings: Settings;
     script: string | undefined;
-    onkeep: (script: string, title: string) => void;
+    onkeep: (item: Item & { is: "run" }) => void;
     onclose: () => void;
   };
   let { settings, script, onkeep, onclose }: Props = $props();
@@ -20,7 +21,8 @@
   ownLab(lab, () => settings.reduced);
 
   function onopened(title: string): void {
-    onkeep(lab.source ?? "", shorten(title, TITLE_MAX));
+    const source = lab.source ?? "";
+    onkeep({ is: "run", title: shorten(title, TITLE_MAX), source, ...storyMinutes(lab.ownStory) });
   }
 </script>
 

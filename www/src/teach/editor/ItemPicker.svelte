@@ -6,11 +6,11 @@
   import { cardOf, isLesson, LESSONS, numberOf } from "../../course/lesson/catalogue";
   import { plainText } from "../../course/lesson/parse-text";
   import { isDrill, TOPICS } from "../../course/problem/topics";
-  import { findScenario, hasTooManyClients, SCENARIOS } from "../../manual/scenarios";
   import type { Article } from "../../manual/texts";
-  import Icon from "../../ui/Icon.svelte";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
   import Tabs from "../../ui/Tabs.svelte";
   import { itemTitle } from "../playlist/items";
+  import Offer from "./Offer.svelte";
   import OwnItems from "./OwnItems.svelte";
   import type { Item, Use } from "../playlist/playlist-format";
 
@@ -27,11 +27,7 @@
   const SEED_MAX = 9_999;
   const OFFERED = {
     lesson: LESSONS.map((id) => ({ is: "lesson", id }) as const),
-    scenario: SCENARIOS.filter((one) => !hasTooManyClients(one)).map(
-      ({ id }) => ({ is: "scenario", id }) as const,
-    ),
     problem: TOPICS.map((id) => ({ is: "problem", id, seed: 0 }) as const),
-    own: [],
   };
 
   const panelId = $props.id();
@@ -40,22 +36,22 @@
   );
   let query = $state("");
 
-  function aboutOf({ is, id }: Item & { id: string }): string {
-    const scenario = is === "scenario" && findScenario(id);
-    if (scenario) return t(`topic.${scenario.topic}`);
+  function aboutOf(id: string): string {
     if (!isLesson(id)) return isDrill(id) ? t(`drill.${id}.about`) : "";
     const about = plainText(cardOf(id).about[currentLanguage()]);
     return `${t("lesson.number", { number: numberOf(id) })} · ${about}`;
   }
 
-  const words = $derived(query.normalize("NFKC").toLowerCase().split(/\s+/));
-  const offered = $derived(
-    OFFERED[tab].filter((item) =>
-      words.every((word) =>
-        `${itemTitle(item, scenarios)} ${aboutOf(item)} ${item.id}`.toLowerCase().includes(word),
-      ),
-    ),
-  );
+  const words = $derived(query.normalize("NFKC").toLowerCase().match(/\S+/g) ?? []);
+  const matches = (text: string): boolean =>
+    words.every((word) => text.toLowerCase().includes(word));
+
+  const isFound = (item: Item & { id: string }): boolean =>
+    matches(`${itemTitle(item, scenarios)} ${aboutOf(item.id)} ${item.id}`);
+
+  const countOf = (item: Item): number =>
+    items.filter((one) => one.is === item.is && "id" in one && "id" in item && one.id === item.id)
+      .length;
 
   const add = (item: Item): void =>
     onadd(
@@ -88,20 +84,28 @@
         placeholder={t("playlist.filter")}
         bind:value={query}
       />
-      <div class="playlist-offers">
-        {#each offered as item (item.id)}
-          {@const count = items.filter(
-            (one) => one.is === item.is && "id" in one && one.id === item.id,
-          ).length}
-          <button class="button quiet strong" onclick={() => add(item)}>
-            <Icon name="plus" size={16} />
-            <span>{itemTitle(item, scenarios)}<small class="muted">{aboutOf(item)}</small></span>
-            {#if count > 0}<span class="chip">{t("playlist.times", { count })}</span>{/if}
-          </button>
-        {:else}
-          <p role="status">{t("playlist.noMatch")}</p>
-        {/each}
-      </div>
+      {#if tab === "scenario"}
+        <LazyComponent
+          load={() => import("./ScenarioOffers.svelte")}
+          {scenarios}
+          matches={words.length > 0 ? matches : null}
+          {countOf}
+          {onadd}
+        />
+      {:else}
+        <div class="playlist-offers">
+          {#each OFFERED[tab].filter(isFound) as item (item.id)}
+            <Offer
+              title={itemTitle(item, scenarios)}
+              about={aboutOf(item.id)}
+              count={countOf(item)}
+              onclick={() => add(item)}
+            />
+          {:else}
+            <p role="status">{t("playlist.noMatch")}</p>
+          {/each}
+        </div>
+      {/if}
     {/if}
   </div>
 </section>

@@ -7,6 +7,7 @@
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import { storedRun } from "../../engine/model/storage/restore-after-reload.svelte";
   import { sweepIn, withSweep } from "../../lab/what-if/sweep-query";
+  import { storyMinutes } from "../playlist/estimate-duration";
   import FileButton from "../playlist/FileButton.svelte";
   import { readFiles } from "../playlist/read-paste-or-file";
   import { type Item, PLAYLIST_SIZE_MAX, TITLE_MAX } from "../playlist/playlist-format";
@@ -37,7 +38,7 @@
       const exported =
         isLink && (exercise?.link ?? (await client.ask({ do: "export", as: "zlab" })).data);
       const source = exported ? withSweep(exported, sweepIn(text)) : text;
-      onadd({ is: "run", title: shorten(title, TITLE_MAX), source });
+      onadd({ is: "run", title: shorten(title, TITLE_MAX), source, ...storyMinutes(story) });
       pasted = "";
       error = "";
     } catch (cause) {

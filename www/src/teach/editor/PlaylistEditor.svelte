@@ -13,7 +13,7 @@
   import ItemFields from "./ItemFields.svelte";
   import ItemPicker from "./ItemPicker.svelte";
   import LectureMaterials from "./LectureMaterials.svelte";
-  import { itemTitle, playlistTitle } from "../playlist/items";
+  import { itemKind, itemTitle, playlistTitle } from "../playlist/items";
   import { itemMinutes, minutesOf, stepMinutes } from "../playlist/estimate-duration";
   import {
     addressOf,
@@ -101,31 +101,40 @@
     void focus(`li:nth-child(${index + 1}) button`);
   }
 
+  function moveTo(from: number, to: number): boolean {
+    const [item, others] = [items[from], items.filter((_, index) => index !== from)];
+    if (!item || !items[to]) return false;
+    return update({ items: [...others.slice(0, to), item, ...others.slice(to)] });
+  }
+
   function move(index: number, by: 1 | -1): void {
-    const item = items[index];
-    const other = items[index + by];
-    if (!item || !other) return;
-    splice(Math.min(index, index + by), 2, ...(by > 0 ? [other, item] : [item, other]));
+    if (!moveTo(index, index + by)) return;
     expanded = null;
     void focus(`li:nth-child(${index + by + 1}) [data-move="${by}"]`);
   }
 
-  function keepExample(source: string, title: string): void {
+  function place(from: number, to: number): void {
+    if (!moveTo(from, to)) return;
+    expanded = to;
+    void focus("[data-place]");
+  }
+
+  function keepExample(example: Item & { is: "run" }): void {
     const index = building?.index ?? items.length;
     const old = items[index];
     building = null;
-    if (old?.is === "run") splice(index, 1, { ...old, source });
-    else add({ is: "run", title, source });
+    if (old?.is === "run") splice(index, 1, { ...old, source: example.source });
+    else add(example);
   }
 </script>
 
-{#if playlist}
+{#if draft && playlist}
   {@const isEmpty = items.length === 0}
   <!-- A lecture with homework assigns that, and not the predictions that the class has seen. -->
   {@const isAssigned = playlist.homework === undefined}
   <div class="playlist-stack" tabindex="-1" bind:this={page}>
     <h1>{t(`playlist.edit.${playlist.use}`)}</h1>
-    {#if isHomework && draft}
+    {#if isHomework}
       <p>
         <a href={editorAddress(name)}>{t("playlist.toLecture", { title: playlistTitle(draft) })}</a>
       </p>
@@ -155,7 +164,7 @@
           use="assignment"
           primary={playlist.use === "assignment"}
         />{/if}
-      <ShareButton {playlist} use="lecture" />
+      <ShareButton playlist={draft} use="lecture" />
       {#if playlist.use === "assignment" && !isHomework && items.some(({ notes }) => notes)}
         <a class="button" href="#/learn/teach/notes/{name}">{t("notes.title")}</a>
       {/if}
@@ -183,7 +192,7 @@
                 <span>
                   <b>{index + 1}. <bdi>{title}</bdi></b>
                   <small class="muted">
-                    {t(`playlist.kind.${item.is}`)} · {t("playlist.minutes", {
+                    {itemKind(item)} · {t("playlist.minutes", {
                       count: itemMinutes(item),
                     })}
                   </small>
@@ -215,6 +224,18 @@
                 </button>
               </div>
               {#if expanded === index}
+                <label class="field playlist-place">
+                  {t("playlist.field.place")}
+                  <select
+                    data-place
+                    value={index}
+                    onchange={({ currentTarget }) => place(index, currentTarget.selectedIndex)}
+                  >
+                    {#each items as other, at (at)}
+                      <option value={at}>{at + 1}. {itemTitle(other, scenarios)}</option>
+                    {/each}
+                  </select>
+                </label>
                 <ItemFields
                   {item}
                   use={playlist.use}

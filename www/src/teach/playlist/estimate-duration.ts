@@ -2,6 +2,8 @@
 import { cardOf, isLesson } from "../../course/lesson/catalogue";
 import type { Step } from "../../course/lesson/steps";
 import { isDrill } from "../../course/problem/topics";
+import { storyCardOf } from "../../course/stories/story-cards";
+import type { StoryView } from "../../engine/types";
 import { currentId } from "../../ui/old-ids";
 import type { Item, Playlist } from "./playlist-format";
 
@@ -23,12 +25,18 @@ export function estimateMinutes(item: Item, share = 1): number {
   const id = "id" in item ? currentId(item.id) : "";
   if (item.is === "lesson" && isLesson(id))
     return Math.ceil(cardOf(id).minutes * CLASS_FACTOR * share);
+  const story = item.is === "scenario" ? storyCardOf(id) : undefined;
+  if (story) return Math.ceil(story.minutes * CLASS_FACTOR);
   return item.is === "problem" && isDrill(id) ? DRILL_MINUTES : ESTIMATES[item.is];
 }
 
 /** A prediction or a task, which the class votes on, takes two minutes. Other steps take one. */
 export const stepMinutes = (steps: readonly Pick<Step, "is">[]): number =>
   steps.reduce((sum, { is }) => sum + (is === "mark" ? 1 : 2), 0);
+
+/** An author's own story gets a minute for each moment. */
+export const storyMinutes = (story: StoryView | null | undefined): Pick<Item, "minutes"> =>
+  story ? { minutes: story.moments.length } : {};
 
 export const itemMinutes = (item: Item): number => item.minutes ?? estimateMinutes(item);
 

@@ -5,6 +5,8 @@ import { plainText } from "../../course/lesson/parse-text";
 import { drillAddress } from "../../course/outline/drills";
 import { isDrill, isTopic, topicTitle } from "../../course/problem/topics";
 import { playsAsStory } from "../../course/stories/stories";
+import { storyCardOf } from "../../course/stories/story-cards";
+import { findScenario } from "../../manual/scenarios";
 import type { Article } from "../../manual/texts";
 import { currentId } from "../../ui/old-ids";
 import { isRunLink, type Item, type Playlist } from "./playlist-format";
@@ -12,18 +14,25 @@ import { isRunLink, type Item, type Playlist } from "./playlist-format";
 export const playlistTitle = ({ title, use }: Playlist): string =>
   title.trim() || t(`playlist.untitled.${use}`);
 
-/** `scenarios` are the articles that have the scenarios' titles. */
+/** `scenarios` are the articles that have the scenarios' titles. A story needs none. */
 export function itemTitle(item: Item, scenarios: readonly Article[]): string {
   if ("title" in item) return item.title.trim() || t(`playlist.kind.${item.is}`);
   const id = currentId(item.id);
   if (item.is === "problem") return isTopic(id) ? topicTitle(id) : id;
   if (item.is === "lesson")
     return isLesson(id) ? plainText(cardOf(id).title[currentLanguage()]) : id;
-  return scenarios.find(({ key }) => key === id)?.[currentLanguage()].title ?? id;
+  const text = storyCardOf(id) ?? scenarios.find(({ key }) => key === id);
+  return text?.[currentLanguage()].title ?? id;
 }
 
 export const isStory = (item: Item): boolean =>
   item.is === "scenario" && playsAsStory(currentId(item.id));
+
+export function itemKind(item: Item): string {
+  if (item.is === "scenario" && findScenario(currentId(item.id))?.bug)
+    return t("playlist.kind.bug");
+  return t(isStory(item) ? "kind.story" : `playlist.kind.${item.is}`);
+}
 
 /** The route at which a student can open an item without the playlist, if there is one. */
 export function itemAddress(item: Item): string | undefined {

@@ -71,7 +71,7 @@ function itemOf(lecture: string, { key, ...part }: Part): Item {
     const steps = part.steps.map((name) => shownStep(lecture, part.id, name));
     return { ...part, from: part.steps[0] ?? "", to: part.steps.at(-1) ?? "", steps, notes };
   }
-  if (part.is === "problem") return { ...part, notes };
+  if (part.is === "problem" || part.is === "scenario") return { ...part, notes };
 
   const item: Item = { ...part, title, notes, ...(text !== "" && { text, markdown: true }) };
   return /-(goals|rule|summary)$/.test(key) ? { ...item, handout: true } : item;

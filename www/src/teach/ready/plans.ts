@@ -8,14 +8,15 @@ import type { Topic } from "../../course/problem/topics";
 export type Part = { key: string; minutes: number } & (
   | { is: "slide" | "toy" }
   | { is: "lesson"; id: LessonId; steps: readonly string[] }
+  | { is: "scenario"; id: string }
   | { is: "problem"; id: Topic; seed: number; join: true }
 );
 
 export type Plan = {
   /** The slides whose keys end in `-goals`, `-rule` or `-summary` are also on the handout. */
   parts: readonly Part[];
-  /** For each learning goal, the lessons whose runs show it. */
-  goals: readonly (readonly LessonId[])[];
+  /** For each learning goal, the lessons and stories whose runs show it. */
+  goals: readonly (readonly string[])[];
   /** The handout's exercises, as keys of `manual/texts/LANGUAGE/exercises.md`. */
   exercises: readonly string[];
   /** The homework: generated problems, and the key of a written question. */
@@ -34,12 +35,9 @@ const lesson = (id: LessonId, minutes: number, steps: string): Part => ({
   minutes,
 });
 
-const ZAB_GOALS = [
-  ["write-path"],
-  ["newest-wins"],
-  ["epochs", "two-leaders"],
-  ["uncommitted"],
-] as const;
+const story = (id: string, minutes: number): Part => ({ is: "scenario", key: id, id, minutes });
+
+const ZAB_GOALS = [["write-path"], ["newest-wins"], ["epochs", "split-brain"]];
 const ZAB_EXERCISES = [
   "six-servers",
   "slow-leader-disk",
@@ -59,7 +57,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
       lesson("majority", 6, "four half-quorum even-split sizes"),
       lesson("write-path", 9, "write proposal before-ack slow-follower who-replies zab"),
       slide("commit-rule"),
-      lesson("leader-election", 5, "second better-vote two-votes"),
+      story("startup-election", 5),
       NEWEST_WINS,
       slide("election-rule"),
       { is: "problem", key: "voter", id: "voter", seed: 2, join: true, minutes: 10 },
@@ -69,7 +67,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
         11,
         "first-vote two-winners elected next-epoch promise same-epoch counted-once synchronization established",
       ),
-      lesson("two-leaders", 6, "isolate old-leader which-commits fenced"),
+      story("split-brain", 6),
       slide("epoch-rule", 2),
       lesson(
         "uncommitted",
@@ -81,7 +79,7 @@ export const PLANS: Readonly<Record<string, Plan>> = {
       slide("raft", 2),
       slide("zab-summary", 2),
     ],
-    goals: ZAB_GOALS,
+    goals: [...ZAB_GOALS, ["uncommitted"]],
     exercises: [...ZAB_EXERCISES, "one-way-partition"],
     problems: ["majority", ...ZAB_PROBLEMS, "catching-up", "voter"],
     question: "zab-question",
@@ -96,13 +94,13 @@ export const PLANS: Readonly<Record<string, Plan>> = {
       NEWEST_WINS,
       slide("election-rule"),
       lesson("epochs", 6, "elected next-epoch promise synchronization established"),
-      lesson("two-leaders", 4, "isolate which-commits fenced"),
+      story("split-brain", 5),
       slide("epoch-rule"),
-      lesson("uncommitted", 6, "acknowledged first-view recovered second on-the-old-leader"),
+      story("commit-messages-lost", 5),
       slide("recovery-rule"),
       slide("zab-summary", 2),
     ],
-    goals: ZAB_GOALS,
+    goals: [...ZAB_GOALS, ["commit-messages-lost"]],
     exercises: ZAB_EXERCISES,
     problems: [...ZAB_PROBLEMS, "majority"],
     question: "zab-question",
@@ -122,24 +120,27 @@ export const PLANS: Readonly<Record<string, Plan>> = {
         "session granted-timeout owned server-crash leader kept client-view back",
       ),
       slide("session-rule"),
-      lesson("watches", 5, "watch three-writes loop events"),
+      story("one-time-watch", 4),
+      lesson("watches", 1, "events"),
       slide("watch-rule"),
       { is: "problem", key: "watch-problem", id: "watches", seed: 1, join: true, minutes: 4 },
       slide("break", 5),
       lesson("stale-reads", 8, "lag lagging-read lagging-server sync waits fresh"),
       slide("read-rule"),
-      lesson("lost-answer", 8, "job lost-reply blind-retry tag look once"),
+      story("reply-lost", 5),
+      lesson("lost-answer", 3, "tag look once"),
       lesson("locks", 10, "simple waiting herd queue handover crash predecessor-gone"),
       slide("lock-rule"),
-      lesson("fencing", 9, "holder paused-holder outside late-write token fenced-write"),
+      story("two-lock-holders", 4),
+      lesson("fencing", 5, "late-write token fenced-write"),
       slide("fencing-rule"),
       slide("using-summary", 2),
     ],
     goals: [
       ["znodes"],
-      ["sessions", "watches"],
-      ["stale-reads", "lost-answer"],
-      ["locks", "fencing"],
+      ["sessions", "one-time-watch"],
+      ["stale-reads", "reply-lost"],
+      ["locks", "two-lock-holders", "fencing"],
     ],
     exercises: [
       "disconnect-or-expiry",

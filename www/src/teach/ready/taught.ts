@@ -1,5 +1,6 @@
 // Finds what the handout and the homework of an edited ready lecture ask without it being taught.
 import { isLesson } from "../../course/lesson/catalogue";
+import { storyCardOf } from "../../course/stories/story-cards";
 import { PLANS } from "./plans";
 import type { Item, Playlist } from "../playlist/playlist-format";
 
@@ -21,6 +22,8 @@ const EXERCISE_SOURCES = new Map<string, readonly Source[]>([
 ]);
 
 function shows(item: Item, [lesson, step]: Source): boolean {
+  // A story teaches the subject of its lesson, but not a particular step.
+  if (item.is === "scenario") return step === undefined && storyCardOf(item.id)?.lesson === lesson;
   if (item.is !== "lesson" || item.id !== lesson) return false;
   if (step === undefined) return true;
   if (precedes(lesson, step, item.from) || precedes(lesson, item.to, step)) return false;
