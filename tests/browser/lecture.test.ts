@@ -1,9 +1,12 @@
 // A lecturer presents a ready lecture on a small projector, and writes a slide.
 import { fileURLToPath } from "node:url";
 
+import { readFile } from "node:fs/promises";
+
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { findPlaylists } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
 import { axeFindings, picture, SIZES } from "./harness";
 
@@ -93,7 +96,7 @@ test("an edited copy of a ready lecture keeps its handout and its homework", asy
   const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.locator("[data-ready=using]").getByRole("button", { name: "Copy and edit" }).click();
   const edit = (title: string): Promise<void> =>
-    page.locator("li", { hasText: title }).getByRole("button", { name: "Edit" }).click();
+    page.locator(".playlist-entry", { hasText: title }).getByRole("button", { name: "Edit" }).click();
   await edit("The lock recipe");
   await page.getByLabel("Text", { exact: true }).fill("Take a number.");
   await edit("When does a session expire?");
@@ -112,6 +115,14 @@ test("an edited copy of a ready lecture keeps its handout and its homework", asy
 
   await page.getByRole("link", { name: "Edit the homework" }).click();
   await page.getByRole("button", { name: "Remove" }).first().click();
+  await page.getByRole("button", { name: "Save or share the lecture" }).click();
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Back up as text" }).click(),
+  ]);
+  const [saved] = findPlaylists(await readFile(await file.path(), "utf8")).values;
+  expect([saved?.title, saved?.homework?.items.length]).toEqual(["Using ZooKeeper", 7]);
+  await page.keyboard.press("Escape");
   await page.getByRole("link", { name: "Back to “Using ZooKeeper”" }).click();
   await page.getByRole("button", { name: "Assign the homework" }).click();
   await page.goto((await page.getByRole("link", { name: "Preview" }).getAttribute("href")) ?? "");

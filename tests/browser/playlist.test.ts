@@ -76,6 +76,61 @@ test("a lecture with an own example is presented with Page Down and Page Up", as
   await close();
 });
 
+test("the picker has the gallery's filters, and names an injected bug", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  await page.getByRole("button", { name: "New lecture" }).click();
+  await page.getByRole("tab", { name: "Scenarios" }).click();
+  const offer = (name: string) => page.getByRole("tabpanel").getByRole("button", { name });
+  await offer("Can two leaders both commit?").click();
+  await offer("All scenarios").click();
+  await offer("Split brain").waitFor();
+  expect(await offer("Two votes that beat each other").count()).toBe(0);
+  await offer("Known bugs").click();
+  await offer("Two votes that beat each other").filter({ hasText: "Injected bug" }).click();
+  await offer("Stories").click();
+  await offer("Zab in ten minutes").click();
+  expect(await axeFindings(page)).toEqual([]);
+  await picture(page, "playlist/picker");
+
+  const items = page.getByRole("list", { name: "Items" });
+  await items.getByRole("button", { name: "Edit" }).last().click();
+  await page.getByLabel("Position").selectOption({ index: 0 });
+  await expect
+    .poll(() => items.locator("small").allInnerTexts())
+    .toEqual(["Story · 15 minutes", "Story · 5 minutes", "Injected bug · 4 minutes"]);
+  await close();
+});
+
+test("assigning a homework again continues it, or says that it does not", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  const assign = page.getByRole("button", { name: "Assign the homework" }).first();
+  const link = () => page.getByRole("link", { name: "Preview" }).getAttribute("href");
+  const notice = page.getByText("You have already sent");
+  await assign.click();
+  await page.getByLabel("Withhold").check();
+  await page.locator("[data-key]").waitFor();
+  const first = await link();
+  expect(await notice.count()).toBe(0);
+  await Promise.all([
+    page.waitForEvent("download"),
+    page.getByRole("button", { name: "Back up as text" }).click(),
+  ]);
+
+  await page.reload();
+  await assign.click();
+  await notice.filter({ hasText: "This is the same one" }).waitFor();
+  expect(await link()).toBe(first);
+  await page.getByLabel("Withhold").uncheck();
+  await notice.filter({ hasText: "does not continue it" }).waitFor();
+  await page.getByLabel("Withhold").check();
+  await expect.poll(link).toBe(first);
+  await page.getByRole("button", { name: "Make a new key" }).click();
+  await notice.filter({ hasText: "does not continue it" }).waitFor();
+  await page.getByRole("button", { name: "Use the earlier key" }).click();
+  await expect.poll(link).toBe(first);
+  await close();
+});
+
 test("a student's first answer survives a reload, and the teacher marks it", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab" });
   await page.getByRole("link", { name: "Teach", exact: true }).click();

@@ -17,7 +17,7 @@
   /** The tools that are not in the lab itself. */
   const TOOL_ROUTES: Record<string, string> = {
     paths: "#/learn",
-    challenges: "#/learn",
+    challenges: "#/challenge",
     testing: "#/learn/testing",
   };
 

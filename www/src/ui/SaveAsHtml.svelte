@@ -15,7 +15,7 @@
     hash: string | null;
     title?: string;
     /** The end of the file's name. */
-    kind?: "lecture" | "assignment" | "exercise" | "run" | "zablab";
+    kind?: "lecture" | "assignment" | "teacher" | "exercise" | "run" | "zablab";
     /** Leaves out the Teach section, with the ready lectures' notes and model answers. */
     forStudents?: boolean;
     label?: string;

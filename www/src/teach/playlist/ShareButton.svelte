@@ -12,6 +12,7 @@
   import { withAssigned } from "./assigned";
   import { rememberAssigned } from "./drafts";
   import { playlistTitle } from "./items";
+  import { continuationOf, lastSent, rememberSent } from "./last-sent";
   import LookupNotice from "./LookupNotice.svelte";
   import { addressOf, type Playlist, type Use } from "./playlist-format";
   import { asVersionOf } from "./versions";
@@ -40,27 +41,48 @@
 
   /** The version in the dialog. Another tab may change the draft meanwhile. */
   let shared = $state.raw<Playlist | null>(null);
+  /** The version that students had been sent when the dialog opened. */
+  let sent = $state.raw<Playlist>();
   /** Outlives the dialog, so that opening it again gives the same assignment and results key. */
   let options: Partial<Playlist> = {};
 
-  function open(changes = options): void {
+  /** The teacher's copy of an assignment has the format of a lecture. */
+  const name = $derived(use === "lecture" && playlist.use === "assignment" ? "teacher" : use);
+  const isEmpty = $derived(
+    playlist.items.length === 0 && (use === "assignment" || !playlist.homework?.items.length),
+  );
+
+  function open(): void {
+    sent = use === "assignment" ? lastSent(playlist) : undefined;
+    const continues = offersWithholding && playlist.withheld === undefined && sent?.withheld;
+    show(continues ? { withheld: continues } : options);
+  }
+
+  function show(changes: Partial<Playlist>): void {
     options = changes;
-    const version = asVersionOf(playlist, { ...playlist, ...options, use });
+    let version = asVersionOf(playlist, { ...playlist, ...changes, use });
+    if (sent && continuationOf(version, sent) === "same" && version.title === sent.title)
+      version = { ...version, edited: sent.edited };
     if (use === "assignment") rememberAssigned(version);
     shared = use === "assignment" ? version : withAssigned(version);
+  }
+
+  function onsent(version: Playlist): void {
+    if (use === "assignment") rememberSent(version);
+    onshared?.(version);
   }
 
   function saveText(version: Playlist): void {
     const hash = addressOf(version);
     const text = `${playlistTitle(version)}\n${publicLink(hash) ?? hash}\n`;
-    download(fileName(version.title, `${use}.txt`), text, "text/plain");
-    onshared?.(version);
+    download(fileName(version.title, `${name}.txt`), text, "text/plain");
+    onsent(version);
   }
 </script>
 
-<button class="button" class:primary disabled={playlist.items.length === 0} onclick={() => open()}>
+<button class="button" class:primary disabled={isEmpty} onclick={open}>
   <Icon name={use === "assignment" ? "write" : "download"} size={16} />
-  {label ?? t(`playlist.share.${use}`)}
+  {label ?? t(`playlist.share.${name}`)}
 </button>
 
 {#if shared}
@@ -68,7 +90,7 @@
   {@const hash = addressOf(version)}
   {@const link = publicLink(hash)}
   {@const prefersLink = link !== null && link.length <= SAFE_LINK_LENGTH}
-  <Dialog title={t(`playlist.share.${use}`)} onclose={() => (shared = null)}>
+  <Dialog title={t(`playlist.share.${name}`)} onclose={() => (shared = null)}>
     <div class="playlist-stack">
       {#if use === "assignment"}
         <LazyComponent
@@ -77,25 +99,32 @@
           {scenarios}
         />
       {/if}
-      <p>{t(`playlist.share.${use}.about`)}</p>
-      {#if offersWithholding}<WithholdField playlist={version} onchange={open} />{/if}
+      {#if sent}
+        {@const continuation = continuationOf(version, sent)}
+        <p class:text-danger={continuation === "otherKey"} role="status">
+          <b>{t(`playlist.again.${continuation}`)}</b>
+        </p>
+      {:else}
+        <p>{t(`playlist.share.${name}.about`)}</p>
+      {/if}
+      {#if offersWithholding}<WithholdField playlist={version} onchange={show} />{/if}
       {#if link !== null}
         <CopyField
-          label={t(`playlist.link.${use}`)}
+          label={t(`playlist.link.${name}`)}
           value={link}
           action={t("share.copyLink")}
           primary={prefersLink}
-          oncopy={() => onshared?.(version)}
+          oncopy={() => onsent(version)}
         />
         {#if !prefersLink}<p class="text-danger">{t("share.long")}</p>{/if}
       {/if}
       <SaveAsHtml
         {hash}
         title={version.title}
-        kind={use}
+        kind={name}
         forStudents={use === "assignment"}
         primary={!prefersLink}
-        onsaved={() => onshared?.(version)}
+        onsaved={() => onsent(version)}
       />
       <p class="muted">{link === null ? t("share.local") : ""} {t("share.html.about")}</p>
       {#if use === "assignment"}<LookupNotice playlist={version} />{/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import { download, fileName } from "../../ui/download";
+  import { lastSent } from "./last-sent";
   import type { Playlist } from "./playlist-format";
   import { createKey, isReleasedDigest, storedKey } from "./withheld-results-key";
 
@@ -10,6 +11,11 @@
 
   const { withheld, title, items } = $derived(playlist);
   const key = $derived(withheld && storedKey("teacher", withheld));
+  /** The digest of the key that students were sent, unless it is unsafe or lost. */
+  const sentKey = $derived.by(() => {
+    const digest = lastSent(playlist)?.withheld;
+    return digest && !isReleasedDigest(digest) && storedKey("teacher", digest) ? digest : undefined;
+  });
 
   function saveKey(key: string): void {
     const text = `${title}\n${t("assignment.key")} ${key}\n`;
@@ -23,7 +29,7 @@
       type="checkbox"
       checked={withheld !== undefined}
       onchange={({ currentTarget }) =>
-        onchange({ withheld: currentTarget.checked ? createKey() : undefined })}
+        onchange({ withheld: currentTarget.checked ? (sentKey ?? createKey()) : undefined })}
     />
     {t("assignment.withhold")}
   </label>
@@ -32,6 +38,15 @@
       <p class="playlist-row">
         <span role="status">{t("assignment.key")} <b class="mono" data-key>{key}</b></span>
         <button class="button" onclick={() => saveKey(key)}>{t("assignment.key.save")}</button>
+        {#if sentKey}
+          {@const isSent = withheld === sentKey}
+          <button
+            class="button"
+            onclick={() => onchange({ withheld: isSent ? createKey() : sentKey })}
+          >
+            {t(isSent ? "assignment.key.new" : "assignment.key.earlier")}
+          </button>
+        {/if}
       </p>
     {/if}
     <p class="muted playlist-hint">

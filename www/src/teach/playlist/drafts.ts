@@ -60,6 +60,8 @@ export const purgeDraft = (name: string): void => void writeStored(DELETED + nam
 export const rememberAssigned = (playlist: Playlist): void =>
   void writeStored(ASSIGNED + idOf(playlist), encodePlaylist(playlist));
 
+export const readAssigned = (id: string): Playlist | null => read(ASSIGNED + id);
+
 export const assignedIds = (): string[] => storedNames(ASSIGNED);
 
 export const listAssigned = (): Playlist[] => list(ASSIGNED).map(({ playlist }) => playlist);

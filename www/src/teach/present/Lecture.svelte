@@ -16,11 +16,11 @@
   import SettingsMenu from "../../ui/SettingsMenu.svelte";
   import { isComposing } from "../../ui/input-method";
   import ChangedSteps from "../playlist/ChangedSteps.svelte";
-  import { createDraft, editorAddress } from "../playlist/drafts";
+  import { createDraft, editorAddress, keepAsDraft } from "../playlist/drafts";
   import ItemPlayer from "../playlist/ItemPlayer.svelte";
   import { itemAddress, itemTitle, playlistTitle } from "../playlist/items";
   import JoinByQrCode from "../playlist/JoinByQrCode.svelte";
-  import type { Playlist } from "../playlist/playlist-format";
+  import { findPlaylists, type Playlist } from "../playlist/playlist-format";
   import { keepFitting } from "./shrink-to-fit";
   import { type NotesWindow, openNotesWindow } from "./speaker-notes-window";
   import { parsePosition, type Position, savePosition } from "./saved-position";
@@ -225,8 +225,10 @@
   function exit(): void {
     const [load] = performance.getEntriesByType("navigation");
     const startUrl = window.zablabFile?.startUrl ?? load?.name;
-    if (startUrl === window.location.href) window.location.hash = "#/learn/teach";
-    else window.history.back();
+    if (startUrl !== window.location.href) return window.history.back();
+    // The Teach page would otherwise have no way back to a saved lecture.
+    if (findPlaylists(hash).values.length > 0) keepAsDraft(playlist);
+    window.location.hash = "#/learn/teach";
   }
 
   $effect(() => {
