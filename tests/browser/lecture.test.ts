@@ -96,7 +96,10 @@ test("an edited copy of a ready lecture keeps its handout and its homework", asy
   const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.locator("[data-ready=using]").getByRole("button", { name: "Copy and edit" }).click();
   const edit = (title: string): Promise<void> =>
-    page.locator(".playlist-entry", { hasText: title }).getByRole("button", { name: "Edit" }).click();
+    page
+      .locator(".playlist-entry", { hasText: title })
+      .getByRole("button", { name: "Edit" })
+      .click();
   await edit("The lock recipe");
   await page.getByLabel("Text", { exact: true }).fill("Take a number.");
   await edit("When does a session expire?");

@@ -7,7 +7,7 @@ import { expect } from "vitest";
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
 import { axeFindings } from "./harness";
-import { opened, saved } from "./reader";
+import { drop, opened, saved } from "./reader";
 
 const GUIDE = await readFile(new URL("../../docs/guide/scenarios.md", import.meta.url), "utf8");
 const MARKUP = "<img src=x> **S2** [a](https://example.org) 过半";
@@ -28,7 +28,15 @@ async function runInEditor(page: Page, script?: string): Promise<void> {
   await page.getByRole("tab", { name: "Script" }).click();
   const field = page.getByRole("textbox", { name: "Script" });
   await field.getByText("given").first().waitFor();
-  if (script) await field.fill(script);
+  if (script) {
+    await field.press("ControlOrMeta+a");
+    await field.evaluate((element, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      const options = { clipboardData, bubbles: true, cancelable: true, composed: true };
+      element.dispatchEvent(new ClipboardEvent("paste", options));
+    }, script);
+  }
   await button(page, "Run").click();
 }
 
@@ -67,14 +75,7 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
 
   await button(page, "Look closer").click();
   await page.evaluate(() => window.zablab.lab.opener.open("zablab script 2\nstart all\n"));
-  const bytes = [...(await readFile(await file.path()))];
-  await page.evaluate((bytes) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([new Uint8Array(bytes)], "run.zlab"));
-    document.body.dispatchEvent(
-      new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }),
-    );
-  }, bytes);
+  await drop(page, "run.zlab", await readFile(await file.path()));
   await expectSecondMoment(page);
 
   for (const source of [SCRIPT, new URL(link).hash.replace(/\?.*/, "")]) {

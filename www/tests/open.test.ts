@@ -7,7 +7,9 @@ import { openRun } from "../src/app/open-file-or-paste";
 import { editScript, runScript } from "../src/lab/editor/simulator-requests";
 import { Lab } from "../src/engine/model/lab.svelte";
 import { ensembleSetup } from "../src/engine/model/setups/presets";
+import { openOwnStory } from "../src/course/story-player/own-story";
 import { linkToFile, readTextFile } from "../src/engine/model/storage/run-file";
+import { defined } from "./support/defined";
 import { loadCore, realPort } from "./support/real";
 
 let lab: Lab;
@@ -27,15 +29,37 @@ async function exampleLink(): Promise<string> {
   return (await lab.queries.exportAs("zlab"))?.text ?? "";
 }
 
+const SCRIPT = await readFile(
+  new URL("../../lessons/course/finding-bugs/script.txt", import.meta.url),
+  "utf8",
+);
+const STORY =
+  "zablab script 2\nstart all\nadvance 1s\n# Elected\nmark question\ncrash 3\nadvance 1s\n";
+
+test("a story opens at its first moment, and its link keeps the later steps", async () => {
+  expect(await open(file(`\ufeff${STORY.replaceAll("\n", "\r\n")}`))).toBe(true);
+  expect(await open((await lab.queries.exportAs("zlab"))?.text ?? "")).toBe(true);
+  const { player, text } = defined(await openOwnStory(lab));
+  expect(text.moments.map(({ en }) => en.title)).toEqual(["Elected", "The end of the run"]);
+  expect(player.shown).toBe(player.moments[0]);
+
+  await lab.edits.act("crash 1");
+  expect(player.hasDiverged).toBe(true);
+  await player.resume();
+  await player.next();
+  expect(lab.stepPicture?.servers.map(({ up }) => up !== null)).toEqual([true, true, false]);
+});
+
+test("an exercise is not a story, and its link does not depend on its comments", async () => {
+  const script = STORY.replace("start all", 'given title "Who leads?"\nstart all');
+  await open(script.replace("# Elected\n", ""));
+  const { link } = defined(lab.exercise);
+  await open(script);
+  expect([lab.ownStory, lab.exercise?.link]).toEqual([null, link]);
+});
+
 test("a script opens at its start, and its steps remain after an action", async () => {
-  expect(
-    await open(
-      await readFile(
-        new URL("../../lessons/course/finding-bugs/script.txt", import.meta.url),
-        "utf8",
-      ),
-    ),
-  ).toBe(true);
+  expect(await open(SCRIPT.replace(/^#.*\n/gm, ""))).toBe(true);
   expect([lab.cursor.position, lab.duration, lab.marks]).toEqual([0, 0, []]);
   for (let count = 0; count < 5; count += 1) await lab.player.stepForward();
   expect(await lab.edits.act("crash 3")).toBe(true);
