@@ -10,19 +10,22 @@
     tools?: Snippet;
     below?: Snippet;
     slim?: boolean;
+    hasLogo?: boolean;
   };
-  let { home, children, tools, below, slim = false }: Props = $props();
+  let { home, children, tools, below, slim = false, hasLogo = true }: Props = $props();
 </script>
 
 <header>
   <div class="row" class:slim>
-    <a class="brand" href={home}>
-      <svg viewBox="0 0 30 30" aria-hidden="true">
-        <path class="badge" d="M15 3 25.4 9v12L15 27 4.6 21V9Z" />
-        <path class="letter" d="M10 10.5h10L10 19.5h10" />
-      </svg>
-      <span class="name">Zablab</span>
-    </a>
+    {#if hasLogo}
+      <a class="brand" href={home}>
+        <svg viewBox="0 0 30 30" aria-hidden="true">
+          <path class="badge" d="M15 3 25.4 9v12L15 27 4.6 21V9Z" />
+          <path class="letter" d="M10 10.5h10L10 19.5h10" />
+        </svg>
+        <span class="name">Zablab</span>
+      </a>
+    {/if}
     {@render children?.()}
     <div class="tools">{@render tools?.()}</div>
   </div>

@@ -5,6 +5,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import { currentLanguage, setLanguage, t } from "../i18n/t.svelte";
+  import { viewport } from "./breakpoints.svelte";
   import Header from "./Header.svelte";
   import HeaderSearch from "./HeaderSearch.svelte";
   import Icon from "./Icon.svelte";
@@ -110,7 +111,8 @@
   {/if}
 {/snippet}
 
-<Header home="#/start" slim={roomy.current}>
+<!-- Beside a title on a phone, the way back takes the place of the logo. -->
+<Header home="#/start" slim={roomy.current} hasLogo={!viewport.phone || !back || !children}>
   {#if roomy.current}
     <nav aria-label={t("header.menu")}>
       {#each links as { name, label, href } (name)}

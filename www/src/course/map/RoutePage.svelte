@@ -30,28 +30,30 @@
   {:else}
     <RouteEnd {name} />
   {/if}
-  <ol class="course-card plain-list">
-    {#each stops as stop, index (stop.address)}
-      <li>
-        <a
-          class="course-item"
-          href={stop.address}
-          aria-current={stop === next ? "step" : undefined}
-        >
-          <span class="course-mark" class:done={stop.isDone}>
-            {#if stop.isDone}
-              <Icon name="check" size={14} />
-              <span class="visually-hidden">{t("lesson.finished")}</span>
-            {:else}
-              {index + 1}
-            {/if}
-          </span>
-          <span class="name">{stop.title}</span>
-          <small>{stop.kind} · {t("route.minutes", { minutes: stop.minutes })}</small>
-        </a>
-      </li>
-    {/each}
-  </ol>
+  {#if stops.length > 1}
+    <ol class="course-card plain-list">
+      {#each stops as stop, index (stop.address)}
+        <li>
+          <a
+            class="course-item"
+            href={stop.address}
+            aria-current={stop === next ? "step" : undefined}
+          >
+            <span class="course-mark" class:done={stop.isDone}>
+              {#if stop.isDone}
+                <Icon name="check" size={14} />
+                <span class="visually-hidden">{t("lesson.finished")}</span>
+              {:else}
+                {index + 1}
+              {/if}
+            </span>
+            <span class="name">{stop.title}</span>
+            <small>{stop.kind} · {t("route.minutes", { minutes: stop.minutes })}</small>
+          </a>
+        </li>
+      {/each}
+    </ol>
+  {/if}
 </div>
 
 <style>
