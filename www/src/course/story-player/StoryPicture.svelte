@@ -46,7 +46,8 @@
     return { ...spotlight, evidence, terms: moment?.terms };
   });
   const subject = $derived({ ...(spotlight ?? NO_SUBJECT), terms: moment?.terms });
-  const hidden = $derived(hiddenParts(text, moment));
+  const hasEntries = $derived(lab.stepPicture?.servers.some(({ log }) => log.length > 0) ?? false);
+  const hidden = $derived(hiddenParts(text, moment, hasEntries));
   const hosts = $derived(introducedHosts(text, moment));
   const picture = $derived(
     variant ?? (lab.picture && calmPicture(lab.picture, hosts, moment, atRest)),

@@ -13,12 +13,16 @@ function told({ moments }: ScenarioText, moment: MomentText | undefined): Moment
   return index < 0 ? moments : moments.slice(0, index + 1);
 }
 
-export function hiddenParts(text: ScenarioText, moment: MomentText | undefined): StagePart[] {
+export function hiddenParts(
+  text: ScenarioText,
+  moment: MomentText | undefined,
+  hasEntries: boolean,
+): StagePart[] {
   const namesEntries = told(text, moment).some(
     ({ names, terms }) => !terms || names.some(({ is }) => is === "zxid"),
   );
   const isUnused = {
-    logs: text.look.arrangement === "ring" && !namesEntries,
+    logs: !namesEntries && (text.look.arrangement === "ring" || !hasEntries),
     epochs: !told(text, moment).some((one) => usesTerm(one, "epoch")),
     votes: !(moment && usesTerm(moment, "vote")),
     phases: !(moment && usesTerm(moment, "discovery")),

@@ -109,9 +109,12 @@ function flagsOf(server: ServerFrame, { picture, options }: CellContext): Flag[]
     ...truncationFlags(server.sid, picture, truncated),
     ...serverFlags(server, picture, isStale),
   ];
+  // A story tells what a server does not know only about the servers that its text names.
+  const { terms, hosts } = options.subject ?? {};
+  const isUntold = terms !== undefined && !hosts?.has(serverHost(server.sid));
   const hides = ({ tone, icon }: Flag): boolean =>
     tone === "viewer"
-      ? Boolean(viewpoint) || hidden.includes("beliefs")
+      ? Boolean(viewpoint) || isUntold || hidden.includes("beliefs")
       : (icon === "sync" && hidden.includes("phases")) ||
         (icon === "scissors" && hidden.includes("names"));
   return flags.filter((one) => !hides(one));

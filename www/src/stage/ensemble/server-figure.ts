@@ -101,13 +101,13 @@ function statusOf(content: FigureContent, { metrics, width, align }: FigureStyle
   const word = roleWord(content);
   const style = { size: metrics.font, weight: 800, fill: isStopped ? "muted" : "text" };
   const role = word ? textLine(word, style, width) : null;
-  if (hidden.includes("epochs") || (look === "Off" && epoch === 0))
+  if (hidden.includes("epochs") || (epoch === 0 && (role || look === "Off")))
     return role && { topic: "host", forms: [role] };
 
   const plain = epochChip(epoch, Math.min(13, metrics.font));
   const chip = { ...plain, marks: [explained("epoch", 0, 0, plain)] };
   const forms = role ? [inRow([role, chip], 3), inColumn([role, chip], align)] : [];
-  return { topic: "host", forms: [...forms, role && (isStopped || epoch === 0) ? role : chip] };
+  return { topic: "host", forms: [...forms, role && isStopped ? role : chip] };
 }
 
 function roleWord({ look, hidden }: FigureContent): string {
