@@ -58,6 +58,7 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
     "You predicted: Yes, it has the highest id.",
   );
+  expect(await page.locator("[data-chosen=wrong]").innerText()).toContain("it has the highest id");
   await page.locator("[data-scrubber]").press("Home");
   await page.keyboard.press("ArrowRight");
   const caption = await page.locator("[data-caption]").innerText();
@@ -111,5 +112,26 @@ test("a summary finishes a lesson only after another step, here a sweep", async 
     .waitFor();
   await press(page, "[data-continue]");
   await expect.poll(finished).toBe("two-leaders");
+  await close();
+});
+
+test("a lesson ends on its sweep, and then on its frames and stories", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: "#/lesson/majority/lose-a-site", calm: true });
+  await page.locator("[data-part]:not([data-seeking]) [data-answer=no]").click();
+  await playTo(page, "[data-chosen=right]");
+  await press(page, "[data-continue]");
+  await page.locator("[data-part=every-size]:not([data-seeking]) [data-sweep=done]").waitFor();
+  await press(page, "[data-continue]");
+
+  await page.locator("[data-chapter-progress]", { hasText: /1 of \d+ done/ }).waitFor();
+  await page.getByRole("link", { name: "Losing the quorum" }).waitFor();
+  expect(await page.locator("[data-recap] svg").count()).toBe(3);
+  expect(await page.locator("[data-exam] section").isVisible()).toBe(false);
+  await page.getByText("Exam and interview notes").click();
+  expect(await page.locator("[data-exam] section").isVisible()).toBe(true);
+  expect(await axeFindings(page)).toEqual([]);
+
+  await page.getByRole("link", { name: "Neither side has 3 of the 4 servers" }).click();
+  await page.locator("[data-part=even-split]").waitFor();
   await close();
 });

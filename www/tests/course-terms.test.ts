@@ -51,3 +51,10 @@ test("the names of Java variables appear only behind Show the rule", async () =>
     for (const { place, text } of passages) expect.soft(text, place).not.toMatch(JAVA_NAMES);
   }
 });
+
+test("no lesson tells a reader to click, because a touch screen has no mouse", async () => {
+  for (const id of LESSONS) {
+    for (const { place, text } of passagesOf(id, (await loadTexts(id)).en))
+      expect.soft(text, place).not.toMatch(/\bclick/i);
+  }
+});

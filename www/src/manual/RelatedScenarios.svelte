@@ -3,20 +3,25 @@
   import { currentLanguage, t } from "../i18n/t.svelte";
   import BugLabel from "../lab/bugs/BugLabel.svelte";
   import type { LessonId } from "../course/lesson/catalogue";
+  import { playsAsStory } from "../course/stories/stories";
   import Lazy from "../ui/Lazy.svelte";
   import { loadScenarioTexts } from "./load-scenario-texts";
   import { neighborsOf, relatedToLesson, type Scenario } from "./scenarios";
 
-  /** With `scenario`, the list is collapsed, to leave room for the scenario's own text. */
   let { lesson, scenario }: { lesson: LessonId; scenario?: Scenario } = $props();
 
-  const related = $derived(scenario ? neighborsOf(scenario) : relatedToLesson(lesson));
+  // A lesson shows its stories as cards.
+  const related = $derived(
+    scenario
+      ? neighborsOf(scenario)
+      : relatedToLesson(lesson).filter(({ id }) => !playsAsStory(id)),
+  );
 </script>
 
 {#if related.length > 0}
   <Lazy load={loadScenarioTexts}>
     {#snippet children(articles)}
-      <details open={!scenario}>
+      <details>
         <summary>{t("scenario.more")}</summary>
         {#each related as { id, bug } (id)}
           <p>

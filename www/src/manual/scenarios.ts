@@ -31,12 +31,25 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
   epochs: ["choosing-the-epoch", "two-election-winners", "zxid-rollover", "bug-epoch-reused"],
   "two-leaders": ["split-brain", "gc-pause", "paused-leader", "bug-isolated-leader-stays"],
   uncommitted: [
+    "crash-before-proposal",
     "commit-messages-lost",
     "uncommitted-write-discarded",
     "uncommitted-write-survives",
   ],
-  "catching-up": ["sync-diff", "sync-trunc", "snap-across-epochs", "sync-trunc-diff"],
-  disks: ["power-loss-before-fsync", "torn-write", "bug-follower-acks-before-fsync"],
+  "catching-up": [
+    "sync-diff",
+    "sync-snap",
+    "old-leader-gets-snap",
+    "sync-trunc",
+    "snap-across-epochs",
+    "sync-trunc-diff",
+  ],
+  disks: [
+    "full-restart",
+    "power-loss-before-fsync",
+    "torn-write",
+    "bug-follower-acks-before-fsync",
+  ],
   "lost-disks": ["replacing-a-disk", "wiped-disk-loses-write", "restore-from-backup"],
   observers: ["observers-do-not-vote", "promoting-an-observer", "bug-observer-in-quorum"],
   reconfig: [
@@ -49,6 +62,7 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
   "stat-and-acl": ["stat-fields", "acls", "size-limit"],
   sessions: ["disconnect-or-expiry", "timeout-negotiation", "session-survives-election"],
   watches: [
+    "one-time-watch",
     "watch-events",
     "configuration-management",
     "watches-after-reconnect",
@@ -61,7 +75,12 @@ export const RELATED: Readonly<Record<string, readonly string[]>> = {
   fencing: ["two-lock-holders", "fencing-a-paused-master", "conditional-write"],
   recipes: ["service-discovery", "master-election", "configuration-management"],
   queues: ["queue", "bounded-queue-race", "bounded-queue", "barrier"],
-  paxos: ["paxos-successive-proposals", "paxos-competing-proposals", "paxos-read"],
+  paxos: [
+    "paxos-one-proposer",
+    "paxos-successive-proposals",
+    "paxos-competing-proposals",
+    "paxos-read",
+  ],
   "paxos-and-zab": ["paxos-livelock", "choosing-the-epoch", "new-leader-commits-its-log"],
   "zab-and-raft": ["new-leader-commits-its-log", "epoch-beats-zxid", "stale-read-after-sync"],
   "finding-bugs": [

@@ -1,16 +1,18 @@
-// Builds the cards of the stories and of the textbook examples, in both languages.
-import { CHAPTERS } from "../../src/course/lesson/catalogue";
+// Builds the cards of the stories and textbook examples, and the lessons' frames, in both languages.
+import { CHAPTERS, LESSONS } from "../../src/course/lesson/catalogue";
 import { storiesOfChapter } from "../../src/course/map/chapter-stories";
-import { type Language, LANGUAGES } from "../../src/i18n/language";
-import { currentLanguage, type Key, loadMessages, setLanguage, t } from "../../src/i18n/t.svelte";
+import { type Key, loadMessages, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
 import type { Card, CardRow, Covers, StoryCards } from "../../src/course/stories/cards";
+import { storiesOfLesson } from "../../src/manual/lesson-stories";
 import { findScenario, isObsolete, TOPIC_NAMES } from "../../src/manual/scenarios";
 import { playsAsStory, STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
 import { readTopic } from "../stories/resolve-texts";
 import { drawCover } from "./cover";
 import { coverMomentsOf } from "./cover-moments";
+import { localize } from "./localize";
+import { drawRecaps } from "./recaps";
 
 /** `path` is the part of the route after `#/scenario/`. An example has its own title and note. */
 type Entry = { path: string; example?: Article | undefined };
@@ -31,6 +33,7 @@ export const modules: Record<string, unknown> = {
   examples: await exampleRows(),
   "story-covers": storyCovers,
   "example-covers": exampleCovers,
+  recaps: await drawRecaps(errors),
 };
 
 async function storyCards(): Promise<StoryCards> {
@@ -41,7 +44,14 @@ async function storyCards(): Promise<StoryCards> {
     rows.push(await rowOf(`gallery.row.${name}`, entries));
   }
   await checkMap(rows.flatMap(({ cards }) => cards));
+  checkLessons();
   return { tour, rows };
+}
+
+function checkLessons(): void {
+  const offered = LESSONS.flatMap(storiesOfLesson);
+  for (const id of STORIES.filter((story) => !offered.includes(story)))
+    errors.push(new Error(`no lesson offers the story ${id}: add it to RELATED in scenarios.ts`));
 }
 
 /** Every scenario that is written as a story must be on the course map. */
@@ -105,14 +115,4 @@ async function cardOf({ path, example }: Entry): Promise<Card> {
     minutes: Math.ceil(text.moments.length * MINUTES_PER_MOMENT),
     ...texts,
   };
-}
-
-/** The language of `t` is global, so calls must not overlap. Changing it copies all messages. */
-async function localize<T>(create: (language: Language) => T): Promise<Record<Language, T>> {
-  const results = new Map<Language, T>();
-  for (const language of new Set([currentLanguage(), ...LANGUAGES])) {
-    await setLanguage(language);
-    results.set(language, create(language));
-  }
-  return Object.fromEntries(results) as Record<Language, T>;
 }

@@ -1,6 +1,7 @@
 // Runs a scenario up to the moments that its card shows.
 import { readFile } from "node:fs/promises";
 
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { BranchingRun } from "../../src/engine/model/record/branching-run";
 import type { Tree } from "../../src/engine/model/record/data-history";
 import { foldFrames } from "../../src/engine/model/record/fold-frames";
@@ -29,6 +30,8 @@ export type CoverMoment = {
   text: string;
   /** The hosts, zxids and paths in the moment's text. */
   named: ReadonlySet<string>;
+  /** True in a lesson that has not introduced them. */
+  hidesEpochs?: boolean;
 };
 
 type Covers = { text: WrittenScenario; moments: CoverMoment[] };
@@ -69,28 +72,47 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
 }
 
 async function runUntil(script: string, { key, look, en }: WrittenMoment): Promise<CoverMoment> {
+  const { record, end } = await playScript(script, key);
+  return momentIn(record, end, look, en.paragraphs.join(" "));
+}
+
+/** Plays a script up to a mark, or to its end. */
+export async function playScript(
+  script: string,
+  mark?: string,
+): Promise<{ record: BranchRecord; end: number }> {
   const client = new WorkerClient(await simulatorPort(), {
     loading: ignore,
     ready: ignore,
     failed: ignore,
   });
-  const prefix = (await outlineOf(client, script)).upTo(key);
+  const played = mark ? (await outlineOf(client, script)).upTo(mark) : script;
   const run = new BranchingRun(client);
-  const { cursor } = await run.open({ played: prefix, from: Infinity }, ignore);
+  const { cursor } = await run.open({ played, from: Infinity }, ignore);
   client.close();
   const record = run.branches.record(cursor.branch);
-  const picture = record && pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
-  if (!record || !picture) throw new Error(`its run has no frame at "${key}"`);
+  if (!record) throw new Error("its run has no frames");
+  return { record, end: cursor.position };
+}
+
+export function momentIn(
+  record: BranchRecord,
+  position: number,
+  look: Look,
+  text: string,
+): CoverMoment {
+  const cursor = { branch: 0, position, fraction: 0 };
+  const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
+  if (!picture) throw new Error(`its run has no step ${position}`);
 
   const { servers, ensemble, data } = picture;
-  const frames = { frameAt: (position: number) => record.frame(position) };
+  const frames = { frameAt: (at: number) => record.frame(at) };
   const sid = look.server ?? ensemble?.leader;
-  const text = en.paragraphs.join(" ");
   return {
     picture,
-    logs: logsTable(servers, ensemble, repairsAt(frames, cursor.position)),
+    logs: logsTable(servers, ensemble, repairsAt(frames, position)),
     tree: sid ? data.on(sid) : data.committed,
-    quorums: quorumsAt(frames, cursor.position),
+    quorums: quorumsAt(frames, position),
     look,
     text,
     named: new Set(subjectsIn(text).map((word) => word.text)),

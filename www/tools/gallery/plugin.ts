@@ -1,5 +1,6 @@
 // Provides the cards of the gallery as the modules `gallery:stories` and `gallery:examples`, and
-// their pictures as `gallery:story-covers` and `gallery:example-covers`.
+// their pictures as `gallery:story-covers` and `gallery:example-covers`. `gallery:recaps` has the
+// frames on which the lessons end.
 import { readdir } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,7 +12,7 @@ import { messages } from "../messages.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
-const SCENARIOS = here("../../../lessons/scenarios");
+const LESSONS = here("../../../lessons");
 
 /** The cards, and the files that they depend on. */
 type Drawing = { cards: typeof import("./cards"); files: string[] };
@@ -22,13 +23,13 @@ async function drawCards(): Promise<Drawing> {
     root: here("../.."),
     plugins: [svelte(), messages],
   });
-  const names = await readdir(SCENARIOS, { recursive: true });
+  const names = await readdir(LESSONS, { recursive: true });
   const sources = names.filter((name) => /\.(md|txt)$/.test(name));
   // Virtual modules cannot be watched.
   const modules = dependencies.filter((id) => isAbsolute(id));
   return {
     cards: module,
-    files: [here("cards.ts"), ...modules, ...sources.map((name) => join(SCENARIOS, name))],
+    files: [here("cards.ts"), ...modules, ...sources.map((name) => join(LESSONS, name))],
   };
 }
 

@@ -91,7 +91,8 @@ function notesOf(server: ServerFrame, moment: CoverMoment): Piece[] {
   const { up } = server;
   const notes: Piece[] = [];
   if (up?.role === "Leading" && up.phase === "Broadcast") {
-    notes.push(epochChip(up.epochs.current, 12), ...quorumNote(server, moment));
+    if (!moment.hidesEpochs) notes.push(epochChip(up.epochs.current, 12));
+    notes.push(...quorumNote(server, moment));
   }
   if (server.paused) notes.push(flag(t("stage.flag.paused"), "fault", "pause"));
   if (server.log.length === 0 && picture.servers.some(({ log }) => log.length > 0)) {

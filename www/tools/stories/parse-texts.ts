@@ -28,7 +28,7 @@ type Section = Content & {
   shown: string[];
 };
 
-const DEFAULT_LOOK: Look = {
+export const DEFAULT_LOOK: Look = {
   view: "servers",
   arrangement: "line-up",
   server: null,

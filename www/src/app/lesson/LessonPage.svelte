@@ -116,8 +116,8 @@
       {@const { id } = open}
       {#key open}
         <open.View {lab} {id} lesson={open.lesson}>
-          {#snippet related()}
-            <LazyComponent load={() => import("./Related.svelte")} lesson={id} />
+          {#snippet ending(notes)}
+            <LazyComponent load={() => import("./LessonEnding.svelte")} lesson={id} {notes} />
           {/snippet}
           {#snippet onward()}
             <NextLinks {id} />

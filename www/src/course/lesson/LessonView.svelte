@@ -36,13 +36,13 @@
     lesson: Lesson;
     /** An embed has its own timeline, and may choose the view. */
     embed?: { view: StageView | null };
-    /** Further reading at the end of the lesson, and the link to what follows it. */
-    related?: Snippet;
+    /** What the lesson ends on, which gets its folded notes, and the link to what follows it. */
+    ending?: Snippet<[notes: Snippet]>;
     onward?: Snippet;
     /** True outside the course: no progress is recorded, and nothing leads to other steps or problems. */
     standalone?: boolean;
   };
-  let { lab, id, lesson, embed, related, onward, standalone = false }: Props = $props();
+  let { lab, id, lesson, embed, ending, onward, standalone = false }: Props = $props();
 
   /** The parts that could give away the answer to an open question. */
   const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
@@ -227,6 +227,7 @@
     class="middle"
     data-theme={viewpoint ? "dark" : undefined}
     class:alone={!hasPicture}
+    class:wide={ending && step.name === END}
     class:shared={hasAside}
     class:steady={isSteady}
     class:annotated={passage.blocks.some(({ is }) => is !== "note")}
@@ -317,7 +318,7 @@
         {#if isViolated}
           <LazyComponent load={() => import("./Violation.svelte")} {lab} />
         {/if}
-        <StepAside {lab} {lesson} {section} {passage} {fill} {related} briefTask={!projection} />
+        <StepAside {lab} {lesson} {section} {passage} {fill} {ending} briefTask={!projection} />
         {#if rules.length > 0 && !lesson.seeking}
           <LazyComponent
             load={() => import("./StepRule.svelte")}
@@ -501,6 +502,12 @@
     max-width: none;
     padding: 1rem max(1rem, 50% - 26rem);
     font-size: 1.125rem;
+  }
+
+  @media (width >= 45em) and (height >= 36em) {
+    .wide .aside {
+      padding: 0.75rem max(1rem, 50% - 31rem) 0.25rem;
+    }
   }
 
   .bottom {

@@ -20,11 +20,11 @@
     section: Section;
     passage: Passage;
     fill: (text: string) => string;
-    related?: SvelteSnippet | undefined;
+    ending?: SvelteSnippet<[notes: SvelteSnippet]> | undefined;
     /** True if the lesson's row of buttons has the task's hints. */
     briefTask: boolean;
   };
-  let { lab, lesson, section, passage, fill, related, briefTask }: Props = $props();
+  let { lab, lesson, section, passage, fill, ending, briefTask }: Props = $props();
 
   const { znode, code } = $derived(lesson.passage);
   const exam = $derived(replyOf(section, "exam"));
@@ -42,18 +42,51 @@
   {/key}
 {/if}
 {#if znode}<StatCard {lab} path={fill(znode.path)} fields={znode.fields} />{/if}
-<Blocks blocks={passage.blocks} {fill} />
-{#if code}<ApiSnippet name={code} />{/if}
-{#if exam}
-  <section data-exam>
-    <h3 class="muted">{t("lesson.exam")}</h3>
-    <div><Paragraphs text={exam.body} /></div>
-    <Blocks blocks={exam.blocks} {fill} />
-  </section>
+{#if ending && section.name === END}
+  {@render ending(foldedNotes)}
+{:else}
+  {@render details()}
+  {#if exam}
+    <section data-exam>
+      <h3 class="muted">{t("lesson.exam")}</h3>
+      {@render notes(exam)}
+    </section>
+  {/if}
 {/if}
-{#if section.name === END}{@render related?.()}{/if}
+
+{#snippet details()}
+  <Blocks blocks={passage.blocks} {fill} />
+  {#if code}<ApiSnippet name={code} />{/if}
+{/snippet}
+
+{#snippet notes({ body, blocks }: Passage)}
+  <div><Paragraphs text={body} /></div>
+  <Blocks {blocks} {fill} />
+{/snippet}
+
+{#snippet foldedNotes()}
+  <details data-exam>
+    <summary>{t("lesson.exam")}</summary>
+    <section>
+      {#if exam}{@render notes(exam)}{/if}
+      {@render details()}
+    </section>
+  </details>
+{/snippet}
 
 <style>
+  summary {
+    padding-block: 0.3125rem;
+    font-size: var(--t-14);
+    font-weight: 650;
+    cursor: pointer;
+  }
+
+  details > section {
+    grid-template-columns: minmax(0, 1fr);
+    margin-block: 0.25rem 0.75rem;
+  }
+
   section {
     display: grid;
     gap: 0.5rem;

@@ -39,6 +39,9 @@ export type Part = (typeof PARTS)[number];
 export const showsTimers = (parts: ReadonlySet<Part>): boolean =>
   parts.has("timers") || parts.has("session-timers");
 
+const RECAP_PICTURES = ["servers", "votes", "logs", "data", "clients", "paxos"] as const;
+export type RecapPicture = (typeof RECAP_PICTURES)[number];
+
 /** What the inspector shows: a section, optionally for one server, or the details of a znode. */
 export type Panel = { target: Target; sid: number | null } | { znode: string };
 
@@ -69,6 +72,8 @@ export type Directives = {
   figure: string | null;
   /** The sweep that replaces the picture. */
   sweep: DeclaredTopic | null;
+  /** The picture with which the passage appears at the lesson's end. */
+  recap: RecapPicture | null;
   /** The host whose knowledge the stage shows while the run rests. */
   viewpoint: string | null;
   /** The messages that the text names although the step does not send them. */
@@ -115,6 +120,7 @@ export const noDirectives = (): Directives => ({
   code: null,
   figure: null,
   sweep: null,
+  recap: null,
   viewpoint: null,
   unsent: [],
   fast: false,
@@ -182,6 +188,7 @@ const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   code: (to, [name]) => (to.code = nameOf(name)),
   figure: (to, [name]) => (to.figure = nameOf(name)),
   try: (to, words) => (to.sweep = parseTopic(words.join(" "))),
+  recap: (to, [picture]) => (to.recap = oneOf(RECAP_PICTURES, picture)),
   as: (to, [host]) => (to.viewpoint = nameOf(host)),
   unsent: (to, words) => to.unsent.push(...words),
   fast: (to) => (to.fast = true),

@@ -26,3 +26,9 @@ export type StoryCards = { tour: Card | undefined; rows: CardRow[] };
 
 /** For each scenario, one picture of the size `COVER` for each of its cover moments. */
 export type Covers = Record<string, Record<Language, Mark[][]>>;
+
+/** For each lesson, the frames on which it ends. They have the size `COVER`. */
+export type Recaps = Record<
+  string,
+  ({ step: string } & Record<Language, { line: string; marks: Mark[] }>)[]
+>;

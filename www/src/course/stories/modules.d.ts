@@ -25,3 +25,8 @@ declare module "gallery:example-covers" {
   const covers: import("./cards").Covers;
   export default covers;
 }
+
+declare module "gallery:recaps" {
+  const recaps: import("./cards").Recaps;
+  export default recaps;
+}
