@@ -434,7 +434,7 @@ describe("content", () => {
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
     const truncated = new Map([[1, [entry]]]);
     const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
-    expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN epoch 0/);
+    expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN$/);
   });
 
   test("accessible names give the direction of a one-way block", async () => {
