@@ -6,6 +6,7 @@ import { endOf, layoutLogs } from "../src/stage/logs/layout";
 import { drawMotion } from "../src/stage/logs/entry-animation";
 import { repairsAt } from "../src/stage/logs/diff-trunc-snap";
 import { fitRows, FOLD_HEIGHT } from "../src/stage/logs/fit-rows";
+import { legendOf } from "../src/stage/logs/legend";
 import { drawScene } from "../src/stage/logs/scene";
 import { baseSpans, logsTable, type Table } from "../src/stage/logs/align-by-zxid";
 import { DIMMED } from "../src/stage/dimming";
@@ -54,6 +55,16 @@ test("TRUNC removes an entry, and the entries of the DIFF stay in memory until N
       "pin 5:3, trunc.other, 5:3 truncated, 6:1 applied, 6:2 applied",
     ]
   `);
+});
+
+test("the key explains the pins and the states on screen, and nothing else", async () => {
+  const run = await playedFile("scenarios/sync/sync-trunc-diff");
+  const keys = run.pictures.map((one) => legendOf(tableAt(run, one)).map(({ text }) => text));
+  const firstWith = (text: string): number => keys.findIndex((key) => key.includes(text));
+  expect(firstWith("last entry, as reported")).toBeGreaterThan(0);
+  expect(firstWith("the leader lacks it")).toBeGreaterThan(firstWith("last entry, as reported"));
+  expect(keys[0]).not.toContain("in memory");
+  expect(keys.at(-1)).not.toContain("on disk, server down");
 });
 
 test("a snapshot does not cover the folded entries after it", async () => {

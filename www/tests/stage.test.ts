@@ -272,6 +272,17 @@ describe("content", () => {
     expect(keyOf(proposing)).toContain(t("stage.key.memory"));
   });
 
+  test("a story's key explains a zxid, and a message that has no room for its name", async () => {
+    const shown = await moment(ensemble(3));
+    const scene = sceneOf(shown);
+    const flights = [inFlight("1", { flight: flight("1", { from: "s1", to: "s3" }) })];
+    const placed = placeMessages(scene, flights, { selected: null, focus: new Set() });
+    const tokens = placed.map((one) => ({ ...one, form: "token" as const }));
+    const key = keyItem(scene, shown.picture, tokens, null, false, { explainsNumbers: true });
+    const texts = textsOf(defined(key).marks).map(({ text }) => text);
+    expect(texts.join(" ")).toMatch(/^a message (\d+):(\d+) = entry \2 of epoch \1 /);
+  });
+
   test("names the packet that an ACK of the synchronization answers", async () => {
     const frames = await playFrames(client, ensemble(3));
     const acks = recordOf(frames).lives.filter(
@@ -469,7 +480,7 @@ describe("content", () => {
     ]);
     const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
     expect(textOf(scene, `s${proposer?.sid}`)).toMatch(
-      /3·P2 "v1" "v2" A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
+      /3·P2 "v2" wanted "v1" A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
     );
   });
 

@@ -4,6 +4,7 @@ import type { Picture } from "../../engine/model/picture/picture";
 import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { at, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
+import { messagePill } from "../pieces/message";
 import { arc } from "../pieces/outlines";
 import { crackMarks } from "../pieces/partition";
 import { label, textWidth } from "../pieces/text";
@@ -52,6 +53,23 @@ function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entr
   return entries.flatMap(([isShown, symbol, text]) => (isShown ? { symbol, texts: [text] } : []));
 }
 
+/** The messages that have no room for their names. A vote's ballot explains itself. */
+function tokenEntries(messages: readonly PlacedMessage[], { flights }: Picture): Entry[] {
+  const tokens = messages.filter(({ form, message }) => form === "token" && !message.vote);
+  const isHeld = ({ message }: PlacedMessage): boolean =>
+    flights.some(({ flight, held }) => held && flight.id === message.id);
+  const samples = [
+    { placed: tokens.find(isHeld), state: "held" },
+    { placed: tokens.find((one) => !isHeld(one)), state: "flight" },
+  ] as const;
+  return samples.flatMap(({ placed, state }) => {
+    if (!placed) return [];
+    const { marks } = messagePill(placed.message, { form: "token", state });
+    const symbol = sized(16, 16, [at(8, 8, marks, { scale: 0.8 })]);
+    return { symbol, texts: [t(`stage.key.message.${state}`)] };
+  });
+}
+
 /** A client stands beside the islands, and can reach all of them. */
 function partitionEntry(picture: Picture): Entry {
   const { clients, cuts } = picture;
@@ -74,6 +92,11 @@ function spelled(short: string, meaning: string): Entry {
   return { symbol, texts: [`= ${meaning}`] };
 }
 
+function zxidEntry(zxid: string): Entry {
+  const [epoch = "", counter = ""] = zxid.split(":");
+  return spelled(zxid, t("stage.key.zxid", { epoch, counter }));
+}
+
 const widthOf = ({ symbol, texts }: Entry, form: number): number =>
   symbol.box.width + SYMBOL_GAP + textWidth(texts.at(form) ?? "", TEXT) + ENTRY_GAP;
 
@@ -85,7 +108,7 @@ function entryRow(entries: readonly Entry[], room: number, isBrief: boolean): Pi
   let x = 0;
   for (const entry of entries) {
     const { symbol, texts } = entry;
-    if (x + widthOf(entry, form) > room) break;
+    if (x + widthOf(entry, form) > room) continue;
     marks.push(
       at(x, -symbol.box.height / 2, symbol.marks),
       label(texts.at(form) ?? "", x + symbol.box.width + SYMBOL_GAP, 0, TEXT),
@@ -125,11 +148,13 @@ export function keyItem(
       ? [spelled("epoch", t("stage.key.epoch")), spelled("zxid", t("stage.key.lastZxid"))]
       : []),
     ...(scene.partition ? [partitionEntry(picture)] : []),
+    ...(explainsNumbers ? tokenEntries(messages, picture) : []),
     ...tileEntries(topics, [...UNSETTLED, "snapshot", "stored"]),
-    ...symbolEntries(scene, hasRings),
+    // In a story, a note says what a timer is for.
+    ...symbolEntries(scene, hasRings && !explainsNumbers),
     ...(hasVotes ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
     ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
-    ...(zxid ? [spelled(zxid, t("stage.key.zxid"))] : []),
+    ...(zxid ? [zxidEntry(zxid)] : []),
     ...tileEntries(topics, ["applied"]),
   ];
   const style = { ...TEXT, weight: 600, fill: status?.alarming ? "danger" : "muted" };

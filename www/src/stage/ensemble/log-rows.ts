@@ -14,7 +14,7 @@ import type { Metrics } from "./layout/sizes";
 
 type Entry = { is: "entry"; zxid: Zxid; state: TileState; value?: string; isDimmed: boolean };
 /** `earlier` is an entry that the server has, but its frame does not list. */
-type Tile = Entry | { is: "earlier" } | { is: "missing"; texts: string[] };
+type Tile = Entry | { is: "earlier" | "missing"; texts: string[] };
 /** `follows` is false if positions are left out before this row. */
 export type LogRow = { tile: Tile; follows: boolean };
 
@@ -78,7 +78,10 @@ export function logRows(
   const last = log.at(-1);
   const tileAt = (position: number, row: number): Tile => {
     const entry = log[position - log_index];
-    if (last && position < log_index) return { is: "earlier" };
+    if (last && position < log_index) {
+      const name = log[0]?.state === "snapshot" ? "stage.key.snapshot" : "stage.log.earlier";
+      return { is: "earlier", texts: [t(name), "…"] };
+    }
     if (!entry) {
       const texts = last
         ? [t("stage.log.ends", { zxid: formatZxid(last.zxid) })]
@@ -112,8 +115,7 @@ function tilePiece(tile: Tile, { width, height }: Size, size: number): Piece {
     );
   }
   const d = box(0, 0, width, height, height / 4);
-  const texts = tile.is === "earlier" ? ["…"] : tile.texts;
-  const words = texts.find((text) => textWidth(text, MUTED) <= width - 2);
+  const words = tile.texts.find((text) => textWidth(text, MUTED) <= width - 2);
   return sized(width, height, [
     tile.is === "earlier"
       ? { d, fill: "surface", stroke: "line", width: 1 }

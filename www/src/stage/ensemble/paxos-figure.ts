@@ -6,7 +6,7 @@ import { called, serverHost } from "../../engine/model/hosts";
 import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { numberChip } from "../pieces/chip";
 import { epochLook } from "../pieces/epoch-colors";
-import { at, type Mark, type Piece, type Size } from "../pieces/marks";
+import { at, type Mark, type Size } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { paxosLook, serverPiece } from "../pieces/server";
 import { countDots } from "../pieces/slot";
@@ -33,8 +33,6 @@ export type PaxosRow = {
   short?: string;
   ballot: Ballot | null;
   value: string | null;
-  /** True for a proposer's own proposal. */
-  isProposal?: boolean;
 };
 
 export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): PaxosRow[] {
@@ -59,7 +57,7 @@ export function paxosRows({ acceptor, proposer, learner, up }: PaxosFrame): Paxo
     );
   }
   if (proposer && (!acceptor || up.ballot))
-    rows.push({ ...row(t("stage.paxos.proposal"), up.proposal, up.ballot), isProposal: true });
+    rows.push(row(t("stage.paxos.proposal"), up.proposal, up.ballot));
   if (typeof up.reading === "object") rows.push(row(t("stage.paxos.read"), up.reading.Found));
   else if (up.learned !== null || (learner && !acceptor && !proposer)) {
     rows.push({ name: t("stage.paxos.learned"), ballot: null, value: up.learned });
@@ -133,34 +131,28 @@ export function acceptorColumn(
     });
 }
 
-function struckOut(piece: Piece): Piece {
-  const { width, height } = piece.box;
-  const strike = { d: `M1 ${height / 2}H${width - 1}`, stroke: "muted", width: 1.2 };
-  return { ...piece, marks: [...piece.marks, strike] };
-}
-
-/** If there is room, the value that a proposer had to give up precedes the one that it adopted. */
-function rowNote(
-  row: PaxosRow,
-  own: BallotRow | undefined,
-  servers: readonly ServerFrame[],
-  style: FigureStyle,
-): Note {
+function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureStyle): Note {
   const { name, ballot, value } = row;
   const { metrics, width } = style;
   const chip = ballot ? [numberChip(formatBallot(ballot, servers), ballot.round, 12)] : [];
   const code = { size: metrics.font, weight: 700, fill: "text", mono: true };
   const room = width - (chip[0]?.box.width ?? 0) - 2;
-  const shown = value === null ? [] : [textLine(quoted(value), code, room)];
+  const content = [...chip, ...(value === null ? [] : [textLine(quoted(value), code, room)])];
+  return {
+    topic: "host",
+    forms: [inRow([textLine(name, MUTED), ...content], 2), inRow(content, 2)],
+  };
+}
 
-  const contents = [[...chip, ...shown]];
-  const wanted = row.isProposal ? own?.wanted : undefined;
-  if (value !== null && wanted !== undefined && wanted !== value) {
-    const abandoned = struckOut(textLine(quoted(wanted), { ...code, fill: "muted" }));
-    contents.unshift([...chip, abandoned, ...shown]);
-  }
-  const forms = contents.flatMap((content) => [[textLine(name, MUTED), ...content], content]);
-  return { topic: "host", forms: forms.map((form) => inRow(form, 2)) };
+/** The proposer's own value, struck out, if it had to adopt another one. */
+function abandonedNote({ up }: PaxosFrame, row: BallotRow | undefined, room: number): Note[] {
+  const wanted = row?.wanted;
+  if (wanted === undefined || !up?.proposal || up.proposal.value === wanted) return [];
+  const { marks, box: size } = textLine(quoted(wanted), { ...MUTED, mono: true }, room);
+  const strike = { d: `M1 ${size.height / 2}H${size.width - 1}`, stroke: "muted", width: 1.2 };
+  const value = { marks: [...marks, strike], box: size };
+  const named = inRow([textLine(t("stage.paxos.wanted"), MUTED), value], 2);
+  return [{ topic: "host", forms: [named, value] }];
 }
 
 /** The answers that a proposer has counted in its current phase. */
@@ -218,7 +210,8 @@ export function paxosFigure(
     piece: piece.marks,
     status: { topic: "host", forms },
     notes: [
-      ...rows.map((row) => rowNote(row, own, servers, style)),
+      ...rows.map((row) => rowNote(row, servers, style)),
+      ...abandonedNote(paxos, own, width),
       ...(paxos.up?.stage === "Done" ? [] : reportNotes(own, servers)),
       ...answersNote(paxos, servers),
     ],

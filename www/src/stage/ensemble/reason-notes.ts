@@ -80,6 +80,6 @@ export function sentNotes(host: Host, { flights }: Picture): Note[] {
   if (!sent) return [];
   const { marks, box: bounds } = messagePill(sent.flight, { form: "slim" });
   const pill = sized(bounds.width, bounds.height - 1, [at(-bounds.x, -bounds.y, marks)]);
-  const forms = [inRow([textLine(t("stage.sends"), MUTED), pill], 1), pill];
+  const forms = [inRow([textLine(t("stage.sent"), MUTED), pill], 1), pill];
   return [{ topic: `message ${sent.flight.id}`, forms }];
 }

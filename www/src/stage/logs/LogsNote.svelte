@@ -2,22 +2,18 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import Piece from "../pieces/Piece.svelte";
-  import { logTile } from "../pieces/tile";
+  import type { Table } from "./align-by-zxid";
+  import { legendOf } from "./legend";
 
-  let { text, isSpoiler }: { text: string | null; isSpoiler: boolean } = $props();
-
-  const STATES = ["memory", "disk", "stored", "applied"] as const;
-  const SAMPLE = { width: 28, height: 18, blank: true };
+  type Props = { table: Table; text: string | null; isSpoiler: boolean };
+  let { table, text, isSpoiler }: Props = $props();
 </script>
 
 <div class="note">
   {#if text === null}
     <ul class="plain-list muted" aria-label={t("nav.legend")}>
-      {#each STATES as state (state)}
-        <li>
-          <Piece piece={logTile({ epoch: 1, counter: 1 }, state, SAMPLE)} />
-          {t(`logs.state.${state}`)}
-        </li>
+      {#each legendOf(table) as { symbol, text: meaning, isSpoiler: isHint } (meaning)}
+        <li data-spoiler={isHint ? "" : undefined}><Piece piece={symbol} />{meaning}</li>
       {/each}
     </ul>
   {:else}
@@ -51,8 +47,15 @@
     gap: 0.375rem;
   }
 
+  li {
+    height: 1.375rem;
+  }
+
+  /* What does not fit into two lines is left out. */
   ul {
     flex-wrap: wrap;
+    max-height: 2.75rem;
+    overflow: hidden;
     gap: 0 clamp(0.5rem, 2.5cqi, 1.125rem);
     font-size: clamp(0.75rem, 2cqi, 0.8125rem);
   }

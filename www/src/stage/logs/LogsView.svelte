@@ -156,6 +156,7 @@
     {#if !isPaxos && (hasNote || urgentText)}
       <div class="note" class:floating={!hasNote} style:height={rem(NOTE_HEIGHT)}>
         <LogsNote
+          {table}
           text={urgentText ?? (captioned ? null : repairText)}
           isSpoiler={entryText === null}
         />

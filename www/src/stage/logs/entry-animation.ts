@@ -174,7 +174,9 @@ function modePill(
   if (!layout.isNarrow) {
     const fits = table.columnOf(sync?.to) >= 0 && sync && formatZxid(sync.to).length <= 5;
     const height = Math.max(22, Math.min(36, layout.pitch - 14));
-    const piece = packet(mode, "sync", height, fits ? sync.to : undefined);
+    const piece = fits
+      ? packet(t("logs.modeTo", { mode }), "sync", height, sync.to)
+      : packet(mode, "sync", height);
     return { piece: moved(piece, packetsX(layout)), y };
   }
   const piece = packet(mode, "sync", 18);
@@ -191,27 +193,33 @@ function pinX(column: number, layout: Layout): number {
   return slot ? slot.x + slot.width / 2 : layout.left + 2;
 }
 
-function drawReport(
-  { server, repair }: Row,
-  table: Table,
-  layout: Layout,
-  trips: readonly Trip[],
-): Mark[] {
-  if (!repair) return [];
-  const { sync, last } = repair;
-  const column = table.columnOf(last);
+function drawReport(row: Row, table: Table, layout: Layout, trips: readonly Trip[]): Mark[] {
+  const pinned = pinOf(row, table);
+  if (!pinned) return [];
+  const { server } = row;
   const report = trips.find(
     ({ flight, from }) => flight.kind === "ACKEPOCH" && from === server.sid,
   );
   const lift = report ? 10 * Math.max(0, 1 - report.progress / DROP) ** 2 : 0;
   const height = Math.min(31, layout.pitch - layout.tile.height + 2);
   const tip = layout.yOf(server.sid) - layout.tile.height / 2 + 3 - lift;
-  const hasPin = column >= 0 || (last.epoch === 0 && table.columns.length > 0);
+  return [at(pinX(pinned.column, layout), tip, [pin(pinned.match, height)])];
+}
+
+/** The pin on the entry that a learner has reported, and whether its leader has that entry. */
+export function pinOf(
+  { repair }: Row,
+  table: Table,
+): { column: number; match: ReturnType<typeof matchOf> } | null {
+  if (!repair) return null;
+  const { sync, last } = repair;
+  const column = table.columnOf(last);
+  const isEmptyLog = last.epoch === 0 && table.columns.length > 0;
+  if (column < 0 && !isEmptyLog) return null;
   // With an injected bug, a leader can choose DIFF for an entry that it does not have.
   const leader = table.rows.find((row) => row.server.sid === repair.leader);
   const isUnproven = sync?.why === "diff.window" && !leader?.cells.has(column);
-  const match = sync && !isUnproven ? matchOf(sync) : null;
-  return hasPin ? [at(pinX(column, layout), tip, [pin(match, height)])] : [];
+  return { column, match: sync && !isUnproven ? matchOf(sync) : null };
 }
 
 /** The pill of a mode that has arrived. It fades under a message, so that the message is legible. */

@@ -282,7 +282,8 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
   const match = matchOf(sync);
   if (slot && match) {
     const x = slot.x + slot.width / 2;
-    const d = `M${x} ${leaderY + (Math.sign(y - leaderY) * tile.height) / 2}V${y}`;
+    const toEdge = (Math.sign(y - leaderY) * tile.height) / 2;
+    const d = `M${x} ${leaderY + toEdge}V${y - toEdge}`;
     marks.push(
       match === "same"
         ? { d, stroke: "ok", width: 2.5 }
