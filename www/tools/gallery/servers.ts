@@ -94,6 +94,9 @@ function notesOf(server: ServerFrame, moment: CoverMoment): Piece[] {
     if (!moment.hidesEpochs) notes.push(epochChip(up.epochs.current, 12));
     notes.push(...quorumNote(server, moment));
   }
+  const proposed = up?.role === "Leading" && up.phase === "Discovery" && up.tray?.epoch;
+  if (proposed && !moment.hidesEpochs)
+    notes.push(textPiece(t("gallery.proposes"), STRONG), epochChip(proposed, 12));
   if (server.paused) notes.push(flag(t("stage.flag.paused"), "fault", "pause"));
   if (server.log.length === 0 && picture.servers.some(({ log }) => log.length > 0)) {
     notes.push(flag(t("stage.log.empty"), "fault", "disk"));

@@ -204,8 +204,9 @@ function drawOperation(
   const differ = new Set(entries.map(formatOperation)).size > 1;
   const style = { ...NOTE, fill: differ ? "danger" : "muted" };
   const { op, path, value } = entry;
+  const name = op === "session" ? t("logs.session") : op;
   const short =
-    path && value ? [`${path} = ${value}`, `"${value}"`] : path ? [`${op} ${path}`] : [op];
+    path && value ? [`${path} = ${value}`, `"${value}"`] : path ? [`${op} ${path}`] : [name];
   const width = slot.width + gap - 12;
   const texts = differ ? [t("logs.differ"), "≠"] : [formatOperation(entry), ...short];
   const text = fitting(texts, width, style) || ellipsize(path ?? op, width, style, path !== null);
