@@ -20,12 +20,11 @@ test("every page has the same header, which marks its section", async ({ lab }) 
   ]) {
     await page.evaluate((route) => (window.location.hash = `#/${route}`), route);
     await expect.poll(() => menu.locator("[aria-current]").allInnerTexts()).toEqual([section]);
-    expect(await menu.getByRole("link").allInnerTexts()).toEqual([
+    expect((await menu.getByRole("link").allInnerTexts()).slice(0, 5)).toEqual([
       "Course",
       "Scenarios",
       "Free play",
       "Real servers",
-      "Teach",
       "Manual",
     ]);
   }

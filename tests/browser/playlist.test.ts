@@ -133,6 +133,7 @@ test("assigning a homework again continues it, or says that it does not", async 
 
 test("a student's first answer survives a reload, and the teacher marks it", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: "Teach", exact: true }).click();
   // The draft begins as a lecture, and its title as a script would.
   await page.getByRole("button", { name: "New lecture" }).click();

@@ -64,6 +64,8 @@ async function doHomework(page: Page, { id, name, pick }: (typeof STUDENTS)[0]):
 }
 
 async function expectNoTeachersMaterial(page: Page): Promise<void> {
+  await page.evaluate(() => (window.location.hash = "#/learn"));
+  await page.locator("[data-continue]").waitFor();
   expect(await page.getByRole("link", { name: "Teach", exact: true }).count()).toBe(0);
   for (const route of ["#/lecture/ready/zab", "#/learn/teach/notes/zab"]) {
     await page.evaluate((hash) => (location.hash = hash), route);
@@ -88,6 +90,7 @@ test.for(BROWSERS)("a class needs no server in %s", async (name, { browser }) =>
   const zablab = join(folder, "zablab.html");
   await copyFile(join(DIST, "zablab.html"), zablab);
   const teacher = await open(zablab);
+  await teacher.getByRole("link", { name: "Course", exact: true }).click();
   await teacher.getByRole("link", { name: "Teach", exact: true }).click();
   await present(teacher);
 

@@ -50,6 +50,10 @@
       href: pagesOf(name)[0]?.[1] ?? "",
     })),
   );
+  /** A lesson or a run has many controls of its own, so its bar leaves out Teach. */
+  const barLinks = $derived(
+    links.filter(({ name }) => name !== "teach" || name === section || !children),
+  );
   /** The course map has its own links, and a detour ends there. */
   const isMap = $derived(page === "map" && !children);
   /** In a small window, a lesson or exercise cannot spare a second row. */
@@ -115,7 +119,7 @@
 <Header home="#/start" slim={roomy.current} hasLogo={!viewport.phone || !back || !children}>
   {#if roomy.current}
     <nav aria-label={t("header.menu")}>
-      {#each links as { name, label, href } (name)}
+      {#each barLinks as { name, label, href } (name)}
         <a {href} aria-current={name === section || undefined}>{label}</a>
       {/each}
     </nav>

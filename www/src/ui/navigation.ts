@@ -15,7 +15,6 @@ export const SECTIONS = {
     testing: "#/learn/testing",
     recording: "#/recording",
   },
-  teach: { teach: "#/learn/teach", mark: "#/learn/mark", handout: "#/learn/handout" },
   manual: {
     manual: "#/learn/manual",
     glossary: "#/learn/glossary",
@@ -25,6 +24,7 @@ export const SECTIONS = {
     legend: "#/pieces",
     search: "#/learn/search",
   },
+  teach: { teach: "#/learn/teach", mark: "#/learn/mark", handout: "#/learn/handout" },
 } as const;
 
 export type Section = keyof typeof SECTIONS;

@@ -66,7 +66,7 @@ async function mark(tab: Tab, code: string): Promise<void> {
 export async function lecture(open: OpenTab): Promise<void> {
   const tab = await open("", { hasMotion: true });
   const card = tab.page.locator("[data-ready=zab-short]");
-  await tab.choose("header.teach");
+  await tab.choose("header.course", "header.teach");
   await tab.save("lecture-card", card);
   for (const material of ["notes.title", "ref.handout"] as const) {
     await tab.control(material, card).click();
