@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 
 import { expect } from "vitest";
 
+import { addressOf } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
 import { drop, opened } from "./reader";
@@ -98,6 +99,21 @@ test("the picker has the gallery's filters, and names an injected bug", async ({
   await expect
     .poll(() => items.locator("small").allInnerTexts())
     .toEqual(["Story · 15 minutes", "Story · 5 minutes", "Injected bug · 4 minutes"]);
+  await close();
+});
+
+test("a lecture that was opened from its link is listed after the presentation", async ({
+  lab,
+}) => {
+  const route = addressOf({
+    use: "lecture",
+    title: "Week 3",
+    items: [{ is: "slide", title: "Plan" }],
+  });
+  const { page, close } = await lab.open({ calm: true, route });
+  await page.getByRole("button", { name: "Exit the presentation" }).click();
+  await page.getByRole("link", { name: "Week 3" }).click();
+  await page.getByRole("heading", { name: "Edit the lecture" }).waitFor();
   await close();
 });
 

@@ -126,7 +126,7 @@ test.for(BROWSERS)("a class needs no server in %s", async (name, { browser }) =>
     await page.close();
   }
 
-  await teacher.getByRole("dialog").getByRole("link", { name: "Mark hand-in codes" }).click();
+  await teacher.getByRole("dialog").getByRole("link", { name: "Mark hand-ins" }).click();
   await teacher.getByLabel("Student codes").waitFor();
   // As on another computer, the marking page knows the assignment only from its file.
   await teacher.evaluate(() => localStorage.clear());

@@ -107,11 +107,6 @@
       {t(`hub.new.${use}.about`)}
     </button>
   {/each}
-  {#if !adding}
-    <a class="button" href="#/learn/mark">
-      <b><Icon name="check" />{t("mark.title")}</b>{t("hub.mark.about")}
-    </a>
-  {/if}
 </div>
 
 <section class="playlist-card">

@@ -54,8 +54,10 @@
 
   const { cards, listed } = $derived.by(() => {
     if (!matches) return FILTERED[filter];
+    // A match in the title comes first.
+    const named = STORY_CARDS.filter((card) => matches(card[currentLanguage()].title));
     return {
-      cards: STORY_CARDS.filter(({ scenario }) => isFound(scenario)),
+      cards: [...new Set([...named, ...STORY_CARDS.filter(({ scenario }) => isFound(scenario))])],
       listed: PLAYABLE.filter(({ id }) => !storyCardOf(id) && isFound(id)),
     };
   });
