@@ -128,6 +128,12 @@ test("a lecture and an assignment play a story in the same player", async ({ lab
   );
   await page.reload();
   await reached(page, "proposed");
+  await page.getByRole("button", { name: /^Server 1/ }).waitFor();
+  await page
+    .getByRole("list", { name: "The logs of all servers" })
+    .getByText("1:4")
+    .first()
+    .waitFor({ state: "attached" });
 
   const homework = addressOf({ use: "assignment", title: "Homework", items: ITEMS });
   await page.evaluate((hash) => (window.location.hash = hash), homework);

@@ -1,4 +1,5 @@
-// A story's picture is only looked at. Its pieces are images with a name, instead of buttons.
+// On its page or in an embed, a story's picture is only looked at. Its pieces are images with a
+// name, instead of buttons.
 import { getContext, setContext } from "svelte";
 
 const KEY = Symbol("plain picture");

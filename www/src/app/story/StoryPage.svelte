@@ -15,6 +15,7 @@
   import type { Workspace } from "../../lab/workbench/workspace.svelte";
   import LessonLink from "../../manual/LessonLink.svelte";
   import type { Scenario } from "../../manual/scenarios";
+  import { setPlainPicture } from "../../stage/plain-picture";
   import Icon from "../../ui/Icon.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import RequestError from "../../ui/RequestError.svelte";
@@ -59,6 +60,7 @@
     if (hasKeys && key === "Escape" && !defaultPrevented && !isInMenu) workspace.escape();
   }
 
+  setPlainPicture();
   followPresentation(() => visible && workspace.presenting);
 
   $effect(() => lab.player.configure({ reducedMotion: settings.reduced }));

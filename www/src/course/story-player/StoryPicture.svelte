@@ -5,11 +5,11 @@
   import { NO_PATH } from "../../engine/model/commands/selection-state.svelte";
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
+  import LogList from "../../lab/band/LogList.svelte";
   import { asksForCalls } from "../../lab/band/spotlight";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import { setPlainPicture } from "../../stage/plain-picture";
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
@@ -31,8 +31,6 @@
 
   const NO_EVIDENCE = { kind: "none", server: null } as const;
 
-  setPlainPicture();
-
   const moment = $derived(variant ? undefined : player.current?.text);
   const look = $derived(moment?.look ?? text.look);
   const ownPath = $derived(look.path === NO_PATH ? null : look.path);
@@ -51,6 +49,13 @@
   const hosts = $derived(introducedHosts(text, moment));
   const picture = $derived(
     variant ?? (lab.picture && calmPicture(lab.picture, hosts, moment, atRest)),
+  );
+
+  const listsLogs = $derived(
+    moment !== undefined &&
+      (view ?? look.view) === "servers" &&
+      !hidden.includes("logs") &&
+      !lab.stepPicture?.servers.some(({ paxos }) => paxos),
   );
 
   function onselect(selection: Selection): void {
@@ -93,6 +98,7 @@
     </p>
   {/if}
 </div>
+{#if listsLogs && lab.stepPicture}<LogList {lab} picture={lab.stepPicture} />{/if}
 {#if spotlight && hasInstrument}
   <div class="instrument flex-column">
     <LazyComponent load={() => import("./Instrument.svelte")} {lab} {spotlight} />

@@ -77,7 +77,10 @@
     overflow-wrap: anywhere;
   }
 
+  /* A very long text must not push a short one out of view. */
   .reserved {
+    max-height: 40dvh;
+    overflow: hidden;
     visibility: hidden;
   }
 

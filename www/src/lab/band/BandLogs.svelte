@@ -3,14 +3,14 @@
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
-  import { t } from "../../i18n/t.svelte";
   import { logsTable } from "../../stage/logs/align-by-zxid";
   import { repairsOf } from "../../stage/logs/diff-trunc-snap";
-  import { describeCell, describeEnd } from "../../stage/logs/labels";
+  import { describeCell } from "../../stage/logs/labels";
   import { deduplicator } from "../../stage/ensemble/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
   import type { Mark, Size } from "../../stage/pieces/marks";
   import { drawLogs, type Marked } from "./log-rows";
+  import LogList from "./LogList.svelte";
 
   type Props = {
     lab: LabView;
@@ -62,11 +62,7 @@
       <g data-row={index > 0 ? index - 1 : undefined}><Marks {marks} /></g>
     {/each}
   </svg>
-  {#if !lab.playing}
-    <ul class="visually-hidden" aria-label={t("logs.title")}>
-      {#each table.rows as row (row.server.sid)}<li>{describeEnd(row)}</li>{/each}
-    </ul>
-  {/if}
+  <LogList {lab} {picture} />
 </div>
 
 <style>

@@ -4,6 +4,7 @@
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
   import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
   import { currentLanguage, t } from "../../i18n/t.svelte";
+  import { setPlainPicture } from "../../stage/plain-picture";
   import Icon from "../../ui/Icon.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { EmbedSession } from "./embed-session.svelte";
@@ -18,6 +19,8 @@
 
   const { lab } = $derived(session);
   const { text, player } = $derived(story);
+
+  setPlainPicture();
 
   function toggleAutoplay(): void {
     if (player.isAutoplaying) player.isAutoplaying = false;
