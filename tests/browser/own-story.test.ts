@@ -91,6 +91,15 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
   await close();
 });
 
+test("a story with an injected bug says so", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await drop(page, "story.txt", SCRIPT.replace("given servers 3", "given bug M02"));
+  await shows(page, "S1 is down");
+  await page.getByRole("note").getByText("M02").waitFor();
+  await close();
+});
+
 test("the comments of an edited scenario do not make a story", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/scenario/split-brain?lab", calm: true });
   await button(page, "Back to the story").waitFor();

@@ -120,6 +120,9 @@
       <h1 class="visually-hidden">{story?.text[currentLanguage()].title}</h1>
     {/if}
     <RequestError {lab} />
+    {#if story && lab.bugs.length > 0}
+      <LazyComponent load={() => import("../../lab/bugs/BugBar.svelte")} bugs={lab.bugs} compact />
+    {/if}
     {#if story}
       {#key story}
         {#key workspace.presenting}

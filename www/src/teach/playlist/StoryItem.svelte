@@ -15,6 +15,7 @@
   import { readingTime } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import { openScenario } from "../../manual/open-scenario";
+  import LazyComponent from "../../ui/LazyComponent.svelte";
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { openSource } from "./open-source";
@@ -117,6 +118,9 @@
   <BackToStory player={story.player} onclick={resume} />
   <RunView {lab} view={story.player.look?.view ?? "servers"} />
 {:else if story}
+  {#if lab.bugs.length > 0}
+    <LazyComponent load={() => import("../../lab/bugs/BugBar.svelte")} bugs={lab.bugs} compact />
+  {/if}
   <StoryPlayer
     {lab}
     text={story.text}
