@@ -1,9 +1,10 @@
 // The order in which the course introduces its terms.
 import { expect, test } from "vitest";
 
-import { type LessonId, LESSONS, loadTexts } from "../src/course/lesson/catalogue";
+import { isLesson, type LessonId, LESSONS, loadTexts } from "../src/course/lesson/catalogue";
 import { lessonsOf } from "../src/course/lesson/course-paths";
 import type { LessonText } from "../src/course/lesson/parse-text";
+import { SHORT_ROUTES } from "../src/course/outline/short-routes";
 
 const TERMS = `ACK ACKEPOCH commit committedLog CONNECTIONLOSS DIFF ensemble epoch established
   follower FOLLOWERINFO FOLLOWING fsync heartbeat history invariant leader LEADERINFO LEADING learner
@@ -42,6 +43,44 @@ test("on the Zab path, the first use of a term defines it or links to its defini
     const first = passages.find(({ text }) => use.test(text));
     const marked = first?.text.match(/\*\*.+?\*\*|\[[^\]]+\]\(term:/g) ?? [];
     expect.soft(marked.join(), `${term} in ${first?.place}`).toMatch(use);
+  }
+});
+
+/** Each term's entry in the glossary, as `lesson/key`, and its uses. */
+const ENTRIES: Record<string, RegExp> = {
+  "catching-up/snapshot": /snapshot/,
+  "catching-up/synchronization": /DIFF/,
+  "ensemble/ensemble": /ensemble/,
+  "ensemble/replica": /\breplicas?\b/,
+  "lost-answer/loss": /CONNECTIONLOSS/,
+  "majority/quorum": /quorum/,
+  "sessions/heartbeat": /heartbeat/,
+  "sessions/session": /session/,
+  "sessions/tick": /\btick/,
+  "write-path/ack": /\bACKs?\b/,
+  "write-path/commit": /COMMIT/,
+  "write-path/transaction": /transaction/,
+  "write-path/zxid": /zxid/,
+  "znodes/tree": /\btree/,
+  "znodes/znode": /znode/,
+};
+
+test("on a short route, a term from a skipped lesson links to the glossary", async () => {
+  for (const stops of Object.values(SHORT_ROUTES)) {
+    const skipped = Object.entries(ENTRIES).filter(
+      ([entry]) => !stops.some((stop) => entry.startsWith(`${stop}/`)),
+    );
+    for (const id of stops.filter(isLesson)) {
+      const { sections } = (await loadTexts(id)).en;
+      // Every reader sees these passages.
+      const passages = sections
+        .filter(({ name }) => name !== "practice")
+        .flatMap((section) => [section, ...section.replies.filter(({ kind }) => kind === "why")]);
+      for (const [entry, use] of skipped) {
+        const first = passages.find(({ body }) => use.test(body));
+        if (first) expect.soft(first.body, id).toContain(`](term:${entry.split("/")[1]})`);
+      }
+    }
   }
 });
 
