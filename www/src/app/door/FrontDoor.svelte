@@ -100,7 +100,7 @@
 
   @media (width < 45em) {
     .door {
-      height: max(100dvh, 45rem);
+      height: max(100dvh, 40rem);
     }
 
     main {
