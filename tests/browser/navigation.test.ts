@@ -45,7 +45,7 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   };
   const back = page.getByRole("link", { name: "Back to lesson 15" });
   await page.locator("[data-part]:not([data-seeking])").waitFor();
-  await choose(/^Steps/, "Open in the lab");
+  await choose(/^Steps/, "Look closer");
   await back.waitFor();
   await choose(/^Main menu/, "Manual");
   await page.locator("article h1").waitFor();

@@ -16,9 +16,8 @@ const HOUR = [
   "uncommitted",
 ];
 
-/** Waits for a lesson or story, goes to its last screen, and presses the main button there. */
+/** Goes to the last screen of a lesson or story, and presses the main button there. */
 async function finishStop(page: Page, stop: string): Promise<void> {
-  await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
   const isLesson = stop.startsWith("lesson/");
   await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Key moments/ }).click();
   await page
@@ -26,7 +25,11 @@ async function finishStop(page: Page, stop: string): Promise<void> {
     .filter({ hasText: /^\s*\d+\. / })
     .last()
     .click();
-  const name = /^(Next \w+ \(\d\/\d\)|What next\?)$/;
+  const name = /^(Next lesson(: .+)?|Next scenario|What next\?)$/;
+  if (!isLesson) {
+    await page.getByRole("button", { name }).waitFor();
+    expect(await page.locator("main a[href^='#/lesson/']").count()).toBe(0);
+  }
   await page.getByRole(isLesson ? "link" : "button", { name }).click();
 }
 
@@ -56,14 +59,33 @@ test.for([
     await page.getByRole("heading", { name: title, level: 1 }).waitFor();
     await page.locator("[data-continue]").click();
   }
-  for (const stop of stops) await finishStop(page, stop);
+  for (const stop of stops) {
+    await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
+    if (stops.length > 1) await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
+    await finishStop(page, stop);
+  }
 
   await page.getByRole("heading", { name: `The end of “${title}”` }).waitFor();
   expect(await page.locator(".route p").innerText()).toContain(
     `${stops.length} of ${stops.length} done`,
   );
   expect(await page.locator(".route .primary b").innerText()).toBe(sequel);
+  if (title !== "Zab in one hour") {
+    const hour = await page.getByRole("link", { name: /^Zab in one hour/ }).innerText();
+    expect(hour).toContain(`${stops.length === 1 ? 1 : 3} of 7 done`);
+  }
   expect(await axeFindings(page)).toEqual([]);
+  await close();
+});
+
+test("the front door shows all three routes on a phone's first screen", async ({ lab }) => {
+  const size = { width: 390, height: 664 };
+  const { page, close } = await lab.open({ calm: true, route: "#/start", size });
+  for (const name of ["Zab in ten minutes", "Zab in one hour", "Leader election only"]) {
+    const link = page.getByRole("link", { name });
+    const bottom = await link.evaluate((element) => element.getBoundingClientRect().bottom);
+    expect(bottom, name).toBeLessThanOrEqual(size.height);
+  }
   await close();
 });
 

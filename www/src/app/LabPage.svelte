@@ -199,7 +199,6 @@
     scenario={launcher.guide?.scenario}
     {visible}
     onlookcloser={lookCloser}
-    ontakeover={takeOver}
   />
 {:else}
   <Workbench

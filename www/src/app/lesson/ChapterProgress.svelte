@@ -1,21 +1,29 @@
-<!-- The chapter of a lesson, with one segment for each of its items. -->
+<!-- The chapter of a lesson, or the short route that the user follows, with a segment per item. -->
 <script lang="ts">
   import { chapterOf, type LessonId } from "../../course/lesson/catalogue";
+  import { stopsOf } from "../../course/map/route-stops";
   import { doneItems, ITEMS } from "../../course/outline/course-order";
+  import { routeOf } from "../../course/outline/short-routes";
   import { t } from "../../i18n/t.svelte";
 
   let { lesson }: { lesson: LessonId } = $props();
 
   const chapter = $derived(chapterOf(lesson));
-  const items = $derived(ITEMS.filter((item) => item.chapter === chapter));
-  const done = $derived(doneItems().filter((item) => items.includes(item)));
+  const route = $derived(routeOf(lesson));
+  const items: { id: string; isDone: boolean }[] = $derived.by(() => {
+    if (route) return stopsOf(route);
+    const finished = doneItems();
+    const own = ITEMS.filter((item) => item.chapter === chapter);
+    return own.map((item) => ({ id: item.id, isDone: finished.includes(item) }));
+  });
+  const done = $derived(items.filter(({ isDone }) => isDone));
 </script>
 
 <p data-chapter-progress>
-  <b>{t(`chapter.${chapter.name}`)}</b>
+  <b>{t(route ? `route.${route}` : `chapter.${chapter.name}`)}</b>
   <span class="bar">
     {#each items as item (item.id)}
-      <i class:done={done.includes(item)} class:own={item.id === lesson}></i>
+      <i class:done={item.isDone} class:own={item.id === lesson}></i>
     {/each}
   </span>
   <span class="muted">{t("course.done", { done: done.length, all: items.length })}</span>

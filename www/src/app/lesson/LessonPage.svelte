@@ -9,6 +9,7 @@
   import { fetchFirstStep } from "../../course/lesson/fetch-lesson";
   import LessonHeader from "../../course/lesson/LessonHeader.svelte";
   import NextLinks from "../../course/outline/NextLinks.svelte";
+  import { routeLink } from "../../course/outline/short-routes";
   import { keepStep, savedStep, stepPath } from "../../course/lesson/saved-step.svelte";
   import { withSweepLast } from "../../course/lesson/sweep-last";
   import { ahead } from "../../engine/prerecorded-responses";
@@ -108,6 +109,7 @@
   <LessonHeader
     {settings}
     {open}
+    route={open ? routeLink(open.id) : undefined}
     onlab={() => open && openInLab(lab, cardOf(open.id).title[currentLanguage()])}
   />
   <main class="flex-column">

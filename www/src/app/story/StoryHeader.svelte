@@ -20,11 +20,12 @@
     workspace: Workspace;
     story: OpenStory | null;
     lesson: Scenario["lesson"] | undefined;
+    /** The link to the short route that the user follows. */
+    route: { label: string; href: string } | undefined;
     isCompact: boolean;
     onlookcloser: () => void;
-    ontakeover: () => void;
   };
-  let { settings, workspace, story, lesson, isCompact, onlookcloser, ontakeover }: Props = $props();
+  let { settings, workspace, story, lesson, route, isCompact, onlookcloser }: Props = $props();
 
   type Command = { label: string; icon: IconName; onselect: () => void };
 
@@ -37,10 +38,8 @@
 
   function menuOf(): MenuEntry[] {
     const back = wayBackFrom(undefined);
-    const entries: MenuEntry[] = [
-      ...commands,
-      { label: t("story.takeOver"), icon: "branch", onselect: ontakeover },
-    ];
+    const entries: MenuEntry[] = [...commands];
+    if (route) return [...entries, "separator", route];
     if (!lesson) return entries;
     entries.push("separator", {
       label: t("ref.lesson", { number: numberOf(lesson) }),
@@ -57,8 +56,8 @@
   <header>
     <a
       class="button quiet icon"
-      href={SECTIONS.scenarios.stories}
-      aria-label={t("header.scenarios")}
+      href={route?.href ?? SECTIONS.scenarios.stories}
+      aria-label={route?.label ?? t("header.scenarios")}
     >
       <Icon name="back" />
     </a>
@@ -77,6 +76,7 @@
       <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>
     {/if}
     {#snippet tools()}
+      {#if route}<a class="button quiet route" href={route.href}>{route.label}</a>{/if}
       {#each story ? commands : [] as { label, icon, onselect } (icon)}
         <button class="button quiet" onclick={onselect}>
           <Icon name={icon} size={16} />{label}
@@ -108,5 +108,12 @@
   .question {
     margin-inline-start: 0.5rem;
     font-size: 0.9375rem;
+  }
+
+  /* The question needs the room. */
+  @media (width < 64em) {
+    .route {
+      display: none;
+    }
   }
 </style>

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
 
-  import { nextStop } from "../../course/outline/short-routes";
+  import { nextStop, routeLink } from "../../course/outline/short-routes";
   import type { OpenStory } from "../../course/story-player/own-story";
   import { markSeen } from "../../course/stories/seen-stories";
   import { nextStory } from "../../course/stories/stories";
@@ -33,15 +33,16 @@
     /** False while another page is shown. */
     visible: boolean;
     onlookcloser: () => void;
-    ontakeover: () => void;
   };
-  let { lab, settings, workspace, story, scenario, visible, onlookcloser, ontakeover }: Props =
-    $props();
+  let { lab, settings, workspace, story, scenario, visible, onlookcloser }: Props = $props();
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
+  const wide = new MediaQuery("(min-width: 80em) and (min-height: 36em)");
 
   // The user may choose another route while this page is hidden.
   const sequel = $derived(story && scenario && visible ? sequelOf(scenario.id) : undefined);
+  const route = $derived(scenario && visible ? routeLink(scenario.id) : undefined);
+  const isOnRoute = $derived(scenario && visible && nextStop(scenario.id) !== null);
   const hasKeys = $derived(visible && workspace.dialog === null);
 
   function sequelOf(id: string): { label: string; open: () => void } | undefined {
@@ -49,10 +50,12 @@
     const inGallery = following && {
       label: t("story.nextScenario"),
       address: `#/scenario/${following}`,
+      title: null,
     };
     const link = nextStop(id) ?? inGallery;
     if (!link) return undefined;
-    return { label: link.label, open: () => (window.location.hash = link.address) };
+    const label = (wide.current ? link.title : null) ?? link.label;
+    return { label, open: () => (window.location.hash = link.address) };
   }
 
   function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {
@@ -97,10 +100,7 @@
 {/snippet}
 
 {#snippet ending()}
-  {#if scenario}<LessonLink id={scenario.lesson} />{/if}
-  <button class="button large" title={t("story.takeOver.help")} onclick={ontakeover}>
-    {t("story.takeOver")}
-  </button>
+  {#if scenario}<LessonLink id={scenario.lesson} titled={wide.current} />{/if}
 {/snippet}
 
 <div class="page flex-column" class:bare={workspace.presenting || !roomy.current}>
@@ -110,9 +110,9 @@
       {workspace}
       {story}
       lesson={scenario?.lesson}
+      {route}
       isCompact={!roomy.current}
       {onlookcloser}
-      {ontakeover}
     />
   {/if}
   <main class="flex-column">
@@ -133,7 +133,7 @@
             showsQuestion={workspace.presenting || !roomy.current}
             takesFocus
             tools={workspace.presenting ? presenterTools : undefined}
-            ending={workspace.presenting ? undefined : ending}
+            ending={workspace.presenting || isOnRoute ? undefined : ending}
             {hasKeys}
             {sequel}
           />

@@ -64,7 +64,7 @@
     <ItemHeader {settings} {id} address={entry.address}>
       {#if open}
         <button class="button quiet" onclick={() => openInLab(lab, entry.title[currentLanguage()])}>
-          <Icon name="expand" size={16} />{t("lesson.lab")}
+          <Icon name="search" size={16} />{t("story.lookCloser")}
         </button>
       {/if}
     </ItemHeader>

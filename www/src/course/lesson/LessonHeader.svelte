@@ -15,10 +15,12 @@
   type Props = {
     settings: Settings;
     open: { id: LessonId; lesson: Lesson } | null;
+    /** The link to the short route that the user follows. */
+    route: { label: string; href: string } | undefined;
     /** Opens the current run in the lab. */
     onlab: () => void;
   };
-  let { settings, open, onlab }: Props = $props();
+  let { settings, open, route, onlab }: Props = $props();
 
   const place = $derived.by((): Place | undefined => {
     if (!open) return undefined;
@@ -37,7 +39,8 @@
       const onselect = (): void => void lesson.startPractice();
       entries.push({ label: t("lesson.practice"), checked: lesson.practice !== null, onselect });
     }
-    return [...entries, "separator", { label: t("lesson.lab"), icon: "expand", onselect: onlab }];
+    entries.push("separator", { label: t("story.lookCloser"), icon: "search", onselect: onlab });
+    return route ? [...entries, route] : entries;
   }
 </script>
 
@@ -52,9 +55,10 @@
     {#if open}
       {@const { lesson } = open}
       {@const [at, all] = [lesson.at + 1, lesson.content.steps.length]}
+      {#if route}<a class="button quiet lab" href={route.href}>{route.label}</a>{/if}
       {#if numberOf(open.id) > 1}
         <button class="button quiet lab" data-open-lab onclick={onlab}>
-          <Icon name="expand" size={16} />{t("lesson.lab")}
+          <Icon name="search" size={16} />{t("story.lookCloser")}
         </button>
       {/if}
       <a class="button quiet lab" href="#/lecture/lesson/{open.id}/{lesson.step.name}">

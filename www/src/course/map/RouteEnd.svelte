@@ -4,6 +4,7 @@
   import { SECTIONS } from "../../ui/navigation";
   import { drillAddress } from "../outline/drills";
   import { routeAddress, type RouteName } from "../outline/short-routes";
+  import { stopsOf, summaryOf } from "./route-stops";
 
   let { name }: { name: RouteName } = $props();
 
@@ -28,6 +29,7 @@
   {#each SEQUELS[name] as offer, index (offer)}
     <a class="button" class:primary={index === 0} href={OFFERS[offer].address}>
       <b>{t(OFFERS[offer].title)}</b>{t(`route.after.${offer}`)}
+      {#if offer === "hour"}<small>{summaryOf(stopsOf(offer))}</small>{/if}
     </a>
   {/each}
 </div>
@@ -36,6 +38,11 @@
   h2 {
     margin-top: 0.5rem;
     font-size: var(--t-20);
+  }
+
+  small {
+    font-size: var(--t-13);
+    font-weight: 650;
   }
 
   .course-links a {

@@ -23,7 +23,7 @@
   {#if next}
     <ContinueCard
       href={next.address}
-      place={next.kind}
+      place={t(next === stops[0] ? "route.part.first" : "route.part.next")}
       title={next.title}
       action={t(next === stops[0] ? "course.start" : "lesson.continue")}
     />
@@ -31,8 +31,9 @@
     <RouteEnd {name} />
   {/if}
   {#if stops.length > 1}
+    <h2>{t("route.parts")}</h2>
     <ol class="course-card plain-list">
-      {#each stops as stop, index (stop.address)}
+      {#each stops as stop (stop.address)}
         <li>
           <a
             class="course-item"
@@ -44,7 +45,7 @@
                 <Icon name="check" size={14} />
                 <span class="visually-hidden">{t("lesson.finished")}</span>
               {:else}
-                {index + 1}
+                <Icon name={stop.icon} size={14} />
               {/if}
             </span>
             <span class="name">{stop.title}</span>
@@ -75,6 +76,11 @@
     font-size: clamp(1.5rem, 3vw, 2rem);
     font-weight: 750;
     line-height: 1.2;
+  }
+
+  h2 {
+    margin-top: 0.5rem;
+    font-size: var(--t-20);
   }
 
   p span {

@@ -1,5 +1,6 @@
 // Describes the stops of a short route.
 import { currentLanguage, t } from "../../i18n/t.svelte";
+import type { IconName } from "../../ui/icons";
 import { cardOf, isLesson, numberOf } from "../lesson/catalogue";
 import { finished } from "../lesson/saved-progress";
 import { type RouteName, SHORT_ROUTES, stopAddress } from "../outline/short-routes";
@@ -7,8 +8,10 @@ import { seenStories } from "../stories/seen-stories";
 import { storyCardOf } from "../stories/story-cards";
 
 export type Stop = {
+  id: string;
   title: string;
   kind: string;
+  icon: IconName;
   address: string;
   minutes: number;
   isDone: boolean;
@@ -33,12 +36,13 @@ function describeStop(id: string): Stop | undefined {
     const { title, minutes } = cardOf(id);
     const kind = t("lesson.number", { number: numberOf(id) });
     const isDone = finished().includes(id);
-    return { title: title[currentLanguage()], kind, address, minutes, isDone };
+    return { id, title: title[currentLanguage()], kind, icon: "book", address, minutes, isDone };
   }
 
   const card = storyCardOf(id);
   if (!card) return undefined;
   const { title } = card[currentLanguage()];
   const isDone = seenStories().includes(id);
-  return { title, kind: t("kind.story"), address, minutes: card.minutes, isDone };
+  const kind = t("route.scenario");
+  return { id, title, kind, icon: "play", address, minutes: card.minutes, isDone };
 }

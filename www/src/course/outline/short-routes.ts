@@ -1,7 +1,7 @@
 // Selections from the path "How Zab works" for people with little time, and Next along them.
 import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
-import { t } from "../../i18n/t.svelte";
-import { isLesson } from "../lesson/catalogue";
+import { currentLanguage, t } from "../../i18n/t.svelte";
+import { cardOf, isLesson } from "../lesson/catalogue";
 import { lessonAddress } from "../lesson/saved-progress";
 import { TOUR } from "../stories/stories";
 
@@ -48,21 +48,34 @@ export function followRoute(name: RouteName | null): void {
   writeStored("tab", STORAGE_KEY, name);
 }
 
-/** The link after a lesson or story, or null if the user is not on a route that has it. */
-export function nextStop(id: string): { label: string; address: string; title: string } | null {
+/** The route on which the user has reached a lesson or story, if any. */
+export const routeOf = (id: string): RouteName | undefined =>
   // The tour is a route by itself, however the user has reached it.
-  const name = [followed, "ten-minutes" as const].find(
-    (one) => one !== null && SHORT_ROUTES[one].includes(id),
+  [followed ?? "ten-minutes", "ten-minutes" as const].find((name) =>
+    SHORT_ROUTES[name].includes(id),
   );
+
+/** The link from a lesson or story to the list of its route. A single stop has no list. */
+export function routeLink(id: string): { label: string; href: string } | undefined {
+  const name = routeOf(id);
+  if (!name || SHORT_ROUTES[name].length === 1) return undefined;
+  return { label: t("route.named", { title: t(`route.${name}`) }), href: routeAddress(name) };
+}
+
+/** `title` is the label with the title of the next lesson, if a lesson is next. */
+type NextStop = { label: string; address: string; title: string | null };
+
+/** The link after a lesson or story, or null if the user is not on a route that has it. */
+export function nextStop(id: string): NextStop | null {
+  const name = routeOf(id);
   if (!name) return null;
 
-  const title = t(`route.${name}`);
   const stops = SHORT_ROUTES[name];
-  const index = stops.indexOf(id) + 1;
-  const next = stops[index];
-  if (!next) return { label: t("route.finish"), address: `${routeAddress(name)}/end`, title };
+  const next = stops[stops.indexOf(id) + 1];
+  if (!next) return { label: t("route.finish"), address: `${routeAddress(name)}/end`, title: null };
 
-  const kind = t(isLesson(next) ? "next.lesson" : "story.nextScenario");
-  const label = t("route.next", { label: kind, at: index + 1, all: stops.length });
-  return { label, address: stopAddress(next), title };
+  const address = stopAddress(next);
+  if (!isLesson(next)) return { label: t("story.nextScenario"), address, title: null };
+  const title = t("next.lesson.titled", { title: cardOf(next).title[currentLanguage()] });
+  return { label: t("next.lesson"), address, title };
 }

@@ -111,6 +111,10 @@
     gap: 0.75rem;
   }
 
+  .ending + .primary {
+    flex: none;
+  }
+
   .primary {
     min-width: 7.5rem;
   }
