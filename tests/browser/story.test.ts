@@ -68,7 +68,7 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
 
   await next.tap();
   await page.locator("[data-sweep=done] [role=slider]").press("Home");
-  await page.locator("[data-outcome]", { hasText: "The leader stays" }).waitFor();
+  await page.locator("[data-sweep] li[aria-current=true]", { hasText: "1 The leader stays" }).waitFor();
   expect(new URL(page.url()).hash).toBe(`${SPLIT_BRAIN}/try`);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(size.height);
   expect(await sideways(page, "[data-stage]")).toEqual([]);
@@ -172,6 +172,39 @@ test("What if? opens from a story's sweep, and has a link, an embed and a lectur
     await page.goto(address);
     if (address.endsWith(lecture)) await button(page, "Start").click();
     await sweep.locator("[data-handle]", { hasText: "Crash S2" }).waitFor();
+  }
+  await close();
+});
+
+test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: `${SPLIT_BRAIN}/proposed`, calm: true });
+  const text = page.locator("[data-moment=proposed]");
+  await text.getByRole("link", { name: "1:4" }).click();
+  await page.getByRole("dialog", { name: "zxid" }).getByText("epoch:counter").waitFor();
+  await button(page, "Close").click();
+
+  await text.getByRole("link", { name: "quorum" }).press("Enter");
+  await page.getByRole("dialog", { name: "quorum" }).getByText("Any majority").waitFor();
+  await page.keyboard.press("ArrowRight");
+  await page.keyboard.press("Escape");
+  await page.locator("[data-moment=proposed] [data-term=quorum]:focus").waitFor();
+  await close();
+});
+
+test("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
+  const route = `${SPLIT_BRAIN}/partitioned`;
+  const { page, close } = await lab.open({ route, calm: true, size: SIZES.phone, touch: true });
+  const link = page.url();
+  const lecture = addressOf({ use: "lecture", title: "", items: [...ITEMS] });
+  for (const address of [link, link.replace("#", "?embed#"), link.replace(route, lecture)]) {
+    await page.goto("about:blank");
+    await page.goto(address);
+    if (address.endsWith(lecture)) await button(page, "Start").click();
+    await page.locator("[data-moment=partitioned] [data-term=partition]").tap();
+    const glossary = page.getByRole("dialog", { name: "partition" }).getByRole("link");
+    expect(await glossary.getAttribute("target")).toBe("_blank");
+    await button(page, "Close").tap();
+    await reached(page, "partitioned");
   }
   await close();
 });

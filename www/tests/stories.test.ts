@@ -78,16 +78,15 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
     for (const { key, en } of moments)
       expect(wordsIn(en.paragraphs.join(" ")), key).toBeLessThanOrEqual(40);
     expect(moments.filter(({ look }) => look.isCover)).toHaveLength(id === TOUR ? 4 : 1);
-    if (id === TOUR) return;
     expect(question?.en).toMatch(/\?$/);
+    if (id === TOUR) return;
     expect([3, 4, 5, 6]).toContain(moments.length);
   });
 });
 
-test("the tour has no question, and at most 900 words", async () => {
+test("the tour has at most 900 words", async () => {
   const tour = defined((await loadTopicTexts("overview")).find(({ key }) => key === TOUR));
   const texts = [tour, ...tour.moments].flatMap(({ en }) => [en.title, ...en.paragraphs]);
-  expect(tour.question).toBeNull();
   expect(wordsIn(texts.join(" "))).toBeLessThanOrEqual(900);
 });
 
@@ -137,6 +136,14 @@ test("a moment's terms are those of its text, and the messages that it shows", (
   const en = EN.replace("More.", "@show Reply\nTwo ACKs of S1 for epoch 2, and no voter.");
   const [text] = parseScenarioTexts({ en, "zh-CN": ZH });
   expect(text?.moments[0]?.terms).toEqual(["ACK", "epoch", "Reply"]);
+});
+
+test("the section `try` is the text of the sweep, and needs one", () => {
+  const [en, zh] = [`${EN}### try: T\nDrag.\n`, `${ZH}### try: 丙\n拖动。\n`];
+  const [text] = parseScenarioTexts({ en: en.replace("?", "@try servers\n?"), "zh-CN": zh });
+  expect(text?.moments.map(({ key }) => key)).toEqual(["m"]);
+  expect(text?.sweepText?.en).toEqual({ title: "T", paragraphs: ["Drag."] });
+  expect(() => parseScenarioTexts({ en, "zh-CN": zh })).toThrow('but no "@try"');
 });
 
 test.each([

@@ -45,6 +45,7 @@
   let liveMounted = $state(initial.name === "live");
   let term = $state<string | null>(null);
 
+  const isInCourse = $derived(route.name === "lesson" || route.name === "challenge");
   const gallery = $derived(route.name === "learn" ? galleryRouteOf(route.path) : null);
 
   function onhashchange(): void {
@@ -56,11 +57,11 @@
     if (route.link !== null) visit = { link: route.link };
   }
 
-  /** A term opens its definition without leaving the lesson or challenge. */
+  /** A term opens its definition without leaving the lesson, challenge or story. */
   function onclick(event: MouseEvent): void {
-    if (route.name !== "lesson" && route.name !== "challenge") return;
     const link = event.target instanceof Element && event.target.closest("[data-term]");
     if (!(link instanceof HTMLElement) || event.ctrlKey || event.metaKey) return;
+    if (!isInCourse && !link.closest("[data-story]")) return;
     event.preventDefault();
     term = link.dataset["term"] ?? null;
   }
@@ -123,6 +124,7 @@
     load={() => import("./lesson/TermDialog.svelte")}
     isDialog
     term={term ?? ""}
+    keepsPage={!isInCourse}
     onclose={() => (term = null)}
   />
 {/if}

@@ -103,10 +103,11 @@ async function cardOf({ path, example }: Entry): Promise<Card> {
   const covers = STORIES.includes(scenario) ? storyCovers : exampleCovers;
   covers[scenario] ??= await localize(() => moments.map(drawCover));
 
+  // The tour's banner says what it covers.
+  const question = scenario === TOUR ? null : text.question;
   const texts = await localize((language) => ({
     title: (example ?? text)[language].title,
-    // Only the tour has no question.
-    note: example?.[language].paragraphs[0] ?? text.question?.[language] ?? t("gallery.tour"),
+    note: example?.[language].paragraphs[0] ?? question?.[language] ?? t("gallery.tour"),
   }));
   return {
     scenario,

@@ -4,6 +4,7 @@ import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte"
 import { parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import type { Language } from "../../src/i18n/language";
 import type { Look, ScenarioText } from "../../src/course/stories/scenario-text";
+import { SWEEP_SCREEN } from "../../src/course/stories/stories";
 import type { Article, Content } from "../../src/manual/texts";
 import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
 import { EVIDENCE_KINDS } from "../../src/stage/subject";
@@ -12,8 +13,12 @@ import { termsIn } from "./terms";
 
 /** A moment whose names have not been resolved. */
 export type WrittenMoment = Article & { look: Look; terms: string[] };
-export type WrittenScenario = Omit<ScenarioText, "moments" | "marks" | "setupSteps"> & {
+export type WrittenScenario = Omit<
+  ScenarioText,
+  "moments" | "sweepText" | "marks" | "setupSteps"
+> & {
   moments: WrittenMoment[];
+  sweepText: WrittenMoment | undefined;
 };
 
 const TRY = "@try ";
@@ -57,16 +62,20 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
     const sweepLine = en.directives.find((line) => line.startsWith(TRY));
     const directives = en.directives.filter((line) => line !== sweepLine);
     const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
+    const written = moments.map((moment, index) => ({
+      ...articleOf(moment, translations[index] ?? moment),
+      look: lookOf(moment, look),
+      terms: [...termsIn([moment.title, ...moment.paragraphs].join(" ")), ...moment.shown],
+    }));
+    const sweepText = written.find(({ key }) => key === SWEEP_SCREEN);
+    if (sweepText && !sweepLine) throw new Error(`${id} has a text for a sweep, but no "@try"`);
     return {
       ...articleOf(en, zh),
       question: en.question && zh.question ? { en: en.question, "zh-CN": zh.question } : null,
       look,
       sweep: sweepLine ? parseTopic(sweepLine.slice(TRY.length)) : null,
-      moments: moments.map((moment, index) => ({
-        ...articleOf(moment, translations[index] ?? moment),
-        look: lookOf(moment, look),
-        terms: [...termsIn([moment.title, ...moment.paragraphs].join(" ")), ...moment.shown],
-      })),
+      moments: written.filter((moment) => moment !== sweepText),
+      sweepText,
     };
   });
 }

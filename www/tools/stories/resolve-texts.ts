@@ -6,6 +6,7 @@ import { WorkerClient } from "../../src/engine/worker-client";
 import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Content } from "../../src/manual/texts";
 import { simulatorPort } from "../simulator-port";
+import { withGlossaryLinks } from "./glossary-links";
 import { parseScenarioTexts, type WrittenMoment, type WrittenScenario } from "./parse-texts";
 import { resolverOf } from "./run-names";
 import { type OutlinedScript, outlineOf } from "./script-outline";
@@ -44,7 +45,9 @@ export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
     }
     const resolve = resolverOf(states);
     const moments = text.moments.map((moment) => resolveMoment(moment, resolve));
-    resolved.texts.push({ ...text, moments, marks, setupSteps });
+    const sweepText = text.sweepText && resolveMoment(text.sweepText, resolve);
+    const whole = { ...text, moments, sweepText, marks, setupSteps };
+    resolved.texts.push(moments.length > 1 ? withGlossaryLinks(whole) : whole);
   }
   simulator.close();
   return resolved;
@@ -93,4 +96,8 @@ const wholeText = ({ title, paragraphs }: Content): string => [title, ...paragra
 
 /** Leaves out the rows of a table. */
 const proseOf = ({ paragraphs }: Content): string =>
-  paragraphs.filter((line) => !line.startsWith("|")).join(" ");
+  withValuesJoined(paragraphs.filter((line) => !line.startsWith("|")).join(" "));
+
+/** A line must not break inside a short quoted value, such as “value 1”. */
+const withValuesJoined = (text: string): string =>
+  text.replace(/“[^”]{1,16}”/g, (value) => value.replaceAll(" ", "\u00a0"));

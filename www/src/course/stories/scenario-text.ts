@@ -47,4 +47,6 @@ export type ScenarioText = Article & {
   setupSteps: number;
   /** The last screen of a story. */
   sweep: DeclaredTopic | null;
+  /** Replaces the general text of that screen. */
+  sweepText?: MomentText | undefined;
 };

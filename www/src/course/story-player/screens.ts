@@ -13,15 +13,16 @@ export type Screen = {
   isAnswer: boolean;
 };
 
-export function screensOf({ moments, question, sweep }: ScenarioText): Screen[] {
+export function screensOf({ moments, question, sweep, sweepText }: ScenarioText): Screen[] {
   const language = currentLanguage();
-  const screens = moments.map((moment): Screen => ({
+  const written = sweepText ? [...moments, sweepText] : moments;
+  const screens = written.map((moment): Screen => ({
     key: moment.key,
     title: moment[language].title,
     parts: moment.parts[language],
     isAnswer: question !== null && moment === moments.at(-1),
   }));
-  if (!sweep) return screens;
+  if (!sweep || sweepText) return screens;
 
   const title = t(`story.sweep.${sweep.value ?? "moment"}`);
   const help = t(sweep.value ? "story.sweep.values.help" : "story.sweep.moments.help");

@@ -1,0 +1,46 @@
+// The glossary terms that a story explains. Everyday words, such as leader or crash, are left out.
+
+/**
+ * Patterns for the English and the Chinese text, by the glossary's key. They have no capturing
+ * groups. If a moment has too many terms, the earlier ones are linked.
+ */
+export const GLOSSARY_FORMS: Record<string, [en: string, zh: string]> = {
+  loss: ["CONNECTIONLOSS", "CONNECTIONLOSS"],
+  "sync-limit": ["syncLimit", "syncLimit"],
+  tick: ["tickTime|ticks?", "tickTime|tick"],
+  looking: ["LOOKING", "LOOKING"],
+  quorum: ["quorums?", "过半|多数派"],
+  zxid: ["zxids?", "zxid"],
+  znode: ["znodes?", "节点"],
+  session: ["sessions?", "会话"],
+  snap: ["SNAP", "SNAP"],
+  diff: ["DIFF", "DIFF"],
+  trunc: ["TRUNC", "TRUNC"],
+  snapshot: ["snapshots?", "快照"],
+  ensemble: ["ensembles?", "集群"],
+  "committed-log": ["committedLog", "committedLog"],
+  commit: ["(?:un)?commit(?:s|ted|ting)?", "提交"],
+  epoch: ["epochs?", "epoch"],
+  ephemeral: ["ephemeral", "临时节点"],
+  sequential: ["sequential", "顺序节点"],
+  fence: ["fencing tokens?", "fencing token"],
+  fsync: ["fsync(?:s|ed)?", "fsync|落盘"],
+  observer: ["observers?", "Observer"],
+  acceptor: ["acceptors?", "Acceptor"],
+  proposer: ["proposers?", "Proposer"],
+  learner: ["learners?", "Learner"],
+  ack: ["ACKs?", "\\bACK\\b"],
+  watch: ["watch(?:es)?(?! (?:the|how|what|whether))", "Watcher"],
+  heartbeat: ["heartbeats?", "心跳"],
+  stale: ["stale reads?", "读到旧值"],
+  herd: ["herd effect", "惊群效应|羊群效应"],
+  idempotent: ["idempotent", "幂等"],
+  acl: ["ACLs?", "ACL"],
+  sid: ["myid|server ids?", "myid"],
+  discovery: ["(?<!service )discovery", "发现阶段"],
+  synchronization: ["synchronization", "数据同步"],
+  partition: ["partitions?", "网络分区"],
+  replica: ["replicas?", "副本"],
+  transaction: ["transactions?", "事务"],
+  voter: ["voters?", "投票成员"],
+};
