@@ -68,7 +68,9 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
 
   await next.tap();
   await page.locator("[data-sweep=done] [role=slider]").press("Home");
-  await page.locator("[data-sweep] li[aria-current=true]", { hasText: "1 The leader stays" }).waitFor();
+  await page
+    .locator("[data-sweep] li[aria-current=true]", { hasText: "1 The leader stays" })
+    .waitFor();
   expect(new URL(page.url()).hash).toBe(`${SPLIT_BRAIN}/try`);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(size.height);
   expect(await sideways(page, "[data-stage]")).toEqual([]);
@@ -193,7 +195,7 @@ test("a term and a zxid explain themselves by mouse and keyboard", async ({ lab 
 
 test("a term explains itself by touch, also in an embed and a lecture", async ({ lab }) => {
   const route = `${SPLIT_BRAIN}/partitioned`;
-  const { page, close } = await lab.open({ route, calm: true, size: SIZES.phone, touch: true });
+  const { page, close } = await lab.open({ route, calm: true, size: SIZES.phone });
   const link = page.url();
   const lecture = addressOf({ use: "lecture", title: "", items: [...ITEMS] });
   for (const address of [link, link.replace("#", "?embed#"), link.replace(route, lecture)]) {

@@ -5,7 +5,7 @@ import { Lab } from "../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { Sweep } from "../src/engine/model/reruns/sweep.svelte";
 import { whatIfOf } from "../src/engine/model/reruns/what-if.svelte";
-import { placeStepLabels, stepScale } from "../src/lab/what-if/moment-layout";
+import { labelSide, placeStepLabels, stepScale } from "../src/lab/what-if/moment-layout";
 import { labeledPoints, timeTicks, valueAxis } from "../src/lab/what-if/plot-layout";
 import { watchVariant } from "../src/lab/what-if/watch-variant";
 import { faultLabel, momentCaption, sceneOf, wordBands } from "../src/lab/what-if/wording";
@@ -186,6 +186,12 @@ describe("the track", () => {
       { x: 236, text: "S3 sends COMMIT", isBorder: true },
     ];
     expect(placeStepLabels(labels, 354).map(({ isWrapped }) => isWrapped)).toEqual([true, true]);
+  });
+
+  test("keeps the label of the original run clear of the handle's stem", () => {
+    expect(labelSide(100, 120, 360, 60)).toBe("left");
+    expect(labelSide(260, 240, 360, 60)).toBe("right");
+    expect(labelSide(340, 320, 360, 60)).toBeNull();
   });
 
   test("labels two close borders in two rows, rather than an ordinary step", () => {

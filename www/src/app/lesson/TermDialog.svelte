@@ -20,7 +20,11 @@
     {@const entry = glossary.find((article) => termKey(article) === term)?.[currentLanguage()]}
     <Dialog title={entry?.title ?? term} {onclose}>
       <div><Paragraphs text={entry?.paragraphs.join("\n") ?? ""} /></div>
-      <p><a href="#/learn/glossary/{term}" target={keepsPage ? "_blank" : undefined}>{t("lesson.glossary")}</a></p>
+      <p>
+        <a href="#/learn/glossary/{term}" target={keepsPage ? "_blank" : undefined}>
+          {t("lesson.glossary")}
+        </a>
+      </p>
     </Dialog>
   {/snippet}
 </Lazy>

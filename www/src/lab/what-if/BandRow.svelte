@@ -10,15 +10,15 @@
     current: WordedBand | undefined;
     scale: StepScale;
     pointCount: number;
-    /** With `numbers`, a band without room for its text has its number in `BandList`. */
-    content: "text" | "numbers" | "none";
+    /** With `numbers`, only a band without room for its text has its number, for a list. */
+    content: "text" | "numbers" | "only-numbers";
   };
   let { bands, current, scale, pointCount, content }: Props = $props();
 
   const TEXT_WIDTH_MIN = 96;
   const NUMBER_WIDTH_MIN = 18;
 
-  const isNumbered = $derived(content === "numbers");
+  const isNumbered = $derived(content !== "text");
   const firstPending = $derived((bands.at(-1)?.last ?? -1) + 1);
 </script>
 
@@ -37,7 +37,7 @@
       style:background={bandBackground(band)}
       style:color={bandTextColor(band)}
     >
-      {#if content !== "none" && width >= TEXT_WIDTH_MIN}
+      {#if content !== "only-numbers" && width >= TEXT_WIDTH_MIN}
         <b>{headline}</b>
         <span>{facts.join(" · ")}</span>
       {:else if isNumbered && width >= NUMBER_WIDTH_MIN}

@@ -27,6 +27,10 @@
 
   const sweep = untrack(() => new Sweep(lab, { isTrack: true }));
   const scene = untrack(() => sceneOf(lab));
+  /** A value's picture is the end of its run, where the remaining messages change no outcome. */
+  const picture = $derived(
+    sweep.picture && sweep.result?.unit ? { ...sweep.picture, flights: [] } : sweep.picture,
+  );
 
   onMount(() => {
     void sweep.open(topic);
@@ -45,11 +49,11 @@
   {:else if sweep.result}
     <div class="picture">
       <div class="cover flex-column">
-        {#if sweep.picture && stage}
-          {@render stage(sweep.picture)}
-        {:else if sweep.picture}
+        {#if picture && stage}
+          {@render stage(picture)}
+        {:else if picture}
           <Stage
-            picture={sweep.picture}
+            {picture}
             selection={null}
             onselect={() => false}
             reduced

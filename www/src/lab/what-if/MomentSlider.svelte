@@ -7,7 +7,7 @@
   import { textWidth } from "../../stage/pieces/text";
   import Icon from "../../ui/Icon.svelte";
   import { rem } from "../../ui/measure";
-  import type { StepScale } from "./moment-layout";
+  import { labelSide, type StepScale } from "./moment-layout";
   import { handleSliderKey } from "./slider-keys";
 
   type Props = {
@@ -40,6 +40,7 @@
   }: Props = $props();
 
   const ARROWS_WIDTH = 56;
+  const OWN_PADDING = 12;
 
   let slider: HTMLElement;
   let handle: HTMLElement;
@@ -49,6 +50,7 @@
   const width = $derived(scale.edgeOf(pointCount));
   const x = $derived(scale.centerOf(sweep.selected));
   const own = $derived(sweep.result?.own ?? null);
+  const ownWidth = $derived(textWidth(t("whatIf.own"), { size: 12, weight: 400 }) + OWN_PADDING);
   const handleWidth = $derived(
     Math.min(0.6 * width, textWidth(label, { size: 15, weight: 700 }) + ARROWS_WIDTH),
   );
@@ -94,7 +96,10 @@
     {@render children()}
     {#if own !== null && own !== sweep.selected}
       {@const ownX = scale.centerOf(own)}
-      <small class:leftward={ownX > width / 2} style:left={rem(ownX)}>{t("whatIf.own")}</small>
+      {@const side = labelSide(ownX, x, width, ownWidth)}
+      <small class:leftward={side === "left"} style:left={rem(ownX)}>
+        {side ? t("whatIf.own") : ""}
+      </small>
     {/if}
     <i class="needle" style:left={rem(x)}></i>
     <div
@@ -141,6 +146,7 @@
   small {
     position: absolute;
     top: calc(var(--bands-height) + 0.25rem);
+    height: 1rem;
     padding-inline: 0.25rem;
     border-left: 0.125rem dotted;
     color: var(--muted);

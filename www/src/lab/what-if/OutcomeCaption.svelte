@@ -5,20 +5,23 @@
   type Props = {
     caption: CaptionText;
     all: readonly CaptionText[];
-    isBroken: boolean;
+    isBroken?: boolean;
     /** Small, and without a box. */
     isPlain?: boolean;
   };
-  let { caption, all, isBroken, isPlain = false }: Props = $props();
+  let { caption, all, isBroken = false, isPlain = false }: Props = $props();
+
+  /** A line must not break between a number and its unit. */
+  const withUnitsJoined = (text: string): string => text.replace(/(\d) (m?s)\b/g, "$1\u00a0$2");
 
   const longest = (part: keyof CaptionText): string =>
-    all.map((one) => one[part]).sort((a, b) => b.length - a.length)[0] ?? "";
+    withUnitsJoined(all.map((one) => one[part]).sort((a, b) => b.length - a.length)[0] ?? "");
 </script>
 
 <div class="caption" class:plain={isPlain}>
   <p data-outcome>
-    <b class:text-danger={isBroken}>{caption.headline}</b>
-    <span>{caption.detail}</span>
+    <b class:text-danger={isBroken}>{withUnitsJoined(caption.headline)}</b>
+    <span>{withUnitsJoined(caption.detail)}</span>
   </p>
   <p class="reserved" aria-hidden="true">
     <b data-text={longest("headline")}></b>

@@ -8,6 +8,7 @@
   import { phraseText } from "../../i18n/phrase";
   import { t } from "../../i18n/t.svelte";
   import { measure } from "../../ui/measure";
+  import BandKey from "./BandKey.svelte";
   import BandRow from "./BandRow.svelte";
   import { fitsBand, stepScale } from "./moment-layout";
   import MomentSlider from "./MomentSlider.svelte";
@@ -77,32 +78,26 @@
   /** Says what the bands do not. */
   function captionAt(point: number): CaptionText {
     const band = bandAt(bands, point);
-    if (result.unit) {
-      const { headline, detail } = valueCaption(scene, result, band, point);
-      return { headline, detail: isWorded ? "" : detail };
-    }
-    if (isWorded) return { headline: t("whatIf.ending"), detail: "" };
-    if (!band) return { headline: outcomeText(band), detail: "" };
-
-    const [first = "", ...others] = band.brief;
-    const headline = t("whatIf.ending.outcome", { outcome: asSentences([first]) });
-    return { headline, detail: asSentences(others) };
+    if (result.unit) return { ...valueCaption(scene, result, band, point), detail: "" };
+    return { headline: band ? t("whatIf.ending") : outcomeText(band), detail: "" };
   }
 </script>
 
 <div class="outcomes">
   <div class="head">
-    <OutcomeCaption
-      {caption}
-      all={result.points.map((_, point) => captionAt(point))}
-      isBroken={!isWorded && current?.tone === "broken"}
-      isPlain
-    />
+    <OutcomeCaption {caption} all={result.points.map((_, point) => captionAt(point))} isPlain />
     {@render children()}
   </div>
+  {#if !isWorded}<BandKey {bands} {current} />{/if}
   <div {@attach measure((size) => (width = size.width))}>
     <MomentSlider {sweep} {scale} {pointCount} {...slider} isLow={!isWorded} wiggles={isAnimated}>
-      <BandRow {bands} {current} {scale} {pointCount} content={isWorded ? "text" : "none"} />
+      <BandRow
+        {bands}
+        {current}
+        {scale}
+        {pointCount}
+        content={isWorded ? "text" : "only-numbers"}
+      />
       <TrackAxis {scene} {scale} {result} borders={bands.slice(1).map(({ first }) => first)} />
     </MomentSlider>
   </div>

@@ -63,6 +63,18 @@ export function fitsBand([headline = "", ...facts]: readonly string[], width: nu
   );
 }
 
+/** The side of `x` on which a label fits on the track, and is not crossed by the handle's stem. */
+export function labelSide(
+  x: number,
+  stem: number,
+  trackWidth: number,
+  labelWidth: number,
+): "left" | "right" | null {
+  const [left, right] = stem < x ? [stem, trackWidth] : [0, stem];
+  if (Math.max(x - left, right - x) < labelWidth) return null;
+  return x - left > right - x ? "left" : "right";
+}
+
 /** Joins the neighboring points that have the same phase and epoch. */
 export function phaseRanges(points: readonly SweepPoint[]): (Range & SweepPoint)[] {
   const ranges: (Range & SweepPoint)[] = [];

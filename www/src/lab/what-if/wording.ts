@@ -184,28 +184,43 @@ export function measureOf(
   return servers.some(({ paxos }) => paxos) ? "choice" : (measure ?? "outage");
 }
 
+const DURATIONS: Record<string, "partition" | "pause" | "fault"> = {
+  "value.blocked": "partition",
+  "value.paused": "pause",
+  "value.lasting": "fault",
+};
+
+/** "With syncLimit at 2", or "If the partition lasts 9 s". */
+function conditionText(scene: Scene, result: SweepResult, point: number): string {
+  const value = valueText(result, point);
+  const fault = DURATIONS[result.subject.key];
+  if (fault) return t(`whatIf.lasts.${fault}`, { value });
+  return t("whatIf.values.name", { subject: phraseText(scene, result.subject), value });
+}
+
 export function valueCaption(
   scene: Scene,
   result: SweepResult,
   band: WordedBand | undefined,
   point: number,
 ): CaptionText {
-  const condition = { subject: phraseText(scene, result.subject), value: valueText(result, point) };
+  const condition = conditionText(scene, result, point);
   const detail = outcomeText(band);
-  if (!band || !isMeasured(band)) return { headline: t("whatIf.values.name", condition), detail };
+  if (!band || !isMeasured(band)) return { headline: condition, detail };
 
   const measure = measureOf(scene, result);
   const micros = result.points[point]?.measure_us ?? null;
-  if (micros === null) return { headline: t(`whatIf.${measure}.caption.never`, condition), detail };
+  if (micros === null)
+    return { headline: t(`whatIf.${measure}.caption.never`, { condition }), detail };
 
   // Without an outage, the outcome is the more important part.
   if (micros === 0 && measure === "outage") {
     const outcome = asSentences(band.brief);
     const others = asSentences([...band.lines.slice(band.brief.length), t("whatIf.outage.zero")]);
-    return { headline: t("whatIf.values.caption", { ...condition, outcome }), detail: others };
+    return { headline: t("whatIf.values.caption", { condition, outcome }), detail: others };
   }
   const time = formatExactly(micros);
-  return { headline: t(`whatIf.${measure}.caption`, { ...condition, time }), detail };
+  return { headline: t(`whatIf.${measure}.caption`, { condition, time }), detail };
 }
 
 /** The name of the branch that shows the selected run. */
