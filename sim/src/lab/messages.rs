@@ -7,6 +7,7 @@ mod decode;
 mod exercise;
 mod recording;
 pub(crate) mod request;
+pub(crate) mod story;
 mod window;
 
 use serde::{Deserialize, Serialize, Serializer};
@@ -15,7 +16,6 @@ use zablab_core::types::{ElectionEpoch, Epochs, MonoTime, ServerId, Zxid};
 use zablab_core::view::ServerView;
 use zablab_core::wire::election::Vote;
 
-use super::story::StoryView;
 use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
 use crate::lab::editor::messages::EditorReply;
@@ -27,6 +27,7 @@ pub(crate) use exercise::AskedFact;
 pub use exercise::Exercise;
 pub use recording::RecordingView;
 pub(crate) use request::{FramesRequest, WhyRequest, WithoutRequest};
+pub(crate) use story::StoryView;
 pub(crate) use window::{RecordingOutline, WindowRequest};
 
 #[doc(hidden)]

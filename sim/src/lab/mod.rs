@@ -50,17 +50,17 @@ use abridged::Bookmark;
 use interactive_run::InteractiveRun;
 use key_moments::Steps;
 use live::Feed;
-pub(crate) use story::StoryView;
+pub(crate) use messages::StoryView;
 #[cfg(feature = "ts")]
 pub(crate) use {
     abridged::Abridgement,
     causes::CauseSearchProgress,
     deltas::Deltas,
     idle_periods::{Contact, IdlePeriod},
+    messages::story::MomentView,
     outline::{MarkLine, ScriptOutline},
     reruns::OtherRun,
     schedule::{Schedule, Settings},
-    story::MomentView,
     sweeps::SweepProgress,
 };
 
