@@ -1,6 +1,6 @@
-<!-- The button of the user's answer, after the others have gone. It shows whether it was right. -->
+<!-- The button of the user's answer, after the others have gone. It shows whether it was right.
+  Screen readers hear that in the step's text. -->
 <script lang="ts">
-  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import RichText from "./RichText.svelte";
 
@@ -16,10 +16,9 @@
   const verdict = $derived(isCorrect === null ? "open" : isCorrect ? "right" : "wrong");
 </script>
 
-<p class={verdict} class:crowded={isCrowded} data-chosen={verdict}>
+<p class={verdict} class:crowded={isCrowded} data-chosen={verdict} aria-hidden="true">
   {#if verdict !== "open"}
     <Icon name={isCorrect ? "check" : "close"} size={18} />
-    <span class="visually-hidden">{t(`lesson.chosen.${verdict}`)}</span>
   {/if}
   <span class="label"><RichText text={label} /></span>
 </p>
