@@ -135,6 +135,7 @@ test.for(Object.entries(READERS))(
       await takeLesson(page, id, async (screen) => {
         const isSweep = (await page.locator(".lesson.swept").count()) > 0;
         if (isSweep) await page.locator("[data-sweep=done] [role=slider]").waitFor();
+        if (screen === "end") await page.locator("[data-recap]").waitFor();
         await picture(page, `course/${id}/${name}-${(count += 1)}-${screen}`);
         // Most words of a sweep are in its table and on its axes.
         if (isSweep) return;

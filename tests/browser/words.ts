@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 
 /**
  * Returns the words on the page, with the header and the labels of pictures. Text that needs
- * scrolling counts, but folded text and text for screen readers do not.
+ * scrolling counts, but folded text, thumbnails in links and text for screen readers do not.
  */
 export function visibleWords(page: Page): Promise<string[]> {
   return page.evaluate(() => {
@@ -13,7 +13,7 @@ export function visibleWords(page: Page): Promise<string[]> {
     while (nodes.nextNode()) {
       const parent = nodes.currentNode.parentElement;
       if (!parent?.checkVisibility({ visibilityProperty: true, opacityProperty: true })) continue;
-      if (parent.closest(".visually-hidden, title")) continue;
+      if (parent.closest(".visually-hidden, title, a svg")) continue;
 
       // Markup can divide a word, as in "<b>S1</b>'s".
       const block = parent.closest("p, h2, h3, th, td, pre, text") ?? parent;
