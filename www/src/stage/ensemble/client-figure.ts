@@ -75,9 +75,9 @@ function outcome(client: ClientFrame, call: CallFrame | undefined): [string, Tex
   if (isAbsence(call)) return [t("stage.read.absent"), { ...PLAIN, weight: 700 }];
   if (call.result !== "OK") return [call.result, { ...CODE, fill: "danger" }];
   if (call.found === null) return ["OK", { ...PLAIN, weight: 800, fill: "ok" }];
-  // A result may be outdated by now, so it must not look like a current value.
+  // A result may be outdated by now, so it must not look like a current or a written value.
   const found = call.op === "get" ? `"${call.found}"` : call.found || "[]";
-  return [found, { ...CODE, fill: "muted" }];
+  return [`→ ${found}`, { ...CODE, fill: "muted" }];
 }
 
 /** A long path keeps its parent and its sequence number, or else its end. */
