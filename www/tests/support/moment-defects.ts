@@ -50,8 +50,16 @@ export function momentDefects(
     if (position <= (positions[index - 1] ?? -1)) return `${moment.key} is not at a later step`;
 
     const { picture } = momentAt(record, position);
-    const { columns } = logsTable(picture.servers, picture.ensemble, repairsAt(source, position));
-    const shown = [...hostsIn(picture, moment), ...columns.map((zxid) => zxid && formatZxid(zxid))];
+    const { columns, rows } = logsTable(
+      picture.servers,
+      picture.ensemble,
+      repairsAt(source, position),
+    );
+    const snapshots = rows.flatMap(({ base }) =>
+      base && base.kind !== "earlier" ? base.zxid : [],
+    );
+    const zxids = [...columns, ...snapshots].map((zxid) => zxid && formatZxid(zxid));
+    const shown = [...hostsIn(picture, moment), ...zxids];
     // A text may say that a znode does not exist.
     const missing = subjectsIn(moment.en.paragraphs.join(" "))
       .filter(({ is, text }) => (is === "host" || is === "zxid") && !shown.includes(text))
