@@ -85,11 +85,17 @@ async function settle(page: Page, selector: string): Promise<void> {
     endedBefore = downloads.ended;
     const hasSettled = await page.evaluate(restsOn, { selector, patience: PATIENCE_MS });
     if (!hasSettled) throw new Error(`${page.url()} does not come to rest on ${selector}`);
-  } while (downloads.pending.size > 0 || downloads.ended > endedBefore);
+  } while (isDownloading(downloads) || downloads.ended > endedBefore);
 }
 
 /** A view is absent until its script has arrived, and nothing in the document says so. */
-type Downloads = { pending: Set<Request>; ended: number };
+type Downloads = { pending: Map<Request, number>; ended: number };
+
+/** The browser may report no end for a request, such as that of a worker which was terminated. */
+const DOWNLOAD_MS_MAX = 10_000;
+
+const isDownloading = ({ pending }: Downloads): boolean =>
+  [...pending.values()].some((since) => performance.now() - since < DOWNLOAD_MS_MAX);
 
 const downloadsByPage = new WeakMap<Page, Downloads>();
 
@@ -98,12 +104,12 @@ function downloadsOf(page: Page): Downloads {
   const known = downloadsByPage.get(page);
   if (known) return known;
 
-  const downloads: Downloads = { pending: new Set(), ended: 0 };
+  const downloads: Downloads = { pending: new Map(), ended: 0 };
   const end = (request: Request): void => {
     if (downloads.pending.delete(request)) downloads.ended += 1;
   };
   page.on("request", (request) => {
-    if (request.resourceType() === "script") downloads.pending.add(request);
+    if (request.resourceType() === "script") downloads.pending.set(request, performance.now());
   });
   page.on("requestfinished", end).on("requestfailed", end);
   downloadsByPage.set(page, downloads);
