@@ -400,7 +400,8 @@
     background: var(--surface);
   }
 
-  .swept .top {
+  .swept .top,
+  [data-part="end"] .top {
     min-height: 0;
   }
 
