@@ -10,14 +10,14 @@ const SCRIPT: &str = "zablab script 2\n# Lost leader\n# A remark.\ngiven servers
     run until leads(3) within 5s\n# S3 leads\n# S1 and S2\n# follow.\nmark led\nmark unused\n\
     partition 3 from 1,2\n# <b>Apart</b> & \"alone\"\nmark apart\nrun for 1s\n";
 
-fn tell(lab: &mut Lab, script: &str) -> Value {
+fn attach_story(lab: &mut Lab, script: &str) -> Value {
     let opened = respond(lab, json!({ "do": "open", "played": script }));
     assert_eq!((&opened["ok"], opened.get("story")), (&json!(true), None), "{opened}");
     respond(lab, json!({ "do": "story", "script": script }))["story"].take()
 }
 
 fn story_of(script: &str) -> Value {
-    tell(&mut Lab::for_page(), script)
+    attach_story(&mut Lab::for_page(), script)
 }
 
 /// Returns the heading and the text of the mark that follows `lines`.
@@ -103,7 +103,7 @@ fn the_comments_of_a_base_script_make_no_story() {
 #[test]
 fn a_link_keeps_the_story_beside_other_branches() {
     let lab = &mut Lab::for_page();
-    let story = tell(lab, SCRIPT);
+    let story = attach_story(lab, SCRIPT);
     assert_eq!(reopen(lab), story);
     respond(lab, json!({ "do": "seek", "branch": 0, "position": 9, "forget": false }));
     assert_eq!(respond(lab, json!({ "do": "act", "line": "crash 1" }))["view"]["branch"], 1);
@@ -113,7 +113,7 @@ fn a_link_keeps_the_story_beside_other_branches() {
 #[test]
 fn a_script_that_is_made_from_a_link_tells_the_same_story() {
     let lab = &mut Lab::for_page();
-    let story = tell(lab, SCRIPT);
+    let story = attach_story(lab, SCRIPT);
     reopen(lab);
     let task = json!({ "is": "export", "source": null, "to_cursor": false });
     let reply = respond(lab, json!({ "do": "editor", "task": task }));
@@ -124,7 +124,7 @@ fn a_script_that_is_made_from_a_link_tells_the_same_story() {
 #[test]
 fn a_released_reader_opens_the_link_of_a_story() {
     let lab = &mut Lab::for_page();
-    tell(lab, SCRIPT);
+    attach_story(lab, SCRIPT);
     let run = zablab_sim::formats::zlab::from_link(link_of(lab).as_str().expect("a link"));
     assert!(zablab_sim::script::open(&run.expect("the link is valid")).expect("it replays").same);
 }

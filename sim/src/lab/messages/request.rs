@@ -127,7 +127,7 @@ pub(crate) enum Request {
     Outline {
         script: String,
     },
-    /// Makes the open run a story, if the comments above the marks of its script tell one.
+    /// Makes the open run a story, if its script has comments above its marks.
     Story {
         /// The script that the run has played.
         script: String,

@@ -164,7 +164,7 @@ impl Series {
     }
 
     /// Continues the run for a moment's index, or for a value. Returns its outcome and its measure,
-    /// or `None` if the budget is used up first.
+    /// or `None` if the budget is exhausted first.
     fn run(
         &mut self,
         plan: &Plan,

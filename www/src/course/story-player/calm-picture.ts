@@ -8,7 +8,7 @@ import { type Subject, subjectOf, usesTerm } from "../../stage/subject";
 import type { MomentText, ScenarioText } from "../stories/scenario-text";
 
 /** The moments up to the current one. A run of the sweep comes after all of them. */
-function told({ moments }: ScenarioText, moment: MomentText | undefined): MomentText[] {
+function momentsSoFar({ moments }: ScenarioText, moment: MomentText | undefined): MomentText[] {
   const index = moments.findIndex(({ key }) => key === moment?.key);
   return index < 0 ? moments : moments.slice(0, index + 1);
 }
@@ -18,12 +18,12 @@ export function hiddenParts(
   moment: MomentText | undefined,
   hasEntries: boolean,
 ): StagePart[] {
-  const namesEntries = told(text, moment).some(
+  const namesEntries = momentsSoFar(text, moment).some(
     ({ names, terms }) => !terms || names.some(({ is }) => is === "zxid"),
   );
   const isUnused = {
     logs: !namesEntries && (text.look.arrangement === "ring" || !hasEntries),
-    epochs: !told(text, moment).some((one) => usesTerm(one, "epoch")),
+    epochs: !momentsSoFar(text, moment).some((one) => usesTerm(one, "epoch")),
     votes: !(moment && usesTerm(moment, "vote")),
     phases: !(moment && usesTerm(moment, "discovery")),
   } satisfies Partial<Record<StagePart, boolean>>;
@@ -35,7 +35,7 @@ export function hiddenParts(
 export const introducedHosts = (
   text: ScenarioText,
   moment: MomentText | undefined,
-): ReadonlySet<Host> => subjectOf(told(text, moment).flatMap(({ names }) => names)).hosts;
+): ReadonlySet<Host> => subjectOf(momentsSoFar(text, moment).flatMap(({ names }) => names)).hosts;
 
 /** `atRest` is null while the run plays, which shows every message. */
 export function calmPicture(

@@ -1,4 +1,4 @@
-<!-- Tells a screen reader where each log ends, beside a picture that draws the logs. -->
+<!-- Lists the end of each log for screen readers, beside a picture that draws the logs. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";

@@ -109,7 +109,7 @@ function flagsOf(server: ServerFrame, { picture, options }: CellContext): Flag[]
     ...truncationFlags(server.sid, picture, truncated),
     ...serverFlags(server, picture, isStale),
   ];
-  // A story tells what a server does not know only about the servers that its text names.
+  // A story shows what a server does not know only for the servers that its text names.
   const { terms, hosts } = options.subject ?? {};
   const isUntold = terms !== undefined && !hosts?.has(serverHost(server.sid));
   const hides = ({ tone, icon }: Flag): boolean =>

@@ -33,7 +33,7 @@
   let lazy = $state<{ isLoading(): boolean }>();
   let player = $state<Remote & { currentLab(): LabWith<"player" | "queries"> | undefined }>();
 
-  /** Only the simulator can tell whether a run is a story. */
+  /** Only the simulator can determine whether a run is a story. */
   let isOwnStory = $state(false);
 
   const id = $derived("id" in item ? currentId(item.id) : "");
