@@ -154,7 +154,8 @@ impl Lab {
     #[doc(hidden)]
     pub fn respond_as_text(&mut self, request: &serde_json::Value) -> String {
         let response = self.respond_to_json(request);
-        let run = self.run.as_ref().filter(|_| request["do"] == "open" || request["do"] == "story");
+        let describes_run = request["do"] == "open" || request["do"] == "story";
+        let run = if describes_run { self.run.as_ref() } else { None };
         let story = run.and_then(|run| run.story.as_ref()).map(StoryView::from);
         response.encode_with_marks(run.and_then(|run| run.marks.as_deref()), story.as_ref())
     }

@@ -81,5 +81,8 @@ fn comment_blocks(lines: &[&str]) -> Vec<Vec<String>> {
 fn comment_text(line: &str) -> Option<String> {
     let text = line.strip_prefix("//").unwrap_or_else(|| line.trim_start_matches(['#', '＃']));
     let text = text.trim_matches(|c: char| c.is_whitespace() || is_invisible(c));
-    text.contains(|c| !" #-=*_~/".contains(c)).then(|| text.chars().take(LINE_LEN_MAX).collect())
+    if text.chars().all(|c| " #-=*_~/".contains(c)) {
+        return None;
+    }
+    Some(text.chars().take(LINE_LEN_MAX).collect())
 }

@@ -34,7 +34,10 @@ impl Story {
     pub(crate) fn truncated(&self, length: u64) -> Option<Story> {
         let marks = Vec::from_iter(self.marks.iter().filter(|it| it.position <= length).cloned());
         let end = self.end.min(length);
-        (!marks.is_empty()).then(|| Story { title: self.title.clone(), marks, end })
+        if marks.is_empty() {
+            return None;
+        }
+        Some(Story { title: self.title.clone(), marks, end })
     }
 
     /// Returns true if a mark or the end is at `position`.

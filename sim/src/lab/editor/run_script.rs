@@ -27,10 +27,13 @@ pub(super) fn script_of(
         run.timeline.steps(branch).zip(run.scheduled_flags(branch)).collect();
     let split = source.and_then(|source| split_source(run, source, &steps));
     // Without its script, a story gets its marks back as far as the branch follows it.
-    let story = run.story.as_ref().filter(|_| split.is_none()).and_then(|story| {
-        let first = run.timeline.steps(BranchId::ROOT);
-        story.truncated(first.zip(&steps).take_while(|(a, (b, _))| a == b).count() as u64)
-    });
+    let story = match &run.story {
+        Some(story) if split.is_none() => {
+            let first = run.timeline.steps(BranchId::ROOT);
+            story.truncated(first.zip(&steps).take_while(|(a, (b, _))| a == b).count() as u64)
+        }
+        _ => None,
+    };
     let SplitSource { head, position, tail } =
         split.unwrap_or_else(|| SplitSource::generated(run, story.as_ref()));
 
