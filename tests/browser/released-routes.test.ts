@@ -10,7 +10,7 @@ const title = (text: string): string => `h1:has-text("${text}")`;
 const tab = (text: string): string => `[aria-pressed=true]:has-text("${text}")`;
 const filter = (text: string): string => `main [aria-current=page]:text-is("${text}")`;
 const run = (text: string): string => `header button:has-text("${text}")`;
-const moment = (at: string): string => `button[aria-label="Key moments: ${at}"]`;
+const moment = (at: string): string => `button[aria-label="Screens: ${at}"]`;
 
 const ROUTES: Record<string, Row[]> = {
   course: [

@@ -19,7 +19,7 @@ const HOUR = [
 /** Goes to the last screen of a lesson or story, and presses the main button there. */
 async function finishStop(page: Page, stop: string): Promise<void> {
   const isLesson = stop.startsWith("lesson/");
-  await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Key moments/ }).click();
+  await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Screens/ }).click();
   await page
     .locator("[role^=menuitem]")
     .filter({ hasText: /^\s*\d+\. / })
