@@ -9,9 +9,10 @@ import { test } from "./fixtures";
 import { axeFindings } from "./harness";
 import { drop, opened, saved } from "./reader";
 
-const GUIDE = await readFile(new URL("../../docs/guide/scenarios.md", import.meta.url), "utf8");
+const PAGE = await readFile(new URL("../../docs/reference/scripts.md", import.meta.url), "utf8");
+const SECTION = PAGE.slice(PAGE.indexOf("### Stories"));
 const MARKUP = "<img src=x> **S2** [a](https://example.org) 过半";
-const SCRIPT = (/```text\n([^`]+)```/.exec(GUIDE)?.[1] ?? "").replace(/It is in two.*/, MARKUP);
+const SCRIPT = (/```text\n([^`]+)```/.exec(SECTION)?.[1] ?? "").replace(/It is in two.*/, MARKUP);
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const shows = (page: Page, name: string) => page.getByRole("heading", { name }).waitFor();

@@ -97,7 +97,7 @@ test.each(listFiles("tests/released").filter((path) => path.endsWith("/manual-ad
     });
     const lost = routes.filter((route) => !exists(route.replace("#/learn/", "")));
 
-    expect(routes).toContain("#/learn/manual/run/security/sasl");
+    expect(routes.filter((route) => route.endsWith("/security/sasl"))).toHaveLength(1);
     expect(lost.map(decodeURI), "add these to src/manual/docs/moves.txt").toEqual([]);
   },
 );
