@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 
 import { readSubmissions } from "../src/teach/marking/read-submissions";
 import { ledgerOf } from "../src/teach/marking/class-ledger";
+import { explainStatus } from "../src/teach/marking/row-statuses";
 import {
   DEPTH_MAX,
   LINES_MAX,
@@ -231,6 +232,12 @@ describe("an export", () => {
 
     test("if it is a binary .xls file", async () => {
       expect(await summarizeFile(OLE_HEADER, "a.xls")).toEqual(["a.xls: unsupported"]);
+    });
+
+    test("if it is a class list with a NUL byte, which the remark names", async () => {
+      const list = `id,name,code\n007,Ada\0 Lovelace,${ADA}\n`;
+      expect(await summarizeFile(list, "a.csv")).toEqual(["a.csv: binary"]);
+      expect(explainStatus("binary", [])).toContain("NUL byte");
     });
 
     test("if it has too many bytes", async () => {

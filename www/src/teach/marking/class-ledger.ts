@@ -83,7 +83,7 @@ function markSupplements(submissions: readonly Submission[], doubtful: ReadonlyS
   for (const one of submissions) {
     if (!one.sender) continue;
     if (one.row.line === null) {
-      if (withCode.has(one.sender) && ["none", "unsupported"].includes(one.status))
+      if (withCode.has(one.sender) && ["none", "unsupported", "binary"].includes(one.status))
         one.status = "attachment";
     } else if (one.status === "none" && (active.has(one.sender) || doubtful.has(one.sender))) {
       one.status = "listed";

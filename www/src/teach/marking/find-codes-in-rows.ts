@@ -13,6 +13,7 @@ export const FAILURES = [
   "damagedLink",
   "unsupported",
   "unreadable",
+  "binary",
   "tooLarge",
   "nestedMarking",
 ] as const;

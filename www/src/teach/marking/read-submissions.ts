@@ -24,6 +24,7 @@ import type { Member } from "./zip";
 type Content = { path: string; rows: Row[]; isList: boolean };
 
 const TABLE = /\.(csv|tsv|xlsx?|ods)$/i;
+const TEXT = /\.(csv|tsv|txt|md|html?)$/i;
 const UNSUPPORTED =
   /\.(png|jpe?g|gif|bmp|webp|heic|tiff?|[ew]mf|pdf|mp[34]|mov|pptx?|rar|7z|t?gz)$/i;
 const SYSTEM_FILE = /(^|\/)(__MACOSX\/|\._|\.DS_Store$|Thumbs\.db$|desktop\.ini$)/;
@@ -42,7 +43,7 @@ const wholeFile = (file: string, findings: Finding[], label = file): Row => ({
 
 const failed = (
   path: string,
-  is: "unsupported" | "unreadable" | "tooLarge" | "nestedMarking",
+  is: "unsupported" | "binary" | "unreadable" | "tooLarge" | "nestedMarking",
 ): Content[] => [{ path, rows: [wholeFile(path, [{ is }])], isList: false }];
 
 function contentOf(path: string, text: string, isTable: boolean, budget: SizeBudget): Content[] {
@@ -119,7 +120,7 @@ async function readFile(
     if ("text" in file) return contentOf(path, file.text, TABLE.test(path), budget);
     const errors = {
       "too-large": "tooLarge",
-      binary: "unsupported",
+      binary: TEXT.test(path) ? "binary" : "unsupported",
       unreadable: "unreadable",
     } as const;
     return failed(path, errors[file.error]);

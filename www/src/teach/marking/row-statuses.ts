@@ -15,6 +15,7 @@ export const PROBLEMS = [
   "newer",
   "damagedLink",
   "unreadable",
+  "binary",
   "tooLarge",
   "nestedMarking",
   "unsupported",
