@@ -172,6 +172,10 @@ pub(crate) enum Fact {
     Serving,
     /// The request processors of server 0 have started. Without a role, it is standalone.
     Processing,
+    /// The server has loaded its data, or takes a snapshot, with this last zxid.
+    Stored(u64),
+    /// The server creates a file of its transaction log, which begins with this zxid.
+    NewLogFile(u64),
     FirstProposal {
         epoch: u32,
     },

@@ -260,6 +260,7 @@ kinds! {
     DataReset "data-reset" (Problem, Fault) lesson "disks" {
         DataResetEmpty "empty",
         DataResetOlder "older",
+        DataResetStandalone "standalone",
     }
     Disconnected "disconnected" (Problem, Link) lesson "partial-partitions" {
         DisconnectedSilent "silent",
@@ -360,6 +361,7 @@ kinds! {
     Loopback "loopback" (Problem, Fault) lesson "running" {}
     MemberLists "member-lists" (Problem, Fault) lesson "reconfig" {
         MemberListsDiffer "differ",
+        MemberListsObserver "observer",
         MemberListsOutsider "outsider",
         MemberListsShort "short",
         MemberListsVote "vote",
@@ -445,6 +447,7 @@ kinds! {
     }
     SessionExpired "session-expired" (Problem, Request) lesson "sessions" {
         SessionExpiredInvalid "invalid",
+        SessionExpiredUndone "undone" (Event, Request),
     }
     Setup "setup" (Detail, Fault) lesson "running" {
         SetupClientPort "clientPort",

@@ -194,6 +194,8 @@ impl Report {
             Fact::Serving => "serving",
             Fact::ObserverPhase => "observerPhase",
             Fact::Processing => "processing",
+            Fact::Stored(zxid) => with("stored", "zxid", Arg::zxid(zxid)),
+            Fact::NewLogFile(zxid) => with("newLogFile", "zxid", Arg::zxid(zxid)),
             Fact::FirstProposal { .. } => "proposal",
             Fact::Committed(_) => "committed",
             Fact::LeaderLost(_) if event.cause == Some(Cause::ReadTimeout) => "leaderSilent",

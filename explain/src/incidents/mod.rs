@@ -10,6 +10,7 @@ mod joining;
 mod outages;
 mod quorum;
 mod separate;
+mod stalls;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -19,7 +20,7 @@ use serde::Serialize;
 use crate::episodes::Episodes;
 use crate::event::{Event, Role};
 use crate::finding::{self, Arg, Finding, Message};
-use crate::kinds::{Kind, Part, Severity};
+use crate::kinds::{Kind, Part, Severity, Topic};
 use crate::order::Order;
 use crate::settings::Settings;
 use crate::terms::{History, Term};
@@ -107,7 +108,7 @@ pub struct Incident {
     pub start: Option<String>,
     /// The time from the first line to the last.
     pub duration_ms: Option<u64>,
-    /// Whether the logs omit the end, so that it may have lasted longer.
+    /// Whether the logs omit its beginning or its end, so that it may have lasted longer.
     pub is_open: bool,
     /// How often it happened. The other fields describe the worst occurrence.
     pub count: u32,
@@ -117,6 +118,9 @@ pub struct Incident {
     category: Category,
     #[serde(skip)]
     rank: Rank,
+    /// Whether only a timeout revealed it. Until the incidents are joined, `is_open` omits this.
+    #[serde(skip)]
+    is_noticed_late: bool,
     /// The epoch that ended it.
     #[serde(skip)]
     epoch: Option<u32>,
@@ -125,7 +129,7 @@ pub struct Incident {
     subject: Option<usize>,
 }
 
-/// The logs and their findings, each of which ends up in at most one incident.
+/// The logs and their findings. A finding belongs to one incident, but may also cause others.
 struct Context<'a> {
     history: &'a History,
     order: &'a Order,
@@ -133,6 +137,8 @@ struct Context<'a> {
     settings: &'a Settings<'a>,
     /// The terms of the leaders that served, in the merged order.
     leaders: Vec<&'a Term>,
+    /// The indexes of the findings that show different `server.N` lines.
+    member_lists: Vec<usize>,
     findings: &'a mut [Finding],
 }
 
@@ -151,7 +157,13 @@ pub(crate) fn collect(
     let mut leaders: Vec<&Term> = history.terms.iter().filter(has_led).collect();
     leaders.sort_unstable_by_key(|term| history.events[term.events.start].position);
 
-    let mut context = Context { history, order, voters, settings, leaders, findings };
+    let is_list = |it: &Finding| {
+        it.is(Kind::MemberLists)
+            || matches!(it.id, Topic::StandaloneMember | Topic::ForeignProtocolSwapped)
+    };
+    let member_lists = (0..findings.len()).filter(|index| is_list(&findings[*index])).collect();
+
+    let mut context = Context { history, order, voters, settings, leaders, member_lists, findings };
     let mut incidents = Vec::new();
     separate::add_violations(&mut context, &mut incidents);
     outages::add(&mut context, episodes, &mut incidents);
@@ -165,6 +177,9 @@ pub(crate) fn collect(
     incidents.sort_unstable_by_key(Incident::priority);
     let is_partial = incidents.len() > INCIDENTS_MAX;
     incidents.truncate(INCIDENTS_MAX);
+    for incident in &mut incidents {
+        incident.is_open |= incident.is_noticed_late;
+    }
     let is_partial = select_findings(&mut incidents, findings) || is_partial;
     (incidents, is_partial)
 }
@@ -188,7 +203,11 @@ fn select_findings(incidents: &mut [Incident], findings: &mut Vec<Finding>) -> b
         }
     }
 
-    findings.retain(|it| !it.is_absorbed);
+    // Sorting changes the indexes.
+    let identity = |it: &Finding| (it.id, it.server, it.distinction, it.position);
+    let causes: Vec<_> =
+        incidents.iter().map(|it| it.cause.map(|index| identity(&findings[index]))).collect();
+    findings.retain(|it| !it.is_absorbed || it.is_cause);
 
     // The findings of the worst incidents come first, and otherwise the latest.
     let count = findings.len();
@@ -202,14 +221,16 @@ fn select_findings(incidents: &mut [Incident], findings: &mut Vec<Finding>) -> b
     });
     finding::sort(findings, |it| (it.severity as usize, it.position));
 
-    for incident in incidents.iter_mut() {
+    for (incident, cause) in incidents.iter_mut().zip(causes) {
+        incident.cause = findings.iter().position(|it| Some(identity(it)) == cause);
         incident.findings.clear();
     }
     for (index, finding) in findings.iter().enumerate() {
-        match finding.incident {
-            Some(incident) if finding.is_cause => incidents[incident].cause = Some(index),
-            Some(incident) if !finding.is_subject => incidents[incident].findings.push(index),
-            _ => {}
+        if let Some(incident) = finding.incident
+            && !finding.is_cause
+            && !finding.is_subject
+        {
+            incidents[incident].findings.push(index);
         }
     }
     findings.len() < count
@@ -264,6 +285,7 @@ impl<'a> Context<'a> {
             rank: Rank::Warning,
             subject: None,
             count: 1,
+            is_noticed_late: false,
             epoch: None,
         }
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::stalls::Stall;
 use super::{Category, Context, Impact, Incident, Rank, quorum};
 use crate::InsertAll;
 use crate::absences::Absence;
@@ -28,6 +29,16 @@ const TIMEOUTS: [Topic; 4] = [
     Topic::SyncTimedOutSilent,
 ];
 
+/// These are logged only when a limit has expired, and a pause of the server delays them further.
+const LATE_SIGNS: [Topic; 6] = [
+    Topic::LeaderLostSilent,
+    Topic::LeaderTimedOut,
+    Topic::LearnerTimedOut,
+    Topic::QuorumLost,
+    Topic::QuorumLostStalled,
+    Topic::SlowAck,
+];
+
 /// Absences that are one incident.
 struct Case<'a> {
     absences: Vec<Absence>,
@@ -47,7 +58,10 @@ pub(super) fn add(context: &mut Context, episodes: &Episodes, incidents: &mut Ve
         // Other trouble with clients does not depend on the servers' roles.
         let is_consequence = matches!(finding.id.kind(), Kind::SessionExpired | Kind::ClientAhead);
         let is_step = matches!(finding.id, Topic::ReconfigRequested | Topic::ReconfigJoiner);
-        let is_related = (finding.part() < Part::Request && !is_step) || is_consequence;
+        // No leader repairs this loss, so it outlasts the restart.
+        let is_lasting = finding.id == Topic::DataResetStandalone;
+        let is_related =
+            (finding.part() < Part::Request && !is_step && !is_lasting) || is_consequence;
         if let Some(episode) = finding.episode
             && episode < episodes.all.len()
             && is_related
@@ -249,7 +263,8 @@ impl<'a> Case<'a> {
         incident.epoch = self.takeover.and_then(|(term, _)| term.epoch);
 
         let is_brief = !incident.is_open && incident.duration_ms < Some(BRIEF_MS);
-        incident.cause = self.cause(context, is_brief);
+        let stall = if is_majority { Stall::find(context, &self.absences, from, to) } else { None };
+        incident.cause = self.cause(context, is_brief, stall.as_ref());
         if is_brief && self.is_routine(context, incident.cause) {
             incident.severity = Impact::Recovered;
         }
@@ -283,6 +298,9 @@ impl<'a> Case<'a> {
             incident.rank = Rank::Outage;
         }
 
+        if is_failover || is_majority {
+            self.add_circumstances(context, stall.as_ref(), &mut incident);
+        }
         if incident.is_open {
             incident.effect.push(Message::new("effect.open", []));
         } else if incident.category != Category::Failover && new_leader.is_some() {
@@ -291,9 +309,38 @@ impl<'a> Case<'a> {
                 .push(Message::new("effect.leader", [("leader", Arg::leader(new_leader))]));
         }
         if incident.cause.is_none() && (has_failure || incident.severity == Impact::Problem) {
-            self.add_symptom(context, &mut incident);
+            if stall.is_some() {
+                incident.effect.push(Message::new("effect.noCause", []));
+                incident.advice.push(Message::new("advice.stall", []));
+            } else {
+                self.add_symptom(context, &mut incident);
+            }
         }
         incident
+    }
+
+    /// Says what the duration omits, and which servers ran while the ensemble had no leader.
+    fn add_circumstances(&self, context: &Context, stall: Option<&Stall>, incident: &mut Incident) {
+        let history = context.history;
+        let has_served = self.absences.iter().any(|it| !it.is_start(history));
+        if has_served && self.problems(context).any(|it| LATE_SIGNS.contains(&it.1.id)) {
+            incident.is_noticed_late = true;
+            incident.effect.push(Message::new("effect.noticedLate", []));
+        }
+
+        if let Some(stall) = stall {
+            let servers = ("servers", Arg::servers(stall.servers.iter().copied()));
+            incident.effect.push(Message::new("effect.stall", [servers]));
+        }
+
+        let terms = self.absences.iter().flat_map(|it| [it.first, it.last]);
+        let terms = terms.map(|index| history.term_of(index));
+        let observers = terms.filter(|it| it.role == Some(Role::Observing));
+        let observers: BTreeSet<Sid> = observers.filter_map(|it| it.server).insert_all();
+        if !observers.is_empty() && incident.duration_ms >= Some(BRIEF_MS) {
+            let servers = ("servers", Arg::servers(observers));
+            incident.effect.push(Message::new("effect.observers", [servers]));
+        }
     }
 
     fn title_key(&self, context: &Context) -> &'static str {
@@ -403,7 +450,11 @@ impl<'a> Case<'a> {
     }
 
     /// Chooses the finding that comes first in the chain of causes.
-    fn cause(&self, context: &Context, is_brief: bool) -> Option<usize> {
+    fn cause(&self, context: &Context, is_brief: bool, stall: Option<&Stall>) -> Option<usize> {
+        if let Some(index) = stall.and_then(|it| it.disagreement) {
+            return Some(index);
+        }
+
         let find =
             |topic| self.members.iter().copied().find(|it| context.findings[*it].id == topic);
         let planned = find(Topic::ReconfigHandover).or(find(Topic::ReconfigApplied));
@@ -422,6 +473,9 @@ impl<'a> Case<'a> {
             let is_about_leader = old_leader.is_none() || finding.server == old_leader;
             let fits = is_about_leader || !is_brief || self.takeover.is_none();
             match finding.part() {
+                _ if stall.is_some_and(|it| !it.is_explained_by(context, finding, old_leader)) => {
+                    false
+                }
                 // A member of an ensemble continues without its AdminServer.
                 _ if matches!(finding.id, Topic::CannotBindAdmin | Topic::CannotBindAdminPort) => {
                     self.has(context, Kind::StartupFailed)
@@ -450,7 +504,8 @@ impl<'a> Case<'a> {
         };
         let candidates = self.problems(context).filter(|it| explains(it.1));
         let best = candidates.min_by_key(|(_, it)| (it.part(), is_vague(it), it.extent.0));
-        best.map(|it| it.0).or(planned)
+        let best = best.map(|it| it.0);
+        if stall.is_some() { best } else { best.or(planned) }
     }
 }
 

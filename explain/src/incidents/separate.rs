@@ -43,14 +43,13 @@ pub(super) fn add_violations(context: &mut Context, incidents: &mut Vec<Incident
     }
 
     // Different server.N lines are a danger even while the ensemble works.
-    let lists = indexes(context, &|it| {
-        let is_list = it.is(Kind::MemberLists)
-            || matches!(it.id, Topic::StandaloneMember | Topic::ForeignProtocolSwapped);
-        is_list && it.incident.is_none()
-    });
+    let mut lists = context.member_lists.clone();
+    lists.retain(|it| context.findings[*it].incident.is_none());
     for group in groups(context, &lists) {
         let mut incident = incident_of(context, &group);
-        if !group.iter().all(|it| context.findings[*it].is_healed) {
+        // A server that does not vote cannot complete a second quorum.
+        let is_danger = |it: &Finding| !it.is_healed && it.id != Topic::MemberListsObserver;
+        if group.iter().any(|it| is_danger(&context.findings[*it])) {
             incident.rank = Rank::Danger;
             incident.is_open = true;
         }

@@ -12,6 +12,8 @@ pub(super) const DISTINCT: &[(&str, Sign)] = &[
     ("Socket connection established", Routine),
     ("Session establishment complete on server", Connected),
     ("Session: 0x{session} closed", Ended),
+    // The server closes the connection of a closed session. Some releases log that as a warning.
+    ("An exception was thrown while closing send thread", Ended),
     ("EventThread shut down", Routine),
     ("Session 0x{session} for se", Error),
     ("Socket error occurred:", Error),

@@ -27,6 +27,9 @@ const ZOOKEEPER: &[(&str, Build)] = &[
     ("syncLimit set to {ticks}", |it| Fact::Setting(Setting::SyncLimit, it.u32(Field::Ticks))),
     ("Created server with tickTime {ms}", |it| Fact::Setting(Setting::TickTime, it.u32(Field::Ms))),
     ("PrepRequestProcessor (sid:0) started", |_| Fact::Processing),
+    ("Snapshot loaded in *highest zxid is 0x{zxid}", |it| Fact::Stored(it.u64(Field::Zxid))),
+    ("Snapshotting: 0x{zxid} to", |it| Fact::Stored(it.u64(Field::Zxid))),
+    ("Creating new log file: log.{zxid}", |it| Fact::NewLogFile(it.u64(Field::Zxid))),
     ("My election bind port: {address}", |it| Fact::Listening(it.u32(Field::Address))),
     ("my election bind port: {address}", |it| Fact::Listening(it.u32(Field::Address))),
     ("Exception while listening", |_| Fact::CannotListen),
@@ -131,7 +134,9 @@ const ZOOKEEPER: &[(&str, Build)] = &[
 const ZABLAB: &[(&str, Build)] = &[
     ("starting zablab {word} with", |_| Fact::Started),
     ("this server's id is {me}", |_| Fact::OwnId),
+    ("recovered up to 0x{zxid} in", |it| Fact::Stored(it.u64(Field::Zxid))),
     ("cannot listen on *(Election port)", |_| Fact::CannotListen),
+    ("role: Standalone", |_| Fact::Processing),
     ("role: Looking", |_| Fact::Role(Looking, None)),
     ("role: Following, the leader is server {leader}", |it| {
         Fact::Role(Following, Some(it.u32(Field::Leader)))

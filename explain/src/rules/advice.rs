@@ -74,8 +74,10 @@ impl Witnesses<'_> {
         let server = finding.server.filter(|id| event.server != Some(*id))?;
 
         let log = self.logs.get(&server)?;
+        // A port also refuses before its leader has opened it, and after that leader has given up.
+        let is_refused = finding.id == Topic::QuorumPortRefused;
         // A follower gives up at about the time at which its leader does.
-        if subject == "quorumPort" && self.has_led_during_term(log, event) {
+        if subject == "quorumPort" && !is_refused && self.has_led_during_term(log, event) {
             return Some(Message::new("witness.quorumPort", [("server", Arg::server(server))]));
         }
 
@@ -88,6 +90,7 @@ impl Witnesses<'_> {
                 let case = match subject {
                     "stopped" => return None,
                     "quorumPort" if role != Role::Leading => "notLeading",
+                    "quorumPort" if is_refused => return None,
                     other => other,
                 };
                 (case.to_owned(), ("role", Arg::text(name)))

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::expiries::Undone;
 use crate::InsertAll;
 use crate::captures::Field;
 use crate::client::{ClientLine, SessionState, Sign};
@@ -25,7 +26,7 @@ const RETRY_DELAY_MS_MAX: u64 = 2000;
 /// The servers' lines, by session and by the kind of their notice.
 type ServerLines<'a> = BTreeMap<(u64, Kind), Vec<&'a Event>>;
 
-pub(super) fn explain(history: &History, findings: &mut Findings) {
+pub(super) fn explain(history: &History, undone: &Undone, findings: &mut Findings) {
     let lines = history.events.iter().filter_map(|event| match &event.fact {
         Fact::Client(line) => Some((event, line)),
         _ => None,
@@ -34,7 +35,10 @@ pub(super) fn explain(history: &History, findings: &mut Findings) {
     if lines.is_empty() {
         return;
     }
-    let server_lines = server_lines(history);
+    let server_lines = server_lines(history, undone);
+    let connections = lines.iter().filter(|(_, line)| line.sign == Sign::Connected);
+    let last_connection: BTreeMap<u64, u32> =
+        connections.filter_map(|(event, line)| Some((line.session?, event.position))).insert_all();
     let is_all_routine = lines.iter().all(|(_, line)| topic(line) == Topic::ClientLog);
 
     for (index, &(event, line)) in lines.iter().enumerate() {
@@ -49,7 +53,10 @@ pub(super) fn explain(history: &History, findings: &mut Findings) {
         {
             continue;
         }
-        add(history, &server_lines, event, line, findings);
+
+        let connection = line.session.and_then(|id| last_connection.get(&id));
+        let is_resumed = connection > Some(&event.position);
+        add(history, &server_lines, event, line, is_resumed, findings);
     }
 }
 
@@ -75,11 +82,12 @@ fn accounts_for(cause: &ClientLine, line: &ClientLine) -> bool {
     }
 }
 
-fn server_lines(history: &History) -> ServerLines<'_> {
+fn server_lines<'a>(history: &'a History, undone: &Undone) -> ServerLines<'a> {
     let mut lines = ServerLines::new();
     for event in &history.events {
         if let Fact::Notice(notice, captures) = event.fact
             && let Some(session) = captures.get(Field::Session)
+            && !undone.contains_key(&event.position)
         {
             let kind = notice.topic.kind();
             let similar = lines.entry((session, kind)).or_default();
@@ -91,11 +99,13 @@ fn server_lines(history: &History) -> ServerLines<'_> {
     lines
 }
 
+/// `is_resumed` says that the client connects with the same session later.
 fn add(
     history: &History,
     server_lines: &ServerLines<'_>,
     event: &Event,
     line: &ClientLine,
+    is_resumed: bool,
     findings: &mut Findings,
 ) {
     let of_kind = |kind| line.session.and_then(|id| server_lines.get(&(id, kind)));
@@ -119,7 +129,7 @@ fn add(
             (Topic::ClientTooLargeRequest, nearby(Kind::RequestTooLarge))
         }
         Topic::ClientDisconnectedClosed
-            if nearby(Kind::SessionExpired).is_some() && expiry.is_some() =>
+            if nearby(Kind::SessionExpired).is_some() && expiry.is_some() && !is_resumed =>
         {
             (Topic::ClientDisconnectedExpired, expiry)
         }
@@ -147,7 +157,8 @@ fn add(
 
     // The line that ends a session may also be the only one that shows the pause.
     if line.sign == Sign::AssumedExpired && is_paused(&line) {
-        add(history, server_lines, event, &ClientLine { sign: Sign::Silent, ..line }, findings);
+        let silence = ClientLine { sign: Sign::Silent, ..line };
+        add(history, server_lines, event, &silence, is_resumed, findings);
     }
 }
 

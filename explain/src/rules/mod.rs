@@ -7,6 +7,7 @@ pub(crate) mod advice;
 pub(crate) mod clients;
 mod clocks;
 mod connections;
+mod expiries;
 mod failures;
 mod guarantees;
 mod leadership;
@@ -32,14 +33,16 @@ pub(crate) fn apply(
     findings: &mut Findings,
 ) {
     findings.side_effects = reconfig::side_effects(history);
-    notices::explain(history, findings);
+    let undone = expiries::undone(history, order);
+    notices::explain(history, &undone, findings);
     let slow_syncs = sync::explain(history, findings);
     let mut explained = failures::explain(history, settings, &slow_syncs, findings);
     explained.extend(ports::explain(history, findings));
     voting::explain(history, findings);
     connections::explain(history, &explained, findings);
-    clients::explain(history, findings);
+    clients::explain(history, &undone, findings);
     guarantees::check(history, order, findings);
+    resets::check_standalone(history, findings);
     timeouts::check(history, settings, findings);
     members::check(history, findings);
     clocks::check(history, order, findings);

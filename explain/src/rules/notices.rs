@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::expiries::Undone;
 use crate::captures::{Captures, Field, Format};
 use crate::event::{Cause, Event, Fact, Sid, Word, split_zxid};
 use crate::finding::{Arg, Args, Distinction, Findings};
@@ -9,7 +10,7 @@ use crate::kinds::{Kind, Topic};
 use crate::notice::Notice;
 use crate::terms::History;
 
-pub(super) fn explain(history: &History, findings: &mut Findings) {
+pub(super) fn explain(history: &History, undone: &Undone, findings: &mut Findings) {
     let mut unrecognized = BTreeSet::new();
     for event in &history.events {
         let Fact::Notice(notice, captures) = &event.fact else { continue };
@@ -17,10 +18,12 @@ pub(super) fn explain(history: &History, findings: &mut Findings) {
             continue;
         }
 
-        let topic = topic(notice, captures);
+        let survival = undone.get(&event.position).copied();
+        let topic =
+            if survival.is_some() { Topic::SessionExpiredUndone } else { topic(notice, captures) };
         let server = subject(notice, captures, event);
         let distinction = distinction(notice, captures, event);
-        let finding = findings.add_distinct(topic, server, distinction, event);
+        let finding = findings.add_distinct(topic, server, distinction, event).cite(survival);
         for (name, value) in args(history, captures) {
             finding.arg(name, value);
         }

@@ -57,6 +57,7 @@ pub(super) fn side_effects(history: &History) -> BTreeMap<u32, Topic> {
                 }
                 fact if is_handed_over && fact.is(Kind::QuorumLost) => Topic::ReconfigEffect,
                 fact if fact.has_topic(Topic::WrongMyidUnknown) => Topic::ReconfigJoiner,
+                fact if fact.has_topic(Topic::MemberListsObserver) => Topic::ReconfigStep,
                 _ => continue,
             };
             topics.insert(event.position, topic);

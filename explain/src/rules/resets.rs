@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Sid, Vote, split_zxid};
-use crate::kinds::Topic;
+use crate::finding::{Arg, Findings};
+use crate::kinds::{Kind, Topic};
 use crate::read::MIXED_LOG;
 use crate::terms::{History, Term};
 use crate::time::has_year;
@@ -56,6 +57,44 @@ pub(super) fn find(history: &History) -> BTreeMap<(Sid, u32), Reset<'_>> {
         }
     }
     resets
+}
+
+/// A standalone server has no epochs, and no leader that could truncate its log.
+pub(super) fn check_standalone(history: &History, findings: &mut Findings) {
+    for term in history.terms.iter().filter(|it| it.role.is_none() && it.log != MIXED_LOG) {
+        let is_sign = |fact: &Fact| *fact == Fact::Processing || fact.is(Kind::Standalone);
+        if history.find(term, is_sign).is_none() {
+            continue;
+        }
+
+        let mut written: Option<(u64, &Event)> = None;
+        let mut has_restarted = false;
+        for event in history.events_of(term) {
+            let (last, next) = match event.fact {
+                Fact::Stored(zxid) => (zxid, zxid),
+                Fact::NewLogFile(zxid) => (zxid.saturating_sub(1), zxid),
+                fact => {
+                    has_restarted |= fact == Fact::Started;
+                    // The write that a new file was created for may have failed.
+                    if fact.is(Kind::DiskFull) || fact.is(Kind::FatalError) {
+                        written.take_if(|it| matches!(it.1.fact, Fact::NewLogFile(_)));
+                    }
+                    continue;
+                }
+            };
+
+            if let Some((zxid, before)) = written
+                && has_restarted
+                && last < zxid
+                && is_certainly_later(history, event, before)
+            {
+                let finding = findings.add(Topic::DataResetStandalone, event.server, event);
+                finding.cite([before]).arg("zxid", Arg::zxid(zxid)).arg("ownZxid", Arg::zxid(last));
+            }
+            written = Some((next, event));
+            has_restarted = false;
+        }
+    }
 }
 
 fn lower_epochs<'a>(history: &'a History, terms: &[Term], server: Sid) -> Vec<Reset<'a>> {

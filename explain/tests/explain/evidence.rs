@@ -6,7 +6,7 @@ use crate::incidents::{kinds, violations};
 use crate::runs::logs;
 use crate::{explain, topics};
 
-fn keys(messages: &[Message]) -> Vec<&str> {
+pub fn keys(messages: &[Message]) -> Vec<&str> {
     messages.iter().map(|it| &it.key["finding.".len()..]).collect()
 }
 
@@ -17,7 +17,7 @@ fn from_last<'a>(log: &'a str, text: &str) -> &'a str {
 }
 
 /// Each line begins with its minute and second.
-fn log(header: &str, lines: &[&str]) -> String {
+pub fn log(header: &str, lines: &[&str]) -> String {
     let line = |it: &&str| format!("2031-03-04 09:{},000 {header} -{}\n", &it[..5], &it[5..]);
     lines.iter().map(line).collect()
 }

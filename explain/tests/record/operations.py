@@ -36,7 +36,7 @@ def wiped_standalone(run: Run) -> None:
     """A standalone server restarts with an empty data directory, and refuses its client."""
     run.expect_broken(DATA_LOST)
     run.expect("client-ahead")
-    run.trouble = ["client-ahead"]
+    run.trouble = ["data-reset"]
     run.zk.configure(1, [])
     start_and_watch(run, 1, seconds=2)
     run.write_some(through=1)

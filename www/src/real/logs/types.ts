@@ -156,7 +156,7 @@ start: string | null,
  */
 duration_ms: number | null, 
 /**
- * Whether the logs omit the end, so that it may have lasted longer.
+ * Whether the logs omit its beginning or its end, so that it may have lasted longer.
  */
 is_open: boolean, 
 /**
