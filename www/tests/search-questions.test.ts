@@ -55,6 +55,11 @@ const ANSWERS = [
   ["怎么做压力测试", "performance/benchmarking"],
   ["No leader gets elected because initLimit is too low", "catching-up/ready"],
   ["How do I scale the ensemble up or down?", "reconfig"],
+  ["Does a three-pod deployment come back by itself after two pods are deleted?", "last-server"],
+  ["I terminated two of my three instances. Does the cluster heal on its own?", "last-server"],
+  ["会话超时只有5秒，服务器停了10分钟，为什么会话还能恢复？", "sessions/kept"],
+  ["Why is my session still valid after the cluster was off for an hour?", "sessions/kept"],
+  ["How do I remove a server?", "reconfig/membership"],
   ["部署实验室", "sharing/host-the-lab"],
   ["单文件版", "sharing/zablab-in-one-file"],
 ];

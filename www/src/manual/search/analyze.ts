@@ -1,10 +1,10 @@
 // Turns a text into terms, in the same way for documents and queries.
 import { type Token, tokenize } from "./tokens";
-import { phraseAt } from "./vocabulary";
+import { type Alternative, phraseAt } from "./vocabulary";
 
 export type Occurrence = {
   term: string;
-  alternatives: readonly string[];
+  alternatives: readonly Alternative[];
   /** True for Chinese outside the vocabulary, where the term may not be a word. */
   isFragment: boolean;
   start: number;

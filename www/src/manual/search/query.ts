@@ -2,6 +2,7 @@
 import { analyze, type Occurrence, termsOf } from "./analyze";
 import { resolveNodes } from "./nodes";
 import { importanceOf, type SearchIndex } from "./search-index";
+import { stemsOf } from "./vocabulary";
 
 export type QueryTerm = {
   /** The term itself, followed by what it can also mean. */
@@ -27,10 +28,11 @@ export function parseQuery(index: SearchIndex, typed: string): Query {
   const isKnown = (word: string): boolean => termsOf(word).every((term) => index.has(term));
   const text = resolveNodes(index.spelling.repair(typed, isKnown));
 
+  const stems = stemsOf(text);
   const terms = new Map<string, QueryTerm>();
   const unknownWords = new Set<string>();
   for (const occurrence of analyze(text)) {
-    const term = weigh(index, occurrence);
+    const term = weigh(index, occurrence, stems);
     if (term) terms.set(occurrence.term, term);
     else if (!occurrence.isFragment) unknownWords.add(text.slice(occurrence.start, occurrence.end));
   }
@@ -42,9 +44,16 @@ function importanceInQuery(index: SearchIndex, { term, isFragment }: Occurrence)
   return index.isRareIdentifier(term) ? RARE_IDENTIFIER_IMPORTANCE : importanceOf(term);
 }
 
-function weigh(index: SearchIndex, occurrence: Occurrence): QueryTerm | undefined {
-  const { term, alternatives } = occurrence;
-  const meanings = [...new Set([term, ...alternatives])].filter((meaning) => index.has(meaning));
+/** Returns what a word can mean in the query with these `stems`. */
+function meaningsOf({ term, alternatives }: Occurrence, stems: string): string[] {
+  const fitting = alternatives.filter(
+    ({ contexts }) => contexts.length === 0 || contexts.some((phrase) => stems.includes(phrase)),
+  );
+  return [...new Set([term, ...fitting.map((alternative) => alternative.term)])];
+}
+
+function weigh(index: SearchIndex, occurrence: Occurrence, stems: string): QueryTerm | undefined {
+  const meanings = meaningsOf(occurrence, stems).filter((meaning) => index.has(meaning));
   if (meanings.length === 0) return undefined;
 
   const importance = importanceInQuery(index, occurrence);

@@ -7,7 +7,7 @@ import { literalOf } from "./normalize";
 import { QUESTIONS } from "./questions";
 import type { Localized, SearchDocument } from "./search-document";
 import { Spelling } from "./spelling";
-import { GENERAL_TERMS } from "./vocabulary";
+import { isGeneral } from "./vocabulary";
 
 export type IndexedDocument = {
   document: SearchDocument;
@@ -37,8 +37,7 @@ const versionsOf = (text: Localized | undefined): string[] => [
 ];
 const distinctTerms = (text: string): string[] => [...new Set(termsOf(text))];
 
-export const importanceOf = (term: string): number =>
-  GENERAL_TERMS.has(term) ? GENERAL_TERM_WEIGHT : 1;
+export const importanceOf = (term: string): number => (isGeneral(term) ? GENERAL_TERM_WEIGHT : 1);
 
 export class SearchIndex {
   readonly entries: IndexedDocument[] = [];

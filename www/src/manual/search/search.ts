@@ -6,7 +6,7 @@ import { parseQuery } from "./query";
 import { scoreRelevance } from "./relevance";
 import type { IndexedDocument, SearchIndex } from "./search-index";
 import { subjectsNamed } from "./subject-name";
-import { GENERAL_TERMS } from "./vocabulary";
+import { isGeneral } from "./vocabulary";
 
 export type Results = {
   /** Best first. A lesson, a story or a page appears at its best step, moment or section. */
@@ -65,7 +65,7 @@ export function search(index: SearchIndex, typed: string): Results {
   const documents = bestOfEachGroup([...first, ...rank(relevant), ...exact]);
 
   const meanings = terms.flatMap((term) => term.meanings);
-  const subjects = meanings.filter((term) => term.length > 1 && !GENERAL_TERMS.has(term));
+  const subjects = meanings.filter((term) => term.length > 1 && !isGeneral(term));
   return { documents, terms: new Set(subjects.length > 0 ? subjects : meanings), unknownWords };
 }
 

@@ -8,7 +8,13 @@ export type Meaning = {
   /** Empty for a stop word. */
   terms: string[];
   /** What the phrase can also mean in a query. */
-  alternatives: string[];
+  alternatives: Alternative[];
+};
+
+export type Alternative = {
+  term: string;
+  /** If there are any, the query must also contain one of these phrases. */
+  contexts: readonly string[];
 };
 
 type TrieNode = { meaning?: Meaning; next: Map<string, TrieNode> };
@@ -21,15 +27,26 @@ const termOf = ([phrase = ""]: readonly string[]): string =>
     .map(({ stem }) => stem)
     .join("_");
 
+/** A text's stems between spaces, so that a phrase can be looked for in a query. */
+export const stemsOf = (text: string): string =>
+  ` ${tokenize(text)
+    .map(({ stem }) => stem)
+    .join(" ")} `;
+
 const LINES = dataLines(synonyms);
 export const SYNONYMS: readonly (readonly string[])[] = LINES.filter(
   (line) => !line.includes("=>"),
 ).map(phrasesIn);
 
-/** Terms such as "difference", which say little about the subject. */
-export const GENERAL_TERMS: ReadonlySet<string> = new Set(
+const GENERAL_TERMS: ReadonlySet<string> = new Set(
   LINES.filter((line) => line.startsWith("~")).map((line) => termOf(phrasesIn(line))),
 );
+
+/** Longer numbers are names, such as a port or an issue. */
+const QUANTITY = /^\d{1,3}$/;
+
+/** Whether a term says little about the subject, as "difference" and "30" do. */
+export const isGeneral = (term: string): boolean => GENERAL_TERMS.has(term) || QUANTITY.test(term);
 
 const root: TrieNode = { next: new Map() };
 
@@ -68,10 +85,13 @@ function defineSynonyms(group: readonly string[]): void {
 }
 
 function defineAlternative(line: string): void {
-  const [phrases = "", alternative = ""] = line.split(" => ");
+  const [phrases = "", alternative = "", context] = line.split(/ => | \| /);
+  const contexts = context === undefined ? [] : phrasesIn(context).map(stemsOf);
   const { terms } = define(alternative, [termOf([alternative])]);
   for (const phrase of phrasesIn(phrases)) {
-    define(phrase, [termOf([phrase])]).alternatives.push(...terms);
+    define(phrase, [termOf([phrase])]).alternatives.push(
+      ...terms.map((term) => ({ term, contexts })),
+    );
   }
 }
 
