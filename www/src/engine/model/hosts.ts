@@ -1,7 +1,14 @@
 // Host ids and their names. `s2` is server 2, and every other id is a client.
 import type { ClientFrame, FaultsFrame, Host, ServerFrame } from "../types";
 
-export const serverHost = (sid: number): Host => `s${sid}`;
+const serverHosts = new Map<number, Host>();
+
+/** Returns the same string each time, because a long run's history holds thousands of them. */
+export function serverHost(sid: number): Host {
+  const host = serverHosts.get(sid) ?? `s${sid}`;
+  serverHosts.set(sid, host);
+  return host;
+}
 
 /** A host's server id, or null for a client. */
 export const sidOf = (host: Host): number | null =>

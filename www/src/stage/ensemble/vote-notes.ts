@@ -4,6 +4,7 @@ import { t } from "../../i18n/t.svelte";
 import {
   type CardStyle,
   comparedCards,
+  type ComparedVotes,
   type RankedVote,
   VOTE_FIELDS,
   voteCard,
@@ -20,6 +21,12 @@ const VERDICT = { size: 12, weight: 700, fill: "text" };
 const cachedCards = memoized((vote: RankedVote, styles: readonly CardStyle[]) =>
   styles.map((style) => voteCard(vote, style)),
 );
+
+const cachedComparisons = memoized((votes: ComparedVotes, styles: readonly CardStyle[]) => {
+  const stacked = styles.map((style) => comparedCards(votes, style, true));
+  const beside = styles.map((style) => comparedCards(votes, style, false));
+  return [...stacked, ...beside];
+});
 
 export function voteNotes(
   { up }: ServerFrame,
@@ -39,14 +46,11 @@ export function voteNotes(
     const { winner, loser, switched, from } = decision;
     const [own, received] = switched ? [loser, winner] : [winner, loser];
     const votes = { own, received, field, isAdopted: switched };
-    const [stacked = [], beside = []] = [true, false].map((isStacked) =>
-      styles.map((style) => comparedCards(votes, style, isStacked)),
-    );
     const verdict = t(`stage.vote.${switched ? "adopted" : "rejected"}`, { server: `S${from}` });
     return [
       {
         topic: "vote",
-        forms: [...stacked, ...beside],
+        forms: cachedComparisons(votes, styles),
         sign: voteCard(winner, { height: 20, size: 12, named: false }),
       },
       { topic: "comparison", forms: [textLine(verdict, VERDICT)], isOptional: true },
