@@ -10,7 +10,7 @@ import { findPlaylists } from "../../www/src/teach/playlist/playlist-format";
 import { test } from "./fixtures";
 import { axeFindings, picture, SIZES } from "./harness";
 
-const PICTURE = fileURLToPath(new URL("../../docs/images/lab.en.gif", import.meta.url));
+const PICTURE = fileURLToPath(new URL("../../docs/images/animations/lab.en.webp", import.meta.url));
 
 async function jump(page: Page, menu: "Item" | "Step", name: string): Promise<void> {
   await page.getByRole("button", { name: new RegExp(`^${menu} \\d`) }).click();

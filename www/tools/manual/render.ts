@@ -99,11 +99,10 @@ class PageRenderer extends Renderer {
     return textOf(token.tokens).length > LONG_CELL ? html.replace("<td", "<td data-long") : html;
   }
 
-  /** Animations, and the pictures of the READMEs, would make zablab.html too large. */
+  /** The pictures of the READMEs would make zablab.html too large. */
   override image({ href, text }: Tokens.Image): string {
     const path = targetOf(this.#path, href)?.path;
-    if (!path || !isFile(path) || path.endsWith(".gif") || !this.#path.startsWith("docs/"))
-      return "";
+    if (!path || !isFile(path) || !this.#path.startsWith("docs/")) return "";
     const { width, height } = imageMeta(readFileSync(join(ROOT, path)));
     const url = this.#context.pictureUrl(path);
     const html = `<img src="${url}" alt="${escapeHtml(text)}" width="${width}" height="${height}">`;

@@ -24,14 +24,16 @@ const NAMES = Object.keys(SCRIPTS) as Name[];
 const LANGUAGES = ["en", "zh-CN"];
 /** The pages of docs/guide have no translation. */
 const ENGLISH_ONLY: Name[] = ["guide", "ending", "what-if"];
+/** An animation is large, so it is recorded only for a release. */
+const ON_REQUEST: Name[] = ["readme"];
 const TIMEOUT_MS = 30_000;
 
 const words = process.argv.slice(2);
 
-/** Returns the choices that the command line names, or all if it names none. */
-function selected<T extends string>(choices: T[]): T[] {
+/** Returns the choices that the command line names, or the defaults if it names none. */
+function selected<T extends string>(choices: T[], defaults = choices): T[] {
   const named = choices.filter((choice) => words.includes(choice));
-  return named.length > 0 ? named : choices;
+  return named.length > 0 ? named : defaults;
 }
 
 async function run(browser: Browser, url: string, name: Name, language: string): Promise<void> {
@@ -84,7 +86,8 @@ const browser = await chromium.launch({
   args: ["--disable-gpu", "--disable-lcd-text", "--font-render-hinting=none"],
 });
 try {
-  for (const name of selected(NAMES)) {
+  const defaults = NAMES.filter((name) => !ON_REQUEST.includes(name));
+  for (const name of selected(NAMES, defaults)) {
     const languages = selected(LANGUAGES).filter(
       (one) => one === "en" || !ENGLISH_ONLY.includes(name),
     );

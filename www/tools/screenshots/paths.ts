@@ -6,6 +6,7 @@ export const WWW = fileURLToPath(new URL("../..", import.meta.url));
 export const DIST = join(WWW, "dist");
 export const DOCS = join(WWW, "../docs");
 export const IMAGES = join(DOCS, "images");
+export const ANIMATIONS = join(IMAGES, "animations");
 /** For downloads and recordings. It is emptied at the start of each run. */
 export const SCRATCH = join(WWW, "../target/screenshots");
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Locator } from "playwright-core";
 
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets.ts";
-import { IMAGES } from "./paths.ts";
+import { ANIMATIONS } from "./paths.ts";
 import { Recorder } from "./recorder.ts";
 import type { LabWindow, OpenTab, Tab } from "./tab.ts";
 
@@ -50,7 +50,7 @@ export async function readme(open: OpenTab): Promise<void> {
   await recordConsequences(tab, recorder, 2200);
   await recorder.recordFor(1000);
 
-  await recorder.save(join(IMAGES, `lab.${tab.language}.gif`));
+  await recorder.save(join(ANIMATIONS, `lab.${tab.language}.webp`));
 }
 
 /** Clicks a button that changes the run, and pauses right after that change. */

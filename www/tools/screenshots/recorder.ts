@@ -1,17 +1,17 @@
-// Records a page as a GIF. The page's clock advances only between frames, so the result is smooth
-// on a machine of any speed.
+// Records a page as an animated WebP picture. The page's clock advances only between frames, so
+// the result is smooth on a machine of any speed.
 import { writeFile } from "node:fs/promises";
-import { isDeepStrictEqual } from "node:util";
 
-import { decode } from "fast-png";
-import { encode } from "modern-gif";
 import type { Page } from "playwright-core";
+import sharp from "sharp";
 
-type Frame = { data: Uint8ClampedArray<ArrayBuffer>; delay: number };
+type Frame = { png: Buffer; delay: number };
 type Area = { x: number; y: number; width: number; height: number };
 
 const FRAME_MS = 40;
-const MAX_GIF_BYTES = 1_500_000;
+const QUALITY = 70;
+/** Each version stays in the repository's history. */
+const MAX_BYTES = 700_000;
 /** The clock can be paused only at a time that it has not reached yet. */
 const PAUSE_DELAY_MS = 60_000;
 
@@ -39,22 +39,25 @@ export class Recorder {
   }
 
   async save(path: string): Promise<void> {
-    const { width, height } = this.#area;
-    const gif = new Uint8Array(await encode({ width, height, frames: this.#frames }));
-    if (gif.length > MAX_GIF_BYTES) {
-      throw new Error(`${path} would have ${gif.length} bytes; the limit is ${MAX_GIF_BYTES}`);
+    const pngs = this.#frames.map(({ png }) => png);
+    const delay = this.#frames.map((frame) => frame.delay);
+    const webp = await sharp(pngs, { join: { animated: true } })
+      .webp({ delay, quality: QUALITY, minSize: true, mixed: true })
+      .toBuffer();
+    if (webp.length > MAX_BYTES) {
+      throw new Error(`${path} would have ${webp.length} bytes; the limit is ${MAX_BYTES}`);
     }
-    await writeFile(path, gif);
+    await writeFile(path, webp);
   }
 
   async #recordFrame(): Promise<void> {
     await this.#page.clock.runFor(FRAME_MS);
     await this.#page.evaluate(advanceAnimations, FRAME_MS);
 
-    const data = pixelsOf(await this.#page.screenshot({ clip: this.#area }));
+    const png = await this.#page.screenshot({ clip: this.#area });
     const previous = this.#frames.at(-1);
-    if (previous && isDeepStrictEqual(previous.data, data)) previous.delay += FRAME_MS;
-    else this.#frames.push({ data, delay: FRAME_MS });
+    if (previous?.png.equals(png)) previous.delay += FRAME_MS;
+    else this.#frames.push({ png, delay: FRAME_MS });
   }
 }
 
@@ -64,16 +67,4 @@ function advanceAnimations(ms: number): void {
     if (animation.playState !== "running") continue;
     animation.currentTime = Number(animation.currentTime) + ms;
   }
-}
-
-/** Returns RGBA pixels. Chromium omits the alpha channel of an opaque page. */
-function pixelsOf(screenshot: Uint8Array): Frame["data"] {
-  const { width, height, channels, data } = decode(screenshot);
-  const pixels = new Uint8ClampedArray(width * height * 4).fill(255);
-  for (let pixel = 0; pixel < width * height; pixel += 1) {
-    for (let channel = 0; channel < 3; channel += 1) {
-      pixels[pixel * 4 + channel] = data[pixel * channels + channel] ?? 0;
-    }
-  }
-  return pixels;
 }
