@@ -71,7 +71,8 @@ impl Product {
         if missing.is_empty() {
             return Ok(());
         }
-        let (notices, crates) = (self.notices, missing.join(", "));
+        let notices = self.notices;
+        let crates = missing.join(", ");
         Err(format!("{notices} lacks the notices of {crates}: run `cargo xtask licenses`"))
     }
 
@@ -108,7 +109,8 @@ impl Product {
     fn run_cargo_about(&self, directory: &str) -> Result<String> {
         let work = root().join("target/licenses");
         let [config, template] = ["about.toml", "about.hbs"].map(|name| work.join(name));
-        let (allowed, targets) = (allowed_licenses()?, self.targets);
+        let allowed = allowed_licenses()?;
+        let targets = self.targets;
         let settings = format!("accepted = {allowed}\ntargets = {targets:?}\n{}", read(SETTINGS)?);
         fs::create_dir_all(&work).map_err(at(&work))?;
         fs::write(&config, settings).map_err(at(&config))?;

@@ -168,7 +168,7 @@ impl World {
             out: Output::new(true),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
-            data_size: config.data_size().filter(|_| !config.established),
+            data_size: if config.established { None } else { config.data_size() },
             transfers: Vec::new(),
             changed_hosts: Vec::new(),
             dropped_datagrams: Vec::new(),

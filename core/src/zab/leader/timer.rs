@@ -106,7 +106,10 @@ impl Leader {
     /// Returns when initLimit ends for a learner that has yet to acknowledge NEWLEADER.
     pub(crate) fn sync_deadline(&self, config: &Config, learner: ServerId) -> Option<MonoTime> {
         let handler = self.learners.handlers.get(&self.learners.connections_of(learner).last()?)?;
-        Some(handler.last_heard.plus_ms(config.init_limit_ms())).filter(|_| !handler.is_ready())
+        if handler.is_ready() {
+            return None;
+        }
+        Some(handler.last_heard.plus_ms(config.init_limit_ms()))
     }
 
     /// Lets initLimit begin no earlier than at `start`. Used only by simulations.

@@ -223,7 +223,8 @@ impl Sweep {
         }
         // The candidates are still in the original order, even if a fault has been postponed.
         zablab_core::sorted::sort(&mut all);
-        let faults = FaultNames { all, moved: self.topic.fault.filter(|_| moves_fault) };
+        let moved = if moves_fault { self.topic.fault } else { None };
+        let faults = FaultNames { all, moved };
         Ok(Stage::Running(Box::new(Series::new(draft, inquiry, faults))))
     }
 

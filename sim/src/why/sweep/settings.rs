@@ -102,7 +102,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         name: VariableName::LinkSpeed,
         key: "value.linkSpeed",
         scale: Scale::new(Unit::BitsPerSecond, 100 * KILO, 100 * GIGA),
-        own: |run| Some(run.data_size().filter(|_| run.is_ensemble())?.link_speed * 8),
+        own: |run| if run.is_ensemble() { Some(run.data_size()?.link_speed * 8) } else { None },
         given: |bits| Given::LinkSpeed(bits / 8),
     },
     Setting {

@@ -29,7 +29,7 @@ fn fate_of(state: &State<'_>, id: ClientId, event: &Interruption) -> Option<Clie
     let sessions = &world.history().sessions;
     let client = world.client(id)?;
     let contact = sessions.contacts.get(&id).filter(|it| it.session == event.session);
-    let open_contact = contact.filter(|_| !client.needs_session());
+    let open_contact = if client.needs_session() { None } else { contact };
 
     let lost = sessions.lost.iter().rfind(|it| (it.client, it.session) == (id, event.session));
     let mut statements = match (lost, open_contact) {

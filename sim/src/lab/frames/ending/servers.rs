@@ -33,7 +33,9 @@ pub(super) fn no_quorum(state: &State<'_>) -> Vec<EndingFrame> {
     let mut obstacles = Obstacles::new(scene, ensemble);
     for &sid in &faults.away {
         let away = Host::Server(sid);
-        if let Some(from) = best_connected.filter(|_| sides.is_none()) {
+        if sides.is_none()
+            && let Some(from) = best_connected
+        {
             obstacles.add_blockage(Host::Server(from), away, PortKind::Quorum, &[from]);
         } else {
             obstacles.add_process(away);

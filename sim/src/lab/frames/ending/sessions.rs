@@ -46,7 +46,7 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
     let is_affected = client.expired_unaware || client.state == ClientState::Expired;
     let has_passed = !is_affected || client.session.is_some_and(|it| it != lost.session);
     let is_committed = state.scene.world.committed().is_expired(lost.session);
-    let deleted = lost.ephemeral.as_ref().filter(|_| is_committed);
+    let deleted = if is_committed { lost.ephemeral.as_ref() } else { None };
     // A recording does not say whether a real client was still running.
     if client.real && (has_passed || deleted.is_none()) {
         return None;

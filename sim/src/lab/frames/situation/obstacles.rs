@@ -249,10 +249,10 @@ impl<'a> Obstacles<'a> {
         learner: ServerId,
     ) {
         let world = self.scene.world;
-        let Some(size) = world.config().data_size().filter(|_| !self.scene.is_serving(leader))
-        else {
+        let Some(size) = world.config().data_size() else { return };
+        if self.scene.is_serving(leader) {
             return;
-        };
+        }
         let limit_us = world.config().config().init_limit_ms().saturating_mul(1000);
         let lacks_snapshot = world.snapshot_jobs(learner).is_some_and(|jobs| jobs.lacks_snapshot);
 
