@@ -27,7 +27,7 @@ const BACKLOG_BYTES: u64 = 4 << 20;
 
 /// Returns whether a stored run or recording with this version certainly lacks the corrections.
 pub(crate) fn is_uncorrected(version: &str) -> bool {
-    UNCORRECTED_VERSIONS.contains(&version) && version != env!("CARGO_PKG_VERSION")
+    UNCORRECTED_VERSIONS.contains(&version)
 }
 
 /// Follows one branch of a replay of revision 4.

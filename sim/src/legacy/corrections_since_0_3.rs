@@ -34,7 +34,7 @@ const MULTI_READ_OPS: u64 = 1_000;
 /// Returns whether a stored run or recording with this version certainly lacks these corrections,
 /// and no earlier ones.
 pub(crate) fn is_uncorrected(version: &str) -> bool {
-    version == UNCORRECTED_VERSION && version != env!("CARGO_PKG_VERSION")
+    version == UNCORRECTED_VERSION
 }
 
 /// Follows one branch of a replay of revision 4.
