@@ -2,10 +2,11 @@
 import { expect, test } from "vitest";
 
 import { SERVERS_MAX } from "../src/engine/model/setups/presets";
+import { placeControls } from "../src/stage/ensemble/control-placement";
 import { centerOf, fitsIn, overlaps, union } from "../src/stage/ensemble/geometry";
 import { type Layout, layOut } from "../src/stage/ensemble/layout";
 import { areasOf } from "../src/stage/ensemble/layout/cell";
-import { COLOR_BUTTONS } from "../src/stage/ensemble/layout/sizes";
+import { COLOR_BUTTONS, METRICS } from "../src/stage/ensemble/layout/sizes";
 import {
   type Arrangement,
   ARRANGEMENTS,
@@ -135,4 +136,22 @@ test.each(ARRANGEMENTS)("a partition opens a gap in the %s, and keeps the sizes"
   expect(anchors(partlyMoved(before, after, 1))).toEqual(anchors(after));
   const pieces = union([...before.servers.values()].map(({ zone }) => zone));
   expect(Math.abs(centerOf(pieces).x - before.width / 2)).toBeLessThan(30);
+});
+
+test.for([
+  { name: "1280 by 720", width: 1252, height: 312, piece: METRICS.medium.piece },
+  { name: "1366 by 650", width: 1338, height: 235, piece: METRICS.small.piece },
+])("free play in a window of $name leaves room for a server's actions", (window) => {
+  const { width, height, piece } = window;
+  const stage = { ...LAB_STAGES["1366x768"], width, height, buttons: COLOR_BUTTONS.mouse };
+  const input = { seats: seatsFor([3], 1), otherSeats: [], column: null, countLines: 0 };
+  const layout = defined(layOut({ ...stage, ...input, arrangement: "ring" }));
+  expect(layout.metrics.piece).toBeGreaterThanOrEqual(piece);
+  expect(cellDefects(layout)).toEqual([]);
+
+  const zones = [...layout.servers.values()].map(({ zone }) => zone);
+  for (const zone of zones) {
+    const actions = placeControls(zone, { width: 112, height: 128 }, { layout, links: [] });
+    expect(zones.filter((other) => overlaps(other, actions))).toEqual([]);
+  }
 });

@@ -13,6 +13,8 @@ const DISTANCE_COST = 40;
 const FIRST_CONTROL = { x: 48, y: 20 };
 /** Hiding the selected piece is worse than hiding any other. */
 const OWN_WEIGHT = 20;
+/** Hiding a piece is worse than hiding text. */
+const PIECE_WEIGHT = 6;
 
 /** Beyond this distance, covering something is better than standing further away. */
 const REACH = 125;
@@ -52,10 +54,12 @@ export function placeControls(
   { layout, links }: Pick<Scene, "layout" | "links">,
 ): Box {
   const obstacles = [...hostAreas(layout), ...layout.reserved];
+  const cells = [...layout.servers.values(), ...layout.clients.values()];
   const segments = links.flatMap(({ track }) => segmentsOf(track.points));
   const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
   const costOf = (box: Box): number =>
     OWN_WEIGHT * sharedArea(box, anchor) +
+    PIECE_WEIGHT * sum(cells.map(({ zone }) => sharedArea(box, zone))) +
     sum(obstacles.map((obstacle) => sharedArea(box, obstacle))) +
     LINK_COST * sum(segments.map(([from, to]) => lengthInside(from, to, box))) +
     reachCost(

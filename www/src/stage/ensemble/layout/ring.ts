@@ -1,7 +1,7 @@
 // The ring: the hosts alternate between an upper and a lower lane, with their text facing outward.
 // The links run between the lanes, and a partition only has to open a gap.
 import { union } from "../geometry";
-import { type Facing, movedCell, stackedCell } from "./cell";
+import { type Cell, type Facing, movedCell, stackedCell } from "./cell";
 import {
   borderBetween,
   extentOf,
@@ -31,6 +31,8 @@ const CROWD = 6;
 const LEAST_LINK = 56;
 /** With five servers or more, the outer two stand this far into the corridor, which rounds it. */
 const ROUNDING = 0.42;
+/** How far a client of the upper lane stands in the corridor, if its slots hang down. */
+const DROP = 10;
 /** A link of this length has room for two labeled messages. More would only flatten the ring. */
 const STEP_MAX = 280;
 
@@ -46,6 +48,10 @@ function facingOf(place: number, isUpper: boolean, isBeside: boolean): Facing {
   };
 }
 
+/** The least corridor that keeps the lower lane's text under a cell of the upper lane. */
+const corridorUnder = ({ notes }: Cell, { metrics }: Plan): number =>
+  Math.ceil(notes.y + notes.height + CELL_GAP + metrics.line / 2);
+
 function ring(style: RingStyle): Arrange {
   return (plan, spare) => {
     const { seats, metrics } = plan;
@@ -60,21 +66,34 @@ function ring(style: RingStyle): Arrange {
     const isBeside = style.isBeside && !isFlat;
     const hasBorders = isPartitioned(seats) || servers.some(({ site }) => site !== null);
     const isRounded = isBeside && servers.length >= 5 && !hasBorders;
-    // The links of a crowd are long and flat, and need a wider corridor to pass the pieces.
-    const [narrowest, widest] = scaled(style.corridor, metrics.zone);
-    const corridor = within([narrowest * Math.max(1, servers.length / CROWD), widest], spare.y);
     const steps = scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1));
     const step = isFlat
       ? Math.max(metrics.zone + LEAST_LINK, within(steps, spare.x))
       : Math.min(STEP_MAX, within(steps, spare.x));
     const width = within(style.textWidth, Math.min(1, 2 * spare.x));
 
-    const all: Seated[] = [];
-    const laneEnds = [-Infinity, -Infinity];
-    seats.forEach((seat, index) => {
+    const placed = seats.map((seat, index) => {
       // The middle server is in the upper lane, unless it is the only one.
       const lane = isFlat ? 1 : Math.abs(index - middle + Number(servers.length === 1)) % 2;
-      const cell = cellOf(seat, plan, facingOf(index - center, lane === 0, isBeside), width);
+      const facing = facingOf(index - center, lane === 0, isBeside);
+      // No link passes an outermost client, so its buttons can hang clear of the stage's controls.
+      const isOutermost = index === 0 || index === seats.length - 1;
+      const hangs =
+        plan.buttons.has(seat.host) && isOutermost && lane === 0 && isBeside && !isRounded;
+      const cell = cellOf(seat, plan, hangs ? { ...facing, flow: "down" } : facing, width);
+      return { seat, lane, hangs, cell: hangs ? movedCell(cell, { x: 0, y: DROP }) : cell };
+    });
+
+    // The links of a crowd are long and flat, and need a wider corridor to pass the pieces.
+    const [narrowest, widest] = scaled(style.corridor, metrics.zone);
+    const corridor = Math.max(
+      within([narrowest * Math.max(1, servers.length / CROWD), widest], spare.y),
+      ...placed.filter(({ hangs }) => hangs).map(({ cell }) => corridorUnder(cell, plan)),
+    );
+
+    const all: Seated[] = [];
+    const laneEnds = [-Infinity, -Infinity];
+    for (const { seat, lane, cell } of placed) {
       const extent = extentOf({ seat, cell }, metrics);
 
       const previous = all.at(-1);
@@ -88,7 +107,7 @@ function ring(style: RingStyle): Arrange {
       const isOuter = isRounded && (seat === servers[0] || seat === servers.at(-1));
       const inward = isOuter ? Math.round(ROUNDING * corridor) : 0;
       all.push({ seat, cell: movedCell(cell, { x, y: lane === 0 ? inward : corridor - inward }) });
-    });
+    }
 
     const { y, height } = union(all.map((one) => extentOf(one, metrics)));
     const framed = withFrames(all, plan, WIDE_FRAMES, (box) => ({ ...box, y, height }));
@@ -96,7 +115,7 @@ function ring(style: RingStyle): Arrange {
   };
 }
 
-function cellOf(seat: Seat, plan: Plan, facing: Facing, width: number): Seated["cell"] {
+function cellOf(seat: Seat, plan: Plan, facing: Facing, width: number): Cell {
   const { metrics, column, lines } = plan;
   const columnLines = !seat.hasColumn || !column ? 0 : column === "log" ? 1 : 2;
   const buttons = plan.buttons.get(seat.host) ?? null;
