@@ -23,7 +23,7 @@ export const deadlineEffect = ({ kind, frozen }: Deadline): string =>
   t(`stage.deadline.${!frozen ? kind : kind === "session" ? "frozenSession" : "frozen"}`);
 
 /** The room for the time in a note that states a timer's effect. */
-export const TIME_SLOT = { width: 54, height: 20 };
+export const TIME_SLOT = { width: 57, height: 20 };
 
 export const deadlineInk = ({ kind, frozen }: Deadline): string =>
   frozen ? "ice-edge" : kind === "session" ? "m-client" : "m-heartbeat";

@@ -76,10 +76,9 @@ function ring(style: RingStyle): Arrange {
       // The middle server is in the upper lane, unless it is the only one.
       const lane = isFlat ? 1 : Math.abs(index - middle + Number(servers.length === 1)) % 2;
       const facing = facingOf(index - center, lane === 0, isBeside);
-      // No link passes an outermost client, so its buttons can hang clear of the stage's controls.
+      // No link passes an outermost client, so its slots can hang clear of the stage's controls.
       const isOutermost = index === 0 || index === seats.length - 1;
-      const hangs =
-        plan.buttons.has(seat.host) && isOutermost && lane === 0 && isBeside && !isRounded;
+      const hangs = seat.isClient && isOutermost && lane === 0 && isBeside && !isRounded;
       const cell = cellOf(seat, plan, hangs ? { ...facing, flow: "down" } : facing, width);
       return { seat, lane, hangs, cell: hangs ? movedCell(cell, { x: 0, y: DROP }) : cell };
     });
