@@ -72,7 +72,7 @@ export async function lab(open: OpenTab): Promise<void> {
 /** The picture of an ending in docs/guide/inspector.md. */
 export async function ending(open: OpenTab): Promise<void> {
   const tab = await open("#/scenario/wiped-disk-loses-write/discarded");
-  await tab.choose("story.lookCloser", "why.title");
+  await tab.choose("story.lookCloser", "view.logs", "why.title");
   await tab.page.locator("[data-causes=done]").waitFor();
   await tab.save("lab-ending");
 }

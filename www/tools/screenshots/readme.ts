@@ -32,8 +32,11 @@ export async function readme(open: OpenTab): Promise<void> {
   await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script, Infinity), SCRIPT);
   await tab.settle();
 
-  const headerHeight = await page.locator("main").evaluate((main: HTMLElement) => main.offsetTop);
-  const area = { x: 0, y: headerHeight, width: WINDOW.width, height: WINDOW.height - headerHeight };
+  // Only the stage and its caption are recorded.
+  const topOf = (selector: string): Promise<number> =>
+    page.locator(selector).evaluate((element) => Math.floor(element.getBoundingClientRect().top));
+  const top = await topOf("main");
+  const area = { x: 0, y: top, width: WINDOW.width, height: (await topOf(".band")) - top };
   const recorder = new Recorder(page, area);
   await recorder.start();
   await recorder.recordFor(480);

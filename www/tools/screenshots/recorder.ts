@@ -9,9 +9,9 @@ type Frame = { png: Buffer; delay: number };
 type Area = { x: number; y: number; width: number; height: number };
 
 const FRAME_MS = 40;
-const QUALITY = 70;
+const COLORS = 128;
 /** Each version stays in the repository's history. */
-const MAX_BYTES = 700_000;
+const MAX_BYTES = 800_000;
 /** The clock can be paused only at a time that it has not reached yet. */
 const PAUSE_DELAY_MS = 60_000;
 
@@ -39,11 +39,7 @@ export class Recorder {
   }
 
   async save(path: string): Promise<void> {
-    const pngs = this.#frames.map(({ png }) => png);
-    const delay = this.#frames.map((frame) => frame.delay);
-    const webp = await sharp(pngs, { join: { animated: true } })
-      .webp({ delay, quality: QUALITY, minSize: true, mixed: true })
-      .toBuffer();
+    const webp = await encode(this.#frames, this.#area);
     if (webp.length > MAX_BYTES) {
       throw new Error(`${path} would have ${webp.length} bytes; the limit is ${MAX_BYTES}`);
     }
@@ -59,6 +55,24 @@ export class Recorder {
     if (previous?.png.equals(png)) previous.delay += FRAME_MS;
     else this.#frames.push({ png, delay: FRAME_MS });
   }
+}
+
+/** With few colors, lossless compression is smaller than lossy, and keeps the text sharp. */
+async function encode(frames: readonly Frame[], { width, height }: Area): Promise<Buffer> {
+  const pngs = frames.map(({ png }) => png);
+  const across = Math.ceil(Math.sqrt(pngs.length));
+  const mosaic = await sharp(pngs, { join: { across } })
+    .resize(width, height, { fit: "fill", kernel: "nearest" })
+    .png()
+    .toBuffer();
+
+  // The GIF encoder reduces all frames to the colors of the first.
+  const reduced = await sharp([mosaic, ...pngs], { join: { animated: true } })
+    .gif({ colors: COLORS, dither: 0, interPaletteMaxError: 256, keepDuplicateFrames: true })
+    .toBuffer();
+  return sharp(reduced, { page: 1, pages: pngs.length })
+    .webp({ delay: frames.map(({ delay }) => delay), loop: 0, lossless: true, minSize: true })
+    .toBuffer();
 }
 
 /** Runs in the page. */
