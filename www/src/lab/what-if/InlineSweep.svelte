@@ -32,6 +32,9 @@
     sweep.picture && sweep.result?.unit ? { ...sweep.picture, flights: [] } : sweep.picture,
   );
 
+  /** The search for an edge adds values, which would move the track under the reader's pointer. */
+  const isSearching = $derived(Boolean(sweep.result?.unit) && sweep.status !== "done");
+
   onMount(() => {
     void sweep.open(topic);
     return () => sweep.stop();
@@ -46,7 +49,7 @@
 <div class="sweep flex-column" data-sweep={sweep.status}>
   {#if sweep.error !== null}
     <p class="text-danger" role="alert">{t("whatIf.failed", { error: sweep.error })}</p>
-  {:else if sweep.result}
+  {:else if sweep.result && !isSearching}
     <div class="picture">
       <div class="cover flex-column">
         {#if picture && stage}
