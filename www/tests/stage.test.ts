@@ -600,8 +600,8 @@ describe("partitions", () => {
       const scene = sceneOf(split, stage);
       const { layout, partition } = scene;
       expect(countsOf(scene)).toEqual([
-        "2 of 5 servers up: not a quorum",
-        "3 of 5 servers up: a quorum",
+        "2 of 5 servers here: not a quorum",
+        "3 of 5 servers here: a quorum",
       ]);
       for (const [host, { anchor }] of [...layout.servers, ...layout.clients]) {
         const under = layout.islands.filter(({ box }) => distanceToBox(anchor, box) === 0);
@@ -642,8 +642,8 @@ describe("partitions", () => {
   ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
     const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
     expect(countsOf(sceneOf(await moment(text), { ...DESKTOP, bugs }))).toEqual([
-      "1 of 3 servers up",
-      "2 of 3 servers up",
+      "1 of 3 servers here",
+      "2 of 3 servers here",
     ]);
   });
 

@@ -85,7 +85,9 @@ export function votersLine(
       : "servers";
   const numbers = { have, all: voters.length };
   const short = t("stage.count.short", numbers);
-  const long = withVerdict(t(`stage.count.${kind}`, numbers), isEnough);
+  // "Up" would suggest that the servers on the other side are down.
+  const count = t(have === own.length ? `stage.count.${kind}.all` : `stage.count.${kind}`, numbers);
+  const long = withVerdict(count, isEnough);
   const forms = lineOf([long, withVerdict(short, isEnough), short], isEnough, size);
   return { topic: "partition", text: long, forms, isEnough };
 }
