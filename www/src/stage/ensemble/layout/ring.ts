@@ -33,6 +33,8 @@ const LEAST_LINK = 56;
 const ROUNDING = 0.42;
 /** How far a client of the upper lane stands in the corridor, if its slots hang down. */
 const DROP = 10;
+/** The width of the longest role with its epoch, in multiples of the font size. */
+const STATUS_EMS = 12.5;
 /** A link of this length has room for two labeled messages. More would only flatten the ring. */
 const STEP_MAX = 280;
 
@@ -70,7 +72,10 @@ function ring(style: RingStyle): Arrange {
     const step = isFlat
       ? Math.max(metrics.zone + LEAST_LINK, within(steps, spare.x))
       : Math.min(STEP_MAX, within(steps, spare.x));
-    const width = within(style.textWidth, Math.min(1, 2 * spare.x));
+    const width = Math.max(
+      within(style.textWidth, Math.min(1, 2 * spare.x)),
+      isBeside ? Math.ceil(STATUS_EMS * metrics.font) : 0,
+    );
 
     const placed = seats.map((seat, index) => {
       // The middle server is in the upper lane, unless it is the only one.
