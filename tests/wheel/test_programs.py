@@ -3,6 +3,7 @@
 import json
 import re
 import signal
+from collections.abc import Iterator
 from urllib.request import ProxyHandler, build_opener
 
 import pytest
@@ -14,6 +15,18 @@ def get(url: str) -> bytes:
         return response.read()
 
 
+@pytest.fixture
+def control(user: User) -> Iterator[dict[str, str]]:
+    """Runs `zablab up`, and yields its control file. The lab may be embedded in the server."""
+    with user.start("zablab", "up", "--temporary", "--json") as up:
+        try:
+            yield json.loads(next(line for line in up.stdout if line.startswith("{")))
+        finally:
+            up.send_signal(signal.SIGINT)
+            up.communicate(timeout=TIMEOUT_S)
+    assert up.returncode == 0
+
+
 @pytest.mark.parametrize("program", ["zablab", "zablab-sim"])
 def test_program_has_the_version_of_the_workspace(
     user: User, cargo_version: str, program: str
@@ -21,34 +34,27 @@ def test_program_has_the_version_of_the_workspace(
     assert user.run(program, "--version") == f"{program} {cargo_version}\n"
 
 
-def test_wheel_has_the_notices_of_the_programs_and_the_lab(user: User) -> None:
-    share = user.venv / "share"
-    programs = (share / "doc/zablab/third-party-licenses.txt").read_text(encoding="utf-8")
-    assert "- tokio v" in programs
-
-    page = share / "zablab/page"
-    for name in ["licenses.txt", "zablab.html"]:
-        text = (page / name).read_text(encoding="utf-8")
-        # A package, a crate and a font.
-        for notice in ["Svelte Contributors", "- talc v", "The Inter Project Authors"]:
-            assert notice in text, f"{name} lacks {notice}"
+def test_wheel_has_the_notices_of_the_programs(user: User) -> None:
+    notices = user.venv / "share/doc/zablab/third-party-licenses.txt"
+    assert "- tokio v" in notices.read_text(encoding="utf-8")
 
 
-def test_up_serves_the_lab_and_three_servers(user: User) -> None:
-    with user.start("zablab", "up", "--temporary", "--json") as up:
-        try:
-            control = json.loads(next(line for line in up.stdout if line.startswith("{")))
-            lab = control["control"]
+@pytest.mark.parametrize("name", ["licenses.txt", "zablab.html"])
+def test_lab_has_its_notices(control: dict[str, str], name: str) -> None:
+    text = get(control["control"] + name).decode()
+    # A package, a crate and a font.
+    for notice in ["Svelte Contributors", "- talc v", "The Inter Project Authors"]:
+        assert notice in text
 
-            # The service worker lists every file of the lab.
-            module = re.search(r'"([^"]+\.wasm)"', get(f"{lab}sw.js").decode())[1]
-            assert get(lab + module).startswith(b"\0asm")
-            assert b"<script" in get(lab)
 
-            first, _, last = control["servers"].split(",")
-            user.run("zablab", "cli", "--server", first, "create", "/greeting", "hello")
-            assert user.run("zablab", "cli", "--server", last, "get", "/greeting") == "hello\n"
-        finally:
-            up.send_signal(signal.SIGINT)
-            up.communicate(timeout=TIMEOUT_S)
-    assert up.returncode == 0
+def test_up_serves_the_lab_and_three_servers(user: User, control: dict[str, str]) -> None:
+    lab = control["control"]
+
+    # The service worker lists every file of the lab.
+    module = re.search(r'"([^"]+\.wasm)"', get(f"{lab}sw.js").decode())[1]
+    assert get(lab + module).startswith(b"\0asm")
+    assert b"<script" in get(lab)
+
+    first, _, last = control["servers"].split(",")
+    user.run("zablab", "cli", "--server", first, "create", "/greeting", "hello")
+    assert user.run("zablab", "cli", "--server", last, "get", "/greeting") == "hello\n"
