@@ -8,11 +8,19 @@ export type Glide = {
   cancel: () => void;
 };
 
-/** `path` holds evenly spaced translations in pixels. */
-export function glide(element: Element, path: readonly { x: number; y: number }[]): Glide {
-  const [first = { x: 0, y: 0 }, last = first] = [path[0], path.at(-1)];
+type Path = readonly { x: number; y: number }[];
+
+function lengthOf(path: Path): number {
+  return path.reduce((sum, { x, y }, index) => {
+    const before = path[index - 1] ?? { x, y };
+    return sum + Math.hypot(x - before.x, y - before.y);
+  }, 0);
+}
+
+/** `path` holds translations in pixels, at equal intervals of the share. */
+export function glide(element: Element, path: Path): Glide {
   // One millisecond of the animation stands for one pixel.
-  const duration = Math.max(1, Math.hypot(last.x - first.x, last.y - first.y));
+  const duration = Math.max(1, lengthOf(path));
   const keyframes = path.map(({ x, y }) => ({ transform: `translate(${x}px,${y}px)` }));
   const animation = new Animation(
     new KeyframeEffect(element, keyframes, { duration, fill: "both" }),

@@ -111,9 +111,8 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
     if (!isLabel(placed)) return;
     const { kind, id, from, to } = placed.message;
     const key = `${kind} ${id}`;
-    const stops = placed.keyframes.map((_, step, { length }) => boxAt(placed, step / (length - 1)));
     checkLinks(key, placed.box, linkName(from, to));
-    if (stops.some((box) => notes.some((note) => overlaps(box, note))))
+    if (ways[index]?.some((box) => notes.some((note) => overlaps(box, note))))
       defects.push(`${key} glides over a label`);
 
     const others = ways.filter((_, other) => other !== index).flat();

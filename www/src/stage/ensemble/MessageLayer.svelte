@@ -4,8 +4,10 @@
   import Marks from "../pieces/Marks.svelte";
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../../ui/glide";
+  import { isEqual } from "./cache";
   import { grown, outline } from "./geometry";
-  import { boxAt, traveledBy } from "./message-glide";
+  import { pointAt } from "./link-routes";
+  import { shareAt, traveledBy } from "./message-glide";
   import type { PlacedMessage } from "./message-positions";
 
   type Props = {
@@ -29,55 +31,66 @@
   const snapped = (length: number): number =>
     Math.round(length * scale * devicePixelRatio) / devicePixelRatio;
 
-  /** A message's keyframes in pixels. */
-  const pathOf = (placed: PlacedMessage): Point[] =>
-    placed.keyframes.map((_, index, { length }) => {
-      const { x, y } = boxAt(placed, index / (length - 1));
-      return { x: snapped(x), y: snapped(y) };
-    });
+  /** The whole track in pixels, shifted as far as the message is from it. Few steps change that. */
+  function pathOf({ track, share, point }: PlacedMessage): Point[] {
+    const onTrack = pointAt(track, share);
+    return track.points.map(({ x, y }) => ({
+      x: snapped(x + point.x - onTrack.x),
+      y: snapped(y + point.y - onTrack.y),
+    }));
+  }
 
+  /** A moving message needs no position of its own, which would change at every step. */
+  const transformOf = ({ x, y }: Point): string | undefined =>
+    isGliding ? undefined : `translate(${snapped(x)}px, ${snapped(y)}px)`;
+
+  const isGliding = $derived(moving && !reduced);
   /** Moving an element in the document is expensive, so only `z-index` follows the order of drawing. */
-  const ordered = $derived(
-    messages
-      .map((placed, layer) => ({ placed, layer }))
-      .sort((a, b) => (a.placed.message.id < b.placed.message.id ? -1 : 1)),
-  );
+  const ordered = $derived([...messages].sort((a, b) => (a.message.id < b.message.id ? -1 : 1)));
 
-  let glides: (Glide & { placed: PlacedMessage; element: HTMLElement })[] = [];
+  type Gliding = Glide & { placed: PlacedMessage; element: HTMLElement; path: Point[] };
+  let glides: Gliding[] = [];
+
+  function stop({ element, cancel }: Gliding): void {
+    // A transition would not start where the message has stopped.
+    if (!moving && element.isConnected) {
+      const transform = [getComputedStyle(element).transform, element.style.transform];
+      element.animate({ transform }, { duration: EASE_MS, easing: "ease-out" });
+    }
+    cancel();
+  }
 
   function follow({ children }: Element): void {
-    for (const { element, cancel } of glides) {
-      // A transition would start where the message was placed, and not where it has stopped.
-      if (!moving && element.isConnected) {
-        const transform = [getComputedStyle(element).transform, element.style.transform];
-        element.animate({ transform }, { duration: EASE_MS, easing: "ease-out" });
-      }
-      cancel();
-    }
-    glides = (moving && !reduced ? ordered : []).map(({ placed }, index) => {
+    const previous = glides;
+    glides = (isGliding ? ordered : []).map((placed, index) => {
       const element = children[index] as HTMLElement;
-      return { placed, element, ...glide(element, pathOf(placed)) };
+      const path = pathOf(placed);
+      const kept = previous.find((one) => one.element === element && isEqual(one.path, path));
+      return Object.assign(kept ?? { element, path, ...glide(element, path) }, { placed });
     });
+    for (const one of previous) if (!glides.includes(one)) stop(one);
+
     $effect(() => {
       const now = flights;
-      for (const { placed, seek } of glides) seek(traveledBy(placed, now));
+      for (const { placed, seek } of glides) seek(shareAt(placed, traveledBy(placed, now)));
     });
   }
 </script>
 
 <div class="layer" class:eased={!moving && !reduced} {@attach follow}>
-  {#each ordered as { placed, layer } (placed.message.id)}
-    {@const { message, piece, form, box } = placed}
+  {#each ordered as { message, piece, form, point, priority } (message.id)}
     {@const { x, y, width, height } = piece.box}
     <div
       class="message"
       data-message={message.id}
       data-kind={message.kind}
       data-form={form}
-      style:z-index={layer}
+      style:z-index={priority}
+      style:left="{snapped(x)}px"
+      style:top="{snapped(y)}px"
       style:width="{width * scale}px"
       style:height="{height * scale}px"
-      style:transform="translate({snapped(box.x)}px, {snapped(box.y)}px)"
+      style:transform={transformOf(point)}
     >
       <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
         {#if message.id === selected}
@@ -100,8 +113,6 @@
 
   .message {
     position: absolute;
-    top: 0;
-    left: 0;
     cursor: pointer;
     pointer-events: auto;
     will-change: transform;

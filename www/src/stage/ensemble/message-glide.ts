@@ -23,6 +23,8 @@ export type MovingMessage = Placement & {
   avoids: Lines | null;
 };
 
+type PlannedMessage = Placement & { stopShare: number };
+
 /** A short move to a position. `sweptArea` is what the message covers during that move. */
 type Move = Position & { sweptArea: Box };
 
@@ -32,17 +34,11 @@ type Reservation = { message: MovingMessage; areas: Box[] };
 /** The longest move. It is shorter than the smallest message, so that no obstacle is missed. */
 const MOVE_LENGTH = 14;
 
-/**
- * Returns the keyframes of each message: its positions at equal intervals of time. `messages` are
- * in order of importance.
- */
-export function planKeyframes(
-  messages: readonly MovingMessage[],
-  obstacles: readonly Box[],
-): number[][] {
+/** Returns the position at which each message stops. `messages` are in order of importance. */
+export function planStops(messages: readonly MovingMessage[], obstacles: readonly Box[]): number[] {
   const reservations = messages.map((message): Reservation => ({ message, areas: [message.box] }));
 
-  const keyframes: number[][] = [];
+  const stops: number[] = [];
   for (const { message, areas } of reservations) {
     const reserved = reservations
       .filter((other) => mustStayApart(message, other.message))
@@ -50,7 +46,7 @@ export function planKeyframes(
 
     // With nothing to avoid, the moves need not be checked one by one.
     if (!hasLabel(message) && reserved.length === 0) {
-      keyframes.push(steadyKeyframes(message, message.lastShare));
+      stops.push(message.lastShare);
       continue;
     }
 
@@ -59,9 +55,9 @@ export function planKeyframes(
       movesToReceiver(message),
     );
     areas.push(...moves.map((move) => move.sweptArea));
-    keyframes.push(steadyKeyframes(message, moves.at(-1)?.share ?? message.share));
+    stops.push(moves.at(-1)?.share ?? message.share);
   }
-  return keyframes;
+  return stops;
 }
 
 /** The fraction of its animation that a message has completed since it was placed. */
@@ -74,13 +70,13 @@ export function traveledBy(
   return progress > placed.progress ? (progress - placed.progress) / (1 - placed.progress) : 0;
 }
 
-/** The bounding box of a message that has completed the fraction `traveled` of its animation. */
-export function boxAt(placed: Placement & { keyframes: readonly number[] }, traveled: number): Box {
-  const { keyframes } = placed;
-  const fractionalIndex = traveled * (keyframes.length - 1);
-  const before = keyframes[Math.floor(fractionalIndex)] ?? placed.share;
-  const after = keyframes[Math.ceil(fractionalIndex)] ?? before;
-  return boxAtShare(placed, before + (after - before) * (fractionalIndex % 1));
+/** The position of a message that has completed the fraction `traveled` of its animation. */
+export function shareAt({ share, stopShare }: PlannedMessage, traveled: number): number {
+  return share + (stopShare - share) * traveled;
+}
+
+export function boxAt(placed: PlannedMessage, traveled: number): Box {
+  return boxAtShare(placed, shareAt(placed, traveled));
 }
 
 function hasLabel(message: MovingMessage): boolean {
@@ -112,11 +108,6 @@ function stopBefore(reserved: readonly Box[], moves: readonly Move[]): readonly 
   const nearby = boxesNear(moves, reserved);
   const firstBlocked = moves.findIndex((move) => !isClear(move.sweptArea, nearby, 0));
   return firstBlocked === -1 ? moves : moves.slice(0, firstBlocked);
-}
-
-/** Keyframes are costly, so a constant speed gets only as many as the track has points. */
-function steadyKeyframes({ share, track }: Placement, endShare: number): number[] {
-  return evenlySpaced(share, endShare, track.points.length - 1);
 }
 
 /** Discards the boxes that no move can touch, which saves comparing each move with each box. */

@@ -16,7 +16,7 @@ import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from 
 import { isSmall } from "./layout/sizes";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
-import { type MovingMessage, planKeyframes } from "./message-glide";
+import { type MovingMessage, planStops } from "./message-glide";
 import { isStranded, type MessageOptions, type Request, requestsOf } from "./message-requests";
 import type { Scene } from "./scene-items";
 
@@ -33,11 +33,13 @@ export type PlacedMessage = {
   /** The message's progress when it was placed, and its position on the track. */
   progress: number;
   share: number;
-  /** Its positions on the track until it arrives, at equal intervals of time. */
-  keyframes: number[];
+  /** Its position on the track when it arrives. */
+  stopShare: number;
+  /** A message is drawn on top of those with a lower priority. */
+  priority: number;
 };
 
-type Resting = Omit<PlacedMessage, "keyframes"> & MovingMessage;
+type Resting = Omit<PlacedMessage, "stopShare"> & MovingMessage;
 type Spot = { point: Point; share: number };
 type Choice = Spot & Pick<Resting, "form" | "piece" | "avoids">;
 
@@ -93,10 +95,10 @@ export function placeMessages(
   }
   stack(board, unplaced);
 
-  const keyframes = planKeyframes(board.placed, [...figures, ...notes]);
-  // Important messages are drawn last, on top of any that pass them.
+  const stops = planStops(board.placed, [...figures, ...notes]);
+  // Important messages come last, so that a click finds them first.
   return board.placed
-    .map((one, index) => ({ ...one, keyframes: keyframes[index] ?? [] }))
+    .map((one, index) => ({ ...one, stopShare: stops[index] ?? one.share }))
     .reverse();
 }
 
@@ -151,7 +153,7 @@ function choose(board: Board, request: Request): Choice | null {
 }
 
 function put({ taken, placed }: Board, request: Request, choice: Choice): void {
-  const { now, lane } = request;
+  const { now, lane, priority } = request;
   const { track } = lane;
   const { point, share, piece } = choice;
 
@@ -160,7 +162,7 @@ function put({ taken, placed }: Board, request: Request, choice: Choice): void {
   const lastShare = Math.max(share, Math.min(request.end, request.last - overhang));
   const { flight: message, progress } = now;
   taken.push(box);
-  placed.push({ ...choice, message, box, stacked: [], track, progress, lastShare });
+  placed.push({ ...choice, message, box, stacked: [], track, progress, lastShare, priority });
 }
 
 /** Links are FIFO, so a message must not be drawn ahead of an older one. */
