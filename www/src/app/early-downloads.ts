@@ -42,10 +42,6 @@ if (lesson) {
   const startSimulator = preloadWorker();
   preloadScripts("story");
   void Promise.all([messages, fetchOpening(story)]).then(startSimulator);
-} else if (route.name === "lab" && route.link !== null && !isEmbedded) {
-  // A link has no prerecorded answers, so nothing is shown until the simulator has loaded.
-  const startSimulator = preloadWorker();
-  void messages.then(startSimulator);
 }
 if (route.name === "learn") preloadScripts(galleryRouteOf(route.path) ? "gallery" : "learn");
 
@@ -69,8 +65,6 @@ export const opensAtLab = !isEmbedded && !opensAtDoor && !lesson && route.name =
 
 if (opensAtDoor) preloadScripts("door");
 if (opensAtLab && !story) preloadScripts("lab");
-// The download of the simulator then begins while the lab is drawn, instead of afterwards.
-if (opensAtLab) preloadWorker();
 
 function recordedRun(): Promise<{ default: readonly Known[] }> | null {
   if (opensAtDoor) return import("virtual:front-door");
@@ -85,3 +79,6 @@ export const firstRun: Promise<readonly Known[]> | null =
     (module) => module.default,
     () => [],
   ) ?? null;
+
+// The simulator's download fills the time in which the lab is drawn.
+if (opensAtLab && !story) void Promise.all([messages, firstRun]).then(preloadWorker());
