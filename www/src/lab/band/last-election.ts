@@ -11,7 +11,10 @@ type Elections = {
 export const electionsAt = foldFrames<Elections>(
   { looking: new Set(), decidedAt: new Map() },
   (before, { servers, position }) => {
-    if (servers.length === 0) return before;
+    const isRoutine = servers.every(
+      ({ sid, up }) => up && (up.role === "Looking") === before.looking.has(sid),
+    );
+    if (isRoutine) return before;
     const looking = new Set(before.looking);
     const decidedAt = new Map(before.decidedAt);
     for (const { sid, up } of servers) {

@@ -429,8 +429,10 @@ export function hitsOf(step: Step): ServerHit[] {
 
 /** Returns the step of a frame, given the servers before it. */
 export function stepOf(before: Servers, frame: Frame): Step {
-  const changed = frame.servers.map((server) => [serverHost(server.sid), server] as const);
-  return { frame, before, after: changed.length > 0 ? new Map([...before, ...changed]) : before };
+  if (frame.servers.length === 0) return { frame, before, after: before };
+  const after = new Map(before);
+  for (const server of frame.servers) after.set(serverHost(server.sid), server);
+  return { frame, before, after };
 }
 
 /** Returns the steps of a run, from its first frame. */

@@ -7,17 +7,19 @@ import { listingOf, type ListingName } from "./listings";
 /** The lines that one server ran in one step. */
 export type Execution = { position: number; host: Host; hits: readonly ServerHit[] };
 
-/** `latest` has the last execution of each listing on each server. */
-type State = { servers: Servers; latest: ReadonlyMap<string, Execution> };
+/** `latest` has the last execution of each listing on each server, the newest first. */
+type State = { servers: Servers; latest: readonly Entry[] };
+type Entry = { listing: ListingName; execution: Execution };
 
-const stateAt = foldFrames<State>({ servers: new Map(), latest: new Map() }, (state, frame) => {
+const stateAt = foldFrames<State>({ servers: new Map(), latest: [] }, (state, frame) => {
   const step = stepOf(state.servers, frame);
   const all = hitsOf(step);
-  if (all.length === 0) return { servers: step.after, latest: state.latest };
-  const latest = new Map(state.latest);
+  let { latest } = state;
   for (const { host, line } of all) {
+    const listing = listingOf(line);
     const hits = all.filter((hit) => hit.host === host);
-    latest.set(`${host} ${listingOf(line)}`, { position: frame.position, host, hits });
+    const others = latest.filter((one) => one.listing !== listing || one.execution.host !== host);
+    latest = [{ listing, execution: { position: frame.position, host, hits } }, ...others];
   }
   return { servers: step.after, latest };
 });
@@ -29,9 +31,8 @@ export function latestExecution(
   names: readonly ListingName[],
   host?: Host,
 ): Execution | undefined {
-  return [...stateAt(frames, position).latest.values()]
-    .filter((execution) => host === undefined || execution.host === host)
-    .filter(({ hits }) => hits.some(({ line }) => names.includes(listingOf(line))))
-    .sort((a, b) => a.position - b.position)
-    .at(-1);
+  return stateAt(frames, position).latest.find(
+    ({ listing, execution }) =>
+      names.includes(listing) && (host ?? execution.host) === execution.host,
+  )?.execution;
 }
