@@ -57,7 +57,7 @@ export function layoutLogs(table: Table, room: Size, required: readonly number[]
   const fitted = Math.max(free / Math.max(1, count), (free - PINS - TILE) / Math.max(1, count - 1));
   const pitch = clamp(fitted, LEAST.pitch, 136);
   const coin = clamp(pitch * 0.68, Math.min(30, pitch - 6), isNarrow ? 38 : 58);
-  const left = isNarrow ? 60 : coin + 142;
+  const left = isNarrow ? 60 : coin + 148;
   const right = room.width - (isNarrow ? 10 : 152);
   const gap = isNarrow ? 5 : 10;
   const preferred =
