@@ -27,6 +27,7 @@ const theme = THEMES.find((one) => one === GEOMETRY_THEME) ?? "light";
 const sizeNames = GEOMETRY_SIZES?.split(",") ?? Object.keys(SIZES);
 const READER = { calm: true, greeted: true, route: "#/learn/scenarios" };
 const LISTED_MAX = 8;
+const LATE_PART_MS = 1_000;
 const HOUR_MS = 3_600_000;
 
 /** A size is a name in `SIZES`, or has the form `360x640`. */
@@ -60,6 +61,17 @@ async function faultsOn(page: Page): Promise<string[] | null> {
   return reading && faultsOf(reading);
 }
 
+/**
+ * A part that is loaded on demand can appear after the page has come to rest, and resize the stage.
+ * So a picture with a fault is read again.
+ */
+async function readAtRest(page: Page): ReturnType<typeof readPicture> {
+  const reading = await readPicture(page);
+  if (!reading || faultsOf(reading).length === 0) return reading;
+  await page.waitForTimeout(LATE_PART_MS);
+  return readPicture(page);
+}
+
 for (const sizeName of sizeNames) {
   const size = sizeOf(sizeName);
   const pattern = GEOMETRY ? new RegExp(GEOMETRY === "all" ? "" : GEOMETRY) : SAMPLE[sizeName];
@@ -71,7 +83,7 @@ for (const sizeName of sizeNames) {
     let count = 0;
     for (const tour of toursMatching(pattern)) {
       for await (const name of picturesOf(page, tour)) {
-        const reading = await readPicture(page);
+        const reading = await readAtRest(page);
         if (!reading) continue;
         const faults = faultsOf(reading);
         count += 1;
