@@ -9,7 +9,7 @@ import {
   type Size,
 } from "../../src/stage/pieces/marks";
 import { textWidth } from "../../src/stage/pieces/text";
-import { isEqual } from "../../src/stage/ensemble/cache";
+import { isEqual } from "../../src/ui/cache";
 import { fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
 import { placeMessages } from "../../src/stage/ensemble/message-positions";

@@ -4,7 +4,7 @@
 
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
-  import { deduplicator } from "../../stage/ensemble/cache";
+  import { deduplicator } from "../../ui/cache";
   import { placeControls } from "../../stage/ensemble/control-placement";
   import type { StageGeometry } from "../../stage/ensemble/scene-items";
   import type { Box } from "../../stage/pieces/marks";

@@ -6,7 +6,7 @@
   import { logsTable } from "../../stage/logs/align-by-zxid";
   import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeCell } from "../../stage/logs/labels";
-  import { deduplicator } from "../../stage/ensemble/cache";
+  import { deduplicator } from "../../ui/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
   import type { Mark, Size } from "../../stage/pieces/marks";
   import { drawLogs, type Marked } from "./log-rows";

@@ -10,7 +10,7 @@ import {
   nextDeadline,
   notableDeadlines,
 } from "../../engine/model/picture/timer-deadlines";
-import { deduplicator } from "../../stage/ensemble/cache";
+import { deduplicator } from "../../ui/cache";
 import { buffered } from "../../ui/buffered.svelte";
 import { chosenCards, type ChosenEvidence, electionCards } from "./chosen-evidence";
 import { type Card, cardsAt, lastRuleCard, visiblePart } from "./evidence";

@@ -4,7 +4,7 @@ import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
 import { DIMMED, dimmedIf, isOutside } from "../../stage/dimming";
-import { memoized } from "../../stage/ensemble/cache";
+import { memoized } from "../../ui/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
 import { baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";
 import { bar, columnHighlight } from "../../stage/logs/shapes";

@@ -1,6 +1,6 @@
 // What the band's logs and its table of Paxos acceptors share: one row per server, under a heading.
 import type { ServerFrame } from "../../engine/types";
-import { memoized } from "../../stage/ensemble/cache";
+import { memoized } from "../../ui/cache";
 import { at, type Mark, type Size } from "../../stage/pieces/marks";
 import { paxosLook, roleOf, type ServerLook, serverPiece } from "../../stage/pieces/server";
 import { label, type TextStyle } from "../../stage/pieces/text";

@@ -9,7 +9,7 @@ import { flag } from "../../stage/pieces/chip";
 import { client as pawn, clientLook } from "../../stage/pieces/client";
 import type { Piece, Point, Size } from "../../stage/pieces/marks";
 import { ackDots } from "../../stage/pieces/slot";
-import { Cache } from "../../stage/ensemble/cache";
+import { Cache } from "../../ui/cache";
 import { wallMarks } from "../../stage/pieces/partition";
 import type { Level } from "../../stage/ensemble/detail-levels";
 import { between, centered, centerOf, distance, union } from "../../stage/ensemble/geometry";

@@ -4,7 +4,7 @@ import { type Cuts, groupCuts } from "../../engine/model/record/partition-period
 import { type Sign, signsOf } from "../../engine/model/diagram/diagram-density";
 import { serverHost } from "../../engine/model/hosts";
 import { type Arrow, type Span, spanOf } from "../../engine/model/diagram/diagram-span";
-import { isEqual } from "../ensemble/cache";
+import { isEqual } from "../../ui/cache";
 import { type Box, boxAround, type Extent, type Point } from "./box";
 import type { LaneLayout, Track } from "./layout";
 

@@ -4,7 +4,7 @@
   import Marks from "../pieces/Marks.svelte";
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../../ui/glide";
-  import { isEqual } from "./cache";
+  import { isEqual } from "../../ui/cache";
   import { grown, outline } from "./geometry";
   import { pointAt } from "./link-routes";
   import { shareAt, traveledBy } from "./message-glide";

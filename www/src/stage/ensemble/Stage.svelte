@@ -13,7 +13,7 @@
   import { buffered } from "../../ui/buffered.svelte";
   import { remInPixels } from "../../ui/breakpoints.svelte";
   import { backdrop } from "./backdrop";
-  import { Cache, deduplicator } from "./cache";
+  import { Cache, deduplicator } from "../../ui/cache";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
   import { cropped, grown, outline, union } from "./geometry";

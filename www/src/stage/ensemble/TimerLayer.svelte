@@ -8,7 +8,7 @@
   import { ringMarks, TIME_SLOT, timeLeftText } from "../pieces/timer-ring";
   import { label } from "../pieces/text";
   import { buffered } from "../../ui/buffered.svelte";
-  import { Cache, deduplicator } from "./cache";
+  import { Cache, deduplicator } from "../../ui/cache";
   import { topicBoxes } from "./hit-test";
   import { cellOf } from "./layout";
   import type { Scene } from "./scene-items";

@@ -14,7 +14,7 @@ import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { DIMMED } from "../dimming";
 import { at, type Box, explained, type Mark } from "../pieces/marks";
-import { memoized } from "./cache";
+import { memoized } from "../../ui/cache";
 import { clientFigure } from "./client-figure";
 import type { StagePart } from "./detail-levels";
 import type { Flag } from "./flag";

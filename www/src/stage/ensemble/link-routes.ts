@@ -2,7 +2,7 @@
 // no other piece and no text.
 import type { Host } from "../../engine/types";
 import { fix, type Point } from "../pieces/marks";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 import { angleOnCurve, type Curve, pointOnCurve, sampled } from "./curves";
 import {
   between,

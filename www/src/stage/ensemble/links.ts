@@ -10,7 +10,7 @@ import { fix, sized, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { writtenValue } from "../pieces/plain-message";
 import { label, textWidth } from "../pieces/text";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 import { formatDuration, timeLeft, withTimeLeft } from "./flags";
 import type { Lines } from "./geometry";
 import type { Partition } from "./sides";

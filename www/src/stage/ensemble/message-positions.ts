@@ -10,7 +10,7 @@ import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
 import { plainMessage } from "../pieces/plain-message";
 import { ballot } from "../pieces/vote";
-import { memoized } from "./cache";
+import { memoized } from "../../ui/cache";
 import { formatAge } from "./flags";
 import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from "./geometry";
 import { isSmall } from "./layout/sizes";

@@ -2,7 +2,7 @@
 import type { Host } from "../../engine/types";
 import type { FlightNow } from "../../engine/model/picture/picture";
 import type { Box, Point } from "../pieces/marks";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 import { distanceToBox } from "./geometry";
 import { pointAt, trackBetween, type Track } from "./link-routes";
 import type { Scene } from "./scene-items";

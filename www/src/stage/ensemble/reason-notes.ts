@@ -10,7 +10,7 @@ import { messagePill } from "../pieces/message";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { deadlineEffect, deadlineInk, TIME_SLOT } from "../pieces/timer-ring";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 import { fitPath } from "./client-figure";
 import { inRow, textLine } from "./figure-rows";
 import type { Note } from "./notes";

@@ -4,7 +4,7 @@ import { untrack } from "svelte";
 import type { ServerFrame } from "../../engine/types";
 import { imminentDeadlines, isRunningOut } from "../../engine/model/picture/timer-deadlines";
 import type { FlightNow, Picture } from "../../engine/model/picture/picture";
-import { isEqual } from "./cache";
+import { isEqual } from "../../ui/cache";
 import { snapshotKey } from "./snapshot-flags";
 
 /** How often to check whether the picture is still. */

@@ -2,7 +2,7 @@
 import type { Host, LinkDirection } from "../../engine/types";
 import { groupCuts } from "../../engine/model/record/partition-periods";
 import type { Box } from "../pieces/marks";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 
 /** Groups of hosts between which every link is blocked in both directions. */
 export type Sides = readonly (readonly Host[])[];

@@ -2,7 +2,7 @@
 import type { Host, ServerFrame } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import type { Mark, Point } from "../pieces/marks";
-import { cachePer } from "./cache";
+import { cachePer } from "../../ui/cache";
 import { between, distance, linePath } from "./geometry";
 import type { Cell, Layout } from "./layout";
 import { pointBeside, trackBetween } from "./link-routes";

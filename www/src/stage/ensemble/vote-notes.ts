@@ -9,7 +9,7 @@ import {
   VOTE_FIELDS,
   voteCard,
 } from "../pieces/vote";
-import { memoized } from "./cache";
+import { memoized } from "../../ui/cache";
 import type { StagePart } from "./detail-levels";
 import { textLine } from "./figure-rows";
 import type { Metrics } from "./layout/sizes";

@@ -2,7 +2,7 @@
 // only on the stage, on which hosts exist and on the partitions, never on the state of a host.
 import type { Host } from "../../../engine/types";
 import type { Box, Point, Size } from "../../pieces/marks";
-import { Cache } from "../cache";
+import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
 import { lineUp, lowLineUp } from "./line-up";

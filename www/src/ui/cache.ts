@@ -1,5 +1,6 @@
-import { currentLanguage } from "../../i18n/t.svelte";
-import { oncePer } from "../../ui/once-per";
+// Avoids computing or drawing the same thing again.
+import { currentLanguage } from "../i18n/t.svelte";
+import { oncePer } from "./once-per";
 
 /** A memo table that forgets its oldest entry when it is full. */
 export class Cache<Value> {
