@@ -12,7 +12,7 @@ import type { FlightNow, Picture } from "../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { isGroup, type Mark } from "../src/stage/pieces/marks";
 import { messagePill } from "../src/stage/pieces/message";
-import { translatePath } from "../src/stage/pieces/outlines";
+import { translatePath } from "../src/stage/pieces/translate-path";
 import { logTile } from "../src/stage/pieces/tile";
 import { tallyOf } from "../src/stage/ensemble/panels/content";
 import { dragLine, dragMessage } from "../src/stage/ensemble/drag-to-partition-or-delay";
@@ -689,7 +689,7 @@ describe("partitions", () => {
 
 test("translating a path moves only its absolute coordinates", () => {
   expect(translatePath("M1-2H.5V3A4 4 0 0 1 5 6l1 1Z", 10, 20)).toBe(
-    "M 11 18H 10.5V 23A4 4 0 0 1  15  26l1 1Z",
+    "M 11 18H 10.5V 23A 4 4 0 0 1 15 26l 1 1Z",
   );
 });
 

@@ -91,21 +91,3 @@ export function hatchBox(width: number, height: number, inset: number, step: num
   }
   return path;
 }
-
-/** For each absolute command, the axis of each of its arguments. */
-const AXES: Record<string, string> = { H: "x", V: "y", A: "-----xy" };
-
-/** Moves a path that starts with an absolute `M`. */
-export function translatePath(d: string, dx: number, dy: number): string {
-  if (dx === 0 && dy === 0) return d;
-  let axes = "";
-  let index = 0;
-  return d.replace(/[a-z]|-?\d*\.?\d+(?:e-?\d+)?/gi, (token) => {
-    if (token >= "A") {
-      [axes, index] = [token < "a" ? (AXES[token] ?? "xy") : "-", 0];
-      return token;
-    }
-    const axis = axes[index++ % axes.length];
-    return axis === "-" ? token : ` ${fix(Number(token) + (axis === "x" ? dx : dy))}`;
-  });
-}

@@ -1,7 +1,7 @@
 // Keeps SVG elements in sync with marks. Scenes are rebuilt at every step, and comparing their plain
 // data is much cheaper than a reactive block per mark.
 import { cssInk, fix, isGroup, isText, type Mark, transformOf } from "./marks";
-import { translatePath } from "./outlines";
+import { translatePath } from "./translate-path";
 
 type Attributes = Record<string, string | number | undefined>;
 /** A mark, and the sum of all translations that apply to it. */
