@@ -18,7 +18,7 @@ async function flagsAfter(sid: number, ...lines: string[]): Promise<string[]> {
 test("a transfer under a new leader shows its progress beside initLimit", async () => {
   expect(await flagsAfter(1, ...SIZES, "crash 3", "start 1", "advance 12s")).toEqual([
     "receiving snapshot 34%",
-    "initLimit · 10 s left",
+    "initLimit · 9.8 s left",
   ]);
 });
 

@@ -1,6 +1,7 @@
 // The flags of a server that works on a large snapshot: its progress, and the timeout that it races.
 import type { ServerFrame, SnapshotFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
+import { secondsLeftText } from "../pieces/timer-ring";
 import type { Flag } from "./flag";
 
 function percentDone({ total_us, ends_us, left_us }: SnapshotFrame, at_us: number): number {
@@ -8,12 +9,13 @@ function percentDone({ total_us, ends_us, left_us }: SnapshotFrame, at_us: numbe
   return Math.floor(100 * (1 - Math.min(1, left / total_us)));
 }
 
-const secondsLeft = ({ limit_us }: SnapshotFrame, at_us: number): number | null =>
-  limit_us === null ? null : Math.ceil(Math.max(0, limit_us - at_us) / 1e6);
+/** Reads like the leader's timer, which may count down to the same moment. */
+const timeLeft = ({ limit_us }: SnapshotFrame, at_us: number): string =>
+  limit_us === null ? "" : secondsLeftText(Math.max(0, limit_us - at_us));
 
 /** Changes whenever the text of a server's flags does. */
 export const snapshotKey = ({ snapshot }: ServerFrame, at_us: number): string =>
-  snapshot ? `${percentDone(snapshot, at_us)} ${secondsLeft(snapshot, at_us)}` : "";
+  snapshot ? `${percentDone(snapshot, at_us)} ${timeLeft(snapshot, at_us)}` : "";
 
 export function snapshotFlags({ snapshot }: ServerFrame, at_us: number): Flag[] {
   if (!snapshot) return [];
@@ -29,7 +31,7 @@ export function snapshotFlags({ snapshot }: ServerFrame, at_us: number): Flag[] 
   };
   if (limit_us === null) return [progress];
 
-  const time = `${secondsLeft(snapshot, at_us)} s`;
+  const time = timeLeft(snapshot, at_us);
   const limit: Flag = {
     topic: "initLimit",
     text: `initLimit · ${t("stage.timeLeft", { time })}`,

@@ -12,7 +12,11 @@ const NOTCHES_MAX = 12;
 /** `1.6 s`, or `120 ms` for a short wait. */
 export function timeLeftText({ due_us, span_us }: Deadline, at_us: number): string {
   const left_us = Math.max(0, due_us - at_us);
-  if (span_us < 1e6) return `${Math.round(left_us / 1e4) * 10} ms`;
+  return span_us < 1e6 ? `${Math.round(left_us / 1e4) * 10} ms` : secondsLeftText(left_us);
+}
+
+/** Rounds up, to tenths in the last ten seconds. */
+export function secondsLeftText(left_us: number): string {
   return left_us > 9.9e6
     ? `${Math.ceil(left_us / 1e6)} s`
     : `${(Math.ceil(left_us / 1e5) / 10).toFixed(1)} s`;
