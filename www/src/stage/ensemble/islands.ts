@@ -49,11 +49,12 @@ function captionItem({ caption, index }: Frame, notes: Note[], name: string): It
 }
 
 function lineOf(
-  { hosts }: Frame,
+  { hosts, caption }: Frame,
   layout: Layout,
   picture: Picture,
   { counts, hidden, isBySize }: IslandContent,
 ): CountLine | null {
+  if (caption.height === 0 && layout.islands.length < 2) return null;
   const size = layout.metrics.font + 1;
   const hasVerdict = isBySize && !picture.situation?.has_weights;
   const count = counts.find(({ sid }) => hosts.includes(serverHost(sid)));
