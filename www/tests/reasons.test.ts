@@ -10,6 +10,9 @@ import { placeMessages } from "../src/stage/ensemble/message-positions";
 import { hiddenAt } from "../src/stage/ensemble/detail-levels";
 import { describeDeadlines } from "../src/stage/ensemble/panels/content";
 import { buildScene } from "../src/stage/ensemble/scene";
+import { overlaps } from "../src/stage/ensemble/geometry";
+import { lightAround } from "../src/stage/ensemble/see-as-host";
+import { defined } from "./support/defined";
 import { loadCore } from "./support/real";
 import { labAfter, pictureOf } from "./support/scripted";
 import { STAGES, textsOf } from "./support/stage-defects";
@@ -52,6 +55,17 @@ test("a leader that is cut off shows its ACKs, and its followers what they will 
     "S3 has 1 of 3 ACKs for 1:2: 2 are needed",
   );
   for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
+});
+
+test.each([200, 240, 400])("a viewpoint's light covers no other host: %i px", async (height) => {
+  const picture = await after("c1: create /a", "advance 5s");
+  for (const viewpoint of ["s1", "s2", "s3", "c1"]) {
+    const options = { width: 376, height, corners: [0, 0] as const, path: null, viewpoint };
+    const { layout, hosts } = defined(buildScene(picture, { ...STAGE, ...options }));
+    const light = defined(lightAround(layout, viewpoint));
+    const covered = hosts.filter(({ boxes }) => boxes.some((box) => overlaps(box, light)));
+    expect([layout.shape, ...covered.map(({ key }) => key)]).toEqual(["rows", viewpoint]);
+  }
 });
 
 test("a client between attempts to open another session has not crashed", async () => {

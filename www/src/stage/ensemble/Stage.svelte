@@ -16,12 +16,11 @@
   import { Cache, deduplicator } from "../../ui/cache";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
-  import { cropped, grown, outline, union } from "./geometry";
+  import { grown, outline } from "./geometry";
   import { isPlainPicture, pieceElement } from "../plain-picture";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
   import { keyItem } from "./legend-strip";
-  import { cellOf, type Layout } from "./layout";
-  import { areasOf } from "./layout/cell";
+  import type { Layout } from "./layout";
   import { METRICS } from "./layout/sizes";
   import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
@@ -35,7 +34,7 @@
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
   import TimerLayer from "./TimerLayer.svelte";
-  import { ownPicture } from "./see-as-host";
+  import { lightAround, ownPicture } from "./see-as-host";
 
   type Props = {
     picture: Picture;
@@ -320,11 +319,7 @@
     const transform = `translate(${item?.origin.x} ${item?.origin.y})`;
     return item && { d: disc(item.box.width / 2 + 2), transform };
   });
-  /** The pool of light around the host whose view is shown. */
-  const light = $derived.by(() => {
-    const cell = scene && viewpoint && cellOf(scene.layout, viewpoint);
-    return cell && union([...areasOf(cell), grown(cell.zone, cell.zone.width / 8)]);
-  });
+  const light = $derived(scene && viewpoint && lightAround(scene.layout, viewpoint));
   const isLit = ({ host }: Item): boolean => viewpoint !== null && host === viewpoint;
 </script>
 
@@ -349,13 +344,7 @@
   {#if scene && root}
     {@const { layout } = scene}
     <svg class="cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
-      {#if light}
-        <path
-          class="light"
-          data-theme="light"
-          d={outline(cropped(grown(light, 2), layout, 1), 20)}
-        />
-      {/if}
+      {#if light}<path class="light" data-theme="light" d={outline(light, 20)} />{/if}
       <Marks marks={backdrop(scene, selection, captioned)} />
       {#each scene.arrows as arrow (arrow.from)}
         <Marks marks={arrow.marks} />{/each}

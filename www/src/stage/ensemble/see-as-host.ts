@@ -8,15 +8,16 @@ import type { Heard } from "../../engine/model/picture/host-knowledge";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { client as pawn } from "../pieces/client";
-import type { Mark } from "../pieces/marks";
+import type { Box, Mark } from "../pieces/marks";
 import { messageName } from "../pieces/message";
 import { disc } from "../pieces/outlines";
 import { serverPiece, type ServerLook } from "../pieces/server";
 import { label } from "../pieces/text";
 import { textLine } from "./figure-rows";
-import { union } from "./geometry";
+import { cropped, grown, union } from "./geometry";
 import { cellItem } from "./host-items";
 import { cellOf, type Layout } from "./layout";
+import { areasOf } from "./layout/cell";
 import type { Item } from "./scene-items";
 import { trackBetween, trackPath } from "./link-routes";
 
@@ -132,4 +133,22 @@ export function beliefs(
     ];
   });
   return { items, links };
+}
+
+/** The pool of light around the host whose view is shown. */
+export function lightAround(layout: Layout, host: Host): Box | undefined {
+  const cell = cellOf(layout, host);
+  if (!cell) return undefined;
+  const padded = grown(union([...areasOf(cell), grown(cell.zone, cell.zone.width / 8)]), 2);
+  const light = cropped(padded, layout, 1);
+  if (layout.shape !== "rows") return light;
+
+  // Rows leave little room between them, and the light must not cover their text.
+  const others = [...layout.servers.values(), ...layout.clients.values()]
+    .filter((other) => other !== cell)
+    .map((other) => union(areasOf(other)));
+  const above = others.filter(({ y }) => y < cell.anchor.y).map(({ y, height }) => y + height);
+  const below = others.filter(({ y }) => y > cell.anchor.y).map(({ y }) => y);
+  const top = Math.max(light.y, ...above);
+  return { ...light, y: top, height: Math.min(light.y + light.height, ...below) - top };
 }
