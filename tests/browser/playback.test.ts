@@ -94,6 +94,56 @@ test("messages and the handle follow the cursor between two steps", async ({ lab
   await close();
 });
 
+test("a moving message keeps its animation when other messages arrive", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await opened(page);
+  const { steps, most } = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all"]);
+    await lab.player.runUntilQuiet();
+    const drawings = new Map<Animation, Set<string>>();
+    for (let position = 0; position < 80; position += 1) {
+      lab.player.seekPosition(position, 1e-6 * (1 + position));
+      await new Promise<void>(queueMicrotask);
+      const messages = [...document.querySelectorAll<HTMLElement>("[data-stage] [data-message]")];
+      const drawing = messages.map(({ dataset }) => dataset["message"]).join();
+      for (const animation of messages.flatMap((message) => message.getAnimations()))
+        drawings.set(animation, new Set(drawings.get(animation)).add(drawing));
+    }
+    const sets = [...drawings.values()];
+    return {
+      steps: new Set(sets.flatMap((set) => [...set])).size,
+      most: Math.max(...sets.map(({ size }) => size)),
+    };
+  });
+  expect(steps).toBeGreaterThan(5);
+  expect(most).toBeGreaterThan(3);
+  await close();
+});
+
+test("two votes are compared in order only where playback pauses", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await opened(page);
+  const { stepped, played, compared } = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    const parts = (): Element[] => [...document.querySelectorAll("[data-enters]")];
+    const hidden = (): number =>
+      parts().filter((part) => getComputedStyle(part).visibility === "hidden").length;
+    await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all"]);
+    while (parts().length === 0) await lab.player.stepForward();
+    await new Promise<void>(queueMicrotask);
+    const stepped = hidden();
+
+    lab.player.seekPosition(0);
+    lab.player.configure({ readingTime: () => 0, byPhase: false });
+    lab.player.play();
+    while (parts().length === 0) await new Promise(requestAnimationFrame);
+    return { stepped, played: hidden(), compared: parts().length };
+  });
+  expect({ stepped, played, compared }).toEqual({ stepped: 2, played: 0, compared: 2 });
+  await close();
+});
+
 test("the stage shows the same after moving through steps as after a seek", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await opened(page);

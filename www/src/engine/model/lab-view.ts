@@ -231,6 +231,11 @@ export class LabView {
     return this.replay?.atPresent === true || this.#playback.playing;
   }
 
+  /** True while playback moves on, and does not wait for a caption to be read. */
+  get passing(): boolean {
+    return this.#playback.passing;
+  }
+
   /** True if playback stopped by itself. It resumes at the next action. */
   get resting(): boolean {
     // The end of a recording does not mean that the ensemble is idle.

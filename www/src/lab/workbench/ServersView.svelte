@@ -66,6 +66,7 @@
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );
+  const arrangement = buffered(() => (picture.servers[0]?.paxos ? "line-up" : "ring"));
   const path = buffered(() => lab.shownPath);
 
   export function describe(): string | undefined {
@@ -86,6 +87,7 @@
     corners={free}
     path={path.current}
     reduced={lab.reducedMotion}
+    passing={lab.passing}
     present={workspace.presenting}
     omitsLogs={hasBand}
     {buttons}
@@ -95,7 +97,7 @@
     {bugs}
     {focus}
     subject={workspace.spotlight}
-    arrangement={picture.servers[0]?.paxos ? "line-up" : "ring"}
+    arrangement={arrangement.current}
     {onselect}
     {onlog}
     onmenu={(selection) => onselect(selection) && actions?.openMenu()}

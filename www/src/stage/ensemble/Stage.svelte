@@ -14,6 +14,7 @@
   import { remInPixels } from "../../ui/breakpoints.svelte";
   import { backdrop } from "./backdrop";
   import { Cache, deduplicator } from "../../ui/cache";
+  import { revealInOrder } from "./comparison-steps";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
   import { grown, outline } from "./geometry";
@@ -52,6 +53,8 @@
     arrangement?: SceneOptions["arrangement"];
     /** Whether to avoid animation. */
     reduced: boolean;
+    /** True if playback does not pause at this step, which leaves no time for an animation. */
+    passing?: boolean;
     /** The znode whose value the servers show. */
     path?: string | null;
     truncated?: SceneOptions["truncated"];
@@ -82,6 +85,7 @@
     subject = null,
     arrangement,
     reduced,
+    passing = false,
     path = null,
     truncated,
     overlay,
@@ -161,6 +165,13 @@
     () => reduced,
   );
   const scene = $derived(buildScene(step, options, shownLayout.current));
+
+  const comparison = $derived(scene?.comparison);
+
+  function animateComparison(drawing: Element): (() => void) | undefined {
+    const isAnimated = comparison && untrack(() => !reduced && !passing);
+    return isAnimated ? revealInOrder(drawing) : undefined;
+  }
 
   const isCramped = $derived(
     !toy && scene !== null && scene.layout.metrics.piece * scene.layout.zoom < METRICS.small.piece,
@@ -350,7 +361,12 @@
         <Marks marks={arrow.marks} />{/each}
     </svg>
     <TimerLayer {scene} picture={visible} {scale} {moving} {reduced} lit={viewpoint} />
-    <svg class="cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+    <svg
+      class="cover"
+      viewBox="0 0 {layout.width} {layout.height}"
+      aria-hidden="true"
+      {@attach animateComparison}
+    >
       {#if selectionRing}<path class="ring" data-export="skip" {...selectionRing} />{/if}
       {#each [...strip, ...items] as item (item.key)}
         <g

@@ -1,5 +1,5 @@
 // What a scene is built from, and its parts.
-import type { Host, LogEntry, ServerFrame, Sid } from "../../engine/types";
+import type { Host, LogEntry, ServerFrame, Sid, VoteDecision } from "../../engine/types";
 import type { Picture, Selection } from "../../engine/model/picture/picture";
 import type { Box, Mark, Point, Size } from "../pieces/marks";
 import type { Subject } from "../subject";
@@ -67,6 +67,8 @@ export type Scene = {
   /** The servers whose state the scene shows. */
   servers: readonly ServerFrame[];
   hosts: Item[];
+  /** The two votes that a host's cell compares. */
+  comparison: VoteDecision | undefined;
   /** The captions of islands and sites, and the labels of links. */
   notes: Item[];
   links: Link[];

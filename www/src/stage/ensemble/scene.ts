@@ -99,6 +99,7 @@ export function buildScene(
     hidden,
     servers: picture.servers,
     hosts: [...hosts, ...believed.items],
+    comparison: context.comparison,
     notes: [...islands.notes, ...sites.notes, ...labels.items],
     links,
     arrows,

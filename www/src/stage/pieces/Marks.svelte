@@ -23,19 +23,4 @@
   :global([data-motion]) g :global([data-eased]) {
     transition: fill 300ms;
   }
-
-  /* A fade would make the browser divide the stage into layers, and draw them in every frame. */
-  :global([data-motion]) g :global([data-enters]) {
-    animation: enter 0s 200ms backwards;
-  }
-
-  :global([data-motion]) g :global([data-enters="third"]) {
-    animation-delay: 450ms;
-  }
-
-  @keyframes enter {
-    from {
-      visibility: hidden;
-    }
-  }
 </style>

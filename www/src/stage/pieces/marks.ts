@@ -49,7 +49,7 @@ export type GroupMark = {
   topic?: { name: string; box: Box };
   /** Hidden while a lesson waits for a prediction. */
   spoiler?: boolean;
-  /** Its turn in the comparison of two votes. It appears then, unless motion is reduced. */
+  /** Its turn in the comparison of two votes. It appears then, if the comparison is animated. */
   enters?: "second" | "third";
 };
 

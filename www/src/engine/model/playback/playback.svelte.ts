@@ -161,6 +161,11 @@ export class Playback {
     return this.#playing;
   }
 
+  get passing(): boolean {
+    const { story } = this;
+    return this.#playing && story !== null && this.#rate(story) > 0;
+  }
+
   get resting(): boolean {
     return this.#rest !== null;
   }
@@ -489,11 +494,11 @@ export class Playback {
   /** Whether anything happens after the cursor. `unknown`: the simulator must first look further ahead. */
   #outlook(story: Story): "eventful" | "calm" | "unknown" {
     const { record, position } = this;
-    if (!record || this.#hasPlan) return "eventful";
+    if (!record) return "eventful";
     const news_us = story.timeAt(this.#lastNews(story));
     const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
     const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
-    if (!isSettled || hasNewEnding) return "eventful";
+    if (!isSettled || hasNewEnding || this.#hasPlan) return "eventful";
     const isKnown =
       story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
     return isKnown ? "calm" : "unknown";
