@@ -5,7 +5,7 @@ import { pausedTab, type Tab } from "./tab";
 import { quantile, type Row } from "./table";
 
 const WATCH_MS = 3_000;
-const ROUNDS = 7;
+const ROUNDS = 21;
 const PLAY_MS = 15_000;
 
 /** Issues writes until `messages` are in flight, and returns that position. */
@@ -41,10 +41,10 @@ const election = (tab: Tab, servers: number, revision = 4): Promise<number> =>
   tab.page.evaluate(
     async ({ servers, revision }) => {
       const { lab } = window.zablab;
-      await lab.opener.open(
-        `zablab script 2\ngiven revision ${revision}\ngiven servers ${servers}\n`,
-        ["start all", "c1: connect 1"],
-      );
+      // The baselines cannot read a later version.
+      const script = `zablab script 1\ngiven revision ${revision}\ngiven servers ${servers}\n`;
+      if (!(await lab.opener.open(script, ["start all", "c1: connect 1"])))
+        throw new Error("the page does not open the election");
       return lab.cursor.position;
     },
     { servers, revision },
@@ -191,10 +191,13 @@ export async function sideBySide(baseline: string): Promise<Row[]> {
     }
   }
   for (const { tab } of builds) await tab.close();
-  const [before = NaN, now = NaN] = builds.map(({ rates }) => quantile(rates, 0.5));
+  const [before = [], now = []] = builds.map(({ rates }) => rates);
+  // The machine's speed drifts, so only the rates of one round are compared.
+  const ratios = now.map((rate, round) => rate / (before[round] ?? NaN));
   const measure = "5 servers, no pauses: CPU 4 times slower";
   return [
-    { measure: `${measure}, baseline`, figure: before, unit: "fps" },
-    { measure, figure: now, unit: "fps", least: 0.95 * before },
+    { measure: `${measure}, baseline`, figure: quantile(before, 0.5), unit: "fps" },
+    { measure, figure: quantile(now, 0.5), unit: "fps" },
+    { measure, figure: quantile(ratios, 0.5), unit: "× baseline", least: 0.95 },
   ];
 }
