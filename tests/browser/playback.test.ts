@@ -121,6 +121,43 @@ test("a moving message keeps its animation when other messages arrive", async ({
   await close();
 });
 
+test("a message that gets another place slides there", async ({ lab }) => {
+  const { page, close } = await lab.open({ greeted: true });
+  await opened(page);
+  const { longest, slides } = await page.evaluate(async () => {
+    const { lab } = window.zablab;
+    await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all", "c1: connect 1"]);
+    await lab.player.runUntilQuiet();
+    const first = lab.position;
+    await lab.edits.act("c1: create /a");
+    await lab.player.runUntilQuiet();
+    const last = lab.position;
+    lab.player.seekPosition(first);
+
+    let before = new Map<Element, DOMPoint>();
+    let [longest, slides] = [0, 0];
+    // No time passes, so every slide stays at its start.
+    for (let story = lab.storyNow; lab.position < last; story += 4) {
+      lab.player.seekStory(story);
+      await new Promise<void>(queueMicrotask);
+      const now = new Map<Element, DOMPoint>();
+      for (const message of document.querySelectorAll("[data-stage] [data-message]")) {
+        const { x, y, width, height } = message.getBoundingClientRect();
+        const center = new DOMPoint(x + width / 2, y + height / 2);
+        const old = before.get(message) ?? center;
+        longest = Math.max(longest, Math.hypot(center.x - old.x, center.y - old.y));
+        slides = Math.max(slides, message.getAnimations().length - 1);
+        now.set(message, center);
+      }
+      before = now;
+    }
+    return { longest, slides };
+  });
+  expect(slides).toBeGreaterThan(0);
+  expect(longest).toBeLessThan(15);
+  await close();
+});
+
 test("two votes are compared in order only where playback pauses", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await opened(page);
@@ -135,6 +172,7 @@ test("two votes are compared in order only where playback pauses", async ({ lab 
     const stepped = hidden();
 
     lab.player.seekPosition(0);
+    await new Promise<void>(queueMicrotask);
     lab.player.configure({ readingTime: () => 0, byPhase: false });
     lab.player.play();
     while (parts().length === 0) await new Promise(requestAnimationFrame);

@@ -1,13 +1,15 @@
 <!-- Draws the messages. Each is its own element, so that moving it repaints nothing else. -->
 <script lang="ts">
+  import { untrack } from "svelte";
+
   import type { FlightNow } from "../../engine/model/picture/picture";
   import Marks from "../pieces/Marks.svelte";
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../../ui/glide";
   import { isEqual } from "../../ui/cache";
-  import { grown, outline } from "./geometry";
+  import { centerOf, grown, outline } from "./geometry";
   import { pointAt } from "./link-routes";
-  import { shareAt, traveledBy } from "./message-glide";
+  import { boxAt, shareAt, traveledBy } from "./message-glide";
   import type { PlacedMessage } from "./message-positions";
 
   type Props = {
@@ -24,8 +26,10 @@
   };
   let { messages, flights, scale, selected, moving, reduced }: Props = $props();
 
-  /** The duration of the transition in the style sheet. */
-  const EASE_MS = 120;
+  /** A slide adds to the position, which may be changing too. */
+  const SLIDE = { duration: 120, easing: "ease-out", composite: "add" } as const;
+  /** A message that is placed further from its last position than this many pixels slides there. */
+  const JUMP_MAX = 6;
 
   /** Text on a layer between two pixels is blurred. */
   const snapped = (length: number): number =>
@@ -48,36 +52,57 @@
   /** Moving an element in the document is expensive, so only `z-index` follows the order of drawing. */
   const ordered = $derived([...messages].sort((a, b) => (a.message.id < b.message.id ? -1 : 1)));
 
-  type Gliding = Glide & { placed: PlacedMessage; element: HTMLElement; path: Point[] };
-  let glides: Gliding[] = [];
+  /** `traveled` is the part of its animation at which a message was last drawn. */
+  type Drawn = { placed: PlacedMessage; traveled: number; motion: Motion | null };
+  type Motion = Glide & { path: Point[] };
+  let drawn = new Map<Element, Drawn>();
 
-  function stop({ element, cancel }: Gliding): void {
-    // A transition would not start where the message has stopped.
-    if (!moving && element.isConnected) {
-      const transform = [getComputedStyle(element).transform, element.style.transform];
-      element.animate({ transform }, { duration: EASE_MS, easing: "ease-out" });
-    }
-    cancel();
+  /** Eases a change of place, such as past the obstacle at which a message has waited. */
+  function slide(element: Element, before: Drawn, after: Drawn): void {
+    // A message that keeps moving would have left its last position anyway.
+    const keepsMoving = before.motion && after.motion;
+    const traveled = keepsMoving ? traveledBy(before.placed, flights) : before.traveled;
+    const from = centerOf(boxAt(before.placed, traveled));
+    const to = centerOf(boxAt(after.placed, after.traveled));
+    const [x, y] = [(from.x - to.x) * scale, (from.y - to.y) * scale];
+    const transform = [`translate(${x}px, ${y}px)`, "translate(0, 0)"];
+    if (Math.hypot(x, y) > JUMP_MAX) element.animate({ transform }, SLIDE);
+  }
+
+  function draw(element: Element, placed: PlacedMessage, before: Drawn | undefined): Drawn {
+    if (!isGliding) return { placed, traveled: 0, motion: null };
+    const path = pathOf(placed);
+    const isKept = before?.motion && isEqual(before.motion.path, path);
+    const motion = isKept ? before.motion : { path, ...glide(element, path) };
+    return { placed, traveled: untrack(() => traveledBy(placed, flights)), motion };
   }
 
   function follow({ children }: Element): void {
-    const previous = glides;
-    glides = (isGliding ? ordered : []).map((placed, index) => {
-      const element = children[index] as HTMLElement;
-      const path = pathOf(placed);
-      const kept = previous.find((one) => one.element === element && isEqual(one.path, path));
-      return Object.assign(kept ?? { element, path, ...glide(element, path) }, { placed });
-    });
-    for (const one of previous) if (!glides.includes(one)) stop(one);
+    const previous = drawn;
+    drawn = new Map();
+    for (const [index, placed] of ordered.entries()) {
+      const element = children[index] as Element;
+      const before = previous.get(element);
+      const after = draw(element, placed, before);
+      if (before && !reduced) untrack(() => slide(element, before, after));
+      drawn.set(element, after);
+    }
+    for (const [element, { motion }] of previous) {
+      if (motion !== drawn.get(element)?.motion) motion?.cancel();
+    }
 
+    if (!isGliding) return;
     $effect(() => {
       const now = flights;
-      for (const { placed, seek } of glides) seek(shareAt(placed, traveledBy(placed, now)));
+      for (const one of drawn.values()) {
+        one.traveled = traveledBy(one.placed, now);
+        one.motion?.seek(shareAt(one.placed, one.traveled));
+      }
     });
   }
 </script>
 
-<div class="layer" class:eased={!moving && !reduced} {@attach follow}>
+<div class="layer" {@attach follow}>
   {#each ordered as { message, piece, form, point, priority } (message.id)}
     {@const { x, y, width, height } = piece.box}
     <div
@@ -116,10 +141,6 @@
     cursor: pointer;
     pointer-events: auto;
     will-change: transform;
-  }
-
-  .eased > .message {
-    transition: transform 120ms ease-out;
   }
 
   svg {
