@@ -25,23 +25,25 @@ const GAP = 5;
 const LEAST_TILE_WIDTH = 54;
 /** The room for what precedes the first column. */
 const EARLIER_WIDTH = 48;
+/** Older entries seldom matter to a step, and they make a seek slow. The Logs view has them. */
+const COLUMNS_MAX = 12;
 
 const cachedTile = memoized(
   (zxid: Zxid, state: TileState, tile: Columns["tile"]) => logTile(zxid, state, tile),
   256,
 );
 
-function columnsOf({ columns, rows }: Table, space: Size): Columns {
+function columnsOf({ columns, rows }: Table, space: Size, most: number): Columns {
   const height = Math.min(26, rowPitch(rows.length, space) - 3);
   const size = height < 22 ? 12 : 13;
   const widths = columns.map((zxid) => (zxid ? tileWidth(zxid, size) : 0));
   const width = Math.max(LEAST_TILE_WIDTH, ...widths);
   const pitch = width + GAP;
   const tile = { width, height, size };
-  if (columns.length * pitch <= space.width - ROWS_LEFT)
+  if (columns.length <= most && columns.length * pitch <= space.width - ROWS_LEFT)
     return { first: 0, left: ROWS_LEFT, pitch, tile };
   const left = ROWS_LEFT + EARLIER_WIDTH;
-  const count = Math.max(1, Math.floor((space.width - left) / pitch));
+  const count = Math.min(most, Math.max(1, Math.floor((space.width - left) / pitch)));
   return { first: columns.length - count, left, pitch, tile };
 }
 
@@ -141,7 +143,8 @@ export function drawLogs(
   marked: Marked,
   zxids: readonly string[] = [],
 ): Mark[][] {
-  const columns = columnsOf(table, space);
+  const namesEntries = marked !== null || zxids.length > 0;
+  const columns = columnsOf(table, space, namesEntries ? Infinity : COLUMNS_MAX);
   const pitch = rowPitch(table.rows.length, space);
   const shown = table.columns.length - columns.first;
   const right = Math.max(columns.left + shown * columns.pitch, textWidth(t("view.logs"), HEADING));
