@@ -38,21 +38,19 @@ function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry
   });
 }
 
-const ARROW_POINTS = [0, 6, 12, 18, 24].map((x) => ({ x, y: 7 }));
-const SYMBOLS = {
-  vote: sized(24, 14, arrowMarks(ARROW_POINTS, 3.5)),
-  ring: sized(14, 14, [{ d: arc(6, 0.7), dx: 7, dy: 7, stroke: "m-heartbeat", width: 3 }]),
-  viewer: sized(16, 16, [at(0, 0, flag("", "viewer").marks, { scale: 0.8 })]),
-};
-
 function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entry[] {
+  const points = [0, 6, 12, 18, 24].map((x) => ({ x, y: 7 }));
+  const ring = { d: arc(6, 0.7), dx: 7, dy: 7, stroke: "m-heartbeat", width: 3 };
   const hasViewerFact = [...notes, ...hosts].some(({ marks }) =>
     marks.some((mark) => isGroup(mark) && mark.spoiler && mark.topic?.name !== "violation"),
   );
-  const isShown = { vote: arrows.length > 0, ring: hasRings, viewer: hasViewerFact };
-  return (["vote", "ring", "viewer"] as const)
-    .filter((name) => isShown[name])
-    .map((name) => ({ symbol: SYMBOLS[name], texts: [t(`stage.key.${name}`)] }));
+  const eye = at(0, 0, flag("", "viewer").marks, { scale: 0.8 });
+  const entries: [unknown, Piece, string][] = [
+    [arrows.length, sized(24, 14, arrowMarks(points, 3.5)), t("stage.key.vote")],
+    [hasRings, sized(14, 14, [ring]), t("stage.key.ring")],
+    [hasViewerFact, sized(16, 16, [eye]), t("stage.key.viewer")],
+  ];
+  return entries.flatMap(([isShown, symbol, text]) => (isShown ? { symbol, texts: [text] } : []));
 }
 
 /** The messages that have no room for their names. A vote's ballot explains itself. */
