@@ -81,4 +81,8 @@ export const firstRun: Promise<readonly Known[]> | null =
   ) ?? null;
 
 // The simulator's download fills the time in which the lab is drawn.
-if (opensAtLab && !story) void Promise.all([messages, firstRun]).then(preloadWorker());
+if (opensAtLab && !story) {
+  Promise.all([messages, firstRun])
+    .then(preloadWorker())
+    .catch(() => undefined);
+}
