@@ -26,7 +26,7 @@
   };
   let { messages, flights, scale, selected, moving, reduced }: Props = $props();
 
-  /** A slide adds to the position, which may be changing too. */
+  /** A slide adds to any earlier one. It leaves `transform` to the position, which may be changing. */
   const SLIDE = { duration: 120, easing: "ease-out", composite: "add" } as const;
   /** A message that is placed further from its last position than this many pixels slides there. */
   const JUMP_MAX = 6;
@@ -55,7 +55,7 @@
   /** `traveled` is the part of its animation at which a message was last drawn. */
   type Drawn = { placed: PlacedMessage; traveled: number; motion: Motion | null };
   type Motion = Glide & { path: Point[] };
-  let drawn = new Map<Element, Drawn>();
+  let drawn: ReadonlyMap<Element, Drawn> = new Map();
 
   /** Eases a change of place, such as past the obstacle at which a message has waited. */
   function slide(element: Element, before: Drawn, after: Drawn): void {
@@ -65,8 +65,8 @@
     const from = centerOf(boxAt(before.placed, traveled));
     const to = centerOf(boxAt(after.placed, after.traveled));
     const [x, y] = [(from.x - to.x) * scale, (from.y - to.y) * scale];
-    const transform = [`translate(${x}px, ${y}px)`, "translate(0, 0)"];
-    if (Math.hypot(x, y) > JUMP_MAX) element.animate({ transform }, SLIDE);
+    const translate = [`${x}px ${y}px`, "0 0"];
+    if (Math.hypot(x, y) > JUMP_MAX) element.animate({ translate }, SLIDE);
   }
 
   function draw(element: Element, placed: PlacedMessage, before: Drawn | undefined): Drawn {
@@ -79,14 +79,15 @@
 
   function follow({ children }: Element): void {
     const previous = drawn;
-    drawn = new Map();
-    for (const [index, placed] of ordered.entries()) {
-      const element = children[index] as Element;
-      const before = previous.get(element);
-      const after = draw(element, placed, before);
-      if (before && !reduced) untrack(() => slide(element, before, after));
-      drawn.set(element, after);
-    }
+    drawn = new Map(
+      ordered.map((placed, index) => {
+        const element = children[index] as Element;
+        const before = previous.get(element);
+        const after = draw(element, placed, before);
+        if (before && !reduced) untrack(() => slide(element, before, after));
+        return [element, after];
+      }),
+    );
     for (const [element, { motion }] of previous) {
       if (motion !== drawn.get(element)?.motion) motion?.cancel();
     }
