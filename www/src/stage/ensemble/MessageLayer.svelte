@@ -26,7 +26,7 @@
   };
   let { messages, flights, scale, selected, moving, reduced }: Props = $props();
 
-  /** A slide adds to any earlier one. It leaves `transform` to the position, which may be changing. */
+  /** A slide adds to any earlier one. It leaves `transform` to the changing position. */
   const SLIDE = { duration: 120, easing: "ease-out", composite: "add" } as const;
   /** A message that is placed further from its last position than this many pixels slides there. */
   const JUMP_MAX = 6;
