@@ -27,7 +27,10 @@
   let { messages, flights, scale, selected, moving, reduced }: Props = $props();
 
   /** A slide adds to any earlier one. It leaves `transform` to the changing position. */
-  const SLIDE = { duration: 120, easing: "ease-out", composite: "add" } as const;
+  const SLIDE = { easing: "ease-out", composite: "add" } as const;
+  const SLIDE_MIN_MS = 120;
+  /** A long slide takes longer, or it would look like a jump. */
+  const SLIDE_MS_PER_PIXEL = 2.5;
   /** A message that is placed further from its last position than this many pixels slides there. */
   const JUMP_MAX = 6;
 
@@ -66,7 +69,9 @@
     const to = centerOf(boxAt(after.placed, after.traveled));
     const [x, y] = [(from.x - to.x) * scale, (from.y - to.y) * scale];
     const translate = [`${x}px ${y}px`, "0 0"];
-    if (Math.hypot(x, y) > JUMP_MAX) element.animate({ translate }, SLIDE);
+    const length = Math.hypot(x, y);
+    const duration = Math.max(SLIDE_MIN_MS, length * SLIDE_MS_PER_PIXEL);
+    if (length > JUMP_MAX) element.animate({ translate }, { ...SLIDE, duration });
   }
 
   function draw(element: Element, placed: PlacedMessage, before: Drawn | undefined): Drawn {

@@ -27,9 +27,9 @@
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, traveledBy } from "./message-glide";
-  import { placeMessages } from "./message-positions";
   import { accessibleLinkName, hostName } from "./accessible-names";
   import { followLayout } from "./moving-layout.svelte";
+  import { messagePlacer } from "./moving-messages";
   import type { Item, SceneOptions, StageGeometry } from "./scene-items";
   import { buildScene, layoutOf } from "./scene";
   import { statusOf } from "./quorum-status";
@@ -186,11 +186,13 @@
   const scale = $derived(sceneScale.current);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
 
+  const placeMessages = messagePlacer();
   // Between steps, messages only glide, so that their forms do not flicker.
   const messages = $derived.by(() => {
     void [step, reduced && picture];
-    const flights = untrack(() => visible.flights);
-    return scene ? placeMessages(scene, flights, { selected: selectedId, focus: highlighted }) : [];
+    const { flights, cursor } = untrack(() => visible);
+    const moment = { flights, cursor, isMoving: moving && !reduced };
+    return scene ? placeMessages(scene, moment, { selected: selectedId, focus: highlighted }) : [];
   });
   const status = $derived(
     viewpoint || hidden?.includes("status")

@@ -55,6 +55,8 @@ type Board = {
 
 /** The distance between the positions that are tried along a link. */
 const STEP = 12;
+/** A message on its course is placed at most this many steps from where it has got to. */
+const COURSE_STEPS = 3;
 /** A label that is moved to the left or right keeps this much of its end on its link. */
 const LABEL_END = 14;
 /** For each form, the number of messages above which only important ones are drawn in it. */
@@ -115,10 +117,13 @@ function isFolded(board: Board, request: Request): boolean {
   return folds && board.placed.some(({ track }) => track === request.lane.track);
 }
 
+const isLarger = (form: MessageForm, other: MessageForm): boolean =>
+  MESSAGE_FORMS.indexOf(form) < MESSAGE_FORMS.indexOf(other);
+
 /** Finds the largest form of a message that has a place. */
 function choose(board: Board, request: Request): Choice | null {
   const { scene, flights } = board;
-  const { now, lane, priority, share } = request;
+  const { now, lane, priority, share, course } = request;
   const crowd = flights.length;
   const otherLinks = linesOf(scene, linkName(now.flight.from, now.flight.to));
 
@@ -136,7 +141,11 @@ function choose(board: Board, request: Request): Choice | null {
       continue;
 
     const avoids = form === "token" ? null : otherLinks;
-    const spot = spotOnLink(board, request, piece.box, avoids);
+    // A moving label crosses other links anyway, so it stays on one rather than shrinks.
+    const mayCover = avoids !== null && course !== null && !isLarger(form, course.form);
+    const spot =
+      spotOnLink(board, request, piece.box, avoids) ??
+      (mayCover ? spotOnLink(board, request, piece.box, null) : null);
     if (spot) return { ...spot, form, piece, avoids };
   }
 
@@ -165,8 +174,9 @@ function put({ taken, placed }: Board, request: Request, choice: Choice): void {
   placed.push({ ...choice, message, box, stacked: [], track, progress, lastShare, priority });
 }
 
-/** Links are FIFO, so a message must not be drawn ahead of an older one. */
-function allowedShares({ placed }: Board, { now, lane, last }: Request): [number, number] {
+/** Links are FIFO, so a message must not be drawn ahead of an older one. Nor does it turn back. */
+function allowedShares({ placed }: Board, request: Request): [number, number] {
+  const { now, lane, last, share, course } = request;
   const ageOf = (id: string): number => -lane.flights.findIndex(({ flight }) => flight.id === id);
   let low = Math.max(0, lane.first - 0.1);
   let high = last + (now.cut ? 0 : 0.1);
@@ -175,6 +185,7 @@ function allowedShares({ placed }: Board, { now, lane, last }: Request): [number
     if (ageOf(other.message.id) > ageOf(now.flight.id)) high = Math.min(high, other.share);
     else low = Math.max(low, other.share);
   }
+  if (course) low = Math.max(low, Math.min(share, high));
   return [low, Math.max(low, high)];
 }
 
@@ -198,7 +209,7 @@ function labelShifts({ width }: Box): Shift[] {
   }));
 }
 
-/** The free position on or beside the link that is nearest to the true one. */
+/** The free position on or beside the link that is nearest to the wanted one. */
 function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | null): Spot | null {
   const { scene, taken } = board;
   const { track } = request.lane;
@@ -214,7 +225,8 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
 
   const [low, high] = allowedShares(board, request);
   const step = STEP / track.length;
-  const furthest = Math.max(request.share - low, high - request.share) / step;
+  const toEnds = Math.max(request.share - low, high - request.share) / step;
+  const furthest = request.course ? Math.min(toEnds, COURSE_STEPS) : toEnds;
   let best: Spot | null = null;
   let lowest = Infinity;
   for (const { offset, dx, cost } of shifts) {

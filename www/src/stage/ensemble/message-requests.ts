@@ -2,19 +2,28 @@
 import type { Host } from "../../engine/types";
 import type { FlightNow } from "../../engine/model/picture/picture";
 import type { Box, Point } from "../pieces/marks";
+import type { MessageForm } from "../pieces/message";
 import { cachePer } from "../../ui/cache";
 import { distanceToBox } from "./geometry";
 import { pointAt, trackBetween, type Track } from "./link-routes";
 import type { Scene } from "./scene-items";
+
+/** Where a moving message has got to, and its form and progress when it was last placed. */
+export type Course = { track: Track; share: number; form: MessageForm; progress: number };
 
 export type MessageOptions = {
   /** The id of the selected message. */
   selected: string | null;
   /** The hosts that the caption is about. */
   focus?: ReadonlySet<Host> | undefined;
+  /** The courses of the messages that have been moving, by id. */
+  courses?: ReadonlyMap<string, Course> | undefined;
 };
 
 const SAMPLES = 40;
+/** A message that has waited, and is this far behind its true position, is placed further on. */
+const LAG_MAX = 48;
+const CATCH_UP = 24;
 
 /** The shares of a track between its hosts, and the share at which a partition stops a message. */
 type VisiblePart = { first: number; last: number; blockedAt: number };
@@ -61,7 +70,7 @@ function lanesOf(scene: Scene, flights: readonly FlightNow[]): Lane[] {
   return [...lanes.values()];
 }
 
-/** `share` is the true position, `end` the one on arrival, and `last` the furthest allowed. */
+/** `share` is the wanted position, `end` the one on arrival, and `last` the furthest allowed. */
 export type Request = {
   end: number;
   now: FlightNow;
@@ -69,17 +78,30 @@ export type Request = {
   share: number;
   last: number;
   priority: number;
+  /** Set if the message must stay near where it has been drawn. */
+  course: Course | null;
 };
 
 /** Votes pile up behind a partition, where they no longer matter. */
 export const isStranded = ({ cut, held, flight }: FlightNow, { partition }: Scene): boolean =>
   cut && !held && flight.family === "election" && partition !== null;
 
+/** A selected or held message needs its label, and an earlier picture has no course to continue. */
+function continued(request: Request, course: Course | undefined): Request {
+  const { now, lane, share, priority } = request;
+  const isOnCourse = course?.track === lane.track && now.progress >= course.progress;
+  if (!isOnCourse || priority === 3 || now.held) return request;
+
+  const { length } = lane.track;
+  const isLate = (share - course.share) * length > LAG_MAX;
+  return { ...request, course, share: course.share + (isLate ? CATCH_UP / length : 0) };
+}
+
 /** Returns the requests in the order in which they are served. */
 export function requestsOf(
   scene: Scene,
   flights: readonly FlightNow[],
-  { selected, focus }: MessageOptions,
+  { selected, focus, courses }: MessageOptions,
 ): Request[] {
   // In a crowd, one message of the caption's subject keeps its name and payload.
   const featured = flights.findLast(
@@ -99,8 +121,12 @@ export function requestsOf(
       // Starting some way out separates the messages that a host sends to several others.
       const shareAt = (part: number): number =>
         lane.first + (last - lane.first) * (now.cut ? part : 0.25 + 0.6 * part);
-      return { now, lane, last, priority, share: shareAt(progress), end: shareAt(1) };
+      const share = shareAt(progress);
+      const request = { now, lane, last, priority, share, end: shareAt(1), course: null };
+      return continued(request, courses?.get(id));
     }),
   );
-  return requests.sort((a, b) => b.priority - a.priority);
+  // A new message can appear anywhere, so it gives way to one that is on its course.
+  const rankOf = ({ priority, course }: Request): number => 2 * priority + (course ? 1 : 0);
+  return requests.sort((a, b) => rankOf(b) - rankOf(a));
 }
