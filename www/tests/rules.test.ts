@@ -7,9 +7,17 @@ import { ALL_BUGS } from "../src/engine/model/setups/bugs";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { changeOf } from "../src/lab/rules/bug-lines";
 import { hitsOf, stepsOf } from "../src/lab/rules/executed-lines";
-import { linesOf, LISTING_NAMES, type ListingName, LISTINGS } from "../src/lab/rules/listings";
+import { BLOCK, latestExecution } from "../src/lab/rules/latest-execution";
+import {
+  linesOf,
+  LISTING_NAMES,
+  type ListingName,
+  listingOf,
+  LISTINGS,
+} from "../src/lab/rules/listings";
 import { type Row, rowsOf } from "../src/lab/rules/rows";
 import { ruleView } from "../src/lab/rules/rule-at-step";
+import { frame } from "./support/frames";
 import { type Played, played, playedFile } from "./support/played";
 
 const script = (lines: string): string => `${SCRIPT_HEADER}\n${lines}\n`;
@@ -43,6 +51,33 @@ test.each(LISTING_NAMES)("%s has at most 14 lines, and its Rust function exists"
   const source = await readFile(new URL(`../../core/src/${file}`, import.meta.url), "utf8");
   expect(source).toContain(`fn ${fn}(`);
   expect(linesOf(name).length).toBeLessThanOrEqual(14);
+});
+
+test("the last execution is found in an earlier block, as a search of every step finds it", async () => {
+  const { record, pictures } = await played(script("given servers 3\nstart all\nrun for 1s"));
+  const run = pictures.flatMap(({ cursor }) => record.frame(cursor.position) ?? []);
+  // Idle steps are inserted, so that a block ends in the middle of the run.
+  const idle = Array.from({ length: BLOCK - Math.floor(run.length / 2) }, () => frame(0, 0));
+  const frames = [...run.slice(0, 1), ...idle, ...run.slice(1), ...idle, ...idle].map(
+    (one, position) => ({ ...one, position }),
+  );
+  const steps = stepsOf(frames);
+  const source = { frameAt: (position: number) => frames[position] };
+
+  const blocks = new Set<number>();
+  for (const position of [frames.length - 1, BLOCK + 3, BLOCK, BLOCK - 1]) {
+    for (const name of LISTING_NAMES) {
+      const step = steps
+        .slice(0, position + 1)
+        .findLast((one) => hitsOf(one).some(({ line }) => listingOf(line) === name));
+      const found = latestExecution(source, position, [name]);
+      expect(found?.position, `${name} at ${position}`).toBe(step?.frame.position);
+      if (!step || !found) continue;
+      expect(found.hits).toEqual(hitsOf(step).filter(({ host }) => host === found.host));
+      blocks.add(Math.floor(found.position / BLOCK));
+    }
+  }
+  expect(blocks).toEqual(new Set([0, 1]));
 });
 
 test("every bug is classified, and each of its wrong lines has a text", () => {

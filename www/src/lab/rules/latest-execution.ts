@@ -1,17 +1,27 @@
 // Finds the last step, up to a position, in which a listing ran.
 import type { Host } from "../../engine/types";
-import { foldFrames, type Frames } from "../../engine/model/record/fold-frames";
+import { foldBlocks, foldFrames, type Frames } from "../../engine/model/record/fold-frames";
 import { hitsOf, type ServerHit, type Servers, stepOf } from "./executed-lines";
 import { listingOf, type ListingName } from "./listings";
 
 /** The lines that one server ran in one step. */
 export type Execution = { position: number; host: Host; hits: readonly ServerHit[] };
 
-/** `latest` has the last execution of each listing on each server, the newest first. */
+/** `latest` has the block's last execution of each listing on each server, the newest first. */
 type State = { servers: Servers; latest: readonly Entry[] };
 type Entry = { listing: ListingName; execution: Execution };
 
-const stateAt = foldFrames<State>({ servers: new Map(), latest: [] }, (state, frame) => {
+/** The steps that are searched at a time. Finding their lines takes a few milliseconds. */
+export const BLOCK = 2_048;
+
+const serversAt = foldFrames<Servers>(new Map(), (before, frame) => stepOf(before, frame).after);
+
+const stateBefore = (frames: Frames, start: number): State => ({
+  servers: start > 0 ? serversAt(frames, start - 1) : new Map(),
+  latest: [],
+});
+
+const stateAt = foldBlocks(BLOCK, stateBefore, (state, frame): State => {
   const step = stepOf(state.servers, frame);
   const all = hitsOf(step);
   let { latest } = state;
@@ -31,8 +41,11 @@ export function latestExecution(
   names: readonly ListingName[],
   host?: Host,
 ): Execution | undefined {
-  return stateAt(frames, position).latest.find(
-    ({ listing, execution }) =>
-      names.includes(listing) && (host ?? execution.host) === execution.host,
-  )?.execution;
+  const matches = ({ listing, execution }: Entry): boolean =>
+    names.includes(listing) && (host ?? execution.host) === execution.host;
+  for (let last = position; last >= 0; last -= (last % BLOCK) + 1) {
+    const found = stateAt(frames, last).latest.find(matches);
+    if (found) return found.execution;
+  }
+  return undefined;
 }

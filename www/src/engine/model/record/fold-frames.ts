@@ -16,11 +16,24 @@ export function foldFrames<T extends object>(
   initial: T,
   reduce: (state: T, frame: Frame) => T,
 ): (frames: Frames, position: number) => T {
+  return foldBlocks(Infinity, () => initial, reduce);
+}
+
+/**
+ * Like `foldFrames`, but starts again every `size` steps, from the state that `initialAt` returns.
+ * A search for something recent then need not read the whole run.
+ */
+export function foldBlocks<T extends object>(
+  size: number,
+  initialAt: (frames: Frames, start: number) => T,
+  reduce: (state: T, frame: Frame) => T,
+): (frames: Frames, position: number) => T {
   const cache = new WeakMap<Frame, T>();
   return (frames, position) => {
+    const start = position - (position % size);
     const pending: Frame[] = [];
     let cached: T | undefined;
-    for (let step = position; step >= 0 && !cached; step -= 1) {
+    for (let step = position; step >= start && !cached; step -= 1) {
       const frame = frames.frameAt(step);
       if (!frame) break;
       if (isOmitted(frame)) {
@@ -31,11 +44,14 @@ export function foldFrames<T extends object>(
       cached = cache.get(frame);
       if (!cached) pending.push(frame);
     }
-    return pending.reduceRight((state, frame, index) => {
-      const next = reduce(state, frame);
-      if (index % CHECKPOINT_INTERVAL === 0) cache.set(frame, next);
-      return next;
-    }, cached ?? initial);
+    return pending.reduceRight(
+      (state, frame, index) => {
+        const next = reduce(state, frame);
+        if (index % CHECKPOINT_INTERVAL === 0) cache.set(frame, next);
+        return next;
+      },
+      cached ?? initialAt(frames, start),
+    );
   };
 }
 
