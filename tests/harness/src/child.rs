@@ -6,7 +6,7 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, ExitStatus};
 use std::sync::mpsc::{self, Receiver};
 use std::time::Duration;
 
-use crate::wait::wait_for;
+use crate::wait::{STARTUP_TIMEOUT, wait_for, wait_until};
 
 /// A child process that is killed when dropped.
 pub struct ChildProcess(pub(crate) Child);
@@ -57,6 +57,16 @@ impl ChildProcess {
         }
     }
 
+    /// Sends SIGSTOP, and waits for its effect. On a busy machine, the threads of a process can
+    /// answer further messages until one of them has handled the signal.
+    pub(crate) fn pause(&mut self) {
+        self.signal("STOP");
+        let pid = self.id();
+        // The state is `t` while the process is traced.
+        let has_stopped = || state_of(pid).is_none_or(|state| "TtZ".contains(state));
+        assert!(wait_until(STARTUP_TIMEOUT, has_stopped), "process {pid} has not stopped");
+    }
+
     /// Sends SIGTERM. Returns the exit status, or `None` if the process outlasts `limit`.
     pub(crate) fn terminate(&mut self, limit: Duration) -> Option<ExitStatus> {
         self.signal("TERM");
@@ -83,7 +93,13 @@ pub fn signal(name: &str, pid: u32) {
 
 /// Returns true if the process exists and is not a zombie.
 pub fn is_running(pid: u32) -> bool {
-    fs::read_to_string(format!("/proc/{pid}/stat")).is_ok_and(|stat| !stat.contains(") Z "))
+    state_of(pid).is_some_and(|state| state != 'Z')
+}
+
+/// Returns the state of a process, as `ps` shows it. Needs `/proc`.
+fn state_of(pid: u32) -> Option<char> {
+    let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;
+    stat.rsplit_once(") ")?.1.chars().next()
 }
 
 /// Returns a channel that yields the lines of `reader` and closes at end of file.

@@ -114,7 +114,11 @@ impl Server {
 
     pub fn set_paused(&mut self, is_paused: bool) {
         if let Some(process) = &mut self.process {
-            process.signal(if is_paused { "STOP" } else { "CONT" });
+            if is_paused {
+                process.pause();
+            } else {
+                process.signal("CONT");
+            }
             self.is_paused = is_paused;
         }
     }

@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::io::Read;
 
+use zablab_core::types::SessionId;
 use zablab_core::wire::client::{ErrorCode, Request};
 use zablab_harness::requests::{create, get_data};
 use zablab_harness::{Fault, RawSession, STARTUP_TIMEOUT, four_letter, wait_for};
@@ -46,11 +47,17 @@ fn reconnect(cluster: &mut Cluster, path: &str, from: u16, to: u16, new: Request
 
     cluster.ensemble.inject(Fault::Pause, &[NEEDED_FOLLOWER]);
     send_and_wait(cluster, from, &mut session, &create(path));
-    wait_until_proposed(cluster, path);
+    // If the session moved any earlier, the leader would reject the write with `SessionMoved`.
+    wait_until_proposed(cluster, session.session.id, 1);
     drop(session.stream);
     let resumed = RawSession::resume(cluster.ensemble.address(to), session.session, TIMEOUTS);
     let mut session = resumed.expect("the session is alive");
     send_and_wait(cluster, to, &mut session, &new);
+    if matches!(new, Request::Create(_)) {
+        // ZooKeeper reads a request some time before it queues it. If the first write committed in
+        // between, it would not be mistaken for this one. A follower queues before it forwards.
+        wait_until_proposed(cluster, session.session.id, 2);
+    }
     cluster.ensemble.inject(Fault::Resume, &[NEEDED_FOLLOWER]);
 
     let header = session.next_header().expect("the connection stays open");
@@ -69,20 +76,23 @@ fn send_and_wait(cluster: &Cluster, server: u16, session: &mut RawSession, reque
     assert!(found.is_some(), "server {server} has not read the request");
 }
 
-/// Waits until the leader has logged the creation of `path`. If the session moved any earlier, the
-/// leader would reject the write with `SessionMoved`.
-fn wait_until_proposed(cluster: &Cluster, path: &str) {
-    let directory = cluster.ensemble.data_dir(FIRST_LEADER).join("version-2");
-    let has_path = |file: File| {
+/// Waits until the leader has logged `count` writes with the xid 1 of this session.
+fn wait_until_proposed(cluster: &Cluster, session: SessionId, count: usize) {
+    // A transaction header starts with the session id and the xid.
+    let header = [session.0.to_be_bytes().as_slice(), &1_i32.to_be_bytes()].concat();
+    let writes_in = |file: File| {
         // The rest of a log is preallocated.
         let mut start = Vec::new();
         file.take(64 * 1024).read_to_end(&mut start).expect("the log is readable");
-        start.windows(path.len()).any(|bytes| bytes == path.as_bytes())
+        start.windows(header.len()).filter(|bytes| *bytes == header).count()
     };
+
+    let directory = cluster.ensemble.data_dir(FIRST_LEADER).join("version-2");
     let found = wait_for(STARTUP_TIMEOUT, || {
         let entries = fs::read_dir(&directory).ok()?.flatten();
         let logs = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with("log."));
-        logs.flat_map(|log| File::open(log.path())).any(has_path).then_some(())
+        let logged: usize = logs.flat_map(|log| File::open(log.path())).map(writes_in).sum();
+        (logged == count).then_some(())
     });
-    assert!(found.is_some(), "the leader has not proposed {path}");
+    assert!(found.is_some(), "the leader has not proposed {count} writes of {session:?}");
 }
