@@ -48,9 +48,11 @@ function movesIn(steps: readonly Step[]): { length: number; ahead: number }[] {
     const after = place(scene, { ...picture, isMoving: true }, OPTIONS);
     const moves = after.flatMap(({ message, track, share, box }) => {
       const old = before.find((one) => one.message.id === message.id);
-      if (old?.track !== track) return [];
+      if (!old) return [];
       const traveled = traveledBy(old, picture.flights);
-      const length = distance(centerOf(boxAt(old, traveled)), centerOf(box));
+      // A message follows its link when the hosts move.
+      const from = old.track === track ? boxAt(old, traveled) : box;
+      const length = distance(centerOf(from), centerOf(box));
       return { length, ahead: (share - shareAt(old, traveled)) * track.length };
     });
     before = after;
@@ -62,6 +64,7 @@ test.for([
   ["paxos/paxos-successive-proposals", "line-up"],
   ["paxos/paxos-competing-proposals", "ring"],
   ["elections/five-server-election", "line-up"],
+  ["availability/split-brain", "line-up"],
   ["sync/sync-diff", "ring"],
 ] as const)("no message turns back or leaps in %s, as a %s", async ([name, arrangement]) => {
   const moves = movesIn(await stepsOf(name, arrangement));

@@ -9,7 +9,7 @@ import { pointAt, trackBetween, type Track } from "./link-routes";
 import type { Scene } from "./scene-items";
 
 /** Where a moving message has got to, and its form and progress when it was last placed. */
-export type Course = { track: Track; share: number; form: MessageForm; progress: number };
+export type Course = { share: number; form: MessageForm; progress: number };
 
 export type MessageOptions = {
   /** The id of the selected message. */
@@ -89,8 +89,7 @@ export const isStranded = ({ cut, held, flight }: FlightNow, { partition }: Scen
 /** A selected or held message needs its label, and an earlier picture has no course to continue. */
 function continued(request: Request, course: Course | undefined): Request {
   const { now, lane, share, priority } = request;
-  const isOnCourse = course?.track === lane.track && now.progress >= course.progress;
-  if (!isOnCourse || priority === 3 || now.held) return request;
+  if (!course || now.progress < course.progress || priority === 3 || now.held) return request;
 
   const { length } = lane.track;
   const isLate = (share - course.share) * length > LAG_MAX;

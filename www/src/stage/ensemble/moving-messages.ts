@@ -40,9 +40,9 @@ export function messagePlacer(): Placer {
 function coursesOf(last: Placement, flights: readonly FlightNow[]): Map<string, Course> {
   const courses = new Map<string, Course>();
   for (const placed of last.messages) {
-    const { message, track, form, progress } = placed;
+    const { message, form, progress } = placed;
     const share = shareAt(placed, last.isMoving ? traveledBy(placed, flights) : 0);
-    courses.set(message.id, { track, share, form, progress });
+    courses.set(message.id, { share, form, progress });
   }
   return courses;
 }
