@@ -32,11 +32,11 @@ pub fn workspace(subcommand: &str) -> Command {
     command
 }
 
-/// Compiles every target. The sample leaves out the benchmarks, which no test runs.
+/// Compiles every target. CI leaves out the benchmarks, which no test runs and Clippy checks.
 pub fn build(context: &mut Context) -> Result {
     let mut build = workspace("build");
     build.args(["--bins", "--tests", "--examples", "--message-format=json-render-diagnostics"]);
-    if context.part != Part::Sample {
+    if context.part == Part::Whole {
         build.arg("--all-targets");
     }
 
