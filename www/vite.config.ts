@@ -33,6 +33,7 @@ const LONG_TESTS = [
   "guessing",
   "link-routes",
   "long-runs",
+  "moving-messages",
   "phases",
   "playlist",
   "recording-window",

@@ -2,6 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { sweepOf } from "../../www/tests/support/part";
 import { Dice } from "../../www/tests/support/wander";
 import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
 import { prepare, reach } from "./core";
@@ -67,7 +68,7 @@ test("on random runs, the stage, the caption and the band agree in every frame",
   await page.locator("[data-row]").first().waitFor();
   await page.evaluate(`window.disagreements = ${String(disagreements)}`);
   const shown = new Set<string>();
-  for (const seed of [1, 2, 3]) {
+  for (const seed of sweepOf({ short: [1, 2], whole: [1, 2, 3] })) {
     const dice = new Dice(seed);
     const servers = seed === 1 ? 3 : 5;
     const down = new Set([servers]);

@@ -3,6 +3,7 @@
 import { expect } from "vitest";
 
 import { STORIES, TOUR } from "../../www/src/course/stories/stories";
+import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import type { Size } from "./harness";
 import { allTours, picturesOf } from "./picture-tours";
@@ -20,7 +21,7 @@ const WINDOWS: { name: string; size: Size; hasBudgets: boolean }[] = [
   { name: "laptop at 200 % zoom", size: { width: 683, height: 330 }, hasBudgets: false },
 ];
 /** One story of each view, and the one with the most hosts. */
-const SAMPLE = [TOUR, "three-data-centers", "sync-snap", "fair-lock"];
+const SAMPLE = thinned([TOUR, "sync-snap", "three-data-centers", "fair-lock"], 2);
 
 type Screen = { controls: number; words: number; pictureShare: number; showsNext: boolean };
 

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { STORIES } from "../../www/src/course/stories/stories";
+import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES } from "./harness";
 
@@ -33,7 +34,7 @@ async function finishStop(page: Page, stop: string): Promise<void> {
   await page.getByRole(isLesson ? "link" : "button", { name }).click();
 }
 
-test.for([
+const ROUTES = [
   { title: "Zab in ten minutes", stops: [TOUR], sequel: "Zab in one hour" },
   {
     title: "Zab in one hour",
@@ -50,33 +51,39 @@ test.for([
     ],
     sequel: "Be a voter",
   },
-])("$title", { timeout: 240_000 }, async ({ title, stops, sequel }, { lab }) => {
-  const { page, close } = await lab.open({ calm: true, route: "#/start" });
-  await page.getByRole("link", { name: "Start the course" }).click();
-  await page.locator("[data-continue]").waitFor();
-  await page.getByRole("link", { name: new RegExp(`^${title}`) }).click();
-  if (stops.length > 1) {
-    await page.getByRole("heading", { name: title, level: 1 }).waitFor();
-    await page.locator("[data-continue]").click();
-  }
-  for (const stop of stops) {
-    await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
-    if (stops.length > 1) await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
-    await finishStop(page, stop);
-  }
+];
 
-  await page.getByRole("heading", { name: `The end of “${title}”` }).waitFor();
-  expect(await page.locator(".route p").innerText()).toContain(
-    `${stops.length} of ${stops.length} done`,
-  );
-  expect(await page.locator(".route .primary b").innerText()).toBe(sequel);
-  if (title !== "Zab in one hour") {
-    const hour = await page.getByRole("link", { name: /^Zab in one hour/ }).innerText();
-    expect(hour).toContain(`${stops.length === 1 ? 1 : 3} of 7 done`);
-  }
-  expect(await axeFindings(page)).toEqual([]);
-  await close();
-});
+test.for(thinned(ROUTES, 2))(
+  "$title",
+  { timeout: 240_000 },
+  async ({ title, stops, sequel }, { lab }) => {
+    const { page, close } = await lab.open({ calm: true, route: "#/start" });
+    await page.getByRole("link", { name: "Start the course" }).click();
+    await page.locator("[data-continue]").waitFor();
+    await page.getByRole("link", { name: new RegExp(`^${title}`) }).click();
+    if (stops.length > 1) {
+      await page.getByRole("heading", { name: title, level: 1 }).waitFor();
+      await page.locator("[data-continue]").click();
+    }
+    for (const stop of stops) {
+      await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
+      if (stops.length > 1) await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
+      await finishStop(page, stop);
+    }
+
+    await page.getByRole("heading", { name: `The end of “${title}”` }).waitFor();
+    expect(await page.locator(".route p").innerText()).toContain(
+      `${stops.length} of ${stops.length} done`,
+    );
+    expect(await page.locator(".route .primary b").innerText()).toBe(sequel);
+    if (title !== "Zab in one hour") {
+      const hour = await page.getByRole("link", { name: /^Zab in one hour/ }).innerText();
+      expect(hour).toContain(`${stops.length === 1 ? 1 : 3} of 7 done`);
+    }
+    expect(await axeFindings(page)).toEqual([]);
+    await close();
+  },
+);
 
 test("the front door shows all three routes on a phone's first screen", async ({ lab }) => {
   const size = { width: 390, height: 664 };

@@ -6,7 +6,7 @@ import { gunzipSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { sweepOf } from "../../www/tests/support/part";
+import { sweepOf, thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { DIST, picture } from "./harness";
 import { localFiles } from "./local-files";
@@ -14,10 +14,13 @@ import { localFiles } from "./local-files";
 const MARKUP = '=1+1 </title></script><img src=x onerror="alert(1)"> $& <!--';
 /** To save time, the lecturer keeps two of the seven problems. `WHOLE=1` keeps them all. */
 const REMOVED = process.env["WHOLE"] ? [] : [6, 5, 4, 3, 1];
-const STUDENTS = [
-  { id: "A1", name: "李明", pick: 0 },
-  { id: "B2", name: "=1+1", pick: -1 },
-];
+const STUDENTS = thinned(
+  [
+    { id: "A1", name: "=李明", pick: 0 },
+    { id: "B2", name: "Ada", pick: -1 },
+  ],
+  2,
+);
 
 const click = (page: Page, name: string | RegExp): Promise<void> =>
   page.getByRole("button", { name, exact: true }).click();

@@ -16,6 +16,7 @@ import {
 import { partlyMoved } from "../src/stage/ensemble/moving-layout.svelte";
 import { defined } from "./support/defined";
 import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
+import { sweepOf, thinned } from "./support/part";
 import { LAB_STAGES, STAGES } from "./support/stage-defects";
 
 type Stage = Pick<LayoutInput, "width" | "height" | "corners" | "present" | "buttons">;
@@ -97,8 +98,10 @@ function defectsOf(seats: Seat[], checksText: boolean): string[] {
 
 const COUNTS = Array.from({ length: SERVERS_MAX }, (_, index) => index + 1);
 
-test.each(COUNTS)("%i servers and their clients have room", (count) => {
-  for (const clients of [0, 1, 2, 4, 8]) {
+const CLIENT_COUNTS = sweepOf({ short: [2, 8], whole: [0, 1, 2, 4, 8] });
+
+test.each(thinned(COUNTS, 2))("%i servers and their clients have room", (count) => {
+  for (const clients of CLIENT_COUNTS) {
     const defects = defectsOf(seatsFor([count], clients), count <= 5 && clients <= 2);
     expect.soft(defects, `${clients} clients`).toEqual([]);
   }

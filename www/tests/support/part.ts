@@ -7,6 +7,9 @@ const { ZABLAB_TEST_PART: PART = "whole" } = process.env;
 /** A sample has every tenth case of a sweep. */
 const STRIDE = 10;
 
+/** The options of a long test that CI leaves out, because another follows much the same workflow. */
+export const LONG: { skip: boolean } = { skip: PART !== "whole" };
+
 /** Returns this part's cases of a sweep. Only the files in `tests/sweeps` run in both parts. */
 export function casesOfPart<Case>(cases: readonly Case[]): Case[] {
   const isSampled = (index: number): boolean => index % STRIDE === 0;
