@@ -74,6 +74,10 @@ test("the last execution is found in an earlier block, as a search of every step
       expect(found?.position, `${name} at ${position}`).toBe(step?.frame.position);
       if (!step || !found) continue;
       expect(found.hits).toEqual(hitsOf(step).filter(({ host }) => host === found.host));
+      expect(latestExecution(source, position, [name], undefined, found.position)).toEqual(found);
+      expect(
+        latestExecution(source, position, [name], undefined, found.position + 1),
+      ).toBeUndefined();
       blocks.add(Math.floor(found.position / BLOCK));
     }
   }

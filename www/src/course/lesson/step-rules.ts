@@ -29,8 +29,8 @@ export function rulesOf(lab: LabView, { shown, player }: Lesson): ListingName[] 
   if (!clip || !picture || !hasRules(lab)) return named;
   const usable = listingsIn(picture);
   const lastRun = (position: number): ListingName[] | undefined => {
-    const execution = latestExecution(lab, position, usable);
-    if (!execution || execution.position <= clip.from) return undefined;
+    const execution = latestExecution(lab, position, usable, undefined, clip.from + 1);
+    if (!execution) return undefined;
     return usable.filter((name) => execution.hits.some(({ line }) => listingOf(line) === name));
   };
   const current = lastRun(lab.position);

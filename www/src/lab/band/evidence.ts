@@ -110,18 +110,18 @@ function comparisonCard(comparison: Comparison, frame: Frame, { picture, bugs }:
   };
 }
 
-/** The lines that ran last up to a position, on one host or on any. */
-function ruleCard(context: Context, position: number, host?: Host): (Card & { at: number }) | null {
+/** The lines that ran last between two positions, on one host or on any. */
+function ruleCard(context: Context, first: number, last: number, host?: Host): Card | null {
   const { frames, picture, bugs } = context;
-  const execution = latestExecution(frames, position, listingsIn(picture), host);
+  const execution = latestExecution(frames, last, listingsIn(picture), host, first);
   if (!execution) return null;
   const names = new Set(execution.hits.map(({ line }) => listingOf(line)));
   for (const name of names) {
     const all = rowsOf(name, execution.hits, bugs);
     const rows = excerpt(all, ({ current }) => current);
-    const last = rows.at(-1)?.number;
-    if (last === undefined) continue;
-    const start = Math.max(0, Math.min(last + 1, all.length) - UNWRAPPED_ROWS_MAX);
+    const lastRow = rows.at(-1)?.number;
+    if (lastRow === undefined) continue;
+    const start = Math.max(0, Math.min(lastRow + 1, all.length) - UNWRAPPED_ROWS_MAX);
     const status = execution.position >= context.narrated ? "now" : "earlier";
     return {
       kind: "rule",
@@ -129,7 +129,6 @@ function ruleCard(context: Context, position: number, host?: Host): (Card & { at
       note: t(`rules.status.${status}`, { server: execution.host.toUpperCase() }),
       rows: rows.slice(-ROWS_MAX),
       surroundings: all.slice(start, start + UNWRAPPED_ROWS_MAX),
-      at: execution.position,
     };
   }
   return null;
@@ -140,13 +139,12 @@ function captionRuleCard(context: Context): Card | null {
   const { picture, viewpoint } = context;
   if (!picture.hasNews || !picture.moment) return null;
   const { position } = picture.moment;
-  const card = ruleCard(context, position, viewpoint ?? captionItems(picture)[0]?.host);
-  return card?.at === position ? card : null;
+  return ruleCard(context, position, position, viewpoint ?? captionItems(picture)[0]?.host);
 }
 
 /** The last lines that ran, however long ago. */
 export const lastRuleCard = (context: Context): Card | null =>
-  ruleCard(context, context.picture.frame.position, context.viewpoint ?? undefined);
+  ruleCard(context, 0, context.picture.frame.position, context.viewpoint ?? undefined);
 
 /** The tally and the comparison of votes at a step. */
 export function decisionCards(context: Context): Card[] {

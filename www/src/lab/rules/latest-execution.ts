@@ -12,7 +12,7 @@ type State = { servers: Servers; latest: readonly Entry[] };
 type Entry = { listing: ListingName; execution: Execution };
 
 /** The steps that are searched at a time. Finding their lines takes a few milliseconds. */
-export const BLOCK = 2_048;
+export const BLOCK = 1_024;
 
 const serversAt = foldFrames<Servers>(new Map(), (before, frame) => stepOf(before, frame).after);
 
@@ -34,18 +34,22 @@ const stateAt = foldBlocks(BLOCK, stateBefore, (state, frame): State => {
   return { servers: step.after, latest };
 });
 
-/** Returns the last execution of one of the listings, on the given server or on any. */
+/**
+ * Returns the last execution of one of the listings, on the given server or on any. The search ends
+ * at the position `first`.
+ */
 export function latestExecution(
   frames: Frames,
   position: number,
   names: readonly ListingName[],
   host?: Host,
+  first = 0,
 ): Execution | undefined {
   const matches = ({ listing, execution }: Entry): boolean =>
     names.includes(listing) && (host ?? execution.host) === execution.host;
-  for (let last = position; last >= 0; last -= (last % BLOCK) + 1) {
+  for (let last = position; last >= first; last -= (last % BLOCK) + 1) {
     const found = stateAt(frames, last).latest.find(matches);
-    if (found) return found.execution;
+    if (found) return found.execution.position >= first ? found.execution : undefined;
   }
   return undefined;
 }
