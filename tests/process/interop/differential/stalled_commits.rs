@@ -6,7 +6,7 @@ use std::io::Read;
 use zablab_core::types::SessionId;
 use zablab_core::wire::client::{ErrorCode, Request};
 use zablab_harness::requests::{create, get_data};
-use zablab_harness::{Fault, RawSession, STARTUP_TIMEOUT, four_letter, wait_for};
+use zablab_harness::{Fault, RawSession, STARTUP_TIMEOUT, four_letter, wait_for, wait_until};
 
 use super::cluster::{CLIENT_SERVER, Cluster, FIRST_LEADER, TIMEOUTS};
 use super::sockets::Implementation;
@@ -88,11 +88,11 @@ fn wait_until_proposed(cluster: &Cluster, session: SessionId, count: usize) {
     };
 
     let directory = cluster.ensemble.data_dir(FIRST_LEADER).join("version-2");
-    let found = wait_for(STARTUP_TIMEOUT, || {
-        let entries = fs::read_dir(&directory).ok()?.flatten();
+    let is_proposed = wait_until(STARTUP_TIMEOUT, || {
+        let entries = fs::read_dir(&directory).expect("the leader has logged sessions").flatten();
         let logs = entries.filter(|entry| entry.file_name().to_string_lossy().starts_with("log."));
         let logged: usize = logs.flat_map(|log| File::open(log.path())).map(writes_in).sum();
-        (logged == count).then_some(())
+        logged == count
     });
-    assert!(found.is_some(), "the leader has not proposed {count} writes of {session:?}");
+    assert!(is_proposed, "the leader has not proposed {count} writes of {session:?}");
 }
