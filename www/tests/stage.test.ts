@@ -647,10 +647,11 @@ describe("partitions", () => {
     ]);
   });
 
-  test("a blocked message waits on its sender's side of the gap", async () => {
+  test.for([0.1, 0.8])("a message that is blocked at %f waits before the gap", async (share) => {
     const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2,3")), RING);
     const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], {
       selected: null,
+      courses: new Map([["1a.1", { share, form: "token", progress: share }]]),
     });
     const gap = defined(scene.partition?.gaps[0]);
     expect(overlaps(defined(placed).box, gap)).toBe(false);

@@ -23,6 +23,7 @@ export type MessageOptions = {
 const SAMPLES = 40;
 /** A message that has waited, and is this far behind its true position, is placed further on. */
 const LAG_MAX = 48;
+/** How much further. */
 const CATCH_UP = 24;
 
 /** The shares of a track between its hosts, and the share at which a partition stops a message. */
@@ -86,10 +87,14 @@ export type Request = {
 export const isStranded = ({ cut, held, flight }: FlightNow, { partition }: Scene): boolean =>
   cut && !held && flight.family === "election" && partition !== null;
 
-/** A selected or held message needs its label, and an earlier picture has no course to continue. */
+/** Returns the request of a message that continues on its course, unless it has to leave it. */
 function continued(request: Request, course: Course | undefined): Request {
-  const { now, lane, share, priority } = request;
-  if (!course || now.progress < course.progress || priority === 3 || now.held) return request;
+  const { now, lane, share, last, priority } = request;
+  if (!course) return request;
+  const needsLabel = priority === 3 || now.held;
+  const isRewound = now.progress < course.progress;
+  const isPastPartition = now.cut && course.share > last + 1e-9;
+  if (needsLabel || isRewound || isPastPartition) return request;
 
   const { length } = lane.track;
   const isLate = (share - course.share) * length > LAG_MAX;

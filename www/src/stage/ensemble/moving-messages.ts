@@ -21,7 +21,7 @@ const detailOf = (messages: readonly PlacedMessage[]): number =>
 export function messagePlacer(): Placer {
   let last: Placement | undefined;
   return (scene, { flights, cursor, isMoving }, options) => {
-    // Messages also stay where playback has stopped. A seek places them anew.
+    // Messages also stay where playback has stopped. After a seek, no course continues.
     const hasStopped = last && (last.isMoving || (last.continues && last.cursor === cursor));
     const continues = isMoving || Boolean(hasStopped);
     const courses = last && continues ? coursesOf(last, flights) : undefined;
@@ -29,8 +29,8 @@ export function messagePlacer(): Placer {
     let messages = placeMessages(scene, flights, { ...options, courses });
     if (courses && !isMoving) {
       // A picture at rest is read, so it must not show less than it does after a seek.
-      const anew = placeMessages(scene, flights, options);
-      if (detailOf(anew) > detailOf(messages)) messages = anew;
+      const afterSeek = placeMessages(scene, flights, options);
+      if (detailOf(afterSeek) > detailOf(messages)) messages = afterSeek;
     }
     last = { messages, cursor, isMoving, continues };
     return messages;
