@@ -7,7 +7,7 @@ const { ZABLAB_TEST_PART: PART = "whole" } = process.env;
 /** A sample has every tenth case of a sweep. */
 const STRIDE = 10;
 
-/** The options of a long test that CI leaves out, because another follows much the same workflow. */
+/** The options of a long test that CI leaves out, because another test has its workflow. */
 export const LONG: { skip: boolean } = { skip: PART !== "whole" };
 
 /** Returns this part's cases of a sweep. Only the files in `tests/sweeps` run in both parts. */
