@@ -44,6 +44,9 @@ pub(super) struct ClientChecker {
     done: SortedMap<SessionId, (RequestId, Zxid)>,
     /// The local sessions that have ended.
     ended_local: SortedSet<SessionId>,
+    /// The sessions whose closeSession is unanswered. A local one can end while that reply and the
+    /// earlier ones still wait behind unread output.
+    closing: SortedSet<SessionId>,
     /// The zxid of the closeSession transaction of each closed session.
     ended: SortedMap<SessionId, Zxid>,
     /// The suffix of each sequential znode, keyed by parent path and zxid.
@@ -320,12 +323,27 @@ impl ClientChecker {
                 }
                 return;
             }
-            Event::LocalSessionEnded { session, .. } => {
+            Event::Requested { session, op, .. } if *op == OpCode::CloseSession.to_wire() => {
+                self.closing.insert(*session);
+                return;
+            }
+            Event::SessionAttached { session, .. } => {
+                self.closing.remove(session);
+                return;
+            }
+            Event::LocalSessionEnded { session, expired } => {
+                if *expired {
+                    self.closing.remove(session);
+                }
                 self.ended_local.insert(*session);
                 return;
             }
             Event::Replied { session, op, zxid, error: 0, .. } => {
-                return self.check_session_alive(id, *session, *op, *zxid, report);
+                self.check_session_alive(id, *session, *op, *zxid, report);
+                if *op == OpCode::CloseSession.to_wire() {
+                    self.closing.remove(session);
+                }
+                return;
             }
             _ => return,
         };
@@ -384,7 +402,7 @@ impl ClientChecker {
         zxid: Zxid,
         report: &mut ViolationLog,
     ) {
-        if self.ended_local.contains(&session) {
+        if self.ended_local.contains(&session) && !self.closing.contains(&session) {
             let why = format!(
                 "server {id} answered a request of local session {session} after the session had \
                  ended"

@@ -49,6 +49,9 @@ struct SessionQueue {
     writes: VecDeque<RequestId>,
     /// The unanswered writes and syncs of the latest connection.
     unanswered: PendingMap<Xid, Awaited>,
+    /// The session's transactions that have answered no write yet. A reply can wait
+    /// behind unread output, while the server applies further transactions.
+    applied: PendingMap<Zxid, AppliedTxn>,
 }
 
 /// What must happen before a request is answered.
@@ -108,6 +111,7 @@ impl ReplyChecker {
             Event::SessionAttached { session, .. } => {
                 if let Some(queue) = queues.sessions.get_mut(&session) {
                     queue.unanswered = PendingMap::default();
+                    queue.applied = PendingMap::default();
                 }
             }
             Event::Requested { session, xid, op, .. } if op == OpCode::Sync.to_wire() => {
@@ -116,10 +120,11 @@ impl ReplyChecker {
             Event::PacketReceived { kind: PacketKind::Sync, .. } => queues.syncs_confirmed += 1,
             Event::Proposed { zxid, .. } => queues.last_proposed = zxid,
             Event::Applied { zxid, session, .. } => {
-                queues.on_applied(zxid, origins.origin(zxid, session))
+                queues.on_applied(session, zxid, origins.origin(zxid, session))
             }
-            Event::Replied { session, xid, op, .. } if is_ordered(op) => {
-                self.check_reply(origins, server, origins.request(server, session, xid), report);
+            Event::Replied { session, xid, op, zxid, .. } if is_ordered(op) => {
+                let request = origins.request(server, session, xid);
+                self.check_reply(origins, server, request, zxid, report);
             }
             _ => {}
         }
@@ -130,6 +135,7 @@ impl ReplyChecker {
         origins: &OriginTracker,
         server: ServerId,
         request: RequestId,
+        zxid: Zxid,
         report: &mut ViolationLog,
     ) {
         let RequestId { session, xid: Xid(xid), .. } = request;
@@ -139,7 +145,8 @@ impl ReplyChecker {
 
         let is_complete = match queue.unanswered.remove(&request.xid) {
             Some(Awaited::Transaction) => {
-                return self.check_write_reply(origins, server, request, report);
+                let Some(txn) = queue.applied.remove(&zxid).or(queues.last_applied) else { return };
+                return self.check_write_reply(origins, server, request, txn, report);
             }
             Some(Awaited::SyncPackets(count)) => queues.syncs_confirmed >= count,
             Some(Awaited::Proposal(zxid)) => {
@@ -168,18 +175,16 @@ impl ReplyChecker {
         }
     }
 
-    /// Checks that the transaction which a server has just applied is the result of `write`.
+    /// Checks that the transaction with which a server has answered `write` is its result.
     fn check_write_reply(
         &mut self,
         origins: &OriginTracker,
         server: ServerId,
         write: RequestId,
+        txn: AppliedTxn,
         report: &mut ViolationLog,
     ) {
         let RequestId { session, xid: Xid(xid), .. } = write;
-        let Some(txn) = self.servers.get(&server).and_then(|queues| queues.last_applied) else {
-            return;
-        };
         if txn.origin == Some(write) {
             return;
         }
@@ -214,7 +219,7 @@ impl ServerQueues {
         self.sessions.entry(session).or_default().unanswered.insert(xid, awaited);
     }
 
-    fn on_applied(&mut self, zxid: Zxid, origin: Option<RequestId>) {
+    fn on_applied(&mut self, session: SessionId, zxid: Zxid, origin: Option<RequestId>) {
         let mut was_queued = false;
         if let Some(origin) = origin
             && let Some(queue) = self.sessions.get_mut(&origin.session)
@@ -222,7 +227,14 @@ impl ServerQueues {
             was_queued = queue.writes.contains(&origin);
             queue.writes.pop_front_if(|oldest| oldest.xid == origin.xid);
         }
-        self.last_applied = Some(AppliedTxn { zxid, origin, was_queued });
+
+        let txn = AppliedTxn { zxid, origin, was_queued };
+        self.last_applied = Some(txn);
+        if let Some(queue) = self.sessions.get_mut(&session)
+            && !queue.unanswered.is_empty()
+        {
+            queue.applied.insert(zxid, txn);
+        }
     }
 }
 

@@ -212,3 +212,17 @@ fn k2_detects_a_read_that_overtakes_a_write_on_the_same_server() {
     assert_eq!(violated(FOLLOWER, FOLLOWER), ["K2"]);
     assert_eq!(violated(LEADER, FOLLOWER), [""; 0]);
 }
+
+#[test]
+fn a_deferred_reply_must_have_the_zxid_of_its_own_write() {
+    for (zxid, violated) in [(z(1, 2), &[][..]), (z(1, 3), &["K7"])] {
+        let mut run = after_one_write();
+        run.attach(FOLLOWER);
+        run.submit(FOLLOWER, 1, z(1, 2));
+        run.submit(FOLLOWER, 2, z(1, 3));
+        run.write(LEADER, FOLLOWER, z(1, 2));
+        run.write(LEADER, FOLLOWER, z(1, 3));
+        run.reply(FOLLOWER, 1, OpCode::Create, zxid);
+        assert_eq!(run.violated(), violated);
+    }
+}
