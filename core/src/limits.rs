@@ -189,9 +189,9 @@ pub(crate) const PENDING_TXN_OVERHEAD: u64 = 512;
 pub const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
 /// The minimum size, in bytes, at which a packet or reply shares its data instead of copying it.
 pub const ZERO_COPY_BYTES_MIN: usize = 1024;
-/// Values up to this size, in bytes, are copied out of their frame when applied, so that a small
-/// znode never pins a larger buffer.
-pub const COPY_OUT_MAX: usize = 4096;
+/// Values up to this size, in bytes, are copied when applied, so that no znode keeps a receive
+/// buffer alive. A larger transaction has an allocation of its own, which its only value can share.
+pub const COPY_OUT_MAX: usize = 32 << 10;
 /// The log file is extended by this many bytes ahead of writing (`preAllocSize`, Java's default).
 ///
 /// Runtime limit (disks, bytes): Space preallocated for the transaction log (`preAllocSize`). The

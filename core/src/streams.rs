@@ -184,7 +184,10 @@ impl Streams {
         };
 
         match stream.next(length_max, self.refuses_trace_mask) {
-            Decoded::Incomplete => return false,
+            Decoded::Incomplete => {
+                stream.buffer().release_chunk();
+                return false;
+            }
             Decoded::FourLetterWord(word, argument) => {
                 self.forget(conn);
                 ctx.clients.on_disconnected(conn, ctx.out);

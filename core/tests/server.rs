@@ -2,6 +2,7 @@
 //! effects.
 
 mod auth;
+mod buffers;
 mod expiry;
 mod pace;
 mod queued_reads;

@@ -25,12 +25,19 @@ use crate::types::{ConnId, MonoTime, Now, Path, ServerId, SessionId, Xid, Zxid};
 use crate::wire::client::{self, ErrorCode, OpCode};
 use crate::wire::txn;
 
+/// The size of the large requests after which the prepared tree drops the applied values.
+const SWEEP_BYTES: usize = 4 << 20;
+/// The size from which a request is large. The prepared tree itself limits the number of values.
+const LARGE_REQUEST_MIN: usize = 4 << 10;
+
 /// Converts write requests into transactions, in zxid order.
 #[derive(Clone, Debug, Hash)]
 pub struct Pipeline {
     /// The state including uncommitted transactions. Its znodes are readable only inside
     /// [`Pipeline::with_overlay`].
     prepared: Database,
+    /// The size of the large requests since the last sweep; see [`SWEEP_BYTES`].
+    unswept_bytes: usize,
     last_proposed: Zxid,
     features: FeatureFlags,
     /// This server's id if local sessions are enabled, in which case a valid session may be missing
@@ -61,6 +68,7 @@ impl Pipeline {
         database.tree.detach_base();
         Pipeline {
             prepared: database,
+            unswept_bytes: 0,
             last_proposed: last,
             features,
             local_sessions: None,
@@ -137,6 +145,10 @@ impl Pipeline {
         members: Option<EnsembleState<'_>>,
         out: &mut Output<Effect>,
     ) -> LogRecord {
+        if request.body.len() >= LARGE_REQUEST_MIN {
+            self.unswept_bytes += request.body.len();
+        }
+
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header =
             TxnHeader { session: request.session, cxid: request.cxid, zxid, time: now.wall };
@@ -155,6 +167,11 @@ impl Pipeline {
     /// Runs `work` with the prepared tree, which stores only modified znodes, overlaid on
     /// `applied`.
     fn with_overlay<T>(&mut self, applied: &Database, work: impl FnOnce(&mut Pipeline) -> T) -> T {
+        if self.unswept_bytes >= SWEEP_BYTES {
+            self.prepared.tree.sweep_overlay(applied.last_zxid);
+            self.unswept_bytes = 0;
+        }
+
         let next = Zxid(self.last_proposed.0 + 1);
         self.prepared.tree.attach_base(&applied.tree, applied.last_zxid, next);
         let done = work(self);
@@ -187,7 +204,7 @@ impl Pipeline {
             | Txn::Multi(_) => Some(self.prepared.tree.digest()),
         };
         let encoded = txn::encode(&header, &txn, digest);
-        LogRecord { header, txn, digest, encoded }
+        LogRecord { header, txn: txn::with_values_from(txn, &encoded), digest, encoded }
     }
 
     fn build_txn(

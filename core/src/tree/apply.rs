@@ -83,7 +83,7 @@ impl Database {
             Txn::Multi(parts) => Ok(Response::Multi(self.apply_multi(header, parts, &mut changes))),
             // A check outside a multi occurs only in a log written by a bug in ZooKeeper 3.8.0.
             Txn::Check { .. } => Err(ErrorCode::Unimplemented.to_wire()),
-            single => self.apply_single(header, single, &mut changes),
+            single => self.apply_single(header, single, false, &mut changes),
         };
 
         // Update the zxid last, after the sessions and znodes (ZOOKEEPER-3144).
@@ -108,7 +108,7 @@ impl Database {
         for part in parts {
             // The decoder rejects all other operations.
             assert!(part.is_multi_part());
-            let outcome = self.apply_single(header, part, changes);
+            let outcome = self.apply_single(header, part, true, changes);
             results
                 .push(outcome.map_or_else(MultiResult::Error, |done| multi_op_result(part, done)));
         }
@@ -120,8 +120,10 @@ impl Database {
         &mut self,
         header: &TxnHeader,
         txn: &Txn,
+        is_in_multi: bool,
         changes: &mut Changes,
     ) -> Result<Response, i32> {
+        let stored = |data: &Option<Bytes>| data.as_ref().map(|it| value_to_store(it, is_in_multi));
         match txn {
             Txn::CreateSession { timeout_ms } => {
                 self.sessions.insert(header.session, *timeout_ms);
@@ -133,13 +135,13 @@ impl Database {
                 Ok(Response::Empty)
             }
             Txn::Error(code) => Err(*code),
-            Txn::Create(create) => self.create(header, create, changes),
+            Txn::Create(create) => self.create(header, create, stored(&create.data), changes),
             Txn::Delete { path, container: _ } => {
                 self.delete(header.zxid, path, changes)?;
                 Ok(Response::Empty)
             }
             Txn::SetData { path, data, version, reconfig } => {
-                let done = self.set_data(header, path, data.as_ref(), *version, changes)?;
+                let done = self.set_data(header, path, stored(data), *version, changes)?;
                 Ok(match done {
                     Response::Stat(stat) if *reconfig => {
                         Response::Data { data: data.clone(), stat }
@@ -157,6 +159,7 @@ impl Database {
         &mut self,
         header: &TxnHeader,
         create: &CreateTxn,
+        data: Option<Bytes>,
         changes: &mut Changes,
     ) -> Result<Response, i32> {
         let zxid = header.zxid;
@@ -186,7 +189,6 @@ impl Database {
             }
         };
 
-        let data = create.data.as_ref().map(copy_if_small);
         let znode = Znode::new(data, AclKey::OPEN, zxid, header.time, owner);
         let stat = znode.stat();
         let key = PathKey { parent, name };
@@ -237,12 +239,12 @@ impl Database {
         &mut self,
         header: &TxnHeader,
         path: &Path,
-        data: Option<&Bytes>,
+        data: Option<Bytes>,
         version: i32,
         changes: &mut Changes,
     ) -> Result<Response, i32> {
         let mut updated = None;
-        self.tree.set_data(path, data.map(copy_if_small), |znode| {
+        self.tree.set_data(path, data, |znode| {
             znode.version = version;
             znode.mzxid = header.zxid;
             znode.mtime = header.time;
@@ -322,9 +324,14 @@ fn failed_multi_results(parts: &[Txn]) -> Vec<MultiResult> {
     results
 }
 
-/// Copies a small value into its own allocation, so that it does not keep its frame alive.
-fn copy_if_small(data: &Bytes) -> Bytes {
-    if data.len() <= COPY_OUT_MAX { Bytes::copy_from_slice(data) } else { data.clone() }
+/// Returns the value to keep in the tree. A slice keeps its whole allocation alive, so it is copied
+/// unless it fills most of one; see [`COPY_OUT_MAX`].
+fn value_to_store(data: &Bytes, is_in_multi: bool) -> Bytes {
+    if is_in_multi || data.len() <= COPY_OUT_MAX {
+        Bytes::copy_from_slice(data)
+    } else {
+        data.clone()
+    }
 }
 
 #[cfg(test)]

@@ -66,6 +66,11 @@ impl DataTree {
         self.nodes.attach_base(&other.nodes, applied, next);
     }
 
+    /// Removes this overlay's changes up to `applied`, which the base tree has too.
+    pub(crate) fn sweep_overlay(&mut self, applied: Zxid) {
+        self.nodes.sweep(applied);
+    }
+
     /// Drops the reference to the base tree, keeping only this overlay's changes.
     pub(crate) fn detach_base(&mut self) {
         self.nodes.detach_base();

@@ -47,9 +47,14 @@ impl<V: Clone> Overlay<V> {
         self.base = other.base.clone();
         self.writer = Some(writer);
         if self.changes.len() >= SWEEP_THRESHOLD + 2 * self.swept_len {
-            self.changes = self.changes.filtered(|(zxid, _)| *zxid > applied);
-            self.swept_len = self.changes.len();
+            self.sweep(applied);
         }
+    }
+
+    /// Removes the changes up to `applied`, which every later base must have.
+    pub(super) fn sweep(&mut self, applied: Zxid) {
+        self.changes = self.changes.filtered(|(zxid, _)| *zxid > applied);
+        self.swept_len = self.changes.len();
     }
 
     /// Drops the reference to the base. The map must not be read until a base is attached again.

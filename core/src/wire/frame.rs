@@ -7,6 +7,8 @@ use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
 use core::hash::{Hash, Hasher};
 
+use crate::limits::COPY_OUT_MAX;
+
 /// A framing error, after which the connection must be closed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[non_exhaustive]
@@ -85,6 +87,26 @@ impl FrameBuffer {
             self.chunk = Bytes::from(core::mem::take(&mut self.gathered));
         }
         &mut self.chunk
+    }
+
+    /// Like [`FrameBuffer::take`], but the result has an allocation of about its own size.
+    pub(super) fn take_owned(&mut self, n: usize) -> Bytes {
+        let is_alone = self.gathered.len() == n && self.gathered.capacity() <= n + n / 8;
+        let message = self.take(n);
+        if is_alone { message } else { Bytes::copy_from_slice(&message) }
+    }
+
+    /// Moves the start of an incomplete message out of its chunk, with room for `len` bytes in all.
+    pub(super) fn gather(&mut self, len: usize) {
+        self.gathered.reserve_exact(len.saturating_sub(self.gathered.len()));
+        self.gathered.extend_from_slice(&core::mem::take(&mut self.chunk));
+    }
+
+    /// Copies a short remainder out of its chunk, because the rest may take long to arrive.
+    pub(crate) fn release_chunk(&mut self) {
+        if self.len() <= COPY_OUT_MAX {
+            self.gather(self.len());
+        }
     }
 
     /// Returns the payload of the next frame without consuming it, if that frame is complete.

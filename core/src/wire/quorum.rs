@@ -10,7 +10,7 @@ use bytes::Bytes;
 use super::frame::FrameBuffer;
 use super::jute::{JuteError, Reader, Writer};
 use super::message::{INLINE_LEN, Message, OwnBytes};
-use crate::limits::{JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX, ZERO_COPY_BYTES_MIN};
+use crate::limits::{COPY_OUT_MAX, JUTE_MAX_BUFFER_PEER, QUORUM_PACKET_MAX, ZERO_COPY_BYTES_MIN};
 use crate::txn::Id;
 use crate::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 
@@ -202,8 +202,14 @@ impl QuorumPacket {
             return Ok(Some(QuorumPacket::new(kind, zxid, None)));
         }
 
-        let Some(length) = packet_len(buffer.peek(), max)? else { return Ok(None) };
-        let mut input = Reader::new(buffer.take(length), JUTE_MAX_BUFFER_PEER);
+        let Some(length) = packet_len(buffer.peek(), max)? else {
+            make_room_for_packet(buffer);
+            return Ok(None);
+        };
+        // The tree may keep a slice of a large packet.
+        let bytes =
+            if length > COPY_OUT_MAX { buffer.take_owned(length) } else { buffer.take(length) };
+        let mut input = Reader::new(bytes, JUTE_MAX_BUFFER_PEER);
         input.int()?;
         Ok(Some(QuorumPacket {
             kind,
@@ -221,6 +227,26 @@ impl QuorumPacket {
         Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.skip(length)).is_some())
     }
 
+    /// Returns how many bytes of `chunk` complete the packet that has begun in `buffer`. Returns
+    /// `None` if it remains incomplete, or is invalid.
+    pub(crate) fn remaining_len(buffer: &FrameBuffer, chunk: &[u8]) -> Option<usize> {
+        let read_joined = |offset| {
+            let mut bytes = buffer.peek().iter().chain(chunk).skip(offset).copied();
+            Some(i32::from_be_bytes([bytes.next()?, bytes.next()?, bytes.next()?, bytes.next()?]))
+        };
+        let len = declared_len(read_joined, QUORUM_PACKET_MAX).ok()??;
+        len.checked_sub(buffer.len()).filter(|remaining| (1..=chunk.len()).contains(remaining))
+    }
+
+    /// Returns the length of the first `count` packets, unless one is incomplete or invalid.
+    pub(crate) fn len_of_first(chunk: &[u8], count: usize) -> Option<usize> {
+        let mut end = 0;
+        for _ in 0..count {
+            end += packet_len(&chunk[end..], QUORUM_PACKET_MAX).ok()??;
+        }
+        Some(end)
+    }
+
     /// Returns the type and zxid of the next packet without consuming it.
     pub fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
         let zxid = buffer.peek().get(4..)?.first_chunk::<8>()?;
@@ -228,15 +254,36 @@ impl QuorumPacket {
     }
 }
 
+/// Lets a large packet arrive in one allocation of its size, so that it is copied only once.
+fn make_room_for_packet(buffer: &mut FrameBuffer) {
+    /// The room for the other fields, which is enough for a few identities.
+    const FIELDS_LEN: usize = 256;
+
+    let data_len = read_i32_at(buffer.peek(), HEADER_LEN).and_then(|it| usize::try_from(it).ok());
+    if let Some(len) = data_len.filter(|len| *len > COPY_OUT_MAX) {
+        buffer.gather(len + FIELDS_LEN);
+    }
+}
+
 /// Returns the length of the first packet in `bytes`, or `None` if it is incomplete. Reads only the
 /// length fields, so that calling it for every chunk of a large packet is cheap.
 fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
-    let field_end = |start| match field_end(bytes, start)? {
+    let len = declared_len(|offset| read_i32_at(bytes, offset), max)?;
+    Ok(len.filter(|len| *len <= bytes.len()))
+}
+
+/// Returns the length of a packet, or `None` if one of its length fields has not arrived. `read`
+/// returns the field at an offset.
+fn declared_len(
+    read: impl Fn(usize) -> Option<i32>,
+    max: usize,
+) -> Result<Option<usize>, QuorumError> {
+    let field_end = |start| match field_end(start, read(start))? {
         Some(end) if end > max => Err(QuorumError::TooLong { length: end, max }),
         end => Ok(end),
     };
     let Some(mut end) = field_end(HEADER_LEN)? else { return Ok(None) };
-    let Some(count) = read_i32_at(bytes, end) else { return Ok(None) };
+    let Some(count) = read(end) else { return Ok(None) };
     end += 4;
 
     // ZooKeeper does not limit the identities of a client, so only the packet's size does.
@@ -256,13 +303,12 @@ fn packet_len(bytes: &[u8], max: usize) -> Result<Option<usize>, QuorumError> {
             None => return Ok(None),
         }
     }
-    if bytes.len() >= end { Ok(Some(end)) } else { Ok(None) }
+    Ok(Some(end))
 }
 
-/// Returns the end offset of the buffer or string at `start`, which may be past the end of `bytes`.
-/// Returns `None` if its length prefix is incomplete.
-fn field_end(bytes: &[u8], start: usize) -> Result<Option<usize>, JuteError> {
-    let Some(length) = read_i32_at(bytes, start) else { return Ok(None) };
+/// Returns the end offset of the buffer or string at `start`, if its `length` has arrived.
+fn field_end(start: usize, length: Option<i32>) -> Result<Option<usize>, JuteError> {
+    let Some(length) = length else { return Ok(None) };
     let max = JUTE_MAX_BUFFER_PEER;
     let field_len = match length {
         -1 => 0,

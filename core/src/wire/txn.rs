@@ -50,13 +50,8 @@ pub enum TxnError {
 /// # Panics
 /// If a multi contains an operation that is not allowed there.
 pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
-    let room = match txn {
-        Txn::SetData { path, data, .. } | Txn::Create(CreateTxn { path, data, .. }) => {
-            path.len() + data.as_ref().map_or(0, Bytes::len)
-        }
-        _ => 0,
-    };
-    let mut out = Writer::with_capacity(96 + room);
+    // A buffer that has had to grow would keep up to twice its length in `committedLog`.
+    let mut out = Writer::with_capacity(encoded_len(txn));
 
     out.long(header.session.0);
     out.int(header.cxid.0);
@@ -70,6 +65,21 @@ pub fn encode(header: &TxnHeader, txn: &Txn, digest: Option<u64>) -> Bytes {
         out.long(digest as i64);
     }
     out.finish()
+}
+
+/// Returns `txn` with values that are slices of its encoding. Slices of its request would keep the
+/// client's whole receive buffer alive.
+pub(crate) fn with_values_from(mut txn: Txn, encoded: &Bytes) -> Txn {
+    match &mut txn {
+        Txn::Create(CreateTxn { path, data: Some(data), .. })
+        | Txn::SetData { path, data: Some(data), .. } => {
+            let start = HEADER_LEN + 4 + path.len() + 4;
+            *data = encoded.slice(start..start + data.len());
+            txn
+        }
+        Txn::Multi(_) => decode(encoded.clone()).map_or(txn, |record| record.txn),
+        _ => txn,
+    }
 }
 
 /// Returns the length of [`encode`]'s result with a digest, without encoding anything.
