@@ -24,6 +24,8 @@ pub enum Job {
         /// The database state to write.
         state: Box<Database>,
     },
+    /// Cancels the background snapshot, which frees its copy of the state.
+    CancelSnapshot,
     /// Reports that a background snapshot has finished or failed.
     SnapshotEnded {
         /// The zxid of the snapshot.

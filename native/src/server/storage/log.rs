@@ -124,6 +124,7 @@ impl Log {
                 self.snapshots_running += 1;
                 self.snapshots.queue(*state);
             }
+            Job::CancelSnapshot => self.snapshots.cancel(),
             Job::SnapshotEnded { zxid, result } => self.snapshot_ended(zxid, result),
             Job::Stop => {
                 self.mark.write_final(&mut self.files, &self.disk);
@@ -221,7 +222,7 @@ impl Log {
     fn write(&mut self, ticket: WriteSeq, write: &Write) -> Result<(), PersistError> {
         // Truncation and snapshot installation both remove files.
         if let Write::Truncate { .. } | Write::InstallSnapshot { .. } = write {
-            self.wait_for_snapshots();
+            self.cancel_snapshots();
             self.lock_and_refresh_files().map_err(persist_error(ticket))?;
         }
         if let Write::InstallSnapshot { state } = write {
@@ -262,7 +263,7 @@ impl Log {
     }
 
     fn reload(&mut self, ticket: WriteSeq) -> Result<(), PersistError> {
-        self.wait_for_snapshots();
+        self.cancel_snapshots();
         // An exact mark saves recovery from copying a log that this process has synced.
         self.mark.write(&mut self.files, &self.disk);
 
@@ -276,7 +277,9 @@ impl Log {
         Ok(())
     }
 
-    fn wait_for_snapshots(&mut self) {
+    /// Cancels the background snapshot, and waits until it no longer changes any file.
+    fn cancel_snapshots(&mut self) {
+        self.snapshots.cancel();
         while self.snapshots_running > 0 {
             let ended = |job: &Job| matches!(job, Job::SnapshotEnded { .. });
             let job = self.pending.iter().position(ended).and_then(|at| self.pending.remove(at));
@@ -304,7 +307,7 @@ impl Log {
 
 #[cfg(test)]
 mod tests {
-    use zablab_core::tree::Database;
+    use zablab_core::tree::{AclKey, Database, Znode};
     use zablab_core::txn::{Txn, TxnHeader};
     use zablab_core::types::{Epoch, SessionId, WallMs, Xid};
     use zablab_core::wire::txn;
@@ -416,7 +419,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn truncation_waits_for_background_snapshot() {
+    async fn truncation_waits_for_a_snapshot_of_one_slice() {
         let dir = TempDir::new();
         let (log, mut events, mut state) = start(&dir);
         state.last_zxid = Zxid(1);
@@ -455,6 +458,35 @@ mod tests {
         let names = disk.list().expect("list failed").into_iter().map(|file| file.name);
         let kept = ["durableZxid", "replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
         assert_eq!(names.collect::<Vec<_>>(), kept);
+    }
+
+    #[tokio::test]
+    async fn synchronization_cancels_a_long_snapshot() {
+        let mut large = Database { last_zxid: Zxid(1), ..Database::initial() };
+        let value = Bytes::from(vec![0; 1 << 20]);
+        for number in 0..256 {
+            let znode = Znode::new(Some(value.clone()), AclKey::OPEN, Zxid(1), WallMs(0), 0);
+            large.tree.insert_loaded(format!("/{number}").into(), znode).expect("the root exists");
+        }
+
+        let ticket = WriteSeq(2);
+        let state = Box::new(Database { last_zxid: Zxid(2), ..Database::initial() });
+        for urgent in [
+            Job::Write { ticket, write: Write::InstallSnapshot { state } },
+            Job::Write { ticket, write: Write::Truncate { after: Zxid(1) } },
+            Job::Reload { ticket },
+            Job::CancelSnapshot,
+        ] {
+            let dir = TempDir::new();
+            let (log, mut events, _) = start(&dir);
+            log.queue(vec![append(1), Job::Snapshot { state: Box::new(large.clone()) }, urgent]);
+            assert!(matches!(next_input(&mut events).await, Input::Persisted { .. }));
+            assert!(matches!(next_input(&mut events).await, Input::SnapshotFailed { .. }));
+            log.finish();
+            for name in ["snapshot.1", "tmp.snapshot.1"] {
+                assert!(!dir.path().join("version-2").join(name).exists(), "{name}");
+            }
+        }
     }
 
     #[tokio::test]

@@ -2,8 +2,12 @@
 //!
 //! This thread also drops the snapshotted state, so that the core thread does not pay for freeing
 //! old pages.
+//!
+//! A snapshot is slow on purpose, so nothing waits for its end: SNAP, TRUNC and a reload cancel it.
+//! That loses nothing, because the log has all its transactions.
 
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::mpsc::{self, Sender};
 use std::thread;
 use std::time::{Duration, Instant};
@@ -30,6 +34,16 @@ const PAUSE_MAX: Duration = Duration::from_millis(2);
 #[derive(Debug)]
 pub struct SnapshotThread {
     states: Sender<Database>,
+    is_cancelled: Arc<AtomicBool>,
+}
+
+/// The reason why a snapshot was not completed.
+#[derive(Debug, thiserror::Error)]
+enum SnapshotError {
+    #[error(transparent)]
+    Disk(#[from] DiskError),
+    #[error("the server is synchronizing with its leader")]
+    Cancelled,
 }
 
 impl SnapshotThread {
@@ -42,21 +56,25 @@ impl SnapshotThread {
         on_end: impl Fn(Zxid, Result<(), String>) + Send + 'static,
     ) -> SnapshotThread {
         let (states, queue) = mpsc::channel::<Database>();
+        let is_cancelled = Arc::new(AtomicBool::new(false));
+        let shared = Arc::clone(&is_cancelled);
         let run = move || {
             for state in queue {
                 let zxid = state.last_zxid;
                 let began = Instant::now();
-                let result =
-                    write(&mut disk, &state, packing, &commits).map_err(|error| error.to_string());
+                let result = write(&mut disk, &state, packing, &commits, &shared);
                 match &result {
                     Ok(()) => {
                         counters.snapshot.add(began.elapsed());
                         info!("snapshot of {zxid} took {} ms", began.elapsed().as_millis());
                     }
+                    Err(why @ SnapshotError::Cancelled) => {
+                        info!("cancelled the snapshot of {zxid}: {why}");
+                    }
                     Err(error) => warn!("snapshot of {zxid} failed: {error}"),
                 }
                 drop(state);
-                on_end(zxid, result);
+                on_end(zxid, result.map_err(|error| error.to_string()));
             }
         };
 
@@ -64,12 +82,18 @@ impl SnapshotThread {
             .name("snapshot".into())
             .spawn(run)
             .expect("failed to spawn the snapshot thread");
-        SnapshotThread { states }
+        SnapshotThread { states, is_cancelled }
     }
 
     /// Queues a state to be written.
     pub fn queue(&self, state: Database) {
+        self.is_cancelled.store(false, Ordering::Relaxed);
         let _ = self.states.send(state);
+    }
+
+    /// Ends the running snapshot, if any, after its current slice.
+    pub fn cancel(&self) {
+        self.is_cancelled.store(true, Ordering::Relaxed);
     }
 }
 
@@ -79,14 +103,15 @@ fn write(
     state: &Database,
     packing: Option<Compression>,
     commits: &CommitStats,
-) -> Result<(), DiskError> {
+    is_cancelled: &AtomicBool,
+) -> Result<(), SnapshotError> {
     let mut temporary = None;
     let ops = snapshot_ops(state, packing).inspect(|op| {
         if let FileOp::Create(file) = op {
             temporary = Some(file.clone());
         }
     });
-    let written = run_in_slices(disk, ops, commits);
+    let written = run_in_slices(disk, ops, commits, is_cancelled);
     if written.is_err()
         && let Err(error) = disk.run(temporary.map(FileOp::Remove))
     {
@@ -101,7 +126,8 @@ fn run_in_slices(
     disk: &mut Disk,
     ops: impl Iterator<Item = FileOp>,
     commits: &CommitStats,
-) -> Result<(), DiskError> {
+    is_cancelled: &AtomicBool,
+) -> Result<(), SnapshotError> {
     let mut unsynced = 0;
     let mut began = Instant::now();
     let mut seen = commits.count();
@@ -109,6 +135,9 @@ fn run_in_slices(
         if let FileOp::WriteAt(file, _, piece) = &op {
             let is_contended = commits.count() != seen;
             if unsynced >= if is_contended { CONTENDED_SLICE_LEN } else { SLICE_LEN } {
+                if is_cancelled.load(Ordering::Relaxed) {
+                    return Err(SnapshotError::Cancelled);
+                }
                 disk.sync_data(file)?;
                 seen = commits.count();
                 if is_contended {
@@ -140,7 +169,7 @@ mod tests {
         let mut disk = Disk::new(dir.path(), dir.path()).expect("the directory is writable");
         let obstacle = dir.path().join("version-2/snapshot.0");
         std::fs::create_dir(&obstacle).expect("the directory is writable");
-        write(&mut disk, &Database::initial(), None, &CommitStats::default())
+        write(&mut disk, &Database::initial(), None, &CommitStats::default(), &false.into())
             .expect_err("the name is taken");
         assert!(!obstacle.with_file_name("tmp.snapshot.0").exists());
     }
@@ -156,8 +185,14 @@ mod tests {
         let dir = TempDir::new();
         let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
         for name in ["snapshot.0", "snapshot.0.gz", "snapshot.0.snappy"] {
-            write(&mut disk, &state, Compression::from_file_name(name), &CommitStats::default())
-                .expect("write failed");
+            write(
+                &mut disk,
+                &state,
+                Compression::from_file_name(name),
+                &CommitStats::default(),
+                &false.into(),
+            )
+            .expect("write failed");
             let file = FileId { folder: StorageDir::Data, name: name.into() };
             let mut reader = disk.reader();
             let read =
