@@ -3,21 +3,22 @@
 //!
 //! This module only routes inputs and contains no protocol logic.
 
+mod scheduling;
 mod simulated;
 
 use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use crate::config::{Config, HostPort, Membership, Whitelist};
+use crate::config::{Config, HostPort, LoadLimits, Membership, Whitelist};
 use crate::departure::{Departure, DepartureSet};
 use crate::injected_bugs::{ActiveBugs, Bug, Bugs, InjectedBugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::reason::Reason;
 use crate::request::clients::Refusal;
-use crate::server::Server;
 use crate::server::history::History;
+use crate::server::{Context, Server};
 use crate::storage::{LogChunk, LogRequest, Recovered, RecoverySummary};
 use crate::streams::Streams;
 use crate::trace::{Event, Role};
@@ -91,6 +92,19 @@ impl Endpoint {
         self.server.store.count_replayed(summary.replayed);
     }
 
+    /// Replaces the defaults of `globalOutstandingLimit` and `maxBatchSize`. Must be called before
+    /// [`Input::Start`].
+    pub fn set_load_limits(&mut self, limits: LoadLimits) {
+        self.set_recorded_load_limits(Some(limits));
+    }
+
+    /// Sets the limits that [`crate::recording::load_limits`] has found, for a replay.
+    #[doc(hidden)]
+    pub fn set_recorded_load_limits(&mut self, limits: Option<LoadLimits>) {
+        self.server.clients.load_limits = limits;
+        self.server.clients.update_outstanding_limit(self.server.members.membership());
+    }
+
     /// Enables SASL for clients. `key` is the secret from which nonces are derived: 32 bytes from
     /// the operating system's random number generator, fresh for every start, because a repeated
     /// key lets a recorded login be replayed.
@@ -127,6 +141,12 @@ impl Endpoint {
     /// Returns the tree and sessions as of the last applied transaction.
     pub fn database(&self) -> &Database {
         self.server.store.database()
+    }
+
+    /// Returns whether [`Endpoint::database`] is empty because a large tree is being replaced,
+    /// after SNAP or TRUNC. The server does not serve meanwhile.
+    pub fn is_tree_released(&self) -> bool {
+        self.server.store.is_tree_released()
     }
 
     /// Returns the current membership, including this server's ports.
@@ -212,6 +232,11 @@ impl Endpoint {
         };
     }
 
+    /// Returns the number of requests that this server's clients are waiting for.
+    pub fn outstanding_requests(&self) -> u64 {
+        self.server.clients.outstanding()
+    }
+
     /// Returns the number of learner sync requests that are waiting for a commit.
     pub fn pending_syncs(&self) -> usize {
         self.peer.pending_syncs()
@@ -282,14 +307,16 @@ impl Endpoint {
     }
 }
 
-impl Process for Endpoint {
-    type Input = Input;
-    type Effect = Effect;
-    type View = ServerView;
-
-    fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
+impl Endpoint {
+    /// Runs `handler` between the steps that every input needs. It returns the index of the first
+    /// effect that [`Streams::resume_paused`] has not seen, if it has called that itself.
+    fn run(
+        &mut self,
+        now: Now,
+        out: &mut Output<Effect>,
+        handler: impl FnOnce(&mut Peer, &mut Streams, &mut Context) -> Option<usize>,
+    ) {
         let seen = out.effects.len();
-        let mut resumed = seen;
         let Endpoint { server, peer, streams } = self;
         let ctx = &mut server.context(now, out);
         ctx.clients.refusal_reasons.clear();
@@ -298,38 +325,63 @@ impl Process for Endpoint {
         // A server that was paused must notice what has timed out before it handles anything.
         peer.detect_pause(ctx);
         peer.expire_overdue_sessions(ctx);
-        match input {
-            Input::Start => peer.start(ctx),
-            Input::ConnUp { conn, port, remote, subject } => {
-                streams.on_connected(peer, ctx, conn, port, (remote, subject));
-            }
-            Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => peer.on_listen_failed(ctx),
-            Input::ConnDown { conn } => streams.on_disconnected(peer, ctx, conn),
-            Input::Bytes { conn, chunk } => resumed = streams.on_bytes(peer, ctx, conn, chunk),
-            Input::Drained { conn, through } => peer.on_drained(ctx, conn, through),
-            Input::SnapshotSent { conn, whole } => peer.on_snapshot_sent(ctx, conn, whole),
-            Input::Datagram { from, bytes } => peer.on_datagram(ctx, from, &bytes),
-            Input::Tick => peer.on_tick(ctx),
-            Input::Persisted { through } => peer.on_persisted(ctx, through),
-            Input::PersistFailed { ticket, error } => peer.on_persist_failed(ctx, ticket, &error),
-            Input::Reloaded { ticket, recovered } => peer.on_reloaded(ctx, ticket, *recovered),
-            Input::LogRead { conn, part } => peer.on_log_read(ctx, conn, part),
-            Input::SnapshotDone { .. } | Input::SnapshotFailed { .. } => {
-                ctx.store.on_snapshot_ended();
-            }
-        }
+        let resumed = handler(peer, streams, ctx).unwrap_or(seen);
 
         // Any input may have changed the configuration, closed connections or requested writes.
         peer.update_election_connections(ctx);
         streams.forget_disconnected(seen, ctx.out);
         streams.resume_paused(peer, ctx, resumed);
         peer.track_disk(ctx);
+        ctx.clients.input_conn = None;
 
         if let Some(what) = ctx.store.take_violation() {
             // Discard all effects of the input that caused the violation.
             ctx.out.effects.truncate(seen);
             peer.halt(ctx, format!("internal invariant violated: {what}"));
         }
+    }
+}
+
+/// The handler of an [`Input`]; see [`Endpoint::run`].
+fn dispatch(
+    peer: &mut Peer,
+    streams: &mut Streams,
+    ctx: &mut Context,
+    input: Input,
+) -> Option<usize> {
+    if let Input::Bytes { conn, .. } | Input::Drained { conn, .. } = input {
+        ctx.clients.input_conn = Some(conn);
+    }
+    match input {
+        Input::Start => peer.start(ctx),
+        Input::ConnUp { conn, port, remote, subject } => {
+            streams.on_connected(peer, ctx, conn, port, (remote, subject));
+        }
+        Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => peer.on_listen_failed(ctx),
+        Input::ConnDown { conn } => streams.on_disconnected(peer, ctx, conn),
+        Input::Bytes { conn, chunk } => return Some(streams.on_bytes(peer, ctx, conn, chunk)),
+        Input::Drained { conn, through } => peer.on_drained(ctx, conn, through),
+        Input::SnapshotSent { conn, whole } => peer.on_snapshot_sent(ctx, conn, whole),
+        Input::Datagram { from, bytes } => peer.on_datagram(ctx, from, &bytes),
+        Input::Tick => peer.on_tick(ctx),
+        Input::Persisted { through } => peer.on_persisted(ctx, through),
+        Input::PersistFailed { ticket, error } => peer.on_persist_failed(ctx, ticket, &error),
+        Input::Reloaded { ticket, recovered } => peer.on_reloaded(ctx, ticket, *recovered),
+        Input::LogRead { conn, part } => peer.on_log_read(ctx, conn, part),
+        Input::SnapshotDone { .. } | Input::SnapshotFailed { .. } => {
+            ctx.store.on_snapshot_ended();
+        }
+    }
+    None
+}
+
+impl Process for Endpoint {
+    type Input = Input;
+    type Effect = Effect;
+    type View = ServerView;
+
+    fn handle(&mut self, now: Now, input: Input, out: &mut Output<Effect>) {
+        self.run(now, out, |peer, streams, ctx| dispatch(peer, streams, ctx, input));
     }
 
     fn deadline(&self) -> Option<MonoTime> {

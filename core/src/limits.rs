@@ -111,16 +111,19 @@ pub const FAILED_SYNCS_MAX: u32 = 2;
 /// Runtime limit (clients, ms): Idle time of a connection without a session
 /// (`nio.sessionlessCnxnTimeout`). The connection is closed.
 pub const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
-/// The number of outstanding requests at which a connection is throttled (Java's
-/// `globalOutstandingLimit`, but per connection).
+/// The default of `globalOutstandingLimit`, as in Java.
 ///
-/// Runtime limit (clients): Outstanding requests per connection. The connection is throttled until
-/// some complete.
+/// Runtime limit (clients): Outstanding requests per server (`globalOutstandingLimit`), which a
+/// voter divides by the number of followers. Connections take turns, apart from those with nothing
+/// outstanding.
+pub(crate) const GLOBAL_OUTSTANDING_LIMIT: usize = 1000;
+/// The default of `maxBatchSize`, as in Java.
+///
+/// Runtime limit (disks): Transactions per fsync (`maxBatchSize`). The rest wait for the next one.
+pub(crate) const MAX_BATCH_SIZE: usize = 1000;
+/// The number of outstanding requests at which revisions 1 to 3 throttle a connection.
 pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
-/// The total number of outstanding requests at which connections take turns.
-///
-/// Runtime limit (clients): Outstanding requests per server. Connections take turns, apart from
-/// those with nothing outstanding.
+/// The total number of outstanding requests at which connections take turns in revisions 1 to 3.
 pub const OUTSTANDING_MAX: usize = 10_000;
 /// The total size of outstanding requests at which a connection is throttled.
 ///
@@ -146,6 +149,12 @@ pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
 /// corresponds to a few milliseconds.
 pub const CLIENT_WORK_BUDGET: u64 = 1 << 20;
+/// The work budget for costly reads that have waited behind a write. It is much smaller,
+/// because one input can commit the writes of a thousand clients.
+pub(crate) const UNBLOCKED_READS_BUDGET: u64 = 16 << 10;
+/// The number of watch events that one transaction sends at once. Its other events follow as each
+/// client reads.
+pub(crate) const IMMEDIATE_EVENTS_MAX: usize = 16 << 10;
 /// The fixed cost of one message in a client's work budget, in addition to its size.
 pub const MESSAGE_WORK: u64 = 256;
 /// The cost in a client's work budget of a znode that is visited but not returned.
@@ -168,6 +177,12 @@ pub const CLIENT_QUEUE_BYTES_MAX: u64 = 2 * REPLY_BYTES_MAX as u64;
 /// and the leader's largest backlog of proposals. The connection is closed and the learner
 /// reconnects.
 pub const LEARNER_QUEUE_BYTES_MAX: u64 = 256 << 20;
+/// The number of batches that a leader's log may be behind its proposals. With two, a full batch is
+/// ready whenever a sync ends.
+///
+/// Runtime limit (servers): Batches of proposals that wait for the leader's own disk. The writes
+/// and syncs of all clients wait, in their order.
+pub(crate) const UNSYNCED_BATCHES_MAX: usize = 2;
 /// The longest wait of a commit for the local disk, in multiples of syncLimit. A commit that just
 /// misses one sync waits for two, and a single sync may take syncLimit.
 ///
@@ -182,6 +197,8 @@ pub(crate) const UNAPPLIED_SYNC_LIMITS_MAX: u64 = 2;
 pub(crate) const UNAPPLIED_BYTES_MAX: u64 = 256 << 20;
 /// The memory that a pending transaction takes besides its encoding, in bytes.
 pub(crate) const PENDING_TXN_OVERHEAD: u64 = 512;
+/// The approximate memory that a znode takes besides its path and its data, in bytes.
+pub(crate) const ZNODE_OVERHEAD: u64 = 200;
 /// The default maximum number of client connections per address (`maxClientCnxns`).
 ///
 /// Runtime limit (clients): Connections from one address (`maxClientCnxns`). Additional connections

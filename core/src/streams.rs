@@ -168,6 +168,18 @@ impl Streams {
         buffer.peek_frame().is_some_and(|frame| ctx.clients.waits_for_turn(conn, frame, ctx.out))
     }
 
+    /// See [`crate::endpoint::Endpoint::packets_len`].
+    pub(crate) fn packets_len(&self, conn: ConnId, chunk: &[u8], count: usize) -> Option<usize> {
+        let Stream::Quorum { buffer, snapshot: None } = self.connections.get(&conn)? else {
+            return None;
+        };
+        if buffer.is_empty() {
+            QuorumPacket::len_of_first(chunk, count)
+        } else {
+            QuorumPacket::remaining_len(buffer, chunk)
+        }
+    }
+
     fn has_buffered(&mut self, conn: ConnId) -> bool {
         self.connections.get_mut(&conn).is_some_and(|stream| !stream.buffer().is_empty())
     }

@@ -4,6 +4,7 @@
 mod auth;
 mod buffers;
 mod expiry;
+mod long_commits;
 mod pace;
 mod queued_reads;
 mod reconnects;
@@ -12,7 +13,6 @@ mod turns;
 use bytes::Bytes;
 use zablab_core::config::{AuthConfig, Config, FeatureFlags, HostPort, Membership, Password};
 use zablab_core::endpoint::Endpoint;
-use zablab_core::limits::CLIENT_OUTSTANDING_MAX;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::Recovered;
 use zablab_core::tree::Database;
@@ -26,6 +26,8 @@ use zablab_core::wire::client::{
 
 const CLIENT: ConnId = ConnId(1);
 const OTHER: ConnId = ConnId(2);
+/// The default of `globalOutstandingLimit`. As in ZooKeeper, each connection may add one request.
+const OUTSTANDING_LIMIT: usize = 1000;
 
 struct Server {
     endpoint: Endpoint,
@@ -179,7 +181,7 @@ fn throttles_client_at_outstanding_request_limit() {
     server.connect();
     let written = server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
     // Send one chunk with more requests than the outstanding limit.
-    let total = CLIENT_OUTSTANDING_MAX + 200;
+    let total = OUTSTANDING_LIMIT + 200;
     let mut chunk = Vec::new();
     for xid in 2..=total {
         let xid = Xid(i32::try_from(xid).expect("fits in i32"));
@@ -187,7 +189,7 @@ fn throttles_client_at_outstanding_request_limit() {
     }
     let paused = server.bytes(CLIENT, chunk.into());
     assert!(matches!(paused[..], [Effect::PauseReads { conn: CLIENT }]));
-    assert_eq!(server.endpoint.view().clients[0].outstanding, CLIENT_OUTSTANDING_MAX as u64);
+    assert_eq!(server.endpoint.view().clients[0].outstanding, OUTSTANDING_LIMIT as u64 + 1);
 
     // Processing resumes with the buffered requests, and none is lost or reordered.
     let answered = server.sync_disk(&written);

@@ -1,5 +1,5 @@
-//! The runs and recordings of releases 1ab33d82 and 56064f86. Those that meet a fault which has
-//! since been corrected in revision 4 are rerun, and all others replay step for step.
+//! The runs and recordings of releases 1ab33d82, 56064f86 and ba346efe. Those that meet a fault
+//! which has since been corrected in revision 4 are rerun, and all others replay step for step.
 
 use std::fs;
 use std::path::PathBuf;
@@ -22,7 +22,7 @@ fn released(name: &str) -> PathBuf {
 /// Returns a release's stored runs, and whether each meets a corrected fault.
 fn runs(release: &str) -> Vec<(String, RecordedRun, bool)> {
     let runs = links(repository("tests/released").join(release).join("corrections.txt"));
-    assert_eq!(runs.len(), 7);
+    assert_eq!(runs.len(), if release == "ba346efe" { 4 } else { 7 });
     let classify = |(name, run): (String, _)| {
         let is_affected = !name.starts_with("unaffected");
         (name, run, is_affected)
@@ -40,7 +40,7 @@ fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
 
 #[test]
 fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
-    for (name, stored, is_affected) in [runs("1ab33d82"), runs("56064f86")].concat() {
+    for (name, stored, is_affected) in ["1ab33d82", "56064f86", "ba346efe"].map(runs).concat() {
         assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
@@ -96,4 +96,11 @@ fn a_recording_is_replayed_up_to_a_corrected_fault() {
     let file = fs::read(released("resumed-session.zrec")).expect("the file exists");
     let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
     assert_eq!(replay.stop.reason, StopReason::Outdated);
+}
+
+#[test]
+fn a_recording_of_a_burst_replays_with_the_limits_of_its_release() {
+    let file = fs::read(repository("tests/released/ba346efe/burst.zrec")).expect("the file exists");
+    let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
+    assert_eq!(replay.stop.reason, StopReason::End);
 }

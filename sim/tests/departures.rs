@@ -11,7 +11,9 @@ const MESSAGES: &str = include_str!("../../messages/en/endings.json");
 const CONNECTED: &str = "given servers 3; given established; c1: connect 1 timeout 40s; advance 1s";
 
 /// The sections that no run can show. "Departures in the lab" gives the reasons.
-const UNMARKED: [&str; 3] = [
+const UNMARKED: [&str; 5] = [
+    "a-busy-server-extends-its-timeouts",
+    "a-background-snapshot-yields-to-the-log",
     "votes-do-not-restart-the-longest-resend-timer",
     "some-log-records-are-copied",
     "departures-in-tls-between-servers",

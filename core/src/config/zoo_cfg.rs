@@ -71,6 +71,8 @@ impl ServerConfig {
         let rules = keys.feature_flags()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.check_election_alg()?;
+        // Only for the warnings. `LoadLimits::read` returns the values.
+        keys.load_limits()?;
 
         let place =
             keys.membership_info(sources.myid, &data_dir, rules, sources.dynamic.clone())?;

@@ -33,6 +33,13 @@ impl Endpoint {
         self.server.clients.stall == Stall::Ending
     }
 
+    /// Returns whether this leader holds requests back, for a stall or for its own disk.
+    pub fn holds_requests(&self) -> bool {
+        let broadcast = self.peer.as_leader().and_then(|leader| leader.broadcast());
+        self.server.clients.stall != Stall::None
+            || broadcast.is_some_and(|it| it.has_waiting_requests())
+    }
+
     /// Makes a leader wait for `Input::SnapshotSent` after every SNAP, as it does for a large tree.
     pub fn assume_large_snapshots(&mut self) {
         self.server.handover.has_large_snapshots = true;

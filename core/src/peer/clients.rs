@@ -40,6 +40,13 @@ impl Peer {
         }
     }
 
+    /// Touches the session of `conn`, if that is a client's connection.
+    pub(crate) fn keep_client_alive(&mut self, ctx: &mut Context, conn: ConnId) {
+        if let Some(touch) = ctx.clients.touch_connection(ctx.now.mono, conn) {
+            self.handle_upstream(ctx, touch);
+        }
+    }
+
     /// Expires local sessions. Unlike global ones, they need no leader.
     pub(super) fn expire_local_sessions(&mut self, ctx: &mut Context) {
         for session in ctx.clients.expire_local(ctx.now.mono, ctx.out) {

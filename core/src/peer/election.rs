@@ -30,6 +30,10 @@ use crate::zab::learner::Learner;
 impl Peer {
     /// Starts an election, unless a reconfiguration has already designated the next leader.
     pub(super) fn start_election(&mut self, ctx: &mut Context) {
+        ctx.check_invariant(!ctx.store.is_tree_released(), || {
+            "an election would start before the tree has been reloaded".into()
+        });
+
         // The vote covers the whole log, committed or not: this server cannot know which of its
         // last proposals the old leader committed.
         ctx.store.fast_forward();

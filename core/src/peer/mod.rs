@@ -169,7 +169,9 @@ impl Peer {
         ctx.clients.stop_serving(ctx.out);
         let previous = self.take_previous_vote(ctx);
 
-        // A vote must describe what is on disk, so the election waits for the pending writes.
+        // A vote must describe what is on disk, so the election waits for the pending writes. After
+        // an interrupted SNAP, it also waits for the old tree (ZOOKEEPER-3642).
+        ctx.store.reload_if_released(ctx.out);
         let through = ctx.store.last_issued();
         if ctx.store.is_durable(through) || ctx.has_bug(Bug::ElectionBeforeFsync) {
             self.start_election(ctx);
@@ -300,7 +302,13 @@ impl Peer {
 
     /// Handles a completed reload, which also marks all earlier writes as durable.
     pub fn on_reloaded(&mut self, ctx: &mut Context, ticket: WriteSeq, recovered: Recovered) {
+        let was_released = ctx.store.is_tree_released();
         ctx.store.on_reloaded(recovered);
+        if was_released && matches!(self.role, RoleState::Settling { .. }) {
+            // As at startup, because read-only mode may serve this tree.
+            ctx.update_config_znode();
+        }
+
         if let RoleState::Learning(learner) = &mut self.role {
             let outcome = learner.on_reloaded(ctx, ticket);
             self.leave_on_error(ctx, outcome);

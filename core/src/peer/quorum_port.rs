@@ -54,6 +54,19 @@ impl Peer {
         self.leave_on_error(ctx, outcome);
     }
 
+    /// Sends a PING on `conn`, if that connects a leader and a learner during broadcast.
+    pub(crate) fn keep_server_alive(&mut self, ctx: &mut Context, conn: ConnId) {
+        if self.learner_for_connection(conn).is_some() {
+            self.touch_paused_sessions(ctx);
+        }
+
+        if let Some(leader) = self.as_leader() {
+            leader.ping_now(ctx, conn);
+        } else if let Some(learner) = self.learner_for_connection(conn) {
+            learner.ping_now(ctx);
+        }
+    }
+
     /// Handles the snapshot that follows a SNAP packet.
     pub fn on_snapshot(&mut self, ctx: &mut Context, conn: ConnId, database: Database) {
         if let Some(learner) = self.learner_for_connection(conn) {

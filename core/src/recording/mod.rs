@@ -16,6 +16,7 @@ mod reader;
 #[cfg(test)]
 mod tests;
 
+use alloc::format;
 use alloc::string::{String, ToString};
 use alloc::vec::Vec;
 use bytes::Bytes;
@@ -23,7 +24,7 @@ use bytes::Bytes;
 pub use check::Check;
 pub use reader::{Reader, RecordingError};
 
-use crate::config::{ConfigError, Revision, ServerConfig};
+use crate::config::{ConfigError, LoadLimits, Revision, ServerConfig};
 use crate::process::Input;
 use crate::storage::FileId;
 use crate::types::{ConnId, Now, ServerId, WriteSeq, Xid};
@@ -38,6 +39,9 @@ pub const ENSEMBLE: ServerId = ServerId(0);
 pub const SERVERS_MAX: usize = 9;
 /// The maximum size of one encoded record, in bytes.
 pub const RECORD_BYTES_MAX: usize = 64 << 20;
+/// Precedes the limits that a server appends to its recorded `zoo.cfg`. The empty line ends a
+/// continued one.
+const LOAD_LIMITS_HEADING: &str = "\n\n# Effective load limits\n";
 
 /// One entry of a recording.
 #[derive(Clone, Debug)]
@@ -115,7 +119,7 @@ pub struct Start {
     pub pid: u32,
     /// The seed of the server's random numbers.
     pub seed: u64,
-    /// The `zoo.cfg` that the process read; see [`server_config`].
+    /// The `zoo.cfg` that the process read; see [`server_config`] and [`load_limits`].
     pub zoo_cfg: String,
     /// The data files before recovery repaired them. Logs lack their preallocated zeros.
     pub files: Vec<(FileId, Bytes)>,
@@ -136,7 +140,8 @@ pub struct Batch {
 #[derive(Clone, Debug)]
 pub enum RecordedInput {
     /// An input that is stored in full. On an accepted quorum or election connection, this includes
-    /// the bytes until `Effect::Known`, because their sender may not be a recorded server.
+    /// the bytes until `Effect::Known`, because their sender may not be a recorded server. No
+    /// socket delivers an empty chunk, so that is how a call of `Endpoint::keep_alive` is stored.
     Input(Input),
     /// The next bytes that another server sent on this connection, including snapshot bodies.
     PeerBytes {
@@ -223,6 +228,18 @@ pub fn server_config(
     let mut config = ServerConfig::parse(zoo_cfg, Some(&server.to_string()))?;
     config.core.revision = revision;
     Ok(config)
+}
+
+/// Returns the [`Start::zoo_cfg`] of a server that has read `zoo_cfg` and applies `limits`.
+pub fn with_load_limits(zoo_cfg: &str, limits: LoadLimits) -> String {
+    format!("{zoo_cfg}{LOAD_LIMITS_HEADING}{}", limits.to_lines())
+}
+
+/// Returns the limits that a recorded server applied. Returns `None` for release 0.4.0 and earlier,
+/// whose limits were fixed, whatever `zoo.cfg` said.
+pub fn load_limits(zoo_cfg: &str) -> Option<LoadLimits> {
+    let (_, lines) = zoo_cfg.rsplit_once(LOAD_LIMITS_HEADING)?;
+    LoadLimits::read(lines, &[]).ok()
 }
 
 /// The stored codes of [`Content`].

@@ -12,6 +12,7 @@ mod auth;
 mod backpressure;
 mod bugs;
 mod deferred;
+mod event_batch;
 mod handshake;
 mod inspect;
 mod intake;
@@ -38,7 +39,9 @@ use self::refusals::RefusalReasons;
 pub use self::refusals::{Refusal, RefusalCause};
 pub(crate) use self::stall::Stall;
 use self::turns::Turns;
-use crate::config::{AuthConfig, Config, FeatureFlags, Membership, Revision, SessionConfig};
+use crate::config::{
+    AuthConfig, Config, FeatureFlags, LoadLimits, Membership, Revision, SessionConfig,
+};
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
 use crate::reason::Reason;
@@ -134,7 +137,11 @@ pub struct Clients {
     watches: WatchTable,
     /// The number of unanswered requests, including abandoned ones.
     outstanding: usize,
+    /// `None` in a replay of a server that had fixed limits; see [`old_revisions::load_limits`].
+    pub(crate) load_limits: Option<LoadLimits>,
     turns: Turns,
+    /// The connection to which the current input belongs, if any.
+    pub(crate) input_conn: Option<ConnId>,
     pub(crate) stall: Stall,
     /// Whether any connection is paused until the leader is heard from, as in old revisions.
     awaits_leader: bool,
@@ -245,7 +252,7 @@ enum WaitReason {
 impl Clients {
     /// Creates an empty connection table.
     pub fn new(config: &Config, membership: &Membership) -> Clients {
-        Clients {
+        let mut clients = Clients {
             me: membership.me,
             revision: config.revision,
             min_timeout_ms: config.min_session_timeout_ms,
@@ -271,7 +278,9 @@ impl Clients {
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
+            load_limits: old_revisions::load_limits(config.revision),
             turns: Turns::default(),
+            input_conn: None,
             stall: Stall::None,
             awaits_leader: false,
             last_session: None,
@@ -279,7 +288,9 @@ impl Clients {
             refusal_reasons: RefusalReasons::default(),
             #[cfg(feature = "audit")]
             audit: super::audit::Audit::default(),
-        }
+        };
+        clients.update_outstanding_limit(membership);
+        clients
     }
 
     /// Returns whether the server is serving both reads and writes.
@@ -306,7 +317,7 @@ impl Clients {
         self.closing.clear();
         self.watches = WatchTable::default();
         self.outstanding = 0;
-        self.turns = Turns::default();
+        self.turns.clear();
         self.stall = Stall::None;
         self.awaits_leader = false;
 
@@ -359,7 +370,7 @@ impl Clients {
             session_state: SessionState::New,
             waiting: VecDeque::new(),
             deferred: DeferredOutput::default(),
-            backpressure: Backpressure::default(),
+            backpressure: Backpressure::new(old_revisions::connection_limit(self.load_limits)),
             is_expired: false,
             awaits_turn: false,
             received: 0,

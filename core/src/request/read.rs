@@ -246,6 +246,25 @@ pub fn read_cost(request: &Request, database: &Database) -> u64 {
     looked_at * ZNODE_WORK
 }
 
+/// Estimates the cost of a read and its reply, in the unit of [`read_cost`].
+pub(crate) fn estimate_work(request: &Request, database: &Database) -> u64 {
+    let listing = |path| find(database, path).map_or(0, |it| u64::from(it.children) * ZNODE_WORK);
+    match request {
+        Request::GetChildren { path, .. } | Request::GetChildren2 { path, .. } => listing(path),
+        Request::MultiRead(ops) => ops
+            .iter()
+            .map(|op| match op {
+                ReadOp::GetChildren { path, .. } => ZNODE_WORK + listing(path),
+                // Unlike a single `getData`, this copies the value.
+                ReadOp::GetData { path, .. } => {
+                    ZNODE_WORK + find(database, path).map_or(0, Znode::data_len) as u64
+                }
+            })
+            .sum(),
+        _ => read_cost(request, database),
+    }
+}
+
 /// Looks up a znode. The empty path denotes the root in snapshots, but not in requests.
 fn find<'a>(database: &'a Database, path: &str) -> Result<&'a Znode, ErrorCode> {
     let znode = if path.is_empty() { None } else { database.tree.get(path) };

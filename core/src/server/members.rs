@@ -267,6 +267,7 @@ impl Context<'_> {
         self.members.ensemble_text = config.to_text().into();
         let before = self.members.membership.ensemble.replace(config);
         self.members.update_quorums();
+        self.clients.update_outstanding_limit(self.members.membership());
         self.update_config_znode();
         self.milestone(Event::ConfigActivated { version: Zxid(version) });
 

@@ -37,6 +37,7 @@ pub struct Store {
     history: History,
     /// The tree and sessions as of the last applied transaction.
     database: Database,
+    tree_state: TreeState,
     /// The zxid of the oldest snapshot on disk. The log cannot be truncated to an earlier zxid.
     oldest_snapshot: Zxid,
     /// The zxid `(e,0)` that the tree is known to have reached, although no transaction has it.
@@ -48,6 +49,18 @@ pub struct Store {
     pub(crate) disabled_safeguards: Vec<Safeguard>,
     /// The first invariant violation since the last input.
     violation: Option<String>,
+}
+
+/// Whether the tree in memory is the one on disk; see [`Store::release_tree`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+enum TreeState {
+    Loaded,
+    /// The tree is empty, until a snapshot replaces it.
+    Released,
+    /// The tree is empty, until the reload after TRUNC completes.
+    Reloading,
+    /// The tree is empty, until the reload after an interrupted SNAP completes.
+    Restoring,
 }
 
 /// A transaction that was just applied to the tree.
@@ -80,6 +93,7 @@ impl Store {
             disk: Durability::new(epochs, database.last_zxid),
             history: History::new(recent, config.commit_log_count),
             database,
+            tree_state: TreeState::Loaded,
             oldest_snapshot,
             epoch_start: Zxid::ZERO,
             revision: config.revision,
@@ -200,7 +214,32 @@ impl Store {
 
     /// Requests a reload from disk after all earlier writes.
     pub fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
+        if self.tree_state == TreeState::Released {
+            self.tree_state = TreeState::Reloading;
+        }
         self.disk.reload(out)
+    }
+
+    /// Frees the tree and `committedLog` to make room for their replacements, as ZooKeeper's
+    /// `ZKDatabase.clear` does. The disk is unchanged. The server must neither vote nor serve until
+    /// it has installed a snapshot, or reloaded its state.
+    pub(crate) fn release_tree(&mut self) {
+        self.database = Database { last_zxid: self.database.last_zxid, ..Database::initial() };
+        self.history.replace(Vec::new());
+        self.tree_state = TreeState::Released;
+    }
+
+    /// Returns whether the tree has been released, and not replaced yet.
+    pub(crate) fn is_tree_released(&self) -> bool {
+        self.tree_state != TreeState::Loaded
+    }
+
+    /// Requests a reload if the tree was released for a snapshot that will not be installed.
+    pub(crate) fn reload_if_released(&mut self, out: &mut Output<Effect>) {
+        if self.tree_state == TreeState::Released {
+            self.tree_state = TreeState::Restoring;
+            self.reload(out);
+        }
     }
 
     /// Marks all writes up to `through` as durable.
@@ -215,6 +254,10 @@ impl Store {
         if recovered.oldest > written || found < written {
             // The truncation failed: the required snapshots were purged, or the log has no such
             // record. The learner decides whether it can continue.
+            self.disk.reset_log_end(found);
+        } else if self.tree_state == TreeState::Restoring && found <= self.epoch_start {
+            // This server has led an epoch without transactions. As after a restart, its history
+            // now ends with the snapshot that it took at `(e,0)`.
             self.disk.reset_log_end(found);
         } else {
             self.check_invariant(found == written, || {
@@ -241,6 +284,7 @@ impl Store {
     fn replace_in_memory(&mut self, state: Database, recent: Vec<LogRecord>) {
         self.snapshots.newest = snapshot_zxid(&state, &recent);
         self.database = state;
+        self.tree_state = TreeState::Loaded;
         self.history.replace(recent);
 
         if old_revisions::keeps_epoch_start(self.revision) {

@@ -4,14 +4,11 @@
 
 use alloc::collections::VecDeque;
 
-use super::txnlog::{BATCH_BYTES_MAX, BATCH_MAX, FRAMING_LEN, Record};
+use super::txnlog::{BATCH_BYTES_MAX, FRAMING_LEN, Record};
 use crate::types::Zxid;
 
-/// The greatest distance in a log between the first and the last record of a batch.
-const BATCH_SPAN_MAX: u64 = (BATCH_BYTES_MAX + BATCH_MAX * FRAMING_LEN) as u64;
-
-/// The zxids and offsets of the most recent records that fit into one batch.
-#[derive(Default)]
+/// The zxids and offsets of the most recent records whose size fits into one batch.
+#[derive(Clone, Debug, Default)]
 pub(super) struct LastBatch {
     records: VecDeque<(Zxid, u64)>,
 }
@@ -24,16 +21,16 @@ impl LastBatch {
             return;
         }
         self.records.push_back((record.zxid, record.offset));
-        while let Some((_, first)) = self.start()
-            && (self.records.len() > BATCH_MAX || record.offset - first > BATCH_SPAN_MAX)
+        while let Some((_, first)) = self.records.front()
+            && record.offset - first > (BATCH_BYTES_MAX + self.records.len() * FRAMING_LEN) as u64
         {
             self.records.pop_front();
         }
     }
 
-    /// Returns the zxid and offset of the first record.
-    pub(super) fn start(&self) -> Option<(Zxid, u64)> {
-        self.records.front().copied()
+    /// Returns the zxid and offset of the first record, if a batch has at most `max_batch_size`.
+    pub(super) fn start(&self, max_batch_size: usize) -> Option<(Zxid, u64)> {
+        self.records.get(self.records.len().saturating_sub(max_batch_size)).copied()
     }
 }
 
@@ -48,7 +45,7 @@ mod tests {
         for (index, zxid) in (0..).zip(zxids) {
             batch.push(&Record { zxid: Zxid(zxid), offset: index * record_len, txn: Bytes::new() });
         }
-        batch.start()
+        batch.start(1000)
     }
 
     #[test]

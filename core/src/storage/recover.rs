@@ -12,12 +12,14 @@ use alloc::vec::Vec;
 use super::epoch::{self, ACCEPTED_EPOCH, CURRENT_EPOCH};
 use super::error::RecoverError;
 use super::files::StorageWriter;
+use super::last_batch::LastBatch;
 use super::listing::Listing;
 use super::mark::{DURABLE_ZXID, HistoryMark, StoredMark};
 use super::names::{FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_to_end};
 use super::replay::{DamagePolicy, Replay, ReplayLimit, ReplayResult, load};
+use super::txnlog::BATCH_MAX;
 use super::txnlog::{LogScanner, ScanError, ScanResult};
 use super::{Recovered, discarded, old_revisions, snapshot};
 use crate::config::{Compression, FilesConfig, Revision};
@@ -59,8 +61,17 @@ pub struct VerifiedRecovery {
     /// replacing the log with a synced copy.
     pub unconfirmed_log: Option<(FileId, u64)>,
     /// The zxid and offset of the first record in `unconfirmed_log` whose sync may have failed. It
-    /// is beyond `durableZxid`, and at most one batch from the end.
+    /// is beyond `durableZxid`, and at most one batch of the default size from the end.
     pub unconfirmed_from: Option<(Zxid, u64)>,
+    last_batch: LastBatch,
+}
+
+impl VerifiedRecovery {
+    /// Like `unconfirmed_from`, for a server with this `maxBatchSize`. A smaller size than the
+    /// default does not count, because it may have been set after the log was written.
+    pub fn unconfirmed_from_with(&self, max_batch_size: usize) -> Option<(Zxid, u64)> {
+        self.last_batch.start(max_batch_size.max(BATCH_MAX))
+    }
 }
 
 /// The findings of recovery, for the server and its driver.
@@ -185,6 +196,7 @@ fn recover_with(
         notes: loaded.notes,
         ..Recovered::from_snapshot(loaded.database)
     };
+    let last_batch = if was_interrupted { LastBatch::default() } else { loaded.last_batch };
     Ok(VerifiedRecovery {
         recovery: Recovery { recovered, files, repairs },
         warnings: loaded.warnings,
@@ -195,7 +207,8 @@ fn recover_with(
             ..RecoverySummary::default()
         },
         unconfirmed_log: if was_interrupted { None } else { loaded.unconfirmed_log },
-        unconfirmed_from: if was_interrupted { None } else { loaded.last_batch.start() },
+        unconfirmed_from: last_batch.start(BATCH_MAX),
+        last_batch,
     })
 }
 

@@ -48,6 +48,14 @@ pub struct TriggeredWatch {
     pub acl: Option<Arc<[Acl]>>,
 }
 
+/// A watch event with all its connections. The other fields are those of [`TriggeredWatch`].
+pub(crate) struct FiredEvent {
+    pub(crate) watchers: Vec<ConnId>,
+    pub(crate) kind: EventType,
+    pub(crate) path: Path,
+    pub(crate) acl: Option<Arc<[Acl]>>,
+}
+
 /// All watches of a server, indexed by path and by connection. Each path is stored once.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct WatchTable {
@@ -234,6 +242,16 @@ impl WatchTable {
     /// znode's events precede its parent's, each sorted by connection. A connection gets one event
     /// per znode, however many of its watches match.
     pub fn fire(&mut self, change: &Change) -> Vec<TriggeredWatch> {
+        let mut fired = Vec::new();
+        for FiredEvent { watchers, kind, path, acl } in self.fire_events(change) {
+            let event = |conn| TriggeredWatch { conn, kind, path: path.clone(), acl: acl.clone() };
+            fired.extend(watchers.into_iter().map(event));
+        }
+        fired
+    }
+
+    /// Like [`WatchTable::fire`], with one entry for all connections that get the same event.
+    pub(crate) fn fire_events(&mut self, change: &Change) -> Vec<FiredEvent> {
         if self.by_path.is_empty() {
             return Vec::new();
         }
@@ -255,20 +273,18 @@ impl WatchTable {
             more.retain(|conn| matched.binary_search(conn).is_err());
             matched.extend(more);
         }
-        let event =
-            |conn| TriggeredWatch { conn, kind: own, path: path.clone(), acl: change.acl.clone() };
-        fired.extend(matched.into_iter().map(event));
+        if !matched.is_empty() {
+            let acl = change.acl.clone();
+            fired.push(FiredEvent { watchers: matched, kind: own, path: path.clone(), acl });
+        }
 
         if notifies_parent && let Some((parent, _)) = path::split(path) {
             let parent = path::to_external(parent);
             let kind = EventType::NodeChildrenChanged;
             let matched = self.take(parent, WatchKinds::CHILD_EVENTS, WatchKinds::CHILD);
             if !matched.is_empty() {
-                let path = Path::from(parent);
-                let acl = &change.parent_acl;
-                let event =
-                    |conn| TriggeredWatch { conn, kind, path: path.clone(), acl: acl.clone() };
-                fired.extend(matched.into_iter().map(event));
+                let acl = change.parent_acl.clone();
+                fired.push(FiredEvent { watchers: matched, kind, path: parent.into(), acl });
             }
         }
         fired
@@ -468,7 +484,7 @@ impl WatchTable {
         if watchers.is_empty() {
             self.by_path.remove(path);
         }
-        for (conn, has) in &matched {
+        for (conn, has) in matched.iter().filter(|(_, has)| has.intersects(once)) {
             self.update_index(path, *conn, *has, has.without(once));
         }
         matched.into_iter().map(|(conn, _)| conn).collect()
@@ -480,10 +496,10 @@ impl WatchTable {
         while let Some((parent, _)) = path::split(below) {
             let watchers = self.by_path.get(path::to_external(parent));
             let watchers = watchers.map_or(&[][..], Watchers::as_slice);
-            for (conn, has) in watchers {
-                if has.intersects(WatchKinds::RECURSIVE)
-                    && let Err(at) = matched.binary_search(conn)
-                {
+            for (conn, _) in watchers.iter().filter(|it| it.1.intersects(WatchKinds::RECURSIVE)) {
+                if matched.last() < Some(conn) {
+                    matched.push(*conn);
+                } else if let Err(at) = matched.binary_search(conn) {
                     matched.insert(at, *conn);
                 }
             }

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use zablab_core::limits::{OUTSTANDING_BYTES_MAX, OUTSTANDING_MAX};
+use zablab_core::config::LoadLimits;
+use zablab_core::limits::OUTSTANDING_BYTES_MAX;
 
 use super::*;
 
@@ -83,13 +84,29 @@ fn quiet_client_is_served_at_the_limit() {
     let mut crowd = Crowd::connect(21);
     (1..=20).for_each(|conn| crowd.send(conn, &write(1), 2000));
     let pending = crowd.pending_writes();
-    assert!((OUTSTANDING_MAX..=OUTSTANDING_MAX + 20).contains(&pending), "{pending}");
+    assert!((OUTSTANDING_LIMIT..=OUTSTANDING_LIMIT + 20).contains(&pending), "{pending}");
 
     crowd.send(21, &Request::Ping, 1);
     crowd.send(21, &exists(&format!("/{}", "long".repeat(10_000))), 1);
     assert_eq!(crowd.answered(21), 2);
     crowd.send(21, &write(1), 1);
     assert_eq!(crowd.pending_writes(), pending + 1);
+}
+
+#[test]
+fn global_outstanding_limit_bounds_the_backlog() {
+    for limit in [1, 7, 3000] {
+        let mut crowd = Crowd::connect(2);
+        let limits = LoadLimits::read(&format!("globalOutstandingLimit={limit}"), &[]);
+        crowd.server.endpoint.set_load_limits(limits.expect("a valid line"));
+        (1..=2).for_each(|conn| crowd.send(conn, &write(1), 4000));
+        assert_eq!(crowd.pending_writes(), limit + 2);
+
+        while crowd.commit() {
+            assert!(crowd.pending_writes() <= limit + 2);
+        }
+        assert_eq!(crowd.answered, BTreeMap::from([(1, 4000), (2, 4000)]));
+    }
 }
 
 #[test]
@@ -100,9 +117,9 @@ fn busy_connections_get_equal_shares() {
 
     // The first connections filled the server while no other was waiting.
     crowd.answered.clear();
-    for _ in 0..4 {
+    for _ in 0..20 {
         crowd.commit();
-        assert!(crowd.pending_writes() <= OUTSTANDING_MAX + 40);
+        assert!(crowd.pending_writes() <= OUTSTANDING_LIMIT + 40);
     }
     let shares: Vec<usize> = (1..=40).map(|conn| crowd.answered(conn)).collect();
     let (least, most) = (shares.iter().min().expect("40"), shares.iter().max().expect("40"));

@@ -200,3 +200,10 @@ fn only_the_last_batch_beyond_the_mark_is_unconfirmed() {
     assert_eq!(from(Dir::new().log(Zxid(1), 1200, &[7; 100])), record(201));
     assert_eq!(from(hundred_records().restarted()), None);
 }
+
+#[test]
+fn a_larger_max_batch_size_extends_the_unconfirmed_records() {
+    let recovery = Dir::new().log(Zxid(1), 1200, &[7; 100]).recover().expect("an intact log");
+    let first = |size| recovery.unconfirmed_from_with(size).map(|(zxid, _)| zxid.0);
+    assert_eq!([10, 1100, usize::MAX].map(first), [201, 101, 1].map(Some));
+}

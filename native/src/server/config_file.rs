@@ -18,8 +18,8 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, ServerConfig, Sources,
-    dynamic, encoding,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, LoadLimits, ServerConfig,
+    Sources, dynamic, encoding,
 };
 
 pub use self::java_options::{Variable, script_variables};
@@ -157,6 +157,16 @@ pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
     let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
     let (options, _) = java_options::server_options(path);
     DataConfig::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
+}
+
+/// Loads `globalOutstandingLimit` and `maxBatchSize`.
+///
+/// # Errors
+/// Fails if the file is unreadable or invalid.
+pub fn read_load_limits(path: &Path) -> Result<LoadLimits, Failure> {
+    let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
+    let (options, _) = java_options::server_options(path);
+    LoadLimits::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
 }
 
 /// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed

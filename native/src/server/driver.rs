@@ -1,28 +1,30 @@
 //! The core thread: owns the [`Endpoint`], feeds it inputs, runs its effects.
 //!
-//! Inputs are processed in batches. Effects are dispatched right after the input that caused them,
-//! but socket writes and log writes are coalesced and flushed at the end of the batch. The thread
+//! The thread works in short turns, which the [`scheduler`] fills. Effects are dispatched right
+//! after their input, but socket writes and log writes are flushed at the end of a turn. The thread
 //! never blocks on a client or a log line. It waits for the disk in an
 //! [inline commit](inline_commit), from which a [`standby`] thread takes over if it stalls, and
 //! when it appends to the recording of `zablab up`.
 //!
-//! Between batches, the same thread reads from its sockets, because waking another thread costs
+//! Between turns, the same thread reads from its sockets, because waking another thread costs
 //! more than processing most requests.
 
 mod attached;
 mod client_faults;
+mod clock;
 mod connections;
-mod deferred;
-mod deferred_commits;
 mod inline_commit;
+mod output;
+mod queues;
 mod reporting;
+mod scheduler;
 mod standby;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::io::{self, Write};
 use std::pin::{Pin, pin};
 use std::sync::Arc;
-use std::time::{Duration, SystemTime, UNIX_EPOCH};
+use std::time::Duration;
 
 use bytes::Bytes;
 use rustc_hash::FxHashMap;
@@ -32,14 +34,14 @@ use tokio::time::{Instant, Sleep, sleep, timeout};
 use tracing::{Level, warn};
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
-use zablab_core::limits::{CLIENT_QUEUE_BYTES_MAX, LEARNER_QUEUE_BYTES_MAX};
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::storage::{FileId, LogRequest, read_log_for_diff};
-use zablab_core::trace::Role;
-use zablab_core::types::{ConnId, MonoTime, Now, WallMs};
-use zablab_core::wire::message::Message;
+use zablab_core::types::{ConnId, Now};
 
+use self::clock::Clock;
 use self::inline_commit::InlineCommit;
+use self::queues::Queue;
+use self::scheduler::Scheduler;
 use self::standby::Standby;
 use crate::server::admin::four_letter::{self, Dispatch};
 use crate::server::admin::{Reporter, SocketState};
@@ -50,13 +52,13 @@ use crate::server::counters::Counters;
 use crate::server::event_logger::EventLogger;
 use crate::server::inbox::{Event, EventReceiver, Inbox};
 use crate::server::logging::{self, AuditLog};
-use crate::server::net::{Connection, FlushResult, Network, ReadAheadTotal};
+use crate::server::net::{Connection, Network, ReadAheadTotal};
 use crate::server::status::{Status, StatusQuery};
 use crate::server::storage::{FilesLock, Job, LogThread};
 use crate::server::systemd;
 
-/// A batch is flushed early at this many log jobs, so that disk IO overlaps with processing.
-const JOBS_MAX: usize = 128;
+/// The capacity that the buffer of effects retains after an input with many.
+const EFFECTS_CAPACITY: usize = 16 << 10;
 /// A shutdown that waits this long for the disk logs a warning.
 const STOP_WARNING_DELAY: Duration = Duration::from_secs(2);
 /// The line that `serve --announce` prints once all ports are open.
@@ -78,20 +80,16 @@ pub struct Driver {
     inbox: Inbox,
     events: EventReceiver,
     log: LogThread,
-    /// The log jobs queued during the current batch.
+    /// The log jobs queued during the current turn.
     jobs: Vec<Job>,
     inline_commit: InlineCommit,
     standby: Arc<Standby>,
     /// The connection whose data the core is processing, if any.
     input_conn: Option<ConnId>,
     connections: FxHashMap<ConnId, ConnectionSlot>,
-    /// The connections that have unflushed output.
-    dirty: Vec<ConnId>,
-    /// The inputs of busy clients that wait for a time slice; see [`deferred`].
-    deferred: VecDeque<(ConnId, Input)>,
-    /// The inputs from peers and the disk that wait for a time slice; see [`deferred_commits`].
-    deferred_commits: VecDeque<Input>,
-    slice_ends: Instant,
+    /// The connections that have unflushed output: first those of servers, then those of clients.
+    dirty: VecDeque<ConnId>,
+    scheduler: Scheduler,
     /// The number of effects so far, as a measure of work.
     effect_count: usize,
     read_ahead: ReadAheadTotal,
@@ -136,8 +134,10 @@ enum ConnectionSlot {
         /// The number of chunks received, counted only during the handshake.
         chunks: u8,
         is_secure: bool,
-        /// Whether the client's last chunk held many requests; see [`deferred`].
+        /// Whether the client's last input caused much work.
         is_busy: bool,
+        /// The queue in which the connection's inputs wait, if any do.
+        queue: Queue,
         filter: Option<Box<Filter>>,
     },
 }
@@ -153,7 +153,7 @@ impl Driver {
         log: LogThread,
     ) -> Driver {
         let (inbox, events) = queue;
-        let clock = Clock { started: Instant::now() };
+        let mut clock = Clock::start(Duration::from_millis(config.core.tick_time_ms.into()));
         Driver {
             endpoint,
             out: Output::new(false),
@@ -161,7 +161,7 @@ impl Driver {
             event_logger: EventLogger::new(Arc::clone(&config)),
             audit: None,
             recorder: Recorder::default(),
-            now: clock.now(),
+            now: clock.begin_turn(),
             clock,
             network,
             reporter: Reporter::new(Arc::clone(&config), Arc::clone(&counters)),
@@ -175,10 +175,8 @@ impl Driver {
             standby: Arc::default(),
             input_conn: None,
             connections: FxHashMap::default(),
-            dirty: Vec::new(),
-            deferred: VecDeque::new(),
-            deferred_commits: VecDeque::new(),
-            slice_ends: Instant::now(),
+            dirty: VecDeque::new(),
+            scheduler: Scheduler::new(),
             effect_count: 0,
             read_ahead: ReadAheadTotal::default(),
             largest_backlog: 0,
@@ -244,26 +242,21 @@ impl Driver {
         self.handle(Input::Start);
 
         loop {
-            self.finish_batch();
+            self.flush_output();
+            self.end_turn();
             if let Some(exit_reason) = self.exit_reason.take() {
                 return self.shut_down(exit_reason).await;
             }
 
             self.wait(timer.as_mut(), &mut batch).await;
-            self.now = self.clock.now();
+            self.now = self.clock.begin_turn();
             self.event_logger.delays.check(self.now.mono);
             self.recorder.set_time(self.now);
 
-            self.start_slice();
             for event in batch.drain(..) {
-                self.handle_event(event);
-                if self.jobs.len() >= JOBS_MAX {
-                    self.finish_batch();
-                }
+                self.schedule(event);
             }
-            self.handle_deferred_commits();
-            self.handle_deferred();
-
+            self.serve_queues();
             if self.endpoint.deadline().is_some_and(|deadline| deadline <= self.now.mono) {
                 self.handle(Input::Tick);
             }
@@ -275,8 +268,7 @@ impl Driver {
         let check = self.event_logger.delays.next_check();
         let deadline =
             self.clock.instant(self.endpoint.deadline().map_or(check, |it| it.min(check)));
-        let has_deferred = !self.deferred.is_empty() || !self.deferred_commits.is_empty();
-        let has_work = has_deferred || !self.dirty.is_empty() || !self.jobs.is_empty();
+        let has_work = self.scheduler.has_work() || !self.dirty.is_empty() || !self.jobs.is_empty();
         if has_work || deadline <= Instant::now() {
             // Poll the sockets first, so that no connection is starved or times out with data
             // pending.
@@ -297,8 +289,8 @@ impl Driver {
 
     fn handle_event(&mut self, event: Event) {
         match event {
-            Event::Input(input) => self.handle_or_defer(input),
-            Event::StillSending(conn) => self.keep_session_alive(conn),
+            Event::Input(input) => self.deliver(input),
+            Event::StillSending(conn) => self.keep_alive(conn),
             Event::Connected { conn, port, stream, remote } => {
                 self.open_connection(conn, port, stream, remote)
             }
@@ -324,11 +316,16 @@ impl Driver {
         }
     }
 
-    /// Reports to the core that a paused client is alive, by repeating the last progress report.
-    fn keep_session_alive(&mut self, conn: ConnId) {
-        if let Some(ConnectionSlot::Open { reported, .. }) = self.connections.get(&conn) {
-            self.handle(Input::Drained { conn, through: *reported });
+    /// Keeps a connection from timing out although the core has not seen its latest input.
+    fn keep_alive(&mut self, conn: ConnId) {
+        if self.connection_mut(conn).is_none() {
+            return;
         }
+        self.recorder.keep_alive(conn);
+        self.input_conn = None;
+        self.out.traced = self.is_debug;
+        self.endpoint.keep_alive(self.now, conn, &mut self.out);
+        self.run_effects();
     }
 
     /// Records that a port is open, and signals readiness once all initial ports are open.
@@ -385,7 +382,16 @@ impl Driver {
         self.out.traced = self.should_trace();
         self.event_logger.before_input(self.now.mono, &input, &self.endpoint);
 
+        let had_tree = !self.endpoint.is_tree_released();
         self.endpoint.handle(self.now, input, &mut self.out);
+        if had_tree && self.endpoint.is_tree_released() {
+            self.jobs.push(Job::CancelSnapshot);
+        }
+        self.run_effects();
+    }
+
+    /// Records, reports and runs the output of the last call of the core.
+    fn run_effects(&mut self) {
         self.recorder.effects(&self.out.effects);
         self.report_events();
         self.effect_count = self.effect_count.wrapping_add(self.out.effects.len());
@@ -395,15 +401,8 @@ impl Driver {
         for effect in effects.drain(..) {
             self.run_effect(effect);
         }
+        effects.shrink_to(EFFECTS_CAPACITY);
         self.out.effects = effects;
-    }
-
-    fn track_backlog(&mut self) {
-        self.largest_backlog = if self.endpoint.role() == Role::Leading {
-            self.largest_backlog.max(self.endpoint.history().pending_bytes())
-        } else {
-            0
-        };
     }
 
     fn run_effect(&mut self, effect: Effect) {
@@ -467,31 +466,6 @@ impl Driver {
         self.listeners.insert(port, tasks);
     }
 
-    fn send(&mut self, conn: ConnId, message: Message) {
-        if !(self.has_filters && self.intercept_output(conn, &message)) {
-            self.send_unfiltered(conn, message);
-        }
-    }
-
-    fn send_unfiltered(&mut self, conn: ConnId, message: Message) {
-        let Some(ConnectionSlot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn)
-        else {
-            // The connection has already closed; the core will be notified shortly.
-            return;
-        };
-        if connection.port() == PortKind::Client {
-            self.counters.record_response(message.size());
-            if self.input_conn == Some(conn) {
-                self.inline_commit.record_read(self.now.mono);
-            }
-        }
-        connection.send(message);
-        if !*dirty {
-            *dirty = true;
-            self.dirty.push(conn);
-        }
-    }
-
     fn set_reading(&mut self, conn: ConnId, reading: bool) {
         if let Some(connection) = self.connection_mut(conn) {
             connection.set_reading(reading);
@@ -530,67 +504,6 @@ impl Driver {
         self.reporter.handle_query(query, &mut self.endpoint, self.now, sockets)
     }
 
-    /// Submits the batch's log writes and flushes its connections. A connection with more output
-    /// than its socket accepts continues in a later batch, after the other connections.
-    fn finish_batch(&mut self) {
-        self.recorder.flush();
-        self.submit_jobs();
-        if let Some(audit) = &mut self.audit {
-            audit.write(self.endpoint.audit().take());
-        }
-
-        let dirty = std::mem::take(&mut self.dirty);
-        let inputs: Vec<Input> = dirty.into_iter().filter_map(|conn| self.flush(conn)).collect();
-        for input in inputs {
-            self.handle_or_defer(input);
-        }
-
-        // Connection tasks run, and may send or close, as soon as the core thread waits.
-        self.recorder.flush();
-    }
-
-    /// Passes the batch's jobs to the log. An inline commit starts after the connections have been
-    /// flushed, so that followers write a proposal at the same time as their leader.
-    fn submit_jobs(&mut self) {
-        if self.jobs.is_empty() {
-            return;
-        }
-        let jobs = std::mem::take(&mut self.jobs);
-        if self.inline_commit.allows(&jobs, self.log.last_commit(), self.now.mono) {
-            self.log.queue_for_inline_commit(jobs);
-            self.standby.request_call();
-        } else {
-            self.log.queue(jobs);
-        }
-    }
-
-    /// Flushes a connection and returns the resulting input for the core, if any.
-    fn flush(&mut self, conn: ConnId) -> Option<Input> {
-        let ConnectionSlot::Open { connection, dirty, .. } = self.connections.get_mut(&conn)?
-        else {
-            return None;
-        };
-        *dirty = false;
-
-        let limit = match connection.port() {
-            PortKind::Client => CLIENT_QUEUE_BYTES_MAX,
-            // A learner counts as slow only if it falls behind the commits. Uncommitted proposals
-            // are in memory anyway, and the clients' limits bound them while the quorum catches up.
-            // They may all commit at once, so their largest size counts, not the current one.
-            PortKind::Quorum => LEARNER_QUEUE_BYTES_MAX + self.largest_backlog,
-            PortKind::Election => LEARNER_QUEUE_BYTES_MAX,
-        };
-        match connection.flush(limit) {
-            FlushResult::Complete(through) => Some(Input::Drained { conn, through }),
-            FlushResult::Partial => None,
-            FlushResult::Closed => Some(Input::ConnDown { conn }),
-            FlushResult::TooSlow { queued, limit } => {
-                self.report_slow_reader(conn, queued, limit);
-                Some(Input::ConnDown { conn })
-            }
-        }
-    }
-
     fn request_exit(&mut self, exit_reason: ExitReason) {
         self.exit_reason.get_or_insert(exit_reason);
     }
@@ -606,6 +519,7 @@ impl Driver {
 
         // Queued events may own new connections.
         drop(self.events);
+        drop(self.scheduler);
         if let Some(audit) = self.audit {
             audit.finish(self.endpoint.audit());
         }
@@ -615,7 +529,8 @@ impl Driver {
         let mut finished = spawn_blocking(move || self.log.finish());
         let mut interval = STOP_WARNING_DELAY;
         while timeout(interval, &mut finished).await.is_err() {
-            let pending = self.event_logger.delays.describe_overdue_write(self.clock.now().mono);
+            let pending =
+                self.event_logger.delays.describe_overdue_write(self.clock.begin_turn().mono);
             let pending = pending.unwrap_or_else(|| "the log thread is busy".into());
             warn!("closed all connections, but cannot stop yet: {pending}");
             interval *= 2;
@@ -623,24 +538,5 @@ impl Driver {
 
         self.standby.stop();
         exit_reason
-    }
-}
-
-/// The source of monotonic and wall-clock time.
-struct Clock {
-    started: Instant,
-}
-
-impl Clock {
-    fn instant(&self, at: MonoTime) -> Instant {
-        self.started + Duration::from_micros(at.0)
-    }
-
-    fn now(&self) -> Now {
-        let mono = u64::try_from(self.started.elapsed().as_micros()).unwrap_or(u64::MAX);
-        // A time before 1970 is clamped to 1970; it is used only for znode timestamps.
-        let since_epoch = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
-        let wall_ms = i64::try_from(since_epoch.as_millis()).unwrap_or(i64::MAX);
-        Now { mono: MonoTime(mono), wall: WallMs(wall_ms) }
     }
 }

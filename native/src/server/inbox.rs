@@ -18,8 +18,6 @@ use crate::server::status::{Status, StatusQuery};
 /// The maximum number of queued data chunks. Together with
 /// [`READ_CHUNK_MAX`](crate::server::net::READ_CHUNK_MAX), this bounds the queue's memory.
 const CHUNKS_MAX: usize = 1024;
-/// The maximum number of events that the core thread processes per batch.
-const BATCH_MAX: usize = 512;
 
 /// An event for the core thread.
 #[derive(Debug)]
@@ -106,7 +104,7 @@ impl EventReceiver {
     /// Waits for at least one event and moves the available events into the empty `batch`. Cancel
     /// safe.
     pub async fn wait(&mut self, batch: &mut Vec<Event>) {
-        if self.events.recv_many(batch, BATCH_MAX).await == 0 {
+        if self.events.recv_many(batch, usize::MAX).await == 0 {
             batch.push(Event::Stop);
         }
         let chunks = batch.iter().filter(|event| event.is_chunk()).count();
@@ -152,13 +150,12 @@ mod tests {
             inbox.send(Event::Stop);
             let mut batch = Vec::new();
             events.wait(&mut batch).await;
-            assert_eq!(batch.len(), BATCH_MAX);
+            assert!(matches!(batch[CHUNKS_MAX..], [Event::Stop]));
             one_more.await;
         });
         let mut rest = Vec::new();
         while events.events.try_recv().map(|event| rest.push(event)).is_ok() {}
-        assert_eq!(rest.len(), CHUNKS_MAX - BATCH_MAX + 2);
-        assert!(matches!(rest[rest.len() - 2], Event::Stop));
+        assert_eq!(rest.len(), 1);
     }
 
     #[tokio::test]

@@ -85,6 +85,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let runtime = build_runtime()?;
     let Preflight { mut config, network, variables } =
         preflight::run(path, Purpose::Serve, runtime.handle().clone())?;
+    let limits = config_file::read_load_limits(path)?;
     let nonce_key = random_key()?;
 
     // Nothing may change the data before this process is known to be its only user.
@@ -92,6 +93,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let data_dir = Path::new(&config.data_dir);
     let log_dir = Path::new(&config.data_log_dir);
     let disk = Disk::new(data_dir, log_dir).map_err(Failure::data)?;
+    let disk = disk.with_max_batch_size(limits.max_batch_size());
     let mut disk = disk.with_config(PathBuf::from(&config.membership.file));
     let _locks = lock_data_dirs(data_dir, log_dir, &config.membership.client_addr)?;
     let handshake = connection::connect(data_dir);
@@ -124,10 +126,11 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     remove_markers(&initialize)?;
 
     let seed = random_seed();
-    let recorder = pending_start.map(|start| start.record(seed)).unwrap_or_default();
+    let recorder = pending_start.map(|start| start.record(seed, limits)).unwrap_or_default();
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, seed);
     endpoint.set_recovery_summary(summary);
+    endpoint.set_load_limits(limits);
     endpoint.set_nonce_key(nonce_key);
     endpoint.set_whitelist(&config.four_letter_whitelist);
     let audit = if config.audits { Some(AuditLog::open(&variables.log_dir)?) } else { None };

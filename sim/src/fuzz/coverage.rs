@@ -27,14 +27,14 @@ macro_rules! kinds {
         pub enum Kind {
             $(#[doc = $label] $name,)*
             $(#[doc = $word] $fault,)*
-            /// A fault from the script action table, or an incident, identified by name.
+            /// A fault from the script action table, an incident or a situation, by name.
             Drawn(&'static str),
         }
 
         impl Kind {
             /// Iterates over all coverage points.
             pub fn all() -> impl Iterator<Item = Kind> {
-                [$(Kind::$name,)*].into_iter().chain(Kind::faults())
+                [$(Kind::$name,)* SNAP_CUT_OFF, SNAP_CRASH].into_iter().chain(Kind::faults())
             }
 
             /// Iterates over the coverage points that are faults, which can be disabled.
@@ -132,6 +132,11 @@ impl FaultSet {
     }
 }
 
+/// A learner that has freed its tree for a SNAP leaves its role before it has acknowledged it.
+const SNAP_CUT_OFF: Kind = Kind::Drawn("SNAP cut off");
+/// Such a learner crashes.
+const SNAP_CRASH: Kind = Kind::Drawn("crash during SNAP");
+
 /// Corrupts the synced data of a minority of the voters.
 pub(super) const DAMAGE_VOTER: Kind = Kind::Drawn("damage-voter");
 /// Stalls a disk for several times syncLimit, or makes it too slow for a flood of writes.
@@ -198,6 +203,8 @@ pub struct Coverage {
     started: SortedSet<ServerId>,
     restarted: SortedSet<ServerId>,
     observers: SortedSet<ServerId>,
+    /// The learners that have freed their tree for a SNAP, and not acknowledged NEWLEADER yet.
+    replacing_tree: SortedSet<ServerId>,
     /// The server that each session was last attached to.
     session_servers: SortedMap<SessionId, ServerId>,
     /// The version of the most recently activated configuration.
@@ -242,6 +249,9 @@ impl Coverage {
                 Some(Host::Client(_)) | None => None,
             };
 
+            if let Some(server) = server {
+                self.record_interrupted_snap(world, server, &event.what);
+            }
             match &event.what {
                 EventKind::Core(core) => {
                     if let Some(server) = server {
@@ -281,6 +291,29 @@ impl Coverage {
                 },
                 _ => {}
             }
+        }
+    }
+
+    fn record_interrupted_snap(&mut self, world: &World, server: ServerId, event: &EventKind) {
+        match event {
+            EventKind::Core(Event::PacketReceived { kind: PacketKind::Snap, .. })
+                if world
+                    .node(server)
+                    .and_then(Node::process)
+                    .is_some_and(|it| it.is_tree_released()) =>
+            {
+                self.replacing_tree.insert(server);
+            }
+            EventKind::Core(Event::PacketSent { kind: PacketKind::Ack, .. }) => {
+                self.replacing_tree.remove(&server);
+            }
+            EventKind::Core(Event::RoleChanged { .. }) if self.replacing_tree.remove(&server) => {
+                self.increment(SNAP_CUT_OFF);
+            }
+            EventKind::Crashed { .. } if self.replacing_tree.remove(&server) => {
+                self.increment(SNAP_CRASH);
+            }
+            _ => {}
         }
     }
 

@@ -6,6 +6,7 @@
 
 pub(crate) mod corrections;
 pub(crate) mod corrections_since_0_3;
+mod corrections_since_0_4;
 pub(crate) mod deleted_rules;
 mod joiners;
 pub mod keywords;

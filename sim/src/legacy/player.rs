@@ -3,9 +3,9 @@
 use zablab_core::sorted::{SortedMap, SortedSet};
 
 use super::corrections::CorrectionDetector;
-use super::corrections_since_0_3;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
+use super::{corrections_since_0_3, corrections_since_0_4};
 use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
@@ -100,6 +100,7 @@ impl StepObserver for Replay {
             let since_0_3 = self.corrections_since_0_3.observe(world, events);
             self.corrected_since_0_3 = self.corrected_since_0_3.max(since_0_3);
             self.corrected = self.corrected.max(since_0_3).max(self.corrections.observe(events));
+            self.corrected = self.corrected.max(corrections_since_0_4::observe(world));
         }
         self.evidence = self.evidence.max(self.joiners.observe(world, events));
         self.hash = self.hash.with_events(events);

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_core::process::{Input, PortKind};
-use zablab_core::recording::{Batch, ExitCause, RecordedInput, Start};
+use zablab_core::recording::{Batch, ExitCause, RecordedInput, Start, load_limits};
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ConnId, MonoTime, ServerId};
 
@@ -103,7 +103,8 @@ pub(super) fn replay_batch(
             first_ensemble,
         );
 
-        let start = Arc::new(ProcessStart { pid, seed, settings, files, clocks });
+        let limits = load_limits(&zoo_cfg);
+        let start = Arc::new(ProcessStart { pid, seed, settings, limits, files, clocks });
         follower.run(Operation::SetTime(at))?;
         follower.run(Operation::Start { server, start })?;
     }
@@ -160,6 +161,9 @@ fn replay_input(
     };
 
     match input {
+        Input::Bytes { conn, ref chunk } if chunk.is_empty() => {
+            follower.run(Operation::KeepAlive { server, conn })
+        }
         Input::ConnUp { .. } | Input::Bytes { .. } | Input::ConnDown { .. }
             if port == Some(PortKind::Client) =>
         {

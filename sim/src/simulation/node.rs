@@ -1,6 +1,6 @@
 //! A simulated server machine: its process, disk and clocks.
 
-use zablab_core::config::{Config, Membership};
+use zablab_core::config::{Config, LoadLimits, Membership};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::Paxos;
 use zablab_core::process::PortKind;
@@ -25,6 +25,8 @@ pub struct Node {
     /// The membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub(crate) membership: Membership,
     pub(crate) config: Config,
+    /// The limits that a recording gives for this server.
+    pub(crate) recorded_limits: Option<LoadLimits>,
     pub(crate) running: NodeProcess,
     pub(crate) clock: Clock,
     pub(crate) disk: Disk,
@@ -103,6 +105,7 @@ impl Node {
         Ok(Node {
             membership: given.membership(sid),
             config: given.config(),
+            recorded_limits: None,
             running: NodeProcess::Stopped,
             clock: Clock::new(server.clock_ppm, given.timing.wall),
             disk,

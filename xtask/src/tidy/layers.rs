@@ -24,7 +24,8 @@ const LAYERS: [(&str, &str); 3] = [
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
          legacy invariants simulation::{io,node,world,timeline} simulation formats::trace_json \
          script formats::zlab script::execution::runner \
-         legacy::{deleted_rules,corrections,corrections_since_0_3,joiners,player,retime,rerun} \
+         legacy::{deleted_rules,corrections,corrections_since_0_3,corrections_since_0_4} \
+         legacy::{joiners,player,retime,rerun} \
          script::execution::saved_run formats recorded lab::frames fuzz check why lab \
          typescript current",
     ),

@@ -33,6 +33,9 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Maximum connections per IP address; 0 or less: unlimited.";
         Both Word "maxCnxns" Served("0")
             "Maximum connections per client port; 0: unlimited.";
+        Both Word "globalOutstandingLimit" Served("1000")
+            "Outstanding requests at which a server's clients take turns. Each voter divides it by \
+             the number of followers.";
         Both Word "clientTcpKeepAlive" Served("`false`")
             "Enable TCP keepalive on client connections.";
         File Word "minSessionTimeout" Served("2 ticks")
@@ -87,6 +90,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             limit.";
         Both Word "preAllocSize" Served("65536")
             "Preallocation size of log files, in KiB; 0 or less disables preallocation.";
+        Both Word "maxBatchSize" Served("1000")
+            "Maximum transactions per fsync; 0 or less: unlimited. A batch also ends at 16 MiB.";
         Both Word "snapshot.compression.method" Served("none")
             "Snapshot compression: `gz` or `snappy`. Other values disable it, with a warning.";
         Both Word "snapshot.trust.empty" Served("`false`")
@@ -318,9 +323,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "the number of concurrent learner syncs is unlimited";
         Both Word "forceSnapshotSync" Ignored("false")
             "a learner that is only slightly behind gets a DIFF";
-        Both Word "globalOutstandingLimit request_throttle_max_requests requestThrottleLimit"
-            Ignored("")
-            "clients take turns at 10,000 pending requests, and each may have 1,000";
+        Both Word "request_throttle_max_requests requestThrottleLimit" Ignored("")
+            "clients take turns at globalOutstandingLimit";
         Both Word "largeRequestMaxBytes largeRequestThreshold" Ignored("-1")
             "clients take turns at 8 MiB of pending requests; none are rejected";
         Both Word "throttled_op_wait_time throttledOpWaitTime" Ignored("0")
@@ -389,7 +393,7 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
              forward_learner_requests_to_commit_processor_disabled \
              follower.skipLearnerRequestToNextProcessor" Harmless
             "one thread processes all requests";
-        Both Word "flushDelay maxWriteQueuePollTime maxBatchSize" Harmless
+        Both Word "flushDelay maxWriteQueuePollTime" Harmless
             "writes that arrive during an fsync are batched into the next one";
         Both Word "maxResponseCacheSize maxGetChildrenResponseCacheSize intBufferStartingSizeBytes \
              jute.maxbuffer.extrasize" Harmless

@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::{env, fs};
 
 use super::*;
-use crate::config::{ConfigError, ServerConfig};
+use crate::config::{ConfigError, LoadLimits, ServerConfig};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/configuration.md");
 /// The part of the page after this line is generated.
@@ -58,8 +58,11 @@ fn only_supported_keys_affect_the_config() {
     let (usual, warnings) = parse_with("").expect("valid configuration");
     assert_eq!(warnings, [""; 0]);
     let is_wrong = |(key, row): &(String, &Row)| {
-        let differs =
-            |value| parse_with(&format!("{key}={value}")).map_or(true, |it| it.0 != usual);
+        let differs = |value| {
+            let line = format!("{key}={value}");
+            parse_with(&line).map_or(true, |it| it.0 != usual)
+                || LoadLimits::read(&line, &[]) != Ok(LoadLimits::default())
+        };
         let is_read = matches!(row.answer, Support::Served(_) | Support::Refused(_));
         VALUES.into_iter().any(differs) != is_read
     };

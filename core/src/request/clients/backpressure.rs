@@ -1,8 +1,8 @@
 //! Backpressure: pauses reading from client connections that have too much pending work.
 //!
 //! A client may pipeline any number of requests, but the server's memory stays bounded. Further
-//! requests are left in the socket while the session is being established, too many requests are
-//! pending, or too many replies are unread. Each client also gets a limited amount of work until
+//! requests are left in the socket while the session is being established, its pending requests are
+//! too large, or too many replies are unread. Each client also gets a limited amount of work until
 //! the OS has accepted its replies. These limits apply to one connection; see [`super::turns`] for
 //! those of the server. Source: ZooKeeper's `ServerCnxn.disableRecv`.
 
@@ -13,17 +13,22 @@ use super::{
     Clients, Connection, PendingRequest, SessionParams, SessionState, UpstreamAction, old_revisions,
 };
 use crate::limits::{
-    CLIENT_OUTSTANDING_MAX, CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, CLIENT_WORK_BUDGET,
-    MESSAGE_WORK,
+    CLIENT_UNREAD_MAX, CLIENT_WAITING_BYTES_MAX, CLIENT_WORK_BUDGET, MESSAGE_WORK,
+    UNBLOCKED_READS_BUDGET,
 };
 use crate::process::{Effect, Output};
 use crate::types::{ConnId, MonoTime};
+
+/// The capacity that the request queue of an idle connection retains.
+const IDLE_QUEUE_CAPACITY: usize = 32;
 
 /// The flow control state of one connection.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Backpressure {
     /// Whether reading from the socket is paused.
     paused: bool,
+    /// Used only by old revisions: the number of pending requests at which reading pauses.
+    requests_max: u64,
     /// The total size of the pending requests, in bytes.
     pending_bytes: u64,
     /// The total bytes sent on the connection, and how many of them the OS has accepted.
@@ -31,9 +36,15 @@ pub(super) struct Backpressure {
     drained: u64,
     /// The work done for the connection since its last drain; see [`CLIENT_WORK_BUDGET`].
     work_since_drain: u64,
+    /// The work of the reads that other inputs have unblocked since then.
+    unblocked_work: u64,
 }
 
 impl Backpressure {
+    pub(super) fn new(requests_max: u64) -> Backpressure {
+        Backpressure { requests_max, ..Backpressure::default() }
+    }
+
     /// Accounts for a sent message of `length` bytes.
     pub(super) fn on_sent(&mut self, length: usize) {
         self.sent += length as u64;
@@ -50,6 +61,18 @@ impl Backpressure {
         self.unread_bytes() >= CLIENT_UNREAD_MAX || self.work_since_drain >= CLIENT_WORK_BUDGET
     }
 
+    /// Accounts for a read that another connection or the disk has unblocked. Returns whether it
+    /// must wait for the next drain.
+    pub(super) fn on_unblocked_read(&mut self, work: u64) -> bool {
+        self.unblocked_work = self.unblocked_work.saturating_add(work);
+        self.unblocked_work > UNBLOCKED_READS_BUDGET && self.awaits_drain()
+    }
+
+    /// Returns whether the driver has yet to report a drain.
+    pub(super) fn awaits_drain(&self) -> bool {
+        self.unread_bytes() > 0
+    }
+
     fn unread_bytes(&self) -> u64 {
         self.sent - self.drained
     }
@@ -59,6 +82,7 @@ impl Backpressure {
 impl Hash for Backpressure {
     fn hash<H: Hasher>(&self, state: &mut H) {
         (self.paused, self.pending_bytes, self.unread_bytes(), self.work_since_drain).hash(state);
+        self.unblocked_work.hash(state);
     }
 }
 
@@ -70,7 +94,7 @@ impl Connection {
     /// Returns whether the connection has deferred output, or has reached its work budget or
     /// `1 / divisor` of a queue limit.
     fn exceeds_limits(&self, divisor: u64) -> bool {
-        self.waiting.len() as u64 >= CLIENT_OUTSTANDING_MAX as u64 / divisor
+        self.waiting.len() as u64 >= self.backpressure.requests_max / divisor
             || self.backpressure.pending_bytes >= CLIENT_WAITING_BYTES_MAX / divisor
             || self.backpressure.unread_bytes() >= CLIENT_UNREAD_MAX / divisor
             || self.backpressure.work_since_drain >= CLIENT_WORK_BUDGET
@@ -121,6 +145,7 @@ impl Clients {
         let connection = self.connections.get_mut(&conn)?;
         connection.backpressure.drained = through.min(connection.backpressure.sent);
         connection.backpressure.work_since_drain = 0;
+        connection.backpressure.unblocked_work = 0;
         let is_paused = connection.backpressure.paused;
         let params = connection.open_session();
 
@@ -148,6 +173,16 @@ impl Clients {
             }
         }
         sessions.into_iter().filter_map(|params| self.touch(now, params)).collect()
+    }
+
+    /// Touches the session of a connection, if it has one.
+    pub(crate) fn touch_connection(
+        &mut self,
+        now: MonoTime,
+        conn: ConnId,
+    ) -> Option<UpstreamAction> {
+        let params = self.connections.get(&conn)?.open_session()?;
+        self.touch(now, params)
     }
 
     /// Touches a local session directly, or returns the action that touches a global session.
@@ -180,6 +215,9 @@ impl Clients {
         let connection = self.connections.get_mut(&conn)?;
         let waiting = connection.waiting.pop_front_if(|waiting| is_match(waiting))?;
         connection.backpressure.pending_bytes -= waiting.size;
+        if connection.waiting.is_empty() {
+            connection.waiting.shrink_to(IDLE_QUEUE_CAPACITY);
+        }
         self.release(&waiting);
         Some(waiting)
     }

@@ -3,7 +3,8 @@
 //! Each condition here is false in a real server.
 
 use super::WaitReason;
-use crate::config::Revision;
+use crate::config::{LoadLimits, Revision};
+use crate::limits::CLIENT_OUTSTANDING_MAX;
 use crate::request::read::estimate_reply_size;
 use crate::tree::Database;
 
@@ -34,4 +35,20 @@ pub(super) fn queued_reply_size(wait_reason: &WaitReason, database: &Database) -
         WaitReason::EarlierRequests(Ok(request)) => estimate_reply_size(request, database),
         WaitReason::EarlierRequests(Err(_)) | WaitReason::Commit | WaitReason::Sync(_) => 0,
     }
+}
+
+/// Returns the limits with which a server starts, or `None` if it ignored `globalOutstandingLimit`.
+/// Such a server had fixed limits, and did all the work that they admitted at once.
+pub(super) fn load_limits(revision: Revision) -> Option<LoadLimits> {
+    if revision.matches_zookeeper() { Some(LoadLimits::default()) } else { None }
+}
+
+/// Returns the limit on one connection's outstanding requests, which was one of the fixed limits.
+pub(super) fn connection_limit(limits: Option<LoadLimits>) -> u64 {
+    if limits.is_none() { CLIENT_OUTSTANDING_MAX as u64 } else { u64::MAX }
+}
+
+/// A commit sent all its watch events, and each client that it unblocked got a whole work budget.
+pub(super) fn sends_all_at_commit(limits: Option<LoadLimits>) -> bool {
+    limits.is_none()
 }

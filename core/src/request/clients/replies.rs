@@ -137,7 +137,8 @@ impl Clients {
             && let Some(waiting) = self.dequeue(conn, |it| it.is_read() && !it.is_stalled)
         {
             let WaitReason::EarlierRequests(request) = &waiting.wait_reason else { break };
-            let must_defer = self.must_defer_read(conn);
+            let must_defer = self.must_defer_read(conn)
+                || request.as_ref().is_ok_and(|it| self.exceeds_unblocked_budget(ctx, conn, it));
             let body = match request {
                 Ok(request) if must_defer && is_costly(request) => {
                     self.postpone_read(ctx, conn, request, waiting.identity_count)

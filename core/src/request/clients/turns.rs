@@ -1,5 +1,8 @@
 //! Shares the server-wide limits on outstanding requests among the connections.
 //!
+//! The limits are this server's share of `globalOutstandingLimit`, and a total size. They keep the
+//! backlog of the whole ensemble so short that the followers acknowledge it within a few fsyncs.
+//!
 //! At these limits, connections wait in a FIFO queue. When a tenth of the load has completed, they
 //! take turns until it is at a limit again, and each turn gets an equal share.
 //!
@@ -12,6 +15,7 @@
 use alloc::collections::VecDeque;
 
 use super::{Clients, Connection};
+use crate::config::Membership;
 use crate::limits::{OUTSTANDING_BYTES_MAX, OUTSTANDING_MAX, SMALL_REQUEST_BYTES_MAX};
 use crate::process::{Effect, Output};
 use crate::types::ConnId;
@@ -26,6 +30,8 @@ const TURN_REQUESTS_MIN: u64 = 100;
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Turns {
     load: Load,
+    /// The load at which connections start to wait.
+    max: Load,
     /// The waiting connections, in order. Some may have closed.
     queue: VecDeque<ConnId>,
     /// The connection whose requests are being admitted, and the load at which its turn ends.
@@ -40,18 +46,18 @@ struct Load {
 }
 
 impl Load {
-    const MAX: Load = Load { requests: OUTSTANDING_MAX as u64, bytes: OUTSTANDING_BYTES_MAX };
-    /// The load below which turns start. The gap lets many requests share one batch of IO.
-    const REFILL: Load =
-        Load { requests: Load::MAX.requests / 10 * 9, bytes: Load::MAX.bytes / 10 * 9 };
+    /// Returns the load below which turns start, if this one is the limit. The gap lets many
+    /// requests share one batch of IO.
+    fn refill_level(self) -> Load {
+        Load { requests: self.requests - self.requests / 10, bytes: self.bytes / 10 * 9 }
+    }
 
     fn is_below(self, limit: Load) -> bool {
         self.requests < limit.requests && self.bytes < limit.bytes
     }
 
-    /// Returns this load plus one of `count` equal shares of the maximum, up to that maximum.
-    fn plus_share(self, count: u64) -> Load {
-        let max = Load::MAX;
+    /// Returns this load plus one of `count` equal shares of `max`, up to `max`.
+    fn plus_share(self, max: Load, count: u64) -> Load {
         let requests = max.requests.div_ceil(count).max(TURN_REQUESTS_MIN);
         Load {
             requests: max.requests.min(self.requests + requests),
@@ -61,6 +67,11 @@ impl Load {
 }
 
 impl Turns {
+    /// Forgets the load and the waiting connections.
+    pub(super) fn clear(&mut self) {
+        *self = Turns { max: self.max, ..Turns::default() };
+    }
+
     /// Adds a request of `size` bytes to the load.
     pub(super) fn add(&mut self, size: u64) {
         self.load.requests += 1;
@@ -77,12 +88,21 @@ impl Turns {
     fn admits(&self, conn: ConnId) -> bool {
         match self.current {
             Some((current, end)) => current == conn && self.load.is_below(end),
-            None => self.queue.is_empty() && self.load.is_below(Load::MAX),
+            None => self.queue.is_empty() && self.load.is_below(self.max),
         }
     }
 }
 
 impl Clients {
+    /// Computes this server's limits. Must be called whenever the active configuration changes.
+    pub(crate) fn update_outstanding_limit(&mut self, membership: &Membership) {
+        let requests = match self.load_limits {
+            Some(limits) => limits.outstanding_limit(membership),
+            None => OUTSTANDING_MAX,
+        };
+        self.turns.max = Load { requests: requests as u64, bytes: OUTSTANDING_BYTES_MAX };
+    }
+
     /// Returns whether the connection's next request, `frame`, must wait for its turn. If so, the
     /// connection is queued and paused.
     pub(crate) fn waits_for_turn(
@@ -112,14 +132,15 @@ impl Clients {
     /// Ends the current turn, and resumes the next connection if the load allows it. Returns
     /// whether it did so; the caller must then process that connection's frames and call again.
     pub(crate) fn start_next_turn(&mut self, out: &mut Output<Effect>) -> bool {
-        let limit = if self.turns.current.take().is_some() { Load::MAX } else { Load::REFILL };
+        let max = self.turns.max;
+        let limit = if self.turns.current.take().is_some() { max } else { max.refill_level() };
         if !self.turns.load.is_below(limit) {
             return false;
         }
 
         let waiting = self.turns.queue.len() as u64;
         let Some(conn) = self.turns.queue.pop_front() else { return false };
-        self.turns.current = Some((conn, self.turns.load.plus_share(waiting)));
+        self.turns.current = Some((conn, self.turns.load.plus_share(max, waiting)));
         if let Some(connection) = self.connections.get_mut(&conn) {
             connection.awaits_turn = false;
             self.resume(conn, out);

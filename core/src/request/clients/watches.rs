@@ -2,44 +2,66 @@
 
 use alloc::vec::Vec;
 
-use super::{ClientContext, Clients, NO_ZXID};
+use super::event_batch::EventBatch;
+use super::{ClientContext, Clients, NO_ZXID, old_revisions};
+use crate::limits::IMMEDIATE_EVENTS_MAX;
 use crate::trace::Event;
 use crate::tree::acl_cache::READ;
 use crate::tree::apply::Applied;
-use crate::tree::watch::{TriggeredWatch, Watch};
+use crate::tree::watch::{FiredEvent, Watch};
 use crate::types::{ConnId, Zxid};
 use crate::wire::client::{
     self, AddWatchMode, ErrorCode, Response, WatcherEvent, WatcherType, encode_event,
 };
 
 impl Clients {
-    /// Notifies the watchers of every change that the transaction `zxid` made.
+    /// Notifies the watchers of every change that the transaction `zxid` made. Beyond
+    /// [`IMMEDIATE_EVENTS_MAX`], the events are deferred.
     pub(super) fn fire_watches(&mut self, ctx: &mut ClientContext, zxid: Zxid, applied: &Applied) {
+        let may_defer = !old_revisions::sends_all_at_commit(self.load_limits);
+        let mut fired = 0;
+        let mut deferred: Option<EventBatch> = None;
         for change in &applied.changes {
-            for same in self.watches.fire(change).chunk_by(|a, b| a.kind == b.kind) {
-                self.notify_watchers(ctx, zxid, same);
+            for event in self.watches.fire_events(change) {
+                let message = WatcherEvent::new(event.kind, event.path.clone());
+                let frame = encode_event(zxid, &message);
+                if may_defer && fired >= IMMEDIATE_EVENTS_MAX {
+                    let batch = deferred.get_or_insert_default();
+                    let recipients = batch.push(&event, frame, || self.recipients(&event));
+                    self.trace_event(ctx, zxid, &event, recipients);
+                    continue;
+                }
+
+                fired += event.watchers.len();
+                let recipients = self.recipients(&event);
+                self.trace_event(ctx, zxid, &event, &recipients);
+                for conn in recipients {
+                    self.send_event(ctx, conn, frame.clone());
+                }
             }
+        }
+
+        let Some(batch) = deferred else { return };
+        for (recipients, frames) in batch.into_deliveries() {
+            self.defer_events(ctx, &recipients, frames);
         }
     }
 
-    /// Sends one event to all its watchers.
-    fn notify_watchers(
-        &mut self,
-        ctx: &mut ClientContext,
-        zxid: Zxid,
-        watchers: &[TriggeredWatch],
-    ) {
-        let [TriggeredWatch { kind, path, acl, .. }, ..] = watchers else { return };
-        let event = WatcherEvent::new(*kind, path.clone());
-        let kind = event.kind;
-        let frame = encode_event(zxid, &event);
-        for &TriggeredWatch { conn, .. } in watchers {
-            // Notify only connections that have READ permission (as in ZooKeeper 3.9.2 and later).
-            if self.acl_checker(conn).check_acl(acl.as_deref().unwrap_or_default(), READ).is_ok() {
-                let session = self.session_of(conn);
-                ctx.out.event(|| Event::WatchFired { session, kind, path: path.clone(), zxid });
-                self.send_event(ctx, conn, frame.clone());
-            }
+    /// Returns the watchers that have READ permission (as in ZooKeeper 3.9.2 and later).
+    fn recipients(&self, event: &FiredEvent) -> Vec<ConnId> {
+        let acl = event.acl.as_deref().unwrap_or_default();
+        let may_read = |conn: &ConnId| self.acl_checker(*conn).check_acl(acl, READ).is_ok();
+        event.watchers.iter().copied().filter(may_read).collect()
+    }
+
+    fn trace_event(&self, ctx: &mut ClientContext, zxid: Zxid, event: &FiredEvent, to: &[ConnId]) {
+        for &conn in to {
+            ctx.out.event(|| Event::WatchFired {
+                session: self.session_of(conn),
+                kind: event.kind.to_wire(),
+                path: event.path.clone(),
+                zxid,
+            });
         }
     }
 

@@ -21,8 +21,8 @@ pub use crate::compat::storage_txnlog::*;
 
 /// The size in bytes of a disk's atomic write unit. Page sizes are multiples of it.
 pub const SECTOR_LEN: u64 = 512;
-/// The maximum number of records between two syncs (the default of ZooKeeper's `maxBatchSize`).
-pub const BATCH_MAX: usize = 1000;
+/// The maximum number of records between two syncs, unless `maxBatchSize` is set.
+pub const BATCH_MAX: usize = crate::limits::MAX_BATCH_SIZE;
 /// The size in bytes at which a batch stops accepting more records.
 pub const BATCH_BYTES_MAX: usize = 16 << 20;
 /// The length in bytes of a log's header.

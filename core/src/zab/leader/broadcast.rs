@@ -5,9 +5,9 @@
 
 use alloc::collections::VecDeque;
 use alloc::format;
-use alloc::vec::Vec;
 
 use super::learners::{Learners, SyncTarget};
+use super::log_backlog::LogBacklog;
 use super::old_revisions;
 use super::reconfig::{LeadershipTransfer, commit_config, complete_reconfig};
 use crate::injected_bugs::{Bug, Safeguard};
@@ -41,8 +41,11 @@ pub struct Broadcast {
     pub(super) own_syncs: PendingSyncs,
     /// Set when the active configuration requires a different leader.
     pub(super) transfer: Option<LeadershipTransfer>,
-    /// The requests that wait for a simulated stall to end, each with its learner's connection.
-    pub(super) stalled: Vec<(Request, Option<ConnId>)>,
+    /// The proposals that the leader's own disk has yet to sync.
+    pub(super) log_backlog: LogBacklog,
+    /// The requests that wait for that backlog to shrink, or for a simulated stall to end, each
+    /// with its learner's connection. The servers' limits on outstanding requests bound this queue.
+    pub(super) waiting: VecDeque<(Request, Option<ConnId>)>,
 }
 
 impl Broadcast {
@@ -79,7 +82,8 @@ impl Broadcast {
             learner_syncs: VecDeque::new(),
             own_syncs: PendingSyncs::default(),
             transfer,
-            stalled: Vec::new(),
+            log_backlog: LogBacklog::default(),
+            waiting: VecDeque::new(),
         }
     }
 
@@ -117,7 +121,8 @@ impl Broadcast {
         let op = record.txn.op().to_wire();
         let header = record.header;
         ctx.event(|| Event::Proposed { zxid, op, session: header.session, cxid: header.cxid });
-        ctx.count_proposal(record.encoded.len());
+        let size = record.encoded.len();
+        ctx.count_proposal(size);
 
         // A proposed configuration is persisted before its transaction, so that a restarted server
         // with the transaction also knows which quorums it needs.
@@ -127,6 +132,7 @@ impl Broadcast {
         let proposal = packet::proposal(&record);
         let ticket = ctx.append(record);
         learners.send_proposal(ctx, &proposal);
+        self.log_backlog.push(ticket, size);
 
         if ctx.has_bug(Bug::OwnAckBeforeFsync) {
             return self.inject_early_own_ack(ctx, learners, zxid);

@@ -21,6 +21,7 @@ mod discovery;
 mod inspect;
 mod learner_sync;
 mod learners;
+mod log_backlog;
 mod old_revisions;
 mod presets;
 mod quorum_check;
@@ -219,7 +220,10 @@ impl Leader {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => {
                 self.learners.resize_committed_log(ctx.store);
             }
-            LeaderPhase::Broadcast(broadcast) => broadcast.on_persisted(ctx, &mut self.learners),
+            LeaderPhase::Broadcast(broadcast) => {
+                broadcast.on_persisted(ctx, &mut self.learners);
+                broadcast.process_waiting(ctx, &mut self.learners)?;
+            }
         }
 
         // The leader's own ACK may have committed a reconfiguration.

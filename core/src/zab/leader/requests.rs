@@ -8,6 +8,7 @@ use super::PacketError;
 use super::broadcast::Broadcast;
 use super::learners::Learners;
 use super::old_revisions;
+use crate::departure::Departure;
 use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::request::clients::Stall;
@@ -33,11 +34,49 @@ impl Broadcast {
         request: &Request,
         from: Option<ConnId>,
     ) -> Result<(), RoleExitReason> {
-        if ctx.clients.stall != Stall::None {
-            self.stalled.push((request.clone(), from));
-            return Ok(());
+        if self.waiting.is_empty() && self.may_process(ctx) {
+            return self.process(ctx, learners, request, from);
         }
 
+        if self.log_backlog.is_full(ctx) {
+            ctx.record_departure(Departure::DurableApply);
+        }
+        self.waiting.push_back((request.clone(), from));
+        Ok(())
+    }
+
+    /// Processes the requests that have waited, as far as the leader's own disk allows.
+    pub(super) fn process_waiting(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+    ) -> Result<(), RoleExitReason> {
+        self.log_backlog.remove_durable(ctx);
+        while self.may_process(ctx)
+            && let Some((request, from)) = self.waiting.pop_front()
+        {
+            self.process(ctx, learners, &request, from)?;
+        }
+        Ok(())
+    }
+
+    /// Returns whether any request waits for the disk or for a simulated stall.
+    pub(crate) fn has_waiting_requests(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    fn may_process(&self, ctx: &Context) -> bool {
+        ctx.clients.stall == Stall::None && !self.log_backlog.is_full(ctx)
+    }
+
+    /// Proposes a write, or queues a sync behind the proposals so far.
+    fn process(
+        &mut self,
+        ctx: &mut Context,
+        learners: &mut Learners,
+        request: &Request,
+        from: Option<ConnId>,
+    ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
         let proposes = !is_sync || ctx.config.sync_quorum;
         if proposes && self.is_out_of_zxids(ctx) {
@@ -65,10 +104,7 @@ impl Broadcast {
 
         let (clients, mut client_ctx) = ctx.client_context();
         clients.end_stall(&mut client_ctx);
-        for (request, from) in core::mem::take(&mut self.stalled) {
-            self.submit(ctx, learners, &request, from)?;
-        }
-        Ok(())
+        self.process_waiting(ctx, learners)
     }
 
     /// Returns whether this epoch has no zxid left, so that only a new election can continue.

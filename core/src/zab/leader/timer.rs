@@ -9,7 +9,8 @@ use super::{Leader, LeaderPhase, old_revisions};
 use crate::config::Config;
 use crate::server::Context;
 use crate::trace::RoleExitReason;
-use crate::types::{MonoTime, ServerId};
+use crate::types::{ConnId, MonoTime, ServerId};
+use crate::zab::packet;
 
 impl Leader {
     /// Runs the timers that are due.
@@ -76,6 +77,16 @@ impl Leader {
         // A leader without a quorum can commit nothing, and the others may already have elected a
         // new one. It steps down, so that its clients stop reading stale data and reconnect.
         self.check_quorum(ctx, &live_voters)
+    }
+
+    /// Pings the learner on `conn` without waiting for the next half tick.
+    pub(crate) fn ping_now(&self, ctx: &mut Context, conn: ConnId) {
+        if let Some(broadcast) = self.broadcast()
+            && let Some(handler) = self.learners.handlers.get(&conn)
+            && handler.is_forwarded()
+        {
+            ctx.send(conn, handler.sid, &packet::ping(broadcast.last_proposed()));
+        }
     }
 
     /// Starts counting ticks at the beginning of broadcast.

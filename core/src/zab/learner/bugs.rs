@@ -16,6 +16,12 @@ use crate::types::{Epoch, MonoTime, SessionId, WriteSeq, Zxid};
 use crate::zab::packet;
 
 impl Context<'_> {
+    /// Returns whether any bug is injected. Several make the tree differ from the disk, which a
+    /// reload would repair before it does harm.
+    pub(super) fn needs_tree_for_bugs(&self) -> bool {
+        Bug::ALL.iter().any(|bug| self.has_bug(*bug))
+    }
+
     /// M07: reports a DIFF's final zxid as logged before its transactions have arrived.
     pub(super) fn inject_early_diff_zxid(&mut self, mode: SyncMode, zxid: Zxid) {
         if mode == SyncMode::Diff && self.has_bug(Bug::EarlyDiffZxid) {

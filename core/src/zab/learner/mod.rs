@@ -226,6 +226,13 @@ impl Learner {
         self.last_heard = now;
     }
 
+    /// Sends the reply to a PING that may be waiting behind other packets.
+    pub(crate) fn ping_now(&mut self, ctx: &mut Context) {
+        if let LearnerPhase::Broadcast(_) = self.phase {
+            self.leader.send(ctx, &packet::ping_reply(Zxid::ZERO, self.touches.take_pending()));
+        }
+    }
+
     /// Returns whether the leader, which pings twice per tick, has been silent for a full tick.
     pub fn is_leader_silent(&self, ctx: &Context) -> bool {
         ctx.now.mono >= self.last_heard.plus_ms(u64::from(ctx.config.tick_time_ms))

@@ -26,3 +26,9 @@ pub(super) fn retry_deadline(ctx: &Context, until: MonoTime) -> MonoTime {
 pub(super) fn distrusts_epoch_start_snapshot(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
+
+/// The old tree stayed in memory until its replacement was complete. So it does in a recording of
+/// release 0.4.0, which is the other case without load limits.
+pub(super) fn keeps_replaced_tree(ctx: &Context) -> bool {
+    ctx.clients.load_limits.is_none()
+}

@@ -24,7 +24,7 @@ use super::txn_update::{TxnUpdate, check_next};
 use super::{LeaderConnection, old_revisions};
 use crate::config::{ConfigError, Ensemble};
 use crate::injected_bugs::Safeguard;
-use crate::limits::FAILED_SYNCS_MAX;
+use crate::limits::{FAILED_SYNCS_MAX, ZNODE_OVERHEAD};
 use crate::server::Context;
 use crate::storage::Write;
 use crate::trace::{Event, Phase, RoleExitReason, SyncMode};
@@ -127,7 +127,10 @@ impl Synchronization {
         self.mode = Some(mode);
         match mode {
             SyncMode::Diff => {}
-            SyncMode::Snap => self.last = packet.zxid,
+            SyncMode::Snap => {
+                self.last = packet.zxid;
+                release_large_tree(ctx);
+            }
             SyncMode::Trunc => self.truncate(ctx, packet.zxid)?,
         }
         Ok(())
@@ -154,6 +157,7 @@ impl Synchronization {
         }
 
         self.last = zxid.max(oldest_snapshot);
+        release_large_tree(ctx);
         ctx.persist(Write::Truncate { after: self.last });
         self.reloading = Some(ctx.store.reload(ctx.out));
         Ok(())
@@ -189,8 +193,8 @@ impl Synchronization {
         Ok(core::mem::take(&mut self.deferred))
     }
 
-    /// Buffers the snapshot that follows SNAP. It replaces the tree only at NEWLEADER, so that an
-    /// interrupted synchronization leaves the tree consistent with the disk (ZOOKEEPER-3642).
+    /// Buffers the snapshot that follows SNAP. It is installed only at NEWLEADER, so that an
+    /// interrupted synchronization leaves no tree that the disk lacks (ZOOKEEPER-3642).
     pub(super) fn on_snapshot(
         &mut self,
         ctx: &mut Context,
@@ -315,6 +319,19 @@ impl Synchronization {
         let mut next = AwaitingUpToDate::new(self.epoch, last_write, self.last, proposed, config);
         next.acknowledge(ctx, leader);
         next
+    }
+}
+
+/// Frees the tree before its replacement is loaded, so that a server never needs memory for two. A
+/// tree of less than one history chunk stays, which saves a reload if the leader fails meanwhile.
+fn release_large_tree(ctx: &mut Context) {
+    if old_revisions::keeps_replaced_tree(ctx) || ctx.needs_tree_for_bugs() {
+        return;
+    }
+
+    let tree = &ctx.store.database().tree;
+    if tree.data_size() + tree.node_count() * ZNODE_OVERHEAD > ctx.config.history_part {
+        ctx.store.release_tree();
     }
 }
 

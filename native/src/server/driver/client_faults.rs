@@ -156,7 +156,9 @@ impl Driver {
 
     /// Closes a connection as a network failure would, after the replies that are already queued.
     pub(super) fn close_client(&mut self, conn: ConnId) {
-        self.finish_batch();
+        self.flush_output();
+        // The time slice may have ended before this connection.
+        self.flush(conn);
         if self.connections.remove(&conn).is_some() {
             self.handle(Input::ConnDown { conn });
         }

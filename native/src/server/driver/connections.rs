@@ -9,6 +9,7 @@ use zablab_core::storage::snapshot::encode_snap_stream;
 use zablab_core::tree::Database;
 use zablab_core::types::ConnId;
 
+use super::queues::Queue;
 use super::{ConnectionSlot, Driver};
 use crate::server::inbox::Event;
 use crate::server::net::{Connection, ConnectionContext, Stream};
@@ -67,6 +68,7 @@ impl Driver {
             chunks: 0,
             is_secure,
             is_busy: false,
+            queue: Queue::Replication,
             filter: self.new_filter(port),
         };
         self.connections.insert(conn, slot);

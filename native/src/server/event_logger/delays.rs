@@ -1,7 +1,9 @@
-//! Detects this server's own delays: pauses of the process and slow writes. They are logged as they
-//! happen, and named in the timeouts that they cause, which would otherwise blame a peer.
+//! Detects this server's own delays: pauses of the process, overload and slow writes. They are
+//! logged as they happen. Pauses and writes are also named in the timeouts that they cause, which
+//! would otherwise blame a peer.
 
 use std::collections::VecDeque;
+use std::time::Duration;
 
 use tracing::warn;
 use zablab_core::trace::{LearnerRejection, RoleExitReason};
@@ -25,6 +27,8 @@ pub struct OwnDelays {
     pending: VecDeque<(WriteSeq, MonoTime)>,
     /// The earliest time for the next warning about a pending write.
     next_warning: MonoTime,
+    /// When overload last held the clock back, and by how much since the last warning.
+    overload: (MonoTime, Duration),
 }
 
 impl OwnDelays {
@@ -43,6 +47,7 @@ impl OwnDelays {
             pause: None,
             pending: VecDeque::new(),
             next_warning: MonoTime(0),
+            overload: (MonoTime(0), Duration::ZERO),
         }
     }
 
@@ -51,7 +56,7 @@ impl OwnDelays {
         self.next_check
     }
 
-    /// Logs a pause that has just ended and a write that is overdue. Called before each batch.
+    /// Logs a pause that has just ended and a write that is overdue. Called before each turn.
     pub fn check(&mut self, now: MonoTime) {
         let gap_ms = elapsed_ms(std::mem::replace(&mut self.last_run, now), now);
         if now < self.next_check {
@@ -74,6 +79,23 @@ impl OwnDelays {
         {
             self.next_warning = now.plus_ms(ms.min(WARNING_INTERVAL_MAX_MS));
             warn!("{}", self.describe_write(ms));
+        }
+    }
+
+    /// Records that the server's own work has held its clock back, and warns once that adds up.
+    pub fn on_overload(&mut self, now: MonoTime, held_back: Duration) {
+        let (last, total) = &mut self.overload;
+        if elapsed_ms(std::mem::replace(last, now), now) > WARNING_INTERVAL_MAX_MS {
+            *total = Duration::ZERO;
+        }
+
+        *total += held_back;
+        if *total >= Duration::from_millis(THRESHOLD_MS) {
+            let ms = std::mem::take(total).as_millis();
+            warn!(
+                "this server was too busy to read heartbeats, and has extended its timeouts by \
+                 {ms} ms: it needs more CPU time"
+            );
         }
     }
 

@@ -1,6 +1,6 @@
 //! The driver's handle to a connection.
 //!
-//! The driver collects a connection's output during a batch and writes it with one system call.
+//! The driver collects a connection's output during a turn and writes it with one system call.
 //! Data that the socket does not accept immediately goes to a writer task, and all later output is
 //! queued on that task until it has caught up.
 
@@ -15,6 +15,7 @@ use bytes::Bytes;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, timeout};
+use zablab_core::limits::OUTSTANDING_BYTES_MAX;
 use zablab_core::process::PortKind;
 use zablab_core::types::ConnId;
 use zablab_core::wire::message::Message;
@@ -28,6 +29,12 @@ use super::{FLUSH_TIMEOUT, PEER_IDLE_TIMEOUT, Stream};
 use crate::server::counters::Counters;
 use crate::server::inbox::Inbox;
 
+/// The memory that a waiting input takes besides its data, in bytes.
+const INPUT_OVERHEAD: usize = 256;
+/// How far a quorum connection is read ahead of the core. This exceeds a learner's outstanding
+/// requests, so the driver knows since when the heartbeats behind them have been waiting.
+const QUORUM_WAITING_BYTES_MAX: usize = 2 * OUTSTANDING_BYTES_MAX as usize;
+
 /// A connection owned by the core thread. Dropping it closes the connection immediately.
 #[derive(Debug)]
 pub struct Connection {
@@ -38,8 +45,8 @@ pub struct Connection {
     reading: watch::Sender<bool>,
     /// Whether the core has paused reading.
     is_paused: bool,
-    /// The number of inputs that the driver has deferred. Nothing more is read until they are done.
-    deferred_inputs: usize,
+    /// The memory that the connection's inputs take while they wait in the driver.
+    waiting_bytes: usize,
     reader: JoinHandle<()>,
     /// The writer task and its queue, started on demand. Most connections never need one.
     writer: Option<(JoinHandle<()>, mpsc::UnboundedSender<WriteItem>)>,
@@ -112,7 +119,7 @@ impl Connection {
             stream,
             reading,
             is_paused: false,
-            deferred_inputs: 0,
+            waiting_bytes: 0,
             reader: tokio::spawn(reader.run(received)),
             writer: None,
             inbox: inbox.clone(),
@@ -196,21 +203,21 @@ impl Connection {
         self.is_paused
     }
 
-    /// Records that an input of this connection waits in the driver.
-    pub fn defer_input(&mut self) {
-        self.deferred_inputs += 1;
-        self.update_reader();
+    /// Records that an input with `len` bytes of data waits in the driver. Most inputs wait for
+    /// less than a turn, so reading continues until [`Connection::update_reader`] is called.
+    pub fn add_waiting_input(&mut self, len: usize) {
+        self.waiting_bytes += len + INPUT_OVERHEAD;
     }
 
-    /// Records that a deferred input no longer waits.
-    pub fn take_deferred_input(&mut self) {
-        self.deferred_inputs -= 1;
+    /// Records that an input with `len` bytes of data no longer waits.
+    pub fn remove_waiting_input(&mut self, len: usize) {
+        self.waiting_bytes -= len + INPUT_OVERHEAD;
         self.update_reader();
     }
 
     /// Returns whether any input of this connection waits in the driver.
-    pub fn has_deferred_input(&self) -> bool {
-        self.deferred_inputs > 0
+    pub fn has_waiting_input(&self) -> bool {
+        self.waiting_bytes > 0
     }
 
     /// Sends the queued data and then closes the connection, in the background.
@@ -230,8 +237,10 @@ impl Connection {
         }
     }
 
-    fn update_reader(&self) {
-        let may_read = !self.is_paused && !self.has_deferred_input();
+    /// Lets the reader continue, unless reading is paused or too much input waits in the driver.
+    pub fn update_reader(&self) {
+        let waiting_max = if self.port == PortKind::Quorum { QUORUM_WAITING_BYTES_MAX } else { 0 };
+        let may_read = !self.is_paused && self.waiting_bytes <= waiting_max;
         self.reading.send_if_modified(|old| std::mem::replace(old, may_read) != may_read);
     }
 

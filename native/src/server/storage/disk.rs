@@ -14,6 +14,7 @@ use tracing::warn;
 use zablab_core::config::Compression;
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::storage::mark::DURABLE_ZXID;
+use zablab_core::storage::txnlog::BATCH_MAX;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use self::hard_links::{has_other_links, unshare_before_cut, unshare_mark};
@@ -47,6 +48,8 @@ pub struct Disk {
     log: PathBuf,
     /// The path of the configuration file, which need not be named `zoo.cfg`.
     config: PathBuf,
+    /// The most records between two syncs of the log, and so the most that a failed sync affects.
+    pub(super) max_batch_size: usize,
     open: Option<(FileId, File)>,
     /// The compressed file being written, from its creation until its sync.
     compressor: Option<(FileId, Compressor)>,
@@ -93,12 +96,19 @@ impl Disk {
         Disk { config, ..self }
     }
 
+    /// Sets `maxBatchSize`.
+    #[must_use]
+    pub fn with_max_batch_size(self, max_batch_size: usize) -> Disk {
+        Disk { max_batch_size, ..self }
+    }
+
     /// Returns an independent handle to the same directories, for use on another thread.
     pub fn clone_handle(&self) -> Disk {
         Disk {
             data: self.data.clone(),
             log: self.log.clone(),
             config: self.config.clone(),
+            max_batch_size: self.max_batch_size,
             open: None,
             compressor: None,
             appender: None,
@@ -176,6 +186,7 @@ impl Disk {
             data: data_dir.join(VERSION_DIR),
             log: data_log_dir.join(VERSION_DIR),
             config: data_dir.join(STATIC_FILE),
+            max_batch_size: BATCH_MAX,
             open: None,
             compressor: None,
             appender: None,

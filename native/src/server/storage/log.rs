@@ -13,7 +13,7 @@ use bytes::Bytes;
 use tracing::warn;
 use zablab_core::config::FilesConfig;
 use zablab_core::process::Input;
-use zablab_core::storage::txnlog::{BATCH_BYTES_MAX, BATCH_MAX};
+use zablab_core::storage::txnlog::BATCH_BYTES_MAX;
 use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
@@ -176,7 +176,7 @@ impl Log {
                 self.append(ticket, &mut records)?;
                 written = bytes;
             }
-            let has_room = count < BATCH_MAX && bytes < BATCH_BYTES_MAX;
+            let has_room = count < self.disk.max_batch_size && bytes < BATCH_BYTES_MAX;
             next = if has_room { self.next_write() } else { None };
         }
 
@@ -321,7 +321,12 @@ mod tests {
         FilesConfig { preallocate: 1 << 16, packing: None, trusts_logs: false };
 
     fn start(dir: &TempDir) -> (LogThread, EventReceiver, Database) {
-        let mut disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
+        start_with_batch_size(dir, 1000)
+    }
+
+    fn start_with_batch_size(dir: &TempDir, size: usize) -> (LogThread, EventReceiver, Database) {
+        let disk = Disk::new(dir.path(), dir.path()).expect("failed to open the directory");
+        let mut disk = disk.with_max_batch_size(size);
         let recovery = open(&mut disk, CONFIG).expect("recovery failed").recovery;
         let (inbox, events) = inbox();
         let counters = Arc::new(Counters::new());
@@ -361,6 +366,18 @@ mod tests {
         assert_eq!(database.last_zxid, Zxid(2500));
         assert_eq!(database.sessions.len(), 2500);
         log.finish();
+    }
+
+    #[tokio::test]
+    async fn max_batch_size_limits_a_sync() {
+        for size in [300, 2000] {
+            let dir = TempDir::new();
+            let (log, mut events, _) = start_with_batch_size(&dir, size);
+            log.queue((1..=2500).map(append).collect());
+            let first = next_input(&mut events).await;
+            assert!(matches!(first, Input::Persisted { through } if through.0 == size as u64));
+            log.finish();
+        }
     }
 
     #[tokio::test]
@@ -443,24 +460,6 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn replaced_histories_are_bounded_without_a_purge() {
-        let dir = TempDir::new();
-        let (log, _events, genesis) = start(&dir);
-        let disk = log.reader();
-        for n in 1..=5 {
-            let state = Box::new(Database { last_zxid: Zxid(n), ..genesis.clone() });
-            log.queue(vec![Job::Write {
-                ticket: WriteSeq(n),
-                write: Write::InstallSnapshot { state },
-            }]);
-        }
-        log.finish();
-        let names = disk.list().expect("list failed").into_iter().map(|file| file.name);
-        let kept = ["durableZxid", "replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
-        assert_eq!(names.collect::<Vec<_>>(), kept);
-    }
-
-    #[tokio::test]
     async fn synchronization_cancels_a_long_snapshot() {
         let mut large = Database { last_zxid: Zxid(1), ..Database::initial() };
         let value = Bytes::from(vec![0; 1 << 20]);
@@ -487,6 +486,24 @@ mod tests {
                 assert!(!dir.path().join("version-2").join(name).exists(), "{name}");
             }
         }
+    }
+
+    #[tokio::test]
+    async fn replaced_histories_are_bounded_without_a_purge() {
+        let dir = TempDir::new();
+        let (log, _events, genesis) = start(&dir);
+        let disk = log.reader();
+        for n in 1..=5 {
+            let state = Box::new(Database { last_zxid: Zxid(n), ..genesis.clone() });
+            log.queue(vec![Job::Write {
+                ticket: WriteSeq(n),
+                write: Write::InstallSnapshot { state },
+            }]);
+        }
+        log.finish();
+        let names = disk.list().expect("list failed").into_iter().map(|file| file.name);
+        let kept = ["durableZxid", "replaced.4.snapshot.3", "replaced.5.snapshot.4", "snapshot.5"];
+        assert_eq!(names.collect::<Vec<_>>(), kept);
     }
 
     #[tokio::test]

@@ -171,7 +171,7 @@ fn repair(disk: &mut Disk, files: &[FileId], verified: &VerifiedRecovery) -> Res
     disk.run(leftovers(verified).into_iter().chain(outdated_markers).map(FileOp::Remove))?;
 
     // The repairs advance `durableZxid`, so the log must be durable first.
-    if let Some(log) = UnconfirmedLog::of(verified) {
+    if let Some(log) = UnconfirmedLog::of(disk, verified) {
         log.rewrite(disk)?;
     }
     disk.run(repairs.iter().cloned())

@@ -35,9 +35,12 @@ pub(super) struct UnconfirmedLog<'a> {
 
 impl UnconfirmedLog<'_> {
     /// Returns the log that recovery found to be unconfirmed, if any.
-    pub(super) fn of(verified: &VerifiedRecovery) -> Option<UnconfirmedLog<'_>> {
+    pub(super) fn of<'a>(
+        disk: &Disk,
+        verified: &'a VerifiedRecovery,
+    ) -> Option<UnconfirmedLog<'a>> {
         let (file, end) = verified.unconfirmed_log.as_ref()?;
-        let (first, from) = verified.unconfirmed_from?;
+        let (first, from) = verified.unconfirmed_from_with(disk.max_batch_size)?;
         Some(UnconfirmedLog { file, first, from, end: *end })
     }
 

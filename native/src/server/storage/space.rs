@@ -58,7 +58,7 @@ impl SpaceNeeded {
     /// Returns the space for rewriting an unconfirmed log and for the repairs.
     pub(super) fn for_recovery(disk: &Disk, verified: &VerifiedRecovery) -> SpaceNeeded {
         let mut needed = SpaceNeeded::default();
-        if let Some(log) = UnconfirmedLog::of(verified) {
+        if let Some(log) = UnconfirmedLog::of(disk, verified) {
             needed.log += log.space_needed(disk);
         }
 

@@ -14,7 +14,7 @@ mod processes;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use zablab_core::config::{Config, HostPort, Membership};
+use zablab_core::config::{Config, HostPort, LoadLimits, Membership};
 use zablab_core::process::{Effect, Input, PortKind};
 use zablab_core::recording::Check;
 use zablab_core::sorted::SortedMap;
@@ -55,6 +55,8 @@ pub(crate) enum Operation {
     Reload { server: ServerId, ticket: WriteSeq },
     /// Passes a recorded input to a server, and updates its links and disk to match.
     Input { server: ServerId, input: Input },
+    /// Repeats a call of `Endpoint::keep_alive` by a server that was overloaded.
+    KeepAlive { server: ServerId, conn: ConnId },
     /// Changes a real client or its connection.
     Client(ClientOperation),
 }
@@ -75,6 +77,7 @@ pub(crate) struct ProcessStart {
     pub(crate) pid: u32,
     pub(crate) seed: u64,
     pub(crate) settings: ServerSettings,
+    pub(crate) limits: Option<LoadLimits>,
     pub(crate) files: Vec<(FileId, Bytes)>,
     /// The clock readings of the first input.
     pub(crate) clocks: Now,
@@ -235,6 +238,11 @@ impl World {
             Operation::Receive { server, conn, len } => self.receive(server, conn, len)?,
             Operation::Reload { server, ticket } => self.complete_reload(server, ticket)?,
             Operation::Input { server, ref input } => self.run_recorded_input(server, input)?,
+            Operation::KeepAlive { server, conn } => {
+                let clocks = self.real_process(server).map(|process| process.clocks);
+                self.call_server(server, clocks, |it, now, out| it.keep_alive(now, conn, out));
+                Step::Tick { host: Host::Server(server) }
+            }
             Operation::Client(ref operation) => self.run_client_operation(operation),
         };
 

@@ -94,6 +94,9 @@ impl World {
         if old_revisions::bugs_disable_all_safeguards(node.config.revision, self.bugs.into()) {
             process.set_disabled_safeguards(Safeguard::ALL.iter().copied());
         }
+        if self.recording.is_some() {
+            process.set_recorded_load_limits(node.recorded_limits);
+        }
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
             process.preset_round(round);

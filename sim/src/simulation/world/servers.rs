@@ -1,13 +1,14 @@
 //! Drives the simulated servers: their inputs, effects and timers.
 
 use bytes::Bytes;
+use zablab_core::endpoint::Endpoint;
 use zablab_core::injected_bugs::Bug;
 use zablab_core::paxos;
 use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::reason::Reason;
 use zablab_core::storage::{Write, snapshot};
 use zablab_core::trace::{Event, Role};
-use zablab_core::types::{MonoTime, ServerId};
+use zablab_core::types::{MonoTime, Now, ServerId};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
@@ -93,19 +94,35 @@ impl World {
 
     /// Passes an input to a running server and executes its effects.
     pub(super) fn handle_server_input(&mut self, sid: ServerId, input: Input) {
+        let recorded = self.recording.as_mut().and_then(|state| state.on_input(sid, &input));
+        self.call_server(sid, recorded, |process, now, out| process.handle(now, input, out));
+    }
+
+    /// Calls a running server and executes its effects. A real server has `recorded` clocks.
+    pub(super) fn call_server(
+        &mut self,
+        sid: ServerId,
+        recorded: Option<Now>,
+        call: impl FnOnce(&mut Endpoint, Now, &mut Output<Effect>),
+    ) {
         let Some(node) = self.nodes.get_mut(&sid) else { return };
         let Some(running) = node.running.server_mut() else { return };
 
         let mut out = std::mem::replace(&mut self.out, Output::new(true));
-        let recorded = self.recording.as_mut().and_then(|state| state.on_input(sid, &input));
         let now = recorded.unwrap_or_else(|| node.clock.read(self.now));
-        running.process.handle(now, input, &mut out);
+        call(&mut running.process, now, &mut out);
 
         // The checker must know about a write before it sees the events that depend on it.
         for effect in &out.effects {
             if let Effect::Persist { ticket, write } = effect {
                 self.checker.on_persist_issued(sid, *ticket, write);
             }
+        }
+
+        // It also follows the requests that a leader proposes only in a later input.
+        let holds_requests = running.process.holds_requests();
+        if holds_requests {
+            self.checker.set_stalled(sid, true);
         }
 
         let joiner_writes = running.joiner_writes.clone();
@@ -125,10 +142,11 @@ impl World {
                 self.record_with_reason(sid, EventKind::Core(event), reason);
             }
         }
+        self.checker.set_stalled(sid, holds_requests);
         self.track_reported_departures(sid);
 
         if let Some(process) = self.nodes.get(&sid).and_then(Node::process) {
-            if moved {
+            if moved && !process.is_tree_released() {
                 self.checker.on_state(sid, process.database());
             }
             if process.is_serving() {

@@ -29,7 +29,6 @@ impl World {
     /// Lets a leader process the requests that have waited for the end of a stall.
     pub(super) fn process_stalled_requests(&mut self, sid: ServerId) {
         self.handle_server_input(sid, Input::Tick);
-        self.checker.set_stalled(sid, false);
     }
 
     /// Forgets a stall that has ended with the server's leadership.

@@ -3,6 +3,8 @@
 //! `ZABLAB_RECORDED_RUNS=200` sets the number of random runs, `ZABLAB_FIRST_SEED` selects other
 //! runs, and `ZABLAB_KEEP_RECORDINGS=DIR` saves their recordings.
 
+mod overload;
+
 use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::path::Path;

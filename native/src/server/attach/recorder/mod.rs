@@ -100,6 +100,13 @@ impl Recorder {
         active.push(recorded);
     }
 
+    /// Records a call of `Endpoint::keep_alive`.
+    pub fn keep_alive(&mut self, conn: ConnId) {
+        if let Some(active) = &mut self.0 {
+            active.push(RecordedInput::Input(Input::Bytes { conn, chunk: Bytes::new() }));
+        }
+    }
+
     /// Adds the effects of the last input to the check value.
     pub fn effects(&mut self, effects: &[Effect]) {
         let Some(active) = &mut self.0 else { return };

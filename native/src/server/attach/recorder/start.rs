@@ -4,8 +4,8 @@ use std::path::Path;
 
 use bytes::Bytes;
 use tracing::{info, warn};
-use zablab_core::config::{Revision, ServerConfig};
-use zablab_core::recording::{Content, EndReason, Start, server_config};
+use zablab_core::config::{LoadLimits, Revision, ServerConfig};
+use zablab_core::recording::{Content, EndReason, Start, server_config, with_load_limits};
 use zablab_core::storage::txnlog::HEADER_LEN;
 use zablab_core::storage::{FileId, PurgePlan, ReadError};
 use zablab_core::types::ServerId;
@@ -55,8 +55,9 @@ impl PendingStart {
     }
 
     /// Records the start, and returns the recorder for the server's inputs.
-    pub fn record(self, seed: u64) -> Recorder {
+    pub fn record(self, seed: u64, limits: LoadLimits) -> Recorder {
         let PendingStart { file, server, zoo_cfg, files } = self;
+        let zoo_cfg = with_load_limits(&zoo_cfg, limits);
         let start = Start { pid: std::process::id(), seed, zoo_cfg, files };
         file.append_record(server, Content::Start(start));
         Recorder::new(file, server)

@@ -26,6 +26,7 @@ impl World {
         let node = self.nodes.get_mut(&server).ok_or("is not in the ensemble")?;
         node.membership = start.settings.membership.clone();
         node.config = start.settings.config.clone();
+        node.recorded_limits = start.limits;
         node.disk = super::io_queue::disk_with_files(&start.files);
         if node.config.rules.reconfig {
             io::write_initial_config(&mut node.disk).map_err(|_| "has an unusable disk")?;
