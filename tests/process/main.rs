@@ -22,6 +22,7 @@ mod logging;
 mod monitoring;
 mod operator;
 mod outcomes;
+mod overload;
 mod peers;
 mod preflight;
 mod queued_reads;

@@ -96,6 +96,13 @@ pub fn is_running(pid: u32) -> bool {
     state_of(pid).is_some_and(|state| state != 'Z')
 }
 
+/// Returns a size from `/proc/PID/status`, such as `VmRSS` or its peak `VmHWM`, in KiB.
+pub fn memory_kib(pid: u32, field: &str) -> Option<u64> {
+    let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
+    let size = status.lines().find_map(|line| line.strip_prefix(field)?.strip_prefix(':'))?;
+    size.trim().strip_suffix(" kB")?.parse().ok()
+}
+
 /// Returns the state of a process, as `ps` shows it. Needs `/proc`.
 fn state_of(pid: u32) -> Option<char> {
     let stat = fs::read_to_string(format!("/proc/{pid}/stat")).ok()?;

@@ -6,6 +6,7 @@
 mod child;
 mod commands;
 mod control;
+mod cpu_limit;
 mod ensemble;
 mod fault;
 mod files;
@@ -23,7 +24,7 @@ mod up;
 mod wait;
 mod zookeeper;
 
-pub use child::{ChildProcess, is_running, signal, spawn_line_reader};
+pub use child::{ChildProcess, is_running, memory_kib, signal, spawn_line_reader};
 pub use commands::{build, finish, root, run_cli, run_to_failure, zablab};
 pub use control::Control;
 pub use ensemble::Ensemble;

@@ -20,6 +20,7 @@ const LONG_RUST_TESTS: &[&str] = &[
     "linearizability::rejects_a_lost_write",
     "long_histories::large_diff",
     "naming_a_bug_suffices_to_find_it",
+    "overload::bursts_",
     "reconfig_restarts::",
     "storage::recovers_all_synced_data",
     "storage::recovers_from_crash_before_every_file_operation",

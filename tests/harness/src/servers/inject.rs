@@ -32,6 +32,15 @@ impl Servers {
         })
     }
 
+    /// Gives the running server `id` this `percent` of one core, or ends its limit. A server with a
+    /// limit cannot be paused.
+    ///
+    /// # Errors
+    /// Fails without `/proc`.
+    pub fn limit_cpu(&mut self, id: u16, percent: Option<u32>) -> io::Result<()> {
+        self.server_mut(id).limit_cpu(percent)
+    }
+
     /// Returns the number of logs that have lost records through [`Fault::PowerOff`].
     pub fn torn_logs(&self) -> u64 {
         self.torn_logs

@@ -8,6 +8,7 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::time::Duration;
 
 use crate::child::ChildProcess;
+use crate::cpu_limit::CpuLimit;
 use crate::slow_disk::delay_fsyncs;
 use crate::zookeeper::ZooKeeper;
 
@@ -45,6 +46,7 @@ pub(super) struct Server {
     /// The process that delays the server's fsyncs. It is dropped first, because it can keep a
     /// killed server from exiting.
     tracer: Option<ChildProcess>,
+    cpu_limit: Option<CpuLimit>,
     pub process: Option<ChildProcess>,
     pub is_paused: bool,
     pub stop_status: Option<ExitStatus>,
@@ -61,6 +63,7 @@ impl Server {
             folder,
             address,
             tracer: None,
+            cpu_limit: None,
             process: None,
             is_paused: false,
             stop_status: None,
@@ -101,11 +104,13 @@ impl Server {
 
     pub fn kill(&mut self) {
         self.tracer = None;
+        self.cpu_limit = None;
         self.process = None;
         self.is_paused = false;
     }
 
     pub fn stop(&mut self) {
+        self.cpu_limit = None;
         if let Some(process) = &mut self.process {
             self.stop_status = process.terminate(SHUTDOWN_TIMEOUT);
         }
@@ -129,6 +134,14 @@ impl Server {
             && !delay.is_zero()
         {
             self.tracer = Some(delay_fsyncs(process.id(), delay)?);
+        }
+        Ok(())
+    }
+
+    pub fn limit_cpu(&mut self, percent: Option<u32>) -> io::Result<()> {
+        self.cpu_limit = None;
+        if let (Some(process), Some(percent)) = (&self.process, percent) {
+            self.cpu_limit = Some(CpuLimit::start(process.id(), percent)?);
         }
         Ok(())
     }

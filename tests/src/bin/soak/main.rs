@@ -14,6 +14,7 @@ mod idle_client;
 mod leaders;
 mod operator;
 mod options;
+mod overload;
 mod phases;
 mod readers;
 mod real_outcomes;
@@ -66,6 +67,7 @@ fn main() -> ExitCode {
             Ok(())
         }
         Plan::Surroundings => operator::surroundings::run(&options, &report),
+        Plan::Overload => overload::run(&options, &report),
         Plan::Outcomes => real_outcomes::run(&options, &report),
     };
     if let Err(error) = ran {

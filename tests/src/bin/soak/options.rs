@@ -23,6 +23,8 @@ pub enum Plan {
     Surroundings,
     /// Compares the outcomes of settled steps with ZooKeeper's.
     Outcomes,
+    /// Compares Zablab with ZooKeeper under bursts of requests, on slow disks or with little CPU.
+    Overload,
 }
 
 /// The random sequences of the `outcomes` plan.
@@ -73,6 +75,8 @@ pub struct Options {
     pub lessons: Option<String>,
     /// The random sequences that the `outcomes` plan runs.
     pub family: Family,
+    /// Parts of the names of the cases that the `overload` plan runs. Empty for all cases.
+    pub cases: Vec<String>,
 }
 
 /// The usage text, printed for `--help` and for invalid arguments.
@@ -82,6 +86,7 @@ usage: cargo xtask soak [--plan faults] [--servers 3|5|7] [--minutes N] [--clien
        cargo xtask soak --plan growth|sessions [--rounds N] [--seed N]
        cargo xtask soak --plan operator|surroundings [--sequences N] [--seed N] [--jobs N]
                         [--attempts N] [--reference PATH] [--results DIR]
+       cargo xtask soak --plan overload [--case TEXT]... [--jobs N] [--reference PATH]
        cargo xtask outcomes [--sequences N] [--seed N] [--lessons all|PREFIX] [--jobs N]
                             [--family replication|sessions] [--attempts N] [--reference PATH]
 
@@ -98,6 +103,9 @@ surroundings
           like operator, with failing name servers, new addresses, packet loss, occupied ports, full
           and read-only disks, links and stepped clocks, in Linux namespaces; needs util-linux,
           iproute2, nftables and faketime
+overload  sends each kind of burst to Zablab and to ZooKeeper servers that have slow disks or a CPU
+          limit, --jobs at a time, and compares elections and sessions; --case selects the cases
+          whose names contain TEXT, as in reads/cpu-limit/3/default; slow disks need strace
 outcomes  applies --sequences, or those derived from --lessons, to Zablab servers, and compares
           each settled step with ZooKeeper's transcript in tests/transcripts; with --reference,
           records the transcripts that are missing or differ from the simulator's; --family sessions
@@ -108,8 +116,8 @@ directory of jars, or a script that takes a zoo.cfg and execs a server; the defa
 path in ZK_JARS, or Debian's package. Repeat the option to mix versions. A mixed ensemble does not
 grow, and only its Zablab servers get power failures and full disks.
 
---reference selects the ZooKeeper of the operator and surroundings plans, with a PATH and default as
-above. With `none`, the surroundings plan runs only Zablab, and fails on every symptom. The
+--reference selects the ZooKeeper of the operator, surroundings and overload plans, with a PATH and
+default as above. With `none`, the last two run only Zablab, and fail on every symptom. The
 sequences have consecutive seeds. One whose outcomes differ runs --attempts times (default 3).
 --results stores ZooKeeper's outcomes, so that a later run starts ZooKeeper only for a difference.
 
@@ -144,6 +152,7 @@ impl Options {
             results: None,
             lessons: None,
             family: Family::Replication,
+            cases: Vec::new(),
         };
 
         let mut reference = None;
@@ -171,6 +180,7 @@ impl Options {
                 "--results" => options.results = Some(value.into()),
                 "--lessons" => options.lessons = Some(value),
                 "--family" => options.family = parse_family(&value)?,
+                "--case" => options.cases.push(value),
                 "--folder" => options.folder = value.into(),
                 "--binary" => options.binary = value.into(),
                 _ => return Err(format!("unknown option {option}")),
@@ -193,6 +203,9 @@ impl Options {
         if !self.zookeeper.is_empty() && self.plan != Plan::Faults {
             return Err("--zookeeper requires --plan faults".to_owned());
         }
+        if !self.cases.is_empty() && self.plan != Plan::Overload {
+            return Err("--case requires --plan overload".to_owned());
+        }
         if self.lessons.is_some() && self.plan != Plan::Outcomes {
             return Err("--lessons requires --plan outcomes".to_owned());
         }
@@ -208,7 +221,7 @@ impl Options {
                 return Err(format!("this plan requires 3 servers, found {count}"));
             }
         } else if self.results.is_some()
-            || (self.reference.is_some() && self.plan != Plan::Outcomes)
+            || (self.reference.is_some() && !matches!(self.plan, Plan::Outcomes | Plan::Overload))
         {
             return Err(
                 "--reference and --results require --plan operator or surroundings".to_owned()
@@ -224,9 +237,11 @@ impl Options {
 /// Returns the ZooKeeper that `plan` uses with this value of `--reference`.
 fn select_reference(plan: Plan, value: Option<&str>) -> Result<Option<ZooKeeper>, String> {
     match (plan, value) {
-        (Plan::Surroundings, Some("none")) => Ok(None),
+        (Plan::Surroundings | Plan::Overload, Some("none")) => Ok(None),
         (_, Some(path)) => ZooKeeper::at(Path::new(path)).map(Some),
-        (Plan::Operator | Plan::Surroundings, None) => ZooKeeper::installed().map(Some),
+        (Plan::Operator | Plan::Surroundings | Plan::Overload, None) => {
+            ZooKeeper::installed().map(Some)
+        }
         (_, None) => Ok(None),
     }
 }
@@ -248,10 +263,11 @@ fn parse_plan(name: &str) -> Result<Plan, String> {
         "sessions" => Ok(Plan::Sessions),
         "operator" => Ok(Plan::Operator),
         "surroundings" => Ok(Plan::Surroundings),
+        "overload" => Ok(Plan::Overload),
         "outcomes" => Ok(Plan::Outcomes),
         _ => Err(format!(
-            "unknown plan '{name}': expected faults, growth, sessions, operator, surroundings or \
-             outcomes"
+            "unknown plan '{name}': expected faults, growth, sessions, operator, surroundings, \
+             overload or outcomes"
         )),
     }
 }

@@ -6,7 +6,7 @@
 
 use std::fs;
 
-use zablab_harness::Servers;
+use zablab_harness::{Servers, memory_kib};
 
 use crate::report::Report;
 
@@ -74,9 +74,7 @@ fn exceeds_margin(first: u64, last: u64, free: u64) -> bool {
 
 /// Returns the usage of process `pid`, or `None` if it has exited or procfs is unavailable.
 fn process_resources(pid: u32) -> Option<Resources> {
-    let status = fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
-    let memory = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;
-    let memory = memory.trim().strip_suffix(" kB")?.parse().ok()?;
+    let memory = memory_kib(pid, "VmRSS")?;
     let files = fs::read_dir(format!("/proc/{pid}/fd")).ok()?.count() as u64;
     Some(Resources { memory, files })
 }
