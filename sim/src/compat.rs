@@ -23,11 +23,11 @@ use crate::clock::Clock;
 use crate::disk::Disk;
 use crate::event_queue::EventQueue;
 use crate::fault::{CrashOutcome, ServerSet};
+use crate::frames::{Frame, FrameBuilder};
 use crate::fuzz::{Coverage, Failure, FaultSet, Kind, Schedule, UnrepresentableStep};
 use crate::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::invariants::{Checker, Invariant, TimeLimits, Violation};
 use crate::lab::Lab;
-use crate::lab::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{MessageError, RequestEnvelope, Response};
 use crate::link::{Arrival, Link, LinkQuality, Net, SentDatagram};
 use crate::node::{DiskActivity, Node};
@@ -138,7 +138,7 @@ aliases! {
 }
 
 aliases! {
-    lab_frames for crate::lab::frames:
+    lab_frames for crate::frames:
     use Arg = NarrationArg;
     type Beat = NarrationItem;
     type Camera = FrameBuilder;
@@ -169,7 +169,7 @@ aliases! {
 #[deprecated = "use `step_text`, which writes the current keywords"]
 #[doc(hidden)]
 pub fn format_step(step: &Step, names: &crate::script::actions::ClientNames) -> String {
-    crate::legacy::keywords::to_legacy(&crate::lab::frames::step_text(step, names))
+    crate::legacy::keywords::to_legacy(&crate::frames::step_text(step, names))
 }
 
 aliases! {
@@ -500,7 +500,7 @@ impl World {
 #[deprecated = "moved to `lab::frames`"]
 #[doc(hidden)]
 pub mod reel {
-    pub use crate::lab::frames::*;
+    pub use crate::frames::*;
 }
 
 #[deprecated = "moved to `lab::messages`"]

@@ -65,4 +65,4 @@ pub mod rerun {
 }
 
 #[doc(hidden)]
-pub use crate::lab::frames::step_syntax::step_text;
+pub use crate::frames::step_syntax::step_text;

@@ -80,6 +80,7 @@ pub mod check;
 mod compat;
 pub mod current;
 pub mod formats;
+mod frames;
 pub mod fuzz;
 pub mod invariants;
 #[doc(hidden)]

@@ -15,13 +15,10 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use crate::formats::input::TextKind;
-use crate::ids::Host;
-use crate::invariants::Invariant;
-use crate::lab::editor::messages as editor;
-use crate::lab::frames::key_moments::SETTLED_MS;
-use crate::lab::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
-use crate::lab::frames::snapshot_work::SnapshotFrame;
-use crate::lab::frames::{
+use crate::frames::key_moments::SETTLED_MS;
+use crate::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
+use crate::frames::snapshot_work::SnapshotFrame;
+use crate::frames::{
     AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, ConsoleFrame,
     DeposedFrame, DiskFrame, EnsembleFrame, EnsemblePhase, FaultEndFrame, FaultsFrame, Frame,
     KeyMomentFrame, LearnerFrame, LinkDirection, LogEntry, LogEntryState, MembersFrame,
@@ -32,6 +29,9 @@ use crate::lab::frames::{
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
     ZnodeFrame, ZnodeKind, action_details, error_name,
 };
+use crate::ids::Host;
+use crate::invariants::Invariant;
+use crate::lab::editor::messages as editor;
 use crate::lab::messages::request;
 use crate::lab::messages::{
     BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, RecordingOutline,
@@ -97,9 +97,9 @@ pub fn types() -> String {
     file.add::<Frame>();
     add_actions(&mut file);
     file.add::<SituationFrame>();
-    file.add::<crate::lab::frames::Severity>();
-    file.add::<crate::lab::frames::EndingFrame>();
-    file.add::<crate::lab::frames::ClientFateFrame>();
+    file.add::<crate::frames::Severity>();
+    file.add::<crate::frames::EndingFrame>();
+    file.add::<crate::frames::ClientFateFrame>();
     file.add::<WaitFrame>();
     file.add::<ReasonFrame>();
     file.add::<EnsembleFrame>();
@@ -107,7 +107,7 @@ pub fn types() -> String {
     file.add::<DeposedFrame>();
     file.add::<SnapshotWork>();
     file.add::<SnapshotFrame>();
-    file.add::<crate::lab::frames::SyncForecast>();
+    file.add::<crate::frames::SyncForecast>();
     file.add::<ProcessFrame>();
     file.add::<VoteField>();
     file.add::<VoteComparison>();
@@ -117,7 +117,7 @@ pub fn types() -> String {
     file.add::<TimelineMark>();
     file.add::<FaultsFrame>();
     file.add::<FaultEndFrame>();
-    file.add::<crate::lab::frames::RepairFrame>();
+    file.add::<crate::frames::RepairFrame>();
     file.add::<SiteFrame>();
     file.add::<LinkDirection>();
     file.add::<ViolationFrame>();
@@ -135,8 +135,8 @@ pub fn types() -> String {
     file.add::<TallyVote>();
     file.add::<QuorumProgress>();
     file.add::<QuorumKind>();
-    file.add::<crate::lab::frames::TallyFrame>();
-    file.add::<crate::lab::frames::ChosenValue>();
+    file.add::<crate::frames::TallyFrame>();
+    file.add::<crate::frames::ChosenValue>();
     file.add::<QuorumSlot>();
     file.add::<QuorumSlotState>();
     file.add::<LearnerFrame>();
@@ -156,7 +156,7 @@ pub fn types() -> String {
     file.add::<CallFrame>();
     file.add::<NotificationFrame>();
     file.add::<ClaimFrame>();
-    file.add::<crate::lab::frames::Resource>();
+    file.add::<crate::frames::Resource>();
     file.add::<TreeFrame>();
     file.add::<ZnodeFrame>();
     file.add::<ZnodeKind>();
@@ -166,8 +166,8 @@ pub fn types() -> String {
     file.add::<MessageFrame>();
     file.add::<MessageCategory>();
     file.add::<PacketField>();
-    file.add::<crate::lab::frames::PaxosContent>();
-    file.add::<crate::lab::frames::NamedBallot>();
+    file.add::<crate::frames::PaxosContent>();
+    file.add::<crate::frames::NamedBallot>();
     file.add::<MessageEnd>();
     file.add::<SentenceArg>();
     file.add::<Subject>();

@@ -8,7 +8,7 @@ use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::Branch;
 use crate::formats::zlab::run::RecordedRun;
 use crate::formats::zlab::share_link;
-use crate::lab::frames::step_syntax;
+use crate::frames::step_syntax;
 use crate::lab::messages::Problem;
 use crate::script::syntax::ast::Given;
 use crate::script::{Action, Version};

@@ -18,8 +18,8 @@ use zablab_core::wire::election::Vote;
 
 use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
+use crate::frames::{ActionDetails, Frame};
 use crate::lab::editor::messages::EditorReply;
-use crate::lab::frames::{ActionDetails, Frame};
 use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
 
 pub(crate) use decode::decode_request;

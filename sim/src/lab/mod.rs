@@ -13,7 +13,10 @@ mod dispatch;
 pub mod editor;
 mod exercise;
 mod export;
-pub mod frames;
+/// The frames in the lab's responses.
+pub mod frames {
+    pub use crate::frames::*;
+}
 mod idle_periods;
 mod interactive_run;
 mod key_moments;
@@ -34,8 +37,8 @@ pub mod transcript;
 use std::time::Duration;
 
 use crate::formats::zlab::ZlabError;
-use crate::lab::frames::step_syntax::step_text;
-use crate::lab::frames::{ActionDetails, Frame};
+use crate::frames::step_syntax::step_text;
+use crate::frames::{ActionDetails, Frame};
 use crate::lab::messages::request::Request;
 use crate::lab::messages::{
     BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Response, ServerShort,

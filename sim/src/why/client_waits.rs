@@ -5,8 +5,8 @@ use zablab_core::client::SessionState;
 use zablab_core::types::{MonoTime, ServerId};
 
 use crate::client::Client;
+use crate::frames::committing_leader;
 use crate::ids::{ClientId, Host};
-use crate::lab::frames::committing_leader;
 use crate::world::World;
 use crate::world::availability::can_communicate;
 

@@ -7,9 +7,9 @@ use zablab_core::wire::client::OpCode;
 
 use super::plan::{Moment, Plan};
 use super::rerun::{Progress, Rerun};
+use crate::frames::sentence::Statement;
+use crate::frames::{EndingFrame, FrameBuilder};
 use crate::ids::ClientId;
-use crate::lab::frames::sentence::Statement;
-use crate::lab::frames::{EndingFrame, FrameBuilder};
 use crate::script::ActionTarget;
 use crate::script::syntax::actions::ClientNames;
 use crate::world::World;

@@ -9,9 +9,9 @@ use super::experiment::Outcome;
 use super::plan::Candidate;
 use super::strategy::{Set, union};
 use super::wording::{self, Class, Phrase};
+use crate::frames::sentence::{SentenceArg, Statement};
+use crate::frames::{ClientFateFrame, EndingFrame};
 use crate::ids::Host;
-use crate::lab::frames::sentence::{SentenceArg, Statement};
-use crate::lab::frames::{ClientFateFrame, EndingFrame};
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::Fault;
 

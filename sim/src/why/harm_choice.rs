@@ -1,6 +1,6 @@
 //! Selects one of a run's harms.
 
-use crate::lab::frames::{EndingFrame, FrameBuilder};
+use crate::frames::{EndingFrame, FrameBuilder};
 use crate::script::Failure;
 
 /// The harm that a question is about.

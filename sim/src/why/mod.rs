@@ -24,7 +24,7 @@ mod targets;
 mod wording;
 
 pub use crate::compat::released::tools::{explain_run, explain_script};
-use crate::lab::frames::EndingFrame;
+use crate::frames::EndingFrame;
 use crate::script::{ActionTarget, Failure};
 use crate::world::World;
 use evidence::Evidence;

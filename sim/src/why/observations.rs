@@ -7,8 +7,8 @@ use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, Path};
 
 use super::client_waits::ClientWaits;
+use crate::frames::committing_leader;
 use crate::ids::{ClientId, Host};
-use crate::lab::frames::committing_leader;
 use crate::op::ClientOp;
 use crate::script::StepObserver;
 use crate::simulation::heartbeats::heartbeats_sent;

@@ -6,8 +6,8 @@ use zablab_core::sorted::SortedMap;
 
 use super::targets::Targets;
 use crate::bugs::BugSet;
+use crate::frames::sentence::{Args, SentenceArg};
 use crate::ids::{ClientId, Host, PeerPort};
-use crate::lab::frames::sentence::{Args, SentenceArg};
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};

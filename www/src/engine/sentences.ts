@@ -1,4 +1,4 @@
-// Typed access to the sentences of sim/src/lab/frames/sentence/table.rs.
+// Typed access to the sentences of sim/src/frames/sentence/table.rs.
 import type { Narration, SentenceArg, SentenceKey, SENTENCES, Subject } from "./types";
 
 type Table = typeof SENTENCES;

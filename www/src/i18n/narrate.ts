@@ -1,5 +1,5 @@
 // Turns a narration item into a sentence. The simulator supplies the facts and the reasons
-// (sim/src/lab/frames/narration); this module only chooses the words.
+// (sim/src/frames/narration); this module only chooses the words.
 import { serverHost } from "../engine/model/hosts";
 import type { PlaceholderOf } from "../engine/sentences";
 import type { Host, MessageFrame, Narration, SentenceArg, Zxid } from "../engine/types";

@@ -26,7 +26,7 @@ const LAYERS: [(&str, &str); 3] = [
          script formats::zlab script::execution::runner \
          legacy::{deleted_rules,corrections,corrections_since_0_3,corrections_since_0_4} \
          legacy::{joiners,player,retime,rerun} \
-         script::execution::saved_run formats recorded lab::frames fuzz check why lab \
+         script::execution::saved_run formats recorded frames fuzz check why lab \
          typescript current",
     ),
     (

@@ -10,8 +10,7 @@ use super::module_graph::ModuleGraph;
 use crate::shell::Result;
 
 /// The modules whose released types contain another released type.
-const EXEMPT: [&str; 4] =
-    ["check", "lab::frames::frame", "lab::frames::frame_builder", "lab::messages"];
+const EXEMPT: [&str; 4] = ["check", "frames::frame", "frames::frame_builder", "lab::messages"];
 
 /// Returns a problem for each module of the simulator that uses a released type.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {

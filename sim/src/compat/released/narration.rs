@@ -5,8 +5,8 @@ use zablab_core::types::Zxid;
 
 use super::trace::TraceEvent;
 use crate::compat::conversions::Convert;
+use crate::frames::sentence::{SentenceArg, Statement, trace_line};
 use crate::ids::Host;
-use crate::lab::frames::sentence::{SentenceArg, Statement, trace_line};
 use crate::legacy::messages::stored_reason;
 
 /// One sentence of narration, as a message key with arguments.

@@ -5,7 +5,7 @@ use super::ast::Script;
 use super::step::Step;
 use super::zlab::RecordedRun;
 use crate::compat::conversions::Convert;
-use crate::lab::frames::step_syntax as current;
+use crate::frames::step_syntax as current;
 use crate::script::Failure;
 use crate::why::{Explanation, Source, explain};
 

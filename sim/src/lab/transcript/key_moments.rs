@@ -2,9 +2,9 @@
 
 use zablab_core::types::MonoTime;
 
-use crate::lab::frames::key_moments::KeyMomentFinder;
-use crate::lab::frames::sentence::{LessonCue, Statement};
-use crate::lab::frames::{EndingFrame, Frame};
+use crate::frames::key_moments::KeyMomentFinder;
+use crate::frames::sentence::{LessonCue, Statement};
+use crate::frames::{EndingFrame, Frame};
 
 /// A caption and its time.
 #[derive(Debug)]

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use zablab_core::types::SessionId;
 
+use crate::frames::sentence::SentenceArg;
+use crate::frames::{Frame, MessageFrame, MessageId};
 use crate::ids::Host;
-use crate::lab::frames::sentence::SentenceArg;
-use crate::lab::frames::{Frame, MessageFrame, MessageId};
 use crate::paxos::process_name;
 use crate::script::syntax::actions::ClientNames;
 

@@ -4,7 +4,7 @@ use super::calls::{self, CallName, CallOutcome};
 use super::outcome::{RunOutcome, harms_of};
 use super::question::{Definition, PAXOS_QUESTIONS, Question, ZOOKEEPER_QUESTIONS};
 use super::result::{OfferedQuestion, Tone};
-use crate::lab::frames::sentence::Statement;
+use crate::frames::sentence::Statement;
 use crate::why::experiment::observe;
 use crate::why::wording::Phrase;
 use crate::world::World;

@@ -5,9 +5,9 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
+use crate::frames::ActionDetails;
+use crate::frames::step_syntax::step_text;
 use crate::ids::Host;
-use crate::lab::frames::ActionDetails;
-use crate::lab::frames::step_syntax::step_text;
 use crate::op::ClientOp;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};

@@ -8,11 +8,11 @@ use super::outcome::phrase_about;
 use super::result::SweepPoint;
 use super::transactions::{Transaction, Transactions};
 use super::window::Window;
-use crate::ids::Host;
-use crate::lab::frames::sentence::SentenceArg;
-use crate::lab::frames::{
+use crate::frames::sentence::SentenceArg;
+use crate::frames::{
     EnsembleFrame, EnsemblePhase, Frame, FrameBuilder, MessageFrame, MessageId, error_name,
 };
+use crate::ids::Host;
 use crate::script::ActionTarget;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::step::Step;

@@ -6,9 +6,9 @@ use zablab_core::recipes::Notice;
 
 use super::calls::{CallOutcome, calls_of};
 use super::question::{Question, ZOOKEEPER_QUESTIONS};
+use crate::frames::sentence::{SentenceArg, Statement};
+use crate::frames::{EndingFrame, Severity, committing_leader, error_name};
 use crate::ids::Host;
-use crate::lab::frames::sentence::{SentenceArg, Statement};
-use crate::lab::frames::{EndingFrame, Severity, committing_leader, error_name};
 use crate::script::ActionTarget;
 use crate::why::experiment::observe;
 use crate::why::rerun::{Rerun, RoleChange};

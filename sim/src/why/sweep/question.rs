@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::lab::frames::{EndingFrame, Severity};
+use crate::frames::{EndingFrame, Severity};
 
 /// What a sweep finds out about each of its runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]

@@ -9,7 +9,7 @@ use super::question::Question;
 use super::values::Measure;
 use super::variable_name::VariableName;
 use super::variables::Variable;
-use crate::lab::frames::sentence::Statement;
+use crate::frames::sentence::Statement;
 use crate::script::syntax::actions::ClientNames;
 use crate::why::wording::Phrase;
 

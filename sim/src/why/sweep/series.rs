@@ -16,7 +16,7 @@ use super::trial::{Completion, Trial};
 use super::values::{ChangedValue, Measure};
 use super::variables::Variable;
 use super::window::{MOMENTS_MAX, Window};
-use crate::lab::frames::step_syntax::step_text;
+use crate::frames::step_syntax::step_text;
 use crate::script::{ActionTarget, Failure};
 use crate::why::plan::Plan;
 use crate::why::rerun::{RecordedRerun, Rerun};

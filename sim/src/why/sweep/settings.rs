@@ -5,7 +5,7 @@ use super::original_run::OriginalRun;
 use super::question::Question;
 use super::scale::{Scale, Unit};
 use super::variable_name::VariableName;
-use crate::lab::frames::EndingFrame;
+use crate::frames::EndingFrame;
 use crate::script::syntax::ast::Given;
 
 const MS: u64 = 1000;

@@ -4,8 +4,8 @@ use zablab_core::trace::Event;
 use zablab_core::types::{SessionId, Xid, Zxid};
 use zablab_core::wire::client::OpCode;
 
-use crate::lab::frames::sentence::SentenceArg;
-use crate::lab::frames::{MessageCategory, MessageFrame};
+use crate::frames::sentence::SentenceArg;
+use crate::frames::{MessageCategory, MessageFrame};
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::why::wording::Phrase;
 

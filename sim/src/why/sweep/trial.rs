@@ -4,8 +4,8 @@ use zablab_core::client::SessionState;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
+use crate::frames::{committing_leader, has_messages_in_flight};
 use crate::ids::Host;
-use crate::lab::frames::{committing_leader, has_messages_in_flight};
 use crate::script::ActionTarget;
 use crate::simulation::data_size::SnapshotWork;
 use crate::simulation::step::Step;

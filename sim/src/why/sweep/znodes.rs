@@ -4,7 +4,7 @@ use bytes::Bytes;
 use zablab_core::tree::{DataTree, path};
 use zablab_core::wire::client::{CreateMode, CreateRequest, MultiOp, OpCode, Request};
 
-use crate::lab::frames::sentence::SentenceArg;
+use crate::frames::sentence::SentenceArg;
 use crate::why::wording::Phrase;
 
 /// Longer data is described by its beginning.

@@ -1,0 +1,127 @@
+//! The endings in which clients' data is lost or split.
+
+use zablab_core::types::ServerId;
+
+use super::{State, general};
+use crate::frames::ensemble::can_commit;
+use crate::frames::overview::{EndingFrame, Severity};
+use crate::frames::sentence::{Operation, Sentence, Statement};
+use crate::frames::situation::Obstacles;
+use crate::frames::step_context::StepContext;
+use crate::ids::Host;
+use crate::world::history::{AcknowledgedWrite, Loss};
+
+const SPLIT_BRAIN: &str = "split-brain";
+const WRITE_LOST: &str = "write-lost";
+
+pub(super) fn lost_write(state: &State<'_>) -> Vec<EndingFrame> {
+    let scene = state.scene;
+    let Some(loss) = &scene.world.history().losses.current else { return Vec::new() };
+    let write = &loss.writes[0];
+    let op = Operation(write.op, write.path.as_deref().map(str::to_owned));
+    let harm = match loss.writes.len() as u32 - 1 {
+        0 => Sentence::LostWrite { op },
+        count => Sentence::LostWrites { op, count },
+    };
+
+    let mut mechanism = vec![how_it_was_lost(scene, loss)];
+    mechanism.extend(what_became_of_the_copies(scene, loss));
+    let ending = EndingFrame::new(WRITE_LOST, &subject(write), harm.at(Host::Client(write.client)));
+    vec![EndingFrame {
+        breaks_guarantee: true,
+        severity: Severity::Violation,
+        servers: loss.holders.clone(),
+        record: Some(write.zxid),
+        ..ending.explained_by(mechanism)
+    }]
+}
+
+/// Returns true if `id` is that of any lost write. The ending names only the first.
+pub(super) fn is_among_lost_writes(scene: &StepContext<'_>, id: &str) -> bool {
+    let mut writes = scene.world.history().losses.current.iter().flat_map(|loss| &loss.writes);
+    writes.any(|write| id == format!("{WRITE_LOST} {}", subject(write)))
+}
+
+/// Identifies a write across runs, in which its zxid may differ.
+fn subject(write: &AcknowledgedWrite) -> String {
+    let path = write.path.as_deref().unwrap_or_default();
+    format!("{} {} {path}", Host::Client(write.client), write.op)
+}
+
+fn how_it_was_lost(scene: &StepContext<'_>, loss: &Loss) -> Statement {
+    let overruled = scene.group(&|sid| loss.quorum.contains(&sid) && loss.holders.contains(&sid));
+    let sentence = match overruled.count {
+        0 => Sentence::QuorumLackedWrite { group: scene.group(&|sid| loss.quorum.contains(&sid)) },
+        _ => Sentence::LeaderLackedWrite { group: overruled },
+    };
+    sentence.at(Host::Server(loss.leader))
+}
+
+/// Says nothing while it is unknown whether some server has a copy.
+fn what_became_of_the_copies(scene: &StepContext<'_>, loss: &Loss) -> Option<Statement> {
+    let transaction = loss.writes[0].transaction?;
+    let stores = |sid: ServerId| scene.world.checker().stores(sid, transaction);
+    if scene.servers.keys().any(|sid| stores(*sid).is_none()) {
+        return None;
+    }
+
+    let group = scene.group(&|sid| stores(sid) == Some(true));
+    if group.count > 0 {
+        return Some(general(Sentence::CopyRemains { group }));
+    }
+    let group =
+        scene.group(&|sid| loss.holders.contains(&sid) && loss.resynchronized.contains(&sid));
+    if group.count == 0 {
+        return None;
+    }
+    Some(general(Sentence::CopyDiscarded { group }))
+}
+
+pub(super) fn split_brain(state: &State<'_>) -> Vec<EndingFrame> {
+    let scene = state.scene;
+    let commits = |sid: ServerId| {
+        let is_paused = scene.world.net().is_paused(Host::Server(sid));
+        !is_paused
+            && scene.up(sid).is_some_and(|up| can_commit(scene.world, scene.servers, sid, up))
+    };
+    let deciding =
+        scene.servers.keys().filter(|sid| scene.is_serving(**sid) && !scene.is_learner(**sid));
+    if deciding.count() < 2 {
+        return Vec::new();
+    }
+    let leaders: Vec<ServerId> =
+        scene.servers.keys().copied().filter(|sid| commits(*sid)).collect();
+    if leaders.len() < 2 {
+        return Vec::new();
+    }
+
+    let mut obstacles = Obstacles::new(scene, state.ensemble);
+    obstacles.add(general(Sentence::SeparateQuorums), None);
+    for sid in scene.servers.keys() {
+        obstacles.add_misconfiguration(*sid);
+    }
+    let harm = Sentence::SplitBrain { group: scene.group(&|sid| leaders.contains(&sid)) };
+    let ending = EndingFrame::new(SPLIT_BRAIN, "", general(harm));
+    vec![EndingFrame {
+        breaks_guarantee: true,
+        severity: Severity::Violation,
+        servers: leaders,
+        ..ending.explained_by(obstacles.into_items())
+    }]
+}
+
+pub(super) fn past_split_brain(state: &State<'_>) -> Vec<EndingFrame> {
+    let leaders = &state.scene.world.history().service.past_split;
+    if leaders.is_empty() {
+        return Vec::new();
+    }
+
+    let harm = Sentence::WasSplit { group: state.scene.group(&|sid| leaders.contains(&sid)) };
+    let ending = EndingFrame::new(SPLIT_BRAIN, "", general(harm));
+    vec![EndingFrame {
+        breaks_guarantee: true,
+        severity: Severity::Violation,
+        has_passed: true,
+        ..ending.explained_by(vec![general(Sentence::HadSeparateQuorums)])
+    }]
+}

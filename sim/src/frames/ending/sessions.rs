@@ -1,0 +1,94 @@
+//! The endings in which a client loses a session that it still needs.
+
+use zablab_core::types::MonoTime;
+
+use super::State;
+use super::repetitions::separate_repetitions;
+use crate::frames::frame::ClientState;
+use crate::frames::occurrence::Period;
+use crate::frames::overview::EndingFrame;
+use crate::frames::sentence::{Sentence, Statement};
+use crate::ids::Host;
+use crate::world::history::sessions::{Authority, LostSession, Silence};
+
+/// Finds the sessions whose expiry has deleted an ephemeral znode.
+pub(super) fn with_ephemerals(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = lost_sessions(state);
+    endings.retain(has_deleted_znode);
+    endings
+}
+
+/// Finds the other sessions that have been lost.
+pub(super) fn without_ephemerals(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = lost_sessions(state);
+    endings.retain(|it| !has_deleted_znode(it));
+    endings
+}
+
+fn has_deleted_znode(ending: &EndingFrame) -> bool {
+    matches!(ending.harm.sentence, Sentence::EphemeralLost { .. })
+}
+
+/// Returns the sessions that have not been replaced, and then the others, oldest first.
+fn lost_sessions(state: &State<'_>) -> Vec<EndingFrame> {
+    let lost = &state.scene.world.history().sessions.lost;
+    let mut endings: Vec<EndingFrame> = lost.iter().filter_map(|it| describe(state, it)).collect();
+    separate_repetitions(&mut endings);
+
+    let (mut passed, mut lasting): (Vec<_>, Vec<_>) =
+        endings.into_iter().partition(|it| it.has_passed);
+    lasting.append(&mut passed);
+    lasting
+}
+
+fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
+    let client = state.scene.clients.get(&lost.client)?;
+    let is_affected = client.expired_unaware || client.state == ClientState::Expired;
+    let has_passed = !is_affected || client.session.is_some_and(|it| it != lost.session);
+    let is_committed = state.scene.world.committed().is_expired(lost.session);
+    let deleted = if is_committed { lost.ephemeral.as_ref() } else { None };
+    // A recording does not say whether a real client was still running.
+    if client.real && (has_passed || deleted.is_none()) {
+        return None;
+    }
+
+    let harm = match deleted {
+        Some(path) => Sentence::EphemeralLost { path: path.to_string() },
+        None if has_passed => Sentence::LostSession,
+        None if client.expired_unaware => Sentence::HolderExpired,
+        None => Sentence::HasLostSession,
+    };
+    let mut mechanism = why_lost(lost);
+    if let Some(path) = &lost.unreleased {
+        mechanism.push(Sentence::ReleaseNeverCommitted { path: path.to_string() }.at(client.host));
+    }
+
+    let silent_since = MonoTime(lost.at.0.saturating_sub(u64::from(lost.timeout_ms) * 1000));
+    let ending =
+        EndingFrame::new("session-expired", &client.host.to_string(), harm.at(client.host));
+    let ending = ending.during(Period::new(silent_since, lost.at)).explained_by(mechanism);
+    Some(EndingFrame { has_passed, ..ending })
+}
+
+/// Says why the heartbeats were missing, and which server ended the session.
+pub(super) fn why_lost(lost: &LostSession) -> Vec<Statement> {
+    let host = Host::Client(lost.client);
+    let Some(timeout) = lost.timeout else { return vec![Sentence::SessionUnknown.at(host)] };
+    let leader = timeout.server;
+
+    let mut sentences = Vec::from_iter(timeout.silence.map(|silence| match silence {
+        Silence::Paused => Sentence::WasPaused,
+        Silence::CutOff => Sentence::WasCutOff,
+        Silence::Disconnected => Sentence::HadNoConnection,
+        Silence::ServerCutOff(server) => Sentence::ServerWasCutOff { server, leader },
+    }));
+    sentences.push(match timeout.authority {
+        Authority::Leader => Sentence::NoHeartbeat { leader },
+        Authority::LeaderWithoutQuorum => Sentence::TimedOutWithoutQuorum { leader },
+        Authority::Own => Sentence::NoHeartbeatAtServer { server: timeout.server },
+    });
+    if lost.is_told_early && timeout.authority == Authority::LeaderWithoutQuorum {
+        sentences.push(Sentence::ToldBeforeCommit);
+    }
+    sentences.into_iter().map(|it| it.at(host)).collect()
+}

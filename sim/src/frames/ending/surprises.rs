@@ -1,0 +1,237 @@
+//! The endings in which a client sees something that ZooKeeper allows, but that few users expect.
+
+use zablab_core::process::PortKind;
+use zablab_core::types::ServerId;
+use zablab_core::wire::client::{ErrorCode, Request};
+
+use super::blocked::recipe_awaiting;
+use super::clients::{STUCK_US, only_server, operation_of, request_subject};
+use super::{State, general};
+use crate::frames::frame::ClientState;
+use crate::frames::narration::value_text;
+use crate::frames::overview::{EndingFrame, Severity};
+use crate::frames::sentence::{ErrorNumber, Sentence, Statement};
+use crate::frames::situation::Obstacles;
+use crate::ids::Host;
+use crate::world::history::{ExpectedWatch, FailedWrite};
+
+pub(super) const REQUEST_DENIED: &str = "request-denied";
+const WRITE_FAILED: &str = "write-failed";
+const MISSED_CHANGE: &str = "missed-change";
+
+pub(super) fn repeated_writes(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = Vec::new();
+    let writes = &state.scene.world.history().failed_writes.all;
+    for write in writes {
+        if is_applied_twice(write, writes) {
+            let harm = Sentence::AppliedTwice { op: operation_of(&write.request) };
+            let mechanism = vec![Sentence::RetriedAppliedWrite, Sentence::OutcomeUnknown];
+            endings.push(about_write("applied-twice", write, harm, mechanism));
+        }
+    }
+    endings
+}
+
+fn is_applied_twice(write: &FailedWrite, all: &[FailedWrite]) -> bool {
+    // In a pipeline of identical requests, the next one is not a retry.
+    let is_twin = |it: &&FailedWrite| {
+        it.client == write.client && it.failed_at == write.failed_at && it.request == write.request
+    };
+    write.is_applied == Some(true)
+        && write.retry == Some(0)
+        && all.iter().filter(is_twin).count() == 1
+}
+
+pub(super) fn unanswered_writes(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = Vec::new();
+    let writes = &state.scene.world.history().failed_writes.all;
+    for write in writes {
+        // Of several failed writes to one znode, only the latest is still of interest.
+        let is_later = |it: &FailedWrite| {
+            it.client == write.client
+                && it.failed_at > write.failed_at
+                && it.request.op() == write.request.op()
+                && it.request.path() == write.request.path()
+        };
+        if write.is_applied != Some(true) || writes.iter().any(is_later) {
+            continue;
+        }
+        let op = operation_of(&write.request);
+        let harm = if let Request::SetData(set) = &write.request
+            && let Some(data) = &set.data
+        {
+            Sentence::ValueAppliedDespiteError { op, value: value_text(data) }
+        } else {
+            Sentence::AppliedDespiteError { op }
+        };
+        let mut mechanism = vec![Sentence::ReplyLost, Sentence::OutcomeUnknown];
+        if let Some(error) = write.retry.filter(|code| *code != 0) {
+            mechanism.insert(1, Sentence::RetryFailed { error: ErrorNumber(error) });
+        }
+        endings.push(about_write("applied-despite-error", write, harm, mechanism));
+    }
+    endings
+}
+
+/// Finds the writes that a fault has made fail. If the client can write again, that was a failover.
+pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
+    let world = state.scene.world;
+    let mut endings = Vec::new();
+    for write in &world.history().failed_writes.all {
+        if write.has_recovered || write.retry.is_some() {
+            continue;
+        }
+        // A real server may have another limit.
+        let is_simulated = world.client(write.client).is_some_and(|it| it.real.is_none());
+        let reason = match (ErrorCode::from_wire(write.error), write.is_applied) {
+            (Some(ErrorCode::SessionExpired), _) => Sentence::SessionHadExpired,
+            (Some(ErrorCode::NotReadOnly), _) => Sentence::ServerWasReadOnly,
+            _ if write.is_oversized && is_simulated => Sentence::RequestTooLarge,
+            (_, Some(false)) => Sentence::NeverCommitted,
+            (_, None) if world.now().0 - write.failed_at.0 >= STUCK_US => Sentence::OutcomeUnknown,
+            _ => continue,
+        };
+        let harm = Sentence::WriteGotError {
+            op: operation_of(&write.request),
+            error: ErrorNumber(write.error),
+        };
+        let is_read_only = reason == Sentence::ServerWasReadOnly;
+        let mut ending = about_write(WRITE_FAILED, write, harm, vec![reason]);
+        if is_read_only {
+            ending.mechanism.extend(only_server(state, Host::Client(write.client)));
+        }
+        endings.push(ending);
+    }
+    endings
+}
+
+/// Finds the requests that were denied and not granted later, beginning with the latest.
+pub(super) fn denied_requests(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = Vec::new();
+    for denial in state.scene.world.history().denials.all.iter().rev() {
+        let host = Host::Client(denial.client);
+        let op = operation_of(&denial.request);
+        let code = denial.error.to_wire();
+        let subject = format!("{} {code}", request_subject(host, &op));
+        let reason = match denial.error {
+            ErrorCode::NoAuth => Sentence::LackedPermission,
+            ErrorCode::AuthFailed => Sentence::CredentialsRejected,
+            ErrorCode::QuotaExceeded => Sentence::OverHardQuota,
+            _ => Sentence::ReconfigHadNoEffect,
+        };
+        let harm = Sentence::RequestDenied { op, error: ErrorNumber(code) }.at(host);
+        endings.push(surprise(REQUEST_DENIED, &subject, harm).explained_by(vec![reason.at(host)]));
+    }
+    endings
+}
+
+pub(super) fn stale_reads(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = Vec::new();
+    for read in &state.scene.world.history().reads.stale {
+        let host = Host::Client(read.client);
+        let op = operation_of(&read.request);
+        let subject = request_subject(host, &op);
+        let harm = match &read.value {
+            Some(value) => Sentence::ReadStaleValue { op, value: value_text(value) },
+            None => Sentence::ReadStaleResult { op },
+        };
+        let mechanism = vec![
+            Sentence::AnsweredLocally.at(Host::Server(read.server)),
+            general(Sentence::StaleReadsAllowed),
+        ];
+        endings.push(surprise("stale-read", &subject, harm.at(host)).explained_by(mechanism));
+    }
+    endings
+}
+
+pub(super) fn skipped_versions(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = Vec::new();
+    for skipped in &state.scene.world.history().watches.skipped {
+        let host = Host::Client(skipped.client);
+        let subject = format!("{host} versions {}", skipped.path);
+        let harm =
+            Sentence::VersionsSkipped { path: skipped.path.to_string(), count: skipped.count };
+        let ending = surprise(MISSED_CHANGE, &subject, harm.at(host));
+        endings.push(ending.explained_by(vec![Sentence::WatchFiresOnce.at(host)]));
+    }
+    endings
+}
+
+/// Finds the connected clients whose notification is long overdue.
+pub(super) fn missing_notifications(state: &State<'_>) -> Vec<EndingFrame> {
+    let world = state.scene.world;
+    let mut endings = Vec::new();
+    for watch in &world.history().watches.expected {
+        let Some(changed_at) = watch.changed_at else { continue };
+        let Some(client) = state.scene.clients.get(&watch.client) else { continue };
+        let Some(server) = client.server else { continue };
+        let due_at = changed_at.max(watch.reconnected_at.unwrap_or_default());
+        if client.state != ClientState::Connected
+            || client.paused
+            || world.now().0 - due_at.0 < STUCK_US
+        {
+            continue;
+        }
+
+        let mut mechanism = why_not_notified(state, watch, server);
+        if !mechanism.is_empty() {
+            mechanism.extend(recipe_awaiting(world, watch.client, &watch.target.path));
+            let subject = format!("{} {}", client.host, watch.target.path);
+            let harm = Sentence::NotNotified { path: watch.target.path.to_string() };
+            let ending = surprise(MISSED_CHANGE, &subject, harm.at(client.host));
+            endings.push(EndingFrame { has_passed: false, ..ending.explained_by(mechanism) });
+        }
+    }
+    endings
+}
+
+fn why_not_notified(state: &State<'_>, watch: &ExpectedWatch, server: ServerId) -> Vec<Statement> {
+    let host = Host::Client(watch.client);
+    let client = state.scene.world.client(watch.client);
+    if watch.reconnected_at.is_some() && client.is_some_and(|it| it.drops_watches()) {
+        return vec![Sentence::WatchDropped.at(host)];
+    }
+
+    let mut obstacles = Obstacles::new(state.scene, state.ensemble);
+    obstacles.add_blockage(host, Host::Server(server), PortKind::Client, &[]);
+    obstacles.add_link_quality(host, Host::Server(server));
+    if let Some(leader) = state.ensemble.leader.filter(|leader| *leader != server) {
+        obstacles.add_blockage(Host::Server(server), Host::Server(leader), PortKind::Quorum, &[]);
+        obstacles.add_link_quality(Host::Server(server), Host::Server(leader));
+    }
+    obstacles.add_unapplied_commit(server);
+    obstacles.ignore_slowdowns_if_blocked();
+    if obstacles.is_empty() && watch.reconnected_at >= watch.changed_at {
+        return vec![Sentence::ChangedBeforeReconnect.at(host)];
+    }
+    obstacles.into_items()
+}
+
+/// Returns true if a write has failed, even if a later success keeps it out of the list of harms.
+pub(super) fn is_among_failed_writes(state: &State<'_>, key: &str) -> bool {
+    let Some((WRITE_FAILED, subject)) = key.split_once(' ') else { return false };
+    state.scene.world.history().failed_writes.all.iter().any(|write| {
+        write.is_applied != Some(true)
+            && request_subject(Host::Client(write.client), &operation_of(&write.request)) == subject
+    })
+}
+
+fn about_write(
+    kind: &'static str,
+    write: &FailedWrite,
+    harm: Sentence,
+    mechanism: Vec<Sentence>,
+) -> EndingFrame {
+    let host = Host::Client(write.client);
+    let subject = request_subject(host, &operation_of(&write.request));
+    surprise(kind, &subject, harm.at(host))
+        .explained_by(mechanism.into_iter().map(|it| it.at(host)).collect())
+}
+
+fn surprise(kind: &'static str, subject: &str, harm: Statement) -> EndingFrame {
+    EndingFrame {
+        severity: Severity::Surprise,
+        has_passed: true,
+        ..EndingFrame::new(kind, subject, harm)
+    }
+}
