@@ -102,7 +102,7 @@ aliases! {
 }
 
 aliases! {
-    formats_trace_json for crate::formats::trace_json:
+    formats_trace_json for crate::trace_json:
     type BadName = ParseNameError;
     use drop_wide = nullify_unsafe_integers;
     use safe_value = js_safe_value;

@@ -38,9 +38,9 @@ pub mod zlab {
 
 /// Reads and writes trace events as JSON lines.
 pub mod trace_json {
-    pub use crate::formats::trace_json::lines::{decode, encode, js_safe_value, value};
     #[doc(no_inline)]
     pub use crate::formats::trace_json::*;
+    pub use crate::trace_json::lines::{decode, encode, js_safe_value, value};
 }
 
 /// Runs and shrinks random schedules.

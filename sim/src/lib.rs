@@ -89,6 +89,7 @@ mod legacy;
 pub mod recorded;
 pub mod script;
 mod simulation;
+mod trace_json;
 #[cfg(feature = "ts")]
 #[doc(hidden)]
 pub mod typescript;

@@ -9,13 +9,13 @@ use super::conversions::Convert;
 use super::released::{actions, fault};
 use crate::bugs::BugSet;
 use crate::current::{self, Fault, trace_json};
-use crate::formats::trace_json::to_text;
 use crate::ids::{ClientId, Host, PeerPort};
 use crate::scheduler::{Fifo, Scheduler};
 use crate::script::ast::{Direction, HostName};
 use crate::script::syntax::args::Duration;
 use crate::script::{self, Action, parse_action};
 use crate::timeline::BranchId;
+use crate::trace_json::to_text;
 use crate::{SimConfig, Step, Timeline, World};
 
 fn new_world() -> World {

@@ -3,7 +3,11 @@
 //! The formats are specified in `docs/reference/formats.md`. See [`crate::script`] for scripts.
 
 pub mod input;
-pub mod trace_json;
+/// Encodes trace events as JSON lines and hashes traces. [`zablab_core::json`] defines which
+/// integers are encoded as strings.
+pub mod trace_json {
+    pub use crate::trace_json::*;
+}
 pub mod zlab;
 pub(crate) mod zoo_cfg;
 

@@ -4,7 +4,6 @@ use zablab_core::sorted::SortedMap;
 
 use super::Failure;
 use super::coverage::unexpected_stop;
-use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::Branch;
@@ -18,6 +17,7 @@ use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Script};
 use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
+use crate::trace_json::TraceHash;
 use crate::world::World;
 
 /// An initial configuration and the steps to execute from it.

@@ -14,8 +14,8 @@ use super::interactive_run::InteractiveRun;
 use super::key_moments::{LONG_RUN_SPACING, Steps};
 use super::messages::{FramesRequest, Payload, Problem};
 use super::{Lab, Output, resolve_position, run_error};
-use crate::formats::trace_json::to_text;
 use crate::simulation::timeline::BranchId;
+use crate::trace_json::to_text;
 use crate::world::World;
 
 /// The number of frames after which a response to `frames` ends, so that the page can index them

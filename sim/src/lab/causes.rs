@@ -7,7 +7,7 @@ use super::messages::request::RerunForm;
 use super::messages::{Payload, Problem, WhyRequest, WithoutRequest};
 use super::reruns::{Slice, deliver};
 use super::{Lab, run_error};
-use crate::formats::trace_json::to_text;
+use crate::trace_json::to_text;
 use crate::why::{self, Explanation, HarmChoice, Search};
 
 /// The answer to `why`, as JSON in `data`.

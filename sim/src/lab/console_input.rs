@@ -6,8 +6,8 @@
 use zablab_core::zkcli::pasted::read_commands;
 
 use super::messages::{Payload, Problem, ProblemKind};
-use crate::formats::trace_json::to_text;
 use crate::script::SCRIPT_LEN_MAX;
+use crate::trace_json::to_text;
 
 /// Answers with a JSON array of command lines in `data`.
 pub(super) fn find_commands(text: &str) -> Result<Payload, Problem> {

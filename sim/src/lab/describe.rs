@@ -2,10 +2,10 @@
 
 use super::frames::ActionDetails;
 use super::messages::Payload;
-use crate::formats::trace_json::to_text;
 use crate::formats::zlab::ExactStep;
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
+use crate::trace_json::to_text;
 
 pub(super) fn describe_lines(lines: &[String]) -> Payload {
     let details: Vec<Option<ActionDetails>> = lines.iter().map(|line| describe(line)).collect();

@@ -2,7 +2,6 @@
 
 use super::interactive_run::InteractiveRun;
 use super::run_error;
-use crate::formats::trace_json::lines;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::Branch;
@@ -14,6 +13,7 @@ use crate::script::syntax::ast::Given;
 use crate::script::{Action, Version};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
+use crate::trace_json::lines;
 
 /// Returns a share link with all branches and the cursor at the current position.
 pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {

@@ -9,7 +9,6 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::MonoTime;
 
 use super::{CLIENTS_MAX, Output, run_error};
-use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::story::Story;
 use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
 use crate::frames::key_moments::KeyMomentFinder;
@@ -27,6 +26,7 @@ use crate::simulation::heartbeats::heartbeats_sent;
 use crate::simulation::step::Step;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
+use crate::trace_json::TraceHash;
 use crate::why::TakenStep;
 use crate::world::World;
 

@@ -16,13 +16,13 @@ use super::messages::{
     Payload, Problem, ProblemKind, RecordingOutline, RecordingView, WindowRequest,
 };
 use super::run_error;
-use crate::formats::trace_json::to_text;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Invariant;
 use crate::recorded::Replayer;
 use crate::script::syntax::ast::SchedulerKind;
 use crate::script::{MessageRules, SchedulingState, ScriptScheduler};
 use crate::simulation::timeline::BranchId;
+use crate::trace_json::to_text;
 use crate::world::recorded::REAL_CLIENTS_MAX;
 use saved_branches::SavedBranches;
 

@@ -16,11 +16,11 @@ use zablab_core::types::{ElectionEpoch, Epochs, MonoTime, ServerId, Zxid};
 use zablab_core::view::ServerView;
 use zablab_core::wire::election::Vote;
 
-use crate::formats::trace_json::{nullify_unsafe_integers, to_text, to_value};
 use crate::formats::zlab::ExactStep;
 use crate::frames::{ActionDetails, Frame};
 use crate::lab::editor::messages::EditorReply;
 use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
+use crate::trace_json::{nullify_unsafe_integers, to_text, to_value};
 
 pub(crate) use decode::decode_request;
 pub(crate) use exercise::AskedFact;

@@ -3,11 +3,11 @@
 use serde::Serialize;
 
 use super::messages::{Payload, Problem};
-use crate::formats::trace_json::to_text;
 use crate::script::Action;
 use crate::script::parsing::parse::parse;
 use crate::script::syntax::ast::{Call, ClientAction, Command, Predicate, Script, Term};
 use crate::script::syntax::vocabulary::{ClientFn, ServerFn};
+use crate::trace_json::to_text;
 
 /// The answer to `outline`, as JSON in `data`. Lines are counted from 1.
 #[derive(Debug, Serialize)]

@@ -6,9 +6,9 @@ use zablab_core::config::Revision;
 use super::export::given_lines;
 use super::frames::ActionDetails;
 use super::interactive_run::InteractiveRun;
-use crate::formats::trace_json::to_text;
 use crate::script::syntax::ast::{Given, SchedulerKind};
 use crate::script::syntax::print::election_number;
+use crate::trace_json::to_text;
 
 /// The export `schedule`, as JSON in `data`.
 #[derive(Debug, Serialize)]

@@ -7,7 +7,7 @@ use super::messages::request::{RerunForm, VariantRequest, VaryRequest};
 use super::messages::{Payload, Problem};
 use super::reruns::{Slice, deliver};
 use super::{Lab, Output, run_error};
-use crate::formats::trace_json::to_text;
+use crate::trace_json::to_text;
 use crate::why::sweep::{self, Sweep, SweepError, SweepResult, Topic};
 
 /// The answer to `vary`, as JSON in `data`.

@@ -6,7 +6,6 @@ use super::corrections::CorrectionDetector;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
 use super::{corrections_since_0_3, corrections_since_0_4};
-use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
@@ -18,6 +17,7 @@ use crate::script::{
 };
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
+use crate::trace_json::TraceHash;
 use crate::world::World;
 
 /// Plays the moves of a stored run. It is copied where a branch forks.

@@ -3,9 +3,9 @@
 use super::markers::Marker;
 use super::replayer::Replayer;
 use super::stop::Stop;
-use crate::formats::trace_json::TraceHash;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
+use crate::trace_json::TraceHash;
 
 /// The result of replaying a whole file.
 #[derive(Debug)]

@@ -22,7 +22,7 @@ const LAYERS: [(&str, &str); 3] = [
          simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
          simulation::data_size \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
-         legacy invariants simulation::{io,node,world,timeline} simulation formats::trace_json \
+         legacy invariants simulation::{io,node,world,timeline} simulation trace_json \
          script formats::zlab script::execution::runner \
          legacy::{deleted_rules,corrections,corrections_since_0_3,corrections_since_0_4} \
          legacy::{joiners,player,retime,rerun} \
@@ -40,7 +40,7 @@ const LAYERS: [(&str, &str); 3] = [
 ];
 
 /// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
-const READERS_OF_OLD_FORMATS: &str = "legacy formats script::{parsing,execution::{events,runner}} \
+const READERS_OF_OLD_FORMATS: &str = "legacy trace_json formats script::{parsing,execution::{events,runner}} \
     script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::fault_names \
     recorded::{follower,replayer,servers} simulation::world::recorded::disks \
     lab::{editor::document,legacy_responses,live::saved_branches,open}";

@@ -9,7 +9,6 @@ use super::trace::{TraceEvent, current_events, released_events};
 use super::zlab::RecordedRun;
 use crate::compat::conversions::Convert;
 use crate::event_queue::QueueEntry;
-use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::ExactStep;
 use crate::frames::{Frame, FrameBuilder};
 use crate::ids::Host;
@@ -19,6 +18,7 @@ use crate::link::Net;
 use crate::script::events::FlatEvent;
 use crate::script::{Allowance, Failure, FaultBudget, InitialState, InitialStateError, OverBudget};
 use crate::simulation::fault::FaultEffect as CurrentEffect;
+use crate::trace_json::TraceHash;
 use crate::why::Source;
 use crate::world::World;
 

@@ -3,8 +3,8 @@
 use super::timeline::Timeline;
 use super::trace::TraceEvent;
 use crate::compat::conversions::{Convert, conversions};
-use crate::formats::trace_json::TraceHash;
 use crate::recorded::{Marker, Stop, whole_file as current};
+use crate::trace_json::TraceHash;
 
 /// The result of replaying a whole file.
 #[derive(Debug)]

@@ -3,7 +3,6 @@
 use serde::Serialize;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::formats::trace_json::to_text;
 use crate::lab::Lab;
 use crate::lab::editor::messages::EditorTask;
 use crate::lab::messages::request as internal;
@@ -11,6 +10,7 @@ use crate::lab::messages::{
     Done, ExportFormat, FramesRequest, MessageError, Problem, REQUEST_LEN_MAX, Response, Source,
     StepSelection, TaskRange, VERSION, VersionedMessage, decode_request,
 };
+use crate::trace_json::to_text;
 
 /// A request and its id.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,7 +4,7 @@ use serde::de::Error as _;
 
 use super::trace::TraceEvent;
 use crate::compat::conversions::Convert;
-use crate::formats::trace_json::{JsonError, lines as current};
+use crate::trace_json::{JsonError, lines as current};
 
 /// Encodes an event as a JSON line, without the trailing newline.
 pub fn encode(event: &TraceEvent) -> String {

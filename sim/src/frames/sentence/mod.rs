@@ -7,9 +7,9 @@ use serde::ser::{SerializeMap, Serializer};
 use zablab_core::departure::Departure;
 use zablab_core::reason::Reason;
 
-use crate::formats::trace_json::lines;
 use crate::ids::Host;
 use crate::simulation::trace::TraceEvent;
+use crate::trace_json::lines;
 
 macro_rules! sentences {
     ($($subject:ident {$(

@@ -8,9 +8,9 @@ use serde_json::{Map, Value};
 
 use super::request::Request;
 use super::{MessageError, REQUEST_LEN_MAX, Source, StepSelection, VERSION};
-use crate::formats::trace_json::SAFE_INTEGER_MAX;
 use crate::formats::zlab::ExactStep;
 use crate::script::STEPS_MAX;
+use crate::trace_json::SAFE_INTEGER_MAX;
 
 /// The largest allowed value of each numeric field.
 const LIMITS: [(&str, u64); 9] = [

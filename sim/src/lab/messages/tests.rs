@@ -3,9 +3,9 @@
 use proptest::prelude::*;
 
 use super::*;
-use crate::formats::trace_json::SAFE_INTEGER_MAX;
 use crate::ids::{HalfConnectionId, LinkId, Side};
 use crate::script::STEPS_MAX;
+use crate::trace_json::SAFE_INTEGER_MAX;
 
 fn requests() -> Vec<Request> {
     let lane = HalfConnectionId { link: LinkId(12), to: Side::Acceptor };

@@ -10,11 +10,11 @@ use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::client::ErrorCode;
 
 use super::value::Value;
-use crate::formats::trace_json::lines;
 use crate::ids::Host;
 use crate::legacy;
 use crate::script::syntax::ast::{Pattern, Term};
 use crate::simulation::trace::{EventKind, TraceEvent};
+use crate::trace_json::lines;
 
 #[doc(hidden)]
 pub use crate::compat::script_events::*;

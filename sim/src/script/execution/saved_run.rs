@@ -6,13 +6,13 @@ use super::execute_action::execute_action;
 use super::failure::Failure;
 use super::initial_state::InitialState;
 use super::runner::{CompletedRun, ScriptRunner};
-use crate::formats::trace_json::TraceHash;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::legacy::rerun;
 use crate::script::syntax::ast::{Command, Line, Script};
 use crate::simulation::step::Step;
+use crate::trace_json::TraceHash;
 
 /// The result of replaying a recorded run.
 #[derive(Clone, Debug)]
