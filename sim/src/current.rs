@@ -14,11 +14,11 @@ pub use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// Parses, prints and runs scripts.
 pub mod script {
-    pub use crate::script::execution::runner::{
+    pub use crate::runs::runner::{
         CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite,
         trace_hash,
     };
-    pub use crate::script::execution::saved_run::{Replay, open, record};
+    pub use crate::runs::saved_run::{Replay, open, record};
     pub use crate::script::parsing::parse::{parse, parse_action};
     pub use crate::script::syntax::actions::Action;
     pub use crate::script::syntax::ast::{self, Command, Line, Script};
@@ -61,7 +61,7 @@ pub mod recorded {
 
 /// Reruns stored runs that depend on behavior that has changed.
 pub mod rerun {
-    pub use crate::legacy::rerun::{ConvertedScript, NOTICE, convert_run, convert_script};
+    pub use crate::runs::rerun::{ConvertedScript, NOTICE, convert_run, convert_script};
 }
 
 #[doc(hidden)]

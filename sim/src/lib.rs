@@ -87,6 +87,7 @@ pub mod invariants;
 pub mod lab;
 mod legacy;
 pub mod recorded;
+mod runs;
 pub mod script;
 mod simulation;
 mod trace_json;

@@ -16,11 +16,12 @@ use crate::frames::{Frame, FrameBuilder};
 use crate::ids::ClientId;
 use crate::lab::messages::{Payload, Problem, ProblemKind};
 use crate::recorded::Replayer;
+use crate::runs::runner::{MarkPosition, SchedulingState, ScriptRunner};
 use crate::script::events::FlatEvent;
 use crate::script::syntax::ast::Given;
 use crate::script::{
-    Action, ActionTarget, Allowance, FaultBudget, MarkPosition, MessageRules, RequestBudget,
-    SchedulingState, ScratchRun, ScriptRunner, check_run_limits, execute_action,
+    Action, ActionTarget, Allowance, FaultBudget, MessageRules, RequestBudget, ScratchRun,
+    check_run_limits, execute_action,
 };
 use crate::simulation::heartbeats::heartbeats_sent;
 use crate::simulation::step::Step;

@@ -19,7 +19,8 @@ use zablab_core::wire::election::Vote;
 use crate::formats::zlab::ExactStep;
 use crate::frames::{ActionDetails, Frame};
 use crate::lab::editor::messages::EditorReply;
-use crate::script::{Allowance, MarkPosition, OverBudget, ParseError};
+use crate::runs::runner::MarkPosition;
+use crate::script::{Allowance, OverBudget, ParseError};
 use crate::trace_json::{nullify_unsafe_integers, to_text, to_value};
 
 pub(crate) use decode::decode_request;

@@ -9,10 +9,11 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::RecordedRun;
 use crate::formats::zlab::share_link;
 use crate::ids::Host;
-use crate::legacy::rerun;
+use crate::runs::rerun;
+use crate::runs::runner::{UncheckedRun, play_unchecked};
+use crate::runs::saved_run::build_recording;
 use crate::script::parsing::parse::parse;
 use crate::script::syntax::ast::{Command, Script};
-use crate::script::{UncheckedRun, build_recording, play_unchecked};
 
 /// Opens a run at the initial state of a script.
 pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {

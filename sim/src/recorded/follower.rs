@@ -4,8 +4,8 @@ use zablab_core::types::ServerId;
 
 use super::markers::Markers;
 use super::stop::Stop;
-use crate::legacy::corrections::CorrectionDetector;
-use crate::legacy::corrections_since_0_3;
+use crate::runs::rerun::corrections::CorrectionDetector;
+use crate::runs::rerun::corrections_since_0_3;
 use crate::simulation::step::Step;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;

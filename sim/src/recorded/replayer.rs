@@ -13,7 +13,7 @@ use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
 use crate::ids::Host;
-use crate::legacy::{corrections, corrections_since_0_3};
+use crate::runs::rerun::{corrections, corrections_since_0_3};
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::world::World;

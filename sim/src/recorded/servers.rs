@@ -11,8 +11,8 @@ use super::follower::Follower;
 use super::stop::Stop;
 use super::{TIME_MAX, clients, ensemble};
 use crate::ids::{Host, LinkId};
-use crate::legacy::deleted_rules;
 use crate::link::EndState;
+use crate::runs::rerun::deleted_rules;
 use crate::world::World;
 use crate::world::recorded::{Operation, ProcessStart};
 

@@ -19,11 +19,6 @@ pub(crate) use execution::failure::check_run_limits;
 pub use execution::initial_state::{InitialState, InitialStateError};
 pub(crate) use execution::message_rules::{MessageRules, message_action};
 pub use execution::milestone::{ForReader, Milestone};
-pub(crate) use execution::runner::{
-    MarkPosition, SchedulingState, ScriptRunner, ScriptScheduler, UncheckedRun, play_leniently,
-    play_unchecked,
-};
-pub(crate) use execution::saved_run::{build_recording, moves_to_cursor};
 pub(crate) use execution::scratch_run::{ScratchRun, StepObserver};
 pub use execution::warnings::Warning;
 pub use execution::{events, initial_state, predicate, value};

@@ -9,10 +9,9 @@ use super::readiness::Readiness;
 use super::simulation::Simulation;
 use super::wording::Class;
 use crate::ids::Host;
+use crate::runs::runner::SchedulingState;
 use crate::script::syntax::ast::{Given, ServerSelector};
-use crate::script::{
-    ActionTarget, Failure, SchedulingState, check_run_limits, execute_if_possible, message_action,
-};
+use crate::script::{ActionTarget, Failure, check_run_limits, execute_if_possible, message_action};
 use crate::simulation::step::Step;
 use crate::world::World;
 

@@ -5,12 +5,11 @@ use zablab_core::types::MonoTime;
 
 use super::observations::{Observations, Stopwatch};
 use crate::ids::ClientId;
+use crate::runs::runner::{SchedulingState, ScriptScheduler};
 use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Line, Script};
-use crate::script::{
-    ActionTarget, Failure, InitialState, MessageRules, SchedulingState, ScratchRun, ScriptScheduler,
-};
+use crate::script::{ActionTarget, Failure, InitialState, MessageRules, ScratchRun};
 use crate::simulation::step::Step;
 use crate::world::World;
 

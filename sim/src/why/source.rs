@@ -3,9 +3,11 @@
 use super::plan::{self, Numbered, Planner};
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
+use crate::runs::runner::play_leniently;
+use crate::runs::saved_run::moves_to_cursor;
 use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Line, Script};
-use crate::script::{Action, Failure, InitialState, moves_to_cursor, play_leniently};
+use crate::script::{Action, Failure, InitialState};
 
 /// A run that can be repeated with changes.
 #[derive(Clone, Debug)]

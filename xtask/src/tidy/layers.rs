@@ -23,10 +23,7 @@ const LAYERS: [(&str, &str); 3] = [
          simulation::data_size \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
          legacy invariants simulation::{io,node,world,timeline} simulation trace_json \
-         script formats::zlab script::execution::runner \
-         legacy::{deleted_rules,corrections,corrections_since_0_3,corrections_since_0_4} \
-         legacy::{joiners,player,retime,rerun} \
-         script::execution::saved_run formats recorded frames fuzz check why lab \
+         script formats runs recorded frames fuzz check why lab \
          typescript current",
     ),
     (
@@ -39,9 +36,11 @@ const LAYERS: [(&str, &str); 3] = [
     ),
 ];
 
-/// The simulator's modules that may import `legacy`, because they read stored scripts and runs.
-const READERS_OF_OLD_FORMATS: &str = "legacy trace_json formats script::{parsing,execution::{events,runner}} \
-    script::{execution::saved_run,syntax::{fault_budget,vocabulary}} fuzz::fault_names \
+/// The simulator's modules that only convert old formats.
+const CONVERTERS: &str = "legacy runs::rerun";
+/// The modules that may import them, because they read stored scripts and runs.
+const READERS_OF_OLD_FORMATS: &str = "legacy trace_json formats runs fuzz::fault_names \
+    script::{parsing,execution::events,syntax::{fault_budget,vocabulary}} \
     recorded::{follower,replayer,servers} simulation::world::recorded::disks \
     lab::{editor::document,legacy_responses,live::saved_branches,open}";
 
@@ -72,8 +71,9 @@ fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
             continue;
         };
         for imported in paths.iter().filter_map(|path| graph.defining_module(path)) {
-            if imported.first().is_some_and(|it| it == "legacy") && !reads_old_formats(importer) {
-                let message = "imports legacy, which only converts old formats".to_owned();
+            if is_within(imported, CONVERTERS) && !is_within(importer, READERS_OF_OLD_FORMATS) {
+                let message =
+                    format!("imports {}, which only converts old formats", imported.join("::"));
                 problems.push(Problem { path: path.clone(), line: 0, message });
             }
             if layer(imported).is_some_and(|layer| layer > own) {
@@ -88,8 +88,8 @@ fn find_layer_violations(graph: &ModuleGraph, layers: &str) -> Vec<Problem> {
     problems
 }
 
-fn reads_old_formats(module: &Module) -> bool {
-    READERS_OF_OLD_FORMATS.split_whitespace().flat_map(expand).any(|it| module.starts_with(&it.0))
+fn is_within(module: &Module, parents: &str) -> bool {
+    parents.split_whitespace().flat_map(expand).any(|it| module.starts_with(&it.0))
 }
 
 #[cfg(test)]

@@ -8,12 +8,14 @@ use std::path::Path;
 /// The directories to which the rule applies.
 const CHECKED: [&str; 2] = ["core/src", "sim/src"];
 /// The definition of `Revision`, and the code that reads or writes stored formats.
-const EXEMPT: [&str; 5] = [
+const EXEMPT: [&str; 7] = [
     "core/src/config/revision.rs",
     "core/src/recording",
     "sim/src/formats",
     "sim/src/legacy",
+    "sim/src/runs/rerun",
     "sim/src/script/syntax",
+    "sim/src/trace_json",
 ];
 /// The calls that reveal which revision is running without naming a behavior.
 const QUERIES: [&str; 3] = ["matches_zookeeper", "revision.number()", "revision().number()"];

@@ -4,10 +4,10 @@ use super::ast::Script;
 use super::runner::CompletedRun;
 use super::zlab::RecordedRun;
 use crate::compat::conversions::{Convert, conversions};
-use crate::legacy::rerun as current;
+use crate::runs::rerun as current;
 use crate::script::Failure;
 
-pub use crate::legacy::rerun::NOTICE;
+pub use crate::runs::rerun::NOTICE;
 
 /// A script that has been rerun on the current revision.
 #[derive(Debug)]

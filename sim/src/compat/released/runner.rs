@@ -7,7 +7,7 @@ use super::timeline::Timeline;
 use super::trace::{TraceEvent, released_events};
 use super::zlab::Move;
 use crate::compat::conversions::{Convert, conversions};
-use crate::script::execution::runner as current;
+use crate::runs::runner as current;
 use crate::script::{Failure, Milestone, Warning};
 
 #[doc(hidden)]

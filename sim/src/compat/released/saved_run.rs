@@ -4,8 +4,8 @@ use super::ast::Script;
 use super::runner::CompletedRun;
 use super::zlab::RecordedRun;
 use crate::compat::conversions::{Convert, conversions};
+use crate::runs::saved_run as current;
 use crate::script::Failure;
-use crate::script::execution::saved_run as current;
 
 /// The result of replaying a recorded run.
 #[derive(Clone, Debug)]

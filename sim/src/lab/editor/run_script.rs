@@ -7,7 +7,7 @@ use crate::formats::zlab::story::{Story, StoryMark};
 use crate::lab::export::{check_simulated, given_lines, steps_to_moves};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
-use crate::script::execution::runner::{LineOutcome, dry_run};
+use crate::runs::runner::{LineOutcome, dry_run};
 use crate::script::parsing::parse::parse_syntax;
 use crate::script::syntax::ast::{Command, Given, ServerSelector};
 use crate::script::{Action, STEPS_MAX, Version};

@@ -7,7 +7,7 @@ use super::edit;
 use super::messages::{Change, EditorReply, EditorTask, IssueCode, Scenario};
 use crate::lab::Lab;
 use crate::lab::messages::{Payload, Request, Source};
-use crate::script::execution::runner::play;
+use crate::runs::runner::play;
 use crate::script::parsing::parse::parse;
 
 const NEW: &str = "zablab script 2\n# Exam 2\ngiven servers 3 # the size\n\n\

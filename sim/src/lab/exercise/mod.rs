@@ -16,11 +16,12 @@ use super::{Output, export, restore, run_error};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::formats::zlab::share_link;
+use crate::runs::runner::{UncheckedRun, play_unchecked};
+use crate::script::HEADER;
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
 use crate::script::parsing::parse::parse_syntax;
 use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Script};
-use crate::script::{HEADER, UncheckedRun, play_unchecked};
 use crate::simulation::timeline::BranchId;
 
 /// After the recorded steps, the run continues for at least this long before it is judged.

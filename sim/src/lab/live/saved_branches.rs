@@ -12,7 +12,7 @@ use crate::formats::zlab::run::RecordedRun;
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::lab::{export, restore, run_error};
-use crate::legacy::rerun::has_affected_branches;
+use crate::runs::rerun::has_affected_branches;
 use crate::script::syntax::ast::Given;
 use crate::simulation::timeline::BranchId;
 

@@ -151,7 +151,7 @@ const OUTPUT_EVENTS: &[&str] = &[
 /// Returns true if a script that counts only the events `counted` can ignore `event`. Flattening an
 /// event costs more than simulating its step, so this covers the events that make up most of a
 /// trace. None of them is in [`OUTPUT_EVENTS`].
-pub(super) fn is_ignored(event: &TraceEvent, counted: &[String]) -> bool {
+pub(crate) fn is_ignored(event: &TraceEvent, counted: &[String]) -> bool {
     let name = match &event.what {
         EventKind::MessageSent { .. } => "MessageSent",
         EventKind::MessageDelivered { .. } => "MessageDelivered",

@@ -62,7 +62,7 @@ pub enum ForReader {
 
 impl ForReader {
     /// Returns the name and kind of the milestone that a command defines, if any.
-    pub(super) fn from_command(command: &Command) -> Option<(&str, ForReader)> {
+    pub(crate) fn from_command(command: &Command) -> Option<(&str, ForReader)> {
         match command {
             Command::Mark(name) => Some((name, ForReader::Mark)),
             Command::Predict(predict) => {

@@ -1,4 +1,4 @@
-//! Runs a script on a world, and evaluates its predicates.
+//! Executes the actions of a script on a world, and evaluates its predicates.
 
 pub mod events;
 pub(crate) mod execute_action;
@@ -7,8 +7,6 @@ pub mod initial_state;
 pub(crate) mod message_rules;
 pub(crate) mod milestone;
 pub mod predicate;
-pub mod runner;
-pub(crate) mod saved_run;
 pub(crate) mod scratch_run;
 pub mod value;
 pub(crate) mod warnings;

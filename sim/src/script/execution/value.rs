@@ -100,7 +100,7 @@ impl fmt::Display for Value {
 }
 
 /// Updates a stored output line. Earlier releases printed [`NO_SERVER`] as a number.
-pub(super) fn without_placeholder_id(line: &str) -> String {
+pub(crate) fn without_placeholder_id(line: &str) -> String {
     let vote = format!("=({NO_SERVER},{:?})", Zxid::from_wire(i64::MIN));
     line.replace(&vote, "=none").replace(&format!("={NO_SERVER}"), "=none")
 }

@@ -65,7 +65,7 @@ pub(crate) enum NoEffect {
 
 /// Collects the warnings of a run.
 #[derive(Clone, Debug, Default)]
-pub(super) struct WarningCollector {
+pub(crate) struct WarningCollector {
     warnings: Vec<Warning>,
     /// The active hold and drop rules that have not caught a message, with their line numbers.
     unmatched: Vec<(u32, Rule)>,
@@ -80,33 +80,33 @@ pub(super) struct WarningCollector {
 }
 
 impl WarningCollector {
-    pub(super) fn new(script: &Script, world: &World) -> WarningCollector {
+    pub(crate) fn new(script: &Script, world: &World) -> WarningCollector {
         let warnings = settings::unused_settings(script, world.config());
         WarningCollector { warnings, ..WarningCollector::default() }
     }
 
-    pub(super) fn begin_line(&mut self, world: &World, rules: &MessageRules) {
+    pub(crate) fn begin_line(&mut self, world: &World, rules: &MessageRules) {
         self.reason = Some(NoEffect::NoTarget);
         self.rule_counts = (rules.hold.len(), rules.lose.len());
         self.start = (world.steps(), world.now().0);
     }
 
     /// Examines a step of an action before it is applied.
-    pub(super) fn before_action_step(&mut self, world: &World, step: &Step) {
+    pub(crate) fn before_action_step(&mut self, world: &World, step: &Step) {
         if self.reason.is_some() {
             self.reason = steps::why_no_effect(world, step);
         }
     }
 
     /// Examines the events of that step.
-    pub(super) fn after_action_step(&mut self, events: &[TraceEvent]) {
+    pub(crate) fn after_action_step(&mut self, events: &[TraceEvent]) {
         if events.iter().any(steps::is_refusal) {
             self.reason = Some(NoEffect::Ignored);
         }
     }
 
     /// Notes the rules that catch a message, if `step` is about to hold or drop one.
-    pub(super) fn before_step(&mut self, world: &World, step: &Step) {
+    pub(crate) fn before_step(&mut self, world: &World, step: &Step) {
         if let Some(Fault::Hold { lane, seq } | Fault::Lose { lane, seq }) = step.fault()
             && let Some(link) = world.net().link(lane.link)
             && let Some(item) = link.in_flight(lane.to).find(|item| item.seq == seq)
@@ -115,7 +115,7 @@ impl WarningCollector {
         }
     }
 
-    pub(super) fn end_line(&mut self, line: &Line, world: &World, rules: &MessageRules) {
+    pub(crate) fn end_line(&mut self, line: &Line, world: &World, rules: &MessageRules) {
         // An idle `run for` does not delay an action. Elsewhere, it shows that nothing happens.
         if let Some(idle_line) = self.idle_line.take()
             && matches!(line.command, Command::Act(_))
@@ -170,7 +170,7 @@ impl WarningCollector {
     }
 
     /// Returns the warnings in any order. Unless the run `has_ended`, its rules may still match.
-    pub(super) fn take(&mut self, has_ended: bool) -> Vec<Warning> {
+    pub(crate) fn take(&mut self, has_ended: bool) -> Vec<Warning> {
         if has_ended {
             self.report_unmatched(&MessageRules::default());
         }

@@ -41,7 +41,7 @@ impl EventCodes {
 mod tests {
     use super::*;
     use crate::legacy::messages::stored_reason;
-    use crate::script::execution::runner::play;
+    use crate::runs::runner::play;
     use crate::script::parsing::parse::parse;
 
     const CONNECTED: &str = "given servers 1\nstart 1\nrun for 1s\nc: connect 1\nrun for 1s";

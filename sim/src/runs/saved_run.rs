@@ -2,14 +2,14 @@
 //!
 //! See [`crate::formats::zlab`] for the file encoding.
 
-use super::execute_action::execute_action;
-use super::failure::Failure;
-use super::initial_state::InitialState;
 use super::runner::{CompletedRun, ScriptRunner};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
-use crate::legacy::rerun;
+use crate::runs::rerun;
+use crate::script::execution::execute_action::execute_action;
+use crate::script::execution::failure::Failure;
+use crate::script::execution::initial_state::InitialState;
 use crate::script::syntax::ast::{Command, Line, Script};
 use crate::simulation::step::Step;
 use crate::trace_json::TraceHash;

@@ -2,7 +2,7 @@
 //!
 //! Every step goes through a [`Timeline`], so that a finished run can be rewound. The runner turns
 //! hold and drop rules into steps that identify individual messages, so a recording needs no rules.
-//! See [`super::predicate`] for the evaluation of predicates.
+//! See [`crate::script::predicate`] for the evaluation of predicates.
 
 mod dry_run;
 mod lenient;
@@ -15,19 +15,19 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::text::pasted::split_lines;
 use zablab_core::types::MonoTime;
 
-use super::events::{FlatEvent, is_ignored};
-use super::execute_action::{ActionTarget, execute_action};
-use super::failure::{Failure, check_run_limits};
-use super::initial_state::InitialState;
-use super::message_rules::MessageRules;
-use super::milestone::{ForReader, Milestone};
-use super::predicate::EvalContext;
-use super::value::without_placeholder_id;
-use super::warnings::{Warning, WarningCollector};
 use crate::event_queue::EventQueue;
 use crate::formats::zlab::moves::Move;
 use crate::ids::{ClientId, Host};
 use crate::invariants::Violation;
+use crate::script::execution::events::{FlatEvent, is_ignored};
+use crate::script::execution::execute_action::{ActionTarget, execute_action};
+use crate::script::execution::failure::{Failure, check_run_limits};
+use crate::script::execution::initial_state::InitialState;
+use crate::script::execution::message_rules::MessageRules;
+use crate::script::execution::milestone::{ForReader, Milestone};
+use crate::script::execution::predicate::EvalContext;
+use crate::script::execution::value::without_placeholder_id;
+use crate::script::execution::warnings::{Warning, WarningCollector};
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::ast::{Command, Script};
 use crate::script::syntax::ast::{OutputBlock, Pattern, Predicate, Prediction, SchedulerKind};

@@ -2,9 +2,9 @@
 
 use super::ScriptRunner;
 use crate::formats::zlab::moves::Move;
+use crate::runs::runner::CompletedRun;
 use crate::script::execution::execute_action::execute_if_possible;
 use crate::script::execution::failure::Failure;
-use crate::script::execution::runner::CompletedRun;
 use crate::script::initial_state::InitialState;
 use crate::script::syntax::ast::{Command, Line, Script};
 

@@ -6,17 +6,24 @@
 //! has been corrected in revision 4. All other runs keep their revision. See
 //! `docs/reference/formats.md`.
 
+pub(crate) mod corrections;
+pub(crate) mod corrections_since_0_3;
+mod corrections_since_0_4;
+pub(crate) mod deleted_rules;
+mod joiners;
+mod player;
+mod retime;
+
 use zablab_core::config::Revision;
 
-use super::corrections::{CorrectionDetector, is_uncorrected};
-use super::corrections_since_0_3;
-use super::deleted_rules::Evidence;
-use super::player::{Player, Visit, actions, walk};
-use super::retime::retime;
+use self::corrections::{CorrectionDetector, is_uncorrected};
+use self::deleted_rules::Evidence;
+use self::player::{Player, Visit, actions, walk};
+use self::retime::retime;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
-use crate::script::execution::runner::{CompletedRun, LenientRun, play_leniently};
+use crate::runs::runner::{CompletedRun, LenientRun, play_leniently};
 use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{Action, Failure};

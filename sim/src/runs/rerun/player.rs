@@ -9,11 +9,12 @@ use super::{corrections_since_0_3, corrections_since_0_4};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
+use crate::runs::runner::ScriptScheduler;
 use crate::script::syntax::ast::Given;
 use crate::script::syntax::ast::{Command, Line, Script};
 use crate::script::{
-    Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, ScriptScheduler,
-    StepObserver, check_run_limits, execute_if_possible,
+    Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, StepObserver,
+    check_run_limits, execute_if_possible,
 };
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
