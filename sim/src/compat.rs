@@ -1,21 +1,18 @@
 //! The boundary to the released API.
 //!
 //! This file has the deprecated names of renamed items. `released` has the types that cannot gain a
-//! variant, and the other modules have the encodings with which version 0.3.0 extended them.
+//! variant, and the other modules convert between them and the current ones.
 #![allow(clippy::needless_arbitrary_self_type, clippy::wrong_self_convention)]
 #![allow(clippy::unsafe_removed_from_name)]
 
 mod action_conversion;
 pub(crate) mod bug_ids;
 pub(crate) mod conversions;
-pub(crate) mod fault_conversion;
-pub(crate) mod issue_case;
+mod fault_conversion;
 pub(crate) mod lent;
-mod reconnect_traits;
 pub(crate) mod released;
 #[cfg(test)]
 mod tests;
-mod unknown_names;
 
 use crate::bugs::{Bug, BugSet};
 use crate::client::{Call, Client};

@@ -5,12 +5,12 @@
 //! servers in script syntax.
 
 use super::conversions::conversions;
-use super::fault_conversion::{port_name, port_named};
 use super::released::actions::Action;
 use crate::script::ast::{Direction, HostName, ServerSelector};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_args::server_set;
 use crate::script::syntax::actions as current;
+use crate::simulation::port_hosts::{port_name, port_named};
 
 /// Begins the name that holds the servers. No client's name can.
 const SERVERS_PREFIX: char = '*';

@@ -1,12 +1,13 @@
 //! Converts between the current faults and the released ones.
 //!
-//! The released types have no blocked port. They encode one as a one-way partition from a reserved
-//! client, whose name in traces and frames is `port:quorum` or `port:election`.
+//! The released types have no blocked port. They encode one as traces do; see
+//! [`crate::simulation::port_hosts`].
 
 use super::conversions::conversions;
 use super::released::fault::{Fault, FaultEffect};
-use crate::ids::{ClientId, Host, PeerPort};
+use crate::ids::Host;
 use crate::simulation::fault as current;
+use crate::simulation::port_hosts::{port_host, port_of};
 
 conversions! {
     enum Fault {
@@ -76,67 +77,4 @@ conversions! {
             Self::Blocked(port_host(port), Host::Server(server))
         }
     }
-}
-
-/// The form of a fault in a trace, on which stored hashes depend.
-pub(crate) mod stored_fault {
-    use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-    use super::super::conversions::Convert;
-    use super::{Fault, Host, current, port_host};
-
-    pub(crate) fn serialize<S: Serializer>(
-        fault: &current::Fault,
-        out: S,
-    ) -> Result<S::Ok, S::Error> {
-        let stored = match *fault {
-            current::Fault::BlockPort { server, port } => {
-                current::Fault::CutOneWay { from: port_host(port), to: Host::Server(server) }
-            }
-            current::Fault::UnblockPort { server, port } => {
-                current::Fault::HealOneWay { from: port_host(port), to: Host::Server(server) }
-            }
-            other => other,
-        };
-        stored.serialize(out)
-    }
-
-    pub(crate) fn deserialize<'de, D: Deserializer<'de>>(
-        input: D,
-    ) -> Result<current::Fault, D::Error> {
-        let stored = current::Fault::deserialize(input)?;
-        Ok(Fault::from_current(stored).map_or(stored, Fault::into_current))
-    }
-}
-
-impl Host {
-    /// Returns the name of a host that exists only in the released encoding.
-    pub(crate) fn reserved_name(self) -> Option<&'static str> {
-        port_of(self).map(port_name)
-    }
-
-    pub(crate) fn from_reserved_name(name: &str) -> Option<Host> {
-        port_named(name).map(port_host)
-    }
-}
-
-/// No client can have one of these names.
-pub(super) fn port_name(port: PeerPort) -> &'static str {
-    match port {
-        PeerPort::Quorum => "port:quorum",
-        PeerPort::Election => "port:election",
-    }
-}
-
-pub(super) fn port_named(name: &str) -> Option<PeerPort> {
-    PeerPort::ALL.into_iter().find(|port| port_name(*port) == name)
-}
-
-/// Returns the host that stands for a port in traces and frames.
-pub(crate) fn port_host(port: PeerPort) -> Host {
-    Host::Client(ClientId(u32::MAX - port as u32))
-}
-
-fn port_of(host: Host) -> Option<PeerPort> {
-    PeerPort::ALL.into_iter().find(|port| port_host(*port) == host)
 }

@@ -6,10 +6,10 @@ use zablab_core::injected_bugs::InjectedBugs;
 use zablab_core::quorum::Quorums;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::compat::fault_conversion::port_host;
 use crate::ids::{Host, PeerPort};
 use crate::script::syntax::actions::{Action, ClientNames, FORMS};
 use crate::simulation::fault::{Fault, FaultEffect};
+use crate::simulation::port_hosts::port_host;
 use crate::simulation::step::Step;
 use crate::world::World;
 pub(super) use crate::world::availability::{can_communicate, is_running};

@@ -20,6 +20,8 @@ pub mod node;
 pub(crate) mod old_revisions;
 pub mod op;
 pub mod paxos;
+pub(crate) mod port_hosts;
+pub(crate) mod reconnect_traits;
 pub mod scheduler;
 pub mod sim_config;
 pub mod sites;

@@ -14,11 +14,11 @@ use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{EventType, OpCode};
 
 use crate::client::Outcome;
-use crate::compat::fault_conversion::stored_fault;
 use crate::ids::{HalfConnectionId, Host};
 use crate::op::ClientOp;
 use crate::simulation::data_size::SnapshotWork;
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::port_hosts::stored_fault;
 
 /// One event in the trace of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]

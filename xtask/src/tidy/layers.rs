@@ -20,7 +20,7 @@ const LAYERS: [(&str, &str); 3] = [
         "sim/src",
         "simulation::old_revisions \
          simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
-         simulation::data_size \
+         simulation::{data_size,port_hosts,reconnect_traits} \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
          legacy invariants simulation::{io,node,world,timeline} simulation trace_json \
          script formats runs recorded frames fuzz check why lab \

@@ -4,8 +4,8 @@ use zablab_core::config::Revision;
 use zablab_core::text::pasted::{is_invisible, split_lines, strip_markup};
 
 use super::messages::{Change, Diagnostic, Issue, IssueCode, Setup, SetupKind};
-use crate::compat::issue_case::IssueCase;
 use crate::io::InitialDiskError;
+use crate::lab::editor::issue_case::IssueCase;
 use crate::runs::runner::{LineOutcome, dry_run};
 use crate::script::completion::example;
 use crate::script::execution::warnings::NoEffect;

@@ -9,7 +9,7 @@ use zablab_core::types::ServerId;
 use super::document::{Document, group_servers};
 use super::messages::{HierarchySetup, Issue, IssueCode, ServerSetup, Setup, VoterSetup};
 use super::settings::plain;
-use crate::compat::issue_case::IssueCase;
+use crate::lab::editor::issue_case::IssueCase;
 use crate::sim_config::SimConfig;
 
 /// Returns `None` if a majority of the voters is a quorum.

@@ -7,7 +7,7 @@ use super::document::Document;
 use super::logs::{Logs, short_form};
 use super::messages::{Change, Diagnostic, Setup};
 use super::setup::timing;
-use crate::compat::issue_case::IssueCase;
+use crate::lab::editor::issue_case::IssueCase;
 
 /// Returns the warning that shortened logs may change how a learner synchronizes with a leader.
 pub(super) fn shortened_logs(

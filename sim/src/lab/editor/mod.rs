@@ -6,6 +6,7 @@ mod diagnostics;
 mod document;
 pub(crate) mod exercise;
 mod hierarchy;
+mod issue_case;
 mod log_warning;
 mod logs;
 pub mod messages;

@@ -8,5 +8,6 @@ pub(crate) mod message_rules;
 pub(crate) mod milestone;
 pub mod predicate;
 pub(crate) mod scratch_run;
+mod unknown_names;
 pub mod value;
 pub(crate) mod warnings;

@@ -2,12 +2,13 @@
 
 use std::fmt::{self, Display, Formatter};
 
-use zablab_core::client::acl_text;
+use zablab_core::client::{ReconnectTrait, acl_text};
 use zablab_core::recipes::{RecipeCommand, WaitPolicy};
 use zablab_core::txn::Acl;
 
 use super::args::{Duration, Quoted, ServerSelector};
 use super::reconfig::Reconfig;
+use crate::simulation::reconnect_traits;
 
 /// An operation performed by a simulated client.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -152,6 +153,19 @@ pub enum Read {
 }
 
 impl ClientAction {
+    /// Returns the action that adds a trait.
+    pub(crate) fn on_reconnect(added: ReconnectTrait) -> ClientAction {
+        ClientAction::Cli(reconnect_traits::to_line(added))
+    }
+
+    /// Returns the trait that this action adds, if any.
+    pub(crate) fn added_trait(&self) -> Option<ReconnectTrait> {
+        match self {
+            ClientAction::Cli(line) => reconnect_traits::from_line(line),
+            _ => None,
+        }
+    }
+
     /// Returns the word that names this operation in a script.
     pub(crate) fn keyword(&self) -> &'static str {
         match self {

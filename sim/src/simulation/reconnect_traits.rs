@@ -6,7 +6,6 @@
 use zablab_core::client::ReconnectTrait;
 
 use crate::op::ClientOp;
-use crate::script::ast::ClientAction;
 
 const LINE_PREFIX: &str = "on-reconnect\n";
 
@@ -25,27 +24,12 @@ impl ClientOp {
     }
 }
 
-impl ClientAction {
-    /// Returns the action that adds a trait.
-    pub(crate) fn on_reconnect(added: ReconnectTrait) -> ClientAction {
-        ClientAction::Cli(to_line(added))
-    }
-
-    /// Returns the trait that this action adds, if any.
-    pub(crate) fn added_trait(&self) -> Option<ReconnectTrait> {
-        match self {
-            ClientAction::Cli(line) => from_line(line),
-            _ => None,
-        }
-    }
-}
-
 /// Returns the reserved console line that adds a trait.
-fn to_line(added: ReconnectTrait) -> String {
+pub(crate) fn to_line(added: ReconnectTrait) -> String {
     format!("{LINE_PREFIX}{}", added.name())
 }
 
 /// Returns the trait that a console line adds, or `None` for an ordinary line.
-fn from_line(line: &str) -> Option<ReconnectTrait> {
+pub(crate) fn from_line(line: &str) -> Option<ReconnectTrait> {
     ReconnectTrait::from_name(line.strip_prefix(LINE_PREFIX)?)
 }
