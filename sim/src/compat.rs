@@ -9,7 +9,6 @@ mod action_conversion;
 pub(crate) mod bug_ids;
 pub(crate) mod conversions;
 mod fault_conversion;
-pub(crate) mod lent;
 pub(crate) mod released;
 #[cfg(test)]
 mod tests;

@@ -23,7 +23,6 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId};
 
 use crate::bugs::BugSet;
-use crate::compat::conversions::Convert;
 use crate::fuzz::{Failure, unexpected_stop};
 use crate::ids::{ClientId, Host};
 use crate::link::Segment;
@@ -36,6 +35,7 @@ use crate::world::World;
 
 #[doc(hidden)]
 pub use crate::compat::check::*;
+pub use crate::compat::released::check::{SearchResult, search};
 
 /// The bounds of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,25 +70,17 @@ impl Default for Bounds {
     }
 }
 
-/// The statistics and result of a search.
-#[derive(Clone, Debug, Default)]
-pub struct SearchResult {
-    /// The number of distinct states visited.
-    pub states: u64,
-    /// The number of transitions taken.
-    pub transitions: u64,
-    /// The number of transitions that led to an already visited state.
-    pub known: u64,
-    /// The number of transitions pruned by the epoch bound.
-    pub cut: u64,
-    /// The length of the longest schedule.
-    pub depth: usize,
-    /// The number of terminal states.
-    pub ends: u64,
-    /// True if the bounded state space was explored completely.
-    pub whole: bool,
-    /// The first failure, and the schedule that reproduces it.
-    pub failure: Option<(Failure, Vec<crate::Step>)>,
+/// The statistics and result of a search. [`SearchResult`] describes the fields.
+#[derive(Default)]
+pub(crate) struct Exploration {
+    pub(crate) states: u64,
+    pub(crate) transitions: u64,
+    pub(crate) known: u64,
+    pub(crate) cut: u64,
+    pub(crate) depth: usize,
+    pub(crate) ends: u64,
+    pub(crate) whole: bool,
+    pub(crate) failure: Option<(Failure, Vec<Step>)>,
 }
 
 /// Returns the initial state of a search.
@@ -115,10 +107,9 @@ struct SearchNode {
     taken: usize,
 }
 
-/// Searches until the state space is exhausted, a failure is found, or the state limit is reached.
-/// Calls `progress` every 65,536 states.
-pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> SearchResult {
-    let mut search = SearchResult::default();
+/// See [`search`].
+pub(crate) fn explore(bounds: &Bounds, mut progress: impl FnMut(&Exploration)) -> Exploration {
+    let mut search = Exploration::default();
     let mut seen = BTreeSet::new();
     let mut taken: Vec<Step> = Vec::new();
     let mut path = Vec::new();
@@ -165,7 +156,7 @@ pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> Searc
 
 struct Explorer<'a> {
     bounds: &'a Bounds,
-    search: &'a mut SearchResult,
+    search: &'a mut Exploration,
     seen: &'a mut BTreeSet<u64>,
     taken: &'a mut Vec<Step>,
 }
@@ -173,7 +164,7 @@ struct Explorer<'a> {
 impl Explorer<'_> {
     /// Ends the search with the steps taken so far.
     fn fail(&mut self, failure: Failure) {
-        self.search.failure = Some((failure, Vec::from_released_input(self.taken.clone())));
+        self.search.failure = Some((failure, self.taken.clone()));
     }
 
     /// Applies `steps` to a state, followed by all forced steps. Returns the resulting state if it

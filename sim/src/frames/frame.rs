@@ -146,9 +146,14 @@ pub(crate) struct KeyMomentFrame {
 }
 
 impl Frame {
+    /// Returns the value of [`Frame::told`] for a narration.
+    pub(super) fn told_of(narration: &[Statement]) -> Vec<Narration> {
+        released_narration::convert(narration)
+    }
+
     /// Replaces the narration in both of its forms.
     pub(crate) fn set_narration(&mut self, narration: Vec<Statement>) {
-        self.told = released_narration::convert(&narration);
+        self.told = Frame::told_of(&narration);
         self.narration = narration;
     }
 }

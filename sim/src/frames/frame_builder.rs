@@ -26,7 +26,6 @@ use super::{
     client, ending, learner_sync, log_entries, narration, phases, server, step_context, tallies,
     timeline_marks, violations, votes,
 };
-use crate::compat::released::narration as released_narration;
 use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::step::Step;
@@ -113,7 +112,7 @@ impl FrameBuilder {
             position: self.position,
             at_us: world.now(),
             step: None,
-            told: released_narration::convert(&narration),
+            told: Frame::told_of(&narration),
             narration,
             noise,
             mark: timeline_marks::mark_for_step(events, self.committed > 0, self.violations > 0),
@@ -224,11 +223,7 @@ impl FrameBuilder {
             action,
             action_details,
             step: Some(text),
-            told: if self.is_abridged {
-                Vec::new()
-            } else {
-                released_narration::convert(&narration)
-            },
+            told: if self.is_abridged { Vec::new() } else { Frame::told_of(&narration) },
             narration,
             noise,
             mark: timeline_marks::mark_for_step(events, grew, !broken.is_empty()),

@@ -26,6 +26,7 @@ pub mod scheduler;
 pub mod sim_config;
 pub mod sites;
 pub mod step;
+pub(crate) mod step_cache;
 pub mod timeline;
 pub mod trace;
 pub mod world;

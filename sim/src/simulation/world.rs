@@ -46,7 +46,6 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::bugs::BugSet;
 use crate::client::Client;
-use crate::compat::lent::LentCopies;
 use crate::event_queue::{EventQueue, QueueEntry};
 use crate::fingerprint::Fnv;
 use crate::ids::{ClientId, HalfConnectionId, Host};
@@ -59,6 +58,7 @@ use crate::sim_config::SimConfig;
 use crate::simulation::data_size::DataSize;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
+use crate::simulation::step_cache::StepCache;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use committed::CommittedState;
 use history::History;
@@ -96,7 +96,7 @@ pub struct World {
     /// The number of steps applied.
     steps: u64,
     events: Vec<TraceEvent>,
-    pub(crate) lent: LentCopies,
+    pub(crate) cache: StepCache,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
@@ -164,7 +164,7 @@ impl World {
             moved_bytes: 0,
             steps: 0,
             events: Vec::new(),
-            lent: LentCopies::default(),
+            cache: StepCache::default(),
             out: Output::new(true),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
@@ -322,7 +322,7 @@ impl World {
     /// Takes the trace events recorded since the last call of this method or [`World::execute`],
     /// including those of the initial state.
     pub fn drain_events(&mut self) -> Vec<TraceEvent> {
-        self.lent = LentCopies::default();
+        self.cache = StepCache::default();
         // Events are large, so preallocate a list with enough capacity for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }

@@ -18,12 +18,12 @@ const LAYERS: [(&str, &str); 3] = [
     ),
     (
         "sim/src",
-        "simulation::old_revisions \
-         simulation::{fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue,disk} \
-         simulation::{data_size,port_hosts,reconnect_traits} \
+        // The world owns the checker of the invariants, which therefore divides `simulation`.
+        "simulation::{old_revisions,fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue} \
+         simulation::{disk,data_size,port_hosts,reconnect_traits,step_cache} \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
-         legacy invariants simulation::{io,node,world,timeline} simulation trace_json \
-         script formats runs recorded frames fuzz check why lab \
+         invariants simulation::{io,node,world,timeline} simulation \
+         legacy trace_json script formats runs recorded frames fuzz check why lab \
          typescript current",
     ),
     (
@@ -41,7 +41,7 @@ const CONVERTERS: &str = "legacy runs::rerun";
 /// The modules that may import them, because they read stored scripts and runs.
 const READERS_OF_OLD_FORMATS: &str = "legacy trace_json formats runs fuzz::fault_names \
     script::{parsing,execution::events,syntax::{fault_budget,vocabulary}} \
-    recorded::{follower,replayer,servers} simulation::world::recorded::disks \
+    recorded::{follower,replayer,servers} \
     lab::{editor::document,legacy_responses,live::saved_branches,open}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.

@@ -1,7 +1,7 @@
-//! Keeps the simulator on its current types.
+//! Keeps `compat` the top layer of the simulator, which other modules only re-export.
 //!
-//! The released types have the same names. Code that used them would compile, but could not handle
-//! a new fault, and would mistake a blocked port for a partition.
+//! The released types have the names of the current ones. Code that used them would compile, but
+//! could not handle a new fault, and would mistake a blocked port for a partition.
 
 use std::path::Path;
 
@@ -9,10 +9,11 @@ use super::Problem;
 use super::module_graph::ModuleGraph;
 use crate::shell::Result;
 
-/// The modules whose released types contain another released type.
-const EXEMPT: [&str; 4] = ["check", "frames::frame", "frames::frame_builder", "lab::messages"];
+/// The released field `Frame::told` contains a released type. `lab::messages` only re-exports one,
+/// but has a variant of the same name.
+const EXEMPT: [&str; 2] = ["frames::frame", "lab::messages"];
 
-/// Returns a problem for each module of the simulator that uses a released type.
+/// Returns a problem for each module of the simulator that uses `compat`.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
     Ok(find_uses(&ModuleGraph::read(root, "sim/src")?))
 }
@@ -24,8 +25,8 @@ fn find_uses(graph: &ModuleGraph) -> Vec<Problem> {
             continue;
         }
         for path in paths {
-            if let [compat, released, .., name] = &graph.follow_re_exports(path)[..]
-                && (compat.as_str(), released.as_str()) == ("compat", "released")
+            if let [top, .., name] = &graph.follow_re_exports(path)[..]
+                && top == "compat"
             {
                 let message = format!("uses the released {name}; import the current one");
                 problems.push(Problem { path: graph.files[importer].clone(), line: 0, message });
@@ -45,7 +46,7 @@ mod tests {
         let graph = ModuleGraph::from_sources(&[
             ("", "pub use compat::released::fault;\n"),
             ("compat", "use crate::fault::Fault;\n"),
-            ("check", "use crate::fault::Fault;\n"),
+            ("frames::frame", "use crate::fault::Fault;\n"),
             ("fuzz", "use crate::simulation::fault::Fault;\n"),
             ("why", "use crate::fault::Fault;\n"),
         ]);

@@ -22,6 +22,12 @@ use crate::trace_json::TraceHash;
 use crate::why::Source;
 use crate::world::World;
 
+/// Released copies of a world's lists, for the methods that return a reference.
+struct ReleasedLists {
+    events: Vec<TraceEvent>,
+    effects: Vec<(FaultEffect, MonoTime)>,
+}
+
 impl World {
     /// Like [`World::execute`], for the steps and events of version 0.3.0. It omits newer events.
     pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
@@ -35,7 +41,7 @@ impl World {
 
     /// Returns the trace events that have not been taken yet.
     pub fn events(&self) -> &[TraceEvent] {
-        self.lent.events.get_or_init(|| released_events(self.new_events().to_vec()))
+        &self.released_lists().events
     }
 
     /// Like [`World::drain_events`], for the events of version 0.3.0. It omits newer ones.
@@ -51,9 +57,17 @@ impl World {
     /// Returns the effects of the active temporary faults with their end times, oldest first. It
     /// omits those that are newer than version 0.3.0.
     pub fn temporary_faults(&self) -> &[(FaultEffect, MonoTime)] {
-        let released = |(effect, end)| Some((FaultEffect::from_current(effect)?, end));
-        let effects = self.temporary_effects().iter().copied();
-        self.lent.effects.get_or_init(|| effects.filter_map(released).collect())
+        &self.released_lists().effects
+    }
+
+    fn released_lists(&self) -> &ReleasedLists {
+        self.cache.get_or_init(|| {
+            let released = |(effect, end)| Some((FaultEffect::from_current(effect)?, end));
+            ReleasedLists {
+                events: released_events(self.new_events().to_vec()),
+                effects: self.temporary_effects().iter().copied().filter_map(released).collect(),
+            }
+        })
     }
 
     /// Returns the time at which an effect ends, if it is active and temporary.

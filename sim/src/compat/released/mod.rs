@@ -6,6 +6,7 @@
 
 pub mod actions;
 pub mod ast;
+pub(crate) mod check;
 pub mod fault;
 pub(crate) mod fuzz;
 mod given;

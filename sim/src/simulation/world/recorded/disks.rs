@@ -1,6 +1,7 @@
 //! The disks of real servers. The recording says when each operation completed.
 
 use zablab_core::process::Input;
+use zablab_core::reason::Reason;
 use zablab_core::storage::LogChunk;
 use zablab_core::types::{ConnId, ServerId, WriteSeq};
 
@@ -8,7 +9,6 @@ use super::Mismatch;
 use crate::disk::Disk;
 use crate::ids::Host;
 use crate::io::IoQueue;
-use crate::legacy;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
 use crate::world::World;
@@ -39,9 +39,9 @@ impl World {
                 self.record(host, EventKind::DiskSynced { through });
             }
             Input::PersistFailed { ticket, ref error } => {
-                // A recording stores only the text of the error.
-                let node = self.nodes.get_mut(&server).ok_or(NOT_REQUESTED)?;
-                node.disk_error = legacy::messages::stored_reason(error);
+                #[expect(deprecated, reason = "a recording stores only the text of the error")]
+                let reason = Reason::of(error);
+                self.nodes.get_mut(&server).ok_or(NOT_REQUESTED)?.disk_error = reason;
                 self.record(host, EventKind::DiskFailed { ticket });
             }
             Input::SnapshotDone { zxid } => {
