@@ -59,8 +59,8 @@
 //!
 //! # Modules
 //!
-//! The source has three parts: the simulated world in `simulation/`, the script language in
-//! `script/`, and the lab's back end in `lab/`. The other directories are tools built on them.
+//! The source's directories are layers, from the simulated world in `simulation/` up to the lab's
+//! back end in `lab/`. `docs/develop/architecture.md` lists them.
 //!
 //! | Task | Modules |
 //! | --- | --- |

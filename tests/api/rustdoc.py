@@ -10,9 +10,9 @@ Json = Any
 
 FORMAT_VERSION = 57
 # Hidden modules that no release has documented, and that change with every new caption.
-INTERNAL_MODULES = ("zablab_sim::lab::frames::sentence::",)
+INTERNAL_MODULES = ("zablab_sim::frames::sentence::", "zablab_sim::lab::frames::sentence::")
 # Hidden modules whose structs are the page's JSON. They keep their fields, but can gain some.
-EXTENSIBLE_MODULES = ("zablab_sim::lab::", "zablab_sim::why::")
+EXTENSIBLE_MODULES = ("zablab_sim::frames::", "zablab_sim::lab::", "zablab_sim::why::")
 # The keywords that are likely as names.
 KEYWORDS = ("as", "do", "for", "gen", "in", "match", "move", "ref", "type", "use", "where")
 # Rustdoc gives the path of a definition, whose inner modules are usually private.
