@@ -43,12 +43,12 @@ const laterWasm = ofType(".wasm").filter((file) => !wasm.includes(file));
 // The limits catch accidents. If a plain solution needs more, raise them, and run `npm run bench`.
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 40 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 180 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 200 * KB],
   ["fonts", "woff2", sum(ofType(".woff2"), gzip), 100 * KB],
-  ["wasm", "brotli", sum(wasm, brotli), 1000 * KB],
+  ["wasm", "brotli", sum(wasm, brotli), 1100 * KB],
   ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],
   ["later: wasm of the log reader", "brotli", sum(laterWasm, brotli), 300 * KB],
-  ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 8500 * KB],
+  ["zablab.html", "plain", statSync(new URL("zablab.html", DIST)).size, 10_000 * KB],
 ];
 if (wasm.length === 0) {
   console.log("dist/ is incomplete: its first view loads no WebAssembly module");

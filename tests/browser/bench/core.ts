@@ -1,7 +1,7 @@
 // The speed of the WebAssembly module, measured in Node.
 import type { Request } from "../../../www/src/engine/types";
 import type { Core } from "../../../www/src/engine/wasm/zablab_wasm.js";
-import { ask, linkOf, newCore, RUNS } from "./runs";
+import { ask, linkOfBusyRun, newCore } from "./runs";
 import type { Row } from "./table";
 
 /** The number of steps of the busy run that are measured. */
@@ -34,7 +34,7 @@ function buildAbridgedFrames(core: Core): void {
 
 export async function benchmarkCore(): Promise<Row[]> {
   const core = await newCore();
-  const link = await linkOf(RUNS.busy, MEASURED_STEPS);
+  const link = await linkOfBusyRun(MEASURED_STEPS);
   const simulation_s = cpuSeconds(() => ask(core, { do: "open", link }));
   const frames_s = cpuSeconds(() => answerText(core, RANGE));
   const abridged_s = cpuSeconds(() => {

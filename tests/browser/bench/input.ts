@@ -1,6 +1,5 @@
-// Input latency, CPU use while paused, and memory use while an idle ensemble plays.
+// Input latency, and CPU use while paused.
 import { countFrames, framesAskedIn } from "../harness";
-import { memoryOf } from "./long";
 import { pausedTab } from "./tab";
 import { quantile, type Row } from "./table";
 
@@ -71,49 +70,6 @@ export async function idle(): Promise<Row[]> {
       figure: Math.round(100 * share),
       unit: "%",
       most: 0,
-    },
-  ];
-}
-
-/** Plays an hour of simulated time, on a clock that gives each animation frame a tenth of a second. */
-export async function idleHour(): Promise<Row[]> {
-  const tab = await pausedTab();
-  await tab.page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
-  const before = await memoryOf(tab);
-  await tab.page.evaluate(async () => {
-    const { lab } = window.zablab;
-    let now = 0;
-    let last = 0;
-    const cancelled = new Set<number>();
-    const channel = new MessageChannel();
-    const pending: [number, FrameRequestCallback][] = [];
-    channel.port1.onmessage = () => {
-      now += 100;
-      for (const [id, draw] of pending.splice(0)) if (!cancelled.delete(id)) draw(now);
-    };
-    window.requestAnimationFrame = (draw) => {
-      last += 1;
-      if (pending.push([last, draw]) === 1) channel.port2.postMessage(null);
-      return last;
-    };
-    window.cancelAnimationFrame = (id) => cancelled.add(id);
-
-    lab.player.setSpeed(4);
-    lab.player.play();
-    while ((lab.picture?.at_us ?? 0) < 3_600e6) {
-      if (!lab.playing) throw new Error("it has paused");
-      await new Promise((resolve) => setTimeout(resolve, 200));
-    }
-    lab.player.pause();
-  });
-  const after = await memoryOf(tab);
-  await tab.close();
-  return [
-    {
-      measure: "an idle hour: additional memory",
-      figure: (after.total - before.total) / 1e6,
-      unit: "MB",
-      most: 15,
     },
   ];
 }

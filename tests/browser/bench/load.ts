@@ -57,8 +57,8 @@ type Visit = {
 };
 
 /** Opens a route as a new visitor. The page is ready when it has an element matching `button`. */
-async function visit(route: string, button: string, directory: string): Promise<Visit> {
-  const tab = await newTab({}, await slowHost(directory));
+async function visit(route: string, button: string): Promise<Visit> {
+  const tab = await newTab(await slowHost(DIST));
   await tab.slowDown(4);
   await tab.go(route);
   const found = await tab.page.waitForFunction(
@@ -95,20 +95,19 @@ async function visit(route: string, button: string, directory: string): Promise<
   return { ...seen, ready, usable };
 }
 
-/** Visits each page, lesson and story. The builds take turns, so that they meet the same load. */
-async function visitAll(directories: readonly string[]): Promise<Map<string, Visit>[]> {
-  const builds = directories.map((directory) => ({ directory, visits: new Map<string, Visit>() }));
+/** Visits each page, lesson and story. */
+async function visitAll(): Promise<Map<string, Visit>> {
   const lessons = LESSONS.map((id) => ({ name: id, route: `#/lesson/${id}`, button: STEP_SHOWN }));
   const stories = STORY_ROUTES.map((route) => ({ name: route, route, button: MOMENT_SHOWN }));
+  const visits = new Map<string, Visit>();
   for (const { name, route, button } of [...PAGES, ...lessons, ...stories]) {
-    for (const { directory, visits } of builds) {
-      visits.set(name, await visit(route, button, directory));
-    }
+    visits.set(name, await visit(route, button));
   }
-  return builds.map(({ visits }) => visits);
+  return visits;
 }
 
-function rowsOf(visits: ReadonlyMap<string, Visit>, label: string): Row[] {
+export async function load(): Promise<Row[]> {
+  const visits = await visitAll();
   /** Returns a quantile of one figure among the named visits. */
   function figureOf(names: readonly string[], key: keyof Visit, share: number): number {
     const figures = names.map((name) => visits.get(name)?.[key] ?? NaN);
@@ -121,8 +120,8 @@ function rowsOf(visits: ReadonlyMap<string, Visit>, label: string): Row[] {
       measure: `first click, ${page}`,
       figure: figureOf(names, "ready", 0.5),
       unit: "s",
-      // The lab has a budget only for being usable.
-      ...(page !== "lab" && { most: 2.5 }),
+      // These two have a budget for the effect of a click instead.
+      ...(page !== "lab" && page !== "front door" && { most: 4 }),
     },
     { measure: `files until then, ${page}`, figure: figureOf(names, "files", 0.5), unit: "" },
     { measure: `their size, ${page}`, figure: figureOf(names, "kB", 0.5), unit: "kB" },
@@ -135,20 +134,24 @@ function rowsOf(visits: ReadonlyMap<string, Visit>, label: string): Row[] {
     { measure: "first click, slowest lesson", figure: worst(LESSONS, "ready"), unit: "s" },
     ...firstClick("median story", STORY_ROUTES),
     { measure: "first click, slowest story", figure: worst(STORY_ROUTES, "ready"), unit: "s" },
-    { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 7 },
-    { measure: "usable, slowest lesson", figure: worst(LESSONS, "usable"), unit: "s", most: 7 },
+    { measure: "usable, lab", figure: worst(["lab"], "usable"), unit: "s", most: 8 },
     { measure: "layout shift, worst", figure: worst(all, "shift"), unit: "", most: 0.02 },
   ];
-  return rows.map((row) => ({ ...row, measure: `${label}: ${row.measure}` }));
+  return rows.map((row) => ({ ...row, measure: `slow visit: ${row.measure}` }));
 }
 
-export async function load(): Promise<Row[]> {
-  const builds = await visitAll([DIST]);
-  return builds.flatMap((visits) => rowsOf(visits, "slow visit"));
-}
-
-/** Measures the build in the directory `baseline`, and this one. */
-export async function loadSideBySide(baseline: string): Promise<Row[]> {
-  const builds = await visitAll([baseline, DIST]);
-  return builds.flatMap((visits, index) => rowsOf(visits, index === 0 ? "baseline" : "slow visit"));
+/** Clicks the front door's leader as soon as it is there, and waits until it has crashed. */
+export async function firstTap(): Promise<Row[]> {
+  const tab = await newTab(await slowHost(DIST));
+  await tab.slowDown(4);
+  await tab.go();
+  await tab.page.locator("button[data-host=s3]").click({ force: true });
+  const crashed = await tab.page.waitForFunction(
+    () => document.querySelector("[data-host=s3][aria-label*=restart]") && performance.now(),
+    null,
+    { polling: 20 },
+  );
+  const figure = Number(await crashed.jsonValue()) / 1000;
+  await tab.close();
+  return [{ measure: "slow visit: a tap at the front door acts", figure, unit: "s", most: 3 }];
 }

@@ -1,11 +1,10 @@
-// The long runs of the benchmarks, and their links.
+// The long run of the benchmarks, and its link.
 import { deflateRawSync } from "node:zlib";
 
 import type { Answer, Done, Request } from "../../../www/src/engine/types";
 import { Core } from "../../../www/src/engine/wasm/zablab_wasm.js";
 import { loadCore } from "../../../www/tests/support/real";
 
-export const STEPS = 100_000;
 const ROUND_STEPS = 200;
 
 /** Two writes and a read. Every 25 rounds, a server crashes for one round. */
@@ -20,26 +19,15 @@ const round = (number: number): string =>
   ].join("\n");
 
 /** Returns the lines of a run with at least `steps` steps. */
-export type Run = (steps: number) => string[];
-
-export const RUNS = {
-  quiet: (steps) => [
-    "given servers 3",
-    "branch",
-    "start all",
-    "c1: connect 1,2,3",
-    `auto ${steps}`,
-  ],
-  busy: (steps) => [
-    "given servers 5",
-    "branch",
-    "start all",
-    "c1: connect 1,2,3",
-    "c2: connect 2,3,4",
-    "c3: connect 3,4,5",
-    ...Array.from({ length: steps / ROUND_STEPS }, (_, number) => round(number)),
-  ],
-} satisfies Record<string, Run>;
+const busyRun = (steps: number): string[] => [
+  "given servers 5",
+  "branch",
+  "start all",
+  "c1: connect 1,2,3",
+  "c2: connect 2,3,4",
+  "c3: connect 3,4,5",
+  ...Array.from({ length: steps / ROUND_STEPS }, (_, number) => round(number)),
+];
 
 export function ask(core: Core, request: Request): Done {
   const answer = core.handle({ v: 1, id: 1, ...request }) as Answer;
@@ -52,20 +40,10 @@ export async function newCore(): Promise<Core> {
   return Core.forPage();
 }
 
-/** The time that the module takes to simulate, check and hash the steps of a link. */
-export async function simulationMs(link: string): Promise<number> {
-  const core = await newCore();
-  const since = performance.now();
-  ask(core, { do: "open", link });
-  const ms = performance.now() - since;
-  core.free();
-  return ms;
-}
-
 /** Returns a link to the run's end (docs/reference/formats.md). The simulator adds the hash. */
-export async function linkOf(run: Run, steps: number): Promise<string> {
+export async function linkOfBusyRun(steps: number): Promise<string> {
   const content = Buffer.from(
-    `zablab run 1\ncore 0.1.0\n${run(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`,
+    `zablab run 1\ncore 0.1.0\n${busyRun(steps).join("\n")}\ncursor 0 0\nhash ${"0".repeat(16)}\n`,
   );
   const head = Buffer.from("ZLAB\x01\0\0\0\0");
   head.writeUInt32BE(content.length, 5);

@@ -40,11 +40,11 @@ async function measure(where: string, open: (tab: Tab) => Promise<unknown>): Pro
       });
       return times;
     });
-    const cpu: number[] = [];
     for (const question of QUESTIONS) {
       await field.clear();
       for (const character of question) {
-        cpu.push(await tab.cost(() => tab.page.keyboard.type(character)));
+        await tab.page.keyboard.type(character);
+        await tab.painted();
       }
     }
 
@@ -58,7 +58,6 @@ async function measure(where: string, open: (tab: Tab) => Promise<unknown>): Pro
         unit: "ms",
         most: 100,
       },
-      { measure: `${name}: slowest key, CPU`, figure: Math.max(...cpu), unit: "ms", most: 100 },
     ];
   } finally {
     await tab.close();

@@ -1,7 +1,7 @@
 // The page in its own browser, instrumented through the DevTools protocol.
 import { readFile } from "node:fs/promises";
 
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 
 import { DIST, SIZES, startBenchmarkBrowser } from "../harness";
 import { type FileServer, serve } from "../server";
@@ -10,21 +10,17 @@ const PATIENCE_MS = 300_000;
 
 export type Tab = Awaited<ReturnType<typeof newTab>>;
 
-export async function withoutServiceWorker(page: Page): Promise<void> {
+async function withoutServiceWorker(page: Page): Promise<void> {
   await page.addInitScript(() => {
     Reflect.deleteProperty(Navigator.prototype, "serviceWorker");
   });
 }
 
 /** Opens a blank tab. */
-export async function newTab(options: BrowserContextOptions = {}, host?: FileServer) {
+export async function newTab(host?: FileServer) {
   const server = host ?? (await serve(DIST, "/"));
   const browser = await startBenchmarkBrowser();
-  const page = await browser.newPage({
-    viewport: SIZES.desktop,
-    locale: "en",
-    ...options,
-  });
+  const page = await browser.newPage({ viewport: SIZES.desktop, locale: "en" });
   page.setDefaultTimeout(PATIENCE_MS);
   // Only a measurement of loading includes the service worker, which downloads all files.
   if (!host) await withoutServiceWorker(page);
@@ -80,22 +76,14 @@ export async function newTab(options: BrowserContextOptions = {}, host?: FileSer
 }
 
 /** Opens the default run, paused. */
-export async function pausedTab(
-  options: BrowserContextOptions = {},
-  host?: FileServer,
-): Promise<Tab> {
-  const tab = await newTab(options, host);
+export async function pausedTab(): Promise<Tab> {
+  const tab = await newTab();
   await tab.page.addInitScript(() => window.localStorage.setItem("zablab.first", "closed"));
   await tab.go();
   await tab.page.getByRole("slider").waitFor();
   await tab.page.waitForFunction(
     () => window.zablab.lab.status === "ready" && window.zablab.lab.picture !== null,
   );
-  await tab.page.evaluate(() => {
-    const { lab } = window.zablab;
-    // In 0.2.0, which is measured for comparison, the lab itself has all commands.
-    if (!("player" in lab)) Object.assign(lab, { player: lab, edits: lab, opener: lab });
-    lab.player.pause();
-  });
+  await tab.page.evaluate(() => window.zablab.lab.player.pause());
   return tab;
 }

@@ -1,18 +1,16 @@
 // Formats measurements and their budgets as a Markdown table.
 
-/** A row without `most` or `least` has no budget. */
-export type Row = { measure: string; figure: number; unit: string; most?: number; least?: number };
+/** A row without `most` has no budget. */
+export type Row = { measure: string; figure: number; unit: string; most?: number };
 
 export const quantile = (values: readonly number[], share: number): number =>
   [...values].sort((a, b) => a - b)[Math.ceil(share * values.length) - 1] ?? NaN;
 
-function cells({ measure, figure, unit, most, least }: Row): string[] {
+function cells({ measure, figure, unit, most }: Row): string[] {
   const text = (value: number): string =>
     `${value.toLocaleString("en", { maximumSignificantDigits: 3 })} ${unit}`.trim();
   if (most !== undefined)
     return [measure, text(figure), `≤ ${text(most)}`, figure <= most ? "yes" : "NO"];
-  if (least !== undefined)
-    return [measure, text(figure), `≥ ${text(least)}`, figure >= least ? "yes" : "NO"];
   return [measure, text(figure), "", ""];
 }
 
