@@ -69,7 +69,7 @@ const ALL_ACTIONS: [Action; 19] = [
 
 #[test]
 fn recovers_from_crash_before_every_file_operation() {
-    for seed in 0..crate::sweep::cases(12) {
+    for seed in crate::sweep::seeds(12) {
         let mut whole = Server::new(512, seed);
         whole.run(&ALL_ACTIONS);
         assert!(whole.ops_run > 60, "{}", whole.ops_run);

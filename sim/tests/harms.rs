@@ -129,7 +129,7 @@ fn the_list_has_exactly_the_harms_in_the_trace() {
     let mut differences = Vec::new();
     // The runs with a lost write, a lost session, a stale read, a double holder and an outage.
     let mut counts = [0; 5];
-    for seed in 0..runs {
+    for seed in crate::sweep::seeds(RANDOM_RUNS) {
         let (servers, text) = random_script(seed);
         let (mut world, _) = initial_world(&text);
         let mut oracle = Oracle::new(servers);

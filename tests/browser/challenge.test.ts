@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, picture, sideways, SIZES } from "./harness";
 
@@ -15,8 +16,8 @@ const SOLUTIONS = readdirSync(ROOT).flatMap((id) => {
   const moves = /^## task solved\n([^#]*)/m.exec(text)?.[1];
   return moves ? { id, moves: moves.trim().split("\n") } : [];
 });
-/** www/tests/challenge.test.ts plays all challenges. `WHOLE=1` also plays them all in the page. */
-const PLAYED = SOLUTIONS.filter(({ id }) => process.env["WHOLE"] || id === "half-quorum");
+/** www/tests/challenge.test.ts plays all challenges, so CI plays only one in the page. */
+const PLAYED = thinned(SOLUTIONS, SOLUTIONS.length);
 
 /** Runs the clock until nothing is loading or playing. */
 async function settle(page: Page): Promise<void> {
@@ -72,7 +73,7 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
     await move(page, line, (control) => press(page, control));
   }
   expect(await page.locator("[data-status]").innerText()).toContain("Solved");
-  expect(await page.locator("[data-harm]").isVisible()).toBe(true);
+  expect(await page.locator("p[data-harm]").isVisible()).toBe(true);
   if (id === "half-quorum") {
     const lines = page.locator('[data-wrong-rule=M30] [data-line="commit.quorum"]');
     expect(await lines.first().innerText()).toContain("at least half");

@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, picture, type Reader, sideways, SIZES } from "./harness";
 import "./reader";
@@ -13,10 +14,9 @@ const FILES = readdirSync(new URL("../../lessons/course/", import.meta.url), {
   recursive: true,
   encoding: "utf8",
 });
-const ALL_LESSONS = FILES.flatMap((path) => /^(.+).en\.md$/.exec(path)?.[1] ?? []);
-/** www/tests/sweeps plays all lessons. `WHOLE=1` also plays them all in the page. */
-const LESSONS =
-  process.env["LESSON"]?.split(" ") ?? (process.env["WHOLE"] ? ALL_LESSONS : ["paxos"]);
+const ALL_LESSONS = FILES.flatMap((path) => /^(.+).en\.md$/.exec(path)?.[1] ?? []).sort();
+/** www/tests/sweeps plays all lessons, so CI plays only one in the page. */
+const LESSONS = process.env["LESSON"]?.split(" ") ?? thinned(ALL_LESSONS, ALL_LESSONS.length);
 const READERS: Record<string, Reader> = {
   desktop: {},
   ...(process.env["PICTURES"] ? { phone: { size: SIZES.phone, language: "zh-CN" } } : {}),

@@ -1,8 +1,7 @@
 // The first screen of a story is calm: few controls and words, a large picture, and Next in view.
-// `GEOMETRY=all` measures every story (../README.md#pictures).
 import { expect } from "vitest";
 
-import { STORIES, TOUR } from "../../www/src/course/stories/stories";
+import { STORIES } from "../../www/src/course/stories/stories";
 import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import type { Size } from "./harness";
@@ -20,8 +19,6 @@ const WINDOWS: { name: string; size: Size; hasBudgets: boolean }[] = [
   { name: "small phone", size: { width: 360, height: 640 }, hasBudgets: false },
   { name: "laptop at 200 % zoom", size: { width: 683, height: 330 }, hasBudgets: false },
 ];
-/** One story of each view, and the one with the most hosts. */
-const SAMPLE = thinned([TOUR, "sync-snap", "three-data-centers", "fair-lock"], 2);
 
 type Screen = { controls: number; words: number; pictureShare: number; showsNext: boolean };
 
@@ -64,7 +61,7 @@ function excessOf({ controls, words, pictureShare }: Screen): string[] {
   ];
 }
 
-const ids = process.env["GEOMETRY"] === "all" ? STORIES : SAMPLE;
+const ids = thinned(STORIES, 15);
 const tours = allTours().filter(({ name }) => ids.some((id) => name === `scenario/${id}`));
 
 for (const { name, size, hasBudgets } of WINDOWS) {

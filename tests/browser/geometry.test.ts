@@ -2,6 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { sweepOf } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { LANGUAGES, picture, type Size, THEMES } from "./harness";
 import { faultsOf } from "./picture-faults";
@@ -41,6 +42,12 @@ function sizeOf(name: string): Size {
   );
 }
 
+/** Returns the pattern of the pictures to measure at a size, if there are any. */
+function patternFor(sizeName: string): RegExp | undefined {
+  if (GEOMETRY) return new RegExp(GEOMETRY === "all" ? "" : GEOMETRY);
+  return sweepOf({ short: SAMPLE[sizeName], whole: /./ });
+}
+
 /** A story is played with its button, so it keeps the moments between those that match. */
 function toursMatching(pattern: RegExp): Tour[] {
   return allTours().flatMap(({ name, stops }) => {
@@ -74,7 +81,7 @@ async function readAtRest(page: Page): ReturnType<typeof readPicture> {
 
 for (const sizeName of sizeNames) {
   const size = sizeOf(sizeName);
-  const pattern = GEOMETRY ? new RegExp(GEOMETRY === "all" ? "" : GEOMETRY) : SAMPLE[sizeName];
+  const pattern = patternFor(sizeName);
   if (!pattern) continue;
 
   test(`the pictures have no fault: ${sizeName}`, { timeout: HOUR_MS }, async ({ lab }) => {
@@ -103,7 +110,7 @@ for (const sizeName of sizeNames) {
   });
 }
 
-test.skipIf(GEOMETRY)("planted faults are found", async ({ lab }) => {
+test("planted faults are found", async ({ lab }) => {
   const { page, close } = await lab.open({ ...READER, size: SIZES.laptop });
   await picturesOf(page, { name: "scenario/uncommitted-write-discarded", stops: ["point"] }).next();
   expect(await faultsOn(page)).toEqual([]);

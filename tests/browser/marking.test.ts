@@ -4,7 +4,6 @@ import { expect } from "vitest";
 
 import { encodePlaylist, type Playlist } from "../../www/src/teach/playlist/playlist-format";
 import { zipOf } from "../../www/tests/support/archives";
-import { LONG } from "../../www/tests/support/part";
 import released from "../released/3e6f5fc/progress.json";
 import { test } from "./fixtures";
 import { axeFindings, picture, SIZES } from "./harness";
@@ -140,7 +139,7 @@ test("withheld results appear only with the key, and a copied code is reported",
 });
 
 // In CI, single-file-class.test.ts assigns and marks a ready homework.
-test("a ready homework is assigned, answered and marked at 1024 × 768", LONG, async ({ lab }) => {
+test("a ready homework is assigned, answered and marked at 1024 × 768", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     size: SIZES.tablet,

@@ -4,13 +4,12 @@ import { readFile } from "node:fs/promises";
 import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
-import { LONG } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, picture } from "./harness";
 import { drop, opened } from "./reader";
 
 // In CI, lecture.test.ts presents a lecture.
-test("Page Down and Page Up present a lecture with an own example", LONG, async ({ lab }) => {
+test("Page Down and Page Up present a lecture with an own example", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
   await page.getByRole("heading", { name: "Ready lectures" }).waitFor();
   await picture(page, "playlist/hub");
@@ -150,7 +149,7 @@ test("assigning a homework again continues it, or says that it does not", async 
 });
 
 // In CI, marking.test.ts reloads an assignment and marks it.
-test("a student's first answer survives a reload, and is marked", LONG, async ({ lab }) => {
+test("a student's first answer survives a reload, and is marked", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab" });
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByRole("link", { name: "Teach", exact: true }).click();

@@ -10,7 +10,7 @@ import { STORIES } from "../../www/src/course/stories/stories";
 import { ALL_BUGS } from "../../www/src/engine/model/setups/bugs";
 import { DRILL_NAMES } from "../../www/src/course/outline/drills";
 import { encodePlaylist } from "../../www/src/teach/playlist/playlist-format";
-import { sweepOf } from "../../www/tests/support/part";
+import { thinned } from "../../www/tests/support/part";
 import released from "../released/3e6f5fc/progress.json";
 import { startEnsemble } from "./ensemble";
 import { test } from "./fixtures";
@@ -160,8 +160,7 @@ async function waitUntilUsable(page: Page): Promise<void> {
 const ROUNDS = Math.ceil(ACTIONS / ACTIONS_PER_ROUND_MAX);
 const TOTAL_WEIGHT = Object.values(PAGES).reduce((sum, { weight }) => sum + weight, 0);
 const NUMBERED = [...Object.entries(PAGES).entries()];
-// The short version has every third page, beginning with the lab.
-const VISITED = sweepOf({ short: NUMBERED.filter(([index]) => index % 3 === 1), whole: NUMBERED });
+const VISITED = thinned(NUMBERED, 3);
 const FIRST_VARIANT = new Random(SEED).pick([...VARIANTS.keys()]);
 
 for (let round = 1; round <= ROUNDS; round += 1) {

@@ -1,6 +1,7 @@
 // The course's reference pages.
 import { expect } from "vitest";
 
+import { sweepOf } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, LANGUAGES, sideways, SIZES } from "./harness";
 
@@ -71,7 +72,7 @@ test("each page fits a phone, and the search finds a term in the other language"
       .first()
       .waitFor();
     expect(await sideways(page, "pre, nav"), name).toEqual([]);
-    if (name === "recipes" || process.env["WHOLE"])
+    if (sweepOf({ short: name === "recipes", whole: true }))
       expect(await axeFindings(page), name).toEqual([]);
   }
   await page.getByRole("button", { name: "主菜单" }).click();

@@ -1,14 +1,14 @@
 // Visits the routes, menus and dialogs: axe finds nothing, nothing is cut off, and no message key is visible.
-// By default, each variant visits a quarter of the screens. With `WHOLE=1`, all combinations are checked.
+// The short version has four variants, and each visits a quarter of the screens.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { sweepOf } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, LANGUAGES, picture, sideways, SIZES, THEMES } from "./harness";
 import { clipped, useLongerTexts } from "./longer";
 import { chooseScenario, opened } from "./reader";
 
-const WHOLE = Boolean(process.env["WHOLE"]);
 const WINDOWS = { ...SIZES, small: { width: 800, height: 600 } };
 const MAY_SCROLL = "[role=region], [data-scroller]";
 
@@ -71,18 +71,21 @@ const SCREENS: Record<string, Screen> = {
   course: route("#/learn/map/zab", "a[href^='#/lesson/leader-election']"),
 };
 
-const VARIANTS = WHOLE
-  ? Object.keys(WINDOWS).flatMap((size) =>
-      [...LANGUAGES, "longer"].flatMap((language) =>
-        THEMES.map((theme) => ({ size, language, theme })),
-      ),
-    )
-  : ([
-      { size: "desktop", language: "en", theme: "dark" },
-      { size: "small", language: "en", theme: "light" },
-      { size: "tablet", language: "longer", theme: "light" },
-      { size: "phone", language: "zh-CN", theme: "light" },
-    ] as const);
+type Variant = { size: string; language: string; theme: (typeof THEMES)[number] };
+
+const VARIANTS = sweepOf<Variant[]>({
+  short: [
+    { size: "desktop", language: "en", theme: "dark" },
+    { size: "small", language: "en", theme: "light" },
+    { size: "tablet", language: "longer", theme: "light" },
+    { size: "phone", language: "zh-CN", theme: "light" },
+  ],
+  whole: Object.keys(WINDOWS).flatMap((size) =>
+    [...LANGUAGES, "longer"].flatMap((language) =>
+      THEMES.map((theme) => ({ size, language, theme })),
+    ),
+  ),
+});
 
 async function defects(page: Page, within?: string): Promise<string[]> {
   const keys = (await page.locator("body").innerText()).match(/^[a-z]+(\.[a-zA-Z]{4,})+$/gm) ?? [];
@@ -112,8 +115,8 @@ test.for(VARIANTS.map((variant, index) => ({ ...variant, index })))(
     const found = [...atDoor, ...(await defects(page))];
     await picture(page, `lab-${size}-${language}-${theme}`);
 
-    const screens = Object.entries(SCREENS).filter(
-      (_, at) => WHOLE || at % VARIANTS.length === index,
+    const screens = Object.entries(SCREENS).filter((_, at) =>
+      sweepOf({ short: at % VARIANTS.length === index, whole: true }),
     );
     for (const [name, { open, ready, only }] of screens) {
       await open(page);

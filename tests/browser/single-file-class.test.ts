@@ -12,8 +12,8 @@ import { DIST, picture } from "./harness";
 import { localFiles } from "./local-files";
 
 const MARKUP = '=1+1 </title></script><img src=x onerror="alert(1)"> $& <!--';
-/** To save time, the lecturer keeps two of the seven problems. `WHOLE=1` keeps them all. */
-const REMOVED = process.env["WHOLE"] ? [] : [6, 5, 4, 3, 1];
+/** In the short version, the lecturer keeps two of the seven problems. */
+const REMOVED = sweepOf({ short: [6, 5, 4, 3, 1], whole: [] });
 const STUDENTS = thinned(
   [
     { id: "A1", name: "=李明", pick: 0 },

@@ -24,6 +24,7 @@ import { Lab } from "../src/engine/model/lab.svelte";
 import { spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { parseAttempts, SOLVED, withoutPlayback } from "../tools/check-attempts";
 import { defined } from "./support/defined";
+import { thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 
 const ROOT = new URL("../../lessons/challenges/", import.meta.url);
@@ -154,7 +155,7 @@ describe.each(idsOf("break"))("%s", (id) => {
   });
 });
 
-test.each(process.env["WHOLE"] ? idsOf("break") : ["half-quorum"])(
+test.each(thinned(idsOf("break"), idsOf("break").length))(
   "%s can be solved although the attempt is saved and restored after every move",
   async (id) => {
     const attempts = parseAttempts(readFileSync(new URL(`${id}/attempts.md`, ROOT), "utf8"));

@@ -1,4 +1,4 @@
-// Recordings with more steps than the page keeps. ZABLAB_LONG_TESTS=1 adds the slow cases.
+// Recordings with more steps than the page keeps.
 import { readFile } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 
@@ -9,10 +9,11 @@ import { actionLabel } from "../src/lab/timeline/action-label";
 import { createRecordedLab, type RecordedLab } from "../src/real/live/recording/recorded-lab";
 import { windowAround, WINDOW_STEPS } from "../src/real/live/recording/long-recording-window";
 import { markerText } from "../src/real/live/recording/wording";
+import { LONG } from "./support/part";
 import { detailsOf, loadCore, realPort } from "./support/real";
 
-const SLOW = process.env["ZABLAB_LONG_TESTS"] !== undefined;
-const TIMEOUT_MS = 90_000;
+const TIMEOUT_MS = 300_000;
+const SLOW = { ...LONG, timeout: TIMEOUT_MS };
 
 /** Encodes a record of server 1 at time 0 (docs/reference/live-formats.md). */
 function record(...fields: number[]): number[] {
@@ -130,7 +131,7 @@ test("a long live recording shows its newest steps", { timeout: TIMEOUT_MS }, as
   );
 });
 
-test.runIf(SLOW)("a long file opens at any of its parts", { timeout: TIMEOUT_MS }, async () => {
+test("a long file opens at any of its parts", SLOW, async () => {
   const file = new Blob([long]);
   const first = await open(file);
   const { summary } = first.backend;
@@ -150,7 +151,7 @@ test.runIf(SLOW)("a long file opens at any of its parts", { timeout: TIMEOUT_MS 
   ]);
 });
 
-test.runIf(SLOW)("a full window waits for its branches", { timeout: TIMEOUT_MS }, async () => {
+test("a full window waits for its branches", SLOW, async () => {
   const lab = createRecordedLab(realPort());
   await follow(lab, Buffer.concat([head, steps(100)]));
   await lab.backend.showStep(50);

@@ -97,16 +97,12 @@ test.each(SCENARIOS)(
   },
 );
 
-// Slow, so it runs only with `WHOLE=1`. scenarios.test.ts always plays the scripts.
-test
-  .runIf(process.env["WHOLE"])
-  .each(SCENARIOS.filter((item) => !hasTooManyClients(item)).map(({ id }) => id))(
-  "scenario %s opens before its point",
-  async (id) => {
-    expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
-    expect(lab.cursor.position).toBeLessThan(lab.outline?.moments.at(-1) ?? 0);
-  },
-);
+const DRAWN = SCENARIOS.filter((item) => !hasTooManyClients(item)).map(({ id }) => id);
+
+test.each(thinned(DRAWN, 20))("scenario %s opens before its point", async (id) => {
+  expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
+  expect(lab.cursor.position).toBeLessThan(lab.outline?.moments.at(-1) ?? 0);
+});
 
 test.each(TEXTS)(
   "the texts of %s are complete, and name the same zxids in both languages",

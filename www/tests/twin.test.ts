@@ -6,13 +6,14 @@ import { ALL_BUGS, type Bug } from "../src/engine/model/setups/bugs";
 import { scriptOfBug } from "../src/lab/bugs/scripts";
 import { onlyIn } from "../src/engine/model/reruns/comparison";
 import { Lab } from "../src/engine/model/lab.svelte";
+import { isOmitted } from "../src/engine/model/record/abridged-steps";
 import type { BranchRecord } from "../src/engine/model/record/branch-record";
 import { parseSchedule, varied, type Variant } from "../src/engine/model/reruns/run-schedule";
 import { rescue, spareCore } from "../src/engine/model/reruns/spare-simulator";
 import { TwinRun } from "../src/engine/model/reruns/twin-run";
 import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 import { defined } from "./support/defined";
-import { thinned } from "./support/part";
+import { sweepOf, thinned } from "./support/part";
 import { loadCore, realPort } from "./support/real";
 
 beforeAll(loadCore);
@@ -92,9 +93,8 @@ test("another election algorithm crashes at the same time, and counts missing me
 });
 
 // Two scripts simulate minutes of waiting, and would take as long as twenty others.
-const WATCHED = ALL_BUGS.filter(
-  (bug) => scriptOfBug(bug) && (process.env["WHOLE"] || !["M22", "M43"].includes(bug)),
-);
+const OMITTED = sweepOf({ short: ["M22", "M43"], whole: [] });
+const WATCHED = ALL_BUGS.filter((bug) => scriptOfBug(bug) && !OMITTED.includes(bug));
 
 test.each(thinned(WATCHED, 5))(
   "the schedule of %s violates the listed invariant, and none without the bug",
@@ -103,7 +103,11 @@ test.each(thinned(WATCHED, 5))(
     const { record } = defined(lab.recording);
     const { undetected } = BUG_DEFINITIONS[bug];
     expect(brokenIn(record).length === 0).toBe(undetected !== null);
-    expect(stepsOf((await twinOf(lab)).record).slice(0, record.length)).toEqual(stepsOf(record));
+    // A long run has no frames for its idle periods.
+    const hasFrame = (_: string, position: number): boolean =>
+      position < record.length && !isOmitted(defined(record.frame(position)));
+    const repeated = stepsOf((await twinOf(lab)).record);
+    expect(repeated.filter(hasFrame)).toEqual(stepsOf(record).filter(hasFrame));
     const correct = (await twinOf(lab, "correct")).record;
     expect(brokenIn(correct)).toEqual([]);
     if (undetected !== "afterwards")

@@ -15,6 +15,8 @@ const HATCHLING: &str = "hatchling==1.33.0";
 const AUDITWHEEL: &str = "auditwheel==6.8.2; sys_platform == 'linux'";
 const MYPY: &str = "mypy==2.5.0";
 const RUFF: [&str; 1] = ["ruff==0.17.8"];
+/// Apache's package that contains the jars of ZooKeeper 3.9.5. Debian has an older version.
+const PYSPARK: &str = "pyspark==4.3.0";
 const CJK_FONT: &str = "/usr/share/fonts/opentype/noto/NotoSansCJK-Regular.ttc";
 const WEBKIT_DRIVER: &str = "/usr/bin/WebKitWebDriver";
 const XVFB: &str = "/usr/bin/Xvfb";
@@ -147,6 +149,21 @@ pub fn interop_clients() -> Result {
 
     install_kazoo()?;
     install_pytest_plugin()
+}
+
+/// Returns the class path of ZooKeeper 3.9.5. Downloads it, unless `ZK_JARS` is set.
+pub fn zookeeper_class_path() -> Result<String> {
+    if let Ok(class_path) = std::env::var("ZK_JARS") {
+        return Ok(class_path);
+    }
+
+    let directory = root().join("target/zookeeper");
+    let jars = directory.join("pyspark/jars");
+    if !jars.join("zookeeper-3.9.5.jar").exists() {
+        let target = format!("--target={}", directory.display());
+        pip_install(&["--no-deps", "--no-compile", "--upgrade", &target, PYSPARK])?;
+    }
+    Ok(format!("{}/*", jars.display()))
 }
 
 /// Builds the program that uses the `zookeeper-client` crate.

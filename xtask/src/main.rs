@@ -58,7 +58,7 @@ usage: cargo xtask <command>
   startup    time the start of temporary ensembles, and start 20 at once
   portable   the builds and tests that also run on macOS and Windows
   test [...] run the tests that need no Java, with a sample of the longest; or the named layers,
-             `all` or `rest`, which `--list` describes
+             `all`, `rest` or `--name NAME`, which `--list` describes
   tidy       check the repository rules that no linter covers";
 
 fn main() -> ExitCode {

@@ -14,6 +14,11 @@ const USAGE: &str = "usage: cargo xtask upgrade [COMMIT | --binary FILE]";
 
 /// Runs the test with a release that is built from the history, or with an existing binary.
 pub fn upgrade(arguments: &[String]) -> Result {
+    run(&mut test_command(arguments)?)
+}
+
+/// Builds the earlier release if needed, and returns the command that runs the test.
+pub fn test_command(arguments: &[String]) -> Result<Command> {
     let previous = match arguments {
         [] => build_release(PREVIOUS_RELEASE)?,
         [commit] if !commit.starts_with('-') => build_release(commit)?,
@@ -23,7 +28,8 @@ pub fn upgrade(arguments: &[String]) -> Result {
     let mut test = cargo();
     wrapper::enable(&mut test).env("ZABLAB_PREVIOUS", previous);
     test.args(["test", "--locked", "--profile", "ci", "--workspace", "--test", "process"]);
-    run(test.args(["--quiet", "--", "--ignored", "--nocapture", "upgrade::"]))
+    test.args(["--quiet", "--", "--ignored", "--nocapture", "upgrade::"]);
+    Ok(test)
 }
 
 fn existing_binary(file: &Path) -> Result<PathBuf> {

@@ -157,7 +157,7 @@ fn check(band: &Band, text: &str) {
 fn both_sides_of_every_border_equal_an_independent_run() {
     let runs = crate::sweep::cases(RUNS);
     let mut borders = 0;
-    for seed in 0..runs {
+    for seed in crate::sweep::seeds(RUNS) {
         let (before, after) = generate(seed);
         let script_at = |step: usize| {
             let steps = if step == 0 { String::new() } else { format!("step {step}") };

@@ -1,8 +1,7 @@
 //! Runs the programs in `docs/examples/` as their users do.
 //!
-//! Most flawed programs get only the faults that expose their bugs. With `EXPLORE_ALL=1`,
-//! `zablab explore` has to find these faults itself. The solutions of the exercises get the same
-//! faults in a short sweep, and otherwise every fault.
+//! In a short sweep, most flawed programs and the solutions of the exercises get only the faults
+//! that expose the bugs. Otherwise `zablab explore` tries every fault.
 //! `tests/manual` explores the counter exercise, as part of its tutorial.
 
 use std::fs;
@@ -48,7 +47,7 @@ fn zablab_in(dir: &TempDir) -> Command {
 }
 
 fn explores_all() -> bool {
-    std::env::var_os("EXPLORE_ALL").is_some()
+    !zablab_tests::sweep::is_short()
 }
 
 /// Runs `zablab explore`, and returns the message of each failure.

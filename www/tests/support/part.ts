@@ -1,13 +1,16 @@
 // `cargo xtask test` runs a sample of the page's tests, and `cargo xtask test rest` the others.
-// Both shorten the long sweeps. Vitest by itself runs everything, as the nightly workflow does.
+// Both shorten the long sweeps. Vitest by itself runs everything, as `cargo xtask test all` does.
+// No other file may select tests, which `cargo xtask tidy` checks.
 
 type Files = { include: string[]; exclude: string[] };
 
-const { ZABLAB_TEST_PART: PART = "whole" } = process.env;
+const { ZABLAB_TEST_PART: PART = "whole", ZABLAB_TEST_ROTATION = "0" } = process.env;
+/** Selects the cases of the short sweeps. CI derives it from the commit. */
+const ROTATION = Number(ZABLAB_TEST_ROTATION);
 /** A sample has every tenth case of a sweep. */
 const STRIDE = 10;
 
-/** The options of a long test that CI leaves out, because another test has its workflow. */
+/** The options of a test that is too long for CI. */
 export const LONG: { skip: boolean } = { skip: PART !== "whole" };
 
 /** Returns this part's cases of a sweep. Only the files in `tests/sweeps` run in both parts. */
@@ -23,7 +26,8 @@ export function sweepOf<Extent>({ short, whole }: { short: Extent; whole: Extent
 
 /** Returns the cases of a long sweep, whose short version has one in every `stride`. */
 export function thinned<Case>(cases: readonly Case[], stride: number): readonly Case[] {
-  return sweepOf({ short: cases.filter((_, index) => index % stride === 0), whole: cases });
+  const first = ROTATION % Math.min(stride, cases.length);
+  return sweepOf({ short: cases.filter((_, index) => index % stride === first), whole: cases });
 }
 
 /**

@@ -3,8 +3,12 @@
 //! The two parts are complements by construction: a long test that is renamed joins the sample.
 //! Both shorten the long sweeps: see `tests/src/sweep.rs` and `www/tests/support/part.ts`.
 
+use crate::shell::Result;
+
 /// The environment variable from which the tests read the part.
 pub const VARIABLE: &str = "ZABLAB_TEST_PART";
+/// A number that selects the cases of the short sweeps. `.ci/run` derives it from the commit.
+pub const ROTATION_VARIABLE: &str = "ZABLAB_TEST_ROTATION";
 
 /// Parts of the names of the Rust tests that the sample leaves out. Each plays all lessons, or
 /// tries a great many cases.
@@ -56,6 +60,12 @@ impl Part {
             Part::Whole => Vec::new(),
         }
     }
+}
+
+/// Returns the value of [`ROTATION_VARIABLE`], which is 0 by default.
+pub fn rotation() -> Result<u32> {
+    let Ok(text) = std::env::var(ROTATION_VARIABLE) else { return Ok(0) };
+    text.parse().map_err(|error| format!("invalid {ROTATION_VARIABLE} '{text}': {error}"))
 }
 
 #[cfg(test)]

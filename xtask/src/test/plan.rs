@@ -2,14 +2,15 @@
 
 use std::process::Command;
 
+use super::directories::{MANUAL_TESTS, ZOOKEEPER_TESTS};
 use super::part::Part;
 use super::task::{Context, Task};
 use super::{python, readme, rust, rustdoc};
 use crate::shell::{Result, cargo, root};
-use crate::{install, page, tidy, wasm};
+use crate::{install, page, tidy, upgrade, wasm};
 
 /// The name and description of each layer.
-pub const LAYERS: [(&str, &str); 10] = [
+pub const LAYERS: [(&str, &str); 12] = [
     ("unit", "Rust tests of the core, the server and the tools; doctests and examples"),
     ("sim", "simulator tests, scenario scripts and the fuzzer"),
     ("wasm", "the WebAssembly bindings and the page's model, in Node"),
@@ -20,9 +21,13 @@ pub const LAYERS: [(&str, &str); 10] = [
     ("release", "the wheel, and the published page, which `wasm` and `browser` then test too"),
     ("readme", "`cargo xtask up`, as the README gives it"),
     ("interop", "ZooKeeper, Curator, kazoo and the C and Rust clients"),
+    ("upgrade", "a rolling upgrade from the previous release, which is built from the history"),
+    ("zookeeper", "what the manual says about ZooKeeper 3.9.5"),
 ];
 /// How many of the first [`LAYERS`] run by default.
 pub const DEFAULT_LAYERS: usize = 5;
+/// The layers that are too long for CI. `all` includes them.
+pub const LONG_LAYERS: [&str; 2] = ["upgrade", "zookeeper"];
 
 /// Every task, after its prerequisites. Earlier tasks start first, so the longest ones lead.
 pub const TASKS: &[Task] = &[
@@ -82,6 +87,10 @@ pub const TASKS: &[Task] = &[
         after: &["process"],
         ..task("interop", "interop", &["build", "clients", "rust-client", "curl"], rust::interop)
     },
+    after_interop(task("zookeeper", "zookeeper", &["build", "clients", "strace"], zookeeper)),
+    after_interop(task("upgrade", "upgrade", &["build"], |it| {
+        it.run_tests([upgrade::test_command(&[])?])
+    })),
     after_interop(sampled(task(
         "browser",
         "browser",
@@ -145,7 +154,7 @@ const fn sampled(task: Task) -> Task {
 }
 
 /// Returns the command that runs a script of `www/package.json`.
-fn npm(script: &str) -> Command {
+pub fn npm(script: &str) -> Command {
     let mut npm = page::npm();
     npm.args(["run", "--silent", script]);
     npm
@@ -159,9 +168,19 @@ fn browser(context: &mut Context) -> Result {
 
 /// Runs the commands that the README and the manual print.
 fn printed_commands(context: &mut Context) -> Result {
+    context.run(pytest(MANUAL_TESTS).env("ZABLAB", rust::server_binary()?))
+}
+
+fn zookeeper(context: &mut Context) -> Result {
+    let mut tests = pytest(ZOOKEEPER_TESTS);
+    tests.env("ZK_JARS", install::zookeeper_class_path()?).env("LOG4J_LEVEL", "INFO");
+    context.run(tests.env("ZABLAB_BIN", rust::server_binary()?))
+}
+
+fn pytest(directory: &str) -> Command {
     let mut pytest = install::python_command();
-    pytest.args(["-m", "pytest", "-q", "--tb=short", "tests/manual"]).current_dir(root());
-    context.run(pytest.env("ZABLAB", rust::server_binary()?))
+    pytest.args(["-m", "pytest", "-q", "--tb=short", directory]).current_dir(root());
+    pytest
 }
 
 fn ruff(context: &mut Context, arguments: &[&str]) -> Result {

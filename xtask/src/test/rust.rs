@@ -20,6 +20,24 @@ const INTEROP_TESTS: &str = "interop::";
 /// Compiling this test's client takes longer than testing all other clients, so CI leaves it out.
 const RUST_CLIENT_TEST: &str = "interop::tokio_client::";
 
+/// Larger ensembles take longer per schedule.
+const FUZZ_RUNS: [FuzzRun; 3] = [
+    FuzzRun { servers: 7, whole: 180, short: 180, coverage_min: 1, part: Part::Sample },
+    FuzzRun { servers: 5, whole: 400, short: 80, coverage_min: 1, part: Part::Rest },
+    FuzzRun { servers: 3, whole: 900, short: 180, coverage_min: 2, part: Part::Rest },
+];
+
+/// The schedules for one ensemble size.
+struct FuzzRun {
+    servers: u32,
+    /// The number of schedules in the whole layer, and in the `part` of CI that runs them.
+    whole: u32,
+    short: u32,
+    /// How often all schedules together must reach each coverage target.
+    coverage_min: u32,
+    part: Part,
+}
+
 /// The output of [`build`].
 static EXECUTABLES: OnceLock<Vec<Executable>> = OnceLock::new();
 
@@ -122,27 +140,25 @@ pub fn examples(context: &mut Context) -> Result {
     Ok(())
 }
 
-/// Runs the same random schedules every time, with every fault.
+/// Runs random schedules with every fault. CI's are a window of those that the whole layer runs.
 pub fn fuzz(context: &mut Context) -> Result {
     let simulator = simulator_binary()?;
-    fuzz_runs(context.part).iter().try_for_each(|(servers, runs, at_least)| {
-        let mut fuzz = simulator.command();
-        fuzz.args(["fuzz", "--servers", servers, "--runs", runs, "--min-coverage", at_least]);
-        context.run(
-            fuzz.args(["--faults", "everything", "--jobs", "2", "--out"])
-                .arg(root().join("target")),
-        )
-    })
-}
+    for FuzzRun { servers, whole, short, coverage_min, part } in FUZZ_RUNS {
+        let runs = match context.part {
+            Part::Whole => whole,
+            selected if selected == part => short,
+            Part::Sample | Part::Rest => continue,
+        };
+        let first_seed = 1 + context.rotation % (whole / runs) * runs;
+        let coverage_min = if runs == whole { coverage_min } else { 0 };
 
-/// Returns the ensemble size, the number of schedules, and the minimum count for each coverage
-/// target. Larger ensembles take longer per schedule.
-fn fuzz_runs(part: Part) -> &'static [(&'static str, &'static str, &'static str)] {
-    match part {
-        Part::Sample => &[("7", "180", "1")],
-        Part::Rest => &[("5", "80", "0"), ("3", "180", "0")],
-        Part::Whole => &[("7", "180", "1"), ("5", "380", "1"), ("3", "880", "2")],
+        let mut fuzz = simulator.command();
+        fuzz.args(["fuzz", "--faults", "everything", "--jobs", "2"]);
+        fuzz.args([format!("--servers={servers}"), format!("--min-coverage={coverage_min}")]);
+        fuzz.args([format!("--seed={first_seed}"), format!("--runs={runs}")]);
+        context.run(fuzz.arg("--out").arg(root().join("target")))?;
     }
+    Ok(())
 }
 
 /// These tests mostly wait for timers, so their number of threads does not depend on the cores.
@@ -155,8 +171,10 @@ pub fn process(context: &mut Context) -> Result {
 pub fn interop(context: &mut Context) -> Result {
     // With more threads, Java servers could be starved and time out.
     let mut arguments = vec![INTEROP_TESTS, "--test-threads", "2"];
-    if context.part != Part::Whole {
-        arguments.extend(["--skip", RUST_CLIENT_TEST]);
+    match context.part {
+        Part::Sample | Part::Rest => arguments.extend(["--skip", RUST_CLIENT_TEST]),
+        // The ignored tests start Java dozens of times, or wait for its timers.
+        Part::Whole => arguments.push("--include-ignored"),
     }
     context.run_tests([process_tests(&arguments)?])
 }

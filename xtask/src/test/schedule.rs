@@ -168,7 +168,7 @@ mod tests {
 
     #[test]
     fn a_failure_skips_only_its_dependents() {
-        let options = Options { page: Edition::Local, part: Part::Whole };
+        let options = Options { page: Edition::Local, part: Part::Whole, rotation: 0 };
         let outcomes = run(&tasks_of(&["a", "b"]), 1, options);
         let ordered = outcomes.iter().filter(|outcome| outcome.task.name != "other");
         let verdicts: Vec<String> = ordered.map(Outcome::verdict).collect();

@@ -26,6 +26,7 @@ pub struct Task {
 pub struct Options {
     pub page: Edition,
     pub part: Part,
+    pub rotation: u32,
 }
 
 /// Labels the output of a running task and counts its tests.
@@ -34,12 +35,13 @@ pub struct Context {
     /// The build of the page that is tested.
     pub page: Edition,
     pub part: Part,
+    pub rotation: u32,
     pub counts: Counts,
 }
 
 impl Context {
-    pub fn new(name: &'static str, Options { page, part }: Options) -> Context {
-        Context { name, page, part, counts: Counts::default() }
+    pub fn new(name: &'static str, Options { page, part, rotation }: Options) -> Context {
+        Context { name, page, part, rotation, counts: Counts::default() }
     }
 
     /// Runs a command and counts the tests that it reports.

@@ -13,6 +13,7 @@ mod products;
 mod released_types;
 mod revisions;
 mod sources;
+mod unreached_tests;
 
 use std::fmt;
 use std::fs;

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use super::{Problem, platform, revisions};
+use super::{Problem, platform, revisions, unreached_tests};
 use crate::shell::Result;
 
 /// The maximum number of lines in a source file.
@@ -46,6 +46,9 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
         };
 
         check_local_paths(root, &text, &mut report);
+        if extension != "md" {
+            unreached_tests::check(&path, &text, &mut report);
+        }
         let is_unlimited = UNLIMITED.iter().any(|name| path == Path::new(name));
         if ["rs", "ts", "svelte", "css"].contains(&extension.as_str()) && !is_unlimited {
             check_length(&text, &mut report);
