@@ -14,7 +14,6 @@ import { manual } from "./tools/manual/plugin.ts";
 import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
 import { asyncEarlyScript, firstRun, firstViews, pagePreloads, policy } from "./tools/plugins.ts";
-import { IS_PREVIEW, preview } from "./tools/preview.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
 import { openings } from "./tools/stories/openings.ts";
@@ -79,10 +78,9 @@ export default defineConfig({
     manual(),
     messages,
     simplifiedCharacters,
-    preview,
     licenses,
-    // These two contain the log reader.
-    IS_PREVIEW ? [] : [offline, singleFile],
+    offline,
+    singleFile,
     compressed,
   ],
   // In zablab.html, a worker cannot import other files.

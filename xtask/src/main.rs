@@ -6,6 +6,8 @@
 mod apt;
 mod bench;
 mod binary;
+mod bindgen;
+mod dev;
 mod fuzz;
 mod install;
 mod lab;
@@ -34,6 +36,7 @@ usage: cargo xtask <command>
 
   lab        build the lab and serve it; `--http PORT` changes the port from 8080
   up [...]   the same, and also build the server and run `zablab up` with these arguments
+  dev        serve the lab from its sources, and show each edit of Rust, the page or a lesson
   run NAME   build and run zablab or zablab-sim; short: `cargo zablab`, `cargo zablab-sim`
   page       build the lab for publishing: static files and zablab.html in www/dist
   size       compare the built page with its size budgets
@@ -72,6 +75,7 @@ fn main() -> ExitCode {
     let result = match (command.as_deref(), rest.is_empty()) {
         (Some("lab"), _) => lab::lab(&rest),
         (Some("up"), _) => lab::up(&rest),
+        (Some("dev"), _) => dev::dev(&rest),
         (Some("run"), _) => binary::run(&rest),
         (Some("bench"), _) => bench::bench(&rest),
         (Some("soak"), _) => soak::soak(&rest),

@@ -1,13 +1,12 @@
 //! Builds the page: static files that any web server can host under any path.
 
-use std::hash::{BuildHasher, RandomState};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::progress::{Progress, Step};
 use crate::shell::{Result, output, root, run, succeeds};
 use crate::stamp::{self, Stamp};
-use crate::wasm::{self, Module};
+use crate::wasm::{self, Module, Profile};
 use crate::{licenses, os};
 
 /// The browser that most tests use.
@@ -16,17 +15,24 @@ pub const CHROMIUM: &str = "/usr/bin/chromium-headless-shell";
 pub const FIREFOX: &str = "/usr/bin/firefox-esr";
 /// The whole page as one file, beside `index.html`.
 pub const SINGLE_FILE: &str = "zablab.html";
-/// The environment variables that `www/tools/preview.ts` reads.
-const BUILD_ID: &str = "ZABLAB_BUILD_ID";
-const IS_PREVIEW: &str = "ZABLAB_PREVIEW";
 
 /// A build of the page.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Edition {
-    /// With a compressed copy of each file.
+    /// With fully optimized modules, and a compressed copy of each file.
     Published,
-    /// Without those copies, which take longer than the rest and are of no use over loopback.
+    /// Without either, because they take longer than the rest and matter little over loopback.
     Local,
+}
+
+impl Edition {
+    /// Returns the profile of the edition's modules.
+    pub fn profile(self) -> Profile {
+        match self {
+            Edition::Published => Profile::Published,
+            Edition::Local => Profile::Lab,
+        }
+    }
 }
 
 /// `cargo xtask page`: builds the page and prints its directory.
@@ -52,35 +58,6 @@ pub fn build_for_lab(progress: &Progress) -> Result<PathBuf> {
     build_whole(progress, Edition::Local)
 }
 
-/// Like [`build_for_lab`]. If the log reader has never been built, first builds a preview without
-/// it (`www/tools/preview.ts`), and passes that directory to `on_preview`.
-pub fn build_with_preview(progress: &Progress, on_preview: impl FnOnce(&Path)) -> Result<PathBuf> {
-    if Module::LogReader.stamp_path().exists() {
-        return build_for_lab(progress);
-    }
-
-    progress.with_heartbeat(|| {
-        prepare(progress)?;
-        let build_id = new_build_id();
-        let preview = root().join("target/lab/preview");
-        let mut bundler = local_bundler(&preview);
-        bundler.env(BUILD_ID, &build_id).env(IS_PREVIEW, "1");
-        progress.step(Step::Bundle, || progress.run(Step::Bundle, &mut bundler))?;
-        on_preview(&preview);
-
-        wasm::build_log_reader(progress)?;
-        progress.step(Step::Bundle, || {
-            bundle_with(Edition::Local, |it| progress.run(Step::Bundle, it.env(BUILD_ID, build_id)))
-        })
-    })?;
-    Ok(output_dir(Edition::Local))
-}
-
-/// Returns eight characters, as many as the bundler's hashes have, that differ for each build.
-fn new_build_id() -> String {
-    format!("{:08x}", RandomState::new().hash_one(()) as u32)
-}
-
 /// The lab's build has its own directory, so that it is never embedded or published by mistake.
 pub fn output_dir(edition: Edition) -> PathBuf {
     match edition {
@@ -91,21 +68,22 @@ pub fn output_dir(edition: Edition) -> PathBuf {
 
 fn build_whole(progress: &Progress, edition: Edition) -> Result<PathBuf> {
     progress.with_heartbeat(|| {
-        prepare(progress)?;
-        wasm::build_log_reader(progress)?;
-        licenses::MODULES.check()?;
+        prepare(progress, edition.profile())?;
+        if edition == Edition::Published {
+            licenses::MODULES.check()?;
+        }
         progress.step(Step::Bundle, || bundle_with(edition, |it| progress.run(Step::Bundle, it)))
     })?;
     Ok(output_dir(edition))
 }
 
-/// Installs the npm packages and builds the simulator, in parallel.
-fn prepare(progress: &Progress) -> Result {
+/// Installs the npm packages and builds the modules, in parallel.
+pub fn prepare(progress: &Progress, profile: Profile) -> Result {
     // Check that Node.js is installed before compiling anything.
     progress.step(Step::Packages, require_node_and_npm)?;
     std::thread::scope(|scope| {
         let installing = scope.spawn(|| install_packages(progress, "--omit=dev"));
-        let built = wasm::build_simulator(progress);
+        let built = wasm::build_with(progress, profile);
         installing.join().expect("the thread does not panic").and(built)
     })
 }
@@ -115,8 +93,8 @@ pub fn bundle(edition: Edition) -> Result {
     bundle_with(edition, run)
 }
 
-/// Makes the published edition from the local one, with weaker compression of its scripts.
-pub fn compress_local_edition() -> Result {
+/// Like [`bundle`] for the published edition, but with a weaker compression of its scripts.
+pub fn bundle_for_tests() -> Result {
     bundle(Edition::Local)?;
 
     let mut node = Command::new("node");
@@ -134,7 +112,7 @@ fn bundle_with(edition: Edition, run: impl FnOnce(&mut Command) -> Result) -> Re
     let bundle = || run(&mut local_bundler(&directory));
     // The page includes and quotes files from all over the repository.
     let Some(mut files) = stamp::repository_files() else { return bundle() };
-    files.extend([Module::Simulator.stamp_path(), Module::LogReader.stamp_path()]);
+    files.extend(Module::ALL.map(Module::stamp_path));
     let settings = std::env::var("VITE_SOURCE_URL").unwrap_or_default();
     Stamp::new(directory.join(".stamp"), &files, &settings).run_if_outdated(bundle)
 }

@@ -18,21 +18,18 @@ const CARGO_STATUS: [&str; 6] =
 pub enum Step {
     Packages,
     Bindgen,
-    Simulator,
-    LogReader,
+    Modules,
     Bundle,
 }
 
 impl Step {
-    pub const ALL: [Step; 5] =
-        [Step::Packages, Step::Bindgen, Step::Simulator, Step::LogReader, Step::Bundle];
+    pub const ALL: [Step; 4] = [Step::Packages, Step::Bindgen, Step::Modules, Step::Bundle];
 
     fn name(self) -> &'static str {
         match self {
             Step::Packages => "npm packages",
             Step::Bindgen => "wasm-bindgen",
-            Step::Simulator => "simulator",
-            Step::LogReader => "log reader",
+            Step::Modules => "simulator",
             Step::Bundle => "page",
         }
     }

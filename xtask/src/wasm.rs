@@ -3,30 +3,25 @@
 //! The standard library for the target comes from rustup. Where rustup cannot download it, Debian's
 //! `rustc-web` compiles it from source.
 
-use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::apt::{self, apt};
+use crate::bindgen;
 use crate::progress::{Progress, Step};
-use crate::shell::{Result, cargo, output, root, run, succeeds};
+use crate::shell::{Result, cargo, output, root, succeeds};
 use crate::stamp::Stamp;
 
 pub const TARGET: &str = "wasm32-unknown-unknown";
-/// The profile in the workspace's `Cargo.toml`.
-const PROFILE: &str = "wasm";
 /// The compiler of Debian's package `rustc-web`.
 pub const DEBIAN_RUSTC: &str = "/usr/bin/rustc";
-/// Separate target directories, so that these builds do not wait for each other's locks.
+/// A separate target directory, so that other builds do not wait for its lock.
 const MODULE_TARGET_DIR: &str = "target/wasm";
-const BINDGEN_TARGET_DIR: &str = "target/bindgen";
 /// The directory from which the web UI imports the WebAssembly module.
 const BINDINGS_DIR: &str = "www/src/engine/wasm";
 /// A WebAssembly linker that is new enough for `rustc-web`.
 const DEBIAN_LINKER: &str = "/usr/bin/wasm-ld-19";
 const BUILD_STD: &str = "-Zbuild-std=std,panic_abort";
-/// The name of a program in `xtask/bindgen`, and of the feature that it needs.
-const TEST_RUNNER: &str = "test-runner";
 
 /// A WebAssembly module of the page.
 #[derive(Clone, Copy)]
@@ -35,34 +30,60 @@ pub enum Module {
     LogReader,
 }
 
-/// Builds both modules and their bindings, for the tests.
-pub fn build() -> Result {
-    let progress = Progress::new();
-    build_simulator(&progress)?;
-    build_log_reader(&progress)
+/// How the modules are compiled. The workspace's `Cargo.toml` defines the profiles.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Profile {
+    Published,
+    /// For the shortest first build.
+    Lab,
+    /// For the shortest build after an edit.
+    Incremental,
 }
 
-/// Compiles the simulator and wasm-bindgen in parallel, and generates the bindings.
-pub fn build_simulator(progress: &Progress) -> Result {
+impl Profile {
+    fn name(self) -> &'static str {
+        match self {
+            Profile::Published => "wasm",
+            Profile::Lab | Profile::Incremental => "lab",
+        }
+    }
+}
+
+/// Builds both modules and their bindings.
+pub fn build(profile: Profile) -> Result {
+    build_with(&Progress::new(), profile)
+}
+
+/// Compiles the modules and wasm-bindgen in parallel, and generates the bindings.
+pub fn build_with(progress: &Progress, profile: Profile) -> Result {
     std::thread::scope(|scope| {
-        let bindgen = scope.spawn(|| progress.step(Step::Bindgen, || compile_bindgen(progress)));
-        progress.step(Step::Simulator, || {
-            Module::Simulator.compile(progress)?;
-            bindgen.join().expect("the thread does not panic")?;
-            Module::Simulator.generate_bindings(progress)
+        let generator = scope.spawn(|| progress.step(Step::Bindgen, || bindgen::build(progress)));
+        progress.step(Step::Modules, || {
+            compile(progress, profile)?;
+            generator.join().expect("the thread does not panic")?;
+            Module::ALL.iter().try_for_each(|module| module.generate_bindings(progress, profile))
         })
     })
 }
 
-/// Compiles the log reader and generates its bindings. [`build_simulator`] must have run.
-pub fn build_log_reader(progress: &Progress) -> Result {
-    progress.step(Step::LogReader, || {
-        Module::LogReader.compile(progress)?;
-        Module::LogReader.generate_bindings(progress)
+fn compile(progress: &Progress, profile: Profile) -> Result {
+    if profile != Profile::Published {
+        let mut build = wasm_cargo("build", profile)?;
+        build.args(Module::ALL.iter().flat_map(|module| ["--package", module.package()]));
+        return progress.run(Step::Modules, &mut build);
+    }
+
+    // Cargo optimizes at link time only if a package builds no Rust library besides.
+    Module::ALL.iter().try_for_each(|module| {
+        let mut build = wasm_cargo("rustc", profile)?;
+        build.args(["--package", module.package(), "--lib", "--crate-type", "cdylib"]);
+        progress.run(Step::Modules, &mut build)
     })
 }
 
 impl Module {
+    pub const ALL: [Module; 2] = [Module::Simulator, Module::LogReader];
+
     /// Returns the path of a file that is written after the bindings.
     pub fn stamp_path(self) -> PathBuf {
         root().join(BINDINGS_DIR).join(format!("{}.stamp", self.package()))
@@ -75,68 +96,36 @@ impl Module {
         }
     }
 
-    fn step(self) -> Step {
-        match self {
-            Module::Simulator => Step::Simulator,
-            Module::LogReader => Step::LogReader,
-        }
-    }
-
-    fn compile(self, progress: &Progress) -> Result {
-        let mut build = wasm_cargo("rustc")?;
-        build.args(["--package", self.package(), "--lib", "--crate-type", "cdylib"]);
-        progress.run(self.step(), &mut build)
-    }
-
     /// Writes the module and its bindings into the page's sources, unless they are up to date.
-    fn generate_bindings(self, progress: &Progress) -> Result {
+    fn generate_bindings(self, progress: &Progress, profile: Profile) -> Result {
         let file = self.package().replace('-', "_") + ".wasm";
-        let module = root().join(MODULE_TARGET_DIR).join(TARGET).join(PROFILE).join(file);
+        let module = root().join(MODULE_TARGET_DIR).join(TARGET).join(profile.name()).join(file);
         Stamp::new(self.stamp_path(), std::slice::from_ref(&module), "").run_if_outdated(|| {
-            let mut bindgen = Command::new(tool_path("bindgen"));
-            progress.run(self.step(), bindgen.arg(&module).arg(root().join(BINDINGS_DIR)))
+            let mut generate = bindgen::command(&module, &root().join(BINDINGS_DIR));
+            progress.run(Step::Modules, &mut generate)
         })
     }
 }
 
-/// Compiles the test runner of wasm-bindgen.
-pub fn build_test_runner() -> Result {
-    let mut build = tool_build_command();
-    run(build.args(["--quiet", "--features", TEST_RUNNER, "--bin", TEST_RUNNER]))
-}
-
 /// Returns the command that runs the tests of `zablab-wasm` as WebAssembly, in Node. They share the
 /// module's profile, and thus its compiled libraries.
-pub fn test_command() -> Result<Command> {
-    let mut test = wasm_cargo("test")?;
-    test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool_path(TEST_RUNNER));
+pub fn test_command(profile: Profile) -> Result<Command> {
+    let mut test = wasm_cargo("test", profile)?;
+    test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", bindgen::test_runner());
     test.args(["--package", Module::Simulator.package(), "--lib"]);
     // The libraries are already optimized. Optimizing them again at link time would not pay off.
-    test.arg(format!("--config=profile.{PROFILE}.package.zablab-wasm.opt-level=0"));
+    test.arg(format!("--config=profile.{}.package.zablab-wasm.opt-level=0", profile.name()));
     Ok(test)
 }
 
-fn compile_bindgen(progress: &Progress) -> Result {
-    progress.run(Step::Bindgen, &mut tool_build_command())
-}
-
-/// Returns `cargo build` for the tools in `xtask/bindgen`.
-fn tool_build_command() -> Command {
-    let mut build = cargo();
-    build.args(["build", "--locked", "--manifest-path", "xtask/bindgen/Cargo.toml"]);
-    build.args(["--target-dir", BINDGEN_TARGET_DIR]);
-    build
-}
-
-fn tool_path(name: &str) -> PathBuf {
-    root().join(BINDGEN_TARGET_DIR).join(format!("debug/{name}{EXE_SUFFIX}"))
-}
-
 /// Returns a cargo command for WebAssembly, with a compiler that has the target's standard library.
-fn wasm_cargo(subcommand: &str) -> Result<Command> {
+fn wasm_cargo(subcommand: &str, profile: Profile) -> Result<Command> {
     let mut cargo = cargo();
-    cargo.args([subcommand, "--locked", "--profile", PROFILE]);
+    cargo.args([subcommand, "--locked", "--profile", profile.name()]);
     cargo.args(["--target", TARGET, "--target-dir", MODULE_TARGET_DIR]);
+    if profile == Profile::Incremental {
+        cargo.arg("--config=profile.lab.incremental=true");
+    }
     // Override any compiler flags that are meant for the host target.
     cargo.env("CARGO_ENCODED_RUSTFLAGS", "");
 

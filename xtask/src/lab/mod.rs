@@ -81,32 +81,18 @@ fn start(arguments: &[String], offers_live: bool) -> Result<(Server, Arc<Progres
     Ok((server, progress))
 }
 
-/// Builds the lab, serves it, and returns its directory. Prints `ready` as soon as it can be used.
-/// After a failure, the preview or the status page stays in place.
+/// Builds the lab, serves it, prints `ready`, and returns its directory. After a failure, the
+/// status page stays in place.
 fn build(server: &Server, progress: &Progress, ready: &str) -> Option<PathBuf> {
-    let mut preview = None;
-    let built = page::build_with_preview(progress, |directory| {
-        server.publish_preview(directory);
-        println!("{ready}");
-        preview = Some(directory.to_owned());
-    });
-
-    match built {
+    match page::build_for_lab(progress) {
         Ok(page) => {
             server.publish(&page);
-            if preview.is_none() {
-                println!("{ready}");
-            }
+            println!("{ready}");
             Some(page)
         }
         Err(error) => {
-            let part = if preview.is_some() { "log reader" } else { "lab" };
-            eprintln!("cannot build the {part}: {error}\nfix the error and run this command again");
-            if let Some(preview) = &preview {
-                // This answers the requests that wait for the missing files.
-                server.publish(preview);
-            }
-            preview
+            eprintln!("cannot build the lab: {error}\nfix the error and run this command again");
+            None
         }
     }
 }

@@ -19,7 +19,7 @@ const IO_TIMEOUT: Duration = Duration::from_secs(30);
 /// Windows takes seconds to refuse a connection to a free port.
 const CONNECT_TIMEOUT: Duration = Duration::from_millis(200);
 
-/// A running server. It serves the status page until it has a preview or the whole page.
+/// A running server. It serves the status page until the page is built.
 pub struct Server {
     address: SocketAddr,
     site: Arc<Site>,
@@ -27,7 +27,6 @@ pub struct Server {
 
 struct Site {
     progress: Arc<Progress>,
-    preview: OnceLock<PathBuf>,
     page: OnceLock<PathBuf>,
     /// Whether `zablab up` will take over the port, so that the lab should link to live mode.
     offers_live: bool,
@@ -46,12 +45,7 @@ impl Server {
         let listener = TcpListener::bind(requested).map_err(failed)?;
         let address = listener.local_addr().map_err(failed)?;
 
-        let site = Arc::new(Site {
-            progress,
-            preview: OnceLock::new(),
-            page: OnceLock::new(),
-            offers_live,
-        });
+        let site = Arc::new(Site { progress, page: OnceLock::new(), offers_live });
         let server = Server { address, site: Arc::clone(&site) };
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
@@ -65,11 +59,6 @@ impl Server {
 
     pub fn url(&self) -> String {
         format!("http://{}/", self.address)
-    }
-
-    /// Serves the files of `preview`. A request for any other file waits for [`Server::publish`].
-    pub fn publish_preview(&self, preview: &Path) {
-        self.site.preview.get_or_init(|| preview.to_owned());
     }
 
     /// Serves the files of `page` from now on.
@@ -140,10 +129,6 @@ impl Site {
         if let Some(page) = self.page.get() {
             return fs::read(page.join(name)).ok();
         }
-        if let Some(preview) = self.preview.get() {
-            let file = fs::read(preview.join(name));
-            return file.or_else(|_| fs::read(self.page.wait().join(name))).ok();
-        }
         let mut files = status::status_page_files(&self.progress).into_iter();
         files.find(|(file, _)| *file == name).map(|(_, text)| text.into_bytes())
     }
@@ -212,18 +197,6 @@ mod tests {
         server.publish(&root().join("www"));
         assert!(index().contains("id=\"app\"") && index().contains("Server-Timing: live\r\n"));
         assert!(request(&server, "HEAD /", "[::1]:80").ends_with("close\r\n\r\n"));
-    }
-
-    #[test]
-    fn a_file_that_the_preview_lacks_is_served_once_the_page_is_complete() {
-        let server = Server::start(0, Arc::new(Progress::new()), false).expect("a free port");
-        server.publish_preview(&root().join("www/public"));
-        let mut waiting = TcpStream::connect(server.address).expect("the server listens");
-        write!(waiting, "GET /csp.txt HTTP/1.1\r\n\r\n").expect("the connection is open");
-        assert!(request(&server, "GET /icon.svg", "localhost").contains("<svg"));
-
-        server.publish(&root().join("www"));
-        assert!(io::read_to_string(waiting).expect("a response").contains("default-src"));
     }
 
     #[test]

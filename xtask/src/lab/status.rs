@@ -28,9 +28,7 @@ pub fn write(progress: &Progress, directory: &Path) -> Result<PathBuf> {
 }
 
 fn render(progress: &Progress) -> String {
-    let mut statuses = progress.statuses();
-    // The first build opens the lab without waiting for the log reader.
-    statuses.retain(|(step, status)| *step != Step::LogReader || status.state != State::Waiting);
+    let statuses = progress.statuses();
     let steps: String = statuses.iter().map(|(step, status)| render_step(*step, status)).collect();
     if let Some((_, failed)) = statuses.iter().find(|(_, status)| status.state == State::Failed) {
         let title = bilingual_html("The build failed", "构建失败");
@@ -44,8 +42,8 @@ fn render(progress: &Progress) -> String {
 
     let title = bilingual_html("Building the lab", "正在构建实验室");
     let advice = bilingual_html(
-        "The first build takes about two minutes. The lab then opens here automatically.",
-        "首次构建大约需要两分钟，完成后会自动打开。",
+        "The first build takes a few minutes. The lab then opens here automatically.",
+        "首次构建需要几分钟，完成后会自动打开。",
     );
     let seconds = progress.elapsed().as_secs();
     let time = format!("{}:{:02}", seconds / 60, seconds % 60);
@@ -56,8 +54,7 @@ fn render_step(step: Step, status: &Status) -> String {
     let name = match step {
         Step::Packages => bilingual_html("Install npm packages", "安装 npm 依赖"),
         Step::Bindgen => bilingual_html("Compile wasm-bindgen", "编译 wasm-bindgen"),
-        Step::Simulator => bilingual_html("Compile the simulator", "编译模拟器"),
-        Step::LogReader => bilingual_html("Compile the log reader", "编译日志解读程序"),
+        Step::Modules => bilingual_html("Compile the simulator", "编译模拟器"),
         Step::Bundle => bilingual_html("Bundle the page", "打包页面"),
     };
     let (class, detail) = match status.state {

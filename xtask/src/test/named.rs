@@ -14,7 +14,7 @@ use super::task::{Context, Options};
 use crate::page::{self, Edition};
 use crate::progress::Progress;
 use crate::shell::{Result, cargo, root};
-use crate::wasm;
+use crate::wasm::{self, Profile};
 use crate::{binary, install, stamp};
 
 /// A program that contains tests.
@@ -53,7 +53,8 @@ fn target_of(file: &Path, name: &str) -> Option<Target> {
     }
 
     let package = file.ancestors().find(|dir| dir.join("Cargo.toml").exists())?;
-    let parts: Vec<&str> = file.strip_prefix(package).ok()?.iter().flat_map(|it| it.to_str()).collect();
+    let parts: Vec<&str> =
+        file.strip_prefix(package).ok()?.iter().flat_map(|it| it.to_str()).collect();
     let options = match parts[..] {
         ["src", "bin", program, ..] => vec!["--bin", program.trim_end_matches(".rs")],
         ["src", ..] if package.join("src/lib.rs").exists() => vec!["--lib"],
@@ -89,7 +90,7 @@ fn command_for(target: &Target, name: &str) -> Result<Command> {
         }
         Target::Node => {
             page::ensure_npm_packages()?;
-            wasm::build()?;
+            wasm::build(Profile::Incremental)?;
             plan::npm("test")
         }
         Target::Browser => {

@@ -7,7 +7,7 @@ use super::part::Part;
 use super::task::{Context, Task};
 use super::{python, readme, rust, rustdoc};
 use crate::shell::{Result, cargo, root};
-use crate::{install, page, tidy, upgrade, wasm};
+use crate::{bindgen, install, page, tidy, upgrade, wasm};
 
 /// The name and description of each layer.
 pub const LAYERS: [(&str, &str); 12] = [
@@ -64,13 +64,13 @@ pub const TASKS: &[Task] = &[
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
     })),
-    after_up(setup("module", &[], |_| wasm::build())),
+    after_up(setup("module", &[], |it| wasm::build(it.page.profile()))),
     setup("bundle", &["npm", "module"], |it| match it.part {
         Part::Sample | Part::Whole => page::bundle(it.page),
-        Part::Rest => page::compress_local_edition(),
+        Part::Rest => page::bundle_for_tests(),
     }),
     after_up(setup("build", &[], rust::build)),
-    after_up(setup("test-runner", &["module"], |_| wasm::build_test_runner())),
+    after_up(setup("test-runner", &["module"], |_| bindgen::build_test_runner())),
     // It fills the time in which the tests of real servers wait for timers.
     Task {
         after: &["build"],
@@ -79,7 +79,7 @@ pub const TASKS: &[Task] = &[
     Task {
         after: &["build"],
         ..task("wasm", "bindings", &["npm", "test-runner"], |it| {
-            it.run_tests([wasm::test_command()?])
+            it.run_tests([wasm::test_command(it.page.profile())?])
         })
     },
     sampled(task("process", "process", &["build", "curl", "strace", "sandbox"], rust::process)),

@@ -8,14 +8,8 @@ use crate::test::{IGNORED_TEST_DIRS, TEST_DIRS};
 const SELECTOR: &str = "www/tests/support/part.ts";
 /// The benchmarks use Vitest too, but assert nothing.
 const BENCHMARKS: &str = "tests/browser/bench";
-const RUST_TEST_DIRS: [&str; 6] = [
-    "core/tests",
-    "explain/tests",
-    "sim/tests",
-    "tests/integration",
-    "tests/process",
-    "tests/src",
-];
+const RUST_TEST_DIRS: [&str; 6] =
+    ["core/tests", "explain/tests", "sim/tests", "tests/integration", "tests/process", "tests/src"];
 /// The packages outside the workspace, whose tests cargo does not build.
 const OTHER_WORKSPACES: [&str; 3] = ["tests/fuzz", "tests/process/clients", "xtask/bindgen"];
 /// The ways to skip a test in Vitest.
