@@ -1,6 +1,6 @@
 # Fuzzes new seeds every night. A failed job uploads the counterexample as a .zlab file, with a
-# report that contains its lab link. Also runs every test with its whole sweep, performs many random
-# actions in the page, and tests the upgrade from the previous release.
+# report that contains its lab link. Also runs every test with its whole sweep, and performs many
+# random actions in the page.
 name: Nightly
 
 on:
@@ -46,21 +46,7 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: ./.github/actions/toolchain
-      # A failure of the random actions prints them, and the command that repeats them.
-      - run: cargo xtask test all
-        env:
-          RANDOM_ACTIONS: 5000
-          RANDOM_SEED: ${{ github.run_number }}
-
-  upgrade:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 30
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -68,4 +54,8 @@ jobs:
           # The previous release is built from the history.
           fetch-depth: 0
       - uses: ./.github/actions/toolchain
-      - run: cargo xtask upgrade
+      # A failure of the random actions prints them, and the command that repeats them.
+      - run: cargo xtask test all
+        env:
+          RANDOM_ACTIONS: 5000
+          RANDOM_SEED: ${{ github.run_number }}

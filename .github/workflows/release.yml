@@ -25,6 +25,8 @@ jobs:
           # The previous release is built from the history.
           fetch-depth: 0
       - uses: ./.github/actions/toolchain
+        with:
+          cache: "false"
       - run: cargo xtask upgrade
 
   package:
@@ -44,6 +46,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
+        with:
+          cache: "false"
       # Builds the archive, the Python wheel and, on Linux, the Debian package.
       - run: cargo xtask package
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -61,6 +65,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
+        with:
+          cache: "false"
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           pattern: package-*
@@ -89,6 +95,8 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/toolchain
+        with:
+          cache: "false"
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:
           name: release

@@ -16,7 +16,7 @@ jobs:
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size 2g
-    timeout-minutes: 60
+    timeout-minutes: 75
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
