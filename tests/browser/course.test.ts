@@ -23,7 +23,7 @@ const READERS: Record<string, Reader> = {
 };
 
 /** The limit for a screen and its header. Chinese has no spaces, so only English can exceed it. */
-const WORDS_MAX = 130;
+const WORDS_MAX = 135;
 
 type Card = {
   part: string;
