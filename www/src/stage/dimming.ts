@@ -6,11 +6,17 @@ import type { Subject } from "./subject";
 /** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/tokens.test.ts). */
 export const DIMMED = { entry: 0.66, host: 0.75 };
 
-/** The hosts that stand out: those of a caption or a step's `@focus`, or else those of the text. */
+/** The hosts of a text's `@focus`, with the ends of its links. Links alone dim no host. */
+export function focusedHosts(subject: Pick<Subject, "focus"> | null | undefined): Set<Host> {
+  const { hosts = [], links = [] } = subject?.focus ?? {};
+  return new Set(hosts.length > 0 ? [...hosts, ...links.flat()] : []);
+}
+
+/** The hosts that stand out: those of a caption or an action, or else those of the `@focus`. */
 export const litHosts = (
-  focus: ReadonlySet<Host> | null | undefined,
+  highlighted: ReadonlySet<Host> | null | undefined,
   subject: Subject,
-): ReadonlySet<Host> => (focus?.size ? focus : subject.hosts);
+): ReadonlySet<Host> => (highlighted?.size ? highlighted : focusedHosts(subject));
 
 /** Returns a test for what to dim. A view that has drawn nothing of `focus` dims nothing. */
 export function isOutside<T>(focus: ReadonlySet<T>, drawn: readonly T[]): (item: T) => boolean {

@@ -1,6 +1,7 @@
 import type { Host, Sid } from "../engine/types";
 import { formatZxid } from "../i18n/format";
 import type { Name } from "../i18n/parts";
+import type { Focus } from "./focus";
 
 export const EVIDENCE_KINDS = [
   "tally",
@@ -31,6 +32,8 @@ export type Subject = {
   /** Log entries, in the form of `formatZxid`. */
   zxids: readonly string[];
   paths: readonly string[];
+  /** What the text's author emphasizes. The names above dim and frame nothing. */
+  focus?: Focus | undefined;
   evidence?: ChosenEvidence | null;
   /** The messages and concepts that a story's text uses. A view leaves out the others. */
   terms?: readonly string[] | undefined;

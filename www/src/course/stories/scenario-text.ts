@@ -6,6 +6,7 @@ import type { SweepQuestion } from "../../engine/types";
 import type { Language } from "../../i18n/language";
 import type { Name, RichPart } from "../../i18n/parts";
 import type { Arrangement } from "../../stage/ensemble/layout/types";
+import type { Focus } from "../../stage/focus";
 import type { ChosenEvidence } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
 
@@ -35,6 +36,8 @@ export type MomentText = Article & {
   parts: Record<Language, RichPart[]>;
   /** What the English title and paragraphs name, each once. */
   names: Name[];
+  /** What the picture emphasizes. Without it, nothing is dimmed or framed. */
+  focus?: Focus | undefined;
   /** The protocol's terms in them, and the messages of `@show`. Without it, all is drawn. */
   terms?: string[];
 };
@@ -50,6 +53,8 @@ export type ScenarioText = Article & {
   setupSteps: number;
   /** The question that the sweeps of this run answer. */
   about?: SweepQuestion | undefined;
+  /** The action of the fault that What if? opens on, such as `crash 3`. */
+  fault?: string | undefined;
   /** The last screen of a story. */
   sweep: DeclaredTopic | null;
   /** The scenario that the last screen plays beside the story, instead of a sweep. */

@@ -5,9 +5,10 @@ import type { Topic } from "./what-if.svelte";
 
 /** Returns null if the run has no such fault or value. */
 export function choiceFor(topic: Topic, variables: Variables, cursor: number): SweepChoice | null {
-  // A fault at time 0 only sets the run up, so it is not the default.
-  const afterSetup = variables.faults.find(({ at_us }) => at_us > 0)?.first ?? 0;
-  const fault = faultIndex(variables, topic.fault ?? Math.max(cursor, afterSetup));
+  const fault =
+    topic.fault === undefined
+      ? defaultFault(topic, variables, cursor)
+      : faultIndex(variables, topic.fault);
   if (topic.value === undefined) return fault === null ? null : { fault };
 
   const named = variables.values.filter(
@@ -26,7 +27,17 @@ export function valueChoice({ name, fault }: Variables["values"][number]): Sweep
   return fault === null ? { value: name } : { value: name, fault };
 }
 
-function faultIndex({ faults }: Variables, wanted: number | string): number | null {
+function defaultFault(topic: Topic, variables: Variables, cursor: number): number | null {
+  const preferred = topic.preferredFault ? faultIndex(variables, topic.preferredFault) : null;
+  if (preferred !== null) return preferred;
+
+  // A fault at time 0 only sets the run up, so it is not the default.
+  const afterSetup = variables.faults.find(({ at_us }) => at_us > 0)?.first ?? 0;
+  return faultIndex(variables, Math.max(cursor, afterSetup));
+}
+
+/** `wanted` has the forms of `Topic.fault`. Of several faults that match, it names the last. */
+export function faultIndex({ faults }: Variables, wanted: number | string): number | null {
   if (typeof wanted === "string") {
     const index = faults.findLastIndex(({ keyword, head, action }) =>
       [keyword, head, action].includes(wanted),

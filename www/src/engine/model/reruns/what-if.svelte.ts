@@ -7,13 +7,16 @@ import type { SweepChoice } from "../record/branching-run";
 export type Topic = {
   /**
    * A position at or after the fault, or its action: the keyword, the keyword with its host or
-   * link, such as `crash 3`, or the whole line. The default is the cursor's position.
+   * link, such as `crash 3`, or the whole line. The default is `preferredFault`, or else the
+   * cursor's position.
    */
   fault?: number | string | undefined;
   /** `any` is the fault's own number, or else the first one that the run has. */
   value?: VariableName | "any" | undefined;
   /** The setting that `any` stands for, if the run has it. */
   preferred?: VariableName | undefined;
+  /** The action of the default fault, if the run has it. */
+  preferredFault?: string | undefined;
   measure?: NonNullable<SweepResult["measure"]> | undefined;
   /** The question to answer. The default is that of `harm`, or else the simulator chooses one. */
   about?: SweepQuestion | undefined;
@@ -37,6 +40,8 @@ export class WhatIf {
   storyQuestion: SweepQuestion | undefined;
   /** The number that the open story varies at its end. */
   storyValue: VariableName | undefined;
+  /** The action of the fault that the open story is about, until the reader changes the run. */
+  storyFault: string | undefined;
   /** The id of the harm that the reader has chosen in Why?, which takes precedence. */
   chosenHarm: string | undefined;
 
@@ -61,7 +66,8 @@ export class WhatIf {
   open(topic: Topic): void {
     const harm = topic.harm ?? this.chosenHarm;
     const about = topic.about ?? (harm === undefined ? this.storyQuestion : undefined);
-    if (this.isOffered) this.topic = { ...topic, about, harm, preferred: this.storyValue };
+    const preferences = { preferred: this.storyValue, preferredFault: this.storyFault };
+    if (this.isOffered) this.topic = { ...topic, about, harm, ...preferences };
   }
 
   close(): void {
