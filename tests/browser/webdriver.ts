@@ -14,6 +14,14 @@ const DRIVER = process.env["WEBKIT_DRIVER"] ?? "/usr/bin/WebKitWebDriver";
 /** The key under which WebDriver returns an element. */
 const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 const POLLING = { timeout: PATIENCE_MS, interval: 100 };
+/** Longer than the driver's own limit for a script, whose error says more. */
+const COMMAND_DEADLINE_MS = 40_000;
+const COMMAND_LENGTH_MAX = 200;
+/**
+ * By default, an X server resets when its last client has left, and drops any client that is just
+ * connecting. The driver would wait forever for a browser that has exited for that reason.
+ */
+const DISPLAY_OPTIONS = ["-noreset", "-screen", "0", "1600x1200x24"];
 
 /** A browser window. Its methods wait for their elements. */
 export class Session {
@@ -106,11 +114,23 @@ function collectErrors(): void {
   console.warn = (...parts: unknown[]) => errors.push(`console warning: ${parts.join(" ")}`);
 }
 
-export async function send<Value>(method: string, url: string, body?: object): Promise<Value> {
-  const response = await fetch(url, { method, body: body ? JSON.stringify(body) : null });
-  const { value } = (await response.json()) as { value: Value };
-  if (!response.ok) throw new Error(`${method} ${url} failed: ${JSON.stringify(value)}`);
-  return value;
+/** Sends a command. The driver has no limit for most, so this rejects if one takes too long. */
+async function send<Value>(method: string, url: string, parameters?: object): Promise<Value> {
+  const body = parameters ? JSON.stringify(parameters) : null;
+  const command = `${method} ${url} ${body?.slice(0, COMMAND_LENGTH_MAX) ?? ""}`.trim();
+  const signal = AbortSignal.timeout(COMMAND_DEADLINE_MS);
+  try {
+    const response = await fetch(url, { method, body, signal });
+    const { value } = (await response.json()) as { value: Value };
+    if (!response.ok) throw new Error(`${command} failed: ${JSON.stringify(value)}`);
+    return value;
+  } catch (error) {
+    if (!signal.aborted) throw error;
+    const seconds = COMMAND_DEADLINE_MS / 1000;
+    throw new Error(`WebKitWebDriver did not answer within ${seconds} s: ${command}`, {
+      cause: error,
+    });
+  }
 }
 
 export type WebKit = {
@@ -121,7 +141,7 @@ export type WebKit = {
 
 /** Starts the driver on a virtual display, because WebKitGTK has no headless mode. */
 export async function startWebKit(): Promise<WebKit> {
-  const display = spawn("Xvfb", ["-displayfd", "3", "-screen", "0", "1600x1200x24"], {
+  const display = spawn("Xvfb", ["-displayfd", "3", ...DISPLAY_OPTIONS], {
     stdio: ["ignore", "ignore", "ignore", "pipe"],
   });
   let driver: ChildProcess | undefined;
