@@ -312,13 +312,15 @@ describe("content", () => {
     );
     const scene = sceneOf(switched);
     expect(textOf(scene, "s3")).toMatch(
-      /epoch 1 zxid 1:122 S3 epoch 1 zxid 1:123 S1 adopted from S1/,
+      /epoch 1 zxid 1:122 for S3 epoch 1 zxid 1:123 for S1 adopted from S1/,
     );
     expect(countsOf(scene)).toEqual(["S3 counts 2 of 3 votes for S1: a quorum"]);
-    expect(scene.arrows).toEqual([]);
-    expect(sceneOf(switched, RING).arrows).toContainEqual(
-      expect.objectContaining({ from: "s3", to: "s1" }),
-    );
+    for (const stage of [DESKTOP, RING, STAGES["390x844"]]) {
+      const arrows = sceneOf(switched, stage).arrows.map(({ key, to }) => `${key} ${to}`);
+      expect(arrows).toEqual(["vote s1 s1", "vote s3 s1"]);
+    }
+    const { notes, column } = defined(scene.layout.servers.get("s3"));
+    expect(notes.y).toBeLessThan(defined(column).y);
   });
 
   test("distinguishes the true holder of a resource from an expired one", async () => {

@@ -16,8 +16,14 @@ import {
 import { type Cell, cellOf, type Layout } from "./layout";
 import { slotsOf } from "./layout/cell";
 
-/** `points` approximates the curve as a polyline. `inset` is what a piece hides of each end. */
-export type Track = Curve & { points: Point[]; length: number; inset: number };
+export type Track = Curve & {
+  /** The curve as a polyline. */
+  points: Point[];
+  length: number;
+  /** The shares at which the curve leaves the sender's rim, and reaches the receiver's. */
+  first: number;
+  last: number;
+};
 
 /** The name of a link, which is the same for both directions. */
 export const linkName = (a: Host, b: Host): string => (a < b ? `${a} ${b}` : `${b} ${a}`);
@@ -32,8 +38,9 @@ const CLEARANCE = 5;
 /** The costs of entering a piece and of leaving the stage, as lengths of link behind text. */
 const PIECE_COST = 4;
 const OUTSIDE_COST = 1000;
-/** A pawn hides no more of a link than this. */
-const INSET_MAX = 26;
+/** The radius of a server's piece as a share of its size, and the most that a pawn hides. */
+const SERVER_RIM = 0.42;
+const PAWN_RIM_MAX = 26;
 /** The height of the arc between neighbors, as a share of the highest one. */
 const LOWEST_ARC = 0.58;
 
@@ -52,9 +59,7 @@ export function pointBeside(track: Track, share: number, offset: number): Point 
 
 /** The part between the pieces, because a dimmed piece is translucent. */
 export function trackPath(track: Track): string {
-  const hidden = (control: Point): number =>
-    Math.min(0.45, track.inset / (2 * distance(control, track.via) || 1));
-  const [first, last] = [hidden(track.from), 1 - hidden(track.to)];
+  const { first, last } = track;
   const [from, to] = [pointAt(track, first), pointAt(track, last)];
   const via = between(
     between(track.from, track.via, first),
@@ -79,13 +84,25 @@ const reversed = (track: Track): Track => ({
   from: track.to,
   to: track.from,
   points: [...track.points].reverse(),
+  first: 1 - track.last,
+  last: 1 - track.first,
 });
 
-function trackOf({ metrics }: Layout, curve: Curve): Track {
+/** How much of a link is hidden at one of its ends. Nothing is at the edge of a card. */
+function insetAt({ metrics, servers, clients }: Layout, end: Point): number {
+  const standsThere = (cells: Layout["servers"]): boolean =>
+    [...cells.values()].some(({ anchor }) => distance(anchor, end) < 1);
+  if (standsThere(servers)) return SERVER_RIM * metrics.piece;
+  return standsThere(clients) ? Math.min(SERVER_RIM * metrics.piece, PAWN_RIM_MAX) : 0;
+}
+
+function trackOf(layout: Layout, curve: Curve): Track {
   const isStraight = distance(curve.via, between(curve.from, curve.to, 0.5)) < 0.01;
   const points = sampled(curve, isStraight ? 1 : SAMPLES);
   const length = segmentsOf(points).reduce((sum, [a, b]) => sum + distance(a, b), 0);
-  return { ...curve, points, length, inset: Math.min(0.42 * metrics.piece, INSET_MAX) };
+  const hidden = (end: Point): number =>
+    Math.min(0.45, insetAt(layout, end) / (2 * distance(end, curve.via) || 1));
+  return { ...curve, points, length, first: hidden(curve.from), last: 1 - hidden(curve.to) };
 }
 
 function route(layout: Layout, a: Host, b: Host): Track | null {
@@ -105,17 +122,25 @@ function withMovedEnds(layout: Layout, track: Track, from: Point, to: Point): Tr
   return trackOf(layout, { from, via, to });
 }
 
+/** The places of the hosts that stand in one line with a point, along that line. */
+function placesInLine({ shape, servers, clients }: Layout, point: Point): number[] {
+  const anchors = [...servers.values(), ...clients.values()].map(({ anchor }) => anchor);
+  if (shape === "rows") return anchors.map(({ y }) => y);
+  return anchors.filter(({ y }) => y === point.y).map(({ x }) => x);
+}
+
+/** The number of hosts between two that stand in a line. */
+export function hostsBetween(layout: Layout, from: Point, to: Point): number {
+  const along = layout.shape === "rows" ? "y" : "x";
+  const isBetween = (place: number): boolean => (place - from[along]) * (place - to[along]) < 0;
+  return placesInLine(layout, from).filter(isBetween).length;
+}
+
 /** An arc is higher the more hosts it spans, so that the arcs of one host end apart. */
 function arc(layout: Layout, from: Point, to: Point): Track {
-  const { shape, servers, clients, arcRoom } = layout;
-  const along = shape === "rows" ? "y" : "x";
-  const cells = [...servers.values(), ...clients.values()].filter(
-    ({ anchor }) => shape === "rows" || anchor.y === from.y,
-  );
-  const spanned = cells.filter(
-    ({ anchor }) => (anchor[along] - from[along]) * (anchor[along] - to[along]) < 0,
-  );
-  const share = Math.sqrt(spanned.length / Math.max(1, cells.length - 2));
+  const { shape, arcRoom } = layout;
+  const most = Math.max(1, placesInLine(layout, from).length - 2);
+  const share = Math.sqrt(hostsBetween(layout, from, to) / most);
   const offset = 2 * (arcRoom - 4) * (LOWEST_ARC + (1 - LOWEST_ARC) * share);
   const { x, y } = between(from, to, 0.5);
   return trackOf(layout, {

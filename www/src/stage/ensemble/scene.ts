@@ -16,6 +16,7 @@ import { beliefs, ownPicture } from "./see-as-host";
 import { drawSites } from "./sites";
 import { violationMarks } from "./violation-marks";
 import { voteArrows } from "./vote-arrows";
+import { showsVoteCards } from "./vote-notes";
 
 /** The line-up is for a small ensemble, because all of its links share the room above it. */
 const LINE_UP_MAX = 5;
@@ -43,6 +44,7 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
     seats,
     otherSeats,
     column: isPaxos ? "acceptor" : hasLogs ? "log" : null,
+    hasVoteCards: showsVoteCards(hidden),
     countLines: isPaxos ? 2 : Number(hasCount),
     keptClients: subject
       ? picture.clients
@@ -67,8 +69,7 @@ export function buildScene(
   const picture = viewpoint ? ownPicture(whole, viewpoint) : whole;
   const partition = overlay?.partition?.(layout, picture) ?? partitionOf(layout);
   const links = viewpoint ? [] : linksOf(layout, picture, partition);
-  const hasArrows = layout.shape === "ring" || hidden.includes("names");
-  const arrows = hasArrows && !hidden.includes("votes") ? voteArrows(layout, picture.servers) : [];
+  const arrows = hidden.includes("votes") ? [] : voteArrows(layout, picture.servers);
   const labels = faultLabels({ layout, links, arrows }, picture);
 
   const ballots = ballotsOf(picture);

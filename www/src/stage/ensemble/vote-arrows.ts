@@ -1,16 +1,29 @@
-// The current vote of each LOOKING server, as a curved arrow to its candidate or a loop to itself.
+// The current vote of each LOOKING server, as an arrow to its candidate or a loop to itself.
 import type { Host, ServerFrame } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import type { Mark, Point } from "../pieces/marks";
 import { cachePer } from "../../ui/cache";
+import type { Curve } from "./curves";
 import { between, distance, linePath } from "./geometry";
 import type { Cell, Layout } from "./layout";
-import { pointBeside, trackBetween } from "./link-routes";
+import { hostsBetween, pointBeside, trackBetween } from "./link-routes";
 
-/** `points` runs from the voter to the tip of the arrow. */
-export type VoteArrow = { from: Host; to: Host; points: Point[]; marks: Mark[] };
+export type VoteArrow = {
+  /** The same for all votes of one server. */
+  key: string;
+  from: Host;
+  to: Host;
+  /** From the voter to the tip. All arrows have equally many, so that one can turn into another. */
+  points: Point[];
+  width: number;
+  marks: Mark[];
+};
 
 const SAMPLES = 28;
+const WIDTH_MIN = 2.6;
+/** The least length of a straight arrow between two neighbors. */
+const STRAIGHT_MIN = 26;
+
 /** The part of a line from one piece to another that is further than `reach` from both. */
 function shaftOf(along: (share: number) => Point, reach: number): Point[] {
   // Finds where the line leaves a piece, so that all arrows end equally close to theirs.
@@ -38,12 +51,33 @@ function loop({ anchor, loopAngle }: Cell, reach: number): Point[] {
   });
 }
 
+/** The side of an arc that faces the hosts: 1 is the right of the direction of travel. */
+const innerSide = ({ from, via, to }: Curve): number =>
+  Math.sign((to.y - from.y) * (via.x - from.x) - (to.x - from.x) * (via.y - from.y));
+
+/** Neighbors in a line are joined directly. Any other arrow runs beside its link. */
+function routeOf(layout: Layout, from: Host, to: Host, voter: Cell): Point[] {
+  const { piece, zone } = layout.metrics;
+  const reach = piece / 2;
+  const track = trackBetween(layout, from, to);
+  if (!track) return loop(voter, reach);
+
+  const isStraight =
+    layout.shape !== "ring" &&
+    hostsBetween(layout, track.from, track.to) === 0 &&
+    distance(track.from, track.to) - piece >= STRAIGHT_MIN;
+  if (isStraight) return shaftOf((share) => between(track.from, track.to, share), reach + 1);
+
+  // An arrow swings out from its link only as far as the link keeps from the other pieces.
+  const room = (zone / 2 - reach) * (layout.shape === "ring" ? 1 : innerSide(track));
+  const swing = (share: number): number => room * Math.sin(Math.PI * share);
+  return shaftOf((share) => pointBeside(track, share, swing(share)), reach);
+}
+
 const routes = cachePer<VoteArrow>(100);
 
 export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): VoteArrow[] {
-  const reach = layout.metrics.piece * 0.5;
-  // An arrow swings out from its link only as far as the link keeps from the other pieces.
-  const room = layout.metrics.zone / 2 - reach;
+  const width = Math.max(WIDTH_MIN, layout.metrics.piece / 13);
   return servers.flatMap(({ sid, up }) => {
     if (up?.role !== "Looking" || !up.vote) return [];
     const from = serverHost(sid);
@@ -51,12 +85,8 @@ export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): Vot
     const voter = layout.servers.get(from);
     if (!voter || !layout.servers.has(to)) return [];
     return routes(layout).get(`${from} ${to}`, () => {
-      const track = trackBetween(layout, from, to);
-      const swing = (share: number): number => room * Math.sin(Math.PI * share);
-      const points = track
-        ? shaftOf((share) => pointBeside(track, share, swing(share)), reach)
-        : loop(voter, reach);
-      return { from, to, points, marks: arrowMarks(points, layout.metrics.piece / 13) };
+      const points = routeOf(layout, from, to, voter);
+      return { key: `vote ${from}`, from, to, points, width, marks: arrowMarks(points, width) };
     });
   });
 }

@@ -28,15 +28,19 @@ const cachedComparisons = memoized((votes: ComparedVotes, styles: readonly CardS
   return [...stacked, ...beside];
 });
 
+export const showsVoteCards = (hidden: readonly StagePart[]): boolean =>
+  !hidden.includes("votes") && !hidden.includes("names");
+
 export function voteNotes(
   { up }: ServerFrame,
   decision: VoteDecision | undefined,
   { tile, font }: Metrics,
   hidden: readonly StagePart[],
 ): Note[] {
-  if (hidden.includes("votes") || hidden.includes("names")) return [];
+  if (!showsVoteCards(hidden)) return [];
   const styles = [
-    { height: tile, size: font, named: true },
+    { height: tile, size: font, named: true, isWorded: true },
+    { height: 20, size: 12, named: true, isWorded: true },
     { height: 20, size: 12, named: true },
     { height: 20, size: 12, named: false },
   ];

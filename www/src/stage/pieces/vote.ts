@@ -1,6 +1,7 @@
 // Votes: their fields, their cards, and a ballot paper that names the candidate.
 import type { Vote } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
+import { t } from "../../i18n/t.svelte";
 import { at, type Ink, type Mark, type Piece, sized } from "./marks";
 import { box } from "./outlines";
 import { label, textWidth } from "./text";
@@ -20,26 +21,39 @@ export const voteValues = (vote: RankedVote): Record<VoteField, string> => ({
 export const voteText = (vote: RankedVote): string =>
   `(${Object.values(voteValues(vote)).join(", ")})`;
 
-/** `named` cards say what each field is. `size` is that of their text. */
-export type CardStyle = { height: number; size: number; named: boolean };
+export type CardStyle = {
+  height: number;
+  /** The size of the text. */
+  size: number;
+  /** Whether the card says what each field is. */
+  named: boolean;
+  /** Whether it says "for S1". */
+  isWorded?: boolean;
+};
 
-const FIELD_PADDING = 5;
+const FIELD_PADDING = 4;
+/** The extra room in the round ends of a card. */
+const END_PADDING = 2;
 
-function fieldTexts(vote: RankedVote, named: boolean): string[] {
+function fieldTexts(vote: RankedVote, { named, isWorded }: CardStyle): string[] {
   const { epoch, zxid, id } = voteValues(vote);
-  return named ? [`epoch ${epoch}`, `zxid ${zxid}`, `S${id}`] : [epoch, zxid, `S${id}`];
+  const candidate = isWorded ? t("stage.vote.for", { server: `S${id}` }) : `S${id}`;
+  return named ? [`epoch ${epoch}`, `zxid ${zxid}`, candidate] : [epoch, zxid, candidate];
 }
 
 /** The left edges of the fields that suit all these votes, followed by the right edge of the last. */
-function fieldEdges(votes: readonly RankedVote[], { size, named }: CardStyle): number[] {
-  const edges = [0];
+function fieldEdges(votes: readonly RankedVote[], style: CardStyle): number[] {
+  const { size } = style;
+  const edges = [END_PADDING];
   for (const index of VOTE_FIELDS.keys()) {
-    const texts = votes.map((vote) => fieldTexts(vote, named)[index] ?? "");
+    const texts = votes.map((vote) => fieldTexts(vote, style)[index] ?? "");
     const width = Math.max(12, ...texts.map((text) => textWidth(text, { size, weight: 800 })));
     edges.push(Math.ceil((edges.at(-1) ?? 0) + width + 2 * FIELD_PADDING));
   }
   return edges;
 }
+
+const widthOf = (edges: readonly number[]): number => (edges.at(-1) ?? 0) + END_PADDING;
 
 /** With a `deciding` field, the others fade. */
 function cardMarks(
@@ -49,9 +63,9 @@ function cardMarks(
   deciding = -1,
   hasLost = false,
 ): Mark[] {
-  const { height, size, named } = style;
-  const width = edges.at(-1) ?? 0;
-  const fields = fieldTexts(vote, named).map((text, index) => {
+  const { height, size } = style;
+  const width = widthOf(edges);
+  const fields = fieldTexts(vote, style).map((text, index) => {
     const middle = ((edges[index] ?? 0) + (edges[index + 1] ?? 0)) / 2;
     const isFaded = hasLost || (deciding >= 0 && index !== deciding);
     const ink = isFaded ? { weight: 500, fill: "muted" } : { weight: 800, fill: "text" };
@@ -60,20 +74,20 @@ function cardMarks(
   const dividers = edges.slice(1, -1).map((x) => `M${x} 4V${height - 4}`);
   return [
     {
-      d: box(1, 1, width - 2, height - 2, 6),
-      fill: hasLost ? "board" : "surface",
+      d: box(1, 1, width - 2, height - 2, height),
+      fill: hasLost ? "board" : "tint-m-election",
       stroke: hasLost ? "line" : "m-election",
       width: hasLost ? 1 : 1.8,
     },
-    { d: dividers.join(""), stroke: "hair", width: 1 },
+    { d: dividers.join(""), stroke: hasLost ? "hair" : "m-election", strokeAlpha: 0.5, width: 1 },
     ...fields,
   ];
 }
 
-/** A vote as a card with its three fields. The origin is the top left corner. */
+/** A vote as a round card with its three fields. The origin is the top left corner. */
 export function voteCard(vote: RankedVote, style: CardStyle): Piece {
   const edges = fieldEdges([vote], style);
-  return sized(edges.at(-1) ?? 0, style.height, cardMarks(vote, edges, style));
+  return sized(widthOf(edges), style.height, cardMarks(vote, edges, style));
 }
 
 export type ComparedVotes = {
@@ -89,7 +103,7 @@ export function comparedCards(votes: ComparedVotes, style: CardStyle, isStacked:
   const { own, received, field, isAdopted } = votes;
   const { height } = style;
   const edges = fieldEdges([own, received], style);
-  const width = edges.at(-1) ?? 0;
+  const width = widthOf(edges);
   const deciding = VOTE_FIELDS.indexOf(field);
   const [left = 0, right = 0] = edges.slice(deciding);
   const second = isStacked ? { x: 0, y: height + 1 } : { x: width + 4, y: 0 };

@@ -196,9 +196,10 @@ function fittingShares(fits: (share: number) => boolean): number[] {
 /** Gives the picture as much spare room as the stage has outside its reserved corners. */
 function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layout | null {
   const { shape, arrange, metrics, zoom, hasKey } = attempt;
-  const { column } = input;
+  const { column, hasVoteCards = false } = input;
   const countLines = Math.min(input.countLines, attempt.countLines);
-  const plan = { ...attempt, seats, column, countLines, buttons: buttonsOf(input, seats, zoom) };
+  const buttons = buttonsOf(input, seats, zoom);
+  const plan = { ...attempt, seats, column, hasVoteCards, countLines, buttons };
   const stage = { width: input.width / zoom, height: input.height / zoom };
   const corners = cornersOf(input, stage, zoom);
   const bottom = stage.height - (hasKey ? KEY_STRIP + 2 : MARGIN);

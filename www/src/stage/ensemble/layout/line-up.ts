@@ -1,7 +1,7 @@
 // The line-up: the servers in one line with their columns under them, and the clients above them.
 // On a low stage, the clients stand at the ends of the line.
 import { moved, union } from "../geometry";
-import { movedCell, stackedCell } from "./cell";
+import { type Cell, movedCell, stackedCell } from "./cell";
 import { borderBetween, extentOf, type Seated, WIDE_FRAMES, withFrames } from "./frames";
 import { crownTop } from "./sizes";
 import type { Arrange, Placement, Plan, Seat } from "./types";
@@ -38,8 +38,20 @@ function lineOf(seats: readonly Seat[], plan: Plan, spare: number): Seated[] {
       ? { width, column: height, notes: (column === "acceptor" ? 1 : lines) * metrics.line }
       : { width, column: 0, notes: height + lines * metrics.line };
     const cell = stackedCell(metrics, { side: "across", flow: "down" }, slots);
-    return { seat, cell: movedCell(cell, { x, y: 0 }) };
+    const ordered = plan.hasVoteCards ? withNotesFirst(cell) : cell;
+    // A server that votes has no crown, so its loop can take that place.
+    return { seat, cell: movedCell({ ...ordered, loopAngle: -90 }, { x, y: 0 }) };
   });
+}
+
+function withNotesFirst(cell: Cell): Cell {
+  const { column, notes } = cell;
+  if (!column) return cell;
+  return {
+    ...cell,
+    notes: { ...notes, y: column.y },
+    column: { ...column, y: column.y + notes.height },
+  };
 }
 
 /** Each client stands above its first server, or as near to it as the others allow. */

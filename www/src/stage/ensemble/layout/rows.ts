@@ -9,6 +9,8 @@ const TEXT_WIDTH = { least: 220, most: 440 };
 const ARC_ROOM = { least: 26, most: 54 };
 const ROW_SPARE_MAX = 34;
 const SLOT_GAP = 4;
+/** The links leave a piece at its left. */
+const LOOP_ANGLE = -48;
 /** The share of a row's text that is its column. */
 const COLUMN_SHARE = { log: 0.475, acceptor: 0.6 };
 const FRAMES: FrameStyle = {
@@ -53,7 +55,7 @@ function rowOf(seat: Seat, { metrics, column, lines, buttons }: Plan, width: num
     buttons: size ? { ...atEnd(size), x: left } : null,
     align: 0,
     flow: "middle",
-    loopAngle: 180,
+    loopAngle: LOOP_ANGLE,
   };
 }
 

@@ -33,6 +33,8 @@ export type LayoutInput = Size & {
   otherSeats: readonly (readonly Seat[])[];
   /** What the servers' columns hold. */
   column: "log" | "acceptor" | null;
+  /** Whether a server may show its vote as a card, which stands above its log. */
+  hasVoteCards?: boolean;
   /** The lines of counts under an ensemble that is not partitioned. */
   countLines: number;
   corners: Corners;
@@ -78,6 +80,7 @@ export type Plan = {
   seats: readonly Seat[];
   metrics: Metrics;
   column: LayoutInput["column"];
+  hasVoteCards: boolean;
   /** The lines for notes, and the number of log entries that are stacked. */
   lines: number;
   logRows: number;
