@@ -10,6 +10,7 @@ import { legendOf } from "../src/stage/logs/legend";
 import { drawScene } from "../src/stage/logs/scene";
 import { baseSpans, logsTable, type Table } from "../src/stage/logs/align-by-zxid";
 import { DIMMED } from "../src/stage/dimming";
+import { NO_FOCUS } from "../src/stage/focus";
 import { isGroup } from "../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../src/stage/subject";
 import { defined } from "./support/defined";
@@ -238,7 +239,8 @@ run until all(s in all: serving(s)) within 20s
     const column = table.columnOf({ epoch: 1, counter: 9 });
     expect(layoutLogs(table, room).slotOf(column)?.zxid).toBeNull();
 
-    const items = drawScene(table, layoutLogs(table, room, [column]), subject);
+    const focus = { ...NO_FOCUS, zxids: ["1:9"] };
+    const items = drawScene(table, layoutLogs(table, room, [column]), { ...subject, focus });
     const alphasOf = (zxid: string) =>
       new Set(
         items

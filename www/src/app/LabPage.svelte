@@ -68,6 +68,8 @@
   $effect(() => {
     whatIfOf(lab).storyQuestion = launcher.guide?.text.about;
     whatIfOf(lab).storyValue = launcher.guide?.text.sweep?.value;
+    const isChanged = launcher.guide?.player.hasDiverged;
+    whatIfOf(lab).storyFault = isChanged ? undefined : launcher.guide?.text.fault;
   });
 
   function recordedAnswers(address: string | null): Promise<readonly Known[]> | null {

@@ -106,7 +106,7 @@
           {lab}
           picture={visiblePart(lab.stepPicture, viewpoint)}
           space={box}
-          zxids={spotlight?.zxids}
+          subject={spotlight}
           {onentry}
         />
       {/if}

@@ -1,6 +1,7 @@
 <!-- The latest calls of the clients that a text names, or else of the first few. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
+  import { focusedHosts } from "../../stage/dimming";
   import ClientCalls from "../../stage/znodes/ClientCalls.svelte";
   import type { Spotlight } from "./spotlight";
 
@@ -18,7 +19,7 @@
 <ClientCalls
   {lab}
   {hosts}
-  focus={spotlight.hosts}
+  focus={focusedHosts(spotlight)}
   timeouts={spotlight.evidence?.kind === "timeouts"}
   dense
 />

@@ -3,6 +3,7 @@
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
+  import type { Subject } from "../../stage/subject";
   import { logsTable } from "../../stage/logs/align-by-zxid";
   import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeCell } from "../../stage/logs/labels";
@@ -17,11 +18,11 @@
     picture: Picture;
     space: Size;
     /** The entries that a text names. The others are dimmed. */
-    zxids?: readonly string[] | undefined;
+    subject?: Subject | null | undefined;
     /** Called for a click on an entry. */
     onentry?: (() => void) | undefined;
   };
-  let { lab, picture, space, zxids, onentry }: Props = $props();
+  let { lab, picture, space, subject, onentry }: Props = $props();
 
   let hint = $state("");
 
@@ -35,7 +36,7 @@
   // Most steps change one row at most.
   const keepers: ((marks: Mark[]) => Mark[])[] = [];
   const groups = $derived.by(() => {
-    const drawn = drawLogs(table, space, marked, zxids);
+    const drawn = drawLogs(table, space, marked, subject?.zxids, subject?.focus?.zxids);
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 

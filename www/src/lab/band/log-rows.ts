@@ -141,9 +141,10 @@ export function drawLogs(
   table: Table,
   space: Size,
   marked: Marked,
-  zxids: readonly string[] = [],
+  named: readonly string[] = [],
+  focused: readonly string[] = [],
 ): Mark[][] {
-  const namesEntries = marked !== null || zxids.length > 0;
+  const namesEntries = marked !== null || named.length > 0;
   const columns = columnsOf(table, space, namesEntries ? Infinity : COLUMNS_MAX);
   const pitch = rowPitch(table.rows.length, space);
   const shown = table.columns.length - columns.first;
@@ -151,7 +152,7 @@ export function drawLogs(
   const drawn = table.columns
     .slice(columns.first)
     .flatMap((zxid) => (zxid ? formatZxid(zxid) : []));
-  const isDimmed = isOutside(new Set(zxids), drawn);
+  const isDimmed = isOutside(new Set(focused), drawn);
   const rows = table.rows.map((row, index): Mark[] => [
     at(0, HEADING_HEIGHT + (index + 0.5) * pitch, [
       rowHead(row.server, pitch),
@@ -160,7 +161,7 @@ export function drawLogs(
       ...tiles(row, columns, marked, isDimmed),
     ]),
   ]);
-  const spots = highlights(table, columns, zxids, HEADING_HEIGHT + rows.length * pitch);
+  const spots = highlights(table, columns, focused, HEADING_HEIGHT + rows.length * pitch);
   return [
     [...spots, ...heading(table, columns), ...key(table, columns, right + 16, space)],
     ...rows,

@@ -4,6 +4,7 @@
 
   import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
+  import { focusedHosts } from "../../stage/dimming";
   import type DataView from "../../stage/znodes/DataView.svelte";
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
@@ -51,8 +52,8 @@
   <LazyComponent
     load={() => import("../../stage/quorum/QuorumView.svelte")}
     {lab}
-    focus={spotlight?.hosts}
-    zxids={spotlight?.zxids}
+    focus={focusedHosts(subject)}
+    zxids={subject.focus?.zxids}
   />
 {:else if view === "data"}
   <LazyComponent load={() => import("../../stage/znodes/DataView.svelte")} {subject} {...data} />

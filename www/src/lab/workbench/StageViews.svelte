@@ -10,6 +10,7 @@
   import type { FreePlaySize } from "../../engine/model/setups/free-play";
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
+  import { focusedHosts } from "../../stage/dimming";
   import { textWidth } from "../../stage/pieces/text";
   import { setLook } from "../../stage/ensemble/export-appearance";
   import type { Corners } from "../../stage/ensemble/layout/types";
@@ -133,7 +134,7 @@
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
     if (actions?.highlighted) return actions.highlighted;
-    if (workspace.spotlight) return workspace.spotlight.hosts;
+    if (workspace.spotlight) return focusedHosts(workspace.spotlight);
     if (lab.playing || lab.idle || lab.futureHidden || customCaption || !lab.stepPicture)
       return undefined;
     return new Set(captionOf(lab.stepPicture).hosts);

@@ -3,7 +3,7 @@ import type { Host, ServerFrame, SyncFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
-import { DIMMED, dimmedIf, isOutside } from "../dimming";
+import { DIMMED, dimmedIf, focusedHosts, isOutside } from "../dimming";
 import { epochChip, flag } from "../pieces/chip";
 import { at, type Mark } from "../pieces/marks";
 import { box, hatchBox } from "../pieces/outlines";
@@ -35,14 +35,15 @@ export function drawScene(
   table: Table,
   layout: Layout,
   subject: Subject = NO_SUBJECT,
-  focus: ReadonlySet<Host> = subject.hosts,
+  focus: ReadonlySet<Host> = focusedHosts(subject),
 ): Item[] {
   const hostOf = ({ server }: Row): Host => serverHost(server.sid);
   const zxidOf = ({ zxid }: Slot): string => (zxid ? formatZxid(zxid) : "");
   const isOtherHost = isOutside(focus, table.rows.map(hostOf));
-  const isOtherZxid = isOutside(new Set(subject.zxids), layout.slots.map(zxidOf));
-  // Named entries stand out in every log. Without them, the logs of a text's hosts do.
-  const dimsLogs = subject.hosts.size > 0 && !layout.slots.map(zxidOf).some(isOtherZxid);
+  const zxids = subject.focus?.zxids ?? [];
+  const isOtherZxid = isOutside(new Set(zxids), layout.slots.map(zxidOf));
+  // The entries of a focus stand out in every log. Without them, the logs of its hosts do.
+  const dimsLogs = focusedHosts(subject).size > 0 && !layout.slots.map(zxidOf).some(isOtherZxid);
   const inRow = (row: Row, zxid: string, marks: Mark[]): Mark[] =>
     dimmedIf(dimsLogs ? isOtherHost(hostOf(row)) : isOtherZxid(zxid), marks, DIMMED.entry);
 
@@ -59,7 +60,7 @@ export function drawScene(
   const brackets = hasCache ? table.rows.flatMap((row) => drawBracket(row, layout)) : [];
   return [
     { key: "rows", x: 0, marks: fixed },
-    { key: "highlights", x: 0, marks: drawHighlights(table, layout, subject.zxids) },
+    { key: "highlights", x: 0, marks: drawHighlights(table, layout, zxids) },
     { key: "committedLog", x: 0, marks: hasCache ? drawCommittedLog(table, layout) : [] },
     { key: "reasons", x: 0, marks: table.rows.flatMap((row) => drawReason(row, table, layout)) },
     { key: "bases", x: 0, marks: bases },
