@@ -155,7 +155,7 @@
       arrangement,
       subject,
       bugs,
-      focused: subject && highlighted.size > 0 ? [...highlighted, ...subject.hosts] : [],
+      focused: subject ? [...highlighted] : [],
     }),
   );
   const options = $derived({ ...sceneOptions.current, overlay });
