@@ -91,6 +91,8 @@ export type Picture = {
   hasNews?: boolean;
   /** The recorded steps of the branch, also those after the cursor. */
   history?: Pick<BranchRecord, "frame" | "cutsBetween">;
+  /** The runs that are shown side by side, this one included. They share one order of hosts. */
+  comparedRuns?: readonly Pick<BranchRecord, "cutsBetween">[];
   /** The frame at the cursor. */
   frame: Frame;
   /** All invariant violations so far. */
