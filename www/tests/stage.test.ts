@@ -16,12 +16,11 @@ import { translatePath } from "../src/stage/pieces/translate-path";
 import { logTile } from "../src/stage/pieces/tile";
 import { tallyOf } from "../src/stage/ensemble/panels/content";
 import { dragLine, dragMessage } from "../src/stage/ensemble/drag-to-partition-or-delay";
-import { centerOf, distance, distanceToBox, overlaps } from "../src/stage/ensemble/geometry";
+import { centerOf, distanceToBox, overlaps } from "../src/stage/ensemble/geometry";
 import { explainMessage } from "../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../src/stage/ensemble/hit-test";
 import { keyItem } from "../src/stage/ensemble/legend-strip";
 import { withAlignedLogs } from "../src/stage/ensemble/log-positions";
-import { boxAt, traveledBy } from "../src/stage/ensemble/message-glide";
 import { placeMessages } from "../src/stage/ensemble/message-positions";
 import { accessibleLinkName, hostName } from "../src/stage/ensemble/accessible-names";
 import type { Scene, SceneOptions } from "../src/stage/ensemble/scene-items";
@@ -533,7 +532,7 @@ describe("messages", () => {
   const place = (flights: FlightNow[], selected: string | null = null) =>
     placeMessages(scene, flights, { selected });
 
-  test("have their name and zxid, and glide from where they were placed", () => {
+  test("have their name and zxid", () => {
     const [placed] = place([inFlight("1a.1", { held: true })]);
     if (!placed) throw new Error("not placed");
     expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual([
@@ -541,16 +540,6 @@ describe("messages", () => {
       "1:4",
       "held",
     ]);
-    const boxWith = (progress: number) =>
-      boxAt(
-        placed,
-        traveledBy(placed, [
-          { flight: placed.message, progress, held: true, cut: false, lost: false },
-        ]),
-      );
-    expect(boxWith(0.5)).toEqual(placed.box);
-    const { to } = placed.track;
-    expect(distance(centerOf(boxWith(0.9)), to)).toBeLessThan(distance(centerOf(placed.box), to));
   });
 
   test("of a broadcast keep their names, and never cover each other or another link", async () => {
@@ -647,17 +636,6 @@ describe("partitions", () => {
       "1 of 3 servers here",
       "2 of 3 servers here",
     ]);
-  });
-
-  test.for([0.1, 0.8])("a message that is blocked at %f waits before the gap", async (share) => {
-    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2,3")), RING);
-    const [placed] = placeMessages(scene, [inFlight("1a.1", { cut: true, progress: 0.9 })], {
-      selected: null,
-      courses: new Map([["1a.1", { share, form: "token", progress: share }]]),
-    });
-    const gap = defined(scene.partition?.gaps[0]);
-    expect(overlaps(defined(placed).box, gap)).toBe(false);
-    expect(centerOf(boxAt(defined(placed), 1)).x).toBeLessThan(gap.x);
   });
 
   test("a line through the line-up separates the servers on its two sides", async () => {

@@ -40,7 +40,8 @@ export function shownComparison(
     const find = ({ compared }: Frame): VoteDecision | undefined => compared?.find(isAsked);
     return latest(picture, EARLIER_STEPS_MAX, find, asked.position);
   }
-  if (asked?.kind === "none" || voteSwitches.size === 0) return undefined;
+  const asksForCount = asked?.kind === "tally" || asked?.kind === "election";
+  if (asked?.kind === "none" || asksForCount || voteSwitches.size === 0) return undefined;
   const holds = (one: VoteDecision): boolean =>
     servers.some(({ sid }) => sid === one.sid) && voteSwitches.get(one.sid) === one;
   return latest(picture, RECENT_STEPS_MAX, ({ compared }) => compared?.findLast(holds));

@@ -162,6 +162,7 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const { layout, picture, options, ballots } = context;
   const { path, truncated, overlay, hidden = [] } = options;
   const named = options.subject?.zxids ?? [];
+  const focused = options.subject?.focus?.zxids ?? [];
   const servers = withAlignedLogs(picture.servers).map((server) =>
     picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
   );
@@ -191,7 +192,7 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
     const content = overlay?.content?.(plain, server) ?? plain;
     const own = cell.column && { width: cell.column.width, height: cell.column.height };
     const hasLog = own && !content.hidden.includes("logs");
-    const log = hasLog ? cachedLog(logRows(server, positions, named), own, layout.metrics) : [];
+    const log = hasLog ? cachedLog(logRows(server, positions, focused), own, layout.metrics) : [];
     const forecast = picture.ensemble?.sync_forecasts?.find(({ learner }) => learner === sid);
     const drawn = item(cachedFigure(content, style), log);
     if (!forecast || !hasForecasts(hidden)) return [drawn];

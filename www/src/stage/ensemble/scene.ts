@@ -4,6 +4,7 @@ import type { Picture } from "../../engine/model/picture/picture";
 import { type BallotRow, ballotsAt } from "../../engine/model/record/paxos-ballots";
 import { shownComparison, shownCounts } from "./evidence";
 import { faultLabels } from "./fault-labels";
+import { withFocus } from "./focus-marks";
 import { type CellContext, clientItems, serverItems } from "./host-items";
 import { drawIslands, partitionOf } from "./islands";
 import { type Layout, layOut } from "./layout";
@@ -109,5 +110,6 @@ export function buildScene(
     spots: [...islands.marks, ...sites.marks, ...believed.links],
     highlights: violationMarks(hosts, layout, picture),
   };
-  return overlay?.refine?.(scene, picture) ?? scene;
+  const focused = withFocus(scene, subject?.focus, options.path);
+  return overlay?.refine?.(focused, picture) ?? focused;
 }
