@@ -121,10 +121,10 @@ test("a moving message keeps its animation when other messages arrive", async ({
   await close();
 });
 
-test("a message that gets another place slides there", async ({ lab }) => {
+test("a message does not jump when a step adds or delivers others", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await opened(page);
-  const { longest, slides } = await page.evaluate(async () => {
+  const longest = await page.evaluate(async () => {
     const { lab } = window.zablab;
     await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all", "c1: connect 1"]);
     await lab.player.runUntilQuiet();
@@ -135,7 +135,7 @@ test("a message that gets another place slides there", async ({ lab }) => {
     lab.player.seekPosition(first);
 
     let before = new Map<Element, DOMPoint>();
-    let [longest, slides] = [0, 0];
+    let longest = 0;
     // No time passes, so every slide stays at its start.
     for (let story = lab.storyNow; lab.position < last; story += 4) {
       lab.player.seekStory(story);
@@ -146,14 +146,12 @@ test("a message that gets another place slides there", async ({ lab }) => {
         const center = new DOMPoint(x + width / 2, y + height / 2);
         const old = before.get(message) ?? center;
         longest = Math.max(longest, Math.hypot(center.x - old.x, center.y - old.y));
-        slides = Math.max(slides, message.getAnimations().length - 1);
         now.set(message, center);
       }
       before = now;
     }
-    return { longest, slides };
+    return longest;
   });
-  expect(slides).toBeGreaterThan(0);
   expect(longest).toBeLessThan(15);
   await close();
 });

@@ -8,7 +8,7 @@ export type Glide = {
   cancel: () => void;
 };
 
-type Path = readonly { x: number; y: number }[];
+type Path = readonly { x: number; y: number; scale?: number }[];
 
 function lengthOf(path: Path): number {
   return path.reduce((sum, { x, y }, index) => {
@@ -17,11 +17,13 @@ function lengthOf(path: Path): number {
   }, 0);
 }
 
-/** `path` holds translations in pixels, at equal intervals of the share. */
+/** `path` holds translations in pixels, and optional scales, at equal intervals of the share. */
 export function glide(element: Element, path: Path): Glide {
   // One millisecond of the animation stands for one pixel.
   const duration = Math.max(1, lengthOf(path));
-  const keyframes = path.map(({ x, y }) => ({ transform: `translate(${x}px,${y}px)` }));
+  const keyframes = path.map(({ x, y, scale = 1 }) => ({
+    transform: `translate(${x}px,${y}px) scale(${scale})`,
+  }));
   const animation = new Animation(
     new KeyframeEffect(element, keyframes, { duration, fill: "both" }),
   );

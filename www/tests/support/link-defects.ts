@@ -1,4 +1,4 @@
-// Finds links that pass behind another host, and labels that cover a link or each other.
+// Finds links that pass behind another host, and labels that cover a link.
 import type { Host } from "../../src/engine/types";
 import {
   distance,
@@ -6,22 +6,18 @@ import {
   distanceToLine,
   grown,
   lengthInside,
-  overlaps,
   segmentsOf,
 } from "../../src/stage/ensemble/geometry";
 import type { Layout } from "../../src/stage/ensemble/layout";
 import { slotsOf } from "../../src/stage/ensemble/layout/cell";
 import { linkName, pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { linkMarks, linkWidth } from "../../src/stage/ensemble/links";
-import { boxAt } from "../../src/stage/ensemble/message-glide";
 import type { PlacedMessage } from "../../src/stage/ensemble/message-positions";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { type Box, isGroup, isText, type Mark, type Point } from "../../src/stage/pieces/marks";
 
 /** Half the width of a link. */
 const LINK_RADIUS = 2.5;
-/** The shares of its way at which a gliding message is checked. */
-const GLIDE = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1];
 
 /** Points on the line that is drawn, and not on the polyline that the router has checked. */
 function drawnLine(layout: Layout, a: Host, b: Host): Point[] {
@@ -104,20 +100,8 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
       checkLinks(`the label ${key}`, box, linkName(selects.a, selects.b));
   }
 
-  // Messages glide at different speeds, so any two positions can occur together.
-  const ways = messages.map((placed) => GLIDE.map((share) => boxAt(placed, share)));
-  const notes = scene.notes.flatMap(({ boxes }) => boxes);
-  messages.forEach((placed, index) => {
-    if (!isLabel(placed)) return;
-    const { kind, id, from, to } = placed.message;
-    const key = `${kind} ${id}`;
-    checkLinks(key, placed.box, linkName(from, to));
-    if (ways[index]?.some((box) => notes.some((note) => overlaps(box, note))))
-      defects.push(`${key} glides over a label`);
-
-    const others = ways.filter((_, other) => other !== index).flat();
-    if (ways[index]?.some((box) => others.some((other) => overlaps(box, other))))
-      defects.push(`${key} glides over another message`);
-  });
+  for (const { message, box } of messages.filter(isLabel)) {
+    checkLinks(`${message.kind} ${message.id}`, box, linkName(message.from, message.to));
+  }
   return [...new Set(defects)];
 }

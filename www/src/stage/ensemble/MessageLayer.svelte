@@ -7,24 +7,20 @@
   import type { Point } from "../pieces/marks";
   import { type Glide, glide } from "../../ui/glide";
   import { isEqual } from "../../ui/cache";
-  import { centerOf, grown, outline } from "./geometry";
-  import { pointAt } from "./link-routes";
-  import { boxAt, shareAt, traveledBy } from "./message-glide";
-  import type { PlacedMessage } from "./message-positions";
+  import { grown, outline } from "./geometry";
+  import { isJourney, placeAt, progressIn, type ShownMessage } from "./message-journeys";
 
   type Props = {
-    messages: readonly PlacedMessage[];
+    messages: readonly ShownMessage[];
     /** The current progress of the messages. */
     flights: readonly FlightNow[];
     /** Pixels per layout unit. */
     scale: number;
     selected: string | null;
-    /** Whether the messages follow their progress, instead of staying where they were placed. */
-    moving: boolean;
     /** Whether to avoid animation. */
     reduced: boolean;
   };
-  let { messages, flights, scale, selected, moving, reduced }: Props = $props();
+  let { messages, flights, scale, selected, reduced }: Props = $props();
 
   /** A slide adds to any earlier one. It leaves `transform` to the changing position. */
   const SLIDE = { easing: "ease-out", composite: "add" } as const;
@@ -33,40 +29,44 @@
   const SLIDE_MS_PER_PIXEL = 2.5;
   /** A message that is placed further from its last position than this many pixels slides there. */
   const JUMP_MAX = 6;
+  /** The number of straight parts that approximate a journey. */
+  const PATH_PARTS = 20;
+  const FALL = { translate: ["0 0", "0 0", "0 1.5rem"], opacity: [1, 1, 0] };
+  const FALL_MS = 600;
 
   /** Text on a layer between two pixels is blurred. */
   const snapped = (length: number): number =>
     Math.round(length * scale * devicePixelRatio) / devicePixelRatio;
 
-  /** The whole track in pixels, shifted as far as the message is from it. Few steps change that. */
-  function pathOf({ track, share, point }: PlacedMessage): Point[] {
-    const onTrack = pointAt(track, share);
-    return track.points.map(({ x, y }) => ({
-      x: snapped(x + point.x - onTrack.x),
-      y: snapped(y + point.y - onTrack.y),
-    }));
+  /** A journey in pixels, at equal intervals of the progress. */
+  function pathOf(shown: ShownMessage): Point[] {
+    return Array.from({ length: PATH_PARTS + 1 }, (_, index) => {
+      const place = placeAt(shown, index / PATH_PARTS);
+      return { x: snapped(place.x), y: snapped(place.y), scale: place.scale };
+    });
   }
 
-  /** A moving message needs no position of its own, which would change at every step. */
-  const transformOf = ({ x, y }: Point): string | undefined =>
-    isGliding ? undefined : `translate(${snapped(x)}px, ${snapped(y)}px)`;
+  /** A message on a journey needs no position of its own. */
+  function transformOf(shown: ShownMessage): string | undefined {
+    if (isJourney(shown)) return undefined;
+    return `translate(${snapped(shown.point.x)}px, ${snapped(shown.point.y)}px)`;
+  }
 
-  const isGliding = $derived(moving && !reduced);
   /** Moving an element in the document is expensive, so only `z-index` follows the order of drawing. */
   const ordered = $derived([...messages].sort((a, b) => (a.message.id < b.message.id ? -1 : 1)));
 
-  /** `traveled` is the part of its animation at which a message was last drawn. */
-  type Drawn = { placed: PlacedMessage; traveled: number; motion: Motion | null };
+  /** `progress` is that at which a message was last drawn. */
+  type Drawn = { shown: ShownMessage; progress: number; isLost: boolean; motion: Motion | null };
   type Motion = Glide & { path: Point[] };
   let drawn: ReadonlyMap<Element, Drawn> = new Map();
+  let remains: HTMLElement | undefined;
 
-  /** Eases a change of place, such as past the obstacle at which a message has waited. */
+  /** Eases a change of place, such as to where a message has room when playback stops. */
   function slide(element: Element, before: Drawn, after: Drawn): void {
-    // A message that keeps moving would have left its last position anyway.
-    const keepsMoving = before.motion && after.motion;
-    const traveled = keepsMoving ? traveledBy(before.placed, flights) : before.traveled;
-    const from = centerOf(boxAt(before.placed, traveled));
-    const to = centerOf(boxAt(after.placed, after.traveled));
+    // A message that moves would have left its last position anyway.
+    const from = placeAt(before.shown, after.motion ? after.progress : before.progress);
+    const isDeparting = !before.motion && after.motion;
+    const to = placeAt(after.shown, isDeparting ? before.progress : after.progress);
     const [x, y] = [(from.x - to.x) * scale, (from.y - to.y) * scale];
     const translate = [`${x}px ${y}px`, "0 0"];
     const length = Math.hypot(x, y);
@@ -74,42 +74,63 @@
     if (length > JUMP_MAX) element.animate({ translate }, { ...SLIDE, duration });
   }
 
-  function draw(element: Element, placed: PlacedMessage, before: Drawn | undefined): Drawn {
-    if (!isGliding) return { placed, traveled: 0, motion: null };
-    const path = pathOf(placed);
-    const isKept = before?.motion && isEqual(before.motion.path, path);
-    const motion = isKept ? before.motion : { path, ...glide(element, path) };
-    return { placed, traveled: untrack(() => traveledBy(placed, flights)), motion };
+  /** A lost message is in the picture too briefly to be seen, so a copy of it falls and fades. */
+  function fall(element: Element, { shown, progress }: Drawn): void {
+    const copy = element.cloneNode(true) as HTMLElement;
+    const { x, y } = placeAt(shown, progress);
+    copy.removeAttribute("data-message");
+    copy.style.transform = `translate(${snapped(x)}px, ${snapped(y)}px)`;
+    remains?.append(copy);
+    copy.animate(FALL, FALL_MS).onfinish = () => copy.remove();
   }
 
-  function follow({ children }: Element): void {
+  function draw(element: Element, shown: ShownMessage, before: Drawn | undefined): Drawn {
+    const now = flights.find(({ flight }) => flight.id === shown.message.id);
+    const state = { shown, progress: now?.progress ?? 1, isLost: now?.lost ?? false };
+    if (!isJourney(shown)) return { ...state, motion: null };
+
+    const path = pathOf(shown);
+    const isKept = before?.motion && isEqual(before.motion.path, path);
+    return { ...state, motion: isKept ? before.motion : { path, ...glide(element, path) } };
+  }
+
+  function redraw(children: HTMLCollection, shown: readonly ShownMessage[]): void {
     const previous = drawn;
     drawn = new Map(
-      ordered.map((placed, index) => {
+      shown.map((one, index) => {
         const element = children[index] as Element;
         const before = previous.get(element);
-        const after = draw(element, placed, before);
-        if (before && !reduced) untrack(() => slide(element, before, after));
+        const after = draw(element, one, before);
+        if (before && !reduced) slide(element, before, after);
         return [element, after];
       }),
     );
-    for (const [element, { motion }] of previous) {
-      if (motion !== drawn.get(element)?.motion) motion?.cancel();
+    for (const [element, before] of previous) {
+      if (before.motion !== drawn.get(element)?.motion) before.motion?.cancel();
+      if (before.motion && before.isLost && !drawn.has(element)) fall(element, before);
     }
+  }
 
-    if (!isGliding) return;
+  function follow({ children }: Element): void {
+    const shown = ordered;
+    void scale;
+    untrack(() => redraw(children, shown));
+
+    if (!shown.some(isJourney)) return;
     $effect(() => {
       const now = flights;
       for (const one of drawn.values()) {
-        one.traveled = traveledBy(one.placed, now);
-        one.motion?.seek(shareAt(one.placed, one.traveled));
+        one.progress = progressIn(now, one.shown);
+        one.motion?.seek(one.progress);
       }
     });
   }
 </script>
 
+<div class="layer remains" data-export="skip" bind:this={remains}></div>
 <div class="layer" {@attach follow}>
-  {#each ordered as { message, piece, form, point, priority } (message.id)}
+  {#each ordered as shown (shown.message.id)}
+    {@const { message, piece, form, priority } = shown}
     {@const { x, y, width, height } = piece.box}
     <div
       class="message"
@@ -121,7 +142,7 @@
       style:top="{snapped(y)}px"
       style:width="{width * scale}px"
       style:height="{height * scale}px"
-      style:transform={transformOf(point)}
+      style:transform={transformOf(shown)}
     >
       <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
         {#if message.id === selected}
@@ -147,6 +168,10 @@
     cursor: pointer;
     pointer-events: auto;
     will-change: transform;
+  }
+
+  .remains :global(.message) {
+    pointer-events: none;
   }
 
   svg {

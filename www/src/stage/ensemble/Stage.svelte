@@ -20,13 +20,13 @@
   import { grown, outline } from "./geometry";
   import { isPlainPicture, pieceElement } from "../plain-picture";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
-  import { keyItem } from "./legend-strip";
+  import { type Entry, keyEntries, stripItem, unitedEntries } from "./legend-strip";
   import type { Layout } from "./layout";
   import { METRICS } from "./layout/sizes";
   import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
-  import { boxAt, traveledBy } from "./message-glide";
+  import { boxAt, planJourneys, progressIn } from "./message-journeys";
   import { accessibleLinkName, hostName } from "./accessible-names";
   import { followLayout } from "./moving-layout.svelte";
   import { messagePlacer } from "./moving-messages";
@@ -55,6 +55,11 @@
     reduced: boolean;
     /** True if playback does not pause at this step, which leaves no time for an animation. */
     passing?: boolean;
+    /**
+     * Some pictures of the clip that is under way, even if it is paused. The key explains them all,
+     * and the messages follow their progress.
+     */
+    clip?: readonly Picture[] | undefined;
     /** The znode whose value the servers show. */
     path?: string | null;
     truncated?: SceneOptions["truncated"];
@@ -86,6 +91,7 @@
     arrangement,
     reduced,
     passing = false,
+    clip,
     path = null,
     truncated,
     overlay,
@@ -133,6 +139,9 @@
     () => (viewpoint ? Math.floor(picture.at_us / 1e5) : overlay),
   );
   const { step, moving } = $derived(steps);
+  const playback = buffered(() => clip !== undefined || picture.isPlaying === true);
+  const isPlaying = $derived(playback.current);
+  const isTraveling = $derived((isPlaying || moving) && !reduced);
 
   const focusKey = $derived(viewpoint ? "" : [...(focus ?? [])].join());
   const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));
@@ -187,11 +196,11 @@
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
 
   const placeMessages = messagePlacer();
-  // Between steps, messages only glide, so that their forms do not flicker.
+  // Between steps, only the progress of the messages changes.
   const messages = $derived.by(() => {
     void [step, reduced && picture];
     const { flights, cursor } = untrack(() => visible);
-    const moment = { flights, cursor, isMoving: moving && !reduced };
+    const moment = { flights, cursor, isMoving: isTraveling };
     return scene ? placeMessages(scene, moment, { selected: selectedId, focus: highlighted }) : [];
   });
   const status = $derived(
@@ -199,19 +208,41 @@
       ? null
       : statusOf(step, bugs, !hidden?.includes("logs")),
   );
-  const hasRings = buffered(() =>
-    visible.deadlines.some((one) => isRunningOut(one, visible.at_us)),
+  const showsRings = ({ deadlines, at_us }: Picture): boolean =>
+    deadlines.some((one) => isRunningOut(one, at_us));
+  const hasRings = buffered(() => showsRings(visible));
+  const hasKey = $derived(!toy && !viewpoint && Boolean(scene?.layout.key));
+
+  function entriesOf(one: Picture): Entry[] {
+    const drawn = buildScene(
+      one,
+      untrack(() => options),
+    );
+    if (!drawn) return [];
+    return keyEntries(drawn, one, planJourneys(drawn, one.flights), showsRings(one), isPlain);
+  }
+
+  const clipEntries = $derived(
+    clip && hasKey ? clip.map(entriesOf).reduce(unitedEntries, []) : null,
   );
+  let lastEntries: Entry[] = [];
+  // The key is fixed during a clip. During any other playback it only grows, so that it stays still.
+  const entries = $derived.by(() => {
+    if (!scene || !hasKey) return [];
+    if (clipEntries) return clipEntries;
+    const current = keyEntries(scene, step, messages, hasRings.current, isPlain);
+    lastEntries = unitedEntries(isPlaying ? lastEntries : [], current);
+    return lastEntries;
+  });
   const strip = $derived.by(() => {
-    if (!scene || toy || viewpoint) return [];
-    const wording = { isBrief: hidden?.includes("long-key") ?? false, explainsNumbers: isPlain };
-    const key = keyItem(scene, step, messages, status, hasRings.current, wording);
+    if (!scene || !hasKey) return [];
+    const key = stripItem(scene.layout.key, entries, status, hidden?.includes("long-key") ?? false);
     return key ? [keepItem(key)] : [];
   });
   const messageBoxes = $derived(
-    messages.map((placed) => ({
-      id: placed.message.id,
-      box: boxAt(placed, traveledBy(placed, picture.flights)),
+    messages.map((shown) => ({
+      id: shown.message.id,
+      box: boxAt(shown, progressIn(picture.flights, shown)),
     })),
   );
 
@@ -407,14 +438,7 @@
         <p class="visually-hidden" data-export="skip">{item.name}</p>
       {/if}
     {/each}
-    <MessageLayer
-      {messages}
-      flights={picture.flights}
-      {scale}
-      selected={selectedId}
-      {moving}
-      {reduced}
-    />
+    <MessageLayer {messages} flights={picture.flights} {scale} selected={selectedId} {reduced} />
     {#if status}<p class="visually-hidden" data-spoiler data-export="skip">
         {status.forms[0]}
       </p>{/if}

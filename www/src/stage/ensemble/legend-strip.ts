@@ -3,7 +3,7 @@ import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
-import { at, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
+import { at, type Box, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
 import { messagePill } from "../pieces/message";
 import { arc } from "../pieces/outlines";
 import { crackMarks } from "../pieces/partition";
@@ -12,13 +12,16 @@ import { logTile } from "../pieces/tile";
 import { VOTE_FIELDS } from "../pieces/vote";
 import { timeLeft, withTimeLeft } from "./flags";
 import { topicBoxes } from "./hit-test";
-import type { PlacedMessage } from "./message-positions";
+import type { ShownMessage } from "./message-journeys";
 import type { Item, Scene } from "./scene-items";
 import type { Status } from "./quorum-status";
 import { arrowMarks } from "./vote-arrows";
 
-/** A symbol, and its meaning in a long and a short form. */
-type Entry = { symbol: Piece; texts: string[] };
+/** A symbol, and its meaning in a long and a short form. Entries with one `id` explain the same. */
+export type Entry = { id: string; symbol: Piece; texts: string[] };
+
+/** The id of an entry that states a time, and is therefore true only of its own picture. */
+const COUNTDOWN = "countdown";
 
 const TEXT = { size: 12, weight: 500, fill: "muted" };
 const SAMPLE = { width: 24, height: 15 };
@@ -34,7 +37,7 @@ function tileEntries(topics: readonly string[], states: readonly Shown[]): Entry
     if (!topic) return [];
     const zxid = { epoch: parseInt(topic.slice("tile ".length)), counter: 0 };
     const symbol = logTile(zxid, state, { ...SAMPLE, blank: true });
-    return [{ symbol, texts: [t(`stage.key.${state}`), t(`stage.key.${state}.short`)] }];
+    return [{ id: state, symbol, texts: [t(`stage.key.${state}`), t(`stage.key.${state}.short`)] }];
   });
 }
 
@@ -50,13 +53,15 @@ function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entr
     [hasRings, sized(14, 14, [ring]), t("stage.key.ring")],
     [hasViewerFact, sized(16, 16, [eye]), t("stage.key.viewer")],
   ];
-  return entries.flatMap(([isShown, symbol, text]) => (isShown ? { symbol, texts: [text] } : []));
+  return entries.flatMap(([isShown, symbol, text]) =>
+    isShown ? { id: text, symbol, texts: [text] } : [],
+  );
 }
 
 /** The messages that have no room for their names. A vote's ballot explains itself. */
-function tokenEntries(messages: readonly PlacedMessage[], { flights }: Picture): Entry[] {
+function tokenEntries(messages: readonly ShownMessage[], { flights }: Picture): Entry[] {
   const tokens = messages.filter(({ form, message }) => form === "token" && !message.vote);
-  const isHeld = ({ message }: PlacedMessage): boolean =>
+  const isHeld = ({ message }: ShownMessage): boolean =>
     flights.some(({ flight, held }) => held && flight.id === message.id);
   const samples = [
     { placed: tokens.find(isHeld), state: "held" },
@@ -66,7 +71,7 @@ function tokenEntries(messages: readonly PlacedMessage[], { flights }: Picture):
     if (!placed) return [];
     const { marks } = messagePill(placed.message, { form: "token", state });
     const symbol = sized(16, 16, [at(8, 8, marks, { scale: 0.8 })]);
-    return { symbol, texts: [t(`stage.key.message.${state}`)] };
+    return { id: state, symbol, texts: [t(`stage.key.message.${state}`)] };
   });
 }
 
@@ -79,9 +84,11 @@ function partitionEntry(picture: Picture): Entry {
     t(sparesClients ? "stage.partition.servers" : "stage.partition"),
     t("stage.partition"),
   ];
+  const left = timeLeft(picture, cuts);
   return {
+    id: left ? COUNTDOWN : "partition",
     symbol: sized(24, 14, crackMarks({ x: 0, y: 7 }, { x: 24, y: 7 }, 3)),
-    texts: texts.map((text) => withTimeLeft(text, timeLeft(picture, cuts))),
+    texts: texts.map((text) => withTimeLeft(text, left)),
   };
 }
 
@@ -89,12 +96,12 @@ function partitionEntry(picture: Picture): Entry {
 function spelled(short: string, meaning: string): Entry {
   const style = { ...TEXT, weight: 800, fill: "text" };
   const symbol = sized(textWidth(short, style), 0, [label(short, 0, 0, style)]);
-  return { symbol, texts: [`= ${meaning}`] };
+  return { id: short, symbol, texts: [`= ${meaning}`] };
 }
 
 function zxidEntry(zxid: string): Entry {
   const [epoch = "", counter = ""] = zxid.split(":");
-  return spelled(zxid, t("stage.key.zxid", { epoch, counter }));
+  return { ...spelled(zxid, t("stage.key.zxid", { epoch, counter })), id: "sample zxid" };
 }
 
 const widthOf = ({ symbol, texts }: Entry, form: number): number =>
@@ -122,17 +129,14 @@ function entryRow(entries: readonly Entry[], room: number, isBrief: boolean): Pi
 export const tileKey = (topics: readonly string[], room: number): Piece =>
   entryRow(tileEntries(topics, [...UNSETTLED, "snapshot", "stored", "applied"]), room, false);
 
-/** The status is at the right. */
-export function keyItem(
+/** The entries for the symbols that a scene and its messages show. */
+export function keyEntries(
   scene: Scene,
   picture: Picture,
-  messages: readonly PlacedMessage[],
-  status: Status | null,
+  messages: readonly ShownMessage[],
   hasRings: boolean,
-  { isBrief = false, explainsNumbers = false } = {},
-): Item | null {
-  const { key: area } = scene.layout;
-  if (!area) return null;
+  explainsNumbers: boolean,
+): Entry[] {
   const topics = scene.hosts.flatMap(({ marks, origin }) =>
     topicBoxes(marks, origin).map(({ topic }) => topic),
   );
@@ -143,7 +147,7 @@ export function keyItem(
   const explainsVotes = explainsNumbers && hasVotes && scene.hidden.includes("epochs");
   const zxid = explainsNumbers && topics.findLast((name) => /^tile \d/.test(name))?.split(" ")[1];
   // A narrow key omits the last entries, so the least obvious symbols come first.
-  const entries = [
+  return [
     ...(explainsVotes
       ? [spelled("epoch", t("stage.key.epoch")), spelled("zxid", t("stage.key.lastZxid"))]
       : []),
@@ -157,6 +161,36 @@ export function keyItem(
     ...(zxid ? [zxidEntry(zxid)] : []),
     ...tileEntries(topics, ["applied"]),
   ];
+}
+
+/** Keeps the `earlier` entries in their places, and adds the new ones after them. */
+export function unitedEntries(earlier: readonly Entry[], current: readonly Entry[]): Entry[] {
+  const countdown = current.filter(({ id }) => id === COUNTDOWN);
+  const kept = earlier.flatMap((entry) => (entry.id === COUNTDOWN ? countdown : entry));
+  return [...kept, ...current.filter(({ id }) => kept.every((entry) => entry.id !== id))];
+}
+
+/** The key of a picture at rest. */
+export function keyItem(
+  scene: Scene,
+  picture: Picture,
+  messages: readonly ShownMessage[],
+  status: Status | null,
+  hasRings: boolean,
+  { isBrief = false, explainsNumbers = false } = {},
+): Item | null {
+  const entries = keyEntries(scene, picture, messages, hasRings, explainsNumbers);
+  return stripItem(scene.layout.key, entries, status, isBrief);
+}
+
+/** The status is at the right. */
+export function stripItem(
+  area: Box | null,
+  entries: readonly Entry[],
+  status: Status | null,
+  isBrief: boolean,
+): Item | null {
+  if (!area) return null;
   const style = { ...TEXT, weight: 600, fill: status?.alarming ? "danger" : "muted" };
   const summary =
     status?.forms.find((text) => textWidth(text, style) <= area.width * 0.4) ??

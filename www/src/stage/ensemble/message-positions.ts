@@ -1,22 +1,23 @@
-// Places the messages in flight on their links. Each gets the largest form that fits near its true
-// position, and none overlaps another message or any item of the scene.
+// Places the messages of a picture at rest on their links. Each gets the largest form that fits near
+// its true position, and none overlaps another message or any item of the scene.
 //
 // The smallest form is the token, which has no label and may therefore touch another link.
 import type { MessageFrame } from "../../engine/types";
-import { t } from "../../i18n/t.svelte";
 import type { FlightNow } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
-import { plainMessage } from "../pieces/plain-message";
-import { ballot } from "../pieces/vote";
-import { memoized } from "../../ui/cache";
-import { formatAge } from "./flags";
 import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from "./geometry";
-import { isSmall } from "./layout/sizes";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
-import { type MovingMessage, planStops } from "./message-glide";
+import {
+  drawMessage,
+  extentAlong,
+  FOLD_LIMIT,
+  FORM_LIMITS,
+  pillOf,
+  withHead,
+} from "./message-forms";
 import { isStranded, type MessageOptions, type Request, requestsOf } from "./message-requests";
 import type { Scene } from "./scene-items";
 
@@ -24,22 +25,21 @@ export type PlacedMessage = {
   message: MessageFrame;
   form: MessageForm;
   piece: Piece;
-  /** The center and the bounding box when the message was placed. */
+  /** The center and the bounding box. */
   point: Point;
   box: Box;
   /** The ids of the messages that found no room and are shown as a count on this one. */
   stacked: string[];
   track: Track;
-  /** The message's progress when it was placed, and its position on the track. */
+  /** The message's progress, and its position on the track. */
   progress: number;
   share: number;
-  /** Its position on the track when it arrives. */
-  stopShare: number;
   /** A message is drawn on top of those with a lower priority. */
   priority: number;
 };
 
-type Resting = Omit<PlacedMessage, "stopShare"> & MovingMessage;
+/** `avoids` are the other links, which a label must not cover. A token may. */
+type Resting = PlacedMessage & { avoids: Lines | null };
 type Spot = { point: Point; share: number };
 type Choice = Spot & Pick<Resting, "form" | "piece" | "avoids">;
 
@@ -55,21 +55,11 @@ type Board = {
 
 /** The distance between the positions that are tried along a link. */
 const STEP = 12;
-/** A message on its course is placed at most this many steps from where it has got to. */
-const COURSE_STEPS = 3;
 /** A label that is moved to the left or right keeps this much of its end on its link. */
 const LABEL_END = 14;
-/** For each form, the number of messages above which only important ones are drawn in it. */
-const FORM_LIMITS: Record<MessageForm, number> = { full: 10, name: 14, slim: 20, token: Infinity };
-/** With more messages than this, each direction of a link shows only one, with a count. */
-const FOLD_LIMIT = 30;
 /** With more votes than this, all but a selected or held one are drawn as small ballots. */
 const VOTE_LIMIT = 1;
-/** The size of the arrowhead before a message that has no arrow of its own. */
-const HEAD = 7;
 const COUNT_WIDTH = 34;
-
-const cachedBallot = memoized(ballot);
 
 export function placeMessages(
   scene: Scene,
@@ -97,11 +87,8 @@ export function placeMessages(
   }
   stack(board, unplaced);
 
-  const stops = planStops(board.placed, [...figures, ...notes]);
   // Important messages come last, so that a click finds them first.
-  return board.placed
-    .map((one, index) => ({ ...one, stopShare: stops[index] ?? one.share }))
-    .reverse();
+  return board.placed.reverse();
 }
 
 /** Whether a message is one of several votes, which are drawn as ballots. */
@@ -117,21 +104,17 @@ function isFolded(board: Board, request: Request): boolean {
   return folds && board.placed.some(({ track }) => track === request.lane.track);
 }
 
-const isLarger = (form: MessageForm, other: MessageForm): boolean =>
-  MESSAGE_FORMS.indexOf(form) < MESSAGE_FORMS.indexOf(other);
-
 /** Finds the largest form of a message that has a place. */
 function choose(board: Board, request: Request): Choice | null {
   const { scene, flights } = board;
-  const { now, lane, priority, share, course } = request;
+  const { now, lane, priority, share } = request;
   const crowd = flights.length;
   const otherLinks = linesOf(scene, linkName(now.flight.from, now.flight.to));
 
   for (const form of isMinor(board, request) ? (["token"] as const) : MESSAGE_FORMS) {
     if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
     if (now.lost && form === "full" && crowd > 2) continue;
-    const pill = pillOf(now, form, angleAt(lane.track, share), scene);
-    const piece = showsAge(scene) ? withAge(pill, now) : pill;
+    const piece = drawMessage(now, form, angleAt(lane.track, share), scene);
 
     // A form that is too long would leave no room for the other messages on this link.
     const room = (lane.last - lane.first) * lane.track.length + 60;
@@ -141,11 +124,7 @@ function choose(board: Board, request: Request): Choice | null {
       continue;
 
     const avoids = form === "token" ? null : otherLinks;
-    // A moving label crosses other links anyway, so it stays on one rather than shrinks.
-    const mayCover = avoids !== null && course !== null && !isLarger(form, course.form);
-    const spot =
-      spotOnLink(board, request, piece.box, avoids) ??
-      (mayCover ? spotOnLink(board, request, piece.box, null) : null);
+    const spot = spotOnLink(board, request, piece.box, avoids);
     if (spot) return { ...spot, form, piece, avoids };
   }
 
@@ -164,19 +143,17 @@ function choose(board: Board, request: Request): Choice | null {
 function put({ taken, placed }: Board, request: Request, choice: Choice): void {
   const { now, lane, priority } = request;
   const { track } = lane;
-  const { point, share, piece } = choice;
+  const { point, piece } = choice;
+  const { flight: message, progress } = now;
 
   const box = moved(piece.box, point);
-  const overhang = Math.max(0, extentAlong(box, track) / 2 - 16) / track.length;
-  const lastShare = Math.max(share, Math.min(request.end, request.last - overhang));
-  const { flight: message, progress } = now;
   taken.push(box);
-  placed.push({ ...choice, message, box, stacked: [], track, progress, lastShare, priority });
+  placed.push({ ...choice, message, box, stacked: [], track, progress, priority });
 }
 
 /** Links are FIFO, so a message must not be drawn ahead of an older one. Nor does it turn back. */
 function allowedShares({ placed }: Board, request: Request): [number, number] {
-  const { now, lane, last, share, course } = request;
+  const { now, lane, last, reached } = request;
   const ageOf = (id: string): number => -lane.flights.findIndex(({ flight }) => flight.id === id);
   let low = Math.max(0, lane.first - 0.1);
   let high = last + (now.cut ? 0 : 0.1);
@@ -185,7 +162,7 @@ function allowedShares({ placed }: Board, request: Request): [number, number] {
     if (ageOf(other.message.id) > ageOf(now.flight.id)) high = Math.min(high, other.share);
     else low = Math.max(low, other.share);
   }
-  if (course) low = Math.max(low, Math.min(share, high));
+  low = Math.max(low, Math.min(reached, high));
   return [low, Math.max(low, high)];
 }
 
@@ -225,8 +202,7 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
 
   const [low, high] = allowedShares(board, request);
   const step = STEP / track.length;
-  const toEnds = Math.max(request.share - low, high - request.share) / step;
-  const furthest = request.course ? Math.min(toEnds, COURSE_STEPS) : toEnds;
+  const furthest = Math.max(request.share - low, high - request.share) / step;
   let best: Spot | null = null;
   let lowest = Infinity;
   for (const { offset, dx, cost } of shifts) {
@@ -294,58 +270,4 @@ function stack(board: Board, unplaced: readonly Request[]): void {
     one.box = moved(box, one.point);
     taken.push(one.box);
   }
-}
-
-/** The length of track that a box occupies. */
-function extentAlong({ width, height }: Box, { from, to }: Track): number {
-  const length = distance(from, to);
-  return Math.min(
-    (width * length) / Math.abs(to.x - from.x),
-    (height * length) / Math.abs(to.y - from.y),
-  );
-}
-
-/** A vote's age is shown unless the scene hides both the servers' beliefs and message names. */
-const showsAge = ({ hidden }: Scene): boolean =>
-  !hidden.includes("beliefs") || !hidden.includes("names");
-
-/** Writes the age of an old vote under it. */
-function withAge(piece: Piece, { voteAge_us }: FlightNow): Piece {
-  if (voteAge_us === undefined) return piece;
-  const age = flag(t("stage.vote.age", { time: formatAge(voteAge_us) }), "viewer");
-  const corner = { x: -age.box.width / 2, y: piece.box.y + piece.box.height - 2 };
-  return {
-    marks: [...piece.marks, at(corner.x, corner.y, age.marks)],
-    box: union([piece.box, moved(age.box, corner)]),
-  };
-}
-
-/** Adds an arrowhead where a line from the center of a piece leaves it in the direction of travel. */
-function withHead(piece: Piece, angle: number): Piece {
-  const [dx, dy] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
-  const { width, height } = piece.box;
-  const edge = Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
-  const tip = { x: dx * (edge + HEAD - 1), y: dy * (edge + HEAD - 1) };
-  const head = { d: `M0 0L${-HEAD} -4.5V4.5Z`, dx: tip.x, dy: tip.y, turn: angle, fill: "text" };
-  return {
-    marks: [head, ...piece.marks],
-    box: union([piece.box, { ...tip, width: 0, height: 0 }]),
-  };
-}
-
-function pillOf(
-  { flight, held, lost }: FlightNow,
-  form: MessageForm,
-  angle: number,
-  { layout, hidden, servers }: Scene,
-): Piece {
-  const state = lost ? "dropped" : held ? "held" : "flight";
-  const isPlain = hidden.includes("names") && !servers[0]?.paxos && state === "flight";
-  const isBrief = form === "slim" || form === "token";
-  if (state === "flight" && flight.ballot !== null && (isPlain || isBrief))
-    return withHead(cachedBallot(`S${flight.ballot}`), angle);
-  if (isPlain) return withHead(plainMessage(flight, servers, form === "token"), angle);
-
-  const pill = messagePill(flight, { form, angle, state, small: isSmall(layout.metrics) });
-  return isBrief ? withHead(pill, angle) : pill;
 }

@@ -1,15 +1,21 @@
-// Places the messages of one picture after another. During playback, each message continues from
-// where it has got to. A new search could move it back along its link, to where its label has room.
+// Shows the messages of one picture after another. During playback they are on their journeys, and at
+// rest they are placed so that nothing overlaps. Each continues from where it was last drawn.
 import type { FlightNow, Picture } from "../../engine/model/picture/picture";
 import type { MessageForm } from "../pieces/message";
-import { shareAt, traveledBy } from "./message-glide";
+import {
+  type Earlier,
+  isJourney,
+  placeAt,
+  planJourneys,
+  type ShownMessage,
+} from "./message-journeys";
 import { type PlacedMessage, placeMessages } from "./message-positions";
-import type { Course, MessageOptions } from "./message-requests";
+import type { MessageOptions } from "./message-requests";
 import type { Scene } from "./scene-items";
 
 type Moment = Pick<Picture, "flights" | "cursor"> & { isMoving: boolean };
-type Placement = Omit<Moment, "flights"> & { messages: PlacedMessage[]; continues: boolean };
-type Placer = (scene: Scene, moment: Moment, options: MessageOptions) => PlacedMessage[];
+type Placement = Moment & Pick<MessageOptions, "reached"> & { messages: ShownMessage[] };
+type Placer = (scene: Scene, moment: Moment, options: MessageOptions) => ShownMessage[];
 
 /** How much a form shows: a message, its name too, or also its payload. */
 const DETAIL: Record<MessageForm, number> = { token: 1, slim: 2, name: 2, full: 3 };
@@ -20,29 +26,46 @@ const detailOf = (messages: readonly PlacedMessage[]): number =>
 /** Returns a function that remembers its last placement. */
 export function messagePlacer(): Placer {
   let last: Placement | undefined;
-  return (scene, { flights, cursor, isMoving }, options) => {
-    // Messages also stay where playback has stopped. After a seek, no course continues.
-    const hasStopped = last && (last.isMoving || (last.continues && last.cursor === cursor));
-    const continues = isMoving || Boolean(hasStopped);
-    const courses = last && continues ? coursesOf(last, flights) : undefined;
-
-    let messages = placeMessages(scene, flights, { ...options, courses });
-    if (courses && !isMoving) {
-      // A picture at rest is read, so it must not show less than it does after a seek.
-      const afterSeek = placeMessages(scene, flights, options);
-      if (detailOf(afterSeek) > detailOf(messages)) messages = afterSeek;
+  return (scene, moment, options) => {
+    const { flights, cursor, isMoving } = moment;
+    const earlier = earlierOf(last, flights);
+    if (isMoving) {
+      last = { ...moment, messages: planJourneys(scene, flights, options.selected, earlier) };
+      return last.messages;
     }
-    last = { messages, cursor, isMoving, continues };
+
+    // Messages stay where playback has stopped, until a seek.
+    const kept = last?.cursor === cursor ? last.reached : undefined;
+    const reached = last?.isMoving ? sharesOf(earlier) : kept;
+    let messages = placeMessages(scene, flights, options);
+    if (reached?.size) {
+      // A picture at rest is read, so it must not show less than it does after a seek.
+      const continued = placeMessages(scene, flights, { ...options, reached });
+      if (detailOf(continued) >= detailOf(messages)) messages = continued;
+    }
+    last = { ...moment, messages, reached };
     return messages;
   };
 }
 
-function coursesOf(last: Placement, flights: readonly FlightNow[]): Map<string, Course> {
-  const courses = new Map<string, Course>();
-  for (const placed of last.messages) {
-    const { message, form, progress } = placed;
-    const share = shareAt(placed, last.isMoving ? traveledBy(placed, flights) : 0);
-    courses.set(message.id, { share, form, progress });
+/** The messages that are still in flight, by id. Those on a journey have moved on with their progress. */
+function earlierOf(
+  last: Placement | undefined,
+  flights: readonly FlightNow[],
+): Map<string, Earlier> {
+  const earlier = new Map<string, Earlier>();
+  const current = new Map(flights.map((now) => [now.flight.id, now]));
+  for (const shown of last?.messages ?? []) {
+    const now = current.get(shown.message.id);
+    if (!now) continue;
+    const progress = isJourney(shown) ? now.progress : shown.progress;
+    earlier.set(shown.message.id, { shown, progress });
   }
-  return courses;
+  return earlier;
+}
+
+function sharesOf(earlier: ReadonlyMap<string, Earlier>): Map<string, number> {
+  return new Map(
+    [...earlier].map(([id, { shown, progress }]) => [id, placeAt(shown, progress).share]),
+  );
 }

@@ -64,8 +64,12 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
     const snapshots = servers.map((server) => snapshotKey(server, at_us)).join();
     const extras = [countdowns, snapshots, imminent.join(), urgent.join(), currentExtra];
     if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
+    // The parent can show other clients and messages at the same step.
     const isNewStep =
-      servers !== last.servers || flights.length !== last.flights.length || moment !== last.moment;
+      servers !== last.servers ||
+      moment !== last.moment ||
+      next.clients.length !== last.clients.length ||
+      !isSameList(flights, last.flights, isSameFlight);
     const hasChanged = isNewStep && !(moving && looksAlike(step, next));
     if (hasChanged || !isSameList(extras, lastExtras)) step = next;
     last = next;

@@ -3,7 +3,7 @@
   import { formatZxid } from "../../i18n/format";
   import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
-  import type { Selection } from "../../engine/model/picture/picture";
+  import type { FlightNow, Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { litHosts } from "../dimming";
   import { namedFlights } from "../named-flights";
@@ -30,6 +30,10 @@
     still?: boolean;
     /** True if captions explain each repair, so that the note need not. */
     captioned?: boolean;
+    /** The messages to draw, instead of those of the lab's picture. */
+    flights?: readonly FlightNow[] | undefined;
+    /** True from the start of a clip to its end, even while it is paused. */
+    inClip?: boolean;
   };
   let {
     lab,
@@ -38,6 +42,8 @@
     subject = NO_SUBJECT,
     still = false,
     captioned = false,
+    flights: supplied,
+    inClip = false,
   }: Props = $props();
 
   /** The size of the viewport, and the height that it shares with the note. */
@@ -67,8 +73,11 @@
   );
   const layout = $derived(layoutLogs(table, size, [pickedColumn, ...namedColumns]));
   const scene = $derived(drawScene(table, layout, subject, litHosts(focus, subject)));
-  const flights = $derived(namedFlights(lab.picture?.flights ?? [], lab.playing ? {} : subject));
-  const motion = $derived(drawMotion(table, layout, flights, elapsed));
+  const flights = $derived(
+    supplied ?? namedFlights(lab.picture?.flights ?? [], lab.playing ? {} : subject),
+  );
+  const isMoving = $derived(inClip || lab.picture?.isPlaying === true);
+  const motion = $derived(drawMotion(table, layout, flights, elapsed, isMoving));
   const selected = $derived(lab.selection?.kind === "server" ? lab.selection.sid : null);
 
   const entryText = $derived.by(() => {

@@ -37,6 +37,7 @@ export function drawMotion(
   layout: Layout,
   flights: readonly FlightNow[],
   elapsed: Elapsed,
+  isMoving = false,
 ): Motion {
   const hasRow = (sid: number | null): sid is number =>
     table.rows.some(({ server }) => server.sid === sid);
@@ -71,7 +72,12 @@ export function drawMotion(
     const dwell = passesRows ? DWELL : 0;
     const share = Math.max(0, trip.progress - dwell) / (1 - dwell);
     const progress = trip.cut ? 0 : share ** (load.lag ?? 1);
-    const y = start + (end - start) * progress;
+    // At rest, a load stops short of its place, so that it never looks delivered too early.
+    const short =
+      isMoving || !load.ink ? 0 : Math.min(layout.tile.height * 0.6, layout.pitch * 0.25);
+    const length = Math.abs(end - start);
+    const y =
+      start + Math.sign(end - start) * Math.min(length * progress, Math.max(0, length - short));
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
     const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
@@ -112,9 +118,7 @@ type Load = {
 function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load | null {
   const { tile, isNarrow, left } = layout;
   const repair = table.rows.find(({ server }) => server.sid === to)?.repair;
-  // A load stops short of its place, so that it never looks delivered too early.
-  const short = Math.min(tile.height * 0.6, layout.pitch * 0.25);
-  const landsAt = layout.yOf(to) + Math.sign(layout.yOf(from) - layout.yOf(to)) * short;
+  const landsAt = layout.yOf(to);
   const top = -tile.height / 2;
   const block = (x: number, width: number, marks: Mark[]): Piece => ({
     marks: [at(x, top, marks)],

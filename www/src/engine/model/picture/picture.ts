@@ -97,6 +97,10 @@ export type Picture = {
   frame: Frame;
   /** All invariant violations so far. */
   broken: ViolationFrame[];
+  /** True while the run plays, even if playback lingers at this step. */
+  isPlaying?: boolean;
+  /** True if playback has brought the cursor here, and false after a seek. */
+  isPlayed?: boolean;
   /** True if this is the present of a live ensemble, so that actions affect real processes. */
   real?: boolean;
   /** True if this shows a live ensemble's status, to which the recorded frames do not lead. */

@@ -64,7 +64,7 @@ export class Playback {
   driver: ((ms: number) => void) | null = null;
 
   readonly #session: SimulatorSession;
-  readonly #frames = new AnimationLoop((dt) => this.#tick(dt));
+  readonly #frames = new AnimationLoop((dt) => this.#onFrame(dt));
   readonly #loader: HeartbeatLoader;
   #cursor = $state.raw(START);
   /** In the cleanup of an effect, state has its previous value, which may be of another run. */
@@ -100,8 +100,17 @@ export class Playback {
   #stopsAtStart = 0;
   #timeAtStart = 0;
   #target: Target | null = null;
+  #isInFrame = false;
+  /** Whether playback made the cursor's last move. */
+  #isPlayed = false;
 
-  readonly #picture = $derived.by(() => this.#draw(this.#cursor));
+  readonly #picture = $derived.by(() => {
+    const picture = this.#draw(this.#cursor);
+    if (!picture || this.placeholder) return picture;
+    picture.isPlaying = this.#playing;
+    picture.isPlayed = this.#isPlayed;
+    return picture;
+  });
   readonly #stepPicture = $derived.by(() =>
     this.#draw({ branch: this.#branch, position: this.#position, fraction: 0 }),
   );
@@ -300,6 +309,8 @@ export class Playback {
     if (this.#narrates === "situation" && isNewStep) this.#narrates = "phase";
     const staysAtStep = cursor.branch === this.#branch && cursor.position === this.#position;
     if (!staysAtStep || this.#commands > 0) this.#pinnedNarration = null;
+    // An action during playback is a part of it.
+    this.#isPlayed = this.#isInFrame || (this.#playing && this.#commands > 0);
     this.#cursor = cursor;
     this.#latestCursor = cursor;
     this.#branch = cursor.branch;
@@ -381,6 +392,15 @@ export class Playback {
     if (placeholder?.preview) return pictureAt(placeholder.preview, START, options);
     if (placeholder) return placeholder.previous;
     return record && this.#session.isOpen ? pictureAt(record, cursor, options) : null;
+  }
+
+  #onFrame(dt_ms: number): boolean {
+    this.#isInFrame = true;
+    try {
+      return this.#tick(dt_ms);
+    } finally {
+      this.#isInFrame = false;
+    }
   }
 
   /** Advances by one animation frame. Returns true if another frame is needed. */
