@@ -34,6 +34,7 @@ const ORDER = [
   "lab/without",
   "lab/workbench",
   "course/stories",
+  "course/clips",
   "course/lesson",
   "course/outline",
   "course/challenge",

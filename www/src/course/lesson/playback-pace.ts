@@ -3,21 +3,15 @@ import type { MessageFrame } from "../../engine/types";
 import { readingMs } from "../../i18n/reading-time";
 import type { BranchRecord, Life } from "../../engine/model/record/branch-record";
 import { gapMs, type Story } from "../../engine/model/record/story";
+import { type Segment, type Timing, travelOf } from "../clips/timing";
 import { type Cue, cuesOf, cueText } from "./caption-cues";
 import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
 import type { Pace, Speed } from "./layout";
 
-/** A move to a position, and a pause there. Times are in milliseconds at speed 1. */
-export type Segment = {
-  position: number;
-  travel: number;
-  pause: number;
-  /** While time is fast-forwarded: the simulated time at which that began, in microseconds. */
-  skipsFrom_us: number | null;
-};
+export { durationOf } from "../clips/timing";
 
 /** A part of a run, with its captions and its timing. */
-export type Clip = { from: number; to: number; pace: Pace; cues: Cue[]; segments: Segment[] };
+export type Clip = Timing & { pace: Pace; cues: Cue[] };
 
 /** The travel time of a message that a caption is about. Any other takes half as long. */
 const HOP_MS: Record<Speed, number> = { full: 800, outline: 600, fast: 350 };
@@ -38,6 +32,12 @@ const WAIT_FACTOR = 3;
 const WAIT_MAX_MS = 600;
 /** The story time in which a message reaches the place where it is held or blocked. */
 const APPROACH = gapMs(10_000);
+
+/** The pace of a run for which no author has chosen one: everything is drawn, and decisions have captions. */
+export const OUTLINE_PACE: Pace = {
+  speed: "outline",
+  parts: new Set(["clients", "roles", "epochs", "logs", "votes", "timers", ...MESSAGE_PARTS]),
+};
 
 const REPLICATION: ReadonlySet<Part> = new Set(["sync", "broadcast"]);
 
@@ -160,9 +160,3 @@ function addWaits(
     if (isSkip && index >= first && index <= last) segment.skipsFrom_us = from_us;
   }
 }
-
-const travelOf = (segments: readonly Segment[]): number =>
-  segments.reduce((sum, { travel }) => sum + travel, 0);
-
-export const durationOf = (segments: readonly Segment[]): number =>
-  segments.reduce((sum, { pause }) => sum + pause, travelOf(segments));

@@ -1,0 +1,170 @@
+// Plays a timed part of a run, and keeps it for review. While attached, it drives the lab's playback.
+import type { LabWith } from "../../engine/model/api";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { Cursor } from "../../engine/model/record/cursor";
+import { instantAt, timeAt, type Timing } from "./timing";
+
+export class ClipPlayback<Clip extends Timing> {
+  protected readonly lab: LabWith<"player" | "select">;
+  readonly #onplay: () => void;
+  /** The clip, and the lab's record and edit count when it was planned. */
+  #loaded = $state.raw<{ clip: Clip; record: BranchRecord; edits: number } | null>(null);
+  /** Ends the clip's first playback. */
+  #resolve = $state.raw<((hasArrived: boolean) => void) | null>(null);
+  #isReviewing = $state(false);
+  #skipsFrom_us = $state<number | null>(null);
+  #now = $state(0);
+  /** The cursor as the player left it. */
+  #cursor = $state.raw<Cursor | null>(null);
+
+  /** `onplay` is called if the user presses Play while there is nothing to play. */
+  constructor(lab: LabWith<"player" | "select">, onplay: () => void) {
+    this.lab = lab;
+    this.#onplay = onplay;
+  }
+
+  /** True from `start` until the cursor arrives, even if the user pauses in between. */
+  get busy(): boolean {
+    return this.#resolve !== null;
+  }
+
+  /** True while the user is back inside a clip that has already ended. */
+  get isReviewing(): boolean {
+    return this.#isReviewing;
+  }
+
+  /** What is playing or was last played, until the run changes. */
+  get clip(): Clip | null {
+    if (!this.#loaded) return null;
+
+    const { clip, record, edits } = this.#loaded;
+    const { lab } = this;
+    // The record changes before the edit is counted.
+    const isRecorded = lab.recording?.record === record && record.length > clip.to;
+    return isRecorded && edits === lab.editCount ? clip : null;
+  }
+
+  /** The time since the clip's start, in ms at speed 1. */
+  get now(): number {
+    return this.#now;
+  }
+
+  /** During a fast-forward, the simulated time at which it began. */
+  get skipsFrom_us(): number | null {
+    return this.#skipsFrom_us;
+  }
+
+  /** True if something else has moved the cursor since this player did. */
+  get isDisplaced(): boolean {
+    const { position, fraction } = this.lab.cursor;
+    return position !== this.#cursor?.position || fraction !== this.#cursor.fraction;
+  }
+
+  /** Takes over the lab's playback. */
+  attach(): void {
+    this.lab.player.setDriver((ms) => this.#advance(ms));
+  }
+
+  detach(): void {
+    this.cancel();
+    this.lab.player.setDriver(null);
+  }
+
+  /** Keeps a clip of the current branch for review, without playing it. */
+  keep(clip: Clip | null): void {
+    const { recording, editCount: edits } = this.lab;
+    this.#loaded = clip && recording ? { clip, record: recording.record, edits } : null;
+  }
+
+  unload(): void {
+    this.#loaded = null;
+  }
+
+  /** Plays the clip that is kept. Resolves to false if it is cancelled. */
+  start(): Promise<boolean> {
+    this.cancel();
+    return new Promise((resolve) => {
+      this.#resolve = resolve;
+      this.#show(0);
+      this.lab.player.play();
+    });
+  }
+
+  /** Plays the clip again from its start. */
+  replay(): void {
+    if (!this.clip) return;
+    this.pauseAt(0);
+    this.lab.player.play();
+  }
+
+  /** Pauses at a time of the clip. */
+  pauseAt(ms: number): void {
+    if (!this.clip) return;
+    this.#interrupt();
+    if (!this.#show(ms)) this.finish();
+  }
+
+  /** Pauses at a position of the clip. Its end finishes it. */
+  seek(position: number): void {
+    if (!this.clip) return;
+    if (position >= this.clip.to) return this.finish();
+    this.#interrupt();
+    this.#cursor = null;
+    this.lab.player.seekPosition(position);
+  }
+
+  /** Jumps to the end of what is playing or being reviewed. */
+  finish(): void {
+    if (this.clip && (this.busy || this.#isReviewing)) this.lab.player.seekPosition(this.clip.to);
+    this.#end(true);
+  }
+
+  cancel(): void {
+    this.#end(false);
+  }
+
+  #interrupt(): void {
+    this.#isReviewing = !this.busy;
+    this.#skipsFrom_us = null;
+    this.lab.player.pause();
+    this.lab.select(null);
+  }
+
+  #end(hasArrived: boolean): void {
+    const resolve = this.#resolve;
+    this.#resolve = null;
+    this.#isReviewing = false;
+    this.#skipsFrom_us = null;
+    this.lab.player.pause();
+    resolve?.(hasArrived);
+  }
+
+  /** Moves the cursor on by one frame of `ms`. */
+  #advance(ms: number): void {
+    const { lab, clip } = this;
+    if (!this.busy && !this.#isReviewing) {
+      lab.player.pause();
+      return this.#onplay();
+    }
+    if (!clip || !lab.recording) return this.cancel();
+
+    // Playback continues from wherever the user has moved the cursor.
+    const now = this.isDisplaced ? timeAt(clip, lab.recording.story, lab.cursor) : this.#now;
+    if (!this.#show(now + ms)) this.finish();
+  }
+
+  /** Places the cursor at a time of the clip. Returns false if that is after its end. */
+  #show(ms: number): boolean {
+    const { lab, clip } = this;
+    const instant = clip && lab.recording && instantAt(clip, lab.recording.story, ms);
+    if (!instant) return false;
+
+    const { position, fraction, skipsFrom_us } = instant;
+    if (position !== lab.cursor.position || fraction !== lab.cursor.fraction)
+      lab.player.seekPosition(position, fraction);
+    this.#now = ms;
+    this.#skipsFrom_us = skipsFrom_us;
+    this.#cursor = lab.cursor;
+    return true;
+  }
+}

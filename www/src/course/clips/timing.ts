@@ -1,0 +1,76 @@
+// The timing of a clip: where the cursor is at each millisecond of its playback.
+import type { Place, Story } from "../../engine/model/record/story";
+
+/** A move to a position, and a pause there. Times are in milliseconds at speed 1. */
+export type Segment = {
+  position: number;
+  travel: number;
+  pause: number;
+  /** While time is fast-forwarded: the simulated time at which that began, in microseconds. */
+  skipsFrom_us: number | null;
+  /** True if simulated time passes evenly, so that a timer drains at a constant rate. */
+  isEven?: boolean;
+};
+
+/** A part of a run, from one position to another. */
+export type Timing = { from: number; to: number; segments: readonly Segment[] };
+
+export type Instant = Place & Pick<Segment, "skipsFrom_us">;
+
+export const travelOf = (segments: readonly Segment[]): number =>
+  segments.reduce((sum, { travel }) => sum + travel, 0);
+
+export const durationOf = (segments: readonly Segment[]): number =>
+  segments.reduce((sum, { pause }) => sum + pause, travelOf(segments));
+
+/** Returns null after the end. */
+export function instantAt({ from, segments }: Timing, story: Story, ms: number): Instant | null {
+  if (ms === 0) return { position: from, fraction: 0, skipsFrom_us: null };
+
+  let reached = from;
+  let elapsed = ms;
+  for (const segment of segments) {
+    const { position, travel, pause, skipsFrom_us } = segment;
+    if (elapsed < travel)
+      return { ...placeWithin(segment, reached, elapsed / travel, story), skipsFrom_us };
+    if (elapsed < travel + pause) return { position, fraction: 0, skipsFrom_us: null };
+    elapsed -= travel + pause;
+    reached = position;
+  }
+  return null;
+}
+
+/** The time at which playback leaves a place. */
+export function timeAt({ from, segments }: Timing, story: Story, place: Place): number {
+  const index = segments.findIndex(({ position }) => position > place.position);
+  const segment = segments[index];
+  if (!segment) return durationOf(segments);
+
+  const origin = story.at(segments[index - 1]?.position ?? from);
+  const span = story.at(segment.position) - origin;
+  const share = span > 0 ? Math.max(0, story.of(place) - origin) / span : 0;
+  return durationOf(segments.slice(0, index)) + share * segment.travel;
+}
+
+function placeWithin(segment: Segment, reached: number, share: number, story: Story): Place {
+  const { position, fraction } = interpolate(segment, reached, share, story);
+  // Steps at the same instant have the same time, and rounding can reach the end early.
+  if (position < reached) return { position: reached, fraction: 0 };
+  return position < segment.position
+    ? { position, fraction }
+    : { position: segment.position, fraction: 0 };
+}
+
+function interpolate(segment: Segment, reached: number, share: number, story: Story): Place {
+  const between = (start: number, end: number): number => start + (end - start) * share;
+  if (segment.isEven) {
+    const at_us = between(story.timeAt(reached), story.timeAt(segment.position));
+    const position = story.positionAt(at_us);
+    return { position, fraction: story.fractionAt(position, at_us) };
+  }
+
+  const [start, end] = [story.at(reached), story.at(segment.position)];
+  if (end > start) return story.place(between(start, end));
+  // All steps after the last stop have its story time.
+  return { position: Math.floor(between(reached, segment.position)), fraction: 0 };
+}
