@@ -4,7 +4,9 @@
   import { onMount, untrack } from "svelte";
 
   import { ownLab } from "../../course/challenge/page-lab.svelte";
+  import { ClipPlayer } from "../../course/lesson/clip-player.svelte";
   import { getPresentation } from "../../course/lesson/lecture-context";
+  import { OUTLINE_PACE } from "../../course/lesson/playback-pace";
   import ExerciseCard from "../../lab/exercise/ExerciseCard.svelte";
   import { labelOf } from "../../lab/exercise/wording";
   import { captionFor, readingTime } from "../../i18n/caption";
@@ -35,12 +37,10 @@
   };
   let { settings, item, atEnd, given, onchoose, onstory }: Props = $props();
 
-  /** The longest time for playing from one moment to the next, at speed 1. */
-  const PLAY_MS = 6_000;
-
   const presentation = getPresentation();
   const lab = new Lab(startWorker(), { readingTime });
   ownLab(lab, () => settings.reduced);
+  const clips = new ClipPlayer(lab, () => undefined);
 
   let scenario = $state.raw<OpenScenario | null>(null);
   /** The key moments, and the state of the lab in which they are valid. */
@@ -48,8 +48,6 @@
   let isOpening = $state(true);
   /** The last position before the presenter changed the run. */
   let departure = 0;
-  /** The moment that is being played to. */
-  let target: number | null = null;
 
   /** An effect that read `lab.exercise` itself would run after every change to the run. */
   const openExercise = $derived(lab.exercise);
@@ -175,21 +173,29 @@
   });
 
   function jump(position: number): void {
-    lab.player.pause();
+    clips.detach();
     lab.player.seekKeyMoment(position);
   }
+
+  async function playTo(position: number): Promise<void> {
+    clips.attach();
+    if (await clips.play(position, OUTLINE_PACE)) jump(position);
+  }
+
+  // The timeline and the actions take the playback back.
+  $effect(() => {
+    if (clips.busy && (clips.isDisplaced || !clips.clip)) untrack(() => clips.detach());
+  });
 
   export async function next(): Promise<boolean> {
     if (isOpening) return true;
     if (hasDiverged) return (reopen(departure, lab.exercise?.guess), true);
     if (isAsking) await reveal(null);
     const moment = script?.moments.find((position) => position > lab.position);
-    if (moment === undefined) return false;
-    if (lab.playing || lab.reducedMotion) jump((lab.playing && target) || moment);
-    else {
-      target = moment;
-      void lab.player.playTo(moment, PLAY_MS).then(() => (target = null));
-    }
+    const target = (clips.busy ? clips.clip?.to : undefined) ?? moment;
+    if (target === undefined) return false;
+    if (clips.busy || lab.playing || lab.reducedMotion) jump(target);
+    else void playTo(target);
     return true;
   }
 
