@@ -16,6 +16,7 @@ import { offline } from "./tools/offline.ts";
 import { asyncEarlyScript, firstRun, firstViews, pagePreloads, policy } from "./tools/plugins.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
+import { focusCheck } from "./tools/focus/plugin.ts";
 import { openings } from "./tools/stories/openings.ts";
 import { stories } from "./tools/stories/plugin.ts";
 
@@ -74,6 +75,7 @@ export default defineConfig({
     firstViews,
     gallery,
     stories,
+    focusCheck,
     openings,
     manual(),
     messages,

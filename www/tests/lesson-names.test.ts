@@ -12,10 +12,9 @@ import { Lab } from "../src/engine/model/lab.svelte";
 import { parseMarkup } from "../src/i18n/markup";
 import { readLessonFiles } from "../tools/lesson-files";
 import { templatesOf } from "../tools/lessons/practice-templates";
+import { NO_FOCUS } from "../src/stage/focus";
 import { resolveLesson } from "../tools/lessons/resolve-texts";
 import { loadCore, realPort } from "./support/real";
-
-const NO_FOCUS = { hosts: [], paths: [] };
 
 beforeAll(async () => {
   await loadCore();
@@ -71,7 +70,9 @@ test("a practice problem's names are filled with its draw", () => {
 
 test("a step's subject is its focus and the names in its text", async () => {
   const lesson = await open("guarantees", "publish");
-  expect(stepSubject(lesson, { hosts: ["s3"], paths: ["/a"] })).toEqual({
+  const focus = { ...NO_FOCUS, hosts: ["s3"], paths: ["/a"] };
+  expect(stepSubject(lesson, focus)).toEqual({
+    focus,
     hosts: new Set(["s3", "c2"]),
     zxids: [],
     paths: ["/a", "/host", "/port", "/ready"],

@@ -63,7 +63,7 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
 
   test.each(scenarios)("$id has its moments at marks that the script checks", async (scenario) => {
     const { id, bug } = scenario;
-    const { moments, question, marks } = defined(
+    const { moments, question, marks, look } = defined(
       (await loadTopicTexts(topic)).find(({ key }) => key === id),
     );
     const script = await scriptOf(scenario);
@@ -79,6 +79,7 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
     for (const { key, en } of moments)
       expect(wordsIn(en.paragraphs.join(" ")), key).toBeLessThanOrEqual(40);
     expect(moments.filter(({ look }) => look.isCover)).toHaveLength(id === TOUR ? 4 : 1);
+    expect(look.path, "a story names its znode").not.toBeNull();
     expect(question?.en).toMatch(/\?$/);
     if (id === TOUR) return;
     expect([3, 4, 5, 6]).toContain(moments.length);
@@ -139,6 +140,12 @@ test("a moment's terms are those of its text, and the messages that it shows", (
   expect(text?.moments[0]?.terms).toEqual(["ACK", "epoch", "Reply"]);
 });
 
+test("a moment has its own focus, and a scenario its fault", () => {
+  const en = EN.replace("More.", "@focus S1 1:4 tally\nMore.").replace("?", "@fault crash 3\n?");
+  const [text] = parseScenarioTexts({ en, "zh-CN": ZH });
+  expect([text?.fault, text?.moments[0]?.focus]).toEqual(["crash 3", ["S1", "1:4", "tally"]]);
+});
+
 test("the section `try` is the text of the sweep, and needs one", () => {
   const [en, zh] = [`${EN}### try: T\nDrag.\n`, `${ZH}### try: 丙\n拖动。\n`];
   const [text] = parseScenarioTexts({ en: en.replace("?", "@try servers\n?"), "zh-CN": zh });
@@ -183,6 +190,8 @@ test.each(STORY_ROWS.outages)("%s has a source, a transcript and a fix to try", 
 test.each([
   ["@view data S2", "@view tree", 'invalid directive "@view tree" in "a"'],
   ["? Why?", "@try servers\n@try delay\n? Why?", 'invalid directive "@try delay" in "a"'],
+  ["? Why?", "@focus S1\n? Why?", 'invalid directive "@focus S1" in "a"'],
+  ["More.", "@focus epoch\nMore.", 'invalid directive "@focus epoch" in "m"'],
   ["### m: M", "### n: M", 'en.md has "a, n", but zh-CN.md has "a, m"'],
   ["### m: M", "### M", 'expected a heading "key: title", found "M"'],
   ["? Why?", "", "a has a question in only one language"],

@@ -6,6 +6,7 @@ import { readingMs } from "../src/i18n/reading-time";
 import { loadMessages, setLanguage } from "../src/i18n/t.svelte";
 import { type Card, LESSONS } from "../src/course/lesson/catalogue";
 import { cueText } from "../src/course/lesson/caption-cues";
+import { hostNamesIn } from "../src/stage/focus";
 import { hostNamed } from "../src/course/lesson/introduced-parts";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
 import { drawnMessages, durationOf, planClip } from "../src/course/lesson/playback-pace";
@@ -142,13 +143,12 @@ class Walk {
       this.#lesson;
     const fill = practice?.fill ?? ((text: string) => text);
     const { picture } = this.#lab;
-    const names = [...passage.focus, ...passage.labels.map((label) => parseAnswer(label).key)];
+    const names = hostNamesIn(passage.focus);
+    names.push(...passage.labels.map((label) => parseAnswer(label).key));
     names.push(...passage.clicks);
     if (passage.viewpoint) names.push(passage.viewpoint);
     this.#noteDrawn();
-    for (const name of names
-      .map(fill)
-      .flatMap((one) => (one.startsWith("/") ? [] : one.split("->")))) {
+    for (const name of names.map(fill)) {
       if (picture && !hostNamed(name, picture))
         this.defects.push(`${step.name}: there is no ${name}`);
     }

@@ -34,6 +34,10 @@ export function parseFocus(words: readonly string[]): string[] {
   return [...words];
 }
 
+/** The names of the hosts among the arguments of `@focus`, including the ends of links. */
+export const hostNamesIn = (words: readonly string[]): string[] =>
+  words.flatMap((word) => word.split("->")).filter((word) => HOST.test(word));
+
 /** Looks up the hosts among the arguments of `@focus`, and leaves out those that the run lacks. */
 export function resolveFocus(
   words: readonly string[],

@@ -54,3 +54,14 @@ export function subjectOf(names: readonly Name[]): Subject {
     paths: [...new Set(paths)],
   };
 }
+
+/** Adds a focus to what a text names, because whatever it emphasizes must be in view too. */
+export function withFocusInView(named: Subject, focus: Focus | undefined): Subject {
+  if (!focus) return named;
+  return {
+    hosts: new Set([...focus.hosts, ...focus.links.flat(), ...named.hosts]),
+    zxids: [...new Set([...focus.zxids, ...named.zxids])],
+    paths: [...new Set([...focus.paths, ...named.paths])],
+    focus,
+  };
+}

@@ -3,11 +3,18 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { WorkerClient } from "../../src/engine/worker-client";
-import type { ClientFrame, Frame, MessageFrame, ServerFrame } from "../../src/engine/types";
+import type {
+  ClientFrame,
+  Frame,
+  MessageFrame,
+  ServerFrame,
+  Variables,
+} from "../../src/engine/types";
 import { type Scene, sentencesFor } from "../../src/i18n/caption";
 import { LANGUAGES } from "../../src/i18n/language";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { called, serverHost } from "../../src/engine/model/hosts";
+import { faultIndex } from "../../src/engine/model/reruns/sweep-choice";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { styleDefects } from "../support/captions";
 import { momentDefects } from "../support/moment-defects";
@@ -22,7 +29,8 @@ const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios
   import: "default",
   eager: true,
 });
-const stories = (await loadScenarioTexts()).filter(({ moments }) => moments.length > 1);
+const texts = await loadScenarioTexts();
+const stories = texts.filter(({ moments }) => moments.length > 1);
 /** The page does not open these scenarios, which have fifty clients. */
 const NOT_SHOWN = [
   "./scenarios/recipes/simple-lock-50-clients.txt",
@@ -66,12 +74,12 @@ async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
   const defects: string[] = [];
   for (const language of LANGUAGES) {
     await setLanguage(language);
-    const texts = new Set(
+    const captions = new Set(
       steps.flatMap(([scene, frame]) =>
         sentencesFor(scene, frame.narration).map(({ text }) => text),
       ),
     );
-    defects.push(...[...texts].flatMap((text) => styleDefects(text, language, hosts)));
+    defects.push(...[...captions].flatMap((text) => styleDefects(text, language, hosts)));
   }
   return defects;
 }
@@ -97,6 +105,19 @@ beforeAll(async () => {
   });
 });
 
+/** What if? opens on a scenario's `@fault`, which it needs if its run has several. */
+async function faultDefects(name: string, position: number): Promise<string[]> {
+  const text = texts.find(
+    ({ key }) => name.startsWith("./scenarios/") && name.endsWith(`/${key}.txt`),
+  );
+  if (!text) return [];
+
+  const { data = "" } = await client.ask({ do: "variables", branch: 0, position });
+  const variables = JSON.parse(data) as Variables;
+  if (text.fault === undefined) return variables.faults.length > 1 ? ["no @fault"] : [];
+  return faultIndex(variables, text.fault) === null ? [`no fault "${text.fault}"`] : [];
+}
+
 test.each(casesOfPart(PLAYED))(
   "%s ends as it expects, with well-formed captions and a legible stage",
   async (name, whole) => {
@@ -113,6 +134,7 @@ test.each(casesOfPart(PLAYED))(
       if (predicate) expect((await client.ask({ do: "check", predicate })).value, line).toBe(true);
     }
     if (NOT_SHOWN.includes(name)) return;
+    expect(await faultDefects(name, view.length)).toEqual([]);
     const { frames } = await client.ask({
       do: "frames",
       branch: 0,

@@ -8,12 +8,13 @@ import type { Look, ScenarioText } from "../../src/course/stories/scenario-text"
 import { SWEEP_SCREEN } from "../../src/course/stories/stories";
 import type { Article, Content } from "../../src/manual/texts";
 import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
+import { parseFocus } from "../../src/stage/focus";
 import { EVIDENCE_KINDS } from "../../src/stage/subject";
 import { STAGE_VIEWS } from "../../src/ui/views";
 import { termsIn } from "./terms";
 
 /** A moment whose names have not been resolved. */
-export type WrittenMoment = Article & { look: Look; terms: string[] };
+export type WrittenMoment = Article & { look: Look; terms: string[]; focus: string[] };
 export type WrittenScenario = Omit<
   ScenarioText,
   "moments" | "sweepText" | "marks" | "setupSteps"
@@ -27,6 +28,8 @@ const ABOUT = "@about ";
 const TRY_FIX = "@try fix ";
 const SOURCE = "> ";
 const SHOW = "@show ";
+const FOCUS = "@focus ";
+const FAULT = "@fault ";
 const CAPTIONS = ["step", "phase", "situation"] as const;
 
 type Section = Content & {
@@ -68,13 +71,14 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
     const sweepLine = en.directives.find((line) => line.startsWith(TRY));
     const aboutLine = en.directives.find((line) => line.startsWith(ABOUT));
     const about = aboutLine ? parseQuestion(aboutLine.slice(ABOUT.length)) : undefined;
-    const directives = en.directives.filter((line) => line !== sweepLine && line !== aboutLine);
+    const faultLine = en.directives.find((line) => line.startsWith(FAULT));
+    const directives = en.directives.filter(
+      (line) => ![sweepLine, aboutLine, faultLine].includes(line),
+    );
     const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
-    const written = moments.map((moment, index) => ({
-      ...articleOf(moment, translations[index] ?? moment),
-      look: lookOf(moment, look),
-      terms: [...termsIn([moment.title, ...moment.paragraphs].join(" ")), ...moment.shown],
-    }));
+    const written = moments.map((moment, index) =>
+      momentOf(moment, translations[index] ?? moment, look),
+    );
     const sweepText = written.find(({ key }) => key === SWEEP_SCREEN);
     if (sweepText && !sweepLine) throw new Error(`${id} has a text for a sweep, but no "@try"`);
     const fix = sweepLine?.startsWith(TRY_FIX) ? sweepLine.slice(TRY_FIX.length) : undefined;
@@ -85,6 +89,7 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
       question: en.question && zh.question ? { en: en.question, "zh-CN": zh.question } : null,
       look,
       about,
+      fault: faultLine?.slice(FAULT.length),
       sweep: sweepLine && !fix ? { ...parseTopic(sweepLine.slice(TRY.length)), about } : null,
       fix,
       source:
@@ -95,6 +100,25 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
       sweepText,
     };
   });
+}
+
+function momentOf(en: Section, zh: Section, inherited: Look): WrittenMoment {
+  const focusLine = en.directives.find((line) => line.startsWith(FOCUS));
+  const directives = en.directives.filter((line) => line !== focusLine);
+  return {
+    ...articleOf(en, zh),
+    look: lookOf({ ...en, directives }, inherited),
+    terms: [...termsIn([en.title, ...en.paragraphs].join(" ")), ...en.shown],
+    focus: focusLine ? focusOf(focusLine, en.key) : [],
+  };
+}
+
+function focusOf(line: string, key: string): string[] {
+  try {
+    return parseFocus(line.split(/ +/).slice(1));
+  } catch (cause) {
+    throw new Error(`invalid directive "${line}" in "${key}": ${String(cause)}`, { cause });
+  }
 }
 
 /** Returns the introduction and the moments of each scenario, by its id. */

@@ -38,9 +38,13 @@ export function topicOf(id: string): string | null {
   return id.startsWith(PREFIX) && id !== `${PREFIX}index` ? id.slice(PREFIX.length) : null;
 }
 
-async function indexModule(): Promise<string> {
+export async function topicNames(): Promise<string[]> {
   const entries = await readdir(SCENARIOS, { withFileTypes: true });
-  const topics = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
+
+async function indexModule(): Promise<string> {
+  const topics = await topicNames();
   const loaders = topics.map((topic) => `"${topic}": () => import("stories:${topic}")`);
   return `export default { ${loaders.join(", ")} };`;
 }

@@ -1,10 +1,11 @@
 // Reads the texts of a topic's scenarios, and resolves the names in their moments against the runs.
 import { readFile } from "node:fs/promises";
 
-import type { Frame } from "../../src/engine/types";
+import type { Frame, Host } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
 import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Content } from "../../src/manual/texts";
+import { resolveFocus } from "../../src/stage/focus";
 import { simulatorPort } from "../simulator-port";
 import { confirmedScenarios } from "./confirmed";
 import { withGlossaryLinks } from "./glossary-links";
@@ -92,7 +93,12 @@ function resolveMoment(moment: WrittenMoment, resolve: Resolve): MomentText {
     "zh-CN": richPartsOf(proseOf(moment["zh-CN"]), resolve),
   };
   const names = subjectsIn(wholeText(moment.en)).flatMap(({ is, text }) => resolve(is, text) ?? []);
-  return { ...moment, parts, names };
+  const hostNamed = (text: string): Host | undefined => {
+    const name = resolve("host", text);
+    return name?.is === "host" ? name.host : undefined;
+  };
+  const focus = moment.focus.length > 0 ? resolveFocus(moment.focus, hostNamed) : undefined;
+  return { ...moment, parts, names, focus };
 }
 
 const wholeText = ({ title, paragraphs }: Content): string => [title, ...paragraphs].join(" ");

@@ -20,15 +20,9 @@
   import type { StageView } from "../../ui/views";
   import type { Part } from "./directives";
   import { hostLookup } from "./host-names.svelte";
-  import { disclose, type Disclosure, hiddenParts, overlayOf } from "./introduced-parts";
+  import { disclose, hiddenParts, overlayOf } from "./introduced-parts";
   import { parseAnswer, plainText } from "./parse-text";
   import StepFigure from "./StepFigure.svelte";
-
-  /** What a lesson's step points at. `introduced` are the parts to highlight as new. */
-  type Emphasis = Pick<Disclosure, "links" | "introduced"> & {
-    hosts: ReadonlySet<Host>;
-    paths: readonly string[];
-  };
 
   /** What a lesson's step leaves out for the moment, although its parts are introduced. */
   type Concealment = {
@@ -40,7 +34,6 @@
     timers: boolean;
   };
 
-  const NO_EMPHASIS: Emphasis = { hosts: new Set(), links: [], paths: [], introduced: new Set() };
   const NO_CONCEALMENT: Concealment = {
     viewpoint: null,
     spoilers: false,
@@ -66,7 +59,8 @@
     allowed: readonly ActionId[] | null;
     /** The element that holds those actions. */
     actionSlot: HTMLElement | undefined;
-    emphasis?: Emphasis;
+    /** If there are any, the other hosts are dimmed. */
+    litHosts?: ReadonlySet<Host>;
     /** What the step's text names. */
     subject?: Subject;
     concealed?: Concealment;
@@ -85,7 +79,7 @@
     outdated,
     allowed,
     actionSlot,
-    emphasis = NO_EMPHASIS,
+    litHosts,
     subject = NO_SUBJECT,
     concealed = NO_CONCEALMENT,
     onpick,
@@ -96,11 +90,10 @@
   let actions = $state.raw<ActionController | null>(null);
   let treeHeight = $state(0);
 
-  const { hosts, links, paths, introduced } = $derived(emphasis);
   const { viewpoint, spoilers: hidesSpoilers, timers: hidesTimers } = $derived(concealed);
   const hasActions = $derived(allowed?.length !== 0);
   const hasCalls = $derived(parts.has("calls"));
-  const highlighted = $derived(actions?.highlighted ?? hosts);
+  const highlighted = $derived(actions?.highlighted ?? litHosts);
   const truncated = $derived(truncatedAt(lab, lab.position));
   const hidden = $derived.by(() => {
     const list: StagePart[] = [...hiddenParts(parts), "long-key"];
@@ -121,7 +114,7 @@
   const stageLabels = $derived(
     hasCalls ? new Map([...hostLabels].filter(([host]) => sidOf(host) !== null)) : hostLabels,
   );
-  const overlay = $derived(overlayOf({ parts, introduced, links, labels: stageLabels }));
+  const overlay = $derived(overlayOf({ parts, labels: stageLabels }));
 
   async function loadActions(): Promise<typeof import("../../lab/actions")> {
     const module = await import("../../lab/actions");
@@ -167,7 +160,6 @@
       view={figure ? null : view}
       captioned
       focus={highlighted}
-      {paths}
       {subject}
       labels={hasCalls ? undefined : hostLabels}
       versions={parts.has("versions")}

@@ -28,6 +28,7 @@
   import { END } from "./steps";
   import StepStage from "./StepStage.svelte";
   import StepText from "./StepText.svelte";
+  import { partsOfQuestion } from "./introduced-parts";
   import { replyOf, sectionOf } from "./parse-text";
 
   type Props = {
@@ -44,9 +45,6 @@
   };
   let { lab, id, lesson, embed, ending, onward, standalone = false }: Props = $props();
 
-  /** The parts that could give away the answer to an open question. */
-  const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
-
   setProse(() => lesson.prose);
 
   const presentation = getPresentation();
@@ -61,12 +59,12 @@
   const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
   const isPlaying = $derived(player.busy || player.isReviewing);
   const isAsking = $derived(mode === "question" && !isPlaying);
-  const withheld = $derived.by((): readonly Part[] => {
-    if (isAsking) return SPOILERS;
+  const parts = $derived.by((): ReadonlySet<Part> => {
+    if (isAsking) return partsOfQuestion(setting.parts);
     // The status counts the quorum, so it is also hidden while the run plays up to a question.
-    return isPlaying && lesson.timers !== "all" ? ["status"] : [];
+    const hidesStatus = isPlaying && lesson.timers !== "all";
+    return new Set([...setting.parts].filter((part) => !(hidesStatus && part === "status")));
   });
-  const parts = $derived(new Set([...setting.parts].filter((part) => !withheld.includes(part))));
 
   /** The view that the user has switched to in this step. */
   let chosenView = $derived.by((): StageView | null => {

@@ -4,9 +4,11 @@
 
   import { serverHost } from "../../engine/model/hosts";
   import type { Selection } from "../../engine/model/picture/picture";
-  import type { Host } from "../../engine/types";
+  import { focusedHosts } from "../../stage/dimming";
+  import { resolveFocus } from "../../stage/focus";
   import type { ChosenEvidence } from "../../stage/subject";
   import { actorsOf } from "./caption-cues";
+  import { focusWords } from "./directives";
   import { hostLookup } from "./host-names.svelte";
   import type { Lesson } from "./lesson.svelte";
   import LessonStage from "./LessonStage.svelte";
@@ -14,7 +16,7 @@
 
   type Props = Omit<
     ComponentProps<typeof LessonStage>,
-    "path" | "figure" | "outdated" | "emphasis" | "subject" | "onpick"
+    "path" | "figure" | "outdated" | "litHosts" | "subject" | "onpick"
   > & {
     lesson: Lesson;
     /** False during playback, and once the user has changed the run. */
@@ -27,40 +29,23 @@
   const hostsNamed = hostLookup(() => lab);
 
   const { step, shown: setting, mode, player, passage } = $derived(lesson);
-  const { introduced, path, figure } = $derived(setting);
+  const { path, figure } = $derived(setting);
   const fill = $derived(lesson.practice?.fill ?? ((text: string) => text));
   const isOutdated = $derived(
     lesson.seeking && (step.is === "task" || lesson.hasNewRun || lesson.showsVariant),
   );
 
-  /** The arguments of `@focus` are hosts, links such as `S1->S2`, and paths. */
-  const focus = $derived([...passage.focus, passage.znode?.path ?? []].flat().map(fill));
-  const paths = $derived(focus.filter((name) => name.startsWith("/")));
-  const links = $derived(
-    focus.flatMap((name) => {
-      const [from, to] = name.split("->").flatMap(hostsNamed);
-      return from && to ? [[from, to] as const] : [];
-    }),
-  );
-  const subject = $derived(stepSubject(lesson, { hosts: focus.flatMap(hostsNamed), paths }));
+  const focus = $derived(resolveFocus(focusWords(passage), (name) => hostsNamed(name)[0]));
+  const subject = $derived(stepSubject(lesson, focus));
 
   /** The hosts on which a click continues the lesson, instead of selecting them. */
   const triggers = $derived(
     isAtRest && mode === "reading" ? passage.clicks.flatMap(hostsNamed) : [],
   );
   const actors = $derived(player.busy || player.isReviewing ? actorsOf(player.cue) : null);
-  const clients = $derived(lab.stepPicture?.clients);
-  const servers = $derived(lab.stepPicture?.servers);
-  const hosts = $derived.by(() => {
-    if (actors) return new Set(actors);
-
-    const named = [...focus.flatMap(hostsNamed), ...triggers];
-    if (named.length > 0) return new Set(named);
-
-    if (introduced.has("clients")) return new Set(clients?.map(({ host }) => host));
-    if (introduced.has("roles")) return new Set(servers?.map(({ sid }) => serverHost(sid)));
-    return new Set<Host>();
-  });
+  /** The focus describes the run at rest. During playback, a caption points at its own actors. */
+  const shownFocus = $derived(player.busy || player.isReviewing ? undefined : focus);
+  const hosts = $derived(new Set(actors ?? [...focusedHosts({ focus: shownFocus }), ...triggers]));
 
   function isTrigger(selection: Selection): boolean {
     if (selection?.kind === "server") return triggers.includes(serverHost(selection.sid));
@@ -87,8 +72,8 @@
     {figure}
     arrangement={setting.arrangement}
     outdated={isOutdated}
-    emphasis={{ hosts, links, paths, introduced }}
-    subject={{ ...subject, evidence: decision }}
+    litHosts={hosts}
+    subject={{ ...subject, focus: shownFocus, evidence: decision }}
     {onpick}
   />
 </div>

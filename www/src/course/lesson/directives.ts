@@ -3,6 +3,7 @@ import { type DeclaredTopic, parseTopic } from "../../engine/model/reruns/parse-
 import { ACTION_ICONS, type ActionId } from "../../lab/actions/available-actions";
 import { type Target, TARGETS } from "../../lab/inspector/targets";
 import { type Arrangement, ARRANGEMENTS } from "../../stage/ensemble/layout/types";
+import { parseFocus } from "../../stage/focus";
 import { STAGE_VIEWS, type StageView } from "../../ui/views";
 
 /** The families of messages between servers. `@show messages` adds them all. */
@@ -63,7 +64,7 @@ export type Directives = {
   layout: Partial<Layout>;
   show: Part[];
   hide: Part[];
-  /** Hosts (`S2`), links (`S3->S2`) and znode paths. */
+  /** The arguments of `@focus`. */
   focus: string[];
   /** The clients on which a click does the same as the main button. */
   clicks: string[];
@@ -139,6 +140,10 @@ export const noDirectives = (): Directives => ({
   changes: new Map(),
 });
 
+/** The znode of `@znode` is in focus too. */
+export const focusWords = ({ focus, znode }: Directives): string[] =>
+  znode ? [...focus, znode.path] : focus;
+
 function oneOf<T extends string>(allowed: readonly T[], word: string | undefined): T {
   const found = allowed.find((name) => name === word);
   if (!found) throw new Error(`expected one of ${allowed.join(", ")}`);
@@ -182,7 +187,7 @@ const READERS: Record<string, (to: Directives, words: string[]) => unknown> = {
   rule: (to, words) => (to.layout.rules = words[0] === "none" ? [] : words.map(nameOf)),
   show: (to, words) => to.show.push(...partsOf(words)),
   hide: (to, words) => to.hide.push(...partsOf(words)),
-  focus: (to, words) => to.focus.push(...words),
+  focus: (to, words) => to.focus.push(...parseFocus(words)),
   click: (to, words) => to.clicks.push(...words.map(clientOf)),
   znode: (to, [path, ...fields]) => (to.znode = { path: pathOf(path), fields }),
   code: (to, [name]) => (to.code = nameOf(name)),

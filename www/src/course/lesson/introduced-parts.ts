@@ -3,24 +3,18 @@ import type { ClientFrame, Host, QuorumKind, ServerFrame } from "../../engine/ty
 import { called, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
-import { type Mark, type Piece, sized } from "../../stage/pieces/marks";
+import { type Piece, sized } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
 import { ellipsize, label, textWidth } from "../../stage/pieces/text";
-import { grown, outline } from "../../stage/ensemble/geometry";
-import { topicBoxes } from "../../stage/ensemble/hit-test";
 import type { StagePart } from "../../stage/ensemble/detail-levels";
 import type { Note } from "../../stage/ensemble/notes";
-import type { Overlay, Scene } from "../../stage/ensemble/scene-items";
-import { trackBetween, trackPath } from "../../stage/ensemble/link-routes";
+import type { Overlay } from "../../stage/ensemble/scene-items";
 import { oncePer } from "../../ui/once-per";
 import { type Part, showsTimers } from "./directives";
 import { showsMessage } from "./playback-pace";
 
 export type Disclosure = {
   parts: ReadonlySet<Part>;
-  /** The parts to highlight as new. */
-  introduced: ReadonlySet<Part>;
-  links: readonly (readonly [Host, Host])[];
   labels: ReadonlyMap<Host, string>;
 };
 
@@ -38,8 +32,6 @@ const REVEALED_BY: Partial<Record<StagePart, Part>> = {
   timers: "timers",
   status: "status",
 };
-/** The tooltip topics of the marks that are highlighted when their part is new. */
-const TOPICS: Partial<Record<Part, string>> = { epochs: "epoch", logs: "log", votes: "vote" };
 
 export const hiddenParts = (parts: ReadonlySet<Part>): StagePart[] => [
   ...(parts.has("plain-messages") ? ["names" as const] : []),
@@ -47,6 +39,12 @@ export const hiddenParts = (parts: ReadonlySet<Part>): StagePart[] => [
     (part === "timers" ? showsTimers(parts) : parts.has(part)) ? [] : (name as StagePart),
   ),
 ];
+
+/** The parts that could give away the answer to an open question. */
+const SPOILERS: readonly Part[] = ["flags", "status", "violations"];
+
+export const partsOfQuestion = (parts: ReadonlySet<Part>): Set<Part> =>
+  new Set([...parts].filter((part) => !SPOILERS.includes(part)));
 
 /** The part that shows the messages which a tally counts. */
 export const COUNTED: Record<QuorumKind, Part> = {
@@ -107,7 +105,6 @@ export function disclose(picture: Picture, parts: ReadonlySet<Part>, timed = tru
 
 export const overlayOf = (disclosure: Disclosure): Overlay => ({
   notes: (host, notes, { width }, picture) => notesOf(host, notes, width, picture, disclosure),
-  refine: (scene) => refine(scene, disclosure),
 });
 
 function notesOf(
@@ -127,23 +124,6 @@ function notesOf(
       ({ spoiler, topic }) => !spoiler || topic === "violation" || parts.has("flags"),
     ),
   ];
-}
-
-function refine(scene: Scene, { introduced, links }: Disclosure): Scene {
-  const topics = [...introduced].map((part) => TOPICS[part]);
-  const news = scene.hosts
-    .flatMap(({ marks, origin }) => topicBoxes(marks, origin))
-    .filter(({ topic }) => topics.includes(topic))
-    .map(({ box }): Mark => ({ d: outline(grown(box, 2), 10), stroke: "ring", width: 3 }));
-  const width = scene.layout.shape === "ring" ? 24 : 14;
-  const spots = links
-    .flatMap(([from, to]) => trackBetween(scene.layout, from, to) ?? [])
-    .map((track) => ({ d: trackPath(track), stroke: "ring", strokeAlpha: 0.25, width }));
-  return {
-    ...scene,
-    spots: [...scene.spots, ...spots],
-    highlights: [...scene.highlights, ...news],
-  };
 }
 
 /** The forms of a lesson's label. One that is too long for its cell takes two lines. */

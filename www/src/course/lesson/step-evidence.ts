@@ -18,6 +18,12 @@ export type Expiry = Pick<Deadline, "kind" | "span_us"> & { hosts: Host[] };
 
 export type Evidence = { decision: ChosenEvidence | null; expiries: Expiry[] };
 
+/** Where a learner is in a lesson. */
+type Progress = Pick<
+  Lesson,
+  "content" | "at" | "step" | "passage" | "setting" | "explained" | "showsVariant"
+> & { player: Pick<Lesson["player"], "clip"> };
+
 const AT_REST = { heartbeats: false, reducedMotion: true };
 
 const pictureOf = (record: BranchRecord, position: number): Picture | null =>
@@ -30,7 +36,7 @@ export const describeExpiry = ({ kind, hosts, span_us }: Expiry, picture: Pictur
   });
 
 /** The position at which the events that the current text explains begin, if it explains any. */
-function explainedFrom(lesson: Lesson): number | undefined {
+function explainedFrom(lesson: Progress): number | undefined {
   const { step, passage, player, content } = lesson;
   if (!lesson.explained && !passage.keepsEvidence) return undefined;
   if (step.is === "task" || lesson.showsVariant) return player.clip?.from;
@@ -42,7 +48,7 @@ function explainedFrom(lesson: Lesson): number | undefined {
 }
 
 /** Returns the evidence for the current text, while the run rests at the position `to`. */
-export function evidenceOf(lesson: Lesson, record: BranchRecord, to: number): Evidence | null {
+export function evidenceOf(lesson: Progress, record: BranchRecord, to: number): Evidence | null {
   const from = explainedFrom(lesson);
   if (from === undefined) return null;
 

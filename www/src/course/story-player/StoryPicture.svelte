@@ -9,6 +9,7 @@
   import { asksForCalls } from "../../lab/band/spotlight";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
+  import { focusedHosts } from "../../stage/dimming";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
@@ -43,7 +44,12 @@
     const evidence = hasInstrument ? NO_EVIDENCE : spotlight.evidence;
     return { ...spotlight, evidence, terms: moment?.terms };
   });
-  const subject = $derived({ ...(spotlight ?? NO_SUBJECT), terms: moment?.terms });
+  const subject = $derived({
+    ...(spotlight ?? NO_SUBJECT),
+    focus: atRest?.focus,
+    terms: moment?.terms,
+  });
+  const focus = $derived(focusedHosts(atRest));
   const hasEntries = $derived(lab.stepPicture?.servers.some(({ log }) => log.length > 0) ?? false);
   const hidden = $derived(hiddenParts(text, moment, hasEntries));
   const hosts = $derived(introducedHosts(text, moment));
@@ -68,7 +74,7 @@
     <CurrentView
       {lab}
       view={view ?? look.view}
-      focus={atRest?.hosts}
+      {focus}
       {subject}
       {spotlight}
       zxids={subject.zxids.length > 0}
@@ -84,7 +90,7 @@
           truncated={variant ? undefined : truncatedAt(lab, lab.position)}
           bugs={lab.bugs}
           reduced={lab.reducedMotion || variant !== undefined}
-          focus={atRest?.hosts}
+          {focus}
           subject={atRest ?? { ...NO_SUBJECT, hosts: spotlight?.hosts ?? NO_SUBJECT.hosts }}
           arrangement={look.arrangement}
           {onselect}

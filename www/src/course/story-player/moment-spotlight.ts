@@ -1,13 +1,8 @@
-// What the lab marks at a moment: the hosts, log entries and znodes that its text names.
-import { formatZxid } from "../../i18n/format";
+// What the lab shows at a moment: what its text names, and what its `@focus` emphasizes.
 import type { Spotlight } from "../../lab/band/spotlight";
+import { subjectOf, withFocusInView } from "../../stage/subject";
 import type { MomentText } from "../stories/scenario-text";
 
-export function spotlightOf({ names, look }: MomentText): Spotlight {
-  return {
-    hosts: new Set(names.filter((name) => name.is === "host").map(({ host }) => host)),
-    zxids: names.filter((name) => name.is === "zxid").map(({ zxid }) => formatZxid(zxid)),
-    paths: names.filter((name) => name.is === "path").map(({ path }) => path),
-    evidence: look.evidence,
-  };
+export function spotlightOf({ names, focus, look }: MomentText): Spotlight {
+  return { ...withFocusInView(subjectOf(names), focus), evidence: look.evidence };
 }

@@ -21,7 +21,7 @@
   import { TreeSource } from "./tree-source.svelte";
   import TreeScene from "./TreeScene.svelte";
 
-  type Props = Marks & {
+  type Props = Omit<Marks, "paths"> & {
     lab: LabView;
     onselect: (selection: Selection) => unknown;
     subject?: Subject;
@@ -46,7 +46,6 @@
     toolsWidth = 0,
     onneed,
     focus,
-    paths = [],
     labels,
   }: Props = $props();
 
@@ -79,7 +78,7 @@
   const needs = $derived(needsOf(subject, source, changed));
   const marks = $derived({
     focus: litHosts(focus, subject),
-    paths: paths.length > 0 ? paths : subject.paths,
+    paths: subject.focus?.paths ?? [],
     labels,
   });
   const otherHosts = $derived(

@@ -11,6 +11,7 @@
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import type { LabWith } from "../../engine/model/api";
   import type { Selection } from "../../engine/model/picture/picture";
+  import { focusedHosts } from "../../stage/dimming";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
@@ -50,7 +51,7 @@
 
   const focus = $derived.by(() => {
     if (actions.highlighted) return actions.highlighted;
-    if (spotlight) return spotlight.hosts;
+    if (spotlight) return focusedHosts(spotlight);
     if (lab.playing || lab.futureHidden || !lab.picture) return undefined;
     return new Set(captionOf(lab.picture).hosts);
   });

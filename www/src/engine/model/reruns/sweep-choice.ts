@@ -1,5 +1,5 @@
 // Finds what a topic names among the faults and values of a run.
-import type { Variables } from "../../types";
+import type { MovableFault, Variables } from "../../types";
 import type { SweepChoice } from "../record/branching-run";
 import type { Topic } from "./what-if.svelte";
 
@@ -36,12 +36,14 @@ function defaultFault(topic: Topic, variables: Variables, cursor: number): numbe
   return faultIndex(variables, Math.max(cursor, afterSetup));
 }
 
-/** `wanted` has the forms of `Topic.fault`. Of several faults that match, it names the last. */
+/** `wanted` has the forms of `Topic.fault`. An action names the last fault that matches, or the first
+ * if it begins with `first`. */
 export function faultIndex({ faults }: Variables, wanted: number | string): number | null {
   if (typeof wanted === "string") {
-    const index = faults.findLastIndex(({ keyword, head, action }) =>
-      [keyword, head, action].includes(wanted),
-    );
+    const name = wanted.replace(/^first /, "");
+    const matches = ({ keyword, head, action }: MovableFault): boolean =>
+      [keyword, head, action].includes(name);
+    const index = name === wanted ? faults.findLastIndex(matches) : faults.findIndex(matches);
     return index < 0 ? null : index;
   }
 

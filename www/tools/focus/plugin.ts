@@ -1,0 +1,34 @@
+// Fails the build if a `@focus` names something that its screen does not draw.
+import { fileURLToPath } from "node:url";
+
+import { svelte } from "@sveltejs/vite-plugin-svelte";
+import { type Plugin, runnerImport } from "vite";
+
+import type { ScenarioText } from "../../src/course/stories/scenario-text.ts";
+import { messages } from "../messages.ts";
+import { resolvedTopic, topicNames } from "../stories/plugin.ts";
+
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
+async function findErrors(): Promise<string[]> {
+  const { module } = await runnerImport<typeof import("./check")>(here("check.ts"), {
+    configFile: false,
+    root: here("../.."),
+    plugins: [svelte(), messages],
+  });
+  const topics = new Map<string, ScenarioText[]>();
+  for (const topic of await topicNames()) topics.set(topic, (await resolvedTopic(topic)).texts);
+  return module.focusErrors(topics);
+}
+
+let errors: Promise<string[]> | undefined;
+
+export const focusCheck: Plugin = {
+  name: "focus-check",
+  apply: "build",
+  watchChange: () => void (errors = undefined),
+  async buildStart() {
+    const report = (await (errors ??= findErrors())).join("\n");
+    if (report) this.error(report);
+  },
+};
