@@ -180,7 +180,7 @@ describe("layout", () => {
     const paxos = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
     const { layout, servers } = sceneOf(paxos, STAGES["390x844"]);
     const names = [...layout.servers.keys()].map((host) => called(host, servers));
-    expect([layout.shape, ...names]).toEqual(["rows", "P1", "A1", "A2", "A3", "P2"]);
+    expect([layout.shape, ...names]).toEqual(["paxos-turned", "P1", "A1", "A2", "A3", "P2"]);
   });
 
   test("Chinese labels fit as well", async () => {
@@ -462,7 +462,9 @@ describe("content", () => {
   test("shows the ballots and the whole accepted value in every size", async () => {
     const end = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
     for (const stage of Object.values(STAGES))
-      expect(textOf(sceneOf(end, stage), "s1")).toMatch(/^[^…]*prom(ised)? 3·P2[^…]*$/);
+      expect(textOf(sceneOf(end, stage), "s1")).toMatch(
+        /^[^…]*3·P2 (acc(epted)? )?3·P2 "v2"[^…]*$/,
+      );
   });
 
   test.each(["NEWLEADER", "UPTODATE"])("explains the ACK for %s", (acknowledges) => {
@@ -477,7 +479,8 @@ describe("content", () => {
     );
     const scene = sceneOf(retried);
     expect(countsOf(scene)).toEqual([
-      "“v2” is chosen: A2 and A3 accepted 2·P1. A1 and A2 promised 3·P2",
+      "A1 and A2 promised 3·P2",
+      "“v2” is chosen: A2 and A3 accepted 2·P1",
     ]);
     const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
     expect(textOf(scene, `s${proposer?.sid}`)).toMatch(

@@ -1,11 +1,12 @@
 // The entries of the legend. Each id names the texts `pieces.<id>` and `pieces.<id>.is`.
 import type { MessageFrame } from "../engine/types";
 import { t } from "../i18n/t.svelte";
-import { epochChip, flag, numberChip, syncChip, zxidChip } from "../stage/pieces/chip";
+import { epochChip, flag, syncChip, zxidChip } from "../stage/pieces/chip";
 import { client } from "../stage/pieces/client";
 import { sized, type Piece } from "../stage/pieces/marks";
 import { messagePill, type MessageOptions } from "../stage/pieces/message";
 import { ringMarks } from "../stage/pieces/timer-ring";
+import { proposerChip, proposerLook } from "../stage/pieces/proposer-colors";
 import { serverPiece, type ServerLook } from "../stage/pieces/server";
 import { quorumSlot } from "../stage/pieces/slot";
 import { logTile } from "../stage/pieces/tile";
@@ -38,6 +39,12 @@ const TILES = [
   "torn",
 ] as const;
 const CARD = { height: 22, size: 12, named: false };
+const PREPARED = {
+  ballot: { round: 1, proposer: "P1" },
+  promised: null,
+  accepted: null,
+  value: null,
+};
 const WAIT = { host: "", kind: "leader", due_us: 4e6, span_us: 1e7, frozen: false } as const;
 
 function pill(
@@ -119,12 +126,12 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ["fault.JumpClock", flag(t("stage.flag.clock", { offset: "+5 s" }), "fault", "clock")],
     ],
     paxos: [
-      ["proposer", serverPiece({ id: "P1", look: "Standalone" })],
-      ["acceptor", serverPiece({ id: "A1", look: "Following" })],
+      ["proposer", serverPiece({ id: "P1", look: "Plain", tint: proposerLook("P1") })],
+      ["acceptor", serverPiece({ id: "A1", look: "Plain" })],
       ["learner", serverPiece({ id: "L1", look: "Observing" })],
-      ["ballot", numberChip("1·P2", 1, 16)],
-      ["message.paxos1", pill("PREPARE", "election")],
-      ["message.paxos2", pill("ACCEPT", "broadcast")],
+      ["ballot", proposerChip("1·P2", "P2", 16)],
+      ["message.paxos1", pill("PREPARE", "election", { paxos: PREPARED })],
+      ["message.paxos2", pill("ACCEPT", "broadcast", { paxos: { ...PREPARED, value: "X" } })],
     ],
   };
 }

@@ -1,7 +1,8 @@
 // The drawings of the diagram's labels. The origin is the top left corner.
 import type { StateChange } from "../../engine/model/diagram/diagram-facts";
 import { serverHost } from "../../engine/model/hosts";
-import { numberChip, zxidChip } from "../pieces/chip";
+import { zxidChip } from "../pieces/chip";
+import { proposerChip } from "../pieces/proposer-colors";
 import { type Piece, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { label, type TextStyle, textWidth } from "../pieces/text";
@@ -34,8 +35,9 @@ export function tilePieces(change: StateChange, nameOf: NameOf): Piece[] {
   if (change.is === "accepted") {
     const { round, proposer } = change.proposal.ballot;
     const value = shortPayload(change.proposal.value);
-    const texts = [`${round}·${nameOf(serverHost(proposer))}: ${value}`, value];
-    return texts.map((text) => numberChip(text, round, TILE.size));
+    const name = nameOf(serverHost(proposer));
+    const texts = [`${round}·${name}: ${value}`, value];
+    return texts.map((text) => proposerChip(text, name, TILE.size));
   }
   if (change.is === "logged") return [zxidChip(change.zxid, TILE.size)];
   return [logTile(change.zxid, change.is, { ...TILE, width: tileWidth(change.zxid, TILE.size) })];

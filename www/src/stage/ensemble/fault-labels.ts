@@ -4,7 +4,7 @@ import type { Host } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 import { type Box, explained, type Piece } from "../pieces/marks";
 import { centered, coversLine, fitsIn, isClear } from "./geometry";
-import { hostAreas } from "./layout";
+import { hostAreas, type Layout } from "./layout";
 import { pointAt } from "./link-routes";
 import { type Link, linesOf, linkLabels } from "./links";
 import type { Note } from "./notes";
@@ -12,6 +12,14 @@ import type { Item, Scene } from "./scene-items";
 
 /** The places on a link, from the middle outwards. */
 const SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
+/** On a link to an acceptor's card, a label leaves the other half to the messages. */
+const SHARES_TO_CARD = [0.82, 0.74, 0.66, 0.58, 0.5];
+
+function sharesOn({ servers }: Layout, { a, b }: Link): number[] {
+  const [startsAtCard, endsAtCard] = [a, b].map((host) => servers.get(host)?.card !== undefined);
+  if (startsAtCard === endsAtCard) return SHARES;
+  return SHARES_TO_CARD.map((share) => (endsAtCard ? share : 1 - share));
+}
 
 type LinkScene = Pick<Scene, "layout" | "links" | "arrows">;
 
@@ -23,9 +31,9 @@ function placeOn(
 ): { piece: Piece; box: Box } | undefined {
   const others = linesOf(scene, link.name);
   const places = (piece: Piece): Box[] =>
-    SHARES.map((share) => centered(pointAt(link.track, share), piece.box)).filter(
-      (box) => fitsIn(box, scene.layout, 1) && isClear(box, taken, 1),
-    );
+    sharesOn(scene.layout, link)
+      .map((share) => centered(pointAt(link.track, share), piece.box))
+      .filter((box) => fitsIn(box, scene.layout, 1) && isClear(box, taken, 1));
   // Only the smallest form may lie where its link crosses another one.
   for (const piece of forms) {
     const free = places(piece);
@@ -41,6 +49,7 @@ export function faultLabels(
 ): { items: Item[]; notes: Map<Host, Note[]> } {
   const { layout } = scene;
   const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
+  captions.push(...(layout.titles ?? []));
   const items: Item[] = [];
   const notes = new Map<Host, Note[]>();
   const taken: Box[] = [];
@@ -48,8 +57,9 @@ export function faultLabels(
   for (const link of scene.links) {
     linkLabels(link, picture).forEach(({ topic, sender, forms, sign }, index) => {
       if (taken.length === 0) taken.push(...layout.reserved, ...hostAreas(layout), ...captions);
-      const placed = placeOn(scene, link, [...forms, sign], taken);
       const isPlain = link.blocked[0] && link.blocked[1];
+      const isCrowded = isPlain && layout.shape === "paxos-turned";
+      const placed = placeOn(scene, link, isCrowded ? [sign] : [...forms, sign], taken);
       if (!placed || (placed.piece === sign && !isPlain))
         notes.set(sender, [...(notes.get(sender) ?? []), { topic, forms: forms.slice(0, 2) }]);
       if (!placed) return;

@@ -22,7 +22,7 @@ import { faultFlags, serverFlags } from "./flags";
 import type { Cell, Layout } from "./layout";
 import { withAlignedLogs } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
-import { flagNote, type Note, placeNotes } from "./notes";
+import { flagNote, type Note, type PlacedNote, placeNotes } from "./notes";
 import { acceptorColumn, paxosFigure } from "./paxos-figure";
 import { ephemeralNotes, forecastNotes, sentNotes, timerNotes } from "./reason-notes";
 import type { Item, SceneOptions } from "./scene-items";
@@ -51,6 +51,15 @@ export const styleOf = ({ metrics }: Layout, { notes, align }: Cell): FigureStyl
   align,
 });
 
+function placeInSlots(notes: readonly Note[], cell: Cell): PlacedNote[] {
+  if (!cell.spill) return placeNotes(notes, cell.notes, cell);
+  const half = Math.ceil(notes.length / 2);
+  return [
+    ...placeNotes(notes.slice(0, half), cell.notes, cell),
+    ...placeNotes(notes.slice(half), cell.spill, { ...cell, align: 0 }),
+  ];
+}
+
 /** Draws a figure into its cell. The origin of `column` is the top left corner of that slot. */
 export function cellItem(
   key: string,
@@ -65,7 +74,7 @@ export function cellItem(
         ...placeNotes(first, cell.status, { ...cell, flow: "middle" }),
         ...placeNotes(notes, cell.notes, cell),
       ]
-    : placeNotes([...first, ...notes], cell.notes, cell);
+    : placeInSlots([...first, ...notes], cell);
 
   const written = placed.map(({ note, piece: form, box }): Mark => ({
     ...explained(note.topic, box.x - anchor.x, box.y - anchor.y, form),
@@ -83,7 +92,7 @@ export function cellItem(
     ],
     box: zone,
     // Messages must not stop behind the buttons.
-    boxes: [zone, slot, cell.buttons, ...placed.map(({ box }) => box)].filter(
+    boxes: [zone, slot, cell.card ?? null, cell.buttons, ...placed.map(({ box }) => box)].filter(
       (box): box is Box => box !== null,
     ),
   };

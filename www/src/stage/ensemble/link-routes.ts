@@ -1,11 +1,12 @@
-// The route of each link. In a line-up it is an arc, and in the ring the flattest curve that passes
-// no other piece and no text.
+// The route of each link. In a line-up it is an arc, in Paxos a straight line, and in the ring the
+// flattest curve that passes no other piece and no text.
 import type { Host } from "../../engine/types";
 import { fix, type Point } from "../pieces/marks";
 import { cachePer } from "../../ui/cache";
 import { angleOnCurve, type Curve, pointOnCurve, sampled } from "./curves";
 import {
   between,
+  centerOf,
   distance,
   distanceToLine,
   fitsIn,
@@ -43,6 +44,8 @@ const SERVER_RIM = 0.42;
 const PAWN_RIM_MAX = 26;
 /** The height of the arc between neighbors, as a share of the highest one. */
 const LOWEST_ARC = 0.58;
+/** The bend of a link between two cards, per square root of their distance. */
+const CARD_ARC = { x: 16, y: 6 };
 
 export const pointAt: (track: Track, share: number) => Point = pointOnCurve;
 
@@ -109,10 +112,28 @@ function route(layout: Layout, a: Host, b: Host): Track | null {
   const [start, end] = [cellOf(layout, a), cellOf(layout, b)];
   if (!start || !end || a === b) return null;
   const atRest = layout.destination && trackBetween(layout.destination, a, b);
+  if (start.card || end.card) return toCard(layout, start, end);
   if (atRest) return withMovedEnds(layout, atRest, start.anchor, end.anchor);
   const isInLine = Math.abs(start.anchor.y - end.anchor.y) < layout.metrics.zone;
   const isArc = layout.shape === "rows" || (layout.shape === "line-up" && isInLine);
   return isArc ? arc(layout, start.anchor, end.anchor) : flattestCurve(layout, start, end);
+}
+
+/** A link ends in the middle of the nearer edge of a card. Two cards are joined by an arc. */
+function toCard(layout: Layout, start: Cell, end: Cell): Track {
+  const across = layout.shape === "paxos" ? "x" : "y";
+  const endOf = ({ card, anchor }: Cell, other: Cell): Point => {
+    if (!card) return anchor;
+    const center = centerOf(card);
+    const side = other.card ? -1 : Math.sign(other.anchor[across] - center[across]);
+    const depth = across === "x" ? card.width : card.height;
+    return { ...center, [across]: center[across] + (side * depth) / 2 };
+  };
+
+  const [from, to] = [endOf(start, end), endOf(end, start)];
+  const middle = between(from, to, 0.5);
+  const bend = start.card && end.card ? CARD_ARC[across] * Math.sqrt(distance(from, to)) : 0;
+  return trackOf(layout, { from, via: { ...middle, [across]: middle[across] - bend }, to });
 }
 
 /** A link between sliding pieces keeps its bend, because choosing one again would make it flip. */

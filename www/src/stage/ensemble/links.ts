@@ -6,15 +6,16 @@ import { called, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { icon } from "../pieces/icons";
-import { fix, sized, type Mark, type Piece } from "../pieces/marks";
+import { fix, type Ink, sized, type Mark, type Piece } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { writtenValue } from "../pieces/plain-message";
+import { proposerLook } from "../pieces/proposer-colors";
 import { label, textWidth } from "../pieces/text";
 import { cachePer } from "../../ui/cache";
 import { formatDuration, timeLeft, withTimeLeft } from "./flags";
 import type { Lines } from "./geometry";
-import type { Partition } from "./sides";
-import type { Layout } from "./layout";
+import { type Partition, sidesOf } from "./sides";
+import { hasCards, type Layout } from "./layout";
 import { isSmall } from "./layout/sizes";
 import {
   angleAt,
@@ -45,6 +46,8 @@ export type Link = {
   connected: boolean;
   /** The color of a write that is on the link. */
   color?: Color | undefined;
+  /** The color of the proposer whose message is on the link. */
+  ink?: Ink | undefined;
 };
 
 function faultText(act: string, value: number): string | null {
@@ -85,6 +88,13 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
     update?.(link, from === a ? 0 : 1);
   };
 
+  // Between cards no gap opens, so a partition shows on the links that the protocol uses.
+  const hasCard = (host: Host): boolean => layout.servers.get(host)?.card !== undefined;
+  const isIncidental = (a: Host, b: Host): boolean =>
+    hasCards(layout) &&
+    hasCard(a) === hasCard(b) &&
+    sidesOf([...layout.servers.keys()], picture.cuts).length > 1;
+
   const connect = (link: Link): boolean => (link.connected = true);
   const running = new Set(picture.servers.flatMap(({ sid, up }) => (up ? [sid] : [])));
   for (const { sid, up } of picture.servers) {
@@ -100,11 +110,14 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
       link.busy[direction] ||= !cut;
       link.connected ||= cut && flight.family !== "election";
       if (!cut) link.color ??= colorOf(writtenValue(flight, picture.servers));
+      const proposer = flight.paxos?.ballot?.proposer;
+      if (proposer && !cut) link.ink ??= proposerLook(proposer).line;
     });
   }
   for (const { from, to } of picture.cuts) {
-    if (!isPartitioned(from, to))
-      add(from, to, (link, direction) => (link.blocked[direction] = true));
+    if (isPartitioned(from, to) || (isIncidental(from, to) && !links.has(linkName(from, to))))
+      continue;
+    add(from, to, (link, direction) => (link.blocked[direction] = true));
   }
   for (const { act, host, to, value } of picture.faults?.lasting ?? []) {
     const text = faultText(act, value);
@@ -118,6 +131,7 @@ type LinkScene = { layout: Layout; links: readonly Link[]; arrows: readonly unkn
 /** Links get thinner as the stage fills. */
 export function linkWidth({ layout, links, arrows }: LinkScene): number {
   if (links.length > 18 || (layout.shape === "rows" && links.length > 3)) return 3;
+  if (hasCards(layout)) return isSmall(layout.metrics) ? 3 : 4;
   if (links.length > 12 || arrows.length > 3 || layout.shape !== "ring") return 5;
   return isSmall(layout.metrics) ? 8 : 11;
 }
@@ -153,7 +167,7 @@ function chevrons(track: Track, backward: boolean): string {
 }
 
 export function linkMarks(link: Link, width: number): Mark[] {
-  const { track, busy, blocked, down, color } = link;
+  const { track, busy, blocked, down, color, ink } = link;
   if (!isDrawn(link)) return [];
   const d = trackPath(track);
   const dotted = {
@@ -173,7 +187,7 @@ export function linkMarks(link: Link, width: number): Mark[] {
     return [dotted, { ...thin, dx: beside.x - middle.x, dy: beside.y - middle.y }];
   }
   if (down || isIdle) return [thin];
-  const marks: Mark[] = [{ d, stroke: color ?? "peg", width }];
+  const marks: Mark[] = [{ d, stroke: ink ?? color ?? "peg", width }];
   if (busy[0] !== busy[1] && width >= 8) {
     marks.push({
       d: chevronPaths(track).get(String(busy[1]), () => chevrons(track, busy[1])),

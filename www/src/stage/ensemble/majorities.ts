@@ -1,5 +1,5 @@
 // Outlines around two majorities, so that the servers which they share can be seen.
-import type { Host, ServerFrame } from "../../engine/types";
+import type { Ballot, Host, ServerFrame } from "../../engine/types";
 import { called, serverHost } from "../../engine/model/hosts";
 import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { formatZxid } from "../../i18n/format";
@@ -7,20 +7,35 @@ import { t } from "../../i18n/t.svelte";
 import { epochLook } from "../pieces/epoch-colors";
 import { type Box, type Ink, type Mark, type Piece, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
+import { proposerLook } from "../pieces/proposer-colors";
 import { countedServers } from "./counts";
 import type { Count } from "./evidence";
 import { inRow, textLine } from "./figure-rows";
 import { grown, outline, union } from "./geometry";
-import type { Layout } from "./layout";
+import { hasCards, type Layout } from "./layout";
 import { areasOf } from "./layout/cell";
-import { formatBallot } from "./paxos-figure";
+import { outlineMargin } from "./layout/paxos";
+import { isSmall } from "./layout/sizes";
+import { formatBallot, proposerOf } from "./paxos-figure";
 
-/** `text` says what its members did, and `name` also who they are. */
-export type Majority = { members: Host[]; fill: Ink; stroke: Ink; text: string; name: string };
+export type Majority = {
+  members: Host[];
+  fill: Ink;
+  stroke: Ink;
+  /** True for promises, which decide nothing yet. */
+  isDashed?: boolean;
+  /** What its members did. */
+  text: string;
+  /** The same, with who they are. */
+  name: string;
+};
 
-function inRound(round: number): Pick<Majority, "fill" | "stroke"> {
-  const { fill, lip } = epochLook(round);
-  return { fill, stroke: lip };
+function inksOf(
+  ballot: Ballot,
+  servers: readonly ServerFrame[],
+): Pick<Majority, "fill" | "stroke"> {
+  const { fill, line } = proposerLook(proposerOf(ballot, servers));
+  return { fill, stroke: line };
 }
 
 /** The acceptors that chose the value, and those whose promises a later proposal has counted. */
@@ -35,12 +50,15 @@ export function paxosMajorities(
     const members = Object.keys(responses).filter((host) => responses[host]?.accepted);
     const args = { value, acceptors: names(members.sort()), ballot: formatBallot(ballot, servers) };
     const [name, text] = [t("stage.majority.chosen", args), t("stage.majority.chosen.short", args)];
-    return { members, name, text, ...inRound(ballot.round) };
+    return { members, name, text, ...inksOf(ballot, servers) };
   });
 
   const promised = ballots
     .slice(first ? ballots.indexOf(first) + 1 : 0)
     .filter(({ promises }) => promises?.areEnough)
+    .filter(({ ballot }, index, all) =>
+      all.slice(index + 1).every((later) => later.ballot.proposer !== ballot.proposer),
+    )
     .slice(chosen.length - 2)
     .map(({ ballot, promises }): Majority => {
       const members = (promises?.from ?? []).map(serverHost).sort();
@@ -49,12 +67,12 @@ export function paxosMajorities(
         t("stage.majority.promised", args),
         t("stage.majority.promised.short", args),
       ];
-      return { members, name, text, ...inRound(ballot.round) };
+      return { members, name, text, isDashed: true, ...inksOf(ballot, servers) };
     });
   return [...chosen, ...promised];
 }
 
-/** The quorum that acknowledged a write, and the one that elected a later leader. */
+/** The first quorum of ACKs for a write, which others may have followed, and the one that elected a later leader. */
 export function zabMajorities(counts: readonly Count[]): Majority[] {
   const [acks, votes] = (["acks", "votes"] as const).map((kind) =>
     counts.find(({ tray, isReached }) => tray.of === kind && isReached),
@@ -68,7 +86,8 @@ export function zabMajorities(counts: readonly Count[]): Majority[] {
       members: countedServers(acks).map(serverHost),
       text: acknowledged,
       name: acknowledged,
-      ...inRound(zxid.epoch),
+      fill: epochLook(zxid.epoch).fill,
+      stroke: epochLook(zxid.epoch).lip,
     },
     {
       members: countedServers(votes).map(serverHost),
@@ -82,8 +101,10 @@ export function zabMajorities(counts: readonly Count[]): Majority[] {
 
 const CAPTION_WIDTH = 240;
 
-const tinted = (d: string, { fill, stroke }: Majority): Mark[] => [
-  { d, fill, fillAlpha: 0.16, stroke, width: 2.2 },
+export const cardCorner = ({ metrics }: Layout): number => (isSmall(metrics) ? 9 : 16);
+
+const tinted = (d: string, { fill, stroke, isDashed }: Majority): Mark[] => [
+  { d, fill, fillAlpha: 0.16, stroke, width: 2.2, ...(isDashed && { dash: "7 4" }) },
 ];
 
 /** Members that are not neighbors get an outline each. The second outline lies inside the first. */
@@ -96,10 +117,13 @@ export function majorityMarks(layout: Layout, majorities: readonly Majority[]): 
       if (isMember) runs.at(-1)?.push(...areas);
       if (!isMember || layout.shape === "ring") runs.push([]);
     }
-    const margin = (layout.shape === "line-up" ? 6 : 3) - 4 * index;
+    const margin = hasCards(layout)
+      ? outlineMargin(layout.metrics) / (1 + index)
+      : (layout.shape === "line-up" ? 6 : 3) - 4 * index;
+    const corner = (hasCards(layout) ? cardCorner(layout) : 16) + margin;
     return runs
       .filter((run) => run.length > 0)
-      .flatMap((run) => tinted(outline(grown(union(run), margin), 16 + margin), majority));
+      .flatMap((run) => tinted(outline(grown(union(run), margin), corner), majority));
   });
 }
 

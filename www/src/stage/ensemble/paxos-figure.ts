@@ -4,28 +4,29 @@ import type { Ballot, PaxosFrame, Proposal, ServerFrame } from "../../engine/typ
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
 import type { BallotRow } from "../../engine/model/record/paxos-ballots";
-import { numberChip } from "../pieces/chip";
-import { epochLook } from "../pieces/epoch-colors";
-import { at, type Mark, type Size } from "../pieces/marks";
+import { at, type Mark, type Piece, type Size } from "../pieces/marks";
 import { box } from "../pieces/outlines";
-import { paxosLook, serverPiece } from "../pieces/server";
+import { ballotText, proposerChip, proposerLook } from "../pieces/proposer-colors";
+import { paxosPiece } from "../pieces/server";
 import { countDots } from "../pieces/slot";
 import { ellipsize, label, textWidth } from "../pieces/text";
 import { inRow, textLine } from "./figure-rows";
 import type { Metrics } from "./layout/sizes";
+import type { PaxosRole } from "./layout/types";
 import type { Note } from "./notes";
 import type { Figure, FigureStyle } from "./server-figure";
-
-export type PaxosRole = "proposer" | "acceptor" | "learner" | "peer";
 
 export const paxosRole = ({ acceptor, proposer }: PaxosFrame): PaxosRole =>
   acceptor ? (proposer ? "peer" : "acceptor") : proposer ? "proposer" : "learner";
 
-/** `1·P2`: the round and the proposer. */
-export const formatBallot = (
-  { round, proposer }: Ballot,
-  servers: readonly ServerFrame[],
-): string => `${round}·${called(serverHost(proposer), servers)}`;
+export const proposerOf = ({ proposer }: Ballot, servers: readonly ServerFrame[]): string =>
+  called(serverHost(proposer), servers);
+
+export const formatBallot = (ballot: Ballot, servers: readonly ServerFrame[]): string =>
+  ballotText({ round: ballot.round, proposer: proposerOf(ballot, servers) });
+
+export const ballotChip = (ballot: Ballot, servers: readonly ServerFrame[], size?: number): Piece =>
+  proposerChip(formatBallot(ballot, servers), proposerOf(ballot, servers), size);
 
 /** A name with a ballot, a value or both. Small figures show `short`. */
 export type PaxosRow = {
@@ -78,7 +79,7 @@ const MUTED = { size: 12, weight: 600, fill: "muted" };
 
 const quoted = (value: string | null): string => (value === null ? "" : `"${value}"`);
 
-/** A row as a tile in the color of its round, or as an empty socket. */
+/** A row as a tile in the color of its proposer, or as an empty socket. */
 function stateTile(
   row: PaxosRow,
   servers: readonly ServerFrame[],
@@ -94,12 +95,12 @@ function stateTile(
     return label(ellipsize(text, room, style), size.width / 2, size.height / 2, style, "middle");
   };
   if (!ballot) {
-    const forms = [name, short].map((word) => `${word} –`);
+    const forms = [t("stage.paxos.empty", { name }), `${name} –`, `${short} –`];
     return [{ d, fill: "holec", stroke: "edge" }, centered(forms, "muted")];
   }
 
   const content = `${formatBallot(ballot, servers)} ${quoted(value)}`.trim();
-  const { fill, lip } = epochLook(ballot.round);
+  const { fill, lip } = proposerLook(proposerOf(ballot, servers));
   return [
     { d, fill: lip, dy: 2 },
     { d, fill, stroke: "cell-ink", width: 1 },
@@ -134,7 +135,7 @@ export function acceptorColumn(
 function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureStyle): Note {
   const { name, ballot, value } = row;
   const { metrics, width } = style;
-  const chip = ballot ? [numberChip(formatBallot(ballot, servers), ballot.round, 12)] : [];
+  const chip = ballot ? [ballotChip(ballot, servers, 12)] : [];
   const code = { size: metrics.font, weight: 700, fill: "text", mono: true };
   const room = width - (chip[0]?.box.width ?? 0) - 2;
   const content = [...chip, ...(value === null ? [] : [textLine(quoted(value), code, room)])];
@@ -144,10 +145,15 @@ function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureSt
   };
 }
 
-/** The proposer's own value, struck out, if it had to adopt another one. */
-function abandonedNote({ up }: PaxosFrame, row: BallotRow | undefined, room: number): Note[] {
+/** The proposer's own value until it proposes one, and struck out if it had to adopt another. */
+function wantedNote({ up }: PaxosFrame, row: BallotRow | undefined, room: number): Note[] {
   const wanted = row?.wanted;
-  if (wanted === undefined || !up?.proposal || up.proposal.value === wanted) return [];
+  if (wanted === undefined || !up || up.proposal?.value === wanted) return [];
+  if (!up.proposal) {
+    const text = t("stage.paxos.wants", { value: quoted(wanted) });
+    return up.stage === "Done" ? [] : [{ topic: "host", forms: [textLine(text, MUTED, room)] }];
+  }
+
   const { marks, box: size } = textLine(quoted(wanted), { ...MUTED, mono: true }, room);
   const strike = { d: `M1 ${size.height / 2}H${size.width - 1}`, stroke: "muted", width: 1.2 };
   const value = { marks: [...marks, strike], box: size };
@@ -189,12 +195,7 @@ export function paxosFigure(
   style: FigureStyle,
 ): Figure {
   const { metrics, width } = style;
-  const piece = serverPiece({
-    id: paxos.name,
-    look: paxosLook(paxos),
-    size: metrics.piece,
-    paused,
-  });
+  const piece = paxosPiece(paxos, metrics.piece, paused);
 
   const role = t(`stage.paxos.role.${paxosRole(paxos)}`);
   const activity = paxosActivity(paxos);
@@ -208,10 +209,11 @@ export function paxosFigure(
   const own = ballots.findLast(({ ballot }) => ballot.proposer === sid && ballot.round === round);
   return {
     piece: piece.marks,
-    status: { topic: "host", forms },
+    // An acceptor's name and tiles also say its role.
+    status: { topic: "host", forms, isOptional: paxos.acceptor && !paxos.proposer && !activity },
     notes: [
       ...rows.map((row) => rowNote(row, servers, style)),
-      ...abandonedNote(paxos, own, width),
+      ...wantedNote(paxos, own, width),
       ...(paxos.up?.stage === "Done" ? [] : reportNotes(own, servers)),
       ...answersNote(paxos, servers),
     ],

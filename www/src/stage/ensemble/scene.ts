@@ -2,12 +2,13 @@
 // links, the vote arrows and the islands. A pure function of the picture and the options.
 import type { Picture } from "../../engine/model/picture/picture";
 import { type BallotRow, ballotsAt } from "../../engine/model/record/paxos-ballots";
+import { drawCards } from "./acceptor-cards";
 import { shownComparison, shownCounts } from "./evidence";
 import { faultLabels } from "./fault-labels";
 import { withFocus } from "./focus-marks";
 import { type CellContext, clientItems, serverItems } from "./host-items";
 import { drawIslands, partitionOf } from "./islands";
-import { type Layout, layOut } from "./layout";
+import { hasCards, type Layout, layOut } from "./layout";
 import { seatsOf } from "./layout/seats";
 import { linksOf } from "./links";
 import { paxosMajorities, zabMajorities } from "./majorities";
@@ -90,7 +91,9 @@ export function buildScene(
       ? []
       : [...paxosMajorities(ballots, picture.servers), ...zabMajorities(counts)];
   const isBySize = !hasWrongQuorum(options.bugs);
-  const islands = drawIslands(layout, picture, { counts, majorities, hidden, isBySize });
+  const islands = hasCards(layout)
+    ? drawCards(layout, majorities)
+    : drawIslands(layout, picture, { counts, majorities, hidden, isBySize });
   const sites = drawSites(layout, whole);
   const believed = viewpoint
     ? beliefs(layout, whole, viewpoint, subject?.hosts)

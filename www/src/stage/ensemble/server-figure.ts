@@ -2,7 +2,7 @@
 // knows.
 import type { ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { colorOf } from "../../engine/model/picture/value-colors";
+import { COLOR_PATH, colorOf } from "../../engine/model/picture/value-colors";
 import type { Read } from "../../engine/model/record/data-history";
 import { awaitsCommit } from "../../engine/model/picture/uncommitted-writes";
 import { epochChip } from "../pieces/chip";
@@ -118,7 +118,7 @@ function roleWord({ look, hidden }: FigureContent): string {
   return look === "Down" || look === "Halted" ? t("stage.server.down") : "";
 }
 
-/** What a read would return. A value on the face leaves only its path here. */
+/** What a read would return. A path never stands without its value. */
 function valueNote(
   { look, read, hidden }: FigureContent,
   isOnFace: boolean,
@@ -138,7 +138,8 @@ function valueNote(
   const pathStyle = { ...MUTED, weight: 500, mono: true };
   const pathIn = (room: number): Piece =>
     textLine(ellipsize(read.path, room - 4, pathStyle, true), pathStyle);
-  if (isOnFace) return note(pathIn(width));
+  // The colors of free play need no label.
+  if (isOnFace && read.path === COLOR_PATH && colorOf(read.data ?? undefined)) return null;
 
   const style = { size: metrics.font + 1, weight: 700, fill: "text", mono: true };
   const value =
@@ -152,5 +153,6 @@ function valueNote(
     read.data === null
       ? textLine(t("stage.read.absentPath", { path: read.path }), MUTED, width)
       : value;
-  return hasPath ? note(inRow([pathIn(room), value], 0), short) : note(short);
+  if (hasPath) return note(inRow([pathIn(room), value], 0), ...(isOnFace ? [] : [short]));
+  return isOnFace ? null : note(short);
 }

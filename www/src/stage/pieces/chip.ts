@@ -19,7 +19,7 @@ export function epochChip(epoch: number, size = 14): Piece {
   ]);
 }
 
-/** A text on the color of an epoch or a Paxos round. */
+/** A text on the color of an epoch. */
 export function numberChip(text: string, epoch: number, size = 13): Piece {
   const style = { size, weight: 700, fill: "cell-ink" };
   const height = Math.round(size * 1.54);

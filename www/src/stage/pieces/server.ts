@@ -1,8 +1,10 @@
 // A server as a game piece, centered on the origin. Its shape and color show its role.
 import type { PaxosFrame, Role, ServerFrame } from "../../engine/types";
+import type { EpochLook } from "./epoch-colors";
 import { icon } from "./icons";
 import { at, type Ink, type Mark, type Piece } from "./marks";
 import { CROWN, disc, hatchDisc, hexagon, iceBlock, square } from "./outlines";
+import { proposerLook } from "./proposer-colors";
 import { label } from "./text";
 import { valueFace } from "./value";
 
@@ -23,6 +25,8 @@ export type ServerOptions = {
   value?: string | undefined;
   /** The server has the value, but does not serve it. */
   pale?: boolean | undefined;
+  /** The color of a proposer, which replaces that of its look. */
+  tint?: EpochLook | undefined;
 };
 
 export const roleOf = (server: ServerFrame): Role | "Down" => server.up?.role ?? "Down";
@@ -75,13 +79,18 @@ export function inIce(marks: Mark[], side: number): Mark[] {
 /** `ink` is legible on `body`, the main color of the piece. */
 type Face = { marks: Mark[]; ink: Ink; body: Ink };
 
-function face({ look, observer, deposed }: ServerOptions): Face {
+function face({ look, observer, deposed, tint }: ServerOptions): Face {
   const outline = (inset: number): string =>
     observer ? square(2 * (RADIUS - inset) - 4, 13 - inset) : disc(RADIUS - inset);
   const solid = (d: string, fill: Ink, lip: Ink): Mark[] => [
     { d, fill: lip, dy: LIP },
     { d, fill },
   ];
+  if (tint) {
+    const ring: Mark = { d: disc(RADIUS), stroke: "cell-ink", width: 2.5 };
+    const marks = [...solid(disc(RADIUS), tint.fill, tint.lip), ring];
+    return { marks, ink: "cell-ink", body: tint.fill };
+  }
   switch (look) {
     case "Looking": {
       const ring: Mark = { d: outline(3), stroke: "looking", width: 6, dash: "16.5 9.4" };
@@ -183,9 +192,15 @@ export function pieceOf(server: ServerFrame, size: number): Piece {
       observer,
       deposed: Boolean(server.deposed),
     });
-  return serverPiece({ id: paxos.name, look: paxosLook(paxos), size });
+  return paxosPiece(paxos, size);
 }
 
 /** Paxos has no leader, so its roles reuse the plain shapes. */
 export const paxosLook = ({ up, acceptor, proposer }: PaxosFrame): ServerLook =>
-  !up ? "Down" : acceptor ? "Following" : proposer ? "Standalone" : "Observing";
+  !up ? "Down" : acceptor || proposer ? "Plain" : "Observing";
+
+/** A running proposer has its own color. */
+export function paxosPiece(paxos: PaxosFrame, size: number, paused = false): Piece {
+  const tint = paxos.up && paxos.proposer ? proposerLook(paxos.name) : undefined;
+  return serverPiece({ id: paxos.name, look: paxosLook(paxos), size, paused, tint });
+}

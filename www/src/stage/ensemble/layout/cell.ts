@@ -13,6 +13,10 @@ export type Cell = {
   /** The end of a server's log, or an acceptor's state. */
   column: Box | null;
   notes: Box;
+  /** A second slot, at the right of the piece, for the latter half of the notes. */
+  spill?: Box | undefined;
+  /** The outline around an acceptor, where its links end instead. */
+  card?: Box | undefined;
   /** A client's color buttons. */
   buttons: Box | null;
   /** Where a line stands in its slot: 0 is left, 0.5 the middle and 1 right. */
@@ -35,10 +39,11 @@ export const zoneAt = (anchor: Point, { zone }: Metrics): Box =>
   centered(anchor, { width: zone, height: zone });
 
 /** The slots in which a cell has text. */
-export const slotsOf = ({ status, column, notes, buttons }: Cell): Box[] =>
-  [status, column, notes, buttons].filter((slot) => slot !== null);
+export const slotsOf = ({ status, column, notes, spill, buttons }: Cell): Box[] =>
+  [status, column, notes, spill ?? null, buttons].filter((slot) => slot !== null);
 
-export const areasOf = (cell: Cell): Box[] => [cell.zone, ...slotsOf(cell)];
+export const areasOf = (cell: Cell): Box[] =>
+  cell.card ? [cell.card] : [cell.zone, ...slotsOf(cell)];
 
 /** A cell around the origin, whose slots are stacked. `reach` is that of the piece towards them. */
 export function stackedCell(
@@ -73,7 +78,7 @@ export function stackedCell(
 }
 
 export function movedCell(cell: Cell, by: Point): Cell {
-  const { anchor, zone, status, column, notes, buttons } = cell;
+  const { anchor, zone, status, column, notes, spill, card, buttons } = cell;
   return {
     ...cell,
     anchor: { x: anchor.x + by.x, y: anchor.y + by.y },
@@ -81,6 +86,8 @@ export function movedCell(cell: Cell, by: Point): Cell {
     status: status && moved(status, by),
     column: column && moved(column, by),
     notes: moved(notes, by),
+    spill: spill && moved(spill, by),
+    card: card && moved(card, by),
     buttons: buttons && moved(buttons, by),
   };
 }

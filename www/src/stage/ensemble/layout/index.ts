@@ -6,6 +6,7 @@ import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
 import { lineUp, lowLineUp } from "./line-up";
+import { type CardForm, paxosColumn, paxosRow } from "./paxos";
 import { narrowRing, wideRing } from "./ring";
 import { rows } from "./rows";
 import { METRICS, type Metrics } from "./sizes";
@@ -62,7 +63,10 @@ const narrow = tries("ring", narrowRing);
 const line = tries("line-up", lineUp);
 const low = tries("line-up", lowLineUp);
 const turned = tries("rows", rows);
+const between = (form: CardForm, link: number) => tries("paxos", paxosColumn(form, link));
+const across = (form: CardForm, link: number) => tries("paxos-turned", paxosRow(form, link));
 const NO_KEY = { hasKey: false };
+const NO_TITLES = { hasKey: false, countLines: 0 };
 const BARE = { hasKey: false, countLines: 1 };
 
 // Each list goes from the most generous to the most frugal.
@@ -100,6 +104,29 @@ const ROWS = [
   turned(tiny, 1),
   turned(tiny, 1, [1], NO_KEY),
 ].flat();
+// The messages of Paxos need long links more than its pieces need size.
+const PAXOS_COLUMNS = [
+  between("tall", 320)(large, 6, [1.5, 1.3, 1.15, 1.05]),
+  between("tall", 280)(large, 5),
+  between("tall", 260)(medium, 5, [1.1, 1]),
+  between("tall", 240)(medium, 4, [1], NO_KEY),
+  between("flat", 260)(row, 5, [1.3, 1.15, 1]),
+  between("line", 240)(small, 5, [1.15, 1]),
+  between("tall", 170)(small, 4, [1], NO_KEY),
+  between("line", 170)(small, 4, [1], NO_KEY),
+  between("tall", 170)(small, 3, [1], NO_KEY),
+  between("line", 170)(tiny, 4, [1], NO_KEY),
+  between("flat", 150)(small, 3, [1], NO_TITLES),
+  between("line", 150)(least, 2, [1], NO_TITLES),
+].flat();
+const PAXOS_ROWS = [
+  across("narrow", 110)(row, 3),
+  across("narrow", 100)(small, 3, [1], NO_KEY),
+  across("narrow", 95)(tiny, 2, [1], NO_KEY),
+  across("tall", 75)(tiny, 2, [1], NO_KEY),
+  across("narrow", 65)(tiny, 2, [1], NO_KEY),
+  across("tall", 55)(tiny, 2, [1], NO_TITLES),
+].flat();
 const FRUGAL = [
   wide(small, 1, [1], BARE),
   turned(least, 1, [1], BARE),
@@ -111,11 +138,14 @@ const FRUGAL = [
   narrow(small, 1, [1], { ...BARE, isIndented: true }),
 ].flat();
 
-function attemptsFor({ arrangement, column, width, present }: LayoutInput): Attempt[] {
+function attemptsFor(input: LayoutInput): Attempt[] {
+  const { arrangement, seats, width, present } = input;
+  const hasAcceptors = seats.some(({ paxosRole }) => paxosRole === "acceptor");
+  const paxos = hasAcceptors ? [...(width < NARROW ? [] : PAXOS_COLUMNS), ...PAXOS_ROWS] : [];
   const lineUps = width < NARROW ? ROWS : LINE_UPS;
-  const rings = column ? RINGS : [...RINGS, ...narrow(small, 1)];
+  const rings = input.column ? RINGS : [...RINGS, ...narrow(small, 1)];
   const order = arrangement === "ring" ? [rings, lineUps] : [lineUps, rings];
-  return [...order.flat(), ...(width < NARROW ? [] : ROWS), ...FRUGAL].map((attempt) => ({
+  return [...paxos, ...order.flat(), ...(width < NARROW ? [] : ROWS), ...FRUGAL].map((attempt) => ({
     ...attempt,
     zoom: Math.max(attempt.zoom, present ? PRESENT_ZOOM : 1),
   }));
@@ -171,11 +201,12 @@ function cornersOf({ corners }: LayoutInput, stage: Size, zoom: number): Box[] {
 }
 
 /** The boxes of a placement that hold something. */
-function boxesOf({ servers, clients, islands, sites }: Placement): Box[] {
+function boxesOf({ servers, clients, islands, sites, titles = [] }: Placement): Box[] {
   const frames = islands.length > 1 ? [...islands, ...sites] : sites;
   return [
     ...[...servers.values(), ...clients.values()].flatMap(areasOf),
     ...frames.map(({ box }) => box),
+    ...titles,
   ];
 }
 
@@ -254,6 +285,7 @@ function centeredIn(area: Box, placement: Placement): Placement {
     ...withMovedCells(placement, () => by),
     islands: placement.islands.map(movedFrame),
     sites: placement.sites.map(movedFrame),
+    titles: placement.titles?.map((title) => moved(title, by)),
   };
 }
 
@@ -265,6 +297,9 @@ export function withMovedCells<Whole extends Placement>(
     new Map([...cells].map(([host, cell]) => [host, movedCell(cell, offsetOf(host, cell))]));
   return { ...whole, servers: move(whole.servers), clients: move(whole.clients) };
 }
+
+/** Whether the acceptors stand on cards between the proposers. */
+export const hasCards = ({ shape }: Layout): boolean => shape.startsWith("paxos");
 
 export const cellOf = (layout: Layout, host: Host): Cell | undefined =>
   layout.servers.get(host) ?? layout.clients.get(host);

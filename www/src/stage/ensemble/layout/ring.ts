@@ -10,11 +10,8 @@ import {
   WIDE_FRAMES,
   withFrames,
 } from "./frames";
-import { crownTop } from "./sizes";
+import { crownTop, type Range, within } from "./sizes";
 import type { Arrange, Plan, Seat } from "./types";
-
-/** The least and the greatest value of a dimension. */
-type Range = readonly [number, number];
 
 type RingStyle = {
   /** Whether the text is beside the pieces, or else above and below them. */
@@ -37,9 +34,6 @@ const DROP = 10;
 const STATUS_EMS = 12.5;
 /** A link of this length has room for two labeled messages. More would only flatten the ring. */
 const STEP_MAX = 280;
-
-const within = ([least, most]: Range, share: number): number =>
-  Math.round(least + (most - least) * share);
 
 const scaled = ([least, most]: Range, factor: number): Range => [least * factor, most * factor];
 

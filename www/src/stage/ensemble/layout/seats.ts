@@ -2,6 +2,7 @@
 import type { Host, LinkDirection, ServerFrame } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { Picture } from "../../../engine/model/picture/picture";
+import { paxosRole } from "../paxos-figure";
 import { isCutOff, type Sides, sidesOf } from "../sides";
 import type { Seat } from "./types";
 
@@ -81,13 +82,15 @@ export function seatsOf(picture: Picture, cuts: readonly LinkDirection[]): Seat[
     const sides = sidesOf(hosts, blocked);
     const seats = gathered(gathered(order, sites), sides).map((host): Seat => {
       const site = sites.findIndex((members) => members.includes(host));
+      const paxos = servers[hosts.indexOf(host)]?.paxos;
       return {
         host,
         isClient: false,
         side: sides.findIndex((side) => side.includes(host)),
         site: site < 0 ? null : site,
         home: null,
-        hasColumn: servers[hosts.indexOf(host)]?.paxos?.acceptor ?? true,
+        hasColumn: paxos?.acceptor ?? true,
+        paxosRole: paxos && paxosRole(paxos),
       };
     });
     const clients = picture.clients.map(({ host }): Seat => {

@@ -24,6 +24,12 @@ export const METRICS = {
   least: { piece: 23, zone: 28, pawn: 0.42, line: 21, tile: 20, font: 12 },
 } satisfies Record<string, Metrics>;
 
+/** The least and the greatest value of a dimension. */
+export type Range = readonly [number, number];
+
+export const within = ([least, most]: Range, share: number): number =>
+  Math.round(least + (most - least) * share);
+
 export const isSmall = ({ piece }: Metrics): boolean => piece < METRICS.medium.piece;
 
 /** The distance from the center of a piece to the top of a leader's crown. */

@@ -11,6 +11,8 @@ export type Arrangement = (typeof ARRANGEMENTS)[number];
 /** The widths to keep free at the top left, the top right and the bottom left. */
 export type Corners = readonly [number, number, number?];
 
+export type PaxosRole = "proposer" | "acceptor" | "learner" | "peer";
+
 /** A host's place in the order of the picture. */
 export type Seat = {
   host: Host;
@@ -23,6 +25,7 @@ export type Seat = {
   home: Host | null;
   /** Whether the cell has a column, if the run has any. */
   hasColumn: boolean;
+  paxosRole?: PaxosRole | undefined;
 };
 
 export type LayoutInput = Size & {
@@ -56,10 +59,12 @@ export type Placement = {
   sites: Frame[];
   /** How far the widest arc of a line-up leads from the centers of the pieces. */
   arcRoom: number;
+  /** In Paxos, the two slots that name the outlined majorities. */
+  titles?: Box[] | undefined;
 };
 
-/** `rows` is the line-up turned for a portrait screen. */
-export type Shape = Arrangement | "rows";
+/** For a portrait screen, `rows` is the turned line-up, and `paxos-turned` the turned `paxos`. */
+export type Shape = Arrangement | "rows" | "paxos" | "paxos-turned";
 
 /** All coordinates are in layout units: the input size divided by `zoom`. */
 export type Layout = Size &
