@@ -2,18 +2,21 @@
 import type { Host, LinkDirection, ServerFrame } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { Picture } from "../../../engine/model/picture/picture";
+import { memoized } from "../../../ui/cache";
 import { paxosRole } from "../paxos-figure";
 import { isCutOff, type Sides, sidesOf } from "../sides";
+import { orderKeeping } from "./seat-order";
 import type { Seat } from "./types";
 
 /** A long run can have many partitions. Only the first few decide the order. */
-const PARTITIONS_MAX = 4;
+const PARTITIONS_MAX = 8;
 const STEPS_MAX = 20_000;
 
-/** The partitions of the whole recorded run, also those after the cursor. */
-function partitionsOf({ history }: Picture, servers: readonly Host[]): LinkDirection[][] {
+/** The partitions of the whole recorded run, also those after the cursor, and of compared runs. */
+function partitionsOf(picture: Picture, servers: readonly Host[]): LinkDirection[][] {
+  const { history, comparedRuns = history ? [history] : [] } = picture;
   const distinct = new Map<string, LinkDirection[]>();
-  for (const { state: cuts } of history?.cutsBetween(0, STEPS_MAX) ?? []) {
+  for (const { state: cuts } of comparedRuns.flatMap((run) => run.cutsBetween(0, STEPS_MAX))) {
     const sides = sidesOf(servers, cuts);
     if (sides.length > 1) distinct.set(sides.join("|"), cuts);
     if (distinct.size === PARTITIONS_MAX) break;
@@ -64,23 +67,35 @@ function withClients(servers: readonly Seat[], clients: readonly Seat[]): Seat[]
   return [...free.slice(0, left), ...inside, ...free.slice(left)];
 }
 
+const hostsOf = (servers: readonly ServerFrame[]): Host[] =>
+  servers.map(({ sid }) => serverHost(sid));
+
+const sitesOf = ({ faults }: Picture): Host[][] =>
+  (faults?.sites ?? []).map((site) => site.servers.map(serverHost));
+
+const cachedOrder = memoized(orderKeeping);
+
+/** The order of a run's servers. Only a partition that no order suits changes it for a while. */
+export function orderOf(picture: Picture): Host[] {
+  const hosts = hostsOf(byRole(picture.servers));
+  const partitions = partitionsOf(picture, hosts).map((blocked) => sidesOf(hosts, blocked));
+  return cachedOrder(hosts, [sitesOf(picture), ...partitions]);
+}
+
 /**
  * Returns the seats of a picture, and then those during each partition of its run. `cuts` are the
  * blocked links that the picture may show.
  */
 export function seatsOf(picture: Picture, cuts: readonly LinkDirection[]): Seat[][] {
   const servers = byRole(picture.servers);
-  const hosts = servers.map(({ sid }) => serverHost(sid));
-  const sites = (picture.faults?.sites ?? []).map((site) => site.servers.map(serverHost));
+  const hosts = hostsOf(servers);
+  const sites = sitesOf(picture);
   const partitions = partitionsOf(picture, hosts);
-  const order = partitions.reduceRight(
-    (earlier, blocked) => gathered(earlier, sidesOf(hosts, blocked)),
-    gathered(hosts, sites),
-  );
+  const order = orderOf(picture);
 
   return [cuts, ...partitions].map((blocked) => {
     const sides = sidesOf(hosts, blocked);
-    const seats = gathered(gathered(order, sites), sides).map((host): Seat => {
+    const seats = gathered(order, sides).map((host): Seat => {
       const site = sites.findIndex((members) => members.includes(host));
       const paxos = servers[hosts.indexOf(host)]?.paxos;
       return {
