@@ -488,6 +488,13 @@ describe("content", () => {
     );
   });
 
+  test("says that the ACKs which completed a quorum are only the first", async () => {
+    const subject = { zxids: ["1:3"], evidence: { kind: "tally", server: 3 } } as const;
+    expect(countsOf(sceneOf(await moment(ensemble(3)), naming(subject)))).toEqual([
+      "S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
+    ]);
+  });
+
   test("draws a shorter log shorter, and keeps a named entry in view", async () => {
     const writes = ["a", "b", "c", "d"].map((name) => [`c2: create /${name}`, "run for 100ms"]);
     const behind = await moment(
@@ -609,6 +616,22 @@ describe("partitions", () => {
   test("the servers have the order of a later partition from the start", async () => {
     const record = recordOf(await playFrames(client, ensemble(3, "partition 2 from 1,3")));
     expect([...sceneOf(momentAt(record, 1)).layout.servers.keys()]).toEqual(["s1", "s3", "s2"]);
+  });
+
+  test("one order suits all partitions of a run, and of a run that it is compared with", async () => {
+    const orderAt = (picture: Picture): string =>
+      [...defined(buildScene(picture, { ...DESKTOP, path: null })).layout.servers.keys()].join();
+    const frames = await playFrames(
+      client,
+      ensemble(3, "isolate 2", "run for 10ms", "heal", "isolate 3", "run for 10ms"),
+    );
+    const record = recordOf(frames);
+    const orders = keyPositions(frames).map((step) => orderAt(momentAt(record, step).picture));
+    expect(new Set(orders)).toEqual(new Set(["s2,s1,s3"]));
+
+    const { picture } = await moment(ensemble(3));
+    const comparedRuns = [record, defined(picture.history)];
+    expect(orderAt({ ...picture, comparedRuns })).toBe("s2,s1,s3");
   });
 
   test("a client is on an island only if it is cut off with it", async () => {

@@ -28,7 +28,7 @@ export const countedServers = ({ tray }: Count): number[] =>
 
 /** `isBySize` is false if weights or an injected bug decide what a quorum is. */
 export function tallyLine(count: Count, isBySize: boolean, size: number): CountLine {
-  const { sid, tray, isReached } = count;
+  const { sid, tray, isReached, isFirstFew } = count;
   const { have, need, slots, candidate, zxid } = tray;
   const isEnough = isReached || (isBySize ? false : null);
   const judged = (text: string): string =>
@@ -38,13 +38,15 @@ export function tallyLine(count: Count, isBySize: boolean, size: number): CountL
   const of = countedIn(tray);
   const kind = of === "votes" && candidate === null ? "anyVotes" : of;
   const numbers = { have, all: slots.length };
-  const long = t(`stage.count.${kind}`, {
+  const long = t(isFirstFew ? "stage.count.acks.first" : `stage.count.${kind}`, {
     ...numbers,
     server: `S${sid}`,
     candidate: `S${candidate}`,
     zxid: zxid ? formatZxid(zxid) : "",
   });
-  const short = t(`stage.count.${kind === "anyVotes" ? "votes" : kind}.short`, numbers);
+  const short = isFirstFew
+    ? t("stage.count.acks.first.short", numbers)
+    : t(`stage.count.${kind === "anyVotes" ? "votes" : kind}.short`, numbers);
   const texts = [judged(long), judged(short), short];
   const names = countedServers(count).map(String);
   const dots = countDots(names, isBySize ? need : have, isEnough === true);
@@ -53,6 +55,28 @@ export function tallyLine(count: Count, isBySize: boolean, size: number): CountL
     text: texts[0] ?? "",
     forms: lineOf(texts, isEnough, size, dots),
     isEnough,
+  };
+}
+
+/** The running voters of a whole ensemble, if they are fewer than its smallest quorum. */
+export function shortageLine(
+  { ensemble, servers, situation }: Picture,
+  size: number,
+): CountLine | null {
+  if (!ensemble || ensemble.up >= ensemble.quorum) return null;
+  const { up, voters, quorum: need } = ensemble;
+  const kind = servers.length > voters ? "voters" : "servers";
+  // With groups or weights, not every set of that size is a quorum.
+  const key = situation?.has_weights ? "stage.count.needsAtLeast" : "stage.count.needs";
+  const texts = [
+    t(`stage.count.${kind}.up`, { have: up, all: voters }),
+    t("stage.count.short", { have: up, all: voters }),
+  ].map((count) => t(key, { count, need }));
+  return {
+    topic: "status",
+    text: texts[0] ?? "",
+    forms: lineOf(texts, false, size),
+    isEnough: false,
   };
 }
 

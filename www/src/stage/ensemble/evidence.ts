@@ -6,8 +6,14 @@ import { isDeciding } from "../../engine/model/picture/timer-deadlines";
 import { formatZxid } from "../../i18n/format";
 import type { Subject } from "../subject";
 
-/** `isReached` is true if the server has found that it has a quorum. */
-export type Count = { sid: Sid; tray: QuorumProgress; isReached: boolean };
+export type Count = {
+  sid: Sid;
+  tray: QuorumProgress;
+  /** True if the server has found that it has a quorum. */
+  isReached: boolean;
+  /** True if these are the ACKs that completed a quorum, and further servers have the entry. */
+  isFirstFew?: boolean;
+};
 
 /** Bound the searches: for what a text asks for, and for the latest change of a vote. */
 const EARLIER_STEPS_MAX = 2000;
@@ -55,7 +61,15 @@ function reachedEarlier(
   const find = ({ filled }: Frame): Count | undefined =>
     filled.map(({ sid, tray }) => ({ sid, tray, isReached: true })).findLast(accepts);
   const found = latest(picture, EARLIER_STEPS_MAX, find, at);
-  return found ? [found] : [];
+  return found ? [{ ...found, isFirstFew: isLoggedByOthers(found.tray, picture) }] : [];
+}
+
+function isLoggedByOthers({ of, zxid, slots }: QuorumProgress, { servers }: Picture): boolean {
+  if (of !== "acks" || !zxid) return false;
+  const uncounted = slots.filter(({ state }) => state !== "in").map(({ sid }) => sid);
+  return servers
+    .filter(({ sid }) => uncounted.includes(sid))
+    .some(({ log }) => log.some((entry) => formatZxid(entry.zxid) === formatZxid(zxid)));
 }
 
 /** The last tally of votes at a server, unless it then joined another leader than that candidate. */

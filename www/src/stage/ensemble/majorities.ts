@@ -121,9 +121,13 @@ export function majorityMarks(layout: Layout, majorities: readonly Majority[]): 
       ? outlineMargin(layout.metrics) / (1 + index)
       : (layout.shape === "line-up" ? 6 : 3) - 4 * index;
     const corner = (hasCards(layout) ? cardCorner(layout) : 16) + margin;
+    // The captions begin right under the cells.
+    const bottom = (layout.islands[0]?.caption.y ?? Infinity) - 3 * index;
     return runs
       .filter((run) => run.length > 0)
-      .flatMap((run) => tinted(outline(grown(union(run), margin), corner), majority));
+      .map((run) => grown(union(run), margin))
+      .map((area) => ({ ...area, height: Math.min(area.height, bottom - area.y) }))
+      .flatMap((area) => tinted(outline(area, corner), majority));
   });
 }
 
