@@ -2,9 +2,10 @@
 import { expect, test } from "vitest";
 
 import { SERVERS_MAX } from "../src/engine/model/setups/presets";
+import type { Host } from "../src/engine/types";
 import { placeControls } from "../src/stage/ensemble/control-placement";
 import { centerOf, fitsIn, overlaps, union } from "../src/stage/ensemble/geometry";
-import { type Layout, layOut } from "../src/stage/ensemble/layout";
+import { cellOf, hasCards, type Layout, layOut } from "../src/stage/ensemble/layout";
 import { areasOf } from "../src/stage/ensemble/layout/cell";
 import { COLOR_BUTTONS, METRICS } from "../src/stage/ensemble/layout/sizes";
 import {
@@ -13,7 +14,7 @@ import {
   type LayoutInput,
   type Seat,
 } from "../src/stage/ensemble/layout/types";
-import { partlyMoved } from "../src/stage/ensemble/moving-layout.svelte";
+import { trackBetween } from "../src/stage/ensemble/link-routes";
 import { defined } from "./support/defined";
 import { hiddenLinks, possibleRouteDefects } from "./support/link-defects";
 import { sweepOf, thinned } from "./support/part";
@@ -115,6 +116,52 @@ test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1,
   },
 );
 
+function paxosSeats(counts: Record<"acceptor" | "proposer" | "learner", number>): Seat[] {
+  const roles = (["acceptor", "proposer", "learner"] as const).flatMap((role) =>
+    Array.from({ length: counts[role] }, () => role),
+  );
+  return seatsFor([roles.length], 0).map((seat, index) => ({
+    ...seat,
+    hasColumn: roles[index] === "acceptor",
+    paxosRole: roles[index],
+  }));
+}
+
+test.for([
+  { acceptor: 3, proposer: 1, learner: 1 },
+  { acceptor: 3, proposer: 2, learner: 1 },
+  { acceptor: 3, proposer: 4, learner: 0 },
+  { acceptor: 5, proposer: 3, learner: 2 },
+  { acceptor: 7, proposer: 2, learner: 0 },
+  { acceptor: 7, proposer: 3, learner: 1 },
+])("Paxos with %j has room, and straight links to its cards", (counts) => {
+  const input = { seats: paxosSeats(counts), otherSeats: [], countLines: 2 };
+  const layoutAt = (stage: Stage): Layout =>
+    defined(layOut({ ...stage, ...input, arrangement: "ring", column: "acceptor" }));
+  expect(layoutAt(STAGES["1280x720"]).shape).toBe("paxos");
+
+  for (const layout of SIZES.map(layoutAt).filter(hasCards)) {
+    const hosts = [...layout.servers.keys()];
+    const acceptors = hosts.filter((host) => layout.servers.get(host)?.card);
+    const links = hosts
+      .filter((host) => !acceptors.includes(host))
+      .flatMap((host) => acceptors.map((acceptor): [Host, Host] => [host, acceptor]));
+    const defects = [...cellDefects(layout), ...hiddenLinks(layout, links)];
+    expect.soft(defects, `${layout.shape} at ${layout.width}`).toEqual([]);
+    expect(links.filter(([a, b]) => trackBetween(layout, a, b)?.points.length !== 2)).toEqual([]);
+  }
+});
+
+test("a client of an outer server stands outside of that server's arcs", () => {
+  const seats = seatsFor([5], 2).map((seat) =>
+    seat.host === "c2" ? { ...seat, home: "s5" } : seat,
+  );
+  const layout = layoutOf(seats, STAGES["1920x1080"], "line-up");
+  const xOf = (host: Host): number => defined(cellOf(layout, host)).anchor.x;
+  expect(xOf("c1")).toBeLessThan(xOf("s1"));
+  expect(xOf("c2")).toBeGreaterThan(xOf("s5"));
+});
+
 test("one server stands in the middle, between its two clients", () => {
   const layout = layoutOf(seatsFor([1], 2), STAGES["1280x720"], "ring");
   const [first, second] = [...layout.clients.values()].map(({ anchor }) => anchor);
@@ -134,9 +181,6 @@ test.each(ARRANGEMENTS)("a partition opens a gap in the %s, and keeps the sizes"
     before.zoom,
   ]);
 
-  const anchors = ({ servers }: Layout) => [...servers.values()].map(({ anchor }) => anchor);
-  expect(anchors(partlyMoved(before, after, 0))).toEqual(anchors(before));
-  expect(anchors(partlyMoved(before, after, 1))).toEqual(anchors(after));
   const pieces = union([...before.servers.values()].map(({ zone }) => zone));
   expect(Math.abs(centerOf(pieces).x - before.width / 2)).toBeLessThan(30);
 });

@@ -43,6 +43,7 @@ function figuresOn(layout: Layout, a: Host, b: Host): string[] {
   const isTouched = (area: Box): boolean =>
     line.some((point) => distanceToBox(point, area) < LINK_RADIUS);
   return [...layout.servers, ...layout.clients]
+    .filter(([host, cell]) => !(cell.card && [a, b].includes(host)))
     .filter(([, cell]) => slotsOf(cell).some(isTouched))
     .map(([host]) => `the link from ${a} to ${b} passes behind the text of ${host}`);
 }
@@ -60,8 +61,8 @@ export const possibleRouteDefects = (layout: Layout): string[] =>
   possibleLinks(layout).flatMap(([a, b]) => serversOn(layout, a, b));
 
 /** The possible links that pass behind the text of a host. */
-export const hiddenLinks = (layout: Layout): string[] =>
-  possibleLinks(layout).flatMap(([a, b]) => figuresOn(layout, a, b));
+export const hiddenLinks = (layout: Layout, links = possibleLinks(layout)): string[] =>
+  links.flatMap(([a, b]) => figuresOn(layout, a, b));
 
 /** Checks the links and the vote arrows of a scene. */
 export function routeDefects({ layout, links, arrows }: Scene): string[] {

@@ -45,7 +45,7 @@ const PAWN_RIM_MAX = 26;
 /** The height of the arc between neighbors, as a share of the highest one. */
 const LOWEST_ARC = 0.58;
 /** The bend of a link between two cards, per square root of their distance. */
-const CARD_ARC = { x: 16, y: 6 };
+const CARD_ARC = { x: 20, y: 11 };
 
 export const pointAt: (track: Track, share: number) => Point = pointOnCurve;
 

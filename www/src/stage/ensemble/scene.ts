@@ -32,7 +32,7 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
 
   const isPaxos = servers.some(({ paxos }) => paxos);
   const hasLogs = !hidden.includes("logs") && !options.omitsLogs;
-  const comparesState = isPaxos || (hasLogs && servers.length <= LINE_UP_MAX);
+  const comparesState = hasLogs && servers.length <= LINE_UP_MAX;
   const hasCount = !hidden.includes("count") && !hidden.includes("tally");
   // A host does not know of a partition.
   const [seats = [], ...otherSeats] = seatsOf(picture, viewpoint ? [] : picture.cuts);
@@ -42,7 +42,8 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
     corners,
     present,
     buttons,
-    arrangement: options.arrangement ?? (comparesState ? "line-up" : "ring"),
+    // Paxos has a shape of its own, except among peers, who all talk to each other.
+    arrangement: isPaxos ? "ring" : (options.arrangement ?? (comparesState ? "line-up" : "ring")),
     seats,
     otherSeats,
     column: isPaxos ? "acceptor" : hasLogs ? "log" : null,

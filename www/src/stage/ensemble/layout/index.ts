@@ -14,7 +14,7 @@ import type { Arrange, Frame, Layout, LayoutInput, Placement, Plan, Seat, Shape 
 
 export type { Cell, Layout };
 
-type Attempt = Pick<Plan, "metrics" | "lines" | "logRows"> & {
+type Attempt = Pick<Plan, "metrics" | "lines" | "logRows" | "hasHighArcs"> & {
   shape: Shape;
   arrange: Arrange;
   zoom: number;
@@ -67,6 +67,7 @@ const between = (form: CardForm, link: number) => tries("paxos", paxosColumn(for
 const across = (form: CardForm, link: number) => tries("paxos-turned", paxosRow(form, link));
 const NO_KEY = { hasKey: false };
 const NO_TITLES = { hasKey: false, countLines: 0 };
+const HIGH_ARCS = { hasHighArcs: true };
 const BARE = { hasKey: false, countLines: 1 };
 
 // Each list goes from the most generous to the most frugal.
@@ -85,11 +86,11 @@ const RINGS = [
   narrow(small, 2),
 ].flat();
 const LINE_UPS = [
-  line(large, 3, [1.5, 1.3, 1.15]),
-  line(large, 2, [1.15, 1]),
-  line(medium, 2, [1.1]),
-  low(large, 2),
+  line(large, 3, [1.5, 1.3, 1.15], HIGH_ARCS),
+  line(large, 2, [1.15, 1], HIGH_ARCS),
+  line(medium, 2, [1.1], HIGH_ARCS),
   line(medium, 2),
+  low(large, 2),
   low(medium, 2, [1.1, 1]),
   line(small, 2),
   low(small, 2),
@@ -144,7 +145,7 @@ function attemptsFor(input: LayoutInput): Attempt[] {
   const paxos = hasAcceptors ? [...(width < NARROW ? [] : PAXOS_COLUMNS), ...PAXOS_ROWS] : [];
   const lineUps = width < NARROW ? ROWS : LINE_UPS;
   const rings = input.column ? RINGS : [...RINGS, ...narrow(small, 1)];
-  const order = arrangement === "ring" ? [rings, lineUps] : [lineUps, rings];
+  const order = arrangement === "ring" && !hasAcceptors ? [rings, lineUps] : [lineUps, rings];
   return [...paxos, ...order.flat(), ...(width < NARROW ? [] : ROWS), ...FRUGAL].map((attempt) => ({
     ...attempt,
     zoom: Math.max(attempt.zoom, present ? PRESENT_ZOOM : 1),
@@ -239,7 +240,7 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
     : null;
 
   const tightest = boundsOf(arrange(plan, { x: 0, y: 0 }));
-  const widthAt = (x: number): number => boundsOf(arrange(plan, { x, y: 0 })).width;
+  const widthAt = (x: number, y: number): number => boundsOf(arrange(plan, { x, y })).width;
   const heightAt = (y: number): number => boundsOf(arrange(plan, { x: 0, y })).height;
 
   for (const top of corners.length > 0
@@ -253,8 +254,9 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
     if (tightest.width > area.width || tightest.height > area.height) return null;
 
     const [y = 0] = fittingShares((share) => heightAt(share) <= area.height);
-    for (const x of fittingShares((share) => widthAt(share) <= area.width)) {
+    for (const x of fittingShares((share) => widthAt(share, y) <= area.width)) {
       const placement = centeredIn(area, arrange(plan, { x, y }));
+      if (boundsOf(placement).width > area.width) continue;
       if (!boxesOf(placement).every((box) => isClear(box, corners, 0))) continue;
       const reserved = key ? [...corners, key] : corners;
       return { ...stage, ...placement, zoom, shape, metrics, key, reserved };

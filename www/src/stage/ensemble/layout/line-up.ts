@@ -1,9 +1,10 @@
 // The line-up: the servers in one line with their columns under them, and the clients above them.
 // On a low stage, the clients stand at the ends of the line.
+import type { Box } from "../../pieces/marks";
 import { moved, union } from "../geometry";
 import { type Cell, movedCell, stackedCell } from "./cell";
 import { borderBetween, extentOf, type Seated, WIDE_FRAMES, withFrames } from "./frames";
-import { crownTop } from "./sizes";
+import { crownTop, isSmall } from "./sizes";
 import type { Arrange, Placement, Plan, Seat } from "./types";
 
 const CELL_WIDTH = { least: 132, most: 200 };
@@ -11,10 +12,11 @@ const CELL_WIDTH = { least: 132, most: 200 };
 const GAPS_MAX = 260;
 const CLIENT_TEXT_WIDTH = 168;
 const CLIENT_TEXT_HEIGHT = 62;
-const CLIENT_TEXT_LIFT = 18;
+/** Text that faces a server must clear the flat link to the furthest server. */
+const CLIENT_TEXT_LIFT = { outward: 18, inward: 33 };
 const CLIENT_GAP = 10;
 /** The height that the arcs get above the crowns. */
-const ARC_ROOM = { least: 22, most: 64 };
+const ARC_ROOM = { least: 22, high: 44, most: 96 };
 /** The links of the clients come from above, so a site's name stands under its servers. */
 const FRAMES = { ...WIDE_FRAMES, isNamedAbove: false };
 
@@ -54,46 +56,87 @@ function withNotesFirst(cell: Cell): Cell {
   };
 }
 
-/** Each client stands above its first server, or as near to it as the others allow. */
-function clientTier(plan: Plan, servers: readonly Seated[], bottom: number): Seated[] {
-  const { metrics } = plan;
-  const seats = plan.seats.filter(({ isClient }) => isClient);
-  const right = servers.at(-1)?.cell.anchor.x ?? 0;
+/** A client, where it would like to stand, and the side that its text is on. */
+type Wish = { seat: Seat; x: number; side: "left" | "right"; faces: "outward" | "inward" };
 
+function clientCell({ metrics }: Plan, { side, faces }: Wish): Cell {
+  const cell = stackedCell(
+    metrics,
+    { side, flow: "middle" },
+    { width: CLIENT_TEXT_WIDTH, column: 0, notes: CLIENT_TEXT_HEIGHT - metrics.line },
+  );
+  // The text leaves room for a link that passes under it.
+  return { ...cell, notes: moved(cell.notes, { x: 0, y: -CLIENT_TEXT_LIFT[faces] }) };
+}
+
+/** The clients stay within the line of the servers if they can, and are otherwise centered over it. */
+function tierOf(wishes: readonly Wish[], plan: Plan, line: Box, bottom: number): Seated[] {
+  const { metrics } = plan;
   let end = -Infinity;
-  const tier = seats.map((seat, index): Seated => {
-    const home = servers.find((server) => server.seat.host === seat.home)?.cell.anchor.x;
-    const isLeft = seats.length > 1 ? index < seats.length / 2 : (home ?? 0) <= right / 2;
-    const level = stackedCell(
-      metrics,
-      { side: isLeft ? "left" : "right", flow: "middle" },
-      { width: CLIENT_TEXT_WIDTH, column: 0, notes: CLIENT_TEXT_HEIGHT - metrics.line },
-    );
-    // The text leaves room for a link that passes under it.
-    const cell = { ...level, notes: moved(level.notes, { x: 0, y: -CLIENT_TEXT_LIFT }) };
+  const tier = wishes.map((wish): Seated => {
+    const { seat, x: wanted } = wish;
+    const cell = clientCell(plan, wish);
     const extent = extentOf({ seat, cell }, metrics);
-    // A link from straight above would pass through the crown.
-    const above = (home ?? right / 2) + (isLeft ? -1 : 1) * metrics.zone * 0.7;
-    const x = Math.max(above, end + CLIENT_GAP - extent.x);
+    const x = Math.max(wanted, end + CLIENT_GAP - extent.x);
     end = x + extent.x + extent.width;
     return { seat, cell: movedCell(cell, { x, y: bottom - extent.y - extent.height }) };
   });
-  if (tier.length === 0) return tier;
 
-  // The tier stays within the line of the servers if it can, and is otherwise centered over it.
-  const [own, line] = [tier, servers].map((cells) =>
-    union(cells.map((one) => extentOf(one, metrics))),
-  );
-  if (!own || !line) return tier;
+  const own = union(tier.map((one) => extentOf(one, metrics)));
   const spare = line.width - own.width;
   const offset = own.x - line.x;
   const x = (spare < 0 ? spare / 2 : Math.max(0, Math.min(spare, offset))) - offset;
   return tier.map(({ seat, cell }) => ({ seat, cell: movedCell(cell, { x, y: 0 }) }));
 }
 
+/**
+ * Each client stands above its first server, or as near to it as the others allow. It is on the
+ * outer side of that server, so that its link crosses only the arcs that pass over the server.
+ */
+function clientTier(plan: Plan, servers: readonly Seated[], bottom: number): Seated[] {
+  const { metrics } = plan;
+  const seats = plan.seats.filter(({ isClient }) => isClient);
+  if (seats.length === 0) return [];
+  const right = servers.at(-1)?.cell.anchor.x ?? 0;
+  const line = union(servers.map((one) => extentOf(one, metrics)));
+
+  const wishes = seats.map((seat, index): Wish => {
+    const home = servers.find((server) => server.seat.host === seat.home)?.cell.anchor.x;
+    const isLeft = seats.length > 1 ? index < seats.length / 2 : (home ?? 0) <= right / 2;
+    // A link from straight above would pass through the crown.
+    const x = (home ?? right / 2) + (isLeft ? -1 : 1) * metrics.zone * 0.7;
+    const isInside = x > 0 && x < right;
+    return {
+      seat,
+      x,
+      side: isLeft ? "left" : "right",
+      faces: isInside && !isSmall(metrics) ? "inward" : "outward",
+    };
+  });
+  const outward = tierOf(wishes, plan, line, bottom);
+  if (isSmall(metrics)) return outward;
+
+  // A text turns inward where it would push its client off that place.
+  const turned = wishes.map((wish, index): Wish => {
+    const pushed = (outward[index]?.cell.anchor.x ?? wish.x) - wish.x;
+    const isPushedIn = pushed * (wish.side === "left" ? 1 : -1) > 0;
+    const isAtEnd = wish.x < 0 || wish.x > right;
+    if (!isPushedIn || !isAtEnd) return wish;
+    return { ...wish, side: wish.side === "left" ? "right" : "left", faces: "inward" };
+  });
+  const inward = tierOf(turned, plan, line, bottom);
+  const strayOf = (tier: Seated[]): number =>
+    tier.reduce(
+      (sum, { cell }, index) => sum + Math.abs(cell.anchor.x - (wishes[index]?.x ?? 0)),
+      0,
+    );
+  return strayOf(inward) < strayOf(outward) ? inward : outward;
+}
+
 function framedLine(line: readonly Seated[], plan: Plan, spare: number): Placement {
   const { metrics } = plan;
-  const { least, most } = ARC_ROOM;
+  const { most } = ARC_ROOM;
+  const least = plan.hasHighArcs ? ARC_ROOM.high : ARC_ROOM.least;
   const arcRoom = Math.round(crownTop(metrics) + least + (most - least) * spare);
   const { y, height } = union(line.map((one) => extentOf(one, metrics)));
   const band = { y: -arcRoom, height: y + height + arcRoom };

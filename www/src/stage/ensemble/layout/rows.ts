@@ -2,11 +2,14 @@
 import { union } from "../geometry";
 import { type Cell, movedCell, zoneAt } from "./cell";
 import { borderBetween, extentOf, type FrameStyle, type Seated, withFrames } from "./frames";
+import { within } from "./sizes";
 import type { Arrange, Frame, Plan, Seat } from "./types";
 
 const TEXT_WIDTH = { least: 220, most: 440 };
 /** The room for the arcs beside the pieces. */
-const ARC_ROOM = { least: 26, most: 54 };
+const ARC_ROOM = { least: 26, most: 72 };
+/** Rows without a column need less width for their text. */
+const ARC_ROOM_WITHOUT_COLUMN = 190;
 const ROW_SPARE_MAX = 34;
 const SLOT_GAP = 4;
 /** The links leave a piece at its left. */
@@ -62,7 +65,8 @@ function rowOf(seat: Seat, { metrics, column, lines, buttons }: Plan, width: num
 export const rows: Arrange = (plan, spare) => {
   const { seats, metrics } = plan;
   const width = Math.round(TEXT_WIDTH.least + (TEXT_WIDTH.most - TEXT_WIDTH.least) * spare.x);
-  const room = ARC_ROOM.least + (ARC_ROOM.most - ARC_ROOM.least) * spare.x;
+  const most = plan.column ? ARC_ROOM.most : ARC_ROOM_WITHOUT_COLUMN;
+  const room = within([ARC_ROOM.least, most], spare.x);
   const arcRoom = Math.round(metrics.zone / 2 + room);
 
   const all: Seated[] = [];

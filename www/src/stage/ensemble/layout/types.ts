@@ -89,6 +89,8 @@ export type Plan = {
   /** The lines for notes, and the number of log entries that are stacked. */
   lines: number;
   logRows: number;
+  /** Whether the arcs of a line-up get room before the pieces do. */
+  hasHighArcs?: boolean;
   countLines: number;
   buttons: ReadonlyMap<Host, Size>;
 };
