@@ -137,7 +137,7 @@
   /** A swipe to the left steps forward, and one to the right steps back. */
   function endSwipe({ clientX, pointerType }: PointerEvent): void {
     if (pointerType !== "touch" || Math.abs(clientX - swipeStart) <= SWIPE_PX) return;
-    if (clientX < swipeStart) void lab.player.stepForward();
+    if (clientX < swipeStart) void lab.player.playStep();
     else lab.player.stepBack();
   }
 </script>

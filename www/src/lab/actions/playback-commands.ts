@@ -15,7 +15,7 @@ async function moves(lab: LabWith<"player">, command: () => Promise<boolean>): P
 
 export async function stepForward(lab: LabWith<"player">, by: StepBy = {}): Promise<void> {
   clearNotice();
-  if (await moves(lab, () => lab.player.stepForward(by))) return;
+  if (await moves(lab, () => lab.player.playStep(by))) return;
   // Messages may still be in flight after the last milestone.
   if (by.chapter) await runUntilQuiet(lab);
   else showNotice(by.server === undefined ? "actions.notice.quiet" : "actions.notice.noServerStep");

@@ -19,7 +19,7 @@
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     if (isIn("dialog, input, textarea, select, [role=menu]")) return;
     if (!keys && !isIn("[role=slider]")) return;
-    if (["ArrowRight", "PageDown", "."].includes(key)) void lab.player.stepForward({ chapter });
+    if (["ArrowRight", "PageDown", "."].includes(key)) void lab.player.playStep({ chapter });
     else if (["ArrowLeft", "PageUp", ","].includes(key)) lab.player.stepBack({ chapter });
     else if (key === "Home") lab.player.toStart();
     else if (key === "End") lab.player.toEnd();

@@ -5,6 +5,7 @@ import type { Frame } from "../../types";
 import { type Cursor, START } from "../record/cursor";
 import { drainRate } from "../picture/timer-deadlines";
 import { AnimationLoop } from "./animation-loop";
+import { StepAnimation } from "./step-animation";
 import { HeartbeatLoader } from "../record/heartbeat-loader.svelte";
 import { SETTLED_US } from "../record/key-moments";
 import { phaseRate, stepBeforeSilence } from "./phase-pace";
@@ -64,7 +65,8 @@ export class Playback {
   driver: ((ms: number) => void) | null = null;
 
   readonly #session: SimulatorSession;
-  readonly #frames = new AnimationLoop((dt) => this.#onFrame(dt));
+  readonly #frames = new AnimationLoop((dt) => this.#inFrame(() => this.#tick(dt)));
+  readonly #step = new StepAnimation((cursor) => this.#inFrame(() => this.move(cursor)));
   readonly #loader: HeartbeatLoader;
   #cursor = $state.raw(START);
   /** In the cleanup of an effect, state has its previous value, which may be of another run. */
@@ -252,6 +254,7 @@ export class Playback {
 
   play(): void {
     if (this.#playing || !this.#session.isOpen || this.#session.isDisposed) return;
+    this.finishStep();
     if (this.narratePhases(true)) this.linger(true);
     this.#timeAtStart = this.story?.time(this.#cursor) ?? 0;
     this.#stopsAtStart = this.story?.stopCount ?? 0;
@@ -283,7 +286,17 @@ export class Playback {
     return new Promise((done) => (this.#target = { position, rate, cursor: this.#cursor, done }));
   }
 
+  /** Moves to the next stop with an animation. Any other command completes or replaces it. */
+  animateStep(position: number): void {
+    if (this.story) this.#step.start(this.story, this.#cursor, position);
+  }
+
+  finishStep(): void {
+    this.#step.finish();
+  }
+
   pause(): void {
+    this.finishStep();
     this.#endTarget(false);
     this.#playing = false;
     this.#idlingSince = null;
@@ -302,6 +315,7 @@ export class Playback {
   }
 
   move(cursor: Cursor): void {
+    if (!this.#isInFrame) this.#step.cancel();
     this.#session.run.branches.see(cursor.branch, cursor);
     // A command, such as an action, is news.
     if (this.#commands > 0) this.#endIdling();
@@ -326,6 +340,7 @@ export class Playback {
 
   /** Holds the cursor while a command runs. */
   async during<T>(command: () => Promise<T>): Promise<T> {
+    this.finishStep();
     this.#commands += 1;
     try {
       return await command();
@@ -394,12 +409,14 @@ export class Playback {
     return record && this.#session.isOpen ? pictureAt(record, cursor, options) : null;
   }
 
-  #onFrame(dt_ms: number): boolean {
+  /** Runs a part of playback. Its moves are not seeks. */
+  #inFrame<T>(run: () => T): T {
+    const wasInFrame = this.#isInFrame;
     this.#isInFrame = true;
     try {
-      return this.#tick(dt_ms);
+      return run();
     } finally {
-      this.#isInFrame = false;
+      this.#isInFrame = wasInFrame;
     }
   }
 

@@ -133,6 +133,17 @@ export class Player {
   }
 
   /**
+   * Like `stepForward`, for a button or a key. A single step is animated, and the promise resolves
+   * when it begins. The next command completes it at once.
+   */
+  async playStep(by: StepBy = {}): Promise<boolean> {
+    const isSingle = !by.chapter && by.server === undefined;
+    if (!isSingle || this.#playback.reducedMotion) return this.stepForward(by);
+    if (this.#followsAtEnd()) return true;
+    return this.#commands.navigate(() => navigation.stepForward(this.#playback, by, true));
+  }
+
+  /**
    * Jumps to the point after which only heartbeats follow, or at most two minutes ahead. It stops
    * where the worst loss on the way occurs. True if the cursor moved.
    */

@@ -41,18 +41,24 @@ export function seekPosition(playback: Playback, position: number, fraction = 0)
   playback.move({ branch: playback.branch, position: clamped, fraction });
 }
 
-export async function stepForward(playback: Playback, by: StepBy): Promise<boolean> {
+export async function stepForward(
+  playback: Playback,
+  by: StepBy,
+  isAnimated = false,
+): Promise<boolean> {
   playback.pause();
   const from = playback.cursor.position;
   const isByPhase = playback.narratePhases(by.chapter === true);
   const moved = await search(playback, STEP_REQUESTS_MAX, (record) => {
     // A step that was still being searched for must not undo a later step back.
     if (playback.cursor.position < from) return false;
+    playback.finishStep();
     const next = isByPhase
       ? (record.keyMomentAfter(playback.position)?.position ?? null)
       : stepAfter(record, playback.heartbeats, playback.position, by);
     if (next === null) return null;
-    seekPosition(playback, next);
+    if (isAnimated) playback.animateStep(next);
+    else seekPosition(playback, next);
     return true;
   });
   return moved === true;
