@@ -10,6 +10,13 @@ export type Glide = {
 
 type Path = readonly { x: number; y: number; scale?: number }[];
 
+/**
+ * A transform like `scale(factor)`, by moving towards or away from the viewer. With a real scale, the browser
+ * would lay out all SVG text inside the element again in every frame.
+ */
+export const scaledBy = (factor: number): string =>
+  `perspective(1px) translateZ(${1 - 1 / factor}px)`;
+
 function lengthOf(path: Path): number {
   return path.reduce((sum, { x, y }, index) => {
     const before = path[index - 1] ?? { x, y };
@@ -21,8 +28,8 @@ function lengthOf(path: Path): number {
 export function glide(element: Element, path: Path): Glide {
   // One millisecond of the animation stands for one pixel.
   const duration = Math.max(1, lengthOf(path));
-  const keyframes = path.map(({ x, y, scale = 1 }) => ({
-    transform: `translate(${x}px,${y}px) scale(${scale})`,
+  const keyframes = path.map(({ x, y, scale }) => ({
+    transform: `translate(${x}px,${y}px) ${scale === undefined ? "" : scaledBy(scale)}`,
   }));
   const animation = new Animation(
     new KeyframeEffect(element, keyframes, { duration, fill: "both" }),

@@ -7,7 +7,7 @@ import { serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
 import { client as pawn, clientLook } from "../../stage/pieces/client";
-import type { Piece, Point, Size } from "../../stage/pieces/marks";
+import { explained, type Piece, type Point, type Size } from "../../stage/pieces/marks";
 import { ackDots } from "../../stage/pieces/slot";
 import { Cache } from "../../ui/cache";
 import { wallMarks } from "../../stage/pieces/partition";
@@ -193,7 +193,13 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     // At the simple level, these two slots are empty.
     const { x, y } = centerOf(union([cell.status, cell.column]));
     const box = centered({ x: cell.align === 0 ? cell.status.x + 56 : x, y }, piece.box);
-    notes.push({ key: `copies ${server.sid}`, origin: box, marks: piece.marks, box, boxes: [box] });
+    notes.push({
+      key: `copies ${server.sid}`,
+      origin: box,
+      marks: [explained("tally", 0, 0, piece)],
+      box,
+      boxes: [box],
+    });
   }
   const spots = walls.flatMap((wall) => wallMarks(wall, WALL.width));
   return { ...scene, hosts, links, notes, spots };

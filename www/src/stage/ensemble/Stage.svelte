@@ -14,6 +14,7 @@
   import { remInPixels } from "../../ui/breakpoints.svelte";
   import { backdrop } from "./backdrop";
   import { Cache, deduplicator } from "../../ui/cache";
+  import ChangeLayer from "./ChangeLayer.svelte";
   import { revealInOrder } from "./comparison-steps";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
@@ -28,10 +29,9 @@
   import MessageLayer from "./MessageLayer.svelte";
   import { boxAt, planJourneys, progressIn } from "./message-journeys";
   import { accessibleLinkName, hostName } from "./accessible-names";
-  import { followLayout } from "./moving-layout.svelte";
   import { messagePlacer } from "./moving-messages";
   import type { Item, SceneOptions, StageGeometry } from "./scene-items";
-  import { buildScene, layoutOf } from "./scene";
+  import { buildScene } from "./scene";
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
   import TimerLayer from "./TimerLayer.svelte";
@@ -168,12 +168,7 @@
     }),
   );
   const options = $derived({ ...sceneOptions.current, overlay });
-  const targetLayout = $derived(options.width && options.height ? layoutOf(step, options) : null);
-  const shownLayout = followLayout(
-    () => targetLayout,
-    () => reduced,
-  );
-  const scene = $derived(buildScene(step, options, shownLayout.current));
+  const scene = $derived(options.width && options.height ? buildScene(step, options) : null);
 
   const comparison = $derived(scene?.comparison);
 
@@ -387,11 +382,17 @@
   <div class="probe" bind:clientWidth={remProbe}></div>
   {#if scene && root}
     {@const { layout } = scene}
-    <svg class="cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+    <svg
+      class="cover"
+      viewBox="0 0 {layout.width} {layout.height}"
+      aria-hidden="true"
+      data-backdrop
+    >
       {#if light}<path class="light" data-theme="light" d={outline(light, 20)} />{/if}
       <Marks marks={backdrop(scene, selection, captioned)} />
-      {#each scene.arrows as arrow (arrow.from)}
-        <Marks marks={arrow.marks} />{/each}
+      {#each scene.arrows as { key, marks } (key)}
+        <g data-arrow={key}><Marks {marks} /></g>
+      {/each}
     </svg>
     <TimerLayer {scene} picture={visible} {scale} {moving} {reduced} lit={viewpoint} />
     <svg
@@ -412,6 +413,9 @@
       {/each}
       <Marks marks={scene.highlights} />
     </svg>
+    {#if !reduced}
+      <ChangeLayer {root} {scene} {scale} isPlayed={step.isPlayed === true} {truncated} />
+    {/if}
     {#each items as item (item.key)}
       {@const { host, selects, box } = item}
       {#if selects}

@@ -49,22 +49,33 @@ function captionItem({ caption, index }: Frame, notes: Note[], name: string): It
 }
 
 function lineOf(
-  { hosts, caption }: Frame,
+  island: Frame,
   layout: Layout,
   picture: Picture,
-  { counts, hidden, isBySize }: IslandContent,
+  content: IslandContent,
 ): CountLine | null {
+  const { hosts, caption } = island;
+  const { counts, hidden, isBySize } = content;
   if (caption.height === 0 && layout.islands.length < 2) return null;
   const size = layout.metrics.font + 1;
   const hasVerdict = isBySize && !picture.situation?.has_weights;
   const count = counts.find(({ sid }) => hosts.includes(serverHost(sid)));
   if (count && !hidden.includes("tally") && !hidden.includes("reasons"))
     return tallyLine(count, hasVerdict, size);
-  if (layout.islands.length < 2) return null;
+  return layout.islands.length < 2 ? null : islandVoters(island, layout, picture, content);
+}
+
+function islandVoters(
+  { hosts }: Frame,
+  { metrics }: Layout,
+  picture: Picture,
+  { hidden, isBySize }: IslandContent,
+): CountLine {
+  const hasVerdict = isBySize && !picture.situation?.has_weights;
   // A lesson introduces quorums with one of these two parts.
   const knowsQuorums = !hidden.includes("tally") || !hidden.includes("status");
   const isOpen = !knowsQuorums || hidden.includes("reasons");
-  return votersLine(hosts, picture, hasVerdict && !isOpen, size);
+  return votersLine(hosts, picture, hasVerdict && !isOpen, metrics.font + 1);
 }
 
 /** Returns the marks under the hosts, and the captions. */
@@ -77,9 +88,11 @@ export function drawIslands(
   const partition = partitionOf(layout);
   const lines = layout.islands.map((island) => lineOf(island, layout, picture, content));
 
-  // An island that has no quorum is darker.
-  const grounds = (partition ? layout.islands : []).map(({ box }, index): Mark => {
-    const fill = lines[index]?.isEnough === false ? "bg" : "surface";
+  // An island whose voters are no quorum is darker. A tally that is still filling says nothing of that.
+  const grounds = (partition ? layout.islands : []).map((island): Mark => {
+    const { box } = island;
+    const fill =
+      islandVoters(island, layout, picture, content).isEnough === false ? "bg" : "surface";
     return { d: outline(box, layout.shape === "rows" ? 12 : 20), fill, stroke: "hair", width: 1.5 };
   });
   const marks = [...grounds, ...(partition?.gaps.flatMap(crackIn) ?? [])];

@@ -1,5 +1,8 @@
 <!-- The logs of all servers, aligned by zxid, with the entries that travel between them. Fills its parent. -->
 <script lang="ts">
+  import { untrack } from "svelte";
+  import { Tween } from "svelte/motion";
+
   import { formatZxid } from "../../i18n/format";
   import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
@@ -13,9 +16,10 @@
   import { fitRows, FOLD_HEIGHT, NOTE_HEIGHT } from "./fit-rows";
   import { describeBlankRows, describeCell, describeRepair } from "./labels";
   import { layoutLogs } from "./layout";
+  import EntryPulses from "./EntryPulses.svelte";
   import LogsNote from "./LogsNote.svelte";
   import LogsTargets, { type Picked } from "./LogsTargets.svelte";
-  import { drawMotion } from "./entry-animation";
+  import { drawMotion, FALL_MS } from "./entry-animation";
   import { repairsOf } from "./diff-trunc-snap";
   import { drawScene, serverName } from "./scene";
   import { logsTable } from "./align-by-zxid";
@@ -99,9 +103,24 @@
     return shown ? describeRepair(shown.sid, shown.repair) : null;
   });
 
+  const lastRemoval = $derived(
+    Math.max(-1, ...table.rows.map(({ repair }) => repair?.removed?.position ?? -1)),
+  );
+  /** The time since playback truncated a log, in ms. It follows the clock, also at a paused step. */
+  const sinceRemoval = new Tween(FALL_MS);
+  let shownRemoval = Infinity;
+  $effect.pre(() => {
+    const isNew = lastRemoval > shownRemoval;
+    shownRemoval = lastRemoval;
+    untrack(() => {
+      const falls = isNew && lab.picture?.isPlayed === true && !lab.reducedMotion;
+      void sinceRemoval.set(falls ? 0 : FALL_MS, { duration: 0 });
+      if (falls) void sinceRemoval.set(FALL_MS, { duration: FALL_MS });
+    });
+  });
+
   function elapsed(position: number): number {
-    const story = lab.reducedMotion ? undefined : lab.recording?.story;
-    return story ? Math.max(0, lab.storyNow - story.at(position)) : Infinity;
+    return position === lastRemoval ? sinceRemoval.current : FALL_MS;
   }
 
   /** Selects the message under the pointer, or clears the selection. */
@@ -138,6 +157,9 @@
               {#if key === "committedLog"}<Marks marks={motion.lanes} />{/if}
             {/each}
           </svg>
+          {#if !still && !lab.reducedMotion}
+            <EntryPulses {table} {layout} isPlayed={lab.picture?.isPlayed === true} />
+          {/if}
           {#if !still}
             <LogsTargets
               {table}

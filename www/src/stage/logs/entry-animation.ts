@@ -19,10 +19,10 @@ import type { Row, Table } from "./align-by-zxid";
 export type Carried = { id: string; y: number; marks: Mark[]; box: Box };
 export type Motion = { lanes: Mark[]; marks: Mark[]; carried: Carried[] };
 
-/** The story time since a step, in ms. */
+/** The time since a step, in ms. */
 export type Elapsed = (position: number) => number;
 
-const FALL_MS = 800;
+export const FALL_MS = 450;
 /** The part of the ACKEPOCH's travel during which its pin drops. */
 const DROP = 0.4;
 /** The part of its travel for which a load waits before it covers the rows that it passes. */

@@ -1,0 +1,154 @@
+<!--
+  Animates what changes from one scene to the next. A part of the drawing is hidden meanwhile, and a
+  copy moves in its place, because moving a part of an SVG image makes the browser lay it out again.
+-->
+<script lang="ts">
+  import { onDestroy, untrack } from "svelte";
+
+  import Marks from "../pieces/Marks.svelte";
+  import { CHANGE_MS, HALO, keyframesOf } from "./change-keyframes";
+  import { type Change, partsOf, reactionsBetween, slidesBetween } from "./scene-changes";
+  import type { Scene, SceneOptions } from "./scene-items";
+
+  type Props = {
+    /** The stage's element. */
+    root: HTMLElement;
+    scene: Scene;
+    /** Pixels per layout unit. */
+    scale: number;
+    /** True if playback has led to the scene. Results do not react to a seek. */
+    isPlayed: boolean;
+    truncated: SceneOptions["truncated"];
+  };
+  let { root, scene, scale, isPlayed, truncated }: Props = $props();
+
+  /** More reactions than this to one step show nothing but a fast-forward. */
+  const REACTIONS_MAX = 12;
+  const FADE_IN = { opacity: [0, 0, 1] };
+
+  /** Changes with the same `batch` began together. */
+  type Running = Change & { batch: number };
+
+  let running = $state.raw<Running[]>([]);
+  let last = untrack(() => scene);
+  let batches = 0;
+  let timers: ReturnType<typeof setTimeout>[] = [];
+
+  /** Gives the running changes their parts in the current scene, and ends those that have none. */
+  function continued(replaced: readonly Change[]): Running[] {
+    if (running.length === 0) return [];
+    const parts = partsOf(scene);
+    return running.flatMap((one) => {
+      if (replaced.some(({ part }) => part.id === one.part.id)) return [];
+      const part = one.effect.is === "fall" ? one.part : parts.get(one.part.id);
+      return part && (isPlayed || one.effect.is === "slide") ? { ...one, part } : [];
+    });
+  }
+
+  function begin(before: Scene): void {
+    const slides = slidesBetween(before, scene);
+    const isSliding = slides.length > 0 || running.some(({ effect }) => effect.is === "slide");
+    const reactions = isPlayed && !isSliding ? reactionsBetween(before, scene, truncated) : [];
+    const changes = [...slides, ...(reactions.length > REACTIONS_MAX ? [] : reactions)];
+    if (changes.length + running.length === 0) return;
+
+    const batch = (batches += 1);
+    const kept = continued(changes).filter(({ effect }) => !isSliding || effect.is === "slide");
+    running = [...kept, ...changes.map((change) => ({ ...change, batch }))];
+    if (slides.length > 0) fadeInSurroundings();
+    if (changes.length > 0) timers.push(setTimeout(() => end(batch), CHANGE_MS));
+  }
+
+  function end(batch: number): void {
+    timers = timers.slice(1);
+    running = running.filter((one) => one.batch !== batch);
+  }
+
+  /** The links, islands and rings are drawn for the hosts' new places. */
+  function fadeInSurroundings(): void {
+    for (const element of root.querySelectorAll("[data-backdrop], [data-ring]"))
+      element.animate(FADE_IN, CHANGE_MS);
+  }
+
+  $effect.pre(() => {
+    const before = last;
+    last = scene;
+    if (before !== last) untrack(() => begin(before));
+  });
+
+  $effect(() => {
+    const originals = running
+      .filter(({ effect }) => effect.is !== "fall")
+      .flatMap(({ part }) => root.querySelector<SVGElement>(part.selector) ?? []);
+    for (const { style } of originals) style.visibility = "hidden";
+    return () => {
+      for (const { style } of originals) style.visibility = "";
+    };
+  });
+
+  onDestroy(() => timers.forEach(clearTimeout));
+
+  function play(element: Element, keyframes: () => Keyframe[]): void {
+    element.animate(untrack(keyframes), { duration: CHANGE_MS, fill: "both" });
+  }
+</script>
+
+<div class="layer" data-export="skip" aria-hidden="true">
+  {#each running as change (`${change.batch} ${change.part.id}`)}
+    {@const { x, y, width, height } = change.part.box}
+    {@const { is } = change.effect}
+    <div
+      data-change={is}
+      style:left="{x * scale}px"
+      style:top="{y * scale}px"
+      style:width="{width * scale}px"
+      style:height="{height * scale}px"
+    >
+      {#if is !== "slide" && is !== "swing" && is !== "fall"}
+        <div
+          class="halo"
+          class:round={is === "land"}
+          {@attach (element) => play(element, () => HALO)}
+        ></div>
+      {/if}
+      <div class="copy" {@attach (element) => play(element, () => keyframesOf(change, scale))}>
+        <svg viewBox="{x} {y} {width} {height}"><Marks marks={change.part.marks} /></svg>
+      </div>
+    </div>
+  {/each}
+</div>
+
+<style>
+  .layer {
+    position: absolute;
+    inset: 0;
+    contain: strict;
+    pointer-events: none;
+  }
+
+  .layer div {
+    position: absolute;
+  }
+
+  .copy {
+    inset: 0;
+  }
+
+  .halo {
+    inset: -0.25rem;
+    border: 0.1875rem solid var(--ring);
+    border-radius: 0.625rem;
+  }
+
+  .round {
+    inset: 0;
+    border-radius: 50%;
+  }
+
+  svg {
+    display: block;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+</style>

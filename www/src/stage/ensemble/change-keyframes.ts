@@ -1,0 +1,67 @@
+// The animation of each kind of change. None of them makes the browser lay out the page.
+import { scaledBy } from "../../ui/glide";
+import type { Change } from "./scene-changes";
+
+export const CHANGE_MS = 450;
+
+const SETTLE = "cubic-bezier(0.2, 0.8, 0.3, 1)";
+/** A pulse grows by this many layout units at most, so that a wide part stays in its place. */
+const PULSE_GROWTH = 14;
+
+/** The outline that spreads from a result. */
+export const HALO: Keyframe[] = [
+  { opacity: 0.9, transform: "scale(1)" },
+  { opacity: 0.9, offset: 0.4 },
+  { opacity: 0, transform: "scale(1.12)" },
+];
+
+/** `scale` is in pixels per layout unit. */
+export function keyframesOf({ effect, part: { box } }: Change, scale: number): Keyframe[] {
+  const height = box.height * scale;
+  switch (effect.is) {
+    case "drop":
+      return [
+        { translate: `0 ${-1.5 * height}px`, opacity: 0, easing: "ease-in" },
+        { translate: "0 2px", opacity: 1, offset: 0.5 },
+        { translate: "0 0", offset: 0.7 },
+        { translate: "0 0" },
+      ];
+    case "pulse": {
+      const largest = 1 + Math.min(0.2, PULSE_GROWTH / box.width);
+      return [1, largest, 1].map((factor) => ({ transform: scaledBy(factor), easing: "ease-out" }));
+    }
+    case "land":
+      return [
+        { transform: scaledBy(1.2), translate: `0 ${-0.12 * height}px`, easing: SETTLE },
+        { transform: scaledBy(1), translate: "0 0" },
+      ];
+    case "flip":
+      return [
+        { clipPath: "inset(50% -5%)", easing: "ease-out" },
+        { clipPath: "inset(-5% -5%)", offset: 0.45 },
+        { clipPath: "inset(-5% -5%)" },
+      ];
+    case "fall":
+      return [
+        { translate: "0 0", opacity: 1, easing: "ease-in" },
+        { opacity: 1, offset: 0.5 },
+        { translate: `${height / 2}px ${2 * height}px`, opacity: 0 },
+      ];
+    case "slide":
+      return [
+        {
+          translate: `${effect.from.x * scale}px ${effect.from.y * scale}px`,
+          easing: "ease-in-out",
+        },
+        { translate: "0 0" },
+      ];
+    case "swing": {
+      const { pivot, turn } = effect;
+      const transformOrigin = `${(pivot.x - box.x) * scale}px ${(pivot.y - box.y) * scale}px`;
+      return [
+        { transformOrigin, transform: `rotate(${turn}deg) scale(${effect.scale})`, easing: SETTLE },
+        { transformOrigin, transform: "rotate(0deg) scale(1)" },
+      ];
+    }
+  }
+}
