@@ -159,7 +159,14 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
   return { piece: moved(packet(name, "broadcast", 22), slot.x + slot.width / 2) };
 }
 
-const packetsX = ({ right, width }: Layout): number => (right + width) / 2 + 2;
+/** Half the room for a packet's name. */
+const PACKETS_REACH = 78;
+
+/** The center of the packets, which follow the last column. */
+function packetsX({ slots, left }: Layout): number {
+  const last = slots.at(-1);
+  return (last ? last.x + last.width : left) + PACKETS_REACH;
+}
 
 const moved = ({ marks, box }: Piece, dx: number): Piece => ({
   marks: [at(dx, 0, marks)],
