@@ -5,6 +5,7 @@ import { flag } from "../pieces/chip";
 import { at, type Box, type Piece } from "../pieces/marks";
 import { messagePill, type MessageForm } from "../pieces/message";
 import { plainMessage } from "../pieces/plain-message";
+import { routeToken } from "../pieces/route-token";
 import { ballot } from "../pieces/vote";
 import { memoized } from "../../ui/cache";
 import { formatAge } from "./flags";
@@ -77,6 +78,9 @@ export function pillOf(
   { layout, hidden, servers }: Scene,
 ): Piece {
   const state = lost ? "dropped" : held ? "held" : "flight";
+  // In rows, all links share one narrow margin, so a token has to name its hosts.
+  if (layout.shape === "rows" && form === "token") return routeToken(flight, servers, state);
+
   const isPlain = hidden.includes("names") && !servers[0]?.paxos && state === "flight";
   const isBrief = form === "slim" || form === "token";
   if (state === "flight" && flight.ballot !== null && (isPlain || isBrief))

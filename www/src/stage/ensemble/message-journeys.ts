@@ -182,13 +182,18 @@ function formOf(
   // The links of rows run through a narrow margin. The sender's cell names the message.
   if (scene.layout.shape === "rows" && !now.held) return "token";
 
+  // Without its number and value, a Paxos message says nothing.
+  const smallest = now.flight.paxos && slot < STACKED_MAX && count <= FOLD_LIMIT ? "name" : "token";
   const isMinor = slot >= STACKED_MAX || (Boolean(now.flight.vote) && votes > VOTE_LIMIT);
   const canTravel = (form: MessageForm): boolean => {
     if (isMinor || count > FORM_LIMITS[form]) return false;
     const { box } = drawMessage(now, form, angleAt(track, 0.5), scene);
     return extentAlong(box, track) <= LABEL_SHARE_MAX * track.length;
   };
-  return MESSAGE_FORMS.find((form) => form === before?.form || canTravel(form)) ?? "token";
+  return (
+    MESSAGE_FORMS.find((form) => form === before?.form || form === smallest || canTravel(form)) ??
+    smallest
+  );
 }
 
 function journeyOf(

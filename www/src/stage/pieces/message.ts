@@ -1,8 +1,8 @@
 // A message as a pill with its name and payload, centered on the origin.
 import type { CallFrame, MessageFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
-import { flag, numberChip, zxidChip } from "./chip";
-import { familyOf, proposalOf } from "./paxos-messages";
+import { flag, zxidChip } from "./chip";
+import { familyOf, paxosPill } from "./paxos-messages";
 import { icon } from "./icons";
 import { at, sized, type Ink, type Mark, type Piece } from "./marks";
 import { box } from "./outlines";
@@ -58,13 +58,6 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
     text ? [textPiece(ellipsize(text, PAYLOAD_WIDTH, style, keepEnd), style)] : [];
   if (message.vote) return [voteCard(message.vote, { height: 20, size: 12, named: false })];
   const word = (text: string): Piece[] => [textPiece(text, { size, weight: 600, fill })];
-  const proposal = proposalOf(message);
-  if (proposal) {
-    // A promise with a value reports an earlier proposal, not the one that it answers.
-    const note =
-      message.kind === "PROMISE" && proposal.value ? word(t("stage.paxos.accepted")) : [];
-    return [...note, numberChip(proposal.number, proposal.round, size), ...code(proposal.value)];
-  }
   if (message.acknowledges) return word(t("stage.message.ackFor", { name: message.acknowledges }));
   if (message.kind === "connectResponse" && message.letters === "ERR")
     return word(t("stage.message.rejected"));
@@ -75,6 +68,8 @@ function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
 }
 
 export function messagePill(message: MessageFrame, options: MessageOptions = {}): Piece {
+  if (message.paxos) return paxosPill(message, options);
+
   const { form = "full", angle, state = "flight", small = false } = options;
   const family = familyOf(message);
   const hollow = message.reply && family === "client" && state !== "dropped";
