@@ -7,7 +7,7 @@ import { serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../../stage/pieces/chip";
 import { client as pawn, clientLook } from "../../stage/pieces/client";
-import { explained, type Piece, type Point, type Size } from "../../stage/pieces/marks";
+import type { Piece, Point, Size } from "../../stage/pieces/marks";
 import { ackDots } from "../../stage/pieces/slot";
 import { Cache } from "../../ui/cache";
 import { wallMarks } from "../../stage/pieces/partition";
@@ -196,7 +196,7 @@ function refine(scene: Scene, picture: Picture, level: Level): Scene {
     notes.push({
       key: `copies ${server.sid}`,
       origin: box,
-      marks: [explained("tally", 0, 0, piece)],
+      marks: [{ marks: piece.marks, result: { name: "tally", box: piece.box } }],
       box,
       boxes: [box],
     });

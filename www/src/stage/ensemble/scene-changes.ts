@@ -37,7 +37,7 @@ type Reaction = { enters: "drop" | "pulse" | "flip" | null; changes: "pulse" | "
 
 const PULSES: Reaction = { enters: "pulse", changes: "pulse" };
 
-/** How results react, by the first word of their topics. */
+/** How results react, by the first word of their `topic` or `result`. */
 const EFFECTS: Readonly<Record<string, Reaction>> = {
   piece: { enters: null, changes: "land" },
   tile: { enters: "drop", changes: "pulse" },
@@ -48,8 +48,7 @@ const EFFECTS: Readonly<Record<string, Reaction>> = {
   majority: PULSES,
   call: PULSES,
   claim: PULSES,
-  promised: PULSES,
-  accepted: PULSES,
+  card: { enters: null, changes: "pulse" },
 };
 
 /** A host that moves less than this stays in place for the eye. */
@@ -63,7 +62,10 @@ const resultsIn = oncePer((item: Item): Result[] => {
   const results: Result[] = [];
   const add = (topic: string, group: GroupMark, place: Point, area: Box, alpha: number): void => {
     const [kind = "", zxid] = topic.split(" ");
-    const inner = kind === "piece" ? "> g > g:first-child" : `[data-topic="${topic}"]`;
+    const inner =
+      kind === "piece"
+        ? "> g > g:first-child"
+        : `[data-${group.result ? "result" : "topic"}="${topic}"]`;
     results.push({
       id: `${key} ${kind === "tile" ? `tile ${zxid}` : topic}`,
       marks: [at(place.x, place.y, group.marks, { alpha })],
@@ -80,7 +82,7 @@ const resultsIn = oncePer((item: Item): Result[] => {
     for (const group of inside.filter(isGroup).filter(({ spoiler }) => !spoiler)) {
       const place = { x: start.x + (group.dx ?? 0), y: start.y + (group.dy ?? 0) };
       const alpha = outerAlpha * (group.alpha ?? 1);
-      const { topic } = group;
+      const topic = group.result ?? group.topic;
       if (topic && Object.hasOwn(EFFECTS, topic.name.split(" ")[0] ?? ""))
         add(topic.name, group, place, moved(topic.box, place), alpha);
       else if (host && group === marks[0] && group.alpha !== undefined)

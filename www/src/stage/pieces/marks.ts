@@ -47,6 +47,8 @@ export type GroupMark = {
   alpha?: number;
   /** The tooltip topic (see tooltips/texts.ts) and the area of the group that it covers. */
   topic?: { name: string; box: Box };
+  /** Like `topic`, for a part that has no tooltip but reacts when it changes (scene-changes.ts). */
+  result?: { name: string; box: Box };
   /** Hidden while a lesson waits for a prediction. */
   spoiler?: boolean;
   /** Its turn in the comparison of two votes. It appears then, if the comparison is animated. */

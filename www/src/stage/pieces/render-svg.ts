@@ -24,7 +24,12 @@ function flatten(marks: readonly Mark[], x: number, y: number, flat: Placed[] = 
   for (const mark of marks) {
     const [dx, dy] = isText(mark) ? [x, y] : [x + (mark.dx ?? 0), y + (mark.dy ?? 0)];
     const isPlain =
-      isGroup(mark) && !mark.topic && !mark.spoiler && !mark.enters && mark.alpha === undefined;
+      isGroup(mark) &&
+      !mark.topic &&
+      !mark.result &&
+      !mark.spoiler &&
+      !mark.enters &&
+      mark.alpha === undefined;
     if (isPlain && !needsTransform(mark)) flatten(mark.marks, dx, dy, flat);
     else flat.push({ mark, dx, dy });
   }
@@ -49,6 +54,7 @@ function attributesOf({ mark, dx, dy }: Placed): Attributes {
       transform,
       opacity: mark.alpha,
       "data-topic": mark.topic?.name,
+      "data-result": mark.result?.name,
       "data-spoiler": mark.spoiler ? "" : undefined,
       "data-enters": mark.enters,
     };
