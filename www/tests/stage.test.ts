@@ -9,6 +9,7 @@ import { explain } from "../src/stage/tooltips/texts";
 import { setLanguage, t } from "../src/i18n/t.svelte";
 import { called } from "../src/engine/model/hosts";
 import type { FlightNow, Picture } from "../src/engine/model/picture/picture";
+import { paxosSetup } from "../src/engine/model/setups/paxos-presets";
 import { SCRIPT_HEADER } from "../src/engine/model/setups/presets";
 import { isGroup, type Mark } from "../src/stage/pieces/marks";
 import { messagePill } from "../src/stage/pieces/message";
@@ -147,16 +148,27 @@ describe("layout", () => {
   });
 
   test.each([
-    ["scenarios/paxos/paxos-competing-proposals", "390x844"],
-    ["course/paxos/script", "1280x720"],
-  ] as const)("no label covers another link at any step of %s at %s", async (name, window) => {
-    const frames = await playFrames(client, await scenario(name));
-    const record = recordOf(frames);
-    const defects = frames.flatMap(({ position }) =>
-      stageDefects(momentAt(record, position), STAGES[window]),
-    );
-    expect(defects).toEqual([]);
-  });
+    [3, 0, "390x844"],
+    [3, 1, "1280x720"],
+    [5, 1, "1280x720"],
+    [7, 0, "1920x1080"],
+  ] as const)(
+    "in a duel before %i acceptors and %i learner, every message has its name at %s",
+    async (acceptors, learners, window) => {
+      const setup = paxosSetup({ acceptors, learners, preset: "two" });
+      const text = [setup.script, ...setup.actions, "run for 1s", ""].join("\n");
+      const frames = await playFrames(client, text);
+      const record = recordOf(frames);
+      const defects = frames.flatMap(({ position }) => {
+        const shown = momentAt(record, position);
+        const { flights } = shown.picture;
+        const placed = placeMessages(sceneOf(shown, STAGES[window]), flights, { selected: null });
+        const unnamed = flights.length - placed.filter(({ form }) => form !== "token").length;
+        return unnamed > 0 ? `step ${position}: ${unnamed} of ${flights.length} have no name` : [];
+      });
+      expect(defects).toEqual([]);
+    },
+  );
 
   test("blocked and slow links among observers keep their labels off the other links", async () => {
     const text = script(
@@ -256,6 +268,19 @@ describe("content", () => {
       ({ cuts }) => cuts.length === 8,
     );
     expect(statusForms(picture)).toEqual(["4/4 up · no quorum"]);
+  });
+
+  test("without the status, an ensemble that is too small says how many it needs", async () => {
+    const stage = {
+      ...RING,
+      hidden: ["status"],
+      subject: { ...NO_SUBJECT, evidence: { kind: "none", server: null } },
+    } as const;
+    const halved = await moment(
+      await scenario("scenarios/outages/two-sites"),
+      ({ ensemble, at_us }) => ensemble?.up === 3 && at_us > 1e7,
+    );
+    expect(countsOf(sceneOf(halved, stage))).toEqual(["3 of 6 servers up: at least 4 are needed"]);
   });
 
   test("the key explains the symbols on screen, and nothing else", async () => {
@@ -562,6 +587,15 @@ describe("messages", () => {
     });
     expect(placed.filter(({ form }) => form === "token")).toEqual([]);
     expect(stageDefects(broadcast, stage)).toEqual([]);
+  });
+
+  test("name both of their hosts in rows", async () => {
+    const rows = sceneOf(await moment(ensemble(3)), STAGES["390x844"]);
+    const flights = [inFlight("1", { flight: flight("1", { from: "s3", to: "s1" }) })];
+    for (const selected of [null, "1"]) {
+      const [placed] = placeMessages(rows, flights, { selected });
+      expect(textsOf(defined(placed).piece.marks).map(({ text }) => text)).toContain("3→1");
+    }
   });
 
   test("shrink in a burst and keep their order, but the selected one stays whole", () => {

@@ -8,7 +8,7 @@ import {
   lengthInside,
   segmentsOf,
 } from "../../src/stage/ensemble/geometry";
-import type { Layout } from "../../src/stage/ensemble/layout";
+import { hasCards, type Layout } from "../../src/stage/ensemble/layout";
 import { slotsOf } from "../../src/stage/ensemble/layout/cell";
 import { linkName, pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { linkMarks, linkWidth } from "../../src/stage/ensemble/links";
@@ -101,7 +101,8 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
       checkLinks(`the label ${key}`, box, linkName(selects.a, selects.b));
   }
 
-  for (const { message, box } of messages.filter(isLabel)) {
+  // A Paxos message rather covers a link than loses its name.
+  for (const { message, box } of hasCards(scene.layout) ? [] : messages.filter(isLabel)) {
     checkLinks(`${message.kind} ${message.id}`, box, linkName(message.from, message.to));
   }
   return [...new Set(defects)];

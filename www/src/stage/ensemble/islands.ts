@@ -3,7 +3,7 @@ import { serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { type Box, explained, type Mark } from "../pieces/marks";
 import { crackMarks } from "../pieces/partition";
-import { type CountLine, tallyLine, votersLine } from "./counts";
+import { type CountLine, shortageLine, tallyLine, votersLine } from "./counts";
 import type { StagePart } from "./detail-levels";
 import type { Count } from "./evidence";
 import { centerOf, outline } from "./geometry";
@@ -62,8 +62,15 @@ function lineOf(
   const count = counts.find(({ sid }) => hosts.includes(serverHost(sid)));
   if (count && !hidden.includes("tally") && !hidden.includes("reasons"))
     return tallyLine(count, hasVerdict, size);
-  return layout.islands.length < 2 ? null : islandVoters(island, layout, picture, content);
+  if (layout.islands.length > 1) return islandVoters(island, layout, picture, content);
+  // The status line would say the same.
+  const isNew = hidden.includes("status") && statesQuorums(hidden);
+  return isBySize && isNew ? shortageLine(picture, size) : null;
 }
+
+/** A lesson introduces quorums with the tally or the status, and a question hides its reasons. */
+const statesQuorums = (hidden: readonly StagePart[]): boolean =>
+  (!hidden.includes("tally") || !hidden.includes("status")) && !hidden.includes("reasons");
 
 function islandVoters(
   { hosts }: Frame,
@@ -72,10 +79,7 @@ function islandVoters(
   { hidden, isBySize }: IslandContent,
 ): CountLine {
   const hasVerdict = isBySize && !picture.situation?.has_weights;
-  // A lesson introduces quorums with one of these two parts.
-  const knowsQuorums = !hidden.includes("tally") || !hidden.includes("status");
-  const isOpen = !knowsQuorums || hidden.includes("reasons");
-  return votersLine(hosts, picture, hasVerdict && !isOpen, metrics.font + 1);
+  return votersLine(hosts, picture, hasVerdict && statesQuorums(hidden), metrics.font + 1);
 }
 
 /** Returns the marks under the hosts, and the captions. */

@@ -111,9 +111,7 @@ function trackOf(layout: Layout, curve: Curve): Track {
 function route(layout: Layout, a: Host, b: Host): Track | null {
   const [start, end] = [cellOf(layout, a), cellOf(layout, b)];
   if (!start || !end || a === b) return null;
-  const atRest = layout.destination && trackBetween(layout.destination, a, b);
   if (start.card || end.card) return toCard(layout, start, end);
-  if (atRest) return withMovedEnds(layout, atRest, start.anchor, end.anchor);
   const isInLine = Math.abs(start.anchor.y - end.anchor.y) < layout.metrics.zone;
   const isArc = layout.shape === "rows" || (layout.shape === "line-up" && isInLine);
   return isArc ? arc(layout, start.anchor, end.anchor) : flattestCurve(layout, start, end);
@@ -134,13 +132,6 @@ function toCard(layout: Layout, start: Cell, end: Cell): Track {
   const middle = between(from, to, 0.5);
   const bend = start.card && end.card ? CARD_ARC[across] * Math.sqrt(distance(from, to)) : 0;
   return trackOf(layout, { from, via: { ...middle, [across]: middle[across] - bend }, to });
-}
-
-/** A link between sliding pieces keeps its bend, because choosing one again would make it flip. */
-function withMovedEnds(layout: Layout, track: Track, from: Point, to: Point): Track {
-  const [before, after] = [between(track.from, track.to, 0.5), between(from, to, 0.5)];
-  const via = { x: track.via.x + after.x - before.x, y: track.via.y + after.y - before.y };
-  return trackOf(layout, { from, via, to });
 }
 
 /** The places of the hosts that stand in one line with a point, along that line. */

@@ -7,7 +7,9 @@ import type { FlightNow } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
+import { routeToken } from "../pieces/route-token";
 import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from "./geometry";
+import { hasCards } from "./layout";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
 import { linesOf } from "./links";
 import {
@@ -43,10 +45,27 @@ type Resting = PlacedMessage & { avoids: Lines | null };
 type Spot = { point: Point; share: number };
 type Choice = Spot & Pick<Resting, "form" | "piece" | "avoids">;
 
+type Policy = {
+  forms: readonly MessageForm[];
+  /** Whether a label may cover another link. */
+  coversLinks: boolean;
+  /** Whether the messages gather at the acceptors, where their links are furthest apart. */
+  isPacked: boolean;
+};
+
+const ROOMY: Policy = { forms: MESSAGE_FORMS, coversLinks: false, isPacked: false };
+/** Without its name and number a Paxos message says nothing, so the others make room for it. */
+const PAXOS_POLICIES = [
+  ROOMY,
+  { ...ROOMY, coversLinks: true },
+  { ...ROOMY, coversLinks: true, isPacked: true },
+].flatMap((policy) => [0, 1, 2].map((from) => ({ ...policy, forms: MESSAGE_FORMS.slice(from) })));
+
 /** The state of the stage while its messages are placed. */
 type Board = {
   scene: Scene;
   flights: readonly FlightNow[];
+  policy: Policy;
   /** The number of votes in flight. */
   votes: number;
   taken: Box[];
@@ -69,26 +88,61 @@ export function placeMessages(
   const flights = all.filter(
     (now) => now.flight.id === options.selected || !isStranded(now, scene),
   );
+  const requests = requestsOf(scene, flights, options);
+
+  let best: Outcome | undefined;
+  for (const policy of hasCards(scene.layout) ? PAXOS_POLICIES : [ROOMY]) {
+    const outcome = placeAll(scene, flights, requests, policy);
+    if (!best || outcome.unnamed < best.unnamed) best = outcome;
+    if (best.unnamed === 0) break;
+  }
+  // Important messages come last, so that a click finds them first.
+  return best?.placed.reverse() ?? [];
+}
+
+/** `unnamed` counts the messages that are tokens, or that found no room. */
+type Outcome = { placed: Resting[]; unnamed: number };
+
+function placeAll(
+  scene: Scene,
+  flights: readonly FlightNow[],
+  requests: readonly Request[],
+  policy: Policy,
+): Outcome {
   const figures = [...scene.layout.reserved, ...scene.hosts.flatMap(({ boxes }) => boxes)];
   const notes = scene.notes.flatMap(({ boxes }) => boxes);
   const board: Board = {
     scene,
     flights,
+    policy,
     votes: flights.filter(({ flight, cut }) => flight.vote && !cut).length,
     taken: [...figures, ...notes],
     placed: [],
   };
 
   const unplaced: Request[] = [];
-  for (const request of requestsOf(scene, flights, options)) {
+  for (const request of policy.isPacked ? packed(requests, scene) : requests) {
     const choice = isFolded(board, request) ? null : choose(board, request);
     if (choice) put(board, request, choice);
     else unplaced.push(request);
   }
   stack(board, unplaced);
 
-  // Important messages come last, so that a click finds them first.
-  return board.placed.reverse();
+  const tokens = board.placed.filter(({ form }) => form === "token");
+  return { placed: board.placed, unnamed: tokens.length + unplaced.length };
+}
+
+/** Moves each request to the card at the end of its link. The one nearest to it is served first. */
+function packed(requests: readonly Request[], { layout }: Scene): Request[] {
+  const endsAtCard = ({ now }: Request): boolean =>
+    Boolean(layout.servers.get(now.flight.to)?.card);
+  const wayToCard = (one: Request): number => (endsAtCard(one) ? 1 - one.share : one.share);
+  return [...requests]
+    .sort((a, b) => wayToCard(a) - wayToCard(b))
+    .map((one) => ({
+      ...one,
+      share: Math.max(one.reached, endsAtCard(one) ? one.last : one.lane.first),
+    }));
 }
 
 /** Whether a message is one of several votes, which are drawn as ballots. */
@@ -106,15 +160,17 @@ function isFolded(board: Board, request: Request): boolean {
 
 /** Finds the largest form of a message that has a place. */
 function choose(board: Board, request: Request): Choice | null {
-  const { scene, flights } = board;
+  const { scene, flights, policy } = board;
   const { now, lane, priority, share } = request;
   const crowd = flights.length;
   const otherLinks = linesOf(scene, linkName(now.flight.from, now.flight.to));
 
-  for (const form of isMinor(board, request) ? (["token"] as const) : MESSAGE_FORMS) {
+  for (const form of isMinor(board, request) ? (["token"] as const) : policy.forms) {
     if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
     if (now.lost && form === "full" && crowd > 2) continue;
-    const piece = drawMessage(now, form, angleAt(lane.track, share), scene);
+    const drawn = drawMessage(now, form, angleAt(lane.track, share), scene);
+    const needsRoute = scene.layout.shape === "rows" && form !== "token";
+    const piece = needsRoute ? withRoute(drawn, now, scene) : drawn;
 
     // A form that is too long would leave no room for the other messages on this link.
     const room = (lane.last - lane.first) * lane.track.length + 60;
@@ -123,7 +179,7 @@ function choose(board: Board, request: Request): Choice | null {
     if (priority < 2 && isLong && burst > 1 && extentAlong(piece.box, lane.track) * burst > room)
       continue;
 
-    const avoids = form === "token" ? null : otherLinks;
+    const avoids = form === "token" || policy.coversLinks ? null : otherLinks;
     const spot = spotOnLink(board, request, piece.box, avoids);
     if (spot) return { ...spot, form, piece, avoids };
   }
@@ -138,6 +194,16 @@ function choose(board: Board, request: Request): Choice | null {
   }));
   const { piece = dot, point = pointAt(lane.track, share) } = tokens.find((one) => one.point) ?? {};
   return { point, share, form: "token", piece, avoids: null };
+}
+
+/** In rows, a label can rest beside hosts that have no part in it, so it names its own. */
+function withRoute(piece: Piece, { flight }: FlightNow, { servers }: Scene): Piece {
+  const route = routeToken(flight, servers, "flight");
+  const center = { x: 0, y: piece.box.y - route.box.height / 2 };
+  return {
+    marks: [at(center.x, center.y, route.marks), ...piece.marks],
+    box: union([piece.box, moved(route.box, center)]),
+  };
 }
 
 function put({ taken, placed }: Board, request: Request, choice: Choice): void {
@@ -178,7 +244,7 @@ const NEARBY = Array.from({ length: 25 }, (_, index) => (index - 12) * (STEP / 2
 
 /** Horizontal shifts that can move a label off another link, while it still covers its own. */
 function labelShifts({ width }: Box): Shift[] {
-  const furthest = width / 2 - LABEL_END;
+  const furthest = Math.max(0, width / 2 - LABEL_END);
   return [furthest / 2, -furthest / 2, furthest, -furthest].map((dx) => ({
     offset: 0,
     dx,
@@ -198,7 +264,8 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
     !(avoids && coversLine(area, avoids));
 
   const aside = isMinor(board, request) ? [] : BESIDE_LINK;
-  const shifts = [ON_LINK, ...(avoids ? labelShifts(box) : []), ...aside];
+  const isShifted = avoids !== null || board.policy.coversLinks;
+  const shifts = [ON_LINK, ...(isShifted ? labelShifts(box) : []), ...aside];
 
   const [low, high] = allowedShares(board, request);
   const step = STEP / track.length;

@@ -4,7 +4,7 @@ import type { Ballot, PaxosFrame, Proposal, ServerFrame } from "../../engine/typ
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
 import type { BallotRow } from "../../engine/model/record/paxos-ballots";
-import { explained, type Mark, type Piece, type Size, sized } from "../pieces/marks";
+import { at, type Mark, type Piece, type Size } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { ballotText, proposerChip, proposerLook } from "../pieces/proposer-colors";
 import { paxosPiece } from "../pieces/server";
@@ -129,8 +129,7 @@ export function acceptorColumn(
       const x = (half.width - size.width) / 2 + (isStacked ? 0 : index * half.width);
       const y = (half.height - size.height) / 2 + (isStacked ? index * half.height : 0);
       const marks = stateTile(row, servers, size, Math.max(12, font - 1));
-      const topic = index === 0 ? "promised" : "accepted";
-      return explained(topic, x, y, sized(size.width, size.height, marks));
+      return at(x, y, marks, { result: { name: `card ${index}`, box: { x: 0, y: 0, ...size } } });
     });
 }
 

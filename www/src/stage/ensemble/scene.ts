@@ -10,6 +10,7 @@ import { type CellContext, clientItems, serverItems } from "./host-items";
 import { drawIslands, partitionOf } from "./islands";
 import { hasCards, type Layout, layOut } from "./layout";
 import { seatsOf } from "./layout/seats";
+import { LINE_UP_MAX } from "./layout/types";
 import { linksOf } from "./links";
 import { paxosMajorities, zabMajorities } from "./majorities";
 import { hasWrongQuorum } from "./quorum-status";
@@ -19,9 +20,6 @@ import { drawSites } from "./sites";
 import { violationMarks } from "./violation-marks";
 import { voteArrows } from "./vote-arrows";
 import { showsVoteCards } from "./vote-notes";
-
-/** The line-up is for a small ensemble, because all of its links share the room above it. */
-const LINE_UP_MAX = 5;
 
 /** Returns null if there is nothing to draw, or no room for it. */
 export function layoutOf(picture: Picture, options: SceneOptions): Layout | null {

@@ -1,7 +1,7 @@
 // Chooses the shape, the size of the pieces and the zoom, and centers the picture. The result depends
 // only on the stage, on which hosts exist and on the partitions, never on the state of a host.
 import type { Host } from "../../../engine/types";
-import type { Box, Point, Size } from "../../pieces/marks";
+import type { Box, Size } from "../../pieces/marks";
 import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
@@ -243,6 +243,8 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
   const widthAt = (x: number, y: number): number => boundsOf(arrange(plan, { x, y })).width;
   const heightAt = (y: number): number => boundsOf(arrange(plan, { x: 0, y })).height;
 
+  // Between the upper corners, a picture may have to be narrower than below them.
+  let widest: { share: number; placement: Placement } | null = null;
   for (const top of corners.length > 0
     ? [MARGIN, TOP_BAR / zoom]
     : [input.width < NARROW ? MARGIN : 2 * MARGIN]) {
@@ -251,18 +253,20 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
     const room = stage.width - side - left;
     const width = attempt.isIndented ? Math.min(room, tightest.width) : room;
     const area = { x: left, y: top, width, height: bottom - top };
-    if (tightest.width > area.width || tightest.height > area.height) return null;
+    if (tightest.width > area.width || tightest.height > area.height) break;
 
     const [y = 0] = fittingShares((share) => heightAt(share) <= area.height);
     for (const x of fittingShares((share) => widthAt(share, y) <= area.width)) {
+      if (widest && x <= widest.share) break;
       const placement = centeredIn(area, arrange(plan, { x, y }));
-      if (boundsOf(placement).width > area.width) continue;
-      if (!boxesOf(placement).every((box) => isClear(box, corners, 0))) continue;
-      const reserved = key ? [...corners, key] : corners;
-      return { ...stage, ...placement, zoom, shape, metrics, key, reserved };
+      const isInside = boundsOf(placement).width <= area.width;
+      if (isInside && boxesOf(placement).every((box) => isClear(box, corners, 0))) {
+        widest = { share: x, placement };
+      }
     }
   }
-  return null;
+  const reserved = key ? [...corners, key] : corners;
+  return widest && { ...stage, ...widest.placement, zoom, shape, metrics, key, reserved };
 }
 
 /** Centers the pieces rather than their slots, which are seldom full. */
@@ -278,26 +282,21 @@ function centeredIn(area: Box, placement: Placement): Placement {
     y: Math.round(centerOf(area).y - centerOf(bounds).y),
   };
 
+  const movedCells = (cells: ReadonlyMap<Host, Cell>): Map<Host, Cell> =>
+    new Map([...cells].map(([host, cell]) => [host, movedCell(cell, by)]));
   const movedFrame = (frame: Frame): Frame => ({
     ...frame,
     box: moved(frame.box, by),
     caption: moved(frame.caption, by),
   });
   return {
-    ...withMovedCells(placement, () => by),
+    ...placement,
+    servers: movedCells(placement.servers),
+    clients: movedCells(placement.clients),
     islands: placement.islands.map(movedFrame),
     sites: placement.sites.map(movedFrame),
     titles: placement.titles?.map((title) => moved(title, by)),
   };
-}
-
-export function withMovedCells<Whole extends Placement>(
-  whole: Whole,
-  offsetOf: (host: Host, cell: Cell) => Point,
-): Whole {
-  const move = (cells: ReadonlyMap<Host, Cell>): Map<Host, Cell> =>
-    new Map([...cells].map(([host, cell]) => [host, movedCell(cell, offsetOf(host, cell))]));
-  return { ...whole, servers: move(whole.servers), clients: move(whole.clients) };
 }
 
 /** Whether the acceptors stand on cards between the proposers. */

@@ -8,6 +8,9 @@ import type { Metrics } from "./sizes";
 export const ARRANGEMENTS = ["ring", "line-up"] as const;
 export type Arrangement = (typeof ARRANGEMENTS)[number];
 
+/** The line-up is for a small ensemble, because all of its links share the room above it. */
+export const LINE_UP_MAX = 5;
+
 /** The widths to keep free at the top left, the top right and the bottom left. */
 export type Corners = readonly [number, number, number?];
 
@@ -76,8 +79,6 @@ export type Layout = Size &
     key: Box | null;
     /** The areas that nothing else may cover. */
     reserved: Box[];
-    /** While the pieces slide, the layout in which they will rest. */
-    destination?: Layout;
   };
 
 /** The choices that a shape is drawn with. */
