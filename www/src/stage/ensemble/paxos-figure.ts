@@ -87,25 +87,29 @@ function stateTile(
   font: number,
 ): Mark[] {
   const { name, short = name, ballot, value } = row;
-  const d = box(0, 0, size.width, size.height, size.height / 4);
-  const centered = (forms: string[], fill: string): Mark => {
+  const d = box(0, 0, size.width, size.height, 6);
+  const centered = (forms: string[], fill: string, middle = size.height / 2): Mark => {
     const style = { size: font, weight: 700, fill };
-    const room = size.width - 8;
+    const room = size.width - 6;
     const text = forms.find((form) => textWidth(form, style) <= room) ?? forms.at(-1) ?? "";
-    return label(ellipsize(text, room, style), size.width / 2, size.height / 2, style, "middle");
+    return label(ellipsize(text, room, style), size.width / 2, middle, style, "middle");
   };
   if (!ballot) {
-    const forms = [t("stage.paxos.empty", { name }), `${name} –`, `${short} –`];
+    const forms = [t("stage.paxos.empty", { name }), `${name} –`, `${short} –`, "–"];
     return [{ d, fill: "holec", stroke: "edge" }, centered(forms, "muted")];
   }
 
-  const content = `${formatBallot(ballot, servers)} ${quoted(value)}`.trim();
+  const number = formatBallot(ballot, servers);
+  const content = `${number} ${quoted(value)}`.trim();
+  const hasTwoLines = value !== null && size.height > 3 * font;
+  const texts = hasTwoLines
+    ? [
+        centered([number], "cell-ink", 0.3 * size.height),
+        centered([quoted(value)], "cell-ink", 0.7 * size.height),
+      ]
+    : [centered([`${name} ${content}`, `${short} ${content}`, content], "cell-ink")];
   const { fill, lip } = proposerLook(proposerOf(ballot, servers));
-  return [
-    { d, fill: lip, dy: 2 },
-    { d, fill, stroke: "cell-ink", width: 1 },
-    centered([`${name} ${content}`, `${short} ${content}`, content], "cell-ink"),
-  ];
+  return [{ d, fill: lip, dy: 2 }, { d, fill, stroke: "cell-ink", width: 1 }, ...texts];
 }
 
 /** An acceptor's promise, and then its accepted proposal. The origin is the top left corner. */
@@ -113,21 +117,22 @@ export function acceptorColumn(
   paxos: PaxosFrame,
   servers: readonly ServerFrame[],
   slot: Size,
-  { tile, font }: Metrics,
+  { tile, line, font }: Metrics,
 ): Mark[] {
   const isStacked = slot.height >= 2 * tile;
+  // A slot of three lines gives two of them to the accepted proposal.
+  const extra = slot.height >= 3 * line ? line : 0;
   const half = isStacked
-    ? { ...slot, height: slot.height / 2 }
+    ? { ...slot, height: (slot.height - extra) / 2 }
     : { ...slot, width: slot.width / 2 };
-  const size = {
-    width: Math.min(TILE_WIDTH, half.width - 4),
-    height: Math.min(tile, half.height - 3),
-  };
+  const width = Math.min(TILE_WIDTH, half.width - 4);
+  const height = Math.min(tile, half.height - 3);
   return paxosRows(paxos)
     .slice(0, 2)
     .map((row, index) => {
-      const x = (half.width - size.width) / 2 + (isStacked ? 0 : index * half.width);
-      const y = (half.height - size.height) / 2 + (isStacked ? index * half.height : 0);
+      const x = (half.width - width) / 2 + (isStacked ? 0 : index * half.width);
+      const y = (half.height - height) / 2 + (isStacked ? index * half.height : 0);
+      const size = { width, height: height + index * extra };
       const marks = stateTile(row, servers, size, Math.max(12, font - 1));
       return at(x, y, marks, { result: { name: `card ${index}`, box: { x: 0, y: 0, ...size } } });
     });
@@ -201,7 +206,8 @@ export function paxosFigure(
   const role = t(`stage.paxos.role.${paxosRole(paxos)}`);
   const activity = paxosActivity(paxos);
   const heading = { size: metrics.font, weight: 800, fill: paxos.up ? "text" : "muted" };
-  const forms = [textLine(activity || role, heading, width)];
+  const isPlainAcceptor = paxos.acceptor && !paxos.proposer && !activity;
+  const forms = [textLine(activity || role, heading, isPlainAcceptor ? Infinity : width)];
 
   const rows = paxosRows(paxos)
     .slice(paxos.acceptor ? 2 : 0)
@@ -211,7 +217,7 @@ export function paxosFigure(
   return {
     piece: piece.marks,
     // An acceptor's name and tiles also say its role.
-    status: { topic: "host", forms, isOptional: paxos.acceptor && !paxos.proposer && !activity },
+    status: { topic: "host", forms, isOptional: isPlainAcceptor },
     notes: [
       ...rows.map((row) => rowNote(row, servers, style)),
       ...wantedNote(paxos, own, width),

@@ -127,6 +127,7 @@ const PAXOS_ROWS = [
   across("tall", 75)(tiny, 2, [1], NO_KEY),
   across("narrow", 65)(tiny, 2, [1], NO_KEY),
   across("tall", 55)(tiny, 2, [1], NO_TITLES),
+  across("slender", 65)(tiny, 2, [1], NO_KEY),
 ].flat();
 const FRUGAL = [
   wide(small, 1, [1], BARE),

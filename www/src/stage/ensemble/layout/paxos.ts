@@ -11,9 +11,10 @@ import type { Arrange, Placement, Plan, Seat } from "./types";
 /**
  * Where a card has its two tiles and its line of notes. In a `tall` card all three are stacked
  * beside the piece, and in a `narrow` one under it. A `flat` card has the notes before the stacked
- * tiles, and a `line` has everything side by side.
+ * tiles, and a `line` has everything side by side. A `slender` card is narrower still, because its
+ * accepted proposal has two lines.
  */
-export type CardForm = "tall" | "flat" | "line" | "narrow";
+export type CardForm = "tall" | "flat" | "line" | "narrow" | "slender";
 
 const CARD_PADDING = 4;
 const TILE_WIDTH = 168;
@@ -46,6 +47,7 @@ function cardCell(metrics: Metrics, form: CardForm, width: number): Cell {
   const { notes, column } = {
     tall: { notes: slot(left, -1.5 * line, 1), column: slot(left, -0.5 * line, 2) },
     narrow: { notes: slot(-width / 2, zone / 2, 1), column: slot(-width / 2, zone / 2 + line, 2) },
+    slender: { notes: slot(-width / 2, zone / 2, 1), column: slot(-width / 2, zone / 2 + line, 3) },
     flat: { notes: slot(left, -line, 2, CARD_NOTES_WIDTH), column: slot(afterNotes, -line, 2) },
     line: {
       notes: slot(left, -line / 2, 1, CARD_NOTES_WIDTH),
@@ -56,7 +58,7 @@ function cardCell(metrics: Metrics, form: CardForm, width: number): Cell {
   const padding = isSmall(metrics) ? CARD_PADDING / 2 : CARD_PADDING;
   const padded = {
     ...column,
-    width: column.width + (form === "narrow" ? 0 : padding),
+    width: column.width + (column.x < 0 ? 0 : padding),
     height: column.height + padding,
   };
   const card = union([zoneAt(anchor, metrics), notes, padded]);
@@ -129,16 +131,20 @@ function besideColumn(seats: Seat[], plan: Plan, column: Box, x: number, spare: 
   }
 
   const apart = seats.length === 1 ? 0 : within([zone / 2 + SIDE_GAP, zone], spare);
+  // A proposer stays level with its rival, if only a learner shares its side.
+  const middle = seats[0]?.paxosRole === seats[1]?.paxosRole ? 0 : apart;
   return seats.map((seat, index) => {
     const isUpper = index < seats.length - 1;
+    const y = middle + (isUpper ? -apart : apart);
     const facing = { side: "across", flow: isUpper ? "up" : "down" } as const;
     const cell = sideCell(seat, plan, facing, SIDE_TEXT_WIDTH);
 
     // The text moves outward until the steepest link passes it.
-    const slope = Math.max(1, column.height / 2 - apart) / (Math.abs(x) - column.width / 2);
+    const slope =
+      Math.max(1, column.height / 2 + (isUpper ? y : -y)) / (Math.abs(x) - column.width / 2);
     const shift = Math.max(0, SIDE_TEXT_WIDTH / 2 - (zone / 2 - CLEARANCE / 2) / slope);
     const notes = moved(cell.notes, { x: outward * Math.round(shift), y: 0 });
-    return { seat, cell: movedCell({ ...cell, notes }, { x, y: isUpper ? -apart : apart }) };
+    return { seat, cell: movedCell({ ...cell, notes }, { x, y }) };
   });
 }
 
@@ -167,6 +173,8 @@ const TURNED_LINK_LENGTH_MAX = 160;
 const TURNED_WIDTH: Range = [290, 620];
 /** A tile has room for a number and a short value. */
 const TILE_WIDTH_MIN = 66;
+const SLENDER_WIDTH_MIN = 45;
+const SHARED_TEXT_WIDTH_MIN = 120;
 
 /** A host alone has its text at its two sides, clear of its links. Several have it outside. */
 function besideRow(seats: Seat[], plan: Plan, width: number, y: number): Seated[] {
@@ -181,7 +189,7 @@ function besideRow(seats: Seat[], plan: Plan, width: number, y: number): Seated[
     return [{ seat: only, cell: movedCell({ ...left, spill: right.notes }, { x: 0, y }) }];
   }
 
-  const pitch = Math.max(width / seats.length, 2 * TILE_WIDTH_MIN - SIDE_GAP * 2);
+  const pitch = Math.max(width / seats.length, SHARED_TEXT_WIDTH_MIN);
   return seats.map((seat, index) => {
     const cell = sideCell(seat, plan, { side: "across", flow }, pitch - SIDE_GAP);
     return { seat, cell: movedCell(cell, { x: (index - (seats.length - 1) / 2) * pitch, y }) };
@@ -197,7 +205,8 @@ export const paxosRow =
     const width = within(TURNED_WIDTH, spare.x);
     const besideTiles = cardCell(metrics, form, TILE_WIDTH).card?.width ?? 0;
     const room = Math.floor(width / acceptors.length) - gap - (besideTiles - TILE_WIDTH);
-    const cell = cardCell(metrics, form, Math.max(TILE_WIDTH_MIN, Math.min(TILE_WIDTH, room)));
+    const least = form === "slender" ? SLENDER_WIDTH_MIN : TILE_WIDTH_MIN;
+    const cell = cardCell(metrics, form, Math.max(least, Math.min(TILE_WIDTH, room)));
     const cards = cardsOf(acceptors, cell, { x: (cell.card?.width ?? 0) + gap, y: 0 });
     const row = union(cards.flatMap((one) => one.cell.card ?? []));
 
