@@ -14,7 +14,7 @@ test("a first visit plays a write, and a later one opens the lab", async ({ lab 
   const { page, close } = await lab.open();
   await says(page, /asks the others to store pink/);
   const isDone = () => page.getByText("All three servers have pink.").isVisible();
-  expect(await runUntil(page, isDone, 5_000)).toBe(true);
+  expect(await runUntil(page, isDone, 7_000)).toBe(true);
   await page.getByRole("button", { name: "Protocol" }).click();
   expect(await page.locator("[data-item=s3]").textContent()).toMatch(/1:3.*LEADING/);
 

@@ -3,12 +3,16 @@
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test, vi } from "vitest";
 
+import taps from "virtual:door-taps";
+import door from "virtual:front-door";
 import known from "virtual:first-run";
 import { ahead } from "../src/engine/prerecorded-responses";
 import type { FromWorker, Port, ToWorker } from "../src/engine/worker-client";
 import init, { Core } from "../src/engine/wasm/zablab_wasm.js";
 import { FREE_PLAY, freePlayScript } from "../src/engine/model/setups/free-play";
 import { Lab } from "../src/engine/model/lab.svelte";
+import { FIRST_TAPS, linesOf, seekTapTime } from "../src/lab/toy/first-taps";
+import { DOOR_SCRIPT } from "../src/lab/toy/run";
 import { actionsOf, DEFAULT, scriptOf } from "../src/engine/model/setups/presets";
 
 beforeAll(async () => {
@@ -95,6 +99,25 @@ test("the first run plays before the simulator loads, and continues with it", as
     await other.player.stepForward();
   }
   expect(lab.problem).toBeNull();
+});
+
+test.for(FIRST_TAPS)("the front door answers %j before the simulator loads", async (tap) => {
+  const { port, come, answered } = lateCore();
+  const early = new Lab(ahead(port, Promise.resolve(door), Promise.resolve(taps)));
+  const usual = new Lab(comeCore());
+  for (const lab of [early, usual]) {
+    await lab.opener.openPlayed(DOOR_SCRIPT, Infinity);
+    // The visitor taps while the opening write is under way.
+    await lab.player.stepForward();
+    seekTapTime(lab);
+    for (const line of linesOf(lab, tap)) expect(await lab.edits.act(line)).toBe(true);
+    await lab.player.stepForward();
+  }
+  expect(answered).toEqual([]);
+
+  come();
+  for (const lab of [early, usual]) await lab.edits.act("crash 2");
+  expect(state(early)).toBe(state(usual));
 });
 
 test("another run, or a missing recording, waits for the simulator", async () => {

@@ -59,51 +59,59 @@ const RUNS = [
 ] as const;
 const PROGRESS = Array.from({ length: 21 }, (_, index) => index / 20);
 
-test.for(RUNS)("messages go from rim to rim in %s, as a %s at %s", async ([name, ...look]) => {
-  let count = 0;
-  for (const { scene, picture } of await stepsOf(name, ...look)) {
-    const { layout } = scene;
-    const flights = picture.flights.filter(({ cut }) => !cut);
-    for (const journey of planJourneys(scene, flights)) {
-      const { track, slot } = journey;
-      const places = PROGRESS.map((progress) => placeAt(journey, progress));
-      const shares = places.map(({ share }) => share);
-      const end = placeAt(journey, 1);
-      const reach = layout.metrics.zone / 2;
-      expect(shares).toEqual([...shares].sort((a, b) => a - b));
-      expect(distance(end, track.to)).toBeLessThan(reach);
-      expect(end.scale).toBeLessThan(0.5);
-      expect(fitsIn(boxAt(journey, 0.5), layout, -0.01)).toBe(true);
-      if (slot === 0) expect(distanceToBox(track.from, boxAt(journey, 0))).toBeLessThan(2 * reach);
-      count += 1;
+test.for(RUNS)(
+  "messages go from rim to rim in %s, as a %s at %s",
+  async ([name, arrangement, stage]) => {
+    let count = 0;
+    for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
+      const { layout } = scene;
+      const flights = picture.flights.filter(({ cut }) => !cut);
+      for (const journey of planJourneys(scene, flights)) {
+        const { track, slot } = journey;
+        const places = PROGRESS.map((progress) => placeAt(journey, progress));
+        const shares = places.map(({ share }) => share);
+        const end = placeAt(journey, 1);
+        const reach = layout.metrics.zone / 2;
+        expect(shares).toEqual([...shares].sort((a, b) => a - b));
+        expect(distance(end, track.to)).toBeLessThan(reach);
+        expect(end.scale).toBeLessThan(0.5);
+        expect(fitsIn(boxAt(journey, 0.5), layout, -0.01)).toBe(true);
+        if (slot === 0)
+          expect(distanceToBox(track.from, boxAt(journey, 0))).toBeLessThan(2 * reach);
+        count += 1;
+      }
     }
-  }
-  expect(count).toBeGreaterThan(20);
-});
+    expect(count).toBeGreaterThan(20);
+  },
+);
 
-test.for(RUNS)("a step changes no form or place in %s, as a %s at %s", async ([name, ...look]) => {
-  const place = messagePlacer();
-  let before: ShownMessage[] = [];
-  for (const { scene, picture } of await stepsOf(name, ...look)) {
-    const after = place(scene, { ...picture, isMoving: true }, OPTIONS);
-    for (const shown of after) {
-      const old = before.find(({ message }) => message.id === shown.message.id);
-      const now = picture.flights.find(({ flight }) => flight.id === shown.message.id);
-      if (!old || !now || now.cut || now.lost) continue;
-      expect(shown.form).toBe(old.form);
-      const moved = distance(placeAt(old, now.progress), placeAt(shown, now.progress));
-      // A vote grows when it gets the label of its age.
-      const isAlike = old.track === shown.track && old.piece.box.height === shown.piece.box.height;
-      if (isAlike) expect(moved).toBeLessThan(6);
+test.for(RUNS)(
+  "a step changes no form or place in %s, as a %s at %s",
+  async ([name, arrangement, stage]) => {
+    const place = messagePlacer();
+    let before: ShownMessage[] = [];
+    for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
+      const after = place(scene, { ...picture, isMoving: true }, OPTIONS);
+      for (const shown of after) {
+        const old = before.find(({ message }) => message.id === shown.message.id);
+        const now = picture.flights.find(({ flight }) => flight.id === shown.message.id);
+        if (!old || !now || now.cut || now.lost) continue;
+        expect(shown.form).toBe(old.form);
+        const moved = distance(placeAt(old, now.progress), placeAt(shown, now.progress));
+        // A vote grows when it gets the label of its age.
+        const isAlike =
+          old.track === shown.track && old.piece.box.height === shown.piece.box.height;
+        if (isAlike) expect(moved).toBeLessThan(6);
+      }
+      before = after;
     }
-    before = after;
-  }
-});
+  },
+);
 
 test.for(RUNS)(
   "playback starts where messages rest in %s, as a %s at %s",
-  async ([name, ...look]) => {
-    for (const { scene, picture } of await stepsOf(name, ...look)) {
+  async ([name, arrangement, stage]) => {
+    for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
       const place = messagePlacer();
       const resting = place(scene, { ...picture, isMoving: false }, OPTIONS);
       for (const shown of place(scene, { ...picture, isMoving: true }, OPTIONS)) {

@@ -1,5 +1,6 @@
 // Records the simulator's answers for the first views at build time. The
 // page replays them until the WebAssembly module has loaded (src/engine/prerecorded-responses.ts).
+import { FIRST_TAPS, linesOf, seekTapTime } from "../src/lab/toy/first-taps";
 import { DOOR_SCRIPT } from "../src/lab/toy/run";
 import type { Known } from "../src/engine/prerecorded-responses";
 import { lessonOf } from "../src/course/lesson/steps";
@@ -23,6 +24,22 @@ export const firstRun = (): Promise<Known[]> =>
 
 export const frontDoor = (): Promise<Known[]> =>
   record((lab) => lab.opener.openPlayed(DOOR_SCRIPT, Infinity));
+
+/** For each of the front door's first taps, the answers that follow those of `frontDoor`. */
+export async function doorTaps(): Promise<Known[][]> {
+  const opening = await frontDoor();
+  const sequels: Known[][] = [];
+  for (const tap of FIRST_TAPS) {
+    const known = await record(async (lab) => {
+      if (!(await lab.opener.openPlayed(DOOR_SCRIPT, Infinity))) return false;
+      seekTapTime(lab);
+      for (const line of linesOf(lab, tap)) if (!(await lab.edits.act(line))) return false;
+      return true;
+    });
+    sequels.push(known.slice(opening.length));
+  }
+  return sequels;
+}
 
 export async function firstStep(lesson: string): Promise<Known[]> {
   const { steps, runs } = lessonOf(await readLessonFiles(lesson));

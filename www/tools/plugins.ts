@@ -34,6 +34,7 @@ export const policy: Plugin = {
 const RECORDINGS = new Map([
   ["\0virtual:first-run", "firstRun"],
   ["\0virtual:front-door", "frontDoor"],
+  ["\0virtual:door-taps", "doorTaps"],
 ] as const);
 
 const importRecorder = () =>

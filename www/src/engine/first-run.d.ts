@@ -3,3 +3,8 @@ declare module "virtual:*" {
   const known: readonly import("./prerecorded-responses").Known[];
   export default known;
 }
+
+declare module "virtual:door-taps" {
+  const sequels: readonly (readonly import("./prerecorded-responses").Known[])[];
+  export default sequels;
+}

@@ -5,7 +5,6 @@
 
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import ColorButtons from "../actions/ColorButtons.svelte";
-  import { writeLines } from "../actions/quick-write";
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
   import { captionOf } from "../../i18n/caption";
@@ -19,9 +18,11 @@
   import { linePath } from "../../stage/ensemble/geometry";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
+  import { BeatPace, isRecovering, shownFlights } from "./beats";
   import { doorCaption } from "./caption";
+  import { isNearTapTime, linesOf, seekRecordedResult, seekTapTime, type Tap } from "./first-taps";
   import { doorOverlay, placesOf } from "./overlay";
-  import { cutOffBy, DOOR_SCRIPT } from "./run";
+  import { cutOffBy, DOOR_SCRIPT, SERVERS } from "./run";
 
   type Props = {
     level: Level;
@@ -33,17 +34,14 @@
 
   /** Idle time passes at twice its real speed, in µs per ms, so that heartbeats can be followed. */
   const IDLE_RATE = 2000;
-  /** A write then takes less than five seconds. */
-  const WRITE_SPEED = 1.2;
-  /** Elections and synchronization have many messages, none of which needs to be read here. */
-  const RECOVERY_SPEED = 3;
   /** The heartbeats go on for this long after the last event. */
   const REST_MS = 4000;
-  const SERVERS = [1, 2, 3];
+
+  const loadFirstTaps = async () => (await import("virtual:door-taps")).default;
 
   const core = startWorker();
   const lab = new Lab(
-    untrack(() => (recorded ? ahead(core, recorded) : core)),
+    untrack(() => (recorded ? ahead(core, recorded, recorded.then(loadFirstTaps)) : core)),
     { idleRate: IDLE_RATE },
   );
   // For the browser tests and the developer console.
@@ -54,8 +52,12 @@
   /** The gestures that the visitor has not tried. Only the first has a hint. */
   const untried = new SvelteSet(["crash", "cut"]);
   let returned = $state<number | null>(null);
+  let hasActed = $state(false);
+  let pendingActs = $state(0);
   let chosen = $state<Color>("pink");
 
+  /** Whether the next tap is answered from the recording. */
+  const isRecorded = $derived(Boolean(recorded) && !hasActed && lab.status === "loading");
   const picture = $derived(lab.stepPicture);
   const overlay = $derived(doorOverlay(level));
   const hidden = $derived(
@@ -64,10 +66,10 @@
   const caption = $derived(
     picture && (level === "simple" ? doorCaption(picture, returned) : captionOf(picture).text),
   );
-  const isRecovering = $derived(
-    picture?.servers.some(
-      ({ sid, up }) => up && !up.serving && !picture.faults?.away.includes(sid),
-    ) === true,
+  const recovers = $derived(picture !== null && isRecovering(picture));
+  // After a recorded tap, the page asks for further steps long before it needs them.
+  const isWaitingForSimulator = $derived(
+    lab.working && lab.status === "loading" && (pendingActs > 0 || !picture),
   );
   const moment = $derived(picture?.moment);
   const isWaiting = $derived(
@@ -75,27 +77,38 @@
       true,
   );
 
-  /** The client's session is a topic for later. */
-  const withoutSession = (whole: Picture): Picture => ({
+  /** The client's session is a topic for later, and so are most messages. */
+  const simplified = (whole: Picture): Picture => ({
     ...whole,
     deadlines: whole.deadlines.filter(({ kind }) => kind !== "session"),
+    flights: level === "simple" ? shownFlights(whole) : whole.flights,
   });
 
   function proceed(): void {
-    if (reduced) void lab.player.runUntilQuiet();
-    else lab.player.play();
+    if (!reduced) return lab.player.play();
+    // Only the simulator can tell that a run stays quiet.
+    if (lab.status === "loading") seekRecordedResult(lab);
+    if (!isRecorded) void lab.player.runUntilQuiet();
   }
 
   async function act(lines: readonly string[], back: number | null = null): Promise<void> {
     returned = back;
+    hasActed = true;
+    pendingActs += 1;
     for (const line of lines) await lab.edits.act(line);
+    pendingActs -= 1;
     proceed();
   }
 
+  function tap(target: Tap): void {
+    if (isRecorded) seekTapTime(lab);
+    const lines = linesOf(lab, target);
+    void act(lines, "server" in target && lines[0]?.startsWith("start") ? target.server : null);
+  }
+
   function write(color: Color): void {
-    const client = lab.picture?.clients[0];
     chosen = color;
-    if (lab.picture && client) void act(writeLines(client, COLOR_PATH, lab.picture, color));
+    tap({ color });
   }
 
   function cutOff(sid: number): void {
@@ -113,10 +126,8 @@
   function onselect(selection: Selection): void {
     if (selection?.kind === "partition") heal();
     if (selection?.kind !== "server") return;
-    const { sid } = selection;
     untried.delete("crash");
-    const isUp = lab.picture?.servers.some((server) => server.sid === sid && server.up);
-    void act([`${isUp ? "crash" : "start"} ${sid}`], isUp ? null : sid);
+    tap({ server: selection.sid });
   }
 
   function ondrag(dragged: Dragged): void {
@@ -126,12 +137,16 @@
   }
 
   $effect(() => lab.player.configure({ reducedMotion: reduced }));
-  $effect(() =>
-    lab.player.setSpeed(isRecovering && level === "simple" ? RECOVERY_SPEED : WRITE_SPEED),
-  );
+  $effect(() => {
+    const beats = new BeatPace(lab, (shown) => doorCaption(shown, returned));
+    lab.player.configure({ pace: level === "simple" ? (ms) => beats.rate(ms) : null });
+  });
+  $effect(() => {
+    if (isRecorded && isNearTapTime(lab)) untrack(() => lab.player.pause());
+  });
   $effect(() => {
     void moment;
-    if (!lab.playing || isWaiting || isRecovering) return;
+    if (!lab.playing || isWaiting || recovers) return;
     const timer = setTimeout(() => {
       // A leader that is cut off has not noticed yet, although none of its rings is running out.
       if (untrack(() => lab.picture?.cuts.length === 0)) lab.player.pause();
@@ -151,12 +166,12 @@
   </p>
 {/snippet}
 
-<div class="stage" class:working={lab.working}>
+<div class="stage" class:working={lab.working && pendingActs > 0}>
   {#if lab.status === "failed" || lab.journal}
     <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
   {:else if lab.picture}
     <Stage
-      picture={withoutSession(lab.picture)}
+      picture={simplified(lab.picture)}
       selection={null}
       path={COLOR_PATH}
       {overlay}
@@ -202,9 +217,7 @@
   {/if}
 </div>
 <p class="caption" role="status" aria-live={level === "simple" ? "polite" : "off"}>
-  {lab.working && lab.status === "loading"
-    ? t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })
-    : caption}
+  {isWaitingForSimulator ? t("load.core", { kb: Math.round(lab.loadedBytes / 1024) }) : caption}
 </p>
 
 <style>

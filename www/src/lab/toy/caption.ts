@@ -45,13 +45,15 @@ export function doorCaption(picture: Picture, returned: number | null): string {
   if (isUnsaved && away?.up && away.sid === client.server)
     return t("door.stuck", { ...args, server: String(away.sid) });
   if (write && client.state !== "Connected") return t("door.connecting");
+  const log = servers.find(({ sid }) => sid === ensemble.leader)?.log ?? [];
   if (write) {
-    const log = servers.find(({ sid }) => sid === ensemble.leader)?.log ?? [];
     const isProposed = log.some(({ value, state }) => value === write.value && state !== "applied");
     return t(isProposed ? "door.storing" : isUnsaved ? "door.sending" : "door.safe", args);
   }
   if (joining) {
     // After a failover, the servers that never left also join the new leader.
+    const isNewLeader = log.every(({ zxid }) => zxid.epoch !== ensemble.epoch);
+    if (isNewLeader && joining.sid !== returned) return t("door.sync", args);
     const hasMissed = joining.sid === returned && joining.behind && lacksColor(joining);
     return t(hasMissed ? "door.catchingUp" : "door.joining", { server: String(joining.sid) });
   }

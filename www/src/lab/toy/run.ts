@@ -2,6 +2,8 @@
 import { COLOR_PATH } from "../../engine/model/picture/value-colors";
 import { SCRIPT_HEADER } from "../../engine/model/setups/presets";
 
+export const SERVERS = [1, 2, 3];
+
 /**
  * The run opens at the end of this script, where a write begins. The latency makes each hop take
  * about 600 ms of playback, and S2 lags, which shows that a quorum is enough.

@@ -32,6 +32,8 @@ export type Wait = "message" | "held" | "fault" | "page";
 export type PlaybackOptions = {
   /** The time for which playback lingers on a caption, in ms at speed 1. */
   readingTime: (picture: Picture) => number;
+  /** If set, it returns the rate for each frame of `ms`, in story ms per ms, instead of `readingTime`. */
+  pace: ((ms: number) => number) | null;
   /** The highest speed at which idle time is skipped, in simulated µs per ms. */
   idleRate: number;
   /**
@@ -95,6 +97,7 @@ export class Playback {
   /** The remaining reading time of the current caption, in ms at speed 1. */
   #reading = 0;
   #readingTime: (picture: Picture) => number = () => 0;
+  #pace: PlaybackOptions["pace"] = null;
   #fetching = false;
   /** The number of pending commands. The cursor does not advance while there is one. */
   #commands = 0;
@@ -208,6 +211,7 @@ export class Playback {
     this.#restsEarly = options.restsEarly ?? this.#restsEarly;
     this.#reducedMotion = options.reducedMotion ?? this.#reducedMotion;
     this.#byPhase = options.byPhase ?? this.#byPhase;
+    if (options.pace !== undefined) this.#pace = options.pace;
     if (options.heartbeats !== undefined) this.#showHeartbeats(options.heartbeats);
   }
 
@@ -451,8 +455,9 @@ export class Playback {
       return this.#playing;
     }
     if (this.#restsEarly) this.#updateIdling(outlook === "calm");
-    const rate = this.#rate(story);
-    this.#reading -= Math.min(dt_ms, LEAP_MS) * this.speed;
+    const ms = Math.min(dt_ms, LEAP_MS) * this.speed;
+    const rate = this.#pace ? Math.min(this.#pace(ms), this.#rateLimit(story)) : this.#rate(story);
+    this.#reading -= ms;
     if (rate === 0) {
       this.#prefetch();
       return true;

@@ -1,0 +1,104 @@
+// Divides the front door's run into beats. A beat is one caption with the messages that it is about,
+// and it lasts until the caption can have been read.
+import { readingMs } from "../../i18n/reading-time";
+import type { LabView } from "../../engine/model/api";
+import { type FlightNow, type Picture, pictureAt } from "../../engine/model/picture/picture";
+import { writtenValue } from "../../stage/pieces/plain-message";
+
+/** The share of its reading time for which a caption stays at least. */
+const READING_SHARE = 0.7;
+/** The rates in story ms per ms. The picture rather stands still than moves below `slowest`. */
+const RATES = { slowest: 0.6, votes: 0.7, messages: 1, unseen: 8 };
+/** A caption that lasts for more stops than this needs no slowing down. */
+const STOPS_AHEAD_MAX = 120;
+
+/** Whether a server that can reach a quorum has yet to serve. */
+export const isRecovering = ({ servers, faults }: Picture): boolean =>
+  servers.some(({ sid, up }) => up && !up.serving && !faults?.away.includes(sid));
+
+/** Only the votes of an election and the messages of a write are shown. */
+export function shownFlights(picture: Picture): FlightNow[] {
+  const { flights, servers, ensemble, clients } = picture;
+  const isWriting = clients.some(({ pending }) => pending.length > 0);
+  return flights.filter(({ flight }) => {
+    // A follower that has not noticed the crash yet still names its old leader.
+    if (flight.vote)
+      return (
+        ensemble?.phase === "election" && servers.some(({ sid, up }) => up && sid === flight.ballot)
+      );
+    if (flight.family === "client") return isWriting && ensemble?.phase === "broadcast";
+    const isAck = flight.kind === "ACK" && flight.family === "broadcast";
+    return isAck || writtenValue(flight, servers) !== undefined;
+  });
+}
+
+/** `end` is the stop with the next caption, as known from a record of `length` steps. */
+type Beat = { caption: string; readingLeft: number; end: number | null; length: number };
+
+export class BeatPace {
+  readonly #lab: LabView;
+  readonly #captionOf: (picture: Picture) => string;
+  #beat: Beat | null = null;
+  #editCount = -1;
+
+  constructor(lab: LabView, captionOf: (picture: Picture) => string) {
+    this.#lab = lab;
+    this.#captionOf = captionOf;
+  }
+
+  /** Returns the rate for a frame of `ms`, in story ms per ms. */
+  rate(ms: number): number {
+    const { stepPicture, picture, recording, storyNow } = this.#lab;
+    if (!stepPicture || !picture || !recording) return RATES.messages;
+
+    const beat = this.#beatAt(stepPicture, recording.record.length);
+    const { end, readingLeft } = beat;
+    beat.readingLeft -= ms;
+    const fastest = fastestRate(picture);
+    if (end === null) return Math.min(fastest, RATES.messages);
+    if (readingLeft <= 0) return fastest;
+
+    const rate = (recording.story.at(end) - storyNow) / readingLeft;
+    // The caption is read first, and the messages travel afterwards.
+    return rate < RATES.slowest ? 0 : Math.min(rate, fastest);
+  }
+
+  #beatAt(picture: Picture, length: number): Beat {
+    const caption = this.#captionOf(picture);
+    if (this.#beat?.caption !== caption) {
+      const readingLeft = READING_SHARE * readingMs(caption);
+      this.#beat = { caption, readingLeft, end: null, length: 0 };
+    }
+
+    // An action changes the steps ahead, and the simulator adds to them.
+    const beat = this.#beat;
+    if (beat.length !== length || this.#editCount !== this.#lab.editCount) {
+      beat.end = this.#endOf(caption);
+      beat.length = length;
+      this.#editCount = this.#lab.editCount;
+    }
+    return beat;
+  }
+
+  /** Returns the next stop that has another caption. */
+  #endOf(caption: string): number | null {
+    const { recording, cursor } = this.#lab;
+    if (!recording) return null;
+
+    const { record, story } = recording;
+    let position = story.stopAfter(cursor.position);
+    for (let count = 0; position !== null && count < STOPS_AHEAD_MAX; count += 1) {
+      const place = { ...cursor, position, fraction: 0 };
+      const picture = pictureAt(record, place, { heartbeats: false, reducedMotion: false });
+      if (picture && this.#captionOf(picture) !== caption) return position;
+      position = story.stopAfter(position);
+    }
+    return null;
+  }
+}
+
+function fastestRate(picture: Picture): number {
+  const moving = shownFlights(picture).filter(({ cut }) => !cut);
+  if (moving.some(({ flight }) => flight.vote)) return RATES.votes;
+  return moving.length === 0 && isRecovering(picture) ? RATES.unseen : RATES.messages;
+}
