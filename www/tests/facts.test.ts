@@ -61,6 +61,23 @@ describe("reads", () => {
     expect([lab.cursor.branch, reads(lab)]).toEqual([1, ["none", "old (stale)", "none"]]);
   });
 
+  test.each(["get /colr", 'set /colr "x"', 'create /colr/child "x"', "delete /colr"])(
+    "the servers keep their znode after %s, which finds none",
+    async (request) => {
+      const lab = await running();
+      await perform(lab, 'c1: create /a "old"', `c1: ${request}`, "c1: create /worker");
+      expect(lab.shownPath).toBe("/a");
+    },
+  );
+
+  test("a run stays one about locks after the last is released", async () => {
+    const lab = await running();
+    await perform(lab, "c1: create /lock");
+    expect(lab.recording?.record.hasLocks).toBe(false);
+    await perform(lab, "c1: lock /lock", "c1: unlock /lock");
+    expect(lab.recording?.record.hasLocks).toBe(true);
+  });
+
   test("the shown znode is the selected one, else the scenario's", async () => {
     const lab = await running();
     lab.opener.setScenarioPath("/config");

@@ -52,6 +52,8 @@ export class GapError extends Error {}
 /** The story time from the previous stop to an action, without and with heartbeats. */
 export type Lead = { plain: number; withHeartbeats: number };
 
+/** Bounds the search for a requested path that has a znode. */
+const SUBJECTS_MAX = 256;
 const NONE: never[] = [];
 
 /** Keyed by narration, so that a sentence can name a message that is no longer in flight. */
@@ -278,9 +280,24 @@ export class BranchRecord {
     return this.#tracks.phases.between(0, until);
   }
 
-  /** The znode that a client last read or wrote. */
+  /** The znode that a client last read or wrote. A path that has never had a znode is skipped. */
   subject(position: number): string | null {
-    return this.#tracks.subjects.at(position) ?? null;
+    const { subjects, clients, servers } = this.#tracks;
+    const requested = subjects.newest(position, SUBJECTS_MAX);
+    if (requested.length === 0) return null;
+
+    const underWay = [
+      ...[...clients.valuesAt(position).values()].flatMap(({ pending }) => pending),
+      ...[...servers.valuesAt(position).values()].flatMap(({ log }) => log),
+    ];
+    const created = new Set(underWay.filter(({ op }) => op === "create").map(({ path }) => path));
+    const data = this.data(position);
+    return requested.findLast((path) => created.has(path) || data.hasExisted(path)) ?? null;
+  }
+
+  /** Whether a client asks for a lock at any step of the branch. */
+  get hasLocks(): boolean {
+    return this.#tracks.locks.count(Infinity) > 0;
   }
 
   actions(until: number): ActionAt[] {

@@ -21,6 +21,8 @@ export interface DataSnapshot {
   on(sid: Sid): Tree;
   /** The result of `getData` on a server. */
   read(server: ServerFrame, path: string): Read;
+  /** Whether any tree has, or has ever had, a znode at this path. */
+  hasExisted(path: string): boolean;
 }
 
 export type Read = {
@@ -62,6 +64,10 @@ class TreeHistory {
 
   at(position: number): Tree {
     return this.#states.at(position) ?? EMPTY;
+  }
+
+  hasHad(path: string, position: number): boolean {
+    return (this.#znodes.get(path)?.count(position) ?? 0) > 0;
   }
 
   truncate(position: number): void {
@@ -168,7 +174,9 @@ export class DataHistory {
       const differs = !isSameVersion(znode ?? undefined, committed.get(path));
       return { refused: null, znode, stale: behind === true && differs };
     };
-    return { committed, on, read };
+    const hasExisted = (path: string): boolean =>
+      [this.#committed, ...this.#servers.values()].some((tree) => tree.hasHad(path, position));
+    return { committed, on, read, hasExisted };
   }
 }
 

@@ -73,6 +73,8 @@ export const createTracks = () => ({
   ensemble: new Track<EnsembleFrame>(),
   phases: new Track<PhaseState>(),
   subjects: new Track<string>(),
+  /** Has one state, from the first request for a lock on. */
+  locks: new Track<true>(),
   /** The narrated steps, without and with routine events. */
   moments: new Track<Moment>(),
   allMoments: new Track<Moment>(),
@@ -105,6 +107,9 @@ export function addState(tracks: Tracks, frame: Frame): void {
     for (const host of crashed.hosts) setRunning(tracks, host, false, position);
   }
   for (const change of frame.consoles ?? []) tracks.consoles.push(position, change);
+  if (!tracks.locks.at(position) && frame.clients.some(claimsLock)) {
+    tracks.locks.push(position, true);
+  }
   if (frame.subject !== undefined) tracks.subjects.push(position, frame.subject);
 
   if (frame.cuts) tracks.cuts.push(position, frame.cuts);
@@ -124,6 +129,9 @@ export function addState(tracks: Tracks, frame: Frame): void {
   // The end of discovery may change only the leader's state.
   if (ensemble || frame.servers.length > 0) addPhase(tracks, position);
 }
+
+const claimsLock = ({ claims }: ClientFrame): boolean =>
+  claims.some(({ resource }) => resource === "lock" || resource === "lease");
 
 function addPhase(tracks: Tracks, position: number): void {
   const ensemble = tracks.ensemble.at(position);
