@@ -6,6 +6,7 @@ import type { Span } from "../src/engine/model/record/phases-and-outages";
 import { actionLabel } from "../src/lab/timeline/action-label";
 import {
   annotationsOf,
+  omittedFrom,
   formatDuration,
   outageLabels,
   phaseLabels,
@@ -65,6 +66,16 @@ test("the label of a healed partition omits its sides if one has no servers", ()
 
 test("durations keep two significant digits", () => {
   expect([70_000, 230_000, 10_420_000].map(formatDuration)).toEqual(["70 ms", "0.23 s", "10.4 s"]);
+});
+
+test("simultaneous faults of one kind share a label, and the others are counted", async () => {
+  const lab = await labAfter(...SERVING);
+  for (const line of ["pause 1", "crash 2", "crash 3"]) await lab.edits.act(line);
+  const annotations = annotationsOf(lab, pictureOf(lab));
+  const labeled = annotations.filter(({ label }) => label !== "");
+  expect(labeled.at(-1)?.label).toBe("Crash S2, S3");
+  const actions = lab.track.actions.filter(({ position }) => lab.frameAt(position)?.at_us);
+  expect(omittedFrom(annotations, []).count).toBe(actions.length - 1);
 });
 
 test("a failover shows its phases, outage and cause, but only once they have been played", async () => {
@@ -223,6 +234,17 @@ describe("the layout", () => {
       [110, "both", false],
       [395, "both", true],
     ]);
+  });
+
+  test("names both of two actors that take turns", () => {
+    const ticks = Array.from({ length: 20 }, (_, index) => {
+      const actor = `P${1 + (index % 2)}`;
+      return { x: 20 + 50 * index, time: "1.0 s", label: `${actor} prepare`, priority: 2, actor };
+    });
+    const labeled = placeTicks(ticks, 1100, measure, 12).filter(({ shows }) => shows !== "none");
+    const countOf = (name: string): number => labeled.filter(({ actor }) => actor === name).length;
+    expect(labeled.length).toBeLessThan(ticks.length);
+    expect(Math.abs(countOf("P1") - countOf("P2"))).toBeLessThanOrEqual(1);
   });
 
   test("omits a time that would be read as the time of the next label", () => {

@@ -1,8 +1,7 @@
 <!-- The labels under a scenario's track, each joined to its steps by a line. -->
 <script lang="ts">
   import FaultGrip from "./FaultGrip.svelte";
-  import type { Measure } from "./label-layout";
-  import { type LabeledPoint, placeLabels } from "./scenario-layout";
+  import type { LabeledPoint, PlacedLabel } from "./scenario-layout";
 
   type Point = LabeledPoint & {
     time: string;
@@ -11,18 +10,14 @@
     faultAt?: number | undefined;
   };
   type Props = {
-    points: readonly Point[];
+    labels: readonly PlacedLabel<Point>[];
     /** The current step. The labels of later steps are paler. */
     position: number;
     /** True if the faults can be dragged. */
     hasGrips: boolean;
-    width: number;
-    measure: Measure;
-    padding: number;
   };
-  let { points, position, hasGrips, width, measure, padding }: Props = $props();
+  let { labels, position, hasGrips }: Props = $props();
 
-  const labels = $derived(placeLabels(points, { width, measure, padding }));
   const isUpcoming = (point: Point): boolean => (point.position ?? 0) > position;
 </script>
 

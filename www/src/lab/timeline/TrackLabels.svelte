@@ -9,6 +9,7 @@
   import {
     type Annotation,
     formatDuration,
+    omittedFrom,
     outageDescription,
     outageLabels,
     phaseColor,
@@ -26,6 +27,8 @@
   } from "./label-layout";
   import FaultGrip from "./FaultGrip.svelte";
   import HarmBands from "./HarmBands.svelte";
+  import OmittedLabels from "./OmittedLabels.svelte";
+  import { placeLabels } from "./scenario-layout";
   import ScenarioLabels from "./ScenarioLabels.svelte";
   import type { TrackScale } from "./track-scale";
 
@@ -108,6 +111,7 @@
       .filter(({ length_us }) => length_us >= LABELED_FOLD_US)
       .map(({ left, right, length_us }) => ({
         x: (left + right) / 2,
+        position: 0,
         time: t("timeline.fold", { duration: formatDuration(length_us) }),
         label: "",
         priority: -1,
@@ -141,6 +145,28 @@
     showsLabels && !isScenario
       ? placeTicks([...points, ...foldTicks], width, measure, 0.75 * rem)
       : [],
+  );
+
+  const scenarioPoints = $derived(
+    showsLabels && isScenario
+      ? points.filter(({ label }) => label !== "").map(withCauseInWords)
+      : [],
+  );
+  const scenarioLabels = $derived.by(() => {
+    if (!showsLabels || !isScenario) return [];
+    const folded = foldTicks.map((tick) => ({ ...tick, time: "", label: tick.time }));
+    return placeLabels([...scenarioPoints, ...folded], { width, measure, padding: 0.75 * rem });
+  });
+  const omitted = $derived(
+    isScenario
+      ? omittedFrom(
+          scenarioPoints,
+          scenarioLabels.flatMap((label) => label.points),
+        )
+      : omittedFrom(
+          points,
+          ticks.filter(({ shows, cause }) => shows !== "none" || cause !== undefined),
+        ),
   );
 
   /** In a scenario, a number in a circle would be taken for a moment. */
@@ -220,18 +246,9 @@
     {/if}
   {/each}
   {#if showsLabels && isScenario}
-    <ScenarioLabels
-      points={[
-        ...points.filter(({ label }) => label !== "").map(withCauseInWords),
-        ...foldTicks.map((tick) => ({ ...tick, time: "", label: tick.time })),
-      ]}
-      position={lab.position}
-      {hasGrips}
-      {width}
-      {measure}
-      padding={0.75 * rem}
-    />
+    <ScenarioLabels labels={scenarioLabels} position={lab.position} {hasGrips} />
   {/if}
+  {#if showsLabels && omitted.count > 0}<OmittedLabels {...omitted} />{/if}
   {#each ticks as tick, index (index)}
     <div
       class="tick-label muted"

@@ -1,4 +1,5 @@
 // Lays out the track's labels so that none overlap. Positions and widths are in pixels.
+import { type Candidate, labelInTurn } from "./label-order";
 
 /** Returns the width of a label. */
 export type Measure = (text: string) => number;
@@ -8,11 +9,9 @@ export type Band<T> = { left: number; right: number; labels: readonly string[]; 
 export type PlacedBand<T> = Band<T> & { label: string };
 
 /** A point of the track. Ticks with a higher priority get their labels first. */
-export type Tick = {
-  x: number;
+export type Tick = Candidate & {
   time: string;
   label: string;
-  priority: number;
   /** The number of the action among the causes of an ending. It always gets room. */
   cause?: number | undefined;
 };
@@ -134,7 +133,7 @@ function placeCauses<T extends Tick>(
   });
 }
 
-/** Labels as many ticks as fit, by priority and then newest first. `padding` is per label. */
+/** Labels as many ticks as fit. `padding` is per label. */
 export function placeTicks<T extends Tick>(
   ticks: readonly T[],
   width: number,
@@ -152,16 +151,17 @@ export function placeTicks<T extends Tick>(
     measure(shows === "both" ? `${time}  ${label}` : shows === "label" ? label : time) + padding;
 
   const others = ticks.filter(({ cause }) => cause === undefined);
-  for (const tick of [...others].sort((a, b) => b.priority - a.priority || b.x - a.x)) {
+  labelInTurn(others, (tick) => {
     const { x } = tick;
-    if (!isFree(Math.max(0, x - TICK_GAP_PX), x)) continue;
+    if (!isFree(Math.max(0, x - TICK_GAP_PX), x)) return false;
     const shows = tick.label === "" ? "time" : "label";
     const room = textWidth(tick, shows);
-    if (isFree(x, x + room)) placed.push({ ...tick, shows, room, flipped: false });
-    else if (shows === "label" && isFree(x - room, x))
-      placed.push({ ...tick, shows, room, flipped: true });
+    const flipped = !isFree(x, x + room);
+    const fits = !flipped || (shows === "label" && isFree(x - room, x));
+    if (fits) placed.push({ ...tick, shows, room, flipped });
     else if (shows === "label") placed.push({ ...tick, shows: "none", room: 0, flipped: false });
-  }
+    return fits;
+  });
 
   // The remaining room goes to the times of labeled ticks.
   placed.sort((a, b) => a.x - b.x);

@@ -9,7 +9,7 @@ import type { Suspect } from "../../engine/types";
 import { epochLook } from "../../stage/pieces/epoch-colors";
 import { actionLabel, capitalize } from "./action-label";
 import type { Tick } from "./label-layout";
-import { scenarioActions } from "./scenario-actions";
+import { joinRuns, scenarioActions } from "./scenario-actions";
 
 /** A tick whose position is still in playback time. */
 export type Annotation = Omit<Tick, "x"> & {
@@ -20,11 +20,17 @@ export type Annotation = Omit<Tick, "x"> & {
   required: boolean;
   /** The position again, if the tick is a fault that "Try every moment" can move. */
   faultAt?: number | undefined;
+  /** The number of earlier actions at the same place, which have no annotation. */
+  hides?: number | undefined;
 };
 
 const PRIORITY = { cause: 5, violation: 4, fault: 3, request: 2, outage: 1, start: 0 };
 /** Bounds the number of labels to format for a long script. */
 const ACTION_SLOTS = 200;
+/** One command stops or starts real servers one by one, at most this far apart. */
+const REAL_COMMAND_GAP_US = 500_000;
+
+type SampledAction = ActionAt & { hides?: number };
 
 /** Formats a duration with two significant digits or more: `70 ms`, `0.23 s`, `10.4 s`. */
 export function formatDuration(micros: number): string {
@@ -109,10 +115,11 @@ export function annotationsOf(
     const cause = causes.find(isAt(action.position));
     return cause ? onAllServers(action, cause) : [];
   });
+  const isOther = ({ position }: ActionAt): boolean => !causes.some(isAt(position));
   const others = trackOutline
     ? scenarioActions(track.actions, trackOutline, (position) => record.timeAt(position))
-    : sampleActions(lab, story);
-  const actions = [...causing, ...others.filter(({ position }) => !causes.some(isAt(position)))];
+    : sampleActions(track.actions.filter(isOther), lab, story);
+  const actions: SampledAction[] = [...causing, ...others.filter(isOther)];
   return [
     at(0, "start"),
     ...track.outages
@@ -125,6 +132,8 @@ export function annotationsOf(
         capitalize(actionLabel(action.details, action.message, names)),
       ),
       faultAt: action.details.is_movable ? action.position : undefined,
+      actor: actorOf(action),
+      hides: action.hides,
     })),
     ...(lab.replay?.ticks ?? []).map(({ position, label, isFault }) =>
       at(position, isFault ? "fault" : "request", label),
@@ -137,19 +146,45 @@ export function annotationsOf(
 
 /** Of many actions at one place, the last is kept. Those at time 0 only set the run up. */
 function sampleActions(
+  all: readonly ActionAt[],
   { track, replay }: Pick<LabView, "track" | "replay">,
   story: Story,
-): ActionAt[] {
-  const slot = Math.max(1, story.at(track.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
-  const actions = new Map<string, ActionAt>();
+): SampledAction[] {
   // Real servers start one by one.
   const ready = replay && track.phases.find(({ phase }) => phase === "broadcast")?.from.position;
-  for (const action of track.actions) {
-    if (action.position < (ready ?? 0) && action.details.keyword === "start") continue;
-    if (story.timeAt(action.position) === 0) continue;
-    actions.set(`${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`, action);
+  const isSetup = ({ position, details }: ActionAt): boolean =>
+    story.timeAt(position) === 0 || (position < (ready ?? 0) && details.keyword === "start");
+  const gap_us = replay ? REAL_COMMAND_GAP_US : 0;
+  const joined = joinRuns(
+    all.filter((action) => !isSetup(action)),
+    (first, second) => story.timeAt(second) - story.timeAt(first) <= gap_us,
+  );
+
+  const slot = Math.max(1, story.at(track.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
+  const actions = new Map<string, SampledAction>();
+  for (const action of joined) {
+    const key = `${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`;
+    const replaced = actions.get(key);
+    actions.set(key, { ...action, hides: replaced ? (replaced.hides ?? 0) + 1 : 0 });
   }
   return [...actions.values()];
+}
+
+function actorOf({ details: { target } }: ActionAt): string | undefined {
+  if (target.is === "caller") return JSON.stringify([target.host]);
+  return "hosts" in target ? JSON.stringify(target.hosts) : undefined;
+}
+
+/** The annotations that have a label but no room for it, and the number of actions without one. */
+export function omittedFrom<T extends Annotation>(
+  annotations: readonly T[],
+  labeled: readonly Pick<Annotation, "position" | "label">[],
+): { points: T[]; count: number } {
+  const keyOf = ({ position, label }: (typeof labeled)[number]): string => `${position} ${label}`;
+  const shown = new Set(labeled.map(keyOf));
+  const points = annotations.filter((one) => one.label !== "" && !shown.has(keyOf(one)));
+  const hidden = annotations.reduce((sum, { hides = 0 }) => sum + hides, 0);
+  return { points, count: points.length + hidden };
 }
 
 const isAt = (position: number) => (cause: Suspect) => cause.position === position;

@@ -40,17 +40,25 @@ export function scenarioActions(
   const isOneEvent = (first: number, second: number): boolean =>
     timeAt(first) === timeAt(second) && !moments.some((at) => first <= at && at < second);
 
-  const labeled: ActionAt[] = [];
-  for (const action of actions.filter(isLabeled)) {
-    const last = labeled.at(-1);
+  return joinRuns(actions.filter(isLabeled), isOneEvent);
+}
+
+/** Joins neighboring actions that differ only in a host, if `isOneEvent` holds for their steps. */
+export function joinRuns(
+  actions: readonly ActionAt[],
+  isOneEvent: (first: number, second: number) => boolean,
+): ActionAt[] {
+  const result: ActionAt[] = [];
+  for (const action of actions) {
+    const last = result.at(-1);
     const joined =
       last && isOneEvent(last.position, action.position)
         ? joinActions(last.details, action.details)
         : null;
-    if (joined !== null) labeled.pop();
-    labeled.push({ ...action, details: joined ?? action.details });
+    if (joined !== null) result.pop();
+    result.push({ ...action, details: joined ?? action.details });
   }
-  return labeled;
+  return result;
 }
 
 /** Returns one action for two that differ only in a host, such as `crash 1,2`, or else null. */

@@ -1,9 +1,10 @@
 // Lays out a scenario's moments and labels. No moment or fault is left out, however narrow the
 // track is. Positions and widths are in pixels.
 import type { Measure } from "./label-layout";
+import { type Candidate, labelInTurn } from "./label-order";
 
 /** A point of the track. Unless it is `required`, it is labeled only if there is room. */
-export type LabeledPoint = { x: number; label: string; priority: number; required: boolean };
+export type LabeledPoint = Candidate & { label: string; required: boolean };
 
 /** A text under one or more points. It always reaches under the first one. */
 export type PlacedLabel<T> = { points: T[]; text: string; left: number; room: number };
@@ -54,12 +55,13 @@ export function placeLabels<T extends LabeledPoint>(
     from >= 0 && to <= row.width && placed.every((other) => endOf(other) < from || other.left > to);
 
   const optional = points.filter((point) => !point.required);
-  for (const point of optional.sort((a, b) => b.priority - a.priority || b.x - a.x)) {
+  labelInTurn(optional, (point) => {
     const label = groupOf([point], 1, row);
     const candidates = [latestLeft(label, row), earliestLeft(label, row)];
     const left = candidates.find((x) => isFree(x, x + label.room));
     if (left !== undefined) placed.push({ ...label, left });
-  }
+    return left !== undefined;
+  });
   return placed.sort((a, b) => a.left - b.left);
 }
 
