@@ -6,7 +6,7 @@ import { colorOf } from "../../engine/model/picture/value-colors";
 import { DIMMED, dimmedIf, isOutside } from "../../stage/dimming";
 import { memoized } from "../../ui/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
-import { baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";
+import { barEnd, baseSpans, type Row, type Table } from "../../stage/logs/align-by-zxid";
 import { bar, columnHighlight } from "../../stage/logs/shapes";
 import { at, explained, type Mark, type Size } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
@@ -29,7 +29,8 @@ const EARLIER_WIDTH = 48;
 const COLUMNS_MAX = 12;
 
 const cachedTile = memoized(
-  (zxid: Zxid, state: TileState, tile: Columns["tile"]) => logTile(zxid, state, tile),
+  (zxid: Zxid, state: TileState, tile: Columns["tile"], inSnapshot: boolean) =>
+    logTile(zxid, state, { ...tile, inSnapshot }),
   256,
 );
 
@@ -79,31 +80,33 @@ function basePart(row: Row, { first, left, pitch, tile }: Columns): Mark[] {
   const { base } = row;
   if (!base) return [];
   const zxid = formatZxid(base.zxid);
+  const kind = row.inSnapshot.size > 0 ? "earlier" : base.kind;
   const texts =
-    base.kind === "earlier"
+    kind === "earlier"
       ? [t("logs.earlier"), t("logs.earlier.short")]
       : [t("logs.snapshot", { zxid }), `≤${zxid}`];
-  return baseSpans(row, first, base.end).map((span) => {
+  return baseSpans(row, first, barEnd(row)).map((span) => {
     const x = left + (span.first - first) * pitch;
     const size = { ...tile, width: (span.last - span.first + 1) * pitch - GAP };
-    return at(x, -tile.height / 2, bar(base.kind, base.zxid.epoch, size, texts));
+    return at(x, -tile.height / 2, bar(kind, base.zxid.epoch, size, texts));
   });
 }
 
 /** A tile's topic is `tile ZXID STATE`, as on the stage. */
 function tiles(
-  { cells, server }: Row,
+  { cells, inSnapshot, server }: Row,
   columns: Columns,
   marked: Marked,
   isDimmed: (zxid: string) => boolean,
 ): Mark[] {
   const { first, left, pitch, tile } = columns;
-  return [...cells].flatMap(([column, { entry, state }]): Mark[] => {
+  return [...inSnapshot, ...cells].flatMap(([column, { entry, state }]): Mark[] => {
     if (column < first) return [];
     const x = left + (column - first) * pitch;
     const y = -tile.height / 2;
     const zxid = formatZxid(entry.zxid);
-    const mark = explained(`tile ${zxid} ${state}`, x, y, cachedTile(entry.zxid, state, tile));
+    const piece = cachedTile(entry.zxid, state, tile, inSnapshot.has(column));
+    const mark = explained(`tile ${zxid} ${state}`, x, y, piece);
     if (marked?.zxid !== zxid || !marked.servers.includes(server.sid)) {
       return dimmedIf(isDimmed(zxid), [mark], DIMMED.entry);
     }
@@ -127,9 +130,11 @@ function highlights(
 
 /** The key to the tiles, if the columns leave room for it. */
 function key({ rows }: Table, { first }: Columns, x: number, space: Size): Mark[] {
-  const topics = rows.flatMap(({ cells }) =>
-    [...cells].flatMap(([column, { entry, state }]) =>
-      column < first ? [] : `tile ${formatZxid(entry.zxid)} ${state}`,
+  const topics = rows.flatMap(({ cells, inSnapshot }) =>
+    [...inSnapshot, ...cells].flatMap(([column, { entry, state }]) =>
+      column < first
+        ? []
+        : `tile ${formatZxid(entry.zxid)} ${inSnapshot.has(column) ? "snapshot" : state}`,
     ),
   );
   const { marks, box: size } = tileKey(topics, space.width - x);

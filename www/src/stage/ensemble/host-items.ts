@@ -20,7 +20,7 @@ import type { StagePart } from "./detail-levels";
 import type { Flag } from "./flag";
 import { faultFlags, serverFlags } from "./flags";
 import type { Cell, Layout } from "./layout";
-import { withAlignedLogs } from "./log-positions";
+import { shownLogs } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
 import { flagNote, type Note, type PlacedNote, placeNotes } from "./notes";
 import { acceptorColumn, paxosFigure } from "./paxos-figure";
@@ -172,7 +172,7 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const { path, truncated, overlay, hidden = [] } = options;
   const named = options.subject?.zxids ?? [];
   const focused = options.subject?.focus?.zxids ?? [];
-  const servers = withAlignedLogs(picture.servers).map((server) =>
+  const servers = shownLogs(picture).map((server) =>
     picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
   );
   const [slot] = [...layout.servers.values()]

@@ -1,10 +1,12 @@
 // The ends of the logs in the servers' cells. A row is a position in the log, and all cells show the
 // same rows, so that a shorter log is seen to be shorter.
 import type { LogEntry, ServerFrame, Zxid } from "../../engine/types";
+import type { ShownServer } from "../../engine/model/picture/picture";
 import { isSameZxid } from "../../engine/model/zxid";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { DIMMED, dimmedIf } from "../dimming";
+import type { HistoryEntry } from "../../engine/model/record/snapshot-entries";
 import { at, explained, type Mark, type Piece, type Size, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
@@ -12,7 +14,14 @@ import { logTile, shownState, type TileState, tileWidth } from "../pieces/tile";
 import { ROW_GAP } from "./layout/line-up";
 import type { Metrics } from "./layout/sizes";
 
-type Entry = { is: "entry"; zxid: Zxid; state: TileState; value?: string; isDimmed: boolean };
+type Entry = {
+  is: "entry";
+  zxid: Zxid;
+  state: TileState;
+  value?: string;
+  inSnapshot: boolean;
+  isDimmed: boolean;
+};
 /** `earlier` is an entry that the server has, but its frame does not list. */
 type Tile = Entry | { is: "earlier" | "missing"; texts: string[] };
 /** `follows` is false if positions are left out before this row. */
@@ -70,30 +79,33 @@ export function withTruncated(server: ServerFrame, removed: readonly LogEntry[] 
 }
 
 export function logRows(
-  server: ServerFrame,
+  server: ShownServer,
   positions: readonly number[],
   named: readonly string[],
 ): LogRow[] {
   const { log, log_index, damaged } = server;
   const last = log.at(-1);
   const tileAt = (position: number, row: number): Tile => {
-    const entry = log[position - log_index];
+    const entry: HistoryEntry | undefined = log[position - log_index];
     if (last && position < log_index) {
       const name = log[0]?.state === "snapshot" ? "stage.key.snapshot" : "stage.log.earlier";
       return { is: "earlier", texts: [t(name), "…"] };
     }
+    if (server.isUnknown)
+      return { is: "missing", texts: row === 0 ? [t("stage.log.unknown"), "?"] : [] };
     if (!entry) {
       const texts = last
         ? [t("stage.log.ends", { zxid: formatZxid(last.zxid) })]
         : [t("stage.log.empty"), t("stage.log.emptyShort")];
       return { is: "missing", texts: row === 0 ? texts : [] };
     }
-    const { zxid, value } = entry;
+    const { zxid, value, inSnapshot = false } = entry;
     return {
       is: "entry",
       zxid,
       state: damaged && isSameZxid(damaged, zxid) ? "damaged" : shownState(server, entry.state),
       ...(value !== undefined && { value }),
+      inSnapshot,
       isDimmed: named.length > 0 && !named.includes(formatZxid(zxid)),
     };
   };
@@ -106,8 +118,9 @@ export function logRows(
 
 function tilePiece(tile: Tile, { width, height }: Size, size: number): Piece {
   if (tile.is === "entry") {
-    const piece = logTile(tile.zxid, tile.state, { width, height, size, value: tile.value });
-    const topic = `tile ${formatZxid(tile.zxid)} ${tile.state}`;
+    const { zxid, state, value, inSnapshot } = tile;
+    const piece = logTile(zxid, state, { width, height, size, value, inSnapshot });
+    const topic = `tile ${formatZxid(zxid)} ${inSnapshot ? "snapshot" : state}`;
     return sized(
       width,
       height,
@@ -134,8 +147,12 @@ const omitted = (x: number, y: number, isAcross: boolean): Mark => ({
 });
 
 /** Draws the rows under or beside each other. The origin is the top left corner of the slot. */
-export function drawLog(rows: readonly LogRow[], slot: Size, metrics: Metrics): Mark[] {
-  const stacked = isStacked(slot, metrics);
+export function drawLog(
+  rows: readonly LogRow[],
+  slot: Size,
+  metrics: Metrics,
+  stacked = isStacked(slot, metrics),
+): Mark[] {
   const pitch = (stacked ? slot.height : slot.width - OMITTED_WIDTH) / rows.length;
   const size = stacked
     ? { width: Math.min(STACKED_WIDTH, slot.width - 8), height: metrics.tile }

@@ -1,18 +1,12 @@
 // The logs as a table, with one row per server and one column per zxid.
 import type { ShownServer } from "../../engine/model/picture/picture";
-import { isSameZxid } from "../../engine/model/zxid";
+import { isAdjacent, isSameZxid } from "../../engine/model/zxid";
 import type { EnsembleFrame, LogEntry, ServerFrame, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import type { TileState } from "../pieces/tile";
-import {
-  byLabel,
-  entriesOf,
-  firstAfterOmitted,
-  isAdjacent,
-  isDamaged,
-  isOutOfView,
-} from "./entries";
+import { byLabel, entriesOf, firstAfterOmitted, isDamaged, isOutOfView } from "./entries";
 import { carriesEntry, type Repair, type Repairs } from "./diff-trunc-snap";
+import type { History } from "../../engine/model/record/snapshot-entries";
 
 /** `state` is what the server itself knows about the entry. */
 export type Cell = { entry: LogEntry; state: Exclude<TileState, "acked" | "snapshot"> };
@@ -32,6 +26,8 @@ export type Row = {
   base: Base | null;
   /** By column. */
   cells: ReadonlyMap<number, Cell>;
+  /** By column, the entries that a snapshot is known to have. They are drawn in its place. */
+  inSnapshot: ReadonlyMap<number, Cell>;
   repair: Repair | null;
   /** The columns of a leader's `committedLog`. */
   bracket: ColumnRange | null;
@@ -51,7 +47,7 @@ export type Table = {
 export function logsTable(
   frames: readonly ShownServer[],
   ensemble: EnsembleFrame | null,
-  { byLearner, logs: extended, broadcastLogs }: Repairs,
+  { byLearner, logs: extended, broadcastLogs, histories }: Repairs,
 ): Table {
   const servers = frames.map((server) => ({ ...server, ...extended.get(server.sid) }));
   const logs = servers.map((server) => {
@@ -84,6 +80,11 @@ export function logsTable(
       cells: new Map(
         placed.filter(([column]) => column > (base?.end ?? -1) || excluded.has(column)),
       ),
+      inSnapshot: new Map(
+        snapshotCells(server, base, histories.byServer.get(server.sid), broadcastLogs)
+          .map((cell) => [columnOf(cell.entry.zxid), cell] as const)
+          .filter(([column]) => column >= 0),
+      ),
       repair,
       bracket: last < 0 ? null : { first: Math.max(0, first), last },
     };
@@ -98,6 +99,10 @@ export function logsTable(
     committed: columnOf(committed) < 0 ? null : committed,
   };
 }
+
+/** The last column of a base that has no tiles of its own. */
+export const barEnd = ({ base, inSnapshot }: Row): number =>
+  Math.min((base?.end ?? -1) + 1, ...inSnapshot.keys()) - 1;
 
 /** Splits a range of a base's columns at the entries that the base does not include. */
 export function baseSpans({ cells }: Row, first: number, last: number): ColumnRange[] {
@@ -156,6 +161,26 @@ function baseOf(
   return second && next > end + 1
     ? { kind: "earlier", zxid: second.zxid, end: next - 1 }
     : { kind: "snapshot", zxid: first.zxid, end };
+}
+
+function snapshotCells(
+  server: ServerFrame,
+  base: Base | null,
+  history: History | undefined,
+  broadcastLogs: Repairs["broadcastLogs"],
+): Cell[] {
+  if (base?.kind !== "snapshot" || !history) return [];
+  const broadcastLog = broadcastLogs.get(server.sid) ?? [];
+  // The first entry of that log stands for all that a snapshot had then.
+  const [first] = broadcastLog;
+  const wasApplied = (entry: LogEntry): boolean =>
+    first?.state === "snapshot" && byLabel(formatZxid(entry.zxid), formatZxid(first.zxid)) <= 0;
+  return history.entries
+    .filter(({ inSnapshot }) => inSnapshot)
+    .map((entry) => ({
+      entry,
+      state: wasApplied(entry) ? "applied" : knownState(server, entry, broadcastLog),
+    }));
 }
 
 function cellsOf(

@@ -14,6 +14,11 @@ import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { divergentEntries, FRAME_ENTRIES } from "./entries";
 import { extendLog, type Log } from "./earlier-entries";
+import {
+  type Histories,
+  nextHistories,
+  NO_HISTORIES,
+} from "../../engine/model/record/snapshot-entries";
 
 export type Repair = {
   leader: Sid;
@@ -45,6 +50,7 @@ export type Repairs = {
   logs: ReadonlyMap<Sid, Log>;
   /** Each server's log when its current process was last in the broadcast phase. */
   broadcastLogs: ReadonlyMap<Sid, readonly LogEntry[]>;
+  histories: Histories;
 };
 
 export const isModePacket = ({ kind }: MessageFrame): boolean =>
@@ -67,7 +73,12 @@ const reported = (leader: Sid, last: Zxid, position: number): Repair => ({
   isDone: false,
 });
 
-const NO_REPAIRS: Repairs = { byLearner: new Map(), logs: new Map(), broadcastLogs: new Map() };
+const NO_REPAIRS: Repairs = {
+  byLearner: new Map(),
+  logs: new Map(),
+  broadcastLogs: new Map(),
+  histories: NO_HISTORIES,
+};
 
 /** What the frames that lead to a picture add to its logs. */
 export function repairsOf(frames: Frames, picture: Picture | null): Repairs {
@@ -98,7 +109,8 @@ export const repairsAt = foldFrames<Repairs>(NO_REPAIRS, (before, frame) => {
       next && server ? afterChange(next, server, before.logs.get(sid)?.log, frame) : next;
     if (kept) byLearner.set(sid, kept);
   }
-  if (frame.servers.length === 0) return { ...before, byLearner };
+  const histories = nextHistories(before.histories, frame);
+  if (frame.servers.length === 0) return { ...before, byLearner, histories };
   const logs = new Map(before.logs);
   const broadcastLogs = new Map(before.broadcastLogs);
   for (const server of frame.servers) {
@@ -108,7 +120,7 @@ export const repairsAt = foldFrames<Repairs>(NO_REPAIRS, (before, frame) => {
     if (!up) broadcastLogs.delete(sid);
     else if (up.phase === "Broadcast") broadcastLogs.set(sid, extended.log);
   }
-  return { byLearner, logs, broadcastLogs };
+  return { byLearner, logs, broadcastLogs, histories };
 });
 
 function excludedBySnapshot(sync: SyncFrame, logs: Repairs["logs"]): LogEntry[] {

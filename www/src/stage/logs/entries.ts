@@ -1,5 +1,5 @@
 // What a frame says about the entries of one server's log.
-import { isSameZxid } from "../../engine/model/zxid";
+import { isAdjacent, isSameZxid } from "../../engine/model/zxid";
 import type { LogEntry, ServerFrame, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 
@@ -29,10 +29,6 @@ export function firstAfterOmitted({ log, earlier }: ServerFrame): LogEntry | nul
   }
   return earlier > 0 || (log.length >= FRAME_ENTRIES && first.zxid.counter > 1) ? first : null;
 }
-
-/** False if the counters show that there are transactions between two zxids. */
-export const isAdjacent = (a: Zxid, b: Zxid): boolean =>
-  a.epoch === b.epoch ? b.counter - a.counter === 1 : b.counter <= 1;
 
 /** True if a zxid lies in the part of a log that is in a snapshot or omitted from the frame. */
 export function isOutOfView(server: ServerFrame, zxid: Zxid): boolean {

@@ -23,6 +23,12 @@ function tileEntries({ rows }: Table): LegendEntry[] {
   });
 }
 
+function snapshotEntries({ rows }: Table): LegendEntry[] {
+  const entry = rows.flatMap(({ inSnapshot }) => [...inSnapshot.values()]).at(-1)?.entry;
+  if (!entry) return [];
+  return [{ symbol: logTile(entry.zxid, "snapshot", SAMPLE), text: t("stage.key.snapshot") }];
+}
+
 function pinEntries(table: Table): LegendEntry[] {
   const matches = new Set(
     table.rows.flatMap((row) => pinOf(row, table) ?? []).map(({ match }) => match),
@@ -37,5 +43,10 @@ function pinEntries(table: Table): LegendEntry[] {
 export function legendOf(table: Table): LegendEntry[] {
   const eye = { symbol: flag("", "viewer"), text: t("logs.viewer"), isSpoiler: true };
   const hasEye = table.columnOf(table.committed) >= 0;
-  return [...pinEntries(table), ...tileEntries(table), ...(hasEye ? [eye] : [])];
+  return [
+    ...pinEntries(table),
+    ...snapshotEntries(table),
+    ...tileEntries(table),
+    ...(hasEye ? [eye] : []),
+  ];
 }

@@ -13,13 +13,15 @@ import { NO_SUBJECT, type Subject, usesTerm } from "../subject";
 import { formatOperation } from "./entries";
 import { type Layout, OPERATIONS_HEIGHT, type Slot } from "./layout";
 import { bar, columnHighlight, DOTTED, entryTile, fitting, NOTE } from "./shapes";
-import { baseSpans, type Cell, type Row, type Table } from "./align-by-zxid";
+import { barEnd, baseSpans, type Cell, type Row, type Table } from "./align-by-zxid";
 
 /** Marks that slide to their new `x` when columns are folded. */
 export type Item = { key: string; x: number; marks: Mark[] };
 
 /** In lower rows, the head of a server has one line. */
 const TWO_LINES = 38;
+/** The room between two rows that the name of a snapshot needs. */
+const SNAPSHOT_NAME_HEIGHT = 34;
 
 export const serverName = (sid: number): string => `S${sid}`;
 
@@ -85,8 +87,9 @@ function drawHighlights({ rows }: Table, layout: Layout, zxids: readonly string[
     if (!zxid || !zxids.includes(formatZxid(zxid))) return [];
 
     const groups: number[][] = [[]];
-    for (const { server, base, cells } of rows) {
-      if (cells.has(first) || first > (base?.end ?? -1)) groups.at(-1)?.push(yOf(server.sid));
+    for (const { server, base, cells, inSnapshot } of rows) {
+      if (cells.has(first) || inSnapshot.has(first) || first > (base?.end ?? -1))
+        groups.at(-1)?.push(yOf(server.sid));
       else groups.push([]);
     }
     return groups
@@ -163,6 +166,7 @@ function drawBase(row: Row, layout: Layout): Mark[] {
       ? [t("logs.earlier"), t("logs.earlier.short")]
       : [t("logs.snapshot", { zxid }), `≤ ${zxid}`];
   const top = yOf(server.sid) - tile.height / 2;
+  if (row.inSnapshot.size > 0) return drawOpenSnapshot(row, end, texts, layout);
   // Only an entry with a tile of its own interrupts the block.
   const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
   return baseSpans({ ...row, cells }, 0, end.last).flatMap((span) => {
@@ -177,15 +181,37 @@ function drawBase(row: Row, layout: Layout): Mark[] {
   });
 }
 
+/** Encloses the tiles of a snapshot whose entries are known. */
+function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout): Mark[] {
+  const { tile, left, pitch, gap, slots, yOf } = layout;
+  const top = yOf(row.server.sid) - tile.height / 2;
+  const width = end.x + end.width - left;
+  const pad = Math.min(gap / 2, 4);
+  const d = box(left - pad, top - pad, width + 2 * pad, tile.height + 2 * pad + 2, tile.height / 3);
+  const marks: Mark[] = [{ d, fill: "surface", stroke: "line", width: 1.5 }];
+
+  const unknown = slots.findLast(({ last }) => last <= barEnd(row));
+  if (unknown) {
+    const size = { ...tile, width: unknown.x + unknown.width - left };
+    marks.push(at(left, top, bar("earlier", row.base?.zxid.epoch ?? 0, size, [])));
+  }
+  if (pitch - tile.height < SNAPSHOT_NAME_HEIGHT) return marks;
+  const style = { ...NOTE, size: 12 };
+  return [...marks, label(fitting(texts, width, style), left, top + tile.height + 16, style)];
+}
+
 function drawSlot(row: Row, slot: Slot, layout: Layout): Mark[] {
   const { tile, yOf } = layout;
-  if (!slot.zxid && slot.first <= (baseEndOf(row, layout)?.last ?? -1)) return [];
+  const isOpen = row.inSnapshot.size > 0;
+  const covered = isOpen ? barEnd(row) : (baseEndOf(row, layout)?.last ?? -1);
+  if (!slot.zxid && (isOpen ? slot.last : slot.first) <= covered) return [];
   // Truncated entries fall, so they are drawn with the messages.
-  const cell = cellsIn(row, slot).findLast(([, { state }]) => state !== "truncated")?.[1];
+  const logged = cellsIn(row, slot).findLast(([, { state }]) => state !== "truncated")?.[1];
+  const cell = logged ?? cellsIn({ ...row, cells: row.inSnapshot }, slot).at(-1)?.[1];
   if (!cell) return [];
   const { zxid } = cell.entry;
   const marks = slot.zxid
-    ? entryTile(zxid, cell.state, tile)
+    ? entryTile(zxid, cell.state, tile, !logged)
     : bar("earlier", zxid.epoch, { ...tile, width: slot.width }, []);
   return [at(0, yOf(row.server.sid) - tile.height / 2, marks)];
 }

@@ -66,12 +66,17 @@ export function packet(
 }
 
 /** A log tile that is enlarged as a whole, with its border and check mark. */
-export function entryTile(zxid: Zxid, state: TileState, tile: Size & { size: number }): Mark[] {
+export function entryTile(
+  zxid: Zxid,
+  state: TileState,
+  tile: Size & { size: number },
+  inSnapshot = false,
+): Mark[] {
   const scale = Math.max(1, tile.size / 14);
   const width = tile.width / scale;
   const height = tile.height / scale;
   const size = tile.size / scale;
-  return [at(0, 0, logTile(zxid, state, { width, height, size }).marks, { scale })];
+  return [at(0, 0, logTile(zxid, state, { width, height, size, inSnapshot }).marks, { scale })];
 }
 
 /** An entry in a message. The origin is the top left corner. */

@@ -5,7 +5,7 @@ import { formatZxid } from "../../i18n/format";
 import { epochLook } from "./epoch-colors";
 import { icon, type IconName } from "./icons";
 import { at, sized, type Mark, type Piece } from "./marks";
-import { box } from "./outlines";
+import { box, disc } from "./outlines";
 import { fitZxid, label, textWidth } from "./text";
 
 /** `damaged`: the record can no longer be read from the disk. `stored`: the server is down. */
@@ -18,6 +18,8 @@ export type TileOptions = {
   blank?: boolean;
   /** The value that the entry writes. It follows the zxid if there is room. */
   value?: string | undefined;
+  /** Adds the sign of a snapshot to a tile that otherwise looks like any other. */
+  inSnapshot?: boolean;
 };
 
 /** A server cannot know that a quorum has an entry, and one that is down awaits no commit. */
@@ -28,6 +30,13 @@ export function shownState(
   if (state !== "disk" && state !== "acked") return state;
   return up ? "disk" : "stored";
 }
+
+/** A small tree on a tile's corner. The origin is its center. */
+const snapshotSign = (x: number, y: number): Mark =>
+  at(x, y, [
+    { d: disc(6.5), fill: "surface", stroke: "line", width: 1 },
+    at(0, -0.3, [icon("tree", 0, 0, "text")], { scale: 0.72 }),
+  ]);
 
 const CHECK_WIDTH = 11;
 const PADDING = 6;
@@ -64,7 +73,8 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
   // A snapshot stands for every transaction up to its zxid.
   const range = (): Mark[] => {
     const style = { size, weight: 700, fill: "cell-ink" };
-    const last = options.blank ? "" : fitZxid(formatZxid(zxid), width - CHECK_WIDTH - 3, style);
+    if (options.blank) return [];
+    const last = fitZxid(formatZxid(zxid), width - CHECK_WIDTH - 3, style);
     return [label(`≤${last}`, width / 2, height / 2, style, "middle")];
   };
 
@@ -86,7 +96,6 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
       case "applied":
       case "snapshot":
         return [
-          ...(state === "snapshot" ? [{ d: box(4, -2.5, width - 8, 8, 3), fill: lip }] : []),
           { d: face, fill: lip, dy: 2 },
           { d: face, fill, stroke: "cell-ink", width: 1 },
           ...(state === "snapshot" ? range() : content("cell-ink", "check")),
@@ -108,5 +117,7 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
       }
     }
   };
-  return sized(width, height, marks());
+  const hasSign = options.inSnapshot || state === "snapshot";
+  const sign = options.blank ? snapshotSign(width / 2, height / 2) : snapshotSign(2, 3);
+  return sized(width, height, hasSign ? [...marks(), sign] : marks());
 }
