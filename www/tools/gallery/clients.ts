@@ -26,10 +26,10 @@ export const namedClients = ({ picture, named }: CoverMoment): ClientFrame[] =>
 export function drawClients(moment: CoverMoment): Mark[] {
   const { servers, cuts } = moment.picture;
   const callers = moment.picture.clients.filter(({ done }) => done.at(-1)?.path);
+  const sids = servers.map(({ sid }) => sid);
   const clients = [...new Set([...namedClients(moment), ...callers])]
     .slice(0, CLIENTS_MAX)
-    .sort((a, b) => (a.server ?? 0) - (b.server ?? 0));
-  const sids = servers.map(({ sid }) => sid);
+    .sort((a, b) => sids.indexOf(a.server ?? 0) - sids.indexOf(b.server ?? 0));
   const pitch = Math.min(44, (COVER.height - 14) / sids.length);
   const serverPlace = (sid: number): Point => ({
     x: SERVER_X,

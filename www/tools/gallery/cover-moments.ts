@@ -10,15 +10,17 @@ import type { QuorumProgress, Sid } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
 import type { Look } from "../../src/course/stories/scenario-text";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
+import { serversInSeatOrder } from "../../src/stage/ensemble/seat-order";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
 import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { simulatorPort } from "../simulator-port";
-import type { WrittenMoment, WrittenScenario } from "../stories/parse-texts";
+import type { WrittenScenario } from "../stories/parse-texts";
 import { readTopic } from "../stories/resolve-texts";
 import { outlineOf } from "../stories/script-outline";
 import { subjectsIn } from "../stories/split-names";
 
 export type CoverMoment = {
+  /** Its servers are in the order of the stage. */
   picture: Picture;
   logs: Table;
   /** The tree that the Data view shows. */
@@ -63,17 +65,15 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
 
   const script = await read(fileOf(scenario));
   const marked = text.moments.filter(({ look }) => look.isCover);
+  // The order of the servers also depends on the partitions after a moment.
+  const { record } = await playScript(script);
   const moments: CoverMoment[] = [];
-  for (const moment of marked.length > 0 ? marked : text.moments.slice(-1)) {
-    moments.push(await runUntil(script, moment));
+  for (const { key, look, en } of marked.length > 0 ? marked : text.moments.slice(-1)) {
+    const { end } = await playScript(script, key);
+    moments.push(momentIn(record, end, look, en.paragraphs.join(" ")));
   }
   cache.set(id, { text, moments });
   return { text, moments };
-}
-
-async function runUntil(script: string, { key, look, en }: WrittenMoment): Promise<CoverMoment> {
-  const { record, end } = await playScript(script, key);
-  return momentIn(record, end, look, en.paragraphs.join(" "));
 }
 
 /** Plays a script up to a mark, or to its end. */
@@ -102,8 +102,9 @@ export function momentIn(
   text: string,
 ): CoverMoment {
   const cursor = { branch: 0, position, fraction: 0 };
-  const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
-  if (!picture) throw new Error(`its run has no step ${position}`);
+  const shown = pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
+  if (!shown) throw new Error(`its run has no step ${position}`);
+  const picture = { ...shown, servers: serversInSeatOrder(shown) };
 
   const { servers, ensemble, data } = picture;
   const frames = { frameAt: (at: number) => record.frame(at) };

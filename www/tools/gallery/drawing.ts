@@ -48,7 +48,10 @@ export type Side = "left" | "right" | "below";
 export function notesAt({ x, y }: Point, reach: number, side: Side, notes: readonly Piece[]): Mark {
   const align = { right: 0, below: 0.5, left: 1 }[side];
   const { marks, box } = stacked(notes, align);
-  if (side === "below") return at(x - box.width / 2, y + reach, marks);
+  if (side === "below") {
+    const left = Math.min(x - box.width / 2, COVER.width - MARGIN / 2 - box.width);
+    return at(Math.max(MARGIN / 2, left), y + reach, marks);
+  }
 
   const edge = side === "left" ? x - reach : x + reach;
   const room = (side === "left" ? edge : COVER.width - edge) - MARGIN / 2;

@@ -2,7 +2,7 @@
 import { formatZxid } from "../../src/i18n/format";
 import { t } from "../../src/i18n/t.svelte";
 import { COVER } from "../../src/course/stories/cards";
-import { baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
+import { barEnd, baseSpans, type Row } from "../../src/stage/logs/align-by-zxid";
 import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";
 import { label } from "../../src/stage/pieces/text";
@@ -73,7 +73,7 @@ function modePiece({ repair }: Row, height: number): Piece | null {
 
 function logOf(row: Row, columns: Columns): Mark[] {
   const { first, pitch, tile } = columns;
-  const { cells, base, server } = row;
+  const { cells, inSnapshot, base, server } = row;
   const xOf = (column: number): number => LEFT + (column - first) * pitch;
   const top = -tile.height / 2;
   const end = endOf(row);
@@ -86,21 +86,23 @@ function logOf(row: Row, columns: Columns): Mark[] {
         ? `… ${formatZxid(zxid)}`
         : t(row.repair ? "stage.log.emptyShort" : "stage.log.empty");
     marks.push(label(text, LEFT, 0, MUTED));
-  } else if (base && base.end >= first) {
+  } else if (base && barEnd(row) >= first) {
     const zxid = formatZxid(base.zxid);
-    const texts = base.kind === "earlier" ? [] : [t("logs.snapshot", { zxid }), `≤${zxid}`];
-    for (const span of baseSpans(row, first, base.end)) {
+    const kind = inSnapshot.size > 0 ? "earlier" : base.kind;
+    const texts = kind === "earlier" ? [] : [t("logs.snapshot", { zxid }), `≤${zxid}`];
+    for (const span of baseSpans(row, first, barEnd(row))) {
       const size = { ...tile, width: xOf(span.last) + tile.width - xOf(span.first) };
       const shown = span.last === base.end ? texts : [];
-      marks.push(at(xOf(span.first), top, bar(base.kind, base.zxid.epoch, size, shown)));
+      marks.push(at(xOf(span.first), top, bar(kind, base.zxid.epoch, size, shown)));
     }
   } else if (first > 0) {
     marks.push(label("…", LEFT - 4, -3, MUTED, "end"));
   }
 
-  for (const [column, { entry, state }] of cells) {
+  for (const [column, { entry, state }] of [...inSnapshot, ...cells]) {
     if (column < first) continue;
-    marks.push(at(xOf(column), top, logTile(entry.zxid, state, tile).marks));
+    const piece = logTile(entry.zxid, state, { ...tile, inSnapshot: inSnapshot.has(column) });
+    marks.push(at(xOf(column), top, piece.marks));
   }
 
   const mode = modePiece(row, tile.height);

@@ -1,4 +1,5 @@
-// Places the servers of a card: in a ring, on both sides of a partition, or by site.
+// Places the servers of a card: in a ring, on both sides of a partition, or by site. They are
+// in the order of the stage, from left to right and then from top to bottom.
 import { serverHost } from "../../src/engine/model/hosts";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import type { ServerFrame } from "../../src/engine/types";
@@ -37,31 +38,44 @@ function inRing(servers: readonly ServerFrame[]): ServerLayout {
   const isSmall = servers.length <= 3;
   const radius = isSmall ? { x: 56, y: 48 } : { x: 62, y: 50 };
   const middle = CENTER.y + (isSmall ? 13 : 6);
+  const corners = servers
+    .map((_, index): Point => {
+      const angle = (2 * Math.PI * index) / servers.length;
+      const x = Math.round(CENTER.x + radius.x * Math.sin(angle));
+      return { x, y: middle - radius.y * Math.cos(angle) };
+    })
+    .sort((a, b) => a.x - b.x || a.y - b.y);
   const places = servers.map((server, index): Place => {
-    const angle = (2 * Math.PI * index) / servers.length;
-    const x = CENTER.x + radius.x * Math.sin(angle);
-    const y = middle - radius.y * Math.cos(angle);
+    const { x, y } = corners[index] ?? CENTER;
     return { server, x, y, notes: x < CENTER.x - 1 ? "left" : "right" };
   });
   return { places, size: isSmall ? 46 : 37, sites: [], boundaries: [] };
 }
 
-/** Each side has its leader next to the boundary, and the other servers behind it. */
+/** On each side, the leader has a column of its own, between those of the servers around it. */
 function onTwoSides(sides: readonly Group[]): ServerLayout {
-  const places = sides.flatMap(({ members }, index): Place[] => {
-    const outward = index === 0 ? -1 : 1;
-    const front = members.find(({ up }) => up?.role === "Leading") ?? members[0];
-    const behind = members.filter((server) => server !== front);
-    const y = CENTER.y - 8;
-    return members.map((server) => {
-      if (server === front) {
-        const x = CENTER.x + outward * (behind.length > 0 ? 56 : 80);
-        return { server, x, y, notes: "below" };
-      }
-      const pitch = Math.min(76, 132 / behind.length);
-      const row = spread(y, pitch, behind.indexOf(server), behind.length);
-      return { server, x: CENTER.x + outward * 128, y: row, notes: null };
-    });
+  const y = CENTER.y - 8;
+  const places = sides.flatMap(({ members }, side): Place[] => {
+    const leader = members.findIndex(({ up }) => up?.role === "Leading");
+    const nearest = side === 0 ? members.length - 1 : 0;
+    const front = leader < 0 ? nearest : leader;
+    const columns = [
+      members.slice(0, front),
+      members.slice(front, front + 1),
+      members.slice(front + 1),
+    ].filter((column) => column.length > 0);
+
+    const middle = CENTER.x + (side === 0 ? -1 : 1) * (columns.length > 1 ? 92 : 80);
+    return columns.flatMap((column, index) =>
+      column.map((server, row): Place => {
+        const x = spread(middle, columns.length > 2 ? 54 : 72, index, columns.length);
+        if (server === members[front]) return { server, x, y, notes: "below" };
+        // Beside a leader in the middle, the others leave the room for its notes.
+        const center = columns.length > 2 && column.length === 1 ? y - 30 : y;
+        const pitch = Math.min(76, 132 / column.length);
+        return { server, x, y: spread(center, pitch, row, column.length), notes: null };
+      }),
+    );
   });
   return { places, size: 42, sites: [], boundaries: boundaryAt(CENTER.x) };
 }
@@ -69,8 +83,9 @@ function onTwoSides(sides: readonly Group[]): ServerLayout {
 /** A boundary stands between two columns if none of their servers are on the same side. */
 function inColumns(groups: readonly Group[], sides: readonly Group[]): ServerLayout {
   const shares = (a: Group, b: Group): boolean => a.members.some((one) => b.members.includes(one));
-  const sideOf = (group: Group): number => sides.findIndex((side) => shares(side, group));
-  const columns = [...groups].sort((a, b) => sideOf(a) - sideOf(b));
+  const seated = sides.flatMap(({ members }) => members);
+  const seatOf = ({ members }: Group): number => seated.findIndex((one) => members.includes(one));
+  const columns = [...groups].sort((a, b) => seatOf(a) - seatOf(b));
   const pitch = COVER.width / columns.length;
 
   // A site's name stands below its servers.
