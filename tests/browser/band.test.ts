@@ -5,6 +5,7 @@ import { expect } from "vitest";
 import { sweepOf } from "../../www/tests/support/part";
 import { Dice } from "../../www/tests/support/wander";
 import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
+import { METRICS } from "../../www/src/stage/ensemble/layout/sizes";
 import { prepare, reach } from "./core";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
@@ -29,12 +30,12 @@ function disagreements(): string[] {
 
   const at = document.querySelector("p[data-at]")?.getAttribute("data-at");
   if (at !== String(picture.moment?.position)) found.push(`the caption is at step ${at}`);
-  picture.servers.forEach(({ sid, up, log }, row) => {
+  for (const { sid, up, log } of picture.servers) {
     expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
     if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `|S${up.vote.leader}`);
     const last = log.at(-1)?.zxid;
-    if (last) expectIn(`[data-row="${row}"]`, `${last.epoch}:${last.counter}`);
-  });
+    if (last?.counter) expectIn(`[data-row=s${sid}]`, `${last.epoch}:${last.counter}`);
+  }
   const committed = picture.ensemble?.last_committed;
   if (committed) expectIn("[data-item=key]", `last commit ${committed.epoch}:${committed.counter}`);
 
@@ -42,7 +43,10 @@ function disagreements(): string[] {
   const trays = picture.servers.filter(({ up }) => up?.tray);
   const atStep = (difference: string): string => `step ${picture.cursor.position}: ${difference}`;
   if (tally.includes("in its last election")) return found.map(atStep);
-  if (trays.length > 0 !== (tally !== "")) found.push(`the tally is "${tally}"`);
+  const cards = document.querySelectorAll("[data-pane]:not([data-pane=logs], [data-pane=rule])");
+  if (cards.length > 1) found.push(`the band has ${cards.length} cards`);
+  const isLeaderWaiting = trays.some(({ up }) => up?.role === "Leading");
+  if (isLeaderWaiting && cards.length === 0) found.push("the band has no card");
   const tray = trays.find(({ sid }) => new RegExp(`(at|with) S${sid}`).test(tally))?.up?.tray;
   if (tally && !tray) found.push(`no server has the tally ${tally}`);
   if (tray) expectIn("[data-pane=tally]", `has ${tray.have}, needs ${tray.need}`);
@@ -66,6 +70,7 @@ test("on random runs, the stage, the caption and the band agree in every frame",
 }) => {
   const { page, close } = await lab.open({ route: "#/lab", size: LAPTOP });
   await page.locator("[data-row]").first().waitFor();
+  await page.getByRole("button", { name: "Show the rule" }).click();
   await page.evaluate(`window.disagreements = ${String(disagreements)}`);
   const shown = new Set<string>();
   for (const seed of sweepOf({ short: [1, 2], whole: [1, 2, 3] })) {
@@ -129,6 +134,8 @@ async function expectInView(locator: Locator, count = 1): Promise<void> {
 test("a laptop shows the servers, all logs, the tally and its rule together", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
   await opened(page);
+  expect(await page.locator("[data-line]").count()).toBe(0);
+  await page.getByRole("button", { name: "Show the rule" }).click();
   for (const servers of [3, 5]) {
     const setup = [`given servers ${servers}`, "given established", "c1: connect 1", "run for 1s"];
     const runs = [
@@ -141,7 +148,7 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
       await expectInView(page.locator("[data-host^=s]"), servers);
       await expectInView(page.locator("[data-row]"), servers);
       await expectInView(page.locator("[data-pane=tally] > svg"));
-      await expectInView(page.locator(`[data-pane=tally] [data-line="${line}"]`));
+      await expectInView(page.locator(`[data-pane=rule] [data-line="${line}"]`));
     }
   }
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(LAPTOP.height);
@@ -153,20 +160,31 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
     .locator("[data-pane=tally]", { hasText: "Votes for S4 at S4 in its last election" })
     .waitFor();
 
-  // Once the election is over, its winner still shows what decided it.
+  // Once the election is over, its card has gone, and the rule is still open after a reload.
   await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
-  await expectInView(page.locator("[data-pane]"));
   await page.locator("[data-host=s4]").click();
-  const comparison = page.locator("[data-pane=comparison]", { hasText: "in its last election" });
-  await comparison.getByText("the server id differs").waitFor();
+  await expectInView(page.locator("[data-pane]:not([data-pane=rule])"));
+  await page.reload();
+  await page.getByRole("button", { name: "Hide the rule" }).waitFor();
+  await close();
+});
 
-  // S5 rejoins although its own vote ranks higher, so that vote explains nothing.
-  await page.evaluate(async () => {
-    await window.zablab.lab.edits.act("start 5");
-    await window.zablab.lab.player.runUntilQuiet();
-  });
-  await page.locator("[data-host=s5]").click();
-  await expectInView(page.locator("[data-pane]"));
+test("on a laptop, a partition leaves the servers large, and the inspector leaves them in place", async ({
+  lab,
+}) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
+  await opened(page);
+  await prepare(page, freePlayScript({ servers: 3, clients: 2 }), "isolate 3", "advance 1s");
+  const server = page.locator("button[data-host=s1]");
+  await page.getByText("2 of 3 servers here").waitFor();
+  // The button is as large as the timer ring around the piece.
+  const box = await server.boundingBox();
+  expect(box?.width).toBeGreaterThanOrEqual(METRICS.medium.zone);
+
+  await page.getByRole("button", { name: "Inspect" }).click();
+  await page.getByRole("tab", { name: "Events" }).waitFor();
+  expect(await page.locator("[data-band]").count()).toBe(0);
+  expect(await server.boundingBox()).toEqual(box);
   await close();
 });
 

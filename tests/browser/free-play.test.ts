@@ -54,7 +54,7 @@ test("free play opens calm, suggests what to try, and rests after each action", 
   expect(end.at_us - start.at_us).toBeLessThan(10e6);
 
   await chooseScenario(page, "Leader election");
-  await page.locator("[data-pane=tally]").waitFor();
+  await page.locator("[data-pane=tally], [data-pane=comparison]").waitFor();
   await close();
 });
 

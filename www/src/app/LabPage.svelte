@@ -11,6 +11,7 @@
   import { Lab } from "../engine/model/lab.svelte";
   import { keepRun } from "../engine/model/storage/restore-after-reload.svelte";
   import { whatIfOf } from "../engine/model/reruns/what-if.svelte";
+  import { type Arrangement, ARRANGEMENTS } from "../stage/ensemble/layout/types";
   import { takeWaitingFiles } from "../ui/file-drop.svelte";
   import Lazy from "../ui/Lazy.svelte";
   import LazyComponent from "../ui/LazyComponent.svelte";
@@ -51,6 +52,8 @@
   let workbench = $state<Workbench>();
   let dropZone = $state<DropZone>();
   let hasFirstRun = $state(false);
+  /** The arrangement that a link has asked for, and the run that it has opened. */
+  let linked = $state.raw<{ run: number; arrangement: Arrangement } | null>(null);
 
   const { story, showsStory } = $derived(launcher);
   /** A scenario that is not a story has its text beside the stage. */
@@ -185,7 +188,18 @@
 
   $effect(() => {
     const { linkView } = lab;
-    if (linkView) untrack(() => workspace.showLinkView(linkView));
+    if (!linkView) return;
+    untrack(() => {
+      workspace.showLinkView(linkView);
+      const arrangement = ARRANGEMENTS.find((name) => name === linkView.arrangement);
+      linked = arrangement ? { run: lab.runs, arrangement } : null;
+    });
+  });
+
+  $effect.pre(() => {
+    const look = story && (story.player.look ?? story.text.look);
+    const ofLink = linked?.run === lab.runs ? linked.arrangement : null;
+    workspace.arrangement = look?.arrangement ?? ofLink;
   });
 
   $effect(() => {

@@ -25,6 +25,8 @@ type Saved = {
   /** In rem. */
   inspectorWidth: number;
   inspectorFolded: boolean;
+  /** Show the rule under the evidence of a step. */
+  ruleOpen: boolean;
   /** In rem. */
   consoleHeight: number;
 };
@@ -37,8 +39,9 @@ const DEFAULTS: Saved = {
   everyMessage: false,
   simple: false,
   letters: true,
-  inspectorWidth: 20,
+  inspectorWidth: 22,
   inspectorFolded: true,
+  ruleOpen: false,
   consoleHeight: 12,
 };
 
@@ -85,6 +88,10 @@ export class Settings {
 
   get inspectorFolded(): boolean {
     return this.#saved.inspectorFolded;
+  }
+
+  get ruleOpen(): boolean {
+    return this.#saved.ruleOpen;
   }
 
   get consoleHeight(): number {

@@ -101,6 +101,13 @@
     written = address;
     window.history.replaceState(null, "", address + (query ?? ""));
   });
+
+  function lookCloser(): void {
+    if (!open) return;
+    const { view, arrangement, parts } = open.lesson.shown;
+    const title = cardOf(open.id).title[currentLanguage()];
+    void openInLab(lab, title, { view, arrangement, hasLogs: parts.has("logs") });
+  }
 </script>
 
 <svelte:window {onkeydown} />
@@ -110,7 +117,7 @@
     {settings}
     {open}
     route={open ? routeLink(open.id) : undefined}
-    onlab={() => open && openInLab(lab, cardOf(open.id).title[currentLanguage()])}
+    onlab={lookCloser}
   />
   <main class="flex-column">
     <RequestError {lab} />

@@ -4,6 +4,10 @@ import { onDestroy } from "svelte";
 import { t } from "../../i18n/t.svelte";
 import type { Lab } from "../../engine/model/lab.svelte";
 import { linkQuery } from "../../engine/model/storage/share-link-query";
+import type { Arrangement } from "../../stage/ensemble/layout/types";
+
+/** The most servers that the stage lines up by default. */
+const LINE_UP_MAX = 5;
 
 /** Ties a simulator to the component that is initializing. Call it after the component's `onDestroy`. */
 export function ownLab(lab: Lab, isReduced: () => boolean): void {
@@ -20,7 +24,18 @@ export function ownLab(lab: Lab, isReduced: () => boolean): void {
   });
 }
 
-export async function openInLab(lab: Lab, title: string): Promise<void> {
+/** The picture of a screen. Without an arrangement, it has the stage's default. */
+type Look = { view: string; arrangement?: Arrangement | undefined; hasLogs: boolean };
+
+/** Opens the run in the lab, with the same view and arrangement. */
+export async function openInLab(
+  lab: Lab,
+  title: string,
+  { view, arrangement, hasLogs }: Look = { view: "servers", hasLogs: true },
+): Promise<void> {
+  const fitsLineUp = hasLogs && (lab.picture?.servers.length ?? 0) <= LINE_UP_MAX;
+  const isLineUp = arrangement ? arrangement === "line-up" : fitsLineUp;
+  const shown = { view, detail: "", ...(isLineUp && { arrangement: "line-up" }) };
   const link = await lab.queries.exportAs("zlab");
-  if (link) window.location.hash = link.text + linkQuery(title, { view: "servers", detail: "" });
+  if (link) window.location.hash = link.text + linkQuery(title, shown);
 }

@@ -1,21 +1,23 @@
-<!-- The band under the stage: the aligned logs, and the evidence for the step. It fills its parent. -->
+<!-- The evidence beside or under the stage: the logs, one card for the step, and its rule on request.
+  It fills its parent. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
   import type { Host } from "../../engine/types";
   import type { LabView } from "../../engine/model/api";
+  import { statedEnding } from "../../i18n/ending";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import type { IconName } from "../../ui/icons";
   import { measure, UNMEASURED } from "../../ui/measure";
   import { followCards } from "./band-content.svelte";
   import BandCalls from "./BandCalls.svelte";
   import BandLogs from "./BandLogs.svelte";
   import { visiblePart } from "./evidence";
   import EvidenceCard from "./EvidenceCard.svelte";
-  import { arrangePanes, type Pane } from "./panes";
+  import { arrangePanes, PADDING } from "./panes";
   import { LOW_HEIGHT } from "./size";
   import { asksForCalls, type Spotlight } from "./spotlight";
+  import StepRule from "./StepRule.svelte";
 
   type Props = {
     lab: LabView;
@@ -23,6 +25,9 @@
     spotlight?: Spotlight | null;
     /** False beside a view that shows the logs itself. */
     hasLogs?: boolean;
+    isRuleOpen?: boolean;
+    /** False if the parent has the button that opens the rule. */
+    hasRuleButton?: boolean;
     /** Enlarges the band, for a projector. */
     zoom?: number;
     /** The causes of the run's ending, which are its evidence. */
@@ -34,92 +39,110 @@
     viewpoint = null,
     spotlight = null,
     hasLogs = true,
+    isRuleOpen = $bindable(false),
+    hasRuleButton = true,
     zoom = 1,
     causes,
     onentry,
   }: Props = $props();
 
-  const ICONS: Record<Pane, IconName> = {
-    logs: "list",
-    tally: "check",
-    comparison: "compare",
-    deadline: "clock",
-    rule: "book",
-    causes: "help",
-    calls: "bell",
-  };
+  const ICONS = { logs: "list", evidence: "check" } as const;
 
   let size = $state.raw(UNMEASURED);
-  let chosen = $state<Pane | null>(null);
+  /** The pane that the user has asked for, if only one fits. */
+  let chosen = $state<keyof typeof ICONS | null>(null);
 
-  const isLow = $derived(size.height / zoom <= LOW_HEIGHT + 1);
-  const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
-  const showsLogs = $derived(hasLogs && !isLow && !isPaxos);
+  /** A text that asks for the rule opens it, without changing the user's setting. */
+  let isRuleAsked = $derived(spotlight?.evidence?.kind === "rule");
+  const showsRule = $derived(isRuleOpen || isRuleAsked);
+
   const cards = followCards(() => ({
     lab,
     viewpoint,
-    needsCard: !showsLogs,
+    needsCard: showsRule,
     chosen: spotlight?.evidence ?? null,
   }));
-  const offered = $derived(
-    [
-      ...cards.current.slice(0, causes ? 1 : 2).map(({ kind }) => kind),
-      ...(causes ? ["causes"] : []),
-    ].join(),
-  );
-  const { places, choices } = $derived.by(() => {
-    const evidence = offered.split(",").filter(Boolean) as Pane[];
-    const space = { width: size.width / zoom, height: size.height / zoom };
-    const namesEntries = Boolean(spotlight?.zxids.length);
-    if (asksForCalls(spotlight) && !viewpoint)
-      return arrangePanes(["calls"], showsLogs && namesEntries, chosen, space, namesEntries);
-    return arrangePanes(evidence, showsLogs, chosen, space, namesEntries);
+  const card = $derived(cards.current.find(({ kind }) => kind !== "rule"));
+  const rule = $derived(cards.current[0]?.rule ?? null);
+  const kind = $derived.by(() => {
+    if (asksForCalls(spotlight) && !viewpoint) return "calls";
+    // During an outage, the steps of an election keep their own evidence.
+    const picture = lab.stepPicture;
+    const isStepFirst = card && picture?.hasNews && !statedEnding(picture);
+    return causes && !isStepFirst ? "causes" : card?.kind;
   });
+
+  const servers = $derived(lab.stepPicture?.servers.length ?? 0);
+  const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
+  const { shape, logs, evidence } = $derived.by(() => {
+    const space = { width: size.width / zoom, height: size.height / zoom };
+    const isLow = space.height <= LOW_HEIGHT + 1;
+    return arrangePanes(space, hasLogs && !isLow && !isPaxos ? servers : 0);
+  });
+  const only = $derived(shape === "either" ? (chosen ?? (kind ? "evidence" : "logs")) : null);
   const units = (count: number): string => `calc(${count} * var(--unit))`;
+
+  function toggleRule(): void {
+    isRuleOpen = !showsRule;
+    isRuleAsked = false;
+  }
 </script>
 
 <section
+  class={shape}
   aria-label={t("band.label")}
   data-band
   style:--unit="{zoom / 16}rem"
+  style:--padding={units(PADDING.x)}
   {@attach measure((measured) => (size = measured))}
 >
-  {#each size.width > 0 ? places : [] as { pane, box, isDivided } (pane)}
-    {@const card = cards.current.find(({ kind }) => kind === pane)}
+  {#if logs && only !== "evidence" && lab.stepPicture}
     <div
-      class="pane"
-      class:divided={isDivided}
-      data-pane={pane}
-      style:left={units(box.x)}
-      style:top={units(box.y)}
-      style:width={units(box.width)}
-      style:height={units(box.height)}
+      class="logs"
+      data-pane="logs"
+      style:width={units(logs.width)}
+      style:height={units(logs.height)}
     >
-      {#if card}
-        <EvidenceCard {lab} {card} {viewpoint} space={box} />
-      {:else if pane === "calls" && spotlight}
-        <BandCalls {lab} {spotlight} />
-      {:else if pane === "causes"}
-        {@render causes?.()}
-      {:else if lab.stepPicture && !isLow && !isPaxos}
-        <BandLogs
-          {lab}
-          picture={visiblePart(lab.stepPicture, viewpoint)}
-          space={box}
-          subject={spotlight}
-          {onentry}
-        />
+      <BandLogs
+        {lab}
+        picture={visiblePart(lab.stepPicture, viewpoint)}
+        space={logs}
+        isUpright={logs.isUpright}
+        subject={spotlight}
+        {onentry}
+      />
+    </div>
+  {/if}
+  {#if size.width > 0 && only !== "logs"}
+    <div class="evidence">
+      <div class="card flex-column" data-pane={kind} style:max-width={units(evidence.width)}>
+        {#if kind === "calls" && spotlight}
+          <div class="flex-column" style:height={units(evidence.height)}>
+            <BandCalls {lab} {spotlight} />
+          </div>
+        {:else if kind === "causes"}
+          {@render causes?.()}
+        {:else if card}
+          <EvidenceCard {lab} {card} {viewpoint} space={evidence} />
+        {:else if !lab.futureHidden}
+          <p class="muted">{t("band.empty")}</p>
+        {/if}
+      </div>
+      {#if !lab.futureHidden}
+        <div class="rule">
+          <StepRule {rule} isOpen={showsRule} ontoggle={hasRuleButton ? toggleRule : null} />
+        </div>
       {/if}
     </div>
-  {/each}
-  {#if choices.length > 0 && !isLow}
+  {/if}
+  {#if only}
     <div class="choices">
-      {#each choices as pane (pane)}
+      {#each ["logs", "evidence"] as const as pane (pane)}
         <button
           class="button quiet icon"
           aria-label={t(`band.show.${pane}`)}
           title={t(`band.show.${pane}`)}
-          aria-pressed={places.some((place) => place.pane === pane)}
+          aria-pressed={pane === only}
           onclick={() => (chosen = pane)}
         >
           <Icon name={ICONS[pane]} size={16} />
@@ -132,6 +155,7 @@
 <style>
   section {
     position: relative;
+    display: flex;
     width: 100%;
     height: 100%;
     background: var(--surface);
@@ -141,18 +165,66 @@
     contain: strict;
   }
 
-  .pane {
-    position: absolute;
-    display: flex;
-    flex-direction: column;
+  .logs {
+    flex: none;
+    margin: calc(6 * var(--unit)) var(--padding);
     contain: size layout;
   }
 
-  .divided::before {
-    position: absolute;
-    inset: 0.25rem auto 0.25rem -0.75rem;
+  .evidence {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    padding: calc(6 * var(--unit)) var(--padding);
+    overflow: hidden auto;
+    overscroll-behavior: contain;
+    scrollbar-width: thin;
+    contain: size layout;
+  }
+
+  .row .logs + .evidence {
     border-left: 1px solid var(--hair);
-    content: "";
+  }
+
+  /* The rule stands beside the card if both fit. */
+  .row .evidence {
+    display: flex;
+    flex-wrap: wrap;
+    align-content: start;
+    column-gap: var(--padding);
+  }
+
+  .row .evidence > * {
+    flex: 1 1 22em;
+    min-width: 0;
+  }
+
+  .either .evidence {
+    margin-right: 2.75rem;
+    padding-right: 0;
+  }
+
+  .column {
+    --heading-size: 1.15em;
+    --heading-gap: 0.5em;
+    flex-direction: column;
+  }
+
+  .column .logs {
+    margin-top: calc(14 * var(--unit));
+  }
+
+  .column .evidence {
+    padding-top: calc(12 * var(--unit));
+  }
+
+  .column .logs + .evidence {
+    border-top: 1px solid var(--hair);
+  }
+
+  /* The rule stays in place while the card changes. */
+  .column .card {
+    min-height: calc(92 * var(--unit));
   }
 
   .choices {

@@ -1,9 +1,11 @@
-<!-- The left half of the band: the aligned logs. -->
+<!-- The band's logs, as columns or as rows. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
+  import { serverHost } from "../../engine/model/hosts";
   import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
   import type { Subject } from "../../stage/subject";
+  import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
   import { logsTable } from "../../stage/logs/align-by-zxid";
   import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeCell } from "../../stage/logs/labels";
@@ -12,21 +14,26 @@
   import type { Mark, Size } from "../../stage/pieces/marks";
   import { drawLogs, type Marked } from "./log-rows";
   import LogList from "./LogList.svelte";
+  import { drawUprightLogs } from "./upright-logs";
 
   type Props = {
     lab: LabView;
     picture: Picture;
     space: Size;
+    isUpright: boolean;
     /** The entries that a text names. The others are dimmed. */
     subject?: Subject | null | undefined;
     /** Called for a click on an entry. */
     onentry?: (() => void) | undefined;
   };
-  let { lab, picture, space, subject, onentry }: Props = $props();
+  let { lab, picture, space, isUpright, subject, onentry }: Props = $props();
 
   let hint = $state("");
 
-  const table = $derived(logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture)));
+  const table = $derived(
+    logsTable(serversInSeatOrder(picture), picture.ensemble, repairsOf(lab, picture)),
+  );
+  const hosts = $derived(table.rows.map(({ server }) => serverHost(server.sid)));
   const marked = $derived.by((): Marked => {
     const { ending } = picture;
     if (!ending?.breaks_guarantee || !ending.record || lab.futureHidden) return null;
@@ -36,15 +43,18 @@
   // Most steps change one row at most.
   const keepers: ((marks: Mark[]) => Mark[])[] = [];
   const groups = $derived.by(() => {
-    const drawn = drawLogs(table, space, marked, subject?.zxids, subject?.focus?.zxids);
+    const drawn = isUpright
+      ? drawUprightLogs(picture, space, marked, subject)
+      : drawLogs(table, space, marked, subject?.zxids, subject?.focus?.zxids);
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 
   function describeTarget({ target }: Event): string {
     const tile = target instanceof Element ? target.closest("[data-topic^=tile]") : null;
     const zxid = tile?.getAttribute("data-topic")?.split(" ")[1];
-    const row = table.rows[Number(tile?.closest("[data-row]")?.getAttribute("data-row"))];
-    const cell = [...(row?.cells.values() ?? [])].find(
+    const row =
+      table.rows[hosts.indexOf(tile?.closest("[data-row]")?.getAttribute("data-row") ?? "")];
+    const cell = [...(row?.cells.values() ?? []), ...(row?.inSnapshot.values() ?? [])].find(
       ({ entry }) => formatZxid(entry.zxid) === zxid,
     );
     return row && cell ? describeCell(row, cell) : "";
@@ -60,7 +70,7 @@
 >
   <svg viewBox="0 0 {space.width} {space.height}" aria-hidden="true">
     {#each groups as marks, index (index)}
-      <g data-row={index > 0 ? index - 1 : undefined}><Marks {marks} /></g>
+      <g data-row={hosts[index - 1]}><Marks {marks} /></g>
     {/each}
   </svg>
   <LogList {lab} {picture} />

@@ -1,4 +1,4 @@
-// Follows a run, and holds the cards that the band shows for it.
+// Follows a run, and holds the cards for its step, the most important first.
 import type { Host, Sid } from "../../engine/types";
 import { captionItems } from "../../i18n/caption";
 import { t } from "../../i18n/t.svelte";
@@ -19,7 +19,7 @@ import { electionsAt } from "./last-election";
 export type BandSource = {
   lab: LabView;
   viewpoint: Host | null;
-  /** True if the band has nothing but evidence, so that it falls back to the last rule that ran. */
+  /** Whether a step without evidence gets the last rule that ran. */
   needsCard: boolean;
   /** Replaces the evidence for the step, until the user selects something. */
   chosen: ChosenEvidence | null;
@@ -37,8 +37,7 @@ const deadlineCard = (kind: Deadline["kind"]): Card => ({
   kind: "deadline",
   title: t("stage.deadline.title"),
   note: "",
-  rows: [],
-  rule: t(`band.deadline.${kind}`),
+  rule: { is: "sentence", text: t(`band.deadline.${kind}`) },
 });
 
 /** Call it while a component initializes. */
@@ -66,11 +65,7 @@ export function followCards(source: () => BandSource): { readonly current: Card[
     }
 
     const decided = electionCards(lab, context, justDecided(lab, picture));
-    const found = decided.length > 0 ? decided : cardsAt(context);
-    // A deadline that runs out decides more than a line that has already run.
-    if (deadline) found.splice(found.filter((one) => one.kind !== "rule").length, 0, deadline);
-    if (found.length === 0 && selection?.kind === "server")
-      found.push(...electionCards(lab, context, selection.sid));
+    const found = decided.length > 0 ? decided : cardsAt(context, deadline);
     const fallback = needsCard && found.length === 0 ? lastRuleCard(context) : null;
     return keep(fallback ? [fallback] : found);
   });

@@ -36,8 +36,9 @@ export function electionCards(lab: LabView, context: Context, sid: Sid | undefin
   const cards = decisionAt(lab, context, position, sid);
   // A server that has joined an established leader did not decide by its own tally.
   const leader = picture.servers.find((server) => server.sid === sid)?.up?.leader;
-  if (cards[0]?.tally?.progress.candidate !== leader) return [];
-  return cards.map((card) => ({ ...card, note: t("band.lastElection") }));
+  const card = cards.find(({ tally }) => tally);
+  if (!card || card.tally?.progress.candidate !== leader) return [];
+  return [{ ...card, note: t("band.lastElection") }];
 }
 
 function latestCard(lab: LabView, context: Context, { kind, server }: ChosenEvidence): Card[] {

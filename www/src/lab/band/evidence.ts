@@ -17,10 +17,16 @@ import { ownPicture } from "../../stage/ensemble/see-as-host";
 import { type Counted, countedIn } from "../../stage/pieces/slot";
 import type { Hit } from "../rules/executed-lines";
 import { latestExecution } from "../rules/latest-execution";
-import { type LineId, listingOf } from "../rules/listings";
-import { excerpt, type Row, rowsOf } from "../rules/rows";
+import { type LineId, listingOf, type ListingName } from "../rules/listings";
+import { type Row, rowsOf } from "../rules/rows";
 import { listingsIn } from "../rules/rule-at-step";
 
+/** The event handlers of a listing that a step concerns, or a sentence if no listing has the rule. */
+export type Rule =
+  | { is: "listing"; title: string; note: string; rows: Row[] }
+  | { is: "sentence"; text: string };
+
+/** A card of the kind `rule` has nothing but its rule. */
 export type Card = {
   kind: "tally" | "comparison" | "rule" | "deadline";
   title: string;
@@ -28,13 +34,7 @@ export type Card = {
   note: string;
   tally?: Tally;
   comparison?: Comparison;
-  /** The name of the listing, if the title is not that name. */
-  ruleTitle?: string;
-  rows: Row[];
-  /** `rows` with the lines around them, for a wide card. */
-  surroundings?: Row[];
-  /** The rule in words, if no listing has it. */
-  rule?: string;
+  rule: Rule | null;
 };
 
 export type Context = {
@@ -48,17 +48,14 @@ export type Context = {
   viewpoint: Host | null;
 };
 
-/** The condition that each kind of tally decides, and what follows from it. */
-const QUORUM_LINES: Record<Counted, [LineId, ...LineId[]]> = {
-  votes: ["vote.quorum", "vote.decide"],
-  reports: ["epoch.quorum", "epoch.choose"],
-  promises: ["epoch.accepted", "epoch.current"],
-  synced: ["epoch.serve"],
-  acks: ["commit.quorum", "commit.commit"],
+/** The condition that each kind of tally decides. */
+const QUORUM_LINES: Record<Counted, LineId> = {
+  votes: "vote.quorum",
+  reports: "epoch.quorum",
+  promises: "epoch.accepted",
+  synced: "epoch.serve",
+  acks: "commit.quorum",
 };
-/** More rows do not fit into a card if they wrap, and if they do not. */
-const ROWS_MAX = 3;
-const UNWRAPPED_ROWS_MAX = 6;
 
 export const visiblePart = (picture: Picture, viewpoint: Host | null): Picture =>
   viewpoint ? ownPicture(picture, viewpoint) : picture;
@@ -76,37 +73,53 @@ function outcomeOf(tally: Tally, line: LineId, hits: readonly Hit[], picture: Pi
   return hasFailed ? [{ line, failed: true }] : [];
 }
 
-function tallyCard(tally: Tally, { frames, picture, bugs }: Context): Card {
-  // A voter may have changed its vote since.
-  const note = tally.others.length > 0 ? t("band.heard", { server: `S${tally.sid}` }) : "";
-  const card: Card = { kind: "tally", title: tally.title, note, tally, rows: [] };
+/** Keeps every handler that has a current line, whole. */
+function listingRule(name: ListingName, rows: readonly Row[], note = ""): Rule {
+  const handlers = rows.filter(({ current }) => current).map(({ handler }) => handler);
+  const shown = rows.filter(({ handler }) => handlers.length === 0 || handlers.includes(handler));
+  return { is: "listing", title: t(`rules.title.${name}`), note, rows: shown };
+}
+
+function tallyRule(tally: Tally, { frames, picture, bugs }: Context): Rule | null {
   const counted = countedIn(tally.progress);
-  if (picture.servers.some(({ paxos }) => paxos))
-    return { ...card, rule: t(counted === "acks" ? "band.paxos.accept" : "band.paxos.prepare") };
-  const name = listingOf(QUORUM_LINES[counted][0]);
-  if (!listingsIn(picture).includes(name)) return card;
+  if (picture.servers.some(({ paxos }) => paxos)) {
+    const text = t(counted === "acks" ? "band.paxos.accept" : "band.paxos.prepare");
+    return { is: "sentence", text };
+  }
+  const line = QUORUM_LINES[counted];
+  const name = listingOf(line);
+  if (!listingsIn(picture).includes(name)) return null;
 
   const { position } = picture.frame;
   const hits = latestExecution(frames, position, [name], serverHost(tally.sid))?.hits ?? [];
-  const lines = QUORUM_LINES[counted];
-  const rows = rowsOf(name, outcomeOf(tally, lines[0], hits, picture), bugs)
-    .filter(({ id }) => lines.includes(id))
-    .map((row) => ({ ...row, current: row.id === lines[0] }));
-  return { ...card, ruleTitle: t(`rules.title.${name}`), rows };
+  const rows = rowsOf(name, outcomeOf(tally, line, hits, picture), bugs);
+  // The tally does not say which of the other lines have run.
+  const marked = rows.map((row) =>
+    row.id === line ? { ...row, current: true } : { ...row, mark: undefined },
+  );
+  return listingRule(name, marked);
 }
+
+function tallyCard(tally: Tally, context: Context): Card {
+  // A voter may have changed its vote since.
+  const note = tally.others.length > 0 ? t("band.heard", { server: `S${tally.sid}` }) : "";
+  return { kind: "tally", title: tally.title, note, tally, rule: tallyRule(tally, context) };
+}
+
+const isComparedIn = ({ compared }: Frame, { sid }: Comparison): boolean =>
+  compared?.some((one) => one.sid === sid) ?? false;
 
 function comparisonCard(comparison: Comparison, frame: Frame, { picture, bugs }: Context): Card {
   const { sid, field, kind, age_us } = comparison;
-  const isEarlier = kind === "switched" && !frame.compared?.some((one) => one.sid === sid);
+  const isEarlier = kind === "switched" && !isComparedIn(frame, comparison);
   const age = age_us === undefined ? "" : t("stage.compare.age", { time: formatAge(age_us) });
-  const hasListing = listingsIn(picture).includes("compare");
-  const rows = hasListing ? rowsOf("compare", [{ line: `compare.${field}` }], bugs) : [];
+  const rows = rowsOf("compare", [{ line: `compare.${field}` }], bugs);
   return {
     kind: "comparison",
     title: t("stage.compare.title", { server: `S${sid}` }),
     note: isEarlier ? t("band.earlier") : age,
     comparison,
-    rows: rows.filter(({ current }) => current),
+    rule: listingsIn(picture).includes("compare") ? listingRule("compare", rows) : null,
   };
 }
 
@@ -117,19 +130,12 @@ function ruleCard(context: Context, first: number, last: number, host?: Host): C
   if (!execution) return null;
   const names = new Set(execution.hits.map(({ line }) => listingOf(line)));
   for (const name of names) {
-    const all = rowsOf(name, execution.hits, bugs);
-    const rows = excerpt(all, ({ current }) => current);
-    const lastRow = rows.at(-1)?.number;
-    if (lastRow === undefined) continue;
-    const start = Math.max(0, Math.min(lastRow + 1, all.length) - UNWRAPPED_ROWS_MAX);
+    const rows = rowsOf(name, execution.hits, bugs);
+    if (!rows.some(({ current }) => current)) continue;
     const status = execution.position >= context.narrated ? "now" : "earlier";
-    return {
-      kind: "rule",
-      title: t(`rules.title.${name}`),
-      note: t(`rules.status.${status}`, { server: execution.host.toUpperCase() }),
-      rows: rows.slice(-ROWS_MAX),
-      surroundings: all.slice(start, start + UNWRAPPED_ROWS_MAX),
-    };
+    const note = t(`rules.status.${status}`, { server: execution.host.toUpperCase() });
+    const rule = listingRule(name, rows, note);
+    return { kind: "rule", title: t(`rules.title.${name}`), note, rule };
   }
   return null;
 }
@@ -146,23 +152,28 @@ function captionRuleCard(context: Context): Card | null {
 export const lastRuleCard = (context: Context): Card | null =>
   ruleCard(context, 0, context.picture.frame.position, context.viewpoint ?? undefined);
 
-/** The tally and the comparison of votes at a step. */
+/** The tally and the comparison of votes at a step. A comparison made in the step comes first. */
 export function decisionCards(context: Context): Card[] {
   const { picture, frames, narrated, selection } = context;
   const tally = tallyOf(picture, selection);
   const frame = (picture.hasNews && frames.frameAt(narrated)) || picture.frame;
   const comparison = comparisonOf({ ...picture, frame }, tally);
-  return [
-    ...(tally ? [tallyCard(tally, context)] : []),
-    ...(comparison ? [comparisonCard(comparison, frame, context)] : []),
-  ];
+  const tallies = tally ? [tallyCard(tally, context)] : [];
+  if (!comparison) return tallies;
+
+  const compared = comparisonCard(comparison, frame, context);
+  const isOfStep = picture.hasNews && isComparedIn(frame, comparison);
+  return isOfStep ? [compared, ...tallies] : [...tallies, compared];
 }
 
-/** The evidence for the step of a picture, the most important first. */
-export function cardsAt(context: Context): Card[] {
-  const cards = decisionCards(context);
-  const rule = cards.length < 2 ? captionRuleCard(context) : null;
-  const shownLines = cards.flatMap(({ rows }) => rows.map(({ id }) => id));
-  const isRepeated = rule?.rows.some(({ id, current }) => current && shownLines.includes(id));
-  return rule && !isRepeated ? [...cards, rule] : cards;
+/**
+ * The evidence for the step of a picture, the most important first. `deadline` is the card of the
+ * deadlines that are running out, which is all that changes while nothing happens.
+ */
+export function cardsAt(context: Context, deadline: Card | null): Card[] {
+  const decisions = decisionCards(context);
+  const cards = context.picture.hasNews
+    ? [...decisions, deadline, captionRuleCard(context)]
+    : [deadline, ...decisions];
+  return cards.filter((card) => card !== null);
 }

@@ -1,8 +1,8 @@
-// What the band's logs and its table of Paxos acceptors share: one row per server, under a heading.
+// The frame of the band's logs: one row per server, under a heading.
 import type { ServerFrame } from "../../engine/types";
 import { memoized } from "../../ui/cache";
 import { at, type Mark, type Size } from "../../stage/pieces/marks";
-import { paxosLook, roleOf, type ServerLook, serverPiece } from "../../stage/pieces/server";
+import { roleOf, type ServerLook, serverPiece } from "../../stage/pieces/server";
 import { label, type TextStyle } from "../../stage/pieces/text";
 
 export const HEADING: TextStyle = { size: 13, weight: 750, fill: "text" };
@@ -25,7 +25,6 @@ const head = memoized((name: string, look: ServerLook, observer: boolean, size: 
 
 /** The role and the name of a row's server. The origin is at the left, in the middle of the row. */
 export function rowHead(server: ServerFrame, pitch: number): Mark {
-  const { sid, paxos, observer } = server;
-  const look = paxos ? paxosLook(paxos) : roleOf(server);
-  return head(paxos?.name ?? `S${sid}`, look, observer, Math.min(16, pitch - 4));
+  const { sid, observer } = server;
+  return head(`S${sid}`, roleOf(server), observer, Math.min(16, pitch - 4));
 }

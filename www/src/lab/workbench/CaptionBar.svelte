@@ -90,7 +90,7 @@
   .caption-place {
     position: relative;
     z-index: 3;
-    flex: none;
+    grid-area: caption;
     height: 3.75rem;
   }
 

@@ -1,4 +1,4 @@
-<!-- Holds the inspector: a column in a wide window, an overlay in a narrower one, and a bottom sheet on a phone. -->
+<!-- Holds the inspector: the column beside the stage in a wide window, an overlay in a narrower one, and a bottom sheet on a phone. -->
 <script lang="ts">
   import { tick, untrack } from "svelte";
 
@@ -22,17 +22,13 @@
   let panel = $state<HTMLElement>();
   let inspector = $state<InspectorComponent>();
   let focusRequested = $state(false);
-  let innerWidth = $state(window.innerWidth);
   let innerHeight = $state(window.innerHeight);
 
   // In rem.
-  const MIN_WIDTH = 20;
-  const MIN_STAGE_WIDTH = 30;
   const MIN_HEIGHT = 10;
   const HEADER_AND_TIMELINE_HEIGHT = 8.5;
 
-  const maxWidth = $derived(Math.max(MIN_WIDTH, toRem(innerWidth) - MIN_STAGE_WIDTH));
-  const width = $derived(Math.max(MIN_WIDTH, Math.min(maxWidth, settings.inspectorWidth)));
+  const width = $derived(workspace.panelWidth);
 
   let chosenHeight = $state<number | null>(null);
   const maxHeight = $derived(toRem(innerHeight) - HEADER_AND_TIMELINE_HEIGHT);
@@ -67,7 +63,7 @@
   });
 </script>
 
-<svelte:window bind:innerWidth bind:innerHeight />
+<svelte:window bind:innerHeight />
 
 {#if open}
   <aside
@@ -76,7 +72,7 @@
     class:sheet
     class:overlay={!sheet && !workspace.inspectorDocked}
     aria-label={t("header.inspector")}
-    style:width={sheet ? undefined : `${width}rem`}
+    style:width={sheet ? undefined : `${width.current}rem`}
     style:height={sheet ? `${height}rem` : undefined}
   >
     <Lazy
@@ -88,9 +84,9 @@
           <PanelResizer
             label={t("layout.inspectorWidth")}
             edge="left"
-            size={width}
-            min={MIN_WIDTH}
-            max={maxWidth}
+            size={width.current}
+            min={width.min}
+            max={width.max}
             onresize={(size) => settings.set("inspectorWidth", size)}
             onfold={fold}
           />
@@ -114,7 +110,8 @@
 <style>
   aside {
     position: relative;
-    grid-area: inspector;
+    grid-area: side;
+    min-height: 0;
     border-left: 1px solid var(--hair);
     background: var(--surface);
   }

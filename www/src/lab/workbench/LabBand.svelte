@@ -13,9 +13,11 @@
     lab: LabWith<"player" | "queries">;
     workspace: Workspace;
     viewpoint: Host | null;
+    hasLogs: boolean;
+    hasRuleButton: boolean;
     onentry: () => void;
   };
-  let { lab, workspace, viewpoint, onentry }: Props = $props();
+  let { lab, workspace, viewpoint, hasLogs, hasRuleButton, onentry }: Props = $props();
 
   const search = $derived(causeSearchOf(lab));
   const pending = followEnding(() => search);
@@ -41,7 +43,9 @@
   {lab}
   {viewpoint}
   spotlight={workspace.spotlight}
-  hasLogs={workspace.view !== "logs"}
+  {hasLogs}
+  {hasRuleButton}
+  bind:isRuleOpen={workspace.ruleOpen}
   zoom={workspace.presenting ? PRESENT_ZOOM : 1}
   causes={explanation ? causes : undefined}
   {onentry}

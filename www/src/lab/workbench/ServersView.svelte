@@ -6,7 +6,7 @@
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
-  import type { Corners } from "../../stage/ensemble/layout/types";
+  import type { Arrangement, Corners } from "../../stage/ensemble/layout/types";
   import type { Overlay } from "../../stage/ensemble/scene-items";
   import { COLOR_BUTTONS } from "../../stage/ensemble/layout/sizes";
   import Stage from "../../stage/ensemble/Stage.svelte";
@@ -27,8 +27,9 @@
     overlay: Overlay | undefined;
     /** In rem. */
     corners: Corners;
-    /** True if the band has the logs. */
-    hasBand: boolean;
+    arrangement: Arrangement;
+    /** True if the band has the logs, and the tally with them. */
+    omitsLogs: boolean;
     hasColorButtons: boolean;
     /** Returns false if a pending action consumed the selection. */
     onselect: (selection: Selection) => boolean;
@@ -45,7 +46,8 @@
     focus,
     overlay,
     corners,
-    hasBand,
+    arrangement,
+    omitsLogs,
     hasColorButtons,
     onselect,
     onlog,
@@ -62,11 +64,10 @@
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
   const truncated = $derived(truncatedAt(lab, lab.position));
-  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, hasBand));
+  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, omitsLogs));
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );
-  const arrangement = buffered(() => (picture.servers[0]?.paxos ? "line-up" : "ring"));
   const path = buffered(() => lab.shownPath);
 
   export function describe(): string | undefined {
@@ -89,7 +90,7 @@
     reduced={lab.reducedMotion}
     passing={lab.passing}
     present={workspace.presenting}
-    omitsLogs={hasBand}
+    {omitsLogs}
     {buttons}
     {hidden}
     {truncated}
@@ -97,7 +98,7 @@
     {bugs}
     {focus}
     subject={workspace.spotlight}
-    arrangement={arrangement.current}
+    {arrangement}
     {onselect}
     {onlog}
     onmenu={(selection) => onselect(selection) && actions?.openMenu()}

@@ -1,4 +1,5 @@
-<!-- The board: the stage in one of its views, with the view switch above, and the caption and the band below. -->
+<!-- The board: the stage in one of its views, with the view switch above and the caption below.
+  The band stands beside the stage in a wide window, and else under the caption. -->
 <script lang="ts">
   import { type Snippet, tick } from "svelte";
 
@@ -15,6 +16,7 @@
   import { setLook } from "../../stage/ensemble/export-appearance";
   import type { Corners } from "../../stage/ensemble/layout/types";
   import type { Overlay } from "../../stage/ensemble/scene-items";
+  import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
@@ -47,6 +49,8 @@
     onresize?: ((size: FreePlaySize) => void) | undefined;
     /** Whether the caption suggests what to try next. */
     suggests?: boolean;
+    /** The inspector, if it opens beside the stage. */
+    inspector?: Snippet | undefined;
   };
   let {
     lab,
@@ -60,6 +64,7 @@
     customCaption,
     onresize,
     suggests = false,
+    inspector,
   }: Props = $props();
 
   /** A title that is wider than this, in em, takes two smaller lines. */
@@ -72,6 +77,8 @@
   const WHY_WIDTH = 5.5;
   /** In a narrower board, the buttons beside an ending make it too tall. */
   const ROOMY_CAPTION_WIDTH = 640;
+  /** The band stands beside the stage if that leaves the stage this wide. */
+  const STAGE_WIDTH_BESIDE_BAND = 800;
   const VIEWS_WITH_BAND: readonly StageView[] = ["servers", "logs", "data"];
 
   const panelId = $props.id();
@@ -117,19 +124,42 @@
     return [switchWidth, toolsWidth, hasSizes ? SIZE_WIDTH.wide : 0];
   });
 
-  const isCaptionCramped = $derived(
-    workspace.spotlight !== null && !viewport.phone && board.width < ROOMY_CAPTION_WIDTH,
+  /** A wider inspector does not move the band. */
+  const isBeside = $derived(
+    viewport.wide && board.width - 16 * workspace.panelWidth.min >= STAGE_WIDTH_BESIDE_BAND,
   );
+  const isInspectorBeside = $derived(inspector !== undefined && workspace.inspectorOpen);
+  const isCaptionCramped = $derived.by(() => {
+    const taken = isInspectorBeside && !isBeside ? 16 * workspace.panelWidth.current : 0;
+    const isNarrow = board.width - taken < ROOMY_CAPTION_WIDTH;
+    return workspace.spotlight !== null && !viewport.phone && isNarrow;
+  });
+
+  const arrangement = $derived(workspace.arrangement ?? "ring");
+  /** The line-up and Paxos draw the state of each server and the tallies themselves. */
+  const isSelfContained = $derived(
+    workspace.view === "servers" && (isPaxos || arrangement === "line-up"),
+  );
+  const viewHasLogs = $derived(workspace.view === "logs" || isSelfContained);
+  /** Beside such a stage, the band opens only with the rule. */
+  const hasRuleButton = $derived(isBeside && isSelfContained && !lab.futureHidden);
+  const hasBand = $derived.by(() => {
+    if (isBeside && isSelfContained) return hasRuleButton && workspace.ruleOpen;
+    return VIEWS_WITH_BAND.includes(workspace.view) && workspace.view !== workspace.viewWithoutBand;
+  });
 
   const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
+  /** The height of a band under the caption, or 0. */
   const band = $derived.by(() => {
-    if (!VIEWS_WITH_BAND.includes(workspace.view)) return 0;
-    if (workspace.view === workspace.viewWithoutBand) return 0;
+    if (!hasBand || isBeside) return 0;
     const picture = lab.stepPicture;
     const room = (board.height - HEIGHT_ABOVE_BAND[viewport.phone ? "phone" : "wide"]) / zoom;
-    const isLow = viewport.phone && picture && needsTallStage(picture);
+    const isLow = isSelfContained
+      ? !workspace.ruleOpen
+      : viewport.phone && picture && needsTallStage(picture);
     return bandHeight(picture?.servers ?? [], isLow ? Math.min(room, LOW_HEIGHT) : room);
   });
+  const hasFullBand = $derived(isBeside ? hasBand : band > LOW_HEIGHT);
 
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
@@ -140,11 +170,21 @@
     return new Set(captionOf(lab.stepPicture).hosts);
   });
 
+  const hasLocks = $derived(lab.stepPicture !== null && lab.recording?.record.hasLocks === true);
+
   /** Returns false if a pending action consumed the selection. */
   function select(selection: Selection): boolean {
     if (actions?.pick(selection)) return false;
     lab.select(selection);
     return true;
+  }
+
+  const isRuleShown = $derived(workspace.ruleOpen && !isInspectorBeside);
+
+  /** The rule and the inspector share a column. */
+  function toggleRule(): void {
+    workspace.ruleOpen = !isRuleShown;
+    workspace.inspectorOpen = false;
   }
 
   $effect(() => setLook(lab, { level: workspace.level, viewpoint }));
@@ -191,6 +231,18 @@
   </Lazy>
 {/snippet}
 
+{#snippet evidence()}
+  <LazyComponent
+    load={() => import("./LabBand.svelte")}
+    {lab}
+    {workspace}
+    {viewpoint}
+    hasLogs={!viewHasLogs}
+    hasRuleButton={!hasRuleButton}
+    onentry={onlogs}
+  />
+{/snippet}
+
 <div
   class="frame flex-column"
   class:presenting={workspace.presenting}
@@ -223,7 +275,11 @@
       </h2>
     {/if}
   </div>
-  <div class="board board-frame" {@attach measure((size) => (board = size))}>
+  <div
+    class="board board-frame"
+    class:beside={isBeside}
+    {@attach measure((size) => (board = size))}
+  >
     <div
       bind:this={panel}
       id={panelId}
@@ -247,7 +303,7 @@
             bind:this={servers}
             bind:holder={stageSlot}
             picture={lab.picture ?? lab.stepPicture}
-            hasColorButtons={isPlayable && !workspace.sheetOpen}
+            hasColorButtons={isPlayable && !hasLocks && !workspace.sheetOpen}
             {lab}
             {workspace}
             {actions}
@@ -255,7 +311,8 @@
             {focus}
             {overlay}
             {corners}
-            hasBand={band > LOW_HEIGHT}
+            {arrangement}
+            omitsLogs={hasFullBand && !viewHasLogs}
             onselect={select}
             onlog={onlogs}
           />
@@ -302,10 +359,19 @@
           {@attach measure((size) => (tools = size))}
         >
           {#if workspace.view === "servers"}<ViewpointMenu {lab} {viewpoint} {workspace} />{/if}
+          {#if hasRuleButton}
+            <button class="button quiet" aria-expanded={isRuleShown} onclick={toggleRule}>
+              <Icon name="book" size={16} />{t("view.rule")}
+            </button>
+          {/if}
           <InspectButton bind:this={inspectButton} {workspace} />
         </div>
       {/if}
     </div>
+    {#if isBeside && hasBand && !isInspectorBeside}
+      <div class="band" style:width="{workspace.panelWidth.current}rem">{@render evidence()}</div>
+    {/if}
+    {@render inspector?.()}
     <CaptionBar
       bind:this={caption}
       bind:holder={captionSlot}
@@ -318,15 +384,7 @@
       {customCaption}
     />
     {#if band > 0}
-      <div class="band" style:height={rem(band * zoom)}>
-        <LazyComponent
-          load={() => import("./LabBand.svelte")}
-          {lab}
-          {workspace}
-          {viewpoint}
-          onentry={onlogs}
-        />
-      </div>
+      <div class="band" style:height={rem(band * zoom)}>{@render evidence()}</div>
     {/if}
   </div>
 </div>
@@ -370,9 +428,25 @@
     background: var(--surface);
   }
 
+  .board {
+    display: grid;
+    grid-template:
+      "view side" minmax(0, 1fr)
+      "caption side" auto
+      "band side" auto
+      / minmax(0, 1fr) auto;
+  }
+
+  .beside {
+    grid-template:
+      "view side" minmax(0, 1fr)
+      "caption caption" auto
+      / minmax(0, 1fr) auto;
+  }
+
   .view {
     position: relative;
-    flex: 1;
+    grid-area: view;
     min-height: 0;
     outline: none;
   }
@@ -387,12 +461,19 @@
   }
 
   .band {
-    flex: none;
+    grid-area: band;
     border-top: 1px solid var(--hair);
     background: var(--surface);
     box-sizing: content-box;
     /* New evidence does not repaint the stage. */
     will-change: opacity;
+  }
+
+  .beside .band {
+    grid-area: side;
+    border-top: 0;
+    border-left: 1px solid var(--hair);
+    box-sizing: border-box;
   }
 
   .presenting .corner {

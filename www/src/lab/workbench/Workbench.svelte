@@ -181,6 +181,16 @@
 
 <svelte:window onkeydown={(event) => visible && actions?.handleKey(event, settings.letters)} />
 
+{#snippet inspectorPanel()}
+  <InspectorPanel
+    bind:this={inspector}
+    {lab}
+    {settings}
+    {workspace}
+    onfocuslost={() => (viewport.phone ? header : board)?.focusInspectButton()}
+  />
+{/snippet}
+
 <div class="lab" class:presenting={workspace.presenting}>
   {#if !workspace.presenting}
     <div class="header">
@@ -216,6 +226,7 @@
         {customCaption}
         {onresize}
         {suggests}
+        inspector={workspace.inspectorDocked ? inspectorPanel : undefined}
         onlogs={() => workspace.show(views?.includes("logs") === false ? "details" : "logs")}
       />
       {#if visible && customConsole}
@@ -228,13 +239,7 @@
 
   {@render below?.()}
 
-  <InspectorPanel
-    bind:this={inspector}
-    {lab}
-    {settings}
-    {workspace}
-    onfocuslost={() => (viewport.phone ? header : board)?.focusInspectButton()}
-  />
+  {#if !workspace.inspectorDocked}{@render inspectorPanel()}{/if}
 
   <footer>
     <div class="timeline grid-column" class:custom={customTimeline}>
@@ -275,13 +280,13 @@
   .lab {
     display: grid;
     grid-template:
-      "header header" auto
-      "banner banner" auto
-      "main inspector" minmax(0, 1fr)
-      "below inspector" auto
-      "footer footer" auto
-      "sheet sheet" auto
-      / minmax(0, 1fr) auto;
+      "header" auto
+      "banner" auto
+      "main" minmax(0, 1fr)
+      "below" auto
+      "footer" auto
+      "sheet" auto
+      / minmax(0, 1fr);
     /* In a very low window, the page scrolls. */
     height: max(100dvh, 30rem);
     overflow: clip;

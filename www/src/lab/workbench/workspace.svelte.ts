@@ -1,4 +1,6 @@
 // Which views, panels and dialogs of the lab are open.
+import { innerWidth } from "svelte/reactivity/window";
+
 import type { Host } from "../../engine/types";
 import { DIAGRAM_MODES, type DiagramMode } from "../../stage/diagram/mode";
 import type { Spotlight } from "../band/spotlight";
@@ -7,13 +9,17 @@ import type { Omission } from "../../engine/model/reruns/run-without";
 import type { LinkView } from "../../engine/model/storage/share-link-query";
 import { readText, writeText } from "../../engine/model/storage/browser-storage";
 import type { Level } from "../../stage/ensemble/detail-levels";
+import type { Arrangement } from "../../stage/ensemble/layout/types";
 import type { Settings } from "../../ui/settings.svelte";
-import { viewport } from "../../ui/breakpoints.svelte";
+import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
 import { isTab, type Show, STAGE_VIEWS, type StageView, type Tab } from "../../ui/views";
 
 export type DialogName = "editor" | "open" | "bugs" | "share" | "help" | "without";
 
 const STORAGE_KEY = "zablab.workspace";
+/** In rem. */
+const PANEL_WIDTH_MIN = 20;
+const STAGE_WIDTH_MIN = 30;
 
 export class Workspace {
   view = $state<StageView>("servers");
@@ -21,6 +27,8 @@ export class Workspace {
   tab = $state<Tab>("events");
   /** The host whose beliefs the stage shows. */
   viewpoint = $state<Host | null>(null);
+  /** The arrangement of the story or lesson that the run comes from. */
+  arrangement = $state<Arrangement | null>(null);
   dialog = $state<DialogName | null>(null);
   presenting = $state(false);
   /** What the text of a scenario names at the current step. */
@@ -59,7 +67,8 @@ export class Workspace {
   linkView(view: StageView): LinkView {
     const mode = this.diagramMode === "arrows" ? "" : this.diagramMode;
     const detail = view === "diagram" ? mode : view === "servers" ? this.viewpoint : null;
-    return { view, detail: detail ?? "" };
+    const isLineUp = view === "servers" && this.arrangement === "line-up";
+    return { view, detail: detail ?? "", ...(isLineUp && { arrangement: "line-up" }) };
   }
 
   showLinkView({ view, detail }: LinkView): void {
@@ -78,15 +87,33 @@ export class Workspace {
     this.#settings.set("simple", level === "simple");
   }
 
+  get ruleOpen(): boolean {
+    return this.#settings.ruleOpen;
+  }
+
+  set ruleOpen(open: boolean) {
+    this.#settings.set("ruleOpen", open);
+  }
+
   /** The inspector's tab, if the inspector is in view. */
   get openTab(): Tab | null {
     return this.inspectorOpen ? this.tab : null;
   }
 
-  /** True if the inspector has a column of its own. */
+  /** True if the inspector opens in the column beside the stage. */
   get inspectorDocked(): boolean {
     return viewport.wide && !this.presenting;
   }
+
+  /** The width in rem of the inspector, and of the evidence in the same column. */
+  readonly panelWidth: { current: number; min: number; max: number } = $derived.by(() => {
+    // The size of a rem depends on both.
+    void [this.#settings.textSize, this.presenting];
+    const windowWidth = (innerWidth.current ?? 0) / remInPixels();
+    const max = Math.max(PANEL_WIDTH_MIN, windowWidth - STAGE_WIDTH_MIN);
+    const current = Math.max(PANEL_WIDTH_MIN, Math.min(max, this.#settings.inspectorWidth));
+    return { current, min: PANEL_WIDTH_MIN, max };
+  });
 
   /** True while the diagram shows two runs or branches side by side. */
   get sideBySide(): boolean {

@@ -1,16 +1,23 @@
 // The query of a shared link, which carries what the run does not: `#/lab/z1.…?title=…&view=logs`.
 import { shorten } from "../shorten";
 
-/** `view` names a view of the lab. `detail` is the diagram's mode, or the host whose view is shown. */
-export type LinkView = { view: string; detail: string };
+export type LinkView = {
+  /** Names a view of the lab. */
+  view: string;
+  /** The diagram's mode, or the host whose view is shown. */
+  detail: string;
+  /** Names an arrangement of the servers. */
+  arrangement?: string;
+};
 
 export const LINK_TITLE_MAX = 120;
 
 /** The view comes last, because mail and chat programs may append punctuation to a link. */
-export function linkQuery(title: string, { view, detail }: LinkView): string {
+export function linkQuery(title: string, { view, detail, arrangement }: LinkView): string {
   const name = detail ? `${view}-${detail}` : view;
-  if (title === "" && name === "servers") return "";
-  return `?${new URLSearchParams({ ...(title && { title }), view: name }).toString()}`;
+  if (title === "" && name === "servers" && !arrangement) return "";
+  const fields = { ...(title && { title }), ...(arrangement && { arrangement }), view: name };
+  return `?${new URLSearchParams(fields).toString()}`;
 }
 
 /** The route that adds the run of a link to a lecture or an assignment. */
@@ -22,5 +29,7 @@ export function parseLinkQuery(text: string): { title: string | null; view: Link
   const query = new URLSearchParams(/\/z1\.[\w\s-]*\?(\S*)/.exec(text)?.[1]);
   const [, view, detail = ""] = /^([a-z]+)(?:-(\w+))?/.exec(query.get("view") ?? "") ?? [];
   const title = shorten(query.get("title")?.trim() ?? "", LINK_TITLE_MAX);
-  return { title: title || null, view: view ? { view, detail } : null };
+  const arrangement = query.get("arrangement");
+  const linkView = view ? { view, detail, ...(arrangement && { arrangement }) } : null;
+  return { title: title || null, view: linkView };
 }

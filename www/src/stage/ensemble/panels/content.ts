@@ -87,20 +87,27 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
   };
 }
 
-/** The tally of the selected server, else of the step's election, leader or subject. */
+/**
+ * The tally of the selected server, else of the step's election, leader or hosts. While a leader
+ * serves, a server that is still LOOKING has nothing to do with the steps of the others.
+ */
 export function tallyOf(
   { servers, moment }: Pick<Shown, "servers" | "moment">,
   selection: Selection,
 ): Tally | null {
   const subject = servers.find(({ sid }) => serverHost(sid) === moment?.narration[0]?.host);
   const leaders = servers.filter(({ up }) => up?.role === "Leading");
+  const named = Object.values(moment?.narration[0]?.args ?? {}).flatMap((arg) =>
+    "hosts" in arg ? arg.hosts : [],
+  );
   const candidates = [
     selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined,
     subject?.up?.role === "Looking" ? subject : undefined,
     leaders.find((leader) => leader === subject || leader.sid === subject?.up?.leader),
     ...leaders,
     subject,
-    ...servers,
+    ...servers.filter(({ sid }) => named.includes(serverHost(sid))),
+    ...(leaders.some(({ up }) => up?.serving) ? [] : servers),
   ];
   for (const server of candidates) {
     const tally = tallyAt(server, servers);

@@ -1,0 +1,85 @@
+// The band's logs as columns under their servers, as the line-up draws them.
+import type { ServerFrame } from "../../engine/types";
+import type { Picture } from "../../engine/model/picture/picture";
+import { t } from "../../i18n/t.svelte";
+import { topicBoxes } from "../../stage/ensemble/hit-test";
+import { ROW_GAP } from "../../stage/ensemble/layout/line-up";
+import { METRICS } from "../../stage/ensemble/layout/sizes";
+import { tileKey } from "../../stage/ensemble/legend-strip";
+import { shownLogs } from "../../stage/ensemble/log-positions";
+import { drawLog, logRows, shownPositions } from "../../stage/ensemble/log-rows";
+import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
+import { at, type Mark, type Size } from "../../stage/pieces/marks";
+import { box } from "../../stage/pieces/outlines";
+import { roleOf, serverPiece } from "../../stage/pieces/server";
+import { label } from "../../stage/pieces/text";
+import type { Subject } from "../../stage/subject";
+import type { Marked } from "./log-rows";
+import { HEADING } from "./rows";
+
+const SERVERS_MAX = 5;
+const LEAST_COLUMN_WIDTH = 56;
+const ROWS = 4;
+const PIECE = 30;
+/** The center of the pieces, and the top of the logs. */
+const PIECES_Y = 48;
+const LOGS_Y = 68;
+const KEY_HEIGHT = 26;
+const TILES = { ...METRICS.large, font: 13 };
+const ROW_PITCH = TILES.tile + ROW_GAP;
+
+export const UPRIGHT_HEIGHT = LOGS_Y + ROWS * ROW_PITCH + KEY_HEIGHT;
+
+export const uprightFits = (servers: number, { width, height }: Size): boolean =>
+  servers <= SERVERS_MAX && width >= servers * LEAST_COLUMN_WIDTH && height >= UPRIGHT_HEIGHT;
+
+function head(server: ServerFrame): Mark[] {
+  const { sid, observer, paused } = server;
+  return serverPiece({ id: sid, look: roleOf(server), size: PIECE, observer, paused }).marks;
+}
+
+function harmMarks(log: readonly Mark[], { sid }: ServerFrame, marked: Marked): Mark[] {
+  if (!marked?.servers.includes(sid)) return [];
+  return topicBoxes(log, { x: 0, y: 0 })
+    .filter(({ topic }) => topic.startsWith(`tile ${marked.zxid} `))
+    .map(({ box: { x, y, width, height } }) => ({
+      d: box(x - 1, y - 1, width + 2, height + 2, 7),
+      stroke: "danger",
+      width: 3,
+    }));
+}
+
+/** The heading and the key, and then one group of marks per server. */
+export function drawUprightLogs(
+  picture: Picture,
+  space: Size,
+  marked: Marked,
+  subject: Subject | null = null,
+): Mark[][] {
+  const servers = shownLogs({ ...picture, servers: serversInSeatOrder(picture) });
+  const width = space.width / servers.length;
+
+  const named = [...(marked ? [marked.zxid] : []), ...(subject?.zxids ?? [])];
+  const end = Math.max(1, ...servers.map(({ log, log_index }) => log_index + log.length));
+  const positions = shownPositions(
+    servers,
+    named,
+    { width, height: ROWS * ROW_PITCH },
+    TILES,
+  ).filter((position) => position < end);
+  const slot = { width, height: positions.length * ROW_PITCH };
+
+  const columns = servers.map((server, index): Mark[] => {
+    const rows = logRows(server, positions, subject?.focus?.zxids ?? []);
+    const log = drawLog(rows, slot, TILES, true);
+    return [
+      at(index * width, 0, [
+        at(width / 2, PIECES_Y, head(server)),
+        at(0, LOGS_Y, [...log, ...harmMarks(log, server, marked)]),
+      ]),
+    ];
+  });
+  const topics = topicBoxes(columns.flat(), { x: 0, y: 0 }).map(({ topic }) => topic);
+  const key = at(4, UPRIGHT_HEIGHT - KEY_HEIGHT / 2 + 3, tileKey(topics, space.width).marks);
+  return [[label(t("view.logs"), 0, 10, { ...HEADING, size: 15 }), key], ...columns];
+}
