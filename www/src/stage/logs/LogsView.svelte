@@ -9,6 +9,7 @@
   import type { FlightNow, Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { litHosts } from "../dimming";
+  import { serversInSeatOrder } from "../ensemble/seat-order";
   import { namedFlights } from "../named-flights";
   import Marks from "../pieces/Marks.svelte";
   import { NO_SUBJECT, type Subject } from "../subject";
@@ -59,7 +60,7 @@
     return null;
   });
 
-  const servers = $derived(lab.stepPicture?.servers ?? []);
+  const servers = $derived(lab.stepPicture ? serversInSeatOrder(lab.stepPicture) : []);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
   const whole = $derived(
     logsTable(servers, lab.stepPicture?.ensemble ?? null, repairsOf(lab, lab.stepPicture)),
