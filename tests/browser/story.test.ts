@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { addressOf } from "../../www/src/teach/playlist/playlist-format";
+import { runUntil } from "./clock";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES, waitFor } from "./harness";
 import { saved } from "./reader";
@@ -15,12 +16,56 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const reached = (page: Page, mark: string) => page.locator(`[data-moment=${mark}]`).waitFor();
 const pictureBox = (page: Page) => page.locator("[data-story-picture]").boundingBox();
 const position = (page: Page) => page.evaluate(() => window.zablab.lab.position);
+const caption = (page: Page) => page.locator("[data-story] [data-caption]");
+
+async function watchTo(page: Page, mark: string): Promise<void> {
+  await runUntil(page, () => page.locator(`[data-moment=${mark}]`).isVisible());
+}
+
+test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ lab }) => {
+  const size = { width: 320, height: 568 };
+  const { page, close } = await lab.open({ route: `${TOUR}/sessions`, size });
+  await reached(page, "sessions");
+  const box = await pictureBox(page);
+  await button(page, "Next").click();
+  await button(page, "Pause").click();
+  expect(await page.locator("[data-moment]").count()).toBe(0);
+  expect(await pictureBox(page)).toEqual(box);
+
+  await page.locator("[data-scrubber]").press("End");
+  await reached(page, "proposed");
+  await page.locator("[data-scrubber]").press("ArrowLeft");
+  expect(await caption(page).innerText()).toBe("S3 sends a PROPOSAL to both followers.");
+  await page.locator("[data-message]").first().waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(size.width);
+
+  await button(page, "Play").click();
+  await watchTo(page, "proposed");
+  await button(page, "Replay").click();
+  await button(page, "Skip").click();
+  await reached(page, "proposed");
+  await close();
+});
+
+test("with reduced motion, a screen reader hears the captions of the stills", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: `${TOUR}/crashed`, calm: true });
+  const status = page.locator("[data-story] [role=status]");
+  await page.locator("[data-scrubber]").waitFor();
+  await button(page, "Step through").click();
+  expect(await status.innerText()).toContain("S3 crashes.");
+  await button(page, "Next").click();
+  expect(await status.innerText()).toBe("S1 and S2 notice, and start an election.");
+  await button(page, "Next").click();
+  await reached(page, "crashed");
+  await close();
+});
 
 test("a story plays by keyboard, and continues after a look at the lab", async ({ lab }) => {
   const { page, close } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await page.keyboard.press("Enter");
-  await reached(page, "committed");
+  await watchTo(page, "committed");
   expect(await page.title()).toBe("Zab in ten minutes · Zablab");
   expect(await page.locator("[data-band], .narration, footer").count()).toBe(0);
   expect(await axeFindings(page)).toEqual([]);
@@ -43,6 +88,8 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await page.goBack();
   await expect.poll(() => new URL(page.url()).hash).toBe(`${TOUR}/acknowledged`);
   await button(page, "Present").click();
+  await page.keyboard.press("PageDown");
+  await caption(page).waitFor();
   await page.keyboard.press("PageDown");
   await reached(page, "committed");
   await page.keyboard.press("PageUp");
@@ -86,7 +133,7 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
   await reached(page, "partitioned");
   const box = await pictureBox(page);
   expect(box?.height).toBeGreaterThan(0.55 * size.height);
-  for (const mark of ["proposed", "two-leaders", "stepped-down", "discarded"]) {
+  for (const mark of ["proposed", "elected", "two-leaders", "stepped-down", "discarded"]) {
     await next.tap();
     await reached(page, mark);
     expect(await pictureBox(page)).toEqual(box);

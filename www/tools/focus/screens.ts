@@ -14,11 +14,7 @@ import { showsTimers } from "../../src/course/lesson/directives";
 import { evidenceOf } from "../../src/course/lesson/step-evidence";
 import { type LessonContent, lessonOf, type Step } from "../../src/course/lesson/steps";
 import type { ScenarioText } from "../../src/course/stories/scenario-text";
-import {
-  calmPicture,
-  hiddenParts,
-  introducedHosts,
-} from "../../src/course/story-player/calm-picture";
+import { calmPicture, hiddenParts } from "../../src/course/story-player/calm-picture";
 import { spotlightOf } from "../../src/course/story-player/moment-spotlight";
 import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
@@ -67,7 +63,7 @@ export async function storyScreens(
     const spotlight = spotlightOf(moment);
     const subject = { ...spotlight, terms };
     const hasEntries = picture.servers.some(({ log }) => log.length > 0);
-    const calm = calmPicture(picture, introducedHosts(text, moment), moment, subject);
+    const calm = calmPicture(picture, text.moments, moment);
     return {
       name: `${text.key}/${key}`,
       focus: written.moments[index]?.focus ?? [],

@@ -11,10 +11,16 @@ import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
 import { parseFocus } from "../../src/stage/focus";
 import { EVIDENCE_KINDS } from "../../src/stage/subject";
 import { STAGE_VIEWS } from "../../src/ui/views";
+import { BEAT, parseBeats, type WrittenBeat } from "./parse-beats";
 import { termsIn } from "./terms";
 
 /** A moment whose names have not been resolved. */
-export type WrittenMoment = Article & { look: Look; terms: string[]; focus: string[] };
+export type WrittenMoment = Article & {
+  look: Look;
+  terms: string[];
+  focus: string[];
+  beats: WrittenBeat[];
+};
 export type WrittenScenario = Omit<
   ScenarioText,
   "moments" | "sweepText" | "marks" | "setupSteps"
@@ -39,6 +45,7 @@ type Section = Content & {
   directives: string[];
   /** The messages that the text describes without their names. */
   shown: string[];
+  beats: string[];
 };
 
 export const DEFAULT_LOOK: Look = {
@@ -110,6 +117,7 @@ function momentOf(en: Section, zh: Section, inherited: Look): WrittenMoment {
     look: lookOf({ ...en, directives }, inherited),
     terms: [...termsIn([en.title, ...en.paragraphs].join(" ")), ...en.shown],
     focus: focusLine ? focusOf(focusLine, en.key) : [],
+    beats: parseBeats(en.key, { en: en.beats, "zh-CN": zh.beats }),
   };
 }
 
@@ -137,7 +145,10 @@ function sectionOf(text: string): Section {
     title,
     question: lines.find((line) => line.startsWith("? "))?.slice(2) ?? null,
     source: lines.find((line) => line.startsWith(SOURCE))?.slice(SOURCE.length),
-    directives: lines.filter((line) => line.startsWith("@") && !line.startsWith(SHOW)),
+    directives: lines.filter(
+      (line) => line.startsWith("@") && !line.startsWith(SHOW) && !line.startsWith(BEAT),
+    ),
+    beats: lines.filter((line) => line.startsWith(BEAT)),
     shown: lines
       .filter((line) => line.startsWith(SHOW))
       .flatMap((line) => line.split(" ").slice(1)),

@@ -98,7 +98,14 @@ function resolveMoment(moment: WrittenMoment, resolve: Resolve): MomentText {
     return name?.is === "host" ? name.host : undefined;
   };
   const focus = moment.focus.length > 0 ? resolveFocus(moment.focus, hostNamed) : undefined;
-  return { ...moment, parts, names, focus };
+  const beats = moment.beats.map(({ caption, ...beat }) => ({
+    ...beat,
+    caption: {
+      en: richPartsOf(withValuesJoined(caption.en), resolve),
+      "zh-CN": richPartsOf(withValuesJoined(caption["zh-CN"]), resolve),
+    },
+  }));
+  return { ...moment, parts, names, focus, beats };
 }
 
 const wholeText = ({ title, paragraphs }: Content): string => [title, ...paragraphs].join(" ");

@@ -9,6 +9,7 @@ import type { Arrangement } from "../../stage/ensemble/layout/types";
 import type { Focus } from "../../stage/focus";
 import type { ChosenEvidence } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
+import type { DeclaredBeat } from "./beat-declaration";
 
 /** What the lab shows beside a text. */
 export type Look = {
@@ -40,7 +41,12 @@ export type MomentText = Article & {
   focus?: Focus | undefined;
   /** The protocol's terms in them, and the messages of `@show`. Without it, all is drawn. */
   terms?: string[];
+  /** The beats of the clip that leads here. Without any, the player chooses them. */
+  beats?: DeclaredBeat[];
 };
+
+/** A text, and the step of the run at which it stands. */
+export type Moment = { text: MomentText; position: number };
 
 /** `key` is the scenario's id. The last moment is its point, and only a story has others. */
 export type ScenarioText = Article & {

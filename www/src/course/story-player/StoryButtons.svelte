@@ -1,17 +1,18 @@
-<!-- The row under a story's picture: Back, the progress with its menu of moments, and Next. -->
+<!-- The row under a story's picture: Back, the clip's controls, the menu of moments, and Next. -->
 <script lang="ts">
   import { onMount, type Snippet } from "svelte";
 
-  import type { LabView } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuItem } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";
+  import ClipControls from "./ClipControls.svelte";
   import type { MomentPlayer } from "./moment-player.svelte";
   import type { Screen } from "./screens";
 
   type Props = {
-    lab: LabView;
+    lab: LabWith<"player">;
     player: MomentPlayer;
     screens: readonly Screen[];
     /** The id of the current text for screen readers. */
@@ -30,10 +31,9 @@
   // One element serves all states, so that it keeps the keyboard focus.
   const main = $derived.by(() => {
     if (!player.hasNext) return sequel ?? { label: t("story.again"), open: () => player.goTo(0) };
-    const label = t(player.target === null ? "story.next" : "story.skip");
+    const label = t(player.target === null || player.showsStills ? "story.next" : "story.skip");
     return { label, open: () => player.next() };
   });
-  const canReplay = $derived(player.screen > 0 && !player.isTrying && !lab.reducedMotion);
   const items = $derived(
     screens.map(({ title }, index): MenuItem => ({
       label: `${index + 1}. ${title}`,
@@ -57,11 +57,10 @@
     >
       <Icon name="back" size={16} /><span class="label">{t("story.back")}</span>
     </button>
-    {#if canReplay}
-      <button class="button quiet replay" onclick={() => player.replay()}>
-        <Icon name="restart" size={16} />{t("story.replay")}
-      </button>
-    {/if}
+    {#if (player.screen > 0 && !player.isTrying) || player.isWatching}<ClipControls
+        {lab}
+        {player}
+      />{/if}
   </div>
   <Menu label={t("story.moments", { at: player.screen + 1, all: screens.length })} {items}>
     {#snippet trigger()}
@@ -105,6 +104,10 @@
     flex: 1 1 0;
   }
 
+  .side:first-child {
+    min-width: 0;
+  }
+
   .end,
   .ending {
     justify-content: end;
@@ -137,12 +140,6 @@
     background: var(--text);
   }
 
-  @media (width < 64em) {
-    .replay {
-      display: none;
-    }
-  }
-
   @media (width < 45em), (height < 36em) {
     .buttons {
       gap: 0;
@@ -150,6 +147,7 @@
     }
 
     .end {
+      flex: none;
       gap: 0.25rem;
     }
 
@@ -160,17 +158,11 @@
 
     .progress {
       gap: min(0.1875rem, 1.25rem / var(--count));
-      width: 4rem;
+      width: min(4rem, 14vw);
     }
 
-    .replay,
+    .label,
     .ending {
-      display: none;
-    }
-  }
-
-  @media (width < 22em), (width >= 35em) and (height < 36em) {
-    .label {
       display: none;
     }
   }

@@ -1,6 +1,8 @@
-<!-- The picture of a story: the view that the moment chooses, and at most one instrument.
+<!-- The picture of a story: the view that the moment or its beat chooses, and at most one instrument.
   It fills a flex column. -->
 <script lang="ts">
+  import { fade } from "svelte/transition";
+
   import type { LabWith } from "../../engine/model/api";
   import { NO_PATH } from "../../engine/model/commands/selection-state.svelte";
   import type { Picture, Selection } from "../../engine/model/picture/picture";
@@ -15,7 +17,8 @@
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
-  import { calmPicture, hiddenParts, introducedHosts } from "./calm-picture";
+  import { calmPicture, hiddenParts, NO_EVIDENCE } from "./calm-picture";
+  import { beatLook, clipPicture, keyPictures } from "./clip-picture";
   import type { MomentPlayer } from "./moment-player.svelte";
   import { spotlightOf } from "./moment-spotlight";
 
@@ -30,7 +33,9 @@
   };
   let { lab, text, player, view, variant }: Props = $props();
 
-  const NO_EVIDENCE = { kind: "none", server: null } as const;
+  const VIEW_FADE_MS = 300;
+  const loadLogs = (): Promise<typeof import("../../stage/logs/LogsView.svelte")> =>
+    import("../../stage/logs/LogsView.svelte");
 
   const moment = $derived(variant ? undefined : player.current?.text);
   const look = $derived(moment?.look ?? text.look);
@@ -49,17 +54,26 @@
     focus: atRest?.focus,
     terms: moment?.terms,
   });
-  const focus = $derived(focusedHosts(atRest));
+  const beat = $derived(player.isWatching ? beatLook(player, lab.position) : null);
+  const shownView = $derived(view ?? beat?.view ?? look.view);
+  const focus = $derived(beat?.actors ?? focusedHosts(atRest));
   const hasEntries = $derived(lab.stepPicture?.servers.some(({ log }) => log.length > 0) ?? false);
-  const hidden = $derived(hiddenParts(text, moment, hasEntries));
-  const hosts = $derived(introducedHosts(text, moment));
-  const picture = $derived(
-    variant ?? (lab.picture && calmPicture(lab.picture, hosts, moment, atRest)),
+  const hidden = $derived(hiddenParts(text, moment, hasEntries, player.isWatching));
+  const picture = $derived.by(() => {
+    if (variant || !lab.picture) return variant;
+    return player.isWatching
+      ? clipPicture(lab.picture, text.moments, player)
+      : calmPicture(lab.picture, text.moments, moment);
+  });
+  const watched = $derived(player.isWatching ? player.clip : null);
+  const record = $derived(lab.recording?.record);
+  const clip = $derived(
+    watched && record ? keyPictures(record, watched, text.moments, moment) : undefined,
   );
 
   const listsLogs = $derived(
     moment !== undefined &&
-      (view ?? look.view) === "servers" &&
+      shownView === "servers" &&
       !hidden.includes("logs") &&
       !lab.stepPicture?.servers.some(({ paxos }) => paxos),
   );
@@ -69,35 +83,48 @@
   }
 </script>
 
-<div class="view" data-view={view ?? look.view}>
-  <div class="cover">
-    <CurrentView
-      {lab}
-      view={view ?? look.view}
-      {focus}
-      {subject}
-      {spotlight}
-      zxids={subject.zxids.length > 0}
-      captioned
-      {onselect}
-    >
-      {#if picture}
-        <Stage
-          {picture}
-          selection={lab.selection}
-          {hidden}
-          path={variant ? ownPath : lab.shownPath}
-          truncated={variant ? undefined : truncatedAt(lab, lab.position)}
-          bugs={lab.bugs}
-          reduced={lab.reducedMotion || variant !== undefined}
-          {focus}
-          subject={atRest ?? { ...NO_SUBJECT, hosts: spotlight?.hosts ?? NO_SUBJECT.hosts }}
-          arrangement={look.arrangement}
-          {onselect}
-        />
-      {/if}
-    </CurrentView>
-  </div>
+<div class="view" data-view={shownView}>
+  {#key shownView}
+    <div class="cover" transition:fade={{ duration: lab.reducedMotion ? 0 : VIEW_FADE_MS }}>
+      <CurrentView
+        {lab}
+        view={shownView === "logs" ? null : shownView}
+        {focus}
+        {subject}
+        {spotlight}
+        zxids={subject.zxids.length > 0}
+        {onselect}
+      >
+        {#if shownView === "logs"}
+          <LazyComponent
+            load={loadLogs}
+            {lab}
+            captioned
+            {focus}
+            {subject}
+            flights={picture?.flights}
+            inClip={player.isWatching}
+            {onselect}
+          />
+        {:else if picture}
+          <Stage
+            {picture}
+            {clip}
+            selection={lab.selection}
+            {hidden}
+            path={variant ? ownPath : lab.shownPath}
+            truncated={variant ? undefined : truncatedAt(lab, lab.position)}
+            bugs={lab.bugs}
+            reduced={lab.reducedMotion || variant !== undefined}
+            {focus}
+            subject={atRest ?? { ...NO_SUBJECT, evidence: beat?.evidence ?? null }}
+            arrangement={look.arrangement}
+            {onselect}
+          />
+        {/if}
+      </CurrentView>
+    </div>
+  {/key}
   {#if lab.status === "loading" && player.target !== null}
     <p class="loading muted" role="status">
       {t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })}

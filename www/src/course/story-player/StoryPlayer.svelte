@@ -61,6 +61,7 @@
   }
 
   $effect(() => lab.player.configure({ heartbeats: false }));
+  $effect(() => player.prepareReviews());
 </script>
 
 <svelte:window {onkeydown} />

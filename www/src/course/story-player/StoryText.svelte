@@ -1,9 +1,10 @@
-<!-- The heading and the text of the current screen. All texts share one cell, so that the longest
-  one decides the height, and the picture stays in place. -->
+<!-- The heading and the text of the current screen, or the caption of its clip. All texts share one
+  cell, so that the longest one decides the height, and the picture stays in place. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { ScenarioText } from "../stories/scenario-text";
+  import BeatCaption from "./BeatCaption.svelte";
   import type { MomentPlayer } from "./moment-player.svelte";
   import MomentProse from "./MomentProse.svelte";
   import { introductionOf, plainTextOf, type Screen } from "./screens";
@@ -22,15 +23,18 @@
 
   const question = $derived(text.question?.[currentLanguage()]);
   const introduction = $derived(introductionOf(text));
-  const current = $derived(screens[player.screen] ?? introduction);
+  /** The text stays until the next screen's clip has loaded. */
+  const isLoading = $derived(player.target !== null && !player.isWatching);
+  const current = $derived(screens[isLoading ? player.index : player.screen] ?? introduction);
   const stacked = $derived(current === introduction ? [introduction, ...screens] : screens);
-  const isReached = $derived(player.target === null);
 
   /** The question opens the story, and is repeated before its answer. */
   const questionAt = (screen: Screen): string | undefined =>
     screen.isAnswer || screen === screens[0] ? question : undefined;
 
   const announcement = $derived.by(() => {
+    if (player.isWatching) return plainTextOf(player.beat?.caption() ?? []);
+
     const isSentence = /[.?!。？！]$/.test(current.title);
     const title = isSentence ? current.title : t("story.heading", { title: current.title });
     const prose = plainTextOf(current.parts);
@@ -43,7 +47,7 @@
 
 <div class="texts">
   {#each stacked as screen (screen.key)}
-    {@const isCurrent = screen === current}
+    {@const isCurrent = screen === current && !player.isWatching}
     <div class="text" class:reserved={!isCurrent} class:shown={isCurrent && player.shown}>
       {#if showsQuestion && questionAt(screen)}<p class="question">{question}</p>{/if}
       <h2 dir="auto">{screen.title}</h2>
@@ -51,13 +55,14 @@
         class="body muted"
         dir="auto"
         hidden={!showsText}
-        data-moment={isCurrent && isReached ? screen.key : undefined}
+        data-moment={isCurrent && !isLoading ? screen.key : undefined}
       >
         {#if screen.isAnswer}<strong>{t("story.answer")}</strong>{/if}
         <MomentProse parts={screen.parts} picture={isCurrent ? lab.stepPicture : null} />
       </p>
     </div>
   {/each}
+  {#if player.isWatching}<div class="text watching"><BeatCaption {lab} {player} /></div>{/if}
 </div>
 <p id={statusId} class="visually-hidden" role="status">{announcement}</p>
 
@@ -113,6 +118,10 @@
       justify-items: start;
       gap: 0.125rem;
       text-align: start;
+    }
+
+    .watching {
+      align-content: center;
     }
 
     .question {

@@ -1,60 +1,91 @@
 // Leaves out of a story's picture what its texts do not use, or have not introduced yet.
 import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
-import type { Host } from "../../engine/types";
+import type { Host, MessageFrame } from "../../engine/types";
+import { namesIn } from "../../i18n/parts";
 import type { StagePart } from "../../stage/ensemble/detail-levels";
-import { namedFlights } from "../../stage/named-flights";
-import { type Subject, subjectOf, usesTerm } from "../../stage/subject";
+import { messageName } from "../../stage/pieces/message";
+import { type ChosenEvidence, subjectOf, usesTerm } from "../../stage/subject";
 import type { Look, MomentText, ScenarioText } from "../stories/scenario-text";
+import { restingFlights } from "./beats/trips";
+
+export const NO_EVIDENCE: ChosenEvidence = { kind: "none", server: null };
 
 /** The moments up to the current one. A run of the sweep comes after all of them. */
-function momentsSoFar({ moments }: ScenarioText, moment: MomentText | undefined): MomentText[] {
+function momentsSoFar(
+  moments: readonly MomentText[],
+  moment: MomentText | undefined,
+): readonly MomentText[] {
   const index = moments.findIndex(({ key }) => key === moment?.key);
   return index < 0 ? moments : moments.slice(0, index + 1);
 }
 
+/** A clip also draws what its captions use, and what the screen before it has shown. */
 export function hiddenParts(
-  text: ScenarioText,
+  { moments, look }: ScenarioText,
   moment: MomentText | undefined,
   hasEntries: boolean,
+  isClip = false,
 ): StagePart[] {
-  const namesEntries = momentsSoFar(text, moment).some(
+  const soFar = momentsSoFar(moments, moment);
+  const namesEntries = soFar.some(
     ({ names, terms }) => !terms || names.some(({ is }) => is === "zxid"),
   );
+  const texts = moment ? [moment] : [];
+  const current = isClip ? [...soFar.slice(-2), ...(moment?.beats ?? [])] : texts;
   const isUnused = {
-    logs: !namesEntries && (text.look.arrangement === "ring" || !hasEntries),
-    epochs: !momentsSoFar(text, moment).some((one) => usesTerm(one, "epoch")),
-    votes: !(moment && usesTerm(moment, "vote")),
-    phases: !(moment && usesTerm(moment, "discovery")),
+    logs: !namesEntries && (look.arrangement === "ring" || !hasEntries),
+    epochs: !soFar.some((one) => usesTerm(one, "epoch")),
+    votes: !current.some((one) => usesTerm(one, "vote")),
+    phases: !current.some((one) => usesTerm(one, "discovery")),
   } satisfies Partial<Record<StagePart, boolean>>;
   const parts = Object.keys(isUnused) as (keyof typeof isUnused)[];
   return ["long-key", "status", "forecasts", ...parts.filter((part) => isUnused[part])];
 }
 
-/** A client appears with the first text that names it. */
-export const introducedHosts = (
-  text: ScenarioText,
+/** Returns a test for the hosts that are drawn. A client appears with the first text that names it. */
+function introducedHosts(
+  moments: readonly MomentText[],
   moment: MomentText | undefined,
-): ReadonlySet<Host> => subjectOf(momentsSoFar(text, moment).flatMap(({ names }) => names)).hosts;
+): (host: Host) => boolean {
+  if (moment && !moment.terms) return () => true;
+  const named = momentsSoFar(moments, moment).flatMap(({ names, beats = [] }) => [
+    ...names,
+    ...beats.flatMap(({ caption }) => namesIn(caption.en)),
+  ]);
+  const { hosts } = subjectOf(named);
+  return (host) => sidOf(host) !== null || hosts.has(host);
+}
+
+/** Whether the picture draws a message beside a moment's text. */
+export function drawsMessage(
+  moments: readonly MomentText[],
+  moment: MomentText,
+  flight: MessageFrame,
+): boolean {
+  // The leader ignores this ACK, so a text about ACKs does not mean it.
+  if (moment.terms && flight.acknowledges === "UPTODATE") return false;
+  const ends = [flight.from, flight.to];
+  return usesTerm(moment, messageName(flight)) && ends.every(introducedHosts(moments, moment));
+}
 
 export const withChosenViolations = (picture: Picture, look: Look | undefined): Picture =>
   look?.hidesViolations ? { ...picture, broken: [], ending: null } : picture;
 
-/** `atRest` is null while the run plays, which shows every message. */
+/** The picture beside a moment's text. */
 export function calmPicture(
   picture: Picture,
-  hosts: ReadonlySet<Host>,
+  moments: readonly MomentText[],
   moment: MomentText | undefined,
-  atRest: Subject | null,
 ): Picture {
-  const showsAll = moment !== undefined && !moment.terms;
-  const isShown = (host: Host): boolean => showsAll || sidOf(host) !== null || hosts.has(host);
-  const flights = namedFlights(picture.flights, atRest ?? {});
-  const hasTimers = !moment || usesTerm(moment, "timer");
+  const isIntroduced = introducedHosts(moments, moment);
+  const flights = picture.flights.filter(
+    ({ flight }) => !moment || drawsMessage(moments, moment, flight),
+  );
   return {
     ...withChosenViolations(picture, moment?.look),
-    clients: picture.clients.filter(({ host }) => isShown(host)),
-    flights: flights.filter(({ flight }) => isShown(flight.from) && isShown(flight.to)),
-    deadlines: hasTimers ? picture.deadlines : [],
+    clients: picture.clients.filter(({ host }) => isIntroduced(host)),
+    flights: restingFlights(flights),
+    deadlines: !moment || usesTerm(moment, "timer") ? picture.deadlines : [],
   };
 }

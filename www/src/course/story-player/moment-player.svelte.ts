@@ -8,11 +8,11 @@ import { currentLanguage } from "../../i18n/t.svelte";
 import type { Spotlight } from "../../lab/band/spotlight";
 import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
-import type { Look, MomentText } from "../stories/scenario-text";
+import { ClipPlayback } from "../clips/clip-playback.svelte";
+import type { Look, Moment } from "../stories/scenario-text";
+import type { Skip, StoryClip, TimedBeat } from "./beats/story-clip";
 import type { FixLoader } from "./fix-comparison";
 import { spotlightOf } from "./moment-spotlight";
-
-export type Moment = { text: MomentText; position: number };
 
 export type Plan = {
   moments: readonly Moment[];
@@ -28,8 +28,6 @@ export type Plan = {
 
 type Lab = LabWith<"player" | "edits" | "opener" | "select">;
 
-/** The longest time for playing from one moment to the next, at speed 1. */
-const PLAY_MS = 6_000;
 /** Autoplay leaves time to look at the picture as well as to read the text. */
 const LOOKING_FACTOR = 1.6;
 
@@ -39,6 +37,7 @@ export class MomentPlayer {
 
   readonly #lab: Lab;
   readonly #plan: Plan;
+  readonly #clips: ClipPlayback<StoryClip>;
   /** The index of the moment that is being played to. */
   #target = $state<number | null>(null);
   #wantsTrial = $state(false);
@@ -58,13 +57,32 @@ export class MomentPlayer {
   /** The moment at whose very step the run rests. */
   readonly shown: Moment | undefined = $derived.by(() => {
     const moment = this.moments[this.index];
-    return moment?.position === this.#lab.position && !this.#lab.playing ? moment : undefined;
+    const isMoving = this.#lab.playing || this.isWatching;
+    return moment?.position === this.#lab.position && !isMoving ? moment : undefined;
   });
 
-  /** The moment that is being played to, or else the last one that the run has reached. */
+  /** The moment whose clip is being watched, or else the last one that the run has reached. */
   readonly current: Moment | undefined = $derived.by(
-    () => this.moments[this.#target ?? this.index],
+    () => this.moments[(this.isWatching ? this.#target : null) ?? this.index],
   );
+
+  /** The clip that leads to the current moment, once it is planned. */
+  readonly clip: StoryClip | null = $derived.by(() => {
+    const { clip } = this.#clips;
+    return clip?.to === this.current?.position && !this.isTrying ? clip : null;
+  });
+
+  /** The last beat that has begun in the clip that is being watched. */
+  readonly beat: TimedBeat | undefined = $derived.by(() =>
+    this.isWatching ? this.clip?.beats.findLast(({ start_ms }) => start_ms <= this.now) : undefined,
+  );
+
+  /** The fast-forward in which that clip is. */
+  readonly skip: Skip | undefined = $derived.by(() => {
+    const isCurrent = ({ start_ms, end_ms }: Skip): boolean =>
+      start_ms <= this.now && this.now < end_ms;
+    return this.isWatching ? this.clip?.skips.find(isCurrent) : undefined;
+  });
 
   /** Null in a run that the user has changed. */
   readonly look: Look | null = $derived.by(() => {
@@ -87,6 +105,7 @@ export class MomentPlayer {
   constructor(lab: Lab, plan: Plan) {
     this.#lab = lab;
     this.#plan = plan;
+    this.#clips = new ClipPlayback(lab, () => void this.next());
   }
 
   get moments(): readonly Moment[] {
@@ -95,6 +114,21 @@ export class MomentPlayer {
 
   get target(): number | null {
     return this.#target;
+  }
+
+  /** True from the start of a clip to its end, even while it is paused. */
+  get isWatching(): boolean {
+    return this.#clips.busy;
+  }
+
+  /** The time in the clip, in ms at speed 1. */
+  get now(): number {
+    return this.#clips.now;
+  }
+
+  /** With reduced motion, the reader steps through a clip's beats as still pictures. */
+  get showsStills(): boolean {
+    return this.isWatching && this.#lab.reducedMotion;
   }
 
   get isFinished(): boolean {
@@ -152,37 +186,71 @@ export class MomentPlayer {
       if (caption && lab.cursor) untrack(() => lab.player.narrate(caption));
     });
     $effect(() => this.#scheduleAutoplay());
+    $effect(() => {
+      if (this.isWatching && this.#clips.isDisplaced) untrack(() => this.#stop());
+    });
+    $effect(() => () => this.#stop());
   }
 
-  /** Plays to the next moment. While it is doing so, it skips there. */
+  /** Keeps the clip of the moment at rest ready for its scrubber. Call it in a component. */
+  prepareReviews(): void {
+    $effect(() => {
+      const { shown, index } = this;
+      const previous = this.moments[index - 1];
+      if (!shown || !previous || untrack(() => this.clip)) return;
+      void this.#planClip(index, previous.position).then((clip) => {
+        if (this.shown === shown) this.#clips.keep(clip);
+      });
+    });
+  }
+
+  /** Plays the clip that leads to the next moment. During a clip, it skips to its end. */
   async next(): Promise<void> {
     if (this.hasDiverged) return this.resume();
+    if (this.showsStills) return this.showBeat(this.beatIndex + 1);
+    if (this.#target !== null) return this.goTo(this.#target);
+
     const lab = this.#lab;
     const index = this.index + 1;
     const moment = this.moments[index];
-    if (!moment || this.#target !== null || lab.reducedMotion) return this.goTo(index);
+    if (!moment || lab.reducedMotion) return this.goTo(index);
 
-    lab.select(null);
     this.#target = index;
     const isLoaded = await lab.player.reach(moment.position);
-    if (isLoaded && this.#target === index) await lab.player.playTo(moment.position, PLAY_MS);
+    const clip = isLoaded ? await this.#planClip(index, lab.position) : null;
     if (this.#target !== index) return;
-    // Playback stops at an invariant violation, which a later moment is about.
-    if (lab.stepPicture?.broken.length && lab.position < moment.position) return this.goTo(index);
-    this.#target = null;
+    if (!clip) return this.goTo(index);
+    this.#clips.keep(clip);
+    return this.#watch(index);
   }
 
-  /** Plays the way to the current moment again. */
-  async replay(): Promise<void> {
-    await this.goTo(this.screen - 1);
-    await this.next();
+  /** The index of `beat`. At rest, it is the number of the clip's beats. */
+  get beatIndex(): number {
+    const beats = this.clip?.beats ?? [];
+    if (!this.isWatching) return beats.length;
+    return this.beat ? beats.indexOf(this.beat) : 0;
+  }
+
+  /** Plays the current moment's clip again, or shows its first still. */
+  replay(): void {
+    if (this.#lab.reducedMotion) this.showBeat(0);
+    else if (this.isWatching) this.#clips.replay();
+    else if (this.clip) void this.#watch(this.index);
+  }
+
+  /** Pauses at a beat of the current moment's clip. After the last one, the moment follows. */
+  showBeat(index: number): void {
+    const beat = this.clip?.beats[index];
+    if (!beat) return this.#clips.finish();
+    if (!this.isWatching) void this.#watch(this.index);
+    this.#clips.pauseAt(beat.still_ms);
   }
 
   async back(): Promise<void> {
     this.isAutoplaying = false;
     if (this.hasDiverged) return this.resume();
     if (this.isTrying) return this.goTo(this.index);
-    const index = this.#target === null ? this.#indexAt(this.#lab.position - 1) : this.index;
+    const index = this.#target === null ? this.#indexAt(this.#lab.position - 1) : this.#target - 1;
     return this.goTo(Math.max(0, index));
   }
 
@@ -205,9 +273,9 @@ export class MomentPlayer {
   /** Goes to a step of the script, even if the user has since started another branch. */
   async seek(position: number): Promise<void> {
     const lab = this.#lab;
+    this.#stop();
     lab.player.pause();
     lab.select(null);
-    this.#target = null;
     this.#wantsTrial = false;
     if (lab.cursor.branch !== 0) await this.#leaveBranch();
     if (lab.frameAt(position) || (await lab.player.reach(position)))
@@ -221,10 +289,39 @@ export class MomentPlayer {
     this.isAutoplaying = true;
   }
 
-  /** Call it when the lab goes out of view. Playback would otherwise resume past the next moment. */
+  /** Call it when the lab goes out of view. It ends a clip at its moment. */
   suspend(): void {
     this.isAutoplaying = false;
     if (this.#target !== null) void this.goTo(this.#target);
+  }
+
+  /** A story still turns its pages if the planner cannot be downloaded. */
+  async #planClip(index: number, from: number): Promise<StoryClip | null> {
+    try {
+      const { planStoryClip } = await import("./beats/plan-clip");
+      const record = this.#lab.recording?.record;
+      return record ? await planStoryClip(record, this.moments, index, from) : null;
+    } catch (error) {
+      console.warn(error);
+      return null;
+    }
+  }
+
+  /** Plays the clip that is kept, which leads to the moment with this index. */
+  async #watch(index: number): Promise<void> {
+    this.#lab.select(null);
+    this.#target = index;
+    this.#clips.attach();
+    await this.#clips.start();
+    // Another clip may have replaced this one.
+    if (this.#target === index && !this.isWatching) this.#stop();
+  }
+
+  /** Gives the playback back to the lab. */
+  #stop(): void {
+    if (this.#target === null) return;
+    this.#target = null;
+    this.#clips.detach();
   }
 
   async #leaveBranch(): Promise<void> {

@@ -1,0 +1,207 @@
+// Finds the steps and the messages of a run that a screen's beats select.
+import type { Frame, Host } from "../../../engine/types";
+import { groupBy } from "../../../engine/model/group-by";
+import { hostName } from "../../../engine/model/hosts";
+import type { BranchRecord, Life } from "../../../engine/model/record/branch-record";
+import { formatZxid } from "../../../i18n/format";
+import type { RichPart } from "../../../i18n/parts";
+import { currentLanguage } from "../../../i18n/t.svelte";
+import { messageName } from "../../../stage/pieces/message";
+import type {
+  BeatView,
+  DeclaredBeat,
+  EventSelector,
+  MessageSelector,
+} from "../../stories/beat-declaration";
+
+/** A message, and the step at which it arrives, stops or is lost. */
+export type Passage = { life: Life; position: number };
+
+/** One cause and its effect. */
+export type Beat = {
+  /** In the current language. */
+  caption: () => readonly RichPart[];
+  terms: readonly string[];
+  /** The step at which the caption appears. */
+  start: number;
+  /** The messages that travel, in the order of their steps. */
+  passages: readonly Passage[];
+  /** The last step of the cause. */
+  contact: number;
+  /** The last step of the effect. */
+  end: number;
+  /** True if time is seen to pass from `start` to `contact`. */
+  isWait: boolean;
+  actors: ReadonlySet<Host>;
+  view?: BeatView | undefined;
+};
+
+export type Cause = Pick<Beat, "start" | "passages" | "contact" | "isWait" | "actors">;
+
+/** The steps after `after`, up to `to`. */
+export type Stretch = { record: BranchRecord; after: number; to: number };
+
+/** Events that are further apart than this do not share a beat, unless it lists their hosts. */
+const BURST_US = 50_000;
+/** A receiver has written a message to disk within this time. */
+const REACTION_US = 2_500;
+/** A beat shows a wait of at least this length. */
+const WAIT_US = 1_000_000;
+
+/** Throws if a beat selects nothing, which the tests rule out for the built-in stories. */
+export function findBeats(whole: Stretch, declared: readonly DeclaredBeat[]): Beat[] {
+  const beats: Beat[] = [];
+  for (const [index, { subject, then, view, caption, terms }] of declared.entries()) {
+    const stretch = { ...whole, after: beats.at(-1)?.end ?? whole.after };
+    const cause = causeOf(stretch, subject);
+    const effect = cause && then ? stepsOf({ ...whole, after: cause.contact - 1 }, then) : null;
+    if (!cause || effect?.length === 0) throw new Error(`beat ${index + 1} selects nothing`);
+
+    const last = effect?.at(-1)?.position ?? cause.contact;
+    const end = endOfReaction({ ...whole, after: last }, cause.actors);
+    beats.push({ ...cause, end, view, terms, caption: () => caption[currentLanguage()] });
+  }
+  return beats;
+}
+
+function causeOf(stretch: Stretch, subject: DeclaredBeat["subject"]): Cause | null {
+  switch (subject.is) {
+    case "messages":
+      return travelOf(stretch, passagesOf(stretch, subject));
+    case "event":
+      return occurrenceOf(stretch, stepsOf(stretch, subject));
+    case "remainder": {
+      const { after, to } = stretch;
+      return { start: after, passages: [], contact: to, isWait: true, actors: new Set() };
+    }
+  }
+}
+
+/** The beat begins just before the first message arrives. */
+export function travelOf({ after }: Stretch, passages: readonly Passage[]): Cause | null {
+  const [first, last] = [passages[0], passages.at(-1)];
+  if (!first || !last) return null;
+  return {
+    start: Math.max(after, first.life.sent, first.position - 1),
+    passages,
+    contact: Math.max(after, last.position),
+    isWait: false,
+    actors: new Set(passages.flatMap(({ life: { flight } }) => [flight.from, flight.to])),
+  };
+}
+
+export type Step = { position: number; host: Host | undefined };
+
+/** The beat begins just before the first step, or with the silence that leads to it. */
+export function occurrenceOf({ record, after }: Stretch, steps: readonly Step[]): Cause | null {
+  const [first, last] = [steps[0], steps.at(-1)];
+  if (!first || !last) return null;
+
+  let quietSince = first.position - 1;
+  while (quietSince > after && !isNotable(record.frame(quietSince))) quietSince -= 1;
+  const isAction = record.frame(first.position)?.action !== undefined;
+  const isWait = !isAction && record.timeAt(first.position) - record.timeAt(quietSince) >= WAIT_US;
+  return {
+    start: isWait ? quietSince : first.position - 1,
+    passages: [],
+    contact: last.position,
+    isWait,
+    actors: new Set(steps.flatMap(({ host }) => host ?? [])),
+  };
+}
+
+/** True for a fault, its repair, or an event that a lesson would caption. */
+export function isNotable(frame: Frame | undefined): boolean {
+  const category = frame?.action_details?.category;
+  if (frame?.action !== undefined && category === "fault") return true;
+  return !!frame && !frame.noise && frame.narration.some(({ cue }) => cue.is === "Decisive");
+}
+
+/** Includes the steps in which the actors react at once, such as a write to disk. */
+export function endOfReaction({ record, after, to }: Stretch, actors: ReadonlySet<Host>): number {
+  const isReaction = (frame: Frame | undefined): boolean =>
+    frame !== undefined &&
+    frame.action === undefined &&
+    frame.at_us - record.timeAt(after) <= REACTION_US &&
+    deliveredAt(record, frame.position).length === 0 &&
+    frame.narration.every(({ host }) => host === undefined || actors.has(host));
+  let end = after;
+  while (end < to && isReaction(record.frame(end + 1))) end += 1;
+  return end;
+}
+
+export const deliveredAt = (record: BranchRecord, position: number): Life[] =>
+  record
+    .around(position)
+    .filter(({ flight, end, lost }) => end === position && !lost && !flight.quiet);
+
+const isVariantOf = (key: string, name: string): boolean =>
+  key === name || key.startsWith(`${name}.`);
+
+/** Returns a test for whether a host is among those that an author has named. */
+function hostTest({ record, to }: Stretch): (host: Host, names: readonly string[]) => boolean {
+  const servers = record.sids.flatMap((sid) => record.server(sid, to) ?? []);
+  const clients = record.clientHosts.flatMap((host) => record.client(host, to) ?? []);
+  return (host, names) =>
+    names.length === 0 || names.includes(hostName(host, { servers, clients }));
+}
+
+function stepsOf(stretch: Stretch, { name, hosts }: EventSelector): Step[] {
+  const { record, after, to } = stretch;
+  const isAmong = hostTest(stretch);
+  const steps: Step[] = [];
+  for (let position = after + 1; position <= to; position += 1) {
+    const { action, action_details, narration = [] } = record.frame(position) ?? {};
+    const followsLast = (steps.at(-1)?.position ?? position - 1) === position - 1;
+    if (action !== undefined && action_details?.keyword === name) {
+      if (followsLast) steps.push({ position, host: undefined });
+      continue;
+    }
+    for (const { key, host } of narration) {
+      const isNew = steps.every((step) => step.host !== host);
+      if (host && isNew && isVariantOf(key, name) && isAmong(host, hosts))
+        steps.push({ position, host });
+    }
+  }
+  if (hosts.length === 0) return firstBurst(record, steps);
+  return steps.length === hosts.length ? steps : [];
+}
+
+function passagesOf(stretch: Stretch, selector: MessageSelector): Passage[] {
+  const { record, after, to } = stretch;
+  const { name, zxid, candidate, causing } = selector;
+  const isAmong = hostTest(stretch);
+  const isSelected = ({ flight, sent, end }: Life): boolean =>
+    sent <= to &&
+    (end ?? Infinity) > after &&
+    messageName(flight) === name &&
+    isAmong(flight.from, selector.from) &&
+    isAmong(flight.to, selector.to) &&
+    (!zxid || (flight.zxid !== null && formatZxid(flight.zxid) === zxid)) &&
+    (!candidate || candidate === `S${flight.ballot}`) &&
+    (!causing || !!record.frame(end ?? -1)?.narration.some(({ key }) => isVariantOf(key, causing)));
+
+  const passages = record.lives.filter(isSelected).flatMap((life) => {
+    const isDelivered = life.end !== null && life.end <= to && !life.lost;
+    const position = selector.isSent ? firstHalt(life, stretch) : isDelivered ? life.end : null;
+    return position === null ? [] : { life, position };
+  });
+  passages.sort((a, b) => a.position - b.position);
+
+  const burst = firstBurst(record, passages);
+  if (selector.isAll) return burst;
+  const links = groupBy(burst, ({ life: { flight } }) => `${flight.from} ${flight.to}`);
+  return [...links.values()].flatMap(([first]) => first ?? []);
+}
+
+/** The step at which a message is first held, blocked, lost or delivered, or else its own step. */
+function firstHalt({ sent, end, holds, cuts }: Life, { after, to }: Stretch): number {
+  const stops = [...holds, ...cuts].filter((stop) => (stop.to ?? Infinity) > after);
+  const halts = [end ?? Infinity, ...stops.map(({ from }) => from)].filter((at) => at <= to);
+  return Math.max(after, sent, halts.length > 0 ? Math.min(...halts) : sent);
+}
+
+function firstBurst<T extends { position: number }>(record: BranchRecord, all: readonly T[]): T[] {
+  const start_us = record.timeAt(all[0]?.position ?? 0);
+  return all.filter(({ position }) => record.timeAt(position) - start_us <= BURST_US);
+}

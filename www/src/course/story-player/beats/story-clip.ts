@@ -1,0 +1,232 @@
+// Gives each beat its time on screen, and fast-forwards over what lies between the beats.
+import { groupBy } from "../../../engine/model/group-by";
+import type { BranchRecord, Hold, Life } from "../../../engine/model/record/branch-record";
+import type { MessageCategory, MessageId } from "../../../engine/types";
+import { readingMs } from "../../../i18n/reading-time";
+import type { ChosenEvidence } from "../../../stage/subject";
+import type { StageView } from "../../../ui/views";
+import { durationOf, type Segment, timeAt, type Timing } from "../../clips/timing";
+import { plainTextOf } from "../screens";
+import { evidenceOf, viewOf } from "./beat-look";
+import type { BeatView } from "../../stories/beat-declaration";
+import { type Beat, deliveredAt, isNotable, type Passage, type Stretch } from "./find-beats";
+import { restingProgress, type Trip } from "./trips";
+
+export type TimedBeat = Beat & {
+  view: BeatView;
+  start_ms: number;
+  /** The time of the picture that stands for the whole beat. */
+  still_ms: number;
+  /** The evidence before and after the contact. */
+  evidence: [ChosenEvidence, ChosenEvidence];
+};
+
+/** A fast-forward. */
+export type Skip = {
+  start_ms: number;
+  end_ms: number;
+  /** The simulated time that it passes. */
+  span_us: number;
+  /** The most frequent kind of ZooKeeper's messages that it leaves out. */
+  topic: MessageCategory | undefined;
+};
+
+export type StoryClip = Timing & {
+  beats: TimedBeat[];
+  skips: Skip[];
+  trips: ReadonlyMap<MessageId, readonly Trip[]>;
+};
+
+export type Surroundings = {
+  /** The view of the screen to which the clip leads. */
+  view: StageView;
+  /** The messages that the previous screen draws. */
+  resting: readonly Life[];
+  /** Whether the next screen draws a message. */
+  stays: (life: Life) => boolean;
+};
+
+export const BEATS_MAX = 4;
+export const CLIP_MAX_MS = 14_000;
+
+/** Nothing moves for this share of a caption's reading time. */
+const READING_SHARE = 0.6;
+const READING_MAX_MS = 2_000;
+const HOP_MS = 900;
+/** The time between two arrivals, and between two messages on the same link. */
+const STAGGER_MS = 80;
+const QUEUE_MS = 350;
+const WAIT_MS = 2_000;
+/** The time for which an effect stays. One that no message has announced needs longer. */
+const LANDING_MS = 600;
+const EVENT_MS = 1_000;
+/** Two votes are compared field by field. */
+const COMPARISON_MS = 1_500;
+/** An effect that follows later than this gets a moment of its own. */
+const DELAYED_US = 5_000;
+const SKIP_MIN_MS = 700;
+const SKIP_MAX_MS = 1_400;
+const SKIP_MESSAGE_MS = 35;
+/** A stretch with at most these messages and this length passes at once, unless it is notable. */
+const UNNOTICED = { messages: 2, span_us: 500_000 };
+/** Where a message is lost that no partition stops. */
+const LOST_AT = 0.6;
+
+export function timeBeats(whole: Stretch, beats: readonly Beat[], around: Surroundings): StoryClip {
+  const planner = new Planner(whole, around);
+  for (const [index, beat] of beats.entries()) {
+    planner.skipTo(beat.start, beat.passages);
+    planner.play(beat, viewOf(beats, index, around.view));
+  }
+  planner.skipTo(whole.to);
+  return planner.finish();
+}
+
+const covers = (ranges: readonly Hold[], position: number): boolean =>
+  ranges.some(({ from, to }) => from <= position && (to ?? Infinity) > position);
+
+/** How far a message has come at a step. */
+function progressAt({ end, lost, cuts }: Life, position: number): number {
+  const cut = covers(cuts, position);
+  if (end === null || end > position || cut) return restingProgress({ cut });
+  return lost ? LOST_AT : 1;
+}
+
+class Planner {
+  readonly #record: BranchRecord;
+  readonly #around: Surroundings;
+  readonly #clip: Timing & { segments: Segment[]; beats: TimedBeat[]; skips: Skip[] };
+  readonly #trips = new Map<Life, Trip[]>();
+  #position: number;
+
+  constructor({ record, after, to }: Stretch, around: Surroundings) {
+    this.#record = record;
+    this.#around = around;
+    this.#clip = { from: after, to, segments: [], beats: [], skips: [] };
+    this.#position = after;
+    for (const life of around.resting) {
+      const at = progressAt(life, after);
+      this.#trips.set(life, [{ shown_ms: 0, start_ms: 0, end_ms: 0, from: at, to: at }]);
+    }
+  }
+
+  get #now(): number {
+    return durationOf(this.#clip.segments);
+  }
+
+  /** Does nothing for a stretch that would go unnoticed, which passes after the next caption is read. */
+  skipTo(position: number, next: readonly Passage[] = []): void {
+    const record = this.#record;
+    const delivered: Life[] = [];
+    let hasNews = false;
+    for (let at = this.#position + 1; at <= position; at += 1) {
+      delivered.push(...deliveredAt(record, at));
+      // The next caption covers the action that sends its messages.
+      const frame = record.frame(at);
+      const sendsNext = frame?.action !== undefined && next.some(({ life }) => life.sent === at);
+      hasNews ||= isNotable(frame) && !sendsNext;
+    }
+    const from_us = record.timeAt(this.#position);
+    const span_us = record.timeAt(position) - from_us;
+    const isLong = span_us > UNNOTICED.span_us;
+    const undrawn = delivered.filter((life) => !this.#trips.has(life));
+    if (!hasNews && !isLong && undrawn.length <= UNNOTICED.messages) return;
+
+    const travel = Math.min(SKIP_MAX_MS, SKIP_MIN_MS + SKIP_MESSAGE_MS * delivered.length);
+    const flights = delivered.map(({ flight }) => flight).filter(({ paxos }) => !paxos);
+    const kinds = [...groupBy(flights, ({ family }) => family)];
+    const [topic] = kinds.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
+    this.#clip.skips.push({ start_ms: this.#now, end_ms: this.#now + travel, span_us, topic });
+    // The messages that are already drawn need time to arrive.
+    const lead = undrawn.length < delivered.length ? travel / 2 : 0;
+    this.#move(this.#position, { travel: lead, skipsFrom_us: from_us });
+    this.#move(position, { travel: travel - lead, skipsFrom_us: from_us });
+  }
+
+  play(beat: Beat, view: BeatView): void {
+    const start_ms = this.#now;
+    const reading = READING_SHARE * readingMs(plainTextOf(beat.caption()));
+    this.#hold(Math.min(READING_MAX_MS, reading));
+    this.#move(beat.start);
+
+    const departure_ms = this.#now;
+    const hasMessages = beat.passages.length > 0;
+    if (hasMessages) this.#travel(beat.passages);
+    else this.#move(beat.contact, beat.isWait ? { travel: WAIT_MS, isEven: true } : {});
+
+    if (this.#record.timeAt(beat.end) - this.#record.timeAt(beat.contact) > DELAYED_US)
+      this.#hold(LANDING_MS);
+    this.#move(beat.end);
+    const still_ms = hasMessages ? departure_ms + HOP_MS / 2 : this.#now;
+    const evidence = evidenceOf(this.#record, beat);
+    const landing = hasMessages || beat.isWait ? LANDING_MS : EVENT_MS;
+    this.#hold(evidence[1].kind === "comparison" ? COMPARISON_MS : landing);
+
+    this.#clip.beats.push({ ...beat, view, start_ms, still_ms, evidence });
+  }
+
+  finish(): StoryClip {
+    if (this.#now === 0) this.#hold(HOP_MS);
+    this.#move(this.#clip.to);
+
+    const trips = new Map<MessageId, Trip[]>();
+    for (const [life, planned] of this.#trips) {
+      const all = [...planned, ...this.#onwardTrips(life, planned)];
+      const isAbandoned = all.length === 1 && this.#around.resting.includes(life);
+      if (!isAbandoned || this.#around.stays(life)) trips.set(life.flight.id, all);
+    }
+    return { ...this.#clip, trips };
+  }
+
+  /** The messages that have been sent before the first one arrives travel together. */
+  #travel(passages: readonly Passage[]): void {
+    const [first] = passages;
+    if (!first) return;
+    const departure = Math.max(this.#position, first.life.sent, first.position - 1);
+    const isReady = ({ life, position }: Passage): boolean =>
+      life.sent <= departure || position <= departure + 1;
+    const group = passages.filter(isReady);
+    this.#move(Math.max(departure, ...group.map(({ life }) => life.sent)));
+
+    const departure_ms = this.#now;
+    const links = new Set<string>();
+    for (const { life, position } of group) {
+      const link = `${life.flight.from} ${life.flight.to}`;
+      const isQueued = links.has(link);
+      this.#hold(links.size === 0 ? HOP_MS : isQueued ? QUEUE_MS : STAGGER_MS);
+      links.add(link);
+      this.#move(position);
+
+      const start_ms = isQueued ? this.#now - HOP_MS : departure_ms;
+      this.#addTrip(life, start_ms, this.#now, progressAt(life, position));
+    }
+    this.#travel(passages.filter((passage) => !group.includes(passage)));
+  }
+
+  #addTrip(life: Life, start_ms: number, end_ms: number, to: number): void {
+    const earlier = this.#trips.get(life) ?? [];
+    const from = Math.min(earlier.at(-1)?.to ?? 0, to);
+    this.#trips.set(life, [...earlier, { shown_ms: start_ms, start_ms, end_ms, from, to }]);
+  }
+
+  /** A message that is drawn is seen to arrive, or to be lost, even if no beat is about that. */
+  #onwardTrips({ end, lost }: Life, planned: readonly Trip[]): Trip[] {
+    const last = planned.at(-1);
+    if (!last || last.to === 1 || end === null || end > this.#clip.to) return [];
+
+    const before = { position: end - 1, fraction: 0 };
+    const end_ms = timeAt(this.#clip, this.#record.story(false), before);
+    const start_ms = Math.max(last.end_ms, end_ms - HOP_MS);
+    return [{ shown_ms: start_ms, start_ms, end_ms, from: last.to, to: lost ? last.to : 1 }];
+  }
+
+  #hold(pause: number): void {
+    this.#move(this.#position, { pause });
+  }
+
+  #move(wanted: number, timing: Partial<Segment> = {}): void {
+    const position = Math.max(this.#position, wanted);
+    this.#clip.segments.push({ position, travel: 0, pause: 0, skipsFrom_us: null, ...timing });
+    this.#position = position;
+  }
+}

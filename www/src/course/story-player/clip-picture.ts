@@ -1,0 +1,61 @@
+// What a story draws while a clip is being watched.
+import { type Picture, pictureAt } from "../../engine/model/picture/picture";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import { START } from "../../engine/model/record/cursor";
+import type { Host } from "../../engine/types";
+import { namesIn } from "../../i18n/parts";
+import { type ChosenEvidence, subjectOf } from "../../stage/subject";
+import type { StageView } from "../../ui/views";
+import type { MomentText } from "../stories/scenario-text";
+import type { StoryClip } from "./beats/story-clip";
+import { flightsAt } from "./beats/trips";
+import { calmPicture, NO_EVIDENCE } from "./calm-picture";
+import type { MomentPlayer } from "./moment-player.svelte";
+
+const NO_HOSTS: ReadonlySet<Host> = new Set();
+const NO_PULSES: Picture["pulses"] = () => [];
+const STILL = { heartbeats: false, reducedMotion: false };
+
+export type BeatLook = { view: StageView; evidence: ChosenEvidence; actors: ReadonlySet<Host> };
+
+/** A fast-forward keeps the view of the beat before it, or else has that of the first one. */
+export function beatLook({ clip, beat, skip }: MomentPlayer, position: number): BeatLook {
+  const view = (beat ?? clip?.beats[0])?.view ?? "servers";
+  if (!beat || skip) return { view, evidence: NO_EVIDENCE, actors: NO_HOSTS };
+
+  const [before, after] = beat.evidence;
+  const evidence = position >= beat.contact ? after : position >= beat.start ? before : NO_EVIDENCE;
+  // An action has no actor, and concerns the whole picture.
+  const named = beat.actors.size > 0 ? subjectOf(namesIn(beat.caption())).hosts : NO_HOSTS;
+  return { view, evidence, actors: new Set([...beat.actors, ...named]) };
+}
+
+/** Only the beats' messages move. Timers and heartbeats are drawn while a beat shows a wait. */
+export function clipPicture(
+  picture: Picture,
+  moments: readonly MomentText[],
+  { current, clip, beat, skip, now }: MomentPlayer,
+): Picture {
+  const calm = calmPicture(picture, moments, current?.text);
+  const isWaiting = !!beat?.isWait && !skip;
+  return {
+    ...calm,
+    flights: clip ? flightsAt(picture.flights, clip.trips, now) : [],
+    deadlines: isWaiting ? picture.deadlines : calm.deadlines,
+    pulses: isWaiting ? picture.pulses : NO_PULSES,
+  };
+}
+
+/** The pictures that the key must explain, so that it can stay the same throughout a clip. */
+export function keyPictures(
+  record: BranchRecord,
+  { from, to, beats }: StoryClip,
+  moments: readonly MomentText[],
+  moment: MomentText | undefined,
+): Picture[] {
+  const positions = new Set([from, ...beats.flatMap(({ start, end }) => [start, end]), to]);
+  return [...positions].flatMap((position) => {
+    const picture = pictureAt(record, { ...START, position }, STILL);
+    return picture ? { ...calmPicture(picture, moments, moment), flights: [] } : [];
+  });
+}

@@ -1,0 +1,147 @@
+// Plays the clip of every story's screen on a virtual clock, and measures what a viewer would see.
+import { beforeAll, expect, test } from "vitest";
+
+import { durationOf, instantAt } from "../../src/course/clips/timing";
+import type { Moment } from "../../src/course/stories/scenario-text";
+import { STORIES, TOUR } from "../../src/course/stories/stories";
+import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
+import type { StoryClip } from "../../src/course/story-player/beats/story-clip";
+import { flightsAt, restingFlights } from "../../src/course/story-player/beats/trips";
+import { drawsMessage } from "../../src/course/story-player/calm-picture";
+import { plainTextOf } from "../../src/course/story-player/screens";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { type FlightNow, pictureAt } from "../../src/engine/model/picture/picture";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
+import { LANGUAGES } from "../../src/i18n/language";
+import { readingMs } from "../../src/i18n/reading-time";
+import { currentLanguage, setLanguage } from "../../src/i18n/t.svelte";
+import { openScenario } from "../../src/manual/open-scenario";
+import { defined } from "../support/defined";
+import { casesOfPart } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+
+const FRAME_MS = 20;
+/** The share of a link that a message may cover in one frame. */
+const STEP_MAX = 0.07;
+/** A reader also looks at the picture. */
+const LOOKING_FACTOR = 1.6;
+
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  lab = new Lab(realPort());
+});
+
+type Sample = { position: number; flights: FlightNow[] };
+
+function flightsOf(record: BranchRecord, position: number, fraction = 0) {
+  const drawn = { heartbeats: false, reducedMotion: false };
+  return defined(pictureAt(record, { branch: 0, position, fraction }, drawn)).flights;
+}
+
+/** The previous screen, each frame of the clip, and the next screen. */
+function film(record: BranchRecord, clip: StoryClip, moments: readonly Moment[], index: number) {
+  const texts = moments.map(({ text }) => text);
+  const restAt = ({ text, position }: Moment): Sample => ({
+    position,
+    flights: restingFlights(
+      flightsOf(record, position).filter(
+        ({ flight, lost }) => !lost && drawsMessage(texts, text, flight),
+      ),
+    ),
+  });
+  const samples = [restAt(defined(moments[index - 1]))];
+  for (let ms = 0; ; ms += FRAME_MS) {
+    const instant = instantAt(clip, record.story(false), ms);
+    if (!instant) return [...samples, restAt(defined(moments[index]))];
+    const { position, fraction } = instant;
+    const flights = flightsAt(flightsOf(record, position, fraction), clip.trips, ms);
+    samples.push({ position, flights });
+  }
+}
+
+function* motionDefects(record: BranchRecord, clip: StoryClip, samples: Sample[]) {
+  for (const [index, { position, flights }] of samples.entries()) {
+    const next = samples[index + 1];
+    if (!next) return;
+    if (next.position < position) yield `the cursor goes back from step ${position}`;
+    for (const { flight, progress, held, cut, lost } of flights) {
+      const name = `${flight.kind} ${flight.from}->${flight.to}`;
+      const later = next.flights.find((one) => one.flight.id === flight.id);
+      const step = later ? later.progress - progress : 0;
+      if (step < 0 || step > STEP_MAX) yield `${name} jumps from ${progress} to ${later?.progress}`;
+      if (later || held || cut || lost || progress > 1 - STEP_MAX) continue;
+      const { end, lost: isLost } = defined(record.lives.find((life) => life.flight === flight));
+      // A datagram is lost as it is sent, and a message that no text names may stay out of a clip.
+      if (!isLost && (index > 0 || (end ?? Infinity) <= clip.to))
+        yield `${name} vanishes at ${progress}`;
+    }
+  }
+}
+
+function* beatDefects(clip: StoryClip, samples: Sample[]) {
+  for (const { caption, passages } of clip.beats) {
+    const text = plainTextOf(caption());
+    if (currentLanguage() === "en" && text.split(/\s/).length > 10) yield `"${text}" is too long`;
+    if (/\p{sc=Han}[,;:!?.]|\p{sc=Han} \w|\w \p{sc=Han}/u.test(text))
+      yield `"${text}" is malformed`;
+    for (const { life } of passages) {
+      const frames = samples.filter(({ flights }) =>
+        flights.some(({ flight }) => flight.id === life.flight.id),
+      );
+      if (frames.length * FRAME_MS < 800) yield `${life.flight.kind} is too brief for "${text}"`;
+    }
+  }
+}
+
+async function watch(id: string, { usesDefaults = false } = {}) {
+  const { player } = defined(await openScenario(lab, `#/scenario/${id}`));
+  const moments = player.moments.map(({ text, position }) => ({
+    text: usesDefaults ? { ...text, beats: [] } : text,
+    position,
+  }));
+  await lab.player.reach(defined(moments.at(-1)).position);
+  const { record } = defined(lab.recording);
+
+  const defects: string[] = [];
+  let total_ms = 0;
+  for (const [index, { text }] of moments.entries()) {
+    const { title, paragraphs } = text[currentLanguage()];
+    total_ms += LOOKING_FACTOR * readingMs(title + paragraphs.join());
+    const previous = moments[index - 1];
+    if (!previous) continue;
+
+    const planned = planStoryClip(record, moments, index, previous.position);
+    const clip = defined(await planned.catch((error) => expect.fail(`${text.key}: ${error}`)));
+    const samples = film(record, clip, moments, index);
+    const ms = durationOf(clip.segments);
+    total_ms += ms;
+    const found = usesDefaults
+      ? []
+      : [...motionDefects(record, clip, samples), ...beatDefects(clip, samples)];
+    if (!usesDefaults && !text.beats?.length) found.push("declares no beats");
+    if (clip.beats.length > 4 || ms > 14_000) found.push(`${clip.beats.length} beats in ${ms} ms`);
+    defects.push(...found.map((defect) => `${text.key}: ${defect}`));
+  }
+  return { defects, minutes: total_ms / 60_000, screens: moments.length };
+}
+
+test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
+  "every message of %s is seen to arrive, in clips of at most four beats and 14 s",
+  async (id) => {
+    for (const language of LANGUAGES) {
+      await setLanguage(language);
+      const { defects, minutes, screens } = await watch(id);
+      expect(defects).toEqual([]);
+      // The cards and the routes allow half a minute for each screen.
+      expect(minutes).toBeLessThanOrEqual(id === TOUR ? 10 : screens / 2);
+    }
+  },
+);
+
+test.each(casesOfPart([TOUR, "split-brain", "simple-lock", "paxos-livelock"]))(
+  "the default beats of %s keep the same limits",
+  async (id) => {
+    expect((await watch(id, { usesDefaults: true })).defects).toEqual([]);
+  },
+);
