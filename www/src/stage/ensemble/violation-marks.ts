@@ -12,29 +12,40 @@ import { grown, outline } from "./geometry";
 import { topicBoxes } from "./hit-test";
 import type { Layout } from "./layout";
 import type { Item } from "./scene-items";
+import { wrongEntries } from "./wrong-entries";
 
 /** These only locate where two logs differ, so the write there may well deserve its OK. */
 const ABOUT_DIVERGENCE = ["Z3", "Z13", "Z15"];
 
-export function violationMarks(
-  items: readonly Item[],
-  layout: Layout,
-  { ending }: Picture,
-): Mark[] {
+/** The tooltip topic of the part of a server that is wrong, by the kind of the ending. */
+const WRONG_PARTS: Partial<Record<string, string>> = {
+  "write-lost": "value",
+  "commit-lost": "value",
+  "uncommitted-write": "value",
+  "split-brain": "value",
+  "stale-data": "value",
+  diverged: "value",
+  "epoch-reused": "epoch",
+  "unsafe-election": "vote",
+};
+const LINE = { stroke: "danger", width: 3 };
+
+export function violationMarks(items: readonly Item[], layout: Layout, picture: Picture): Mark[] {
+  const { ending } = picture;
   if (!ending?.breaks_guarantee) return [];
   const hosts = new Set(ending.servers.map(serverHost));
-  const records = ending.record ? [formatZxid(ending.record)] : [];
-  const isMarked = (topic: string): boolean =>
-    topic === "value" || records.includes(topic.split(" ")[1] ?? "");
-  const line = { stroke: "danger", width: 3 };
-  const marks = items
-    .filter(({ key }) => hosts.has(key))
-    .flatMap(({ marks, origin }): Mark[] => [
-      { d: disc(layout.metrics.piece * 0.54), dx: origin.x, dy: origin.y, ...line },
-      ...topicBoxes(marks, origin)
-        .filter(({ topic }) => isMarked(topic))
-        .map(({ box }) => ({ d: outline(grown(box, 1), 7), ...line })),
-    ]);
+  const entries = wrongEntries(picture);
+
+  const marks = items.flatMap(({ key, marks, origin }): Mark[] => {
+    const isWrong = (topic: string): boolean =>
+      (hosts.has(key) && topic === WRONG_PARTS[ending.kind]) ||
+      entries.some(({ sid, zxid }) => serverHost(sid) === key && topic.startsWith(`tile ${zxid} `));
+    const outlines = topicBoxes(marks, origin)
+      .filter(({ topic }) => isWrong(topic))
+      .map(({ box }) => ({ d: outline(grown(box, 1), 7), ...LINE }));
+    const ring = { d: disc(layout.metrics.piece * 0.54), dx: origin.x, dy: origin.y, ...LINE };
+    return hosts.has(key) ? [ring, ...outlines] : outlines;
+  });
   return [{ marks, spoiler: true }];
 }
 

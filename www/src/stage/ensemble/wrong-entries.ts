@@ -1,0 +1,64 @@
+// Finds the log entries that a broken guarantee is about.
+import type { Picture } from "../../engine/model/picture/picture";
+import type { EndingFrame, LogEntry, ServerFrame, Sid, Zxid } from "../../engine/types";
+import { compareZxids, isSameZxid } from "../../engine/model/zxid";
+import { formatZxid } from "../../i18n/format";
+
+/** `zxid` has the form of `formatZxid`. */
+export type WrongEntry = { sid: Sid; zxid: string };
+
+/** The record of these endings is where the check failed. It is itself a correct entry. */
+const ABOUT_PREDECESSORS = ["diverged", "history-gap"];
+
+export function wrongEntries({
+  ending,
+  servers,
+}: Pick<Picture, "ending" | "servers">): WrongEntry[] {
+  if (!ending?.breaks_guarantee || !ending.record) return [];
+  return ABOUT_PREDECESSORS.includes(ending.kind)
+    ? differingEntries(ending, ending.record, servers)
+    : copiesOf(ending, ending.record, servers);
+}
+
+const keptEntries = ({ log }: ServerFrame): LogEntry[] =>
+  log.filter(({ state }) => state !== "truncated");
+
+const hasEntry = (log: readonly LogEntry[], zxid: Zxid): boolean =>
+  log.some((entry) => isSameZxid(entry.zxid, zxid));
+
+/** The copies at the ending's servers or, if their fault is to lack the entry, at the others. */
+function copiesOf(
+  ending: EndingFrame,
+  record: Zxid,
+  servers: readonly ServerFrame[],
+): WrongEntry[] {
+  const holders = servers.filter(({ log }) => hasEntry(log, record)).map(({ sid }) => sid);
+  // The ending of a lost write lists all of its holders. Another ensemble may reuse its zxid.
+  const isListed =
+    ending.kind === "write-lost" || holders.some((sid) => ending.servers.includes(sid));
+  const sids = isListed ? ending.servers : holders;
+  return sids.map((sid) => ({ sid, zxid: formatZxid(record) }));
+}
+
+/** The entries before `record` that one of the ending's servers and another server disagree on. */
+function differingEntries(
+  ending: EndingFrame,
+  record: Zxid,
+  servers: readonly ServerFrame[],
+): WrongEntry[] {
+  const isListed = ({ sid }: ServerFrame): boolean => ending.servers.includes(sid);
+  return servers.flatMap((server) => {
+    const others = servers.filter((other) => isListed(server) || isListed(other));
+    return keptEntries(server)
+      .filter(({ zxid }) => compareZxids(zxid, record) < 0)
+      .filter(({ zxid }) => others.some((other) => skips(keptEntries(other), zxid)))
+      .map(({ zxid }) => ({ sid: server.sid, zxid: formatZxid(zxid) }));
+  });
+}
+
+/** True if a log has entries on both sides of a zxid, but none with it. */
+function skips(log: readonly LogEntry[], zxid: Zxid): boolean {
+  // A snapshot may include the entry.
+  const next = log.findIndex((entry) => compareZxids(entry.zxid, zxid) > 0);
+  return next > 0 && log[next]?.state !== "snapshot" && !hasEntry(log, zxid);
+}
