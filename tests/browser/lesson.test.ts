@@ -58,7 +58,6 @@ test("the opening lesson plays without the simulator, and a lesson works by keyb
   expect(await page.locator("h2 + [data-feedback]").innerText()).toContain(
     "You predicted: Yes, it has the highest id.",
   );
-  expect(await page.locator("[data-chosen=wrong]").innerText()).toContain("it has the highest id");
   await page.locator("[data-scrubber]").press("Home");
   await page.keyboard.press("ArrowRight");
   const caption = await page.locator("[data-caption]").innerText();
@@ -118,7 +117,7 @@ test("a summary finishes a lesson only after another step, here a sweep", async 
 test("a lesson ends on its sweep, and then on its frames and stories", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lesson/majority/lose-a-site", calm: true });
   await page.locator("[data-part]:not([data-seeking]) [data-answer=no]").click();
-  await playTo(page, "[data-chosen=right]");
+  await playTo(page, ".verdict.text-ok");
   await press(page, "[data-continue]");
   await page.locator("[data-part=every-size]:not([data-seeking]) [data-sweep=done]").waitFor();
   await press(page, "[data-continue]");

@@ -6,12 +6,11 @@
   import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
-  import ChosenAnswer from "./ChosenAnswer.svelte";
   import type { Lesson } from "./lesson.svelte";
   import { durationOf } from "./playback-pace";
   import RichText from "./RichText.svelte";
   import TaskHelp from "./TaskHelp.svelte";
-  import { labelOf, parseAnswer } from "./parse-text";
+  import { parseAnswer } from "./parse-text";
 
   type Props = {
     lab: LabWith<"player">;
@@ -78,14 +77,7 @@
   }
 </script>
 
-{#snippet outcome()}
-  {#if lesson.choice !== null && !lesson.withholds && !lesson.showsVariant}
-    <ChosenAnswer
-      label={labelOf(answers, lesson.choice)}
-      isCorrect={lesson.explained ? lesson.choice === lesson.answer : null}
-      isCrowded={mode === "finished" || (lesson.showsMistake && lesson.variant !== undefined)}
-    />
-  {/if}
+{#snippet showMe()}
   {#if lesson.showsMistake && lesson.variant}
     <button class="button large" data-show-me onclick={guarded(() => lesson.showVariant())}>
       {t("lesson.showMe")}
@@ -156,7 +148,7 @@
     </div>
   {:else if mode === "finished"}
     <div class="main">
-      {@render outcome()}
+      {@render showMe()}
       {#if lesson.showsMistake}
         <button class="button large" data-explain onclick={guarded(() => lesson.next())}>
           {t("lesson.explain")}
@@ -172,7 +164,7 @@
     </div>
   {:else if mode !== "task"}
     <div class="main">
-      {@render outcome()}
+      {@render showMe()}
       <button
         class="button large"
         class:primary={mode !== "playing"}
