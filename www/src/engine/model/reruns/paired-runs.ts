@@ -62,7 +62,8 @@ export class PairedRuns {
     const quiet_us = record.timeAt(end) - (record.keyMoment(end)?.at_us ?? 0);
     const narrates = place.position === end && quiet_us >= SETTLED_US ? "situation" : "phase";
     const cursor = { branch: side, ...place };
-    return pictureAt(record, cursor, { heartbeats: false, reducedMotion, narrates });
+    const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion, narrates });
+    return picture && Object.assign(picture, { comparedRuns: this.runs.map((run) => run.record) });
   }
 
   #placeAt(side: Side, progress: number): Place {
