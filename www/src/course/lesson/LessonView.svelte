@@ -28,6 +28,7 @@
   import { END } from "./steps";
   import StepStage from "./StepStage.svelte";
   import StepText from "./StepText.svelte";
+  import { alteredRule } from "./altered-rule";
   import { partsOfQuestion } from "./introduced-parts";
   import { replyOf, sectionOf } from "./parse-text";
 
@@ -122,6 +123,13 @@
     return false;
   });
   const viewpoint = $derived(showsAll ? null : seenAs);
+
+  /** A variant restores the rule, and a practice problem has a run of its own. */
+  const altered = $derived(
+    lesson.showsVariant || lesson.practice
+      ? undefined
+      : alteredRule(lesson.content, step.run, currentLanguage()),
+  );
 
   const record = $derived(lab.recording?.record);
   const evidence = $derived(
@@ -242,8 +250,14 @@
       />
     {:else if hasPicture}
       <div class="board">
-        {#if lab.bugs.length > 0}
-          <LazyComponent load={() => import("./ChangedRule.svelte")} bugs={lab.bugs} />
+        {#if lab.bugs.length > 0 || altered}
+          <LazyComponent
+            load={() => import("../../lab/bugs/BugBar.svelte")}
+            bugs={lab.bugs}
+            {altered}
+            compact
+            brief
+          />
         {/if}
         {#if parts.has("views")}
           <div class="views" class:new={setting.introduced.has("views")}>

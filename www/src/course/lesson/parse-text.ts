@@ -24,7 +24,7 @@ export type Passage = Directives & {
   button: string;
 };
 
-const REPLY_KINDS = ["why", "if", "show", "rule", "fail", "advise", "exam"] as const;
+const REPLY_KINDS = ["why", "if", "show", "rule", "altered", "fail", "advise", "exam"] as const;
 
 /** A `###` passage. `words` follow its kind: an answer, a condition's name, or tests on a draw. */
 export type Reply = Passage & { kind: (typeof REPLY_KINDS)[number]; words: string[] };

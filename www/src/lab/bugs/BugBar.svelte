@@ -1,4 +1,4 @@
-<!-- A permanent warning above a run with a known bug, so that its behavior is not mistaken for the protocol's. -->
+<!-- A permanent warning above a run with a known bug or a changed rule, so that its behavior is not mistaken for the protocol's. -->
 <script lang="ts">
   import { bugSentence } from "../../i18n/bugs";
   import { t } from "../../i18n/t.svelte";
@@ -7,18 +7,23 @@
 
   type Props = {
     bugs: readonly string[];
+    /** Describes a changed rule that the run imitates without a known bug. */
+    altered?: string | undefined;
     oncompare?: () => void;
     /** For embeds: small type, and no border at the sides. */
     compact?: boolean;
+    /** Shows only the labels on a phone, beside a text that explains them. */
+    brief?: boolean;
   };
-  let { bugs, oncompare, compact = false }: Props = $props();
+  let { bugs, altered, oncompare, compact = false, brief = false }: Props = $props();
 </script>
 
-<div class="bugs" class:compact role="note" aria-label={t("bugs.mode")}>
+<div class="bugs" class:compact class:brief role="note" aria-label={t("bugs.mode")}>
   <p>
     {#each bugs as bug (bug)}
       <BugLabel {bug} /> <b lang="en">{bug}</b> <span>{bugSentence(bug)}</span>
     {/each}
+    {#if altered}<BugLabel /> <span>{altered}</span>{/if}
   </p>
   {#if oncompare}
     <button class="button quiet strong" aria-label={t("bugs.compare")} onclick={oncompare}>
@@ -87,7 +92,8 @@
       width: 0.75rem;
     }
 
-    .button span {
+    .button span,
+    .brief p span {
       display: none;
     }
   }

@@ -2,12 +2,14 @@
 <script lang="ts">
   import { bugOrigin } from "../../i18n/bugs";
   import { originOf } from "../../engine/model/setups/bugs";
+  import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
 
-  /** With `linked`, a reported bug links to its issue. */
-  let { bug, linked = false }: { bug: string; linked?: boolean } = $props();
+  /** Without `bug`, it labels a changed rule. With `linked`, a reported bug links to its issue. */
+  let { bug, linked = false }: { bug?: string; linked?: boolean } = $props();
 
-  const origin = $derived(originOf(bug));
+  const origin = $derived(bug ? originOf(bug) : ({ kind: "changed" } as const));
+  const name = $derived(bug ? bugOrigin(bug) : t("bugs.origin.changed"));
 </script>
 
 <span class="label" class:reported={origin.kind === "reported"} data-origin={origin.kind}>
@@ -18,10 +20,10 @@
       target="_blank"
       rel="noreferrer"
     >
-      {bugOrigin(bug)}
+      {name}
     </a>
   {:else}
-    {bugOrigin(bug)}
+    {name}
   {/if}
 </span>
 
