@@ -1,10 +1,22 @@
-// How a view shows its focus: everything else is dimmed.
+// How a view shows its focus: it is framed, and everything else is dimmed.
 import type { Host } from "../engine/types";
-import { at, type Mark } from "./pieces/marks";
+import { at, type Mark, type PathMark } from "./pieces/marks";
+import { disc } from "./pieces/outlines";
 import type { Subject } from "./subject";
 
 /** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/tokens.test.ts). */
 export const DIMMED = { entry: 0.66, host: 0.75 };
+
+export const FRAME = { stroke: "ring", width: 2.5 };
+export const GLOW_ALPHA = 0.25;
+
+/** The mark behind a host of a text's `@focus`, around the origin. */
+export const halo = (radius: number): PathMark => ({
+  d: disc(radius),
+  fill: "ring",
+  fillAlpha: GLOW_ALPHA,
+  ...FRAME,
+});
 
 /** The hosts of a text's `@focus`, with the ends of its links. Links alone dim no host. */
 export function focusedHosts(subject: Pick<Subject, "focus"> | null | undefined): Set<Host> {

@@ -3,7 +3,15 @@
 import type { Host } from "../engine/types";
 
 /** The parts of the Servers view that a focus can name. */
-export const FOCUS_PARTS = ["epochs", "votes", "logs", "tally", "timer", "calls"] as const;
+export const FOCUS_PARTS = [
+  "epochs",
+  "rounds",
+  "votes",
+  "logs",
+  "tally",
+  "timer",
+  "calls",
+] as const;
 export type FocusPart = (typeof FOCUS_PARTS)[number];
 
 export type Focus = {

@@ -2,10 +2,14 @@
 import { LESSONS } from "../../src/course/lesson/catalogue";
 import type { ScenarioText } from "../../src/course/stories/scenario-text";
 import { WorkerClient } from "../../src/engine/worker-client";
+import { loadMessages } from "../../src/i18n/t.svelte";
 import { simulatorPort } from "../simulator-port";
 import { readTopic } from "../stories/resolve-texts";
 import { lessonScreens, storyScreens } from "./screens";
 import { type Screen, undrawnFocus } from "./undrawn";
+
+// Some parts are only a text. A build can load modules only while it imports this one.
+await loadMessages();
 
 const ignore = (): void => undefined;
 

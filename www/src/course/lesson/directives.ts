@@ -23,6 +23,7 @@ const STAGE_PARTS = [
 const EXTRA_PARTS = [
   "violations",
   "accepted-epoch",
+  "rounds",
   "plain-messages",
   "calls",
   "versions",

@@ -2,6 +2,7 @@
 import type { ClientFrame, Host, QuorumKind, ServerFrame } from "../../engine/types";
 import { called, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
+import { t } from "../../i18n/t.svelte";
 import { flag } from "../../stage/pieces/chip";
 import { type Piece, sized } from "../../stage/pieces/marks";
 import { box } from "../../stage/pieces/outlines";
@@ -117,9 +118,11 @@ function notesOf(
   const text = labels.get(host);
   const up = servers.find(({ sid }) => serverHost(sid) === host)?.up;
   const accepted = up && parts.has("accepted-epoch") && `acceptedEpoch ${up.epochs.accepted}`;
+  const round = up && parts.has("rounds") && t("lesson.round", { round: Number(up.round) });
   return [
     ...(text ? [{ topic: "label", forms: calloutForms(text, width) }] : []),
     ...(accepted ? [{ topic: "accepted-epoch", forms: [flag(accepted, "neutral")] }] : []),
+    ...(round ? [{ topic: "round", forms: [flag(round, "neutral")] }] : []),
     ...notes.filter(
       ({ spoiler, topic }) => !spoiler || topic === "violation" || parts.has("flags"),
     ),

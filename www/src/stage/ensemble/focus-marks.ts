@@ -1,8 +1,8 @@
 // Draws a text's `@focus` on the stage: a halo behind each host, a band along each link, and a
 // frame around each entry, value and part.
+import { FRAME, GLOW_ALPHA, halo } from "../dimming";
 import type { Focus, FocusPart } from "../focus";
 import type { Box, Mark } from "../pieces/marks";
-import { disc } from "../pieces/outlines";
 import { grown, outline } from "./geometry";
 import { topicBoxes } from "./hit-test";
 import { trackBetween, trackPath } from "./link-routes";
@@ -11,13 +11,13 @@ import type { Item, Scene } from "./scene-items";
 /** The tooltip topics of the marks that make up each part. */
 const TOPICS: Record<FocusPart, readonly string[]> = {
   epochs: ["epoch", "accepted-epoch"],
+  rounds: ["round"],
   votes: ["vote"],
   logs: ["log"],
-  tally: ["tally", "majority", "partition"],
+  tally: ["tally", "majority", "partition", "status"],
   timer: ["ring"],
   calls: ["call", "claim", "expired"],
 };
-const GLOW_ALPHA = 0.25;
 
 /** `path` is the znode whose value the servers show. */
 export function withFocus(scene: Scene, focus: Focus | undefined, path: string | null): Scene {
@@ -39,11 +39,9 @@ export function focusMarks(
 ): { spots: Mark[]; frames: Mark[] } {
   const named = scene.hosts.filter(({ key }) => focus.hosts.includes(key));
   const halos = named.map(({ box, origin }): Mark => ({
-    d: disc(box.width / 2 + 4),
+    ...halo(box.width / 2 + 5),
     dx: origin.x,
     dy: origin.y,
-    fill: "ring",
-    fillAlpha: GLOW_ALPHA,
   }));
 
   const width = scene.layout.shape === "ring" ? 24 : 14;
@@ -55,7 +53,7 @@ export function focusMarks(
     // Named hosts narrow a part down to themselves, if they have it.
     const own = boxesOf(named, isWanted);
     const boxes = own.length > 0 ? own : boxesOf([...scene.hosts, ...scene.notes], isWanted);
-    return boxes.map((box): Mark => ({ d: outline(grown(box, 2), 8), stroke: "ring", width: 2.5 }));
+    return boxes.map((box): Mark => ({ d: outline(grown(box, 2), 8), ...FRAME }));
   });
   return { spots: [...bands, ...halos], frames };
 }

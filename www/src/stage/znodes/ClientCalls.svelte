@@ -216,7 +216,8 @@
   }
 
   .focus {
-    border-color: var(--text);
+    border-color: var(--ring);
+    box-shadow: inset 0 0 0 0.0625rem var(--ring);
   }
 
   .lines {

@@ -21,7 +21,7 @@
   import { TreeSource } from "./tree-source.svelte";
   import TreeScene from "./TreeScene.svelte";
 
-  type Props = Omit<Marks, "paths"> & {
+  type Props = Omit<Marks, "paths" | "halos"> & {
     lab: LabView;
     onselect: (selection: Selection) => unknown;
     subject?: Subject;
@@ -78,6 +78,7 @@
   const needs = $derived(needsOf(subject, source, changed));
   const marks = $derived({
     focus: litHosts(focus, subject),
+    halos: subject.focus?.hosts,
     paths: subject.focus?.paths ?? [],
     labels,
   });

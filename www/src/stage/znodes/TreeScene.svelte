@@ -44,7 +44,7 @@
     onpage,
   }: Props = $props();
 
-  const { focus, paths, labels } = $derived(marks);
+  const { focus, halos, paths, labels } = $derived(marks);
   const compact = $derived(scene.vertical);
   const selectedPath = $derived(selection?.kind === "znode" ? selection.path : null);
   const selectedHost = $derived(selection?.kind === "client" ? selection.host : null);
@@ -86,6 +86,7 @@
     this={tag}
     {...attributes}
     class="plain-button client"
+    class:halo={halos?.includes(client.host)}
     data-host={client.host}
     aria-label={label}
     style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
@@ -204,6 +205,11 @@
   .client {
     flex: none;
     border-radius: 0.75rem;
+  }
+
+  .halo {
+    background: var(--sel);
+    box-shadow: 0 0 0 0.15625rem var(--ring);
   }
 
   .client[aria-pressed="true"] {

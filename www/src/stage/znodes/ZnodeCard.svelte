@@ -102,7 +102,8 @@
   }
 
   .named {
-    outline: 0.125rem solid var(--text);
+    outline: 0.15625rem solid var(--ring);
+    outline-offset: 0.125rem;
   }
 
   .held {

@@ -32,6 +32,8 @@ export type Scene = {
 export type Marks = {
   /** The hosts that stand out. */
   focus?: ReadonlySet<string> | null | undefined;
+  /** The hosts of a text's `@focus`, which get a halo. */
+  halos?: readonly string[] | undefined;
   /** The znodes that stand out. */
   paths?: readonly string[] | undefined;
   /** A short remark for some clients, by host. */
