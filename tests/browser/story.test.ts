@@ -23,11 +23,12 @@ async function watchTo(page: Page, mark: string): Promise<void> {
 }
 
 test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ lab }) => {
-  const size = { width: 320, height: 568 };
+  const size = { width: 320, height: 700 };
   const { page, close } = await lab.open({ route: `${TOUR}/sessions`, size });
   await reached(page, "sessions");
   const box = await pictureBox(page);
-  await button(page, "Next").click();
+  await button(page, "C1 create /x").click();
+  await page.locator("[data-next-moment]:focus").waitFor();
   await button(page, "Pause").click();
   expect(await page.locator("[data-moment]").count()).toBe(0);
   expect(await pictureBox(page)).toEqual(box);

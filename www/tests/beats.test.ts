@@ -4,6 +4,7 @@ import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vi
 import { instantAt, type Timing } from "../src/course/clips/timing";
 import { TOUR } from "../src/course/stories/stories";
 import { findBeats } from "../src/course/story-player/beats/find-beats";
+import { planStoryClip } from "../src/course/story-player/beats/plan-clip";
 import { openOwnStory } from "../src/course/story-player/own-story";
 import { plainTextOf } from "../src/course/story-player/screens";
 import { Lab } from "../src/engine/model/lab.svelte";
@@ -192,6 +193,22 @@ describe("a story's player", () => {
     const captions = defined(player.clip).beats.map(({ caption }) => plainTextOf(caption()));
     expect(captions[0]).toMatch(/S3/);
     expect(captions.join()).toContain("S2 is elected leader");
+  });
+
+  test.each([
+    ["sessions", "create"],
+    ["pending", "crash"],
+    ["returned", "partition"],
+    ["stepped-down", "heal"],
+    ["proposed", undefined],
+    ["partitioned", undefined],
+  ])("offers at %s the action %s", async (mark, keyword) => {
+    const { lab, player } = await openAt(mark);
+    const { moments, index } = player;
+    await lab.player.reach(defined(moments[index + 1]).position);
+    const { record } = defined(lab.recording);
+    const { offer } = defined(await planStoryClip(record, moments, index + 1, lab.position));
+    expect(offer?.details.keyword).toBe(keyword);
   });
 
   test("refuses a beat that selects nothing", async () => {

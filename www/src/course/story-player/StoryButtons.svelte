@@ -42,6 +42,12 @@
     })),
   );
 
+  /** For the picture's own button, which disappears and would take the keyboard focus with it. */
+  export function advance(): void {
+    button.focus({ preventScroll: true });
+    void player.next();
+  }
+
   onMount(() => {
     if (takesFocus) button.focus({ preventScroll: true });
   });
@@ -74,7 +80,8 @@
     {#if ending && !player.hasNext}<div class="ending">{@render ending()}</div>{/if}
     <button
       bind:this={button}
-      class="button large primary"
+      class="button large main"
+      class:primary={!player.offer}
       aria-describedby={player.screen <= 0 ? statusId : undefined}
       data-next-moment
       onclick={main.open}
@@ -114,11 +121,11 @@
     gap: 0.75rem;
   }
 
-  .ending + .primary {
+  .ending + .main {
     flex: none;
   }
 
-  .primary {
+  .main {
     min-width: 7.5rem;
   }
 
@@ -151,7 +158,7 @@
       gap: 0.25rem;
     }
 
-    .primary {
+    .main {
       min-width: 6rem;
       padding-inline: 0.625rem;
     }

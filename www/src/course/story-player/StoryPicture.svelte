@@ -30,12 +30,16 @@
     view: StageView | null;
     /** A run of the story's sweep, which replaces the lab's. The moments do not describe it. */
     variant?: Picture;
+    /** Called if the reader takes the action that the picture offers. */
+    onact?: () => void;
   };
-  let { lab, text, player, view, variant }: Props = $props();
+  let { lab, text, player, view, variant, onact }: Props = $props();
 
   const VIEW_FADE_MS = 300;
   const loadLogs = (): Promise<typeof import("../../stage/logs/LogsView.svelte")> =>
     import("../../stage/logs/LogsView.svelte");
+
+  let stage = $state.raw<Stage>();
 
   const moment = $derived(variant ? undefined : player.current?.text);
   const look = $derived(moment?.look ?? text.look);
@@ -108,6 +112,7 @@
           />
         {:else if picture}
           <Stage
+            bind:this={stage}
             {picture}
             {clip}
             selection={lab.selection}
@@ -125,6 +130,15 @@
       </CurrentView>
     </div>
   {/key}
+  {#if onact && player.offer && picture}
+    <LazyComponent
+      load={() => import("./OfferButton.svelte")}
+      action={player.offer}
+      {picture}
+      geometry={shownView === "servers" ? stage?.geometry : undefined}
+      onclick={onact}
+    />
+  {/if}
   {#if lab.status === "loading" && player.target !== null}
     <p class="loading muted" role="status">
       {t("load.core", { kb: Math.round(lab.loadedBytes / 1024) })}

@@ -45,6 +45,8 @@
 
   const KEY_OWNERS = "dialog, input, textarea, select, [role=menu], [role=dialog], [role=tab]";
 
+  let row = $state.raw<StoryButtons>();
+
   const statusId = $props.id();
   const screens = $derived(screensOf(text));
 
@@ -61,7 +63,7 @@
   }
 
   $effect(() => lab.player.configure({ heartbeats: false }));
-  $effect(() => player.prepareReviews());
+  $effect(() => player.prepareClips());
 </script>
 
 <svelte:window {onkeydown} />
@@ -85,12 +87,12 @@
     {:else if player.fix}
       <LazyComponent load={() => import("./FixScreen.svelte")} {lab} fix={player.fix} />
     {:else}
-      <StoryPicture {lab} {text} {player} {view} />
+      <StoryPicture {lab} {text} {player} {view} onact={() => row?.advance()} />
       {#if screens[player.screen]?.isAnswer}<StoryNotes {text} />{/if}
     {/if}
   </div>
   <div class="bottom">
-    <StoryButtons {lab} {player} {screens} {statusId} {takesFocus} {...buttons} />
+    <StoryButtons bind:this={row} {lab} {player} {screens} {statusId} {takesFocus} {...buttons} />
   </div>
 </section>
 

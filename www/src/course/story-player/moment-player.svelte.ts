@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
+import type { ActionAt } from "../../engine/model/record/branch-record";
 import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { readingMs } from "../../i18n/reading-time";
 import { currentLanguage } from "../../i18n/t.svelte";
@@ -10,6 +11,7 @@ import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
 import { ClipPlayback } from "../clips/clip-playback.svelte";
 import type { Look, Moment } from "../stories/scenario-text";
+import type { PlannedClip } from "./beats/plan-clip";
 import type { Skip, StoryClip, TimedBeat } from "./beats/story-clip";
 import type { FixLoader } from "./fix-comparison";
 import { spotlightOf } from "./moment-spotlight";
@@ -41,6 +43,8 @@ export class MomentPlayer {
   /** The index of the moment that is being played to. */
   #target = $state<number | null>(null);
   #wantsTrial = $state(false);
+  /** The clip that follows the moment at rest. */
+  #upcoming = $state.raw<PlannedClip | null>(null);
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
   readonly hasDiverged: boolean = $derived.by(() => {
@@ -70,6 +74,12 @@ export class MomentPlayer {
   readonly clip: StoryClip | null = $derived.by(() => {
     const { clip } = this.#clips;
     return clip?.to === this.current?.position && !this.isTrying ? clip : null;
+  });
+
+  /** The action with which the next clip begins. Taking it is the same as `next`. */
+  readonly offer: ActionAt | undefined = $derived.by(() => {
+    const isNext = this.#upcoming?.from === this.shown?.position && this.#target === null;
+    return isNext ? this.#upcoming?.offer : undefined;
   });
 
   /** The last beat that has begun in the clip that is being watched. */
@@ -192,15 +202,11 @@ export class MomentPlayer {
     $effect(() => () => this.#stop());
   }
 
-  /** Keeps the clip of the moment at rest ready for its scrubber. Call it in a component. */
-  prepareReviews(): void {
+  /** Plans the clips before and after the moment at rest. Call it in a component. */
+  prepareClips(): void {
     $effect(() => {
       const { shown, index } = this;
-      const previous = this.moments[index - 1];
-      if (!shown || !previous || untrack(() => this.clip)) return;
-      void this.#planClip(index, previous.position).then((clip) => {
-        if (this.shown === shown) this.#clips.keep(clip);
-      });
+      if (shown) untrack(() => void this.#prepare(shown, index));
     });
   }
 
@@ -295,8 +301,19 @@ export class MomentPlayer {
     if (this.#target !== null) void this.goTo(this.#target);
   }
 
+  async #prepare(shown: Moment, index: number): Promise<void> {
+    const [previous, next] = [this.moments[index - 1], this.moments[index + 1]];
+    if (previous && !this.clip) {
+      const clip = await this.#planClip(index, previous.position);
+      if (this.shown === shown) this.#clips.keep(clip);
+    }
+    if (!next || !(await this.#lab.player.reach(next.position)) || this.shown !== shown) return;
+    const upcoming = await this.#planClip(index + 1, shown.position);
+    if (this.shown === shown) this.#upcoming = upcoming;
+  }
+
   /** A story still turns its pages if the planner cannot be downloaded. */
-  async #planClip(index: number, from: number): Promise<StoryClip | null> {
+  async #planClip(index: number, from: number): Promise<PlannedClip | null> {
     try {
       const { planStoryClip } = await import("./beats/plan-clip");
       const record = this.#lab.recording?.record;

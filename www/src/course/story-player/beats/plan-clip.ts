@@ -1,10 +1,16 @@
 // Plans the clip that leads to a screen of a story.
-import type { BranchRecord, Life } from "../../../engine/model/record/branch-record";
+import type { ActionAt, BranchRecord, Life } from "../../../engine/model/record/branch-record";
 import { durationOf } from "../../clips/timing";
 import type { Moment, MomentText } from "../../stories/scenario-text";
 import { drawsMessage } from "../calm-picture";
-import { findBeats } from "./find-beats";
-import { BEATS_MAX, CLIP_MAX_MS, type StoryClip, timeBeats } from "./story-clip";
+import { findBeats, type Stretch } from "./find-beats";
+import { offerOf } from "./offer";
+import { BEATS_MAX, CLIP_MAX_MS, type StoryClip, type Surroundings, timeBeats } from "./story-clip";
+
+export type PlannedClip = StoryClip & {
+  /** The action with which the clip begins. */
+  offer: ActionAt | undefined;
+};
 
 /** The clip begins at `from`, which is the step of the previous moment unless a link names another. */
 export async function planStoryClip(
@@ -12,7 +18,7 @@ export async function planStoryClip(
   moments: readonly Moment[],
   index: number,
   from: number,
-): Promise<StoryClip | null> {
+): Promise<PlannedClip | null> {
   const [previous, moment] = [moments[index - 1], moments[index]];
   if (!moment || from >= moment.position) return null;
 
@@ -29,8 +35,15 @@ export async function planStoryClip(
 
   const whole = { record, after: from, to: moment.position };
   const declared = start ? (moment.text.beats ?? []) : [];
-  if (declared.length > 0) return timeBeats(whole, findBeats(whole, declared), around);
+  const clip =
+    declared.length > 0
+      ? timeBeats(whole, findBeats(whole, declared), around)
+      : await defaultClip(whole, around);
+  return { ...clip, offer: offerOf(record, clip) };
+}
 
+/** Takes as many beats as fit. */
+async function defaultClip(whole: Stretch, around: Surroundings): Promise<StoryClip> {
   const { defaultBeats } = await import("./default-beats");
   for (let limit = BEATS_MAX; ; limit -= 1) {
     const clip = timeBeats(whole, defaultBeats(whole, limit), around);

@@ -1,0 +1,46 @@
+// Finds the place nearest to a piece at which a button covers nothing that the stage draws.
+import type { FlightNow } from "../../engine/model/picture/picture";
+import { centerOf, coversLine, distance, isClear } from "../../stage/ensemble/geometry";
+import { trackBetween } from "../../stage/ensemble/link-routes";
+import type { Scene } from "../../stage/ensemble/scene-items";
+import type { Box, Size } from "../../stage/pieces/marks";
+
+const GRID = 8;
+/** Also clears the halo of a focus. */
+const GAP = 12;
+/** A message may rest anywhere along its link, and this far from it. */
+const MESSAGE_GAP = 34;
+/** Covering an idle link is as bad as standing this much further away. */
+const LINK_COST = 70;
+
+/** Returns null if the stage is full. */
+export function freePlace(
+  anchor: Box,
+  size: Size,
+  { layout, hosts, notes, links, arrows }: Scene,
+  flights: readonly FlightNow[],
+): Box | null {
+  const obstacles = [...[...hosts, ...notes].flatMap(({ boxes }) => boxes), ...layout.reserved];
+  const tracks = flights.flatMap(
+    ({ flight }) => trackBetween(layout, flight.from, flight.to) ?? [],
+  );
+  const busy = { lines: tracks.map(({ points }) => points), gap: MESSAGE_GAP };
+  const votes = { lines: arrows.map(({ points }) => points), gap: GAP };
+  const idle = { lines: links.map(({ track }) => track.points), gap: 0 };
+
+  let best: { box: Box; cost: number } | null = null;
+  for (const box of gridOf(size, layout)) {
+    const away = distance(centerOf(box), centerOf(anchor));
+    if (best && away >= best.cost) continue;
+    if (!isClear(box, obstacles, GAP) || coversLine(box, busy) || coversLine(box, votes)) continue;
+    const cost = away + (coversLine(box, idle) ? LINK_COST : 0);
+    if (!best || cost < best.cost) best = { box, cost };
+  }
+  return best?.box ?? null;
+}
+
+function* gridOf(size: Size, stage: Size): Generator<Box> {
+  for (let y = GRID; y + size.height <= stage.height; y += GRID) {
+    for (let x = GRID; x + size.width <= stage.width - GRID; x += GRID) yield { x, y, ...size };
+  }
+}
