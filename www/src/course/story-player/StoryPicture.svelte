@@ -17,7 +17,7 @@
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
-  import { calmPicture, hiddenParts, NO_EVIDENCE } from "./calm-picture";
+  import { calmPicture, hiddenParts, NO_EVIDENCE, pictureBetween } from "./calm-picture";
   import { beatLook, clipPicture, keyPictures } from "./clip-picture";
   import type { MomentPlayer } from "./moment-player.svelte";
   import { spotlightOf } from "./moment-spotlight";
@@ -65,9 +65,8 @@
   const hidden = $derived(hiddenParts(text, moment, hasEntries, player.isWatching));
   const picture = $derived.by(() => {
     if (variant || !lab.picture) return variant;
-    return player.isWatching
-      ? clipPicture(lab.picture, text.moments, player)
-      : calmPicture(lab.picture, text.moments, moment);
+    if (player.isWatching) return clipPicture(lab.picture, text.moments, player);
+    return (player.shown ? calmPicture : pictureBetween)(lab.picture, text.moments, moment);
   });
   const watched = $derived(player.isWatching ? player.clip : null);
   const record = $derived(lab.recording?.record);

@@ -89,3 +89,16 @@ export function calmPicture(
     deadlines: !moment || usesTerm(moment, "timer") ? picture.deadlines : [],
   };
 }
+
+/** The picture at a step that no text describes, to which a link or an embed's parent can lead. */
+export function pictureBetween(
+  picture: Picture,
+  moments: readonly MomentText[],
+  moment: MomentText | undefined,
+): Picture {
+  const isIntroduced = introducedHosts(moments, moment);
+  const flights = picture.flights.filter(({ flight }) =>
+    [flight.from, flight.to].every(isIntroduced),
+  );
+  return { ...calmPicture(picture, moments, moment), flights };
+}
