@@ -28,8 +28,8 @@ function lengthOf(path: Path): number {
 export function glide(element: Element, path: Path): Glide {
   // One millisecond of the animation stands for one pixel.
   const duration = Math.max(1, lengthOf(path));
-  const keyframes = path.map(({ x, y, scale }) => ({
-    transform: `translate(${x}px,${y}px) ${scale === undefined ? "" : scaledBy(scale)}`,
+  const keyframes = path.map(({ x, y, scale = 1 }) => ({
+    transform: `translate(${x}px,${y}px) ${scale === 1 ? "" : scaledBy(scale)}`,
   }));
   const animation = new Animation(
     new KeyframeEffect(element, keyframes, { duration, fill: "both" }),

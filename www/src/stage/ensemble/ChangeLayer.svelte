@@ -6,7 +6,7 @@
   import { onDestroy, untrack } from "svelte";
 
   import Marks from "../pieces/Marks.svelte";
-  import { CHANGE_MS, HALO, keyframesOf } from "./change-keyframes";
+  import { CARD_TURN, CHANGE_MS, HALO, keyframesOf } from "./change-keyframes";
   import { type Change, partsOf, reactionsBetween, slidesBetween } from "./scene-changes";
   import type { Scene, SceneOptions } from "./scene-items";
 
@@ -107,8 +107,7 @@
       {#if is !== "slide" && is !== "swing" && is !== "fall"}
         <div
           class="halo"
-          class:round={is === "land"}
-          {@attach (element) => play(element, () => HALO)}
+          {@attach (element) => play(element, () => (is === "flip" ? CARD_TURN : HALO))}
         ></div>
       {/if}
       <div class="copy" {@attach (element) => play(element, () => keyframesOf(change, scale))}>
@@ -140,7 +139,11 @@
     border-radius: 0.625rem;
   }
 
-  .round {
+  [data-change="flip"] .halo {
+    background: var(--surface);
+  }
+
+  [data-change="land"] .halo {
     inset: 0;
     border-radius: 50%;
   }

@@ -15,6 +15,14 @@ export const HALO: Keyframe[] = [
   { opacity: 0, transform: "scale(1.12)" },
 ];
 
+/** For a card, the outline is its blank face, which turns towards the viewer before the text appears. */
+export const CARD_TURN: Keyframe[] = [
+  { opacity: 1, transform: "scaleY(0)", easing: "ease-out" },
+  { opacity: 1, transform: "scaleY(1)", offset: 0.4 },
+  { opacity: 1, offset: 0.6 },
+  { opacity: 0, transform: "scaleY(1)" },
+];
+
 /** `scale` is in pixels per layout unit. */
 export function keyframesOf({ effect, part: { box } }: Change, scale: number): Keyframe[] {
   const height = box.height * scale;
@@ -37,9 +45,10 @@ export function keyframesOf({ effect, part: { box } }: Change, scale: number): K
       ];
     case "flip":
       return [
-        { clipPath: "inset(50% -5%)", easing: "ease-out" },
-        { clipPath: "inset(-5% -5%)", offset: 0.45 },
-        { clipPath: "inset(-5% -5%)" },
+        { opacity: 0 },
+        { opacity: 0, offset: 0.25 },
+        { opacity: 1, offset: 0.4 },
+        { opacity: 1 },
       ];
     case "fall":
       return [

@@ -146,7 +146,7 @@ export function planJourneys(
 /** A message keeps its slot. A new one gets the first that is free, or is not drawn yet. */
 function slotsOf(
   { flights }: Lane,
-  { count, selected }: Traffic,
+  { count, votes, selected }: Traffic,
   earlier: ReadonlyMap<string, Earlier>,
 ): Map<FlightNow, number> {
   const slots = new Map<FlightNow, number>();
@@ -155,7 +155,8 @@ function slotsOf(
     if (before && isJourney(before)) slots.set(now, before.slot);
   }
 
-  const limit = count > FOLD_LIMIT ? 1 : SLOTS_MAX;
+  // In a crowd, the oldest message of a link stands for the others until it arrives.
+  const limit = count > FOLD_LIMIT || votes > FORM_LIMITS.full ? 1 : SLOTS_MAX;
   for (const now of flights) {
     if (slots.has(now) || (slots.size >= limit && now.flight.id !== selected)) continue;
     // All blocked messages of a link gather at the partition.
