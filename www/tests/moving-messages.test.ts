@@ -114,7 +114,14 @@ test.for(RUNS)(
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
       const place = messagePlacer();
       const resting = place(scene, { ...picture, isMoving: false }, OPTIONS);
-      for (const shown of place(scene, { ...picture, isMoving: true }, OPTIONS)) {
+      const waiting = place(scene, { ...picture, isMoving: true }, OPTIONS);
+      for (const shown of waiting) {
+        const old = resting.find(({ message }) => message.id === shown.message.id);
+        if (old?.stacked.length === 0) expect(shown).toBe(old);
+      }
+
+      const flights = picture.flights.map((now) => ({ ...now, progress: now.progress + 1e-9 }));
+      for (const shown of place(scene, { ...picture, flights, isMoving: true }, OPTIONS)) {
         const old = resting.find(({ message }) => message.id === shown.message.id);
         const progress = progressIn(picture.flights, shown);
         // A message that is already landing slides there.

@@ -106,16 +106,6 @@ describe("an outline", () => {
     await playUntilStopped(lab);
     expect(lab.position).toBeGreaterThan(point);
   });
-
-  test("lets playback reach a moment after a violation", async () => {
-    skipFrameDelays();
-    const lab = await openOutlined();
-    const { record } = defined(lab.recording);
-    const point = defined(lab.scriptMarks.get("point"));
-    vi.spyOn(record, "firstViolation").mockImplementation((after) => after + 1);
-    expect(await lab.player.playTo(point - 1, 100)).toBe(false);
-    expect(await lab.player.playTo(point, 100)).toBe(true);
-  });
 });
 
 test("a requested caption lasts until the cursor moves", async () => {

@@ -6,7 +6,7 @@
   import { onDestroy, untrack } from "svelte";
 
   import Marks from "../pieces/Marks.svelte";
-  import { CARD_TURN, CHANGE_MS, HALO, keyframesOf } from "./change-keyframes";
+  import { CARD_TURN, CHANGE_MS, haloKeyframes, keyframesOf } from "./change-keyframes";
   import { type Change, partsOf, reactionsBetween, slidesBetween } from "./scene-changes";
   import type { Scene, SceneOptions } from "./scene-items";
 
@@ -107,7 +107,8 @@
       {#if is !== "slide" && is !== "swing" && is !== "fall"}
         <div
           class="halo"
-          {@attach (element) => play(element, () => (is === "flip" ? CARD_TURN : HALO))}
+          {@attach (element) =>
+            play(element, () => (is === "flip" ? CARD_TURN : haloKeyframes(width)))}
         ></div>
       {/if}
       <div class="copy" {@attach (element) => play(element, () => keyframesOf(change, scale))}>

@@ -27,7 +27,7 @@
   import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
-  import { boxAt, planJourneys, progressIn } from "./message-journeys";
+  import { boxAt, hasDeparted, planJourneys, progressIn } from "./message-journeys";
   import { accessibleLinkName, hostName } from "./accessible-names";
   import { messagePlacer } from "./moving-messages";
   import type { Item, SceneOptions, StageGeometry } from "./scene-items";
@@ -191,12 +191,20 @@
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
 
   const placeMessages = messagePlacer();
+  /** Counts the times that a message has left its place of rest. */
+  let departures = $state(0);
   // Between steps, only the progress of the messages changes.
   const messages = $derived.by(() => {
-    void [step, reduced && picture];
+    void [step, departures, reduced && picture];
     const { flights, cursor } = untrack(() => visible);
     const moment = { flights, cursor, isMoving: isTraveling };
     return scene ? placeMessages(scene, moment, { selected: selectedId, focus: highlighted }) : [];
+  });
+  $effect.pre(() => {
+    const { flights } = visible;
+    untrack(() => {
+      if (isTraveling && messages.some((shown) => hasDeparted(flights, shown))) departures += 1;
+    });
   });
   const status = $derived(
     viewpoint || hidden?.includes("status")

@@ -8,17 +8,19 @@ const SETTLE = "cubic-bezier(0.2, 0.8, 0.3, 1)";
 /** A pulse grows by this many layout units at most, so that a wide part stays in its place. */
 const PULSE_GROWTH = 14;
 
-/** The outline that spreads from a result. */
-export const HALO: Keyframe[] = [
+const largestScale = (width: number): number => 1 + Math.min(0.2, PULSE_GROWTH / width);
+
+/** The outline that spreads from a result, whose width is in layout units. */
+export const haloKeyframes = (width: number): Keyframe[] => [
   { opacity: 0.9, transform: "scale(1)" },
   { opacity: 0.9, offset: 0.4 },
-  { opacity: 0, transform: "scale(1.12)" },
+  { opacity: 0, transform: `scale(${largestScale(width)})` },
 ];
 
 /** For a card, the outline is its blank face, which turns towards the viewer before the text appears. */
 export const CARD_TURN: Keyframe[] = [
   { opacity: 1, transform: "scaleY(0)", easing: "ease-out" },
-  { opacity: 1, transform: "scaleY(1)", offset: 0.4 },
+  { opacity: 1, transform: "scaleY(1)", offset: 0.25 },
   { opacity: 1, offset: 0.6 },
   { opacity: 0, transform: "scaleY(1)" },
 ];
@@ -35,7 +37,7 @@ export function keyframesOf({ effect, part: { box } }: Change, scale: number): K
         { translate: "0 0" },
       ];
     case "pulse": {
-      const largest = 1 + Math.min(0.2, PULSE_GROWTH / box.width);
+      const largest = largestScale(box.width);
       return [1, largest, 1].map((factor) => ({ transform: scaledBy(factor), easing: "ease-out" }));
     }
     case "land":
@@ -46,8 +48,8 @@ export function keyframesOf({ effect, part: { box } }: Change, scale: number): K
     case "flip":
       return [
         { opacity: 0 },
-        { opacity: 0, offset: 0.25 },
-        { opacity: 1, offset: 0.4 },
+        { opacity: 0, offset: 0.1 },
+        { opacity: 1, offset: 0.25 },
         { opacity: 1 },
       ];
     case "fall":

@@ -93,6 +93,10 @@ export const boxAt = (shown: ShownMessage, progress: number): Box =>
 export const progressIn = (flights: readonly FlightNow[], { message }: ShownMessage): number =>
   flights.find(({ flight }) => flight.id === message.id)?.progress ?? 1;
 
+/** Whether a message that still has its place of rest has begun to move. */
+export const hasDeparted = (flights: readonly FlightNow[], shown: ShownMessage): boolean =>
+  !isJourney(shown) && progressIn(flights, shown) !== shown.progress;
+
 function shareAt({ first, last, slot, track, departure }: Journey, progress: number): number {
   if (departure && progress < departure.progress)
     return first + ((departure.share - first) * progress) / departure.progress;
@@ -170,7 +174,7 @@ function slotsOf(
   return slots;
 }
 
-/** The largest form that can travel on a link. A message never gets a smaller one than it had. */
+/** The largest form that can travel on a link, or the one that the message had at rest. */
 function formOf(
   now: FlightNow,
   { track }: Lane,
@@ -180,8 +184,9 @@ function formOf(
 ): MessageForm {
   if (now.flight.id === selected) return "full";
   if (before && isJourney(before)) return before.form;
-  // The links of rows run through a narrow margin. The sender's cell names the message.
-  if (scene.layout.shape === "rows" && !now.held) return "token";
+  // The links of rows run through a narrow margin. The sender's cell names the message, and a slim
+  // vote is a ballot with its candidate.
+  if (scene.layout.shape === "rows" && !now.held) return now.flight.vote ? "slim" : "token";
 
   // Without its number and value, a Paxos message says nothing.
   const smallest = now.flight.paxos && slot < STACKED_MAX && count <= FOLD_LIMIT ? "name" : "token";

@@ -4,7 +4,9 @@ import type { FlightNow, Picture } from "../../engine/model/picture/picture";
 import type { MessageForm } from "../pieces/message";
 import {
   type Earlier,
+  hasDeparted,
   isJourney,
+  type Journey,
   placeAt,
   planJourneys,
   type ShownMessage,
@@ -14,7 +16,8 @@ import type { MessageOptions } from "./message-requests";
 import type { Scene } from "./scene-items";
 
 type Moment = Pick<Picture, "flights" | "cursor"> & { isMoving: boolean };
-type Placement = Moment & Pick<MessageOptions, "reached"> & { messages: ShownMessage[] };
+type Placement = Moment &
+  Pick<MessageOptions, "selected" | "reached"> & { messages: ShownMessage[] };
 type Placer = (scene: Scene, moment: Moment, options: MessageOptions) => ShownMessage[];
 
 /** How much a form shows: a message, its name too, or also its payload. */
@@ -29,9 +32,13 @@ export function messagePlacer(): Placer {
   return (scene, moment, options) => {
     const { flights, cursor, isMoving } = moment;
     const earlier = earlierOf(last, flights);
+    const { selected } = options;
     if (isMoving) {
-      last = { ...moment, messages: planJourneys(scene, flights, options.selected, earlier) };
-      return last.messages;
+      const journeys = planJourneys(scene, flights, selected, earlier);
+      const before = last?.selected === selected ? last : undefined;
+      const messages = journeys.map((journey) => stillResting(journey, flights, before) ?? journey);
+      last = { ...moment, messages, selected };
+      return messages;
     }
 
     // Messages stay where playback has stopped, until a seek.
@@ -43,9 +50,27 @@ export function messagePlacer(): Placer {
       const continued = placeMessages(scene, flights, { ...options, reached });
       if (detailOf(continued) >= detailOf(messages)) messages = continued;
     }
-    last = { ...moment, messages, reached };
+    last = { ...moment, messages, selected, reached };
     return messages;
   };
+}
+
+/** A message keeps its form and place of rest until it moves, or until its state or its link changes. */
+function stillResting(
+  { message, track }: Journey,
+  flights: readonly FlightNow[],
+  last: Placement | undefined,
+): ShownMessage | undefined {
+  const shown = last?.messages.find((one) => one.message.id === message.id);
+  if (!last || !shown || isJourney(shown) || hasDeparted(flights, shown)) return undefined;
+
+  const [before, now] = [last.flights, flights].map((all) =>
+    all.find(({ flight }) => flight.id === message.id),
+  );
+  const isUnchanged =
+    before?.held === now?.held && before?.cut === now?.cut && before?.lost === now?.lost;
+  // The messages that it counts get journeys of their own.
+  return isUnchanged && shown.track === track && shown.stacked.length === 0 ? shown : undefined;
 }
 
 /** The messages that are still in flight, by id. Those on a journey have moved on with their progress. */

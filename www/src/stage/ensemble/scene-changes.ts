@@ -31,7 +31,13 @@ export type Effect =
 export type Change = { part: Part; effect: Effect };
 
 /** A part of an item that shows a result. `content` ignores its place and any dimming. */
-type Result = Part & { item: string; kind: string; topic: string; content: Mark[] };
+type Result = Part & {
+  item: string;
+  kind: string;
+  topic: string;
+  content: Mark[];
+  isDimmed: boolean;
+};
 
 type Reaction = { enters: "drop" | "pulse" | "flip" | null; changes: "pulse" | "land" | "flip" };
 
@@ -75,6 +81,7 @@ const resultsIn = oncePer((item: Item): Result[] => {
       kind,
       topic,
       content: group.marks,
+      isDimmed: alpha < 1,
     });
   };
   const search = (inside: readonly Mark[], start: Point, outerAlpha: number): void => {
@@ -153,7 +160,8 @@ export function reactionsBetween(
   const [old, current] = [resultsOf(before), resultsOf(after)];
   const changes: Change[] = [];
   for (const part of current.values()) {
-    const is = reactionOf(part, old.get(part.id), before);
+    // A reaction would draw the eye to a part that is dimmed because it does not matter now.
+    const is = part.isDimmed ? null : reactionOf(part, old.get(part.id), before);
     if (is) changes.push({ part, effect: { is } });
   }
   for (const part of old.values()) {

@@ -4,7 +4,7 @@
 
   import { formatZxid } from "../../i18n/format";
   import { rem } from "../../ui/measure";
-  import { CHANGE_MS, HALO } from "../ensemble/change-keyframes";
+  import { CHANGE_MS, haloKeyframes } from "../ensemble/change-keyframes";
   import type { Table } from "./align-by-zxid";
   import type { Layout } from "./layout";
 
@@ -42,7 +42,10 @@
   });
 
   function pulse(element: Element): void {
-    element.animate(HALO, CHANGE_MS);
+    element.animate(
+      untrack(() => haloKeyframes(layout.tile.width)),
+      CHANGE_MS,
+    );
   }
 </script>
 

@@ -585,10 +585,7 @@ export class Playback {
     const next = this.now + dt_ms * target.rate;
     const hasArrived = this.#reducedMotion || next >= story.at(target.position);
     const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
-    // An outlined run may explain what follows a violation.
-    const isToMoment =
-      branch === 0 && this.#session.run.scriptOutline?.moments.includes(target.position);
-    const violation = isToMoment ? null : this.violationBetween(position, place.position);
+    const violation = this.violationBetween(position, place.position);
     if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
     else if (place.position >= position) this.move({ branch, ...place });
     target.cursor = this.#cursor;
