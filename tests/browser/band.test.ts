@@ -32,7 +32,8 @@ function disagreements(): string[] {
   if (at !== String(picture.moment?.position)) found.push(`the caption is at step ${at}`);
   for (const { sid, up, log } of picture.servers) {
     expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
-    if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `|S${up.vote.leader}`);
+    if (up?.role === "Looking" && up.vote)
+      expectIn(`[data-item=s${sid}]`, `for S${up.vote.leader}`);
     const last = log.at(-1)?.zxid;
     if (last?.counter) expectIn(`[data-row=s${sid}]`, `${last.epoch}:${last.counter}`);
   }
@@ -174,7 +175,8 @@ test("on a laptop, a partition leaves the servers large, and the inspector leave
 }) => {
   const { page, close } = await lab.open({ calm: true, route: "#/lab", size: LAPTOP });
   await opened(page);
-  await prepare(page, freePlayScript({ servers: 3, clients: 2 }), "isolate 3", "advance 1s");
+  const clients = ["c1: connect 1", "c2: connect 2", "advance 1s"];
+  await prepare(page, "given established", ...clients, "isolate 3", "advance 1s");
   const server = page.locator("button[data-host=s1]");
   await page.getByText("2 of 3 servers here").waitFor();
   // The button is as large as the timer ring around the piece.

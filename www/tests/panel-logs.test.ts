@@ -42,7 +42,11 @@ test.each([
   expect(first?.length).toBeGreaterThanOrEqual(3);
   for (const other of others) expect(other).toEqual(first);
 
-  const [, ...columns] = drawUprightLogs(picture, { width: 330, height: UPRIGHT_HEIGHT }, null);
+  const [, ...columns] = drawUprightLogs(
+    picture,
+    { width: 330, height: UPRIGHT_HEIGHT.full },
+    null,
+  );
   for (const column of columns) expect(JSON.stringify(column)).toContain(String.raw`1:3 \"y\"`);
 
   const table = logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture));

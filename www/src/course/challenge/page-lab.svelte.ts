@@ -4,10 +4,7 @@ import { onDestroy } from "svelte";
 import { t } from "../../i18n/t.svelte";
 import type { Lab } from "../../engine/model/lab.svelte";
 import { linkQuery } from "../../engine/model/storage/share-link-query";
-import type { Arrangement } from "../../stage/ensemble/layout/types";
-
-/** The most servers that the stage lines up by default. */
-const LINE_UP_MAX = 5;
+import { type Arrangement, LINE_UP_MAX } from "../../stage/ensemble/layout/types";
 
 /** Ties a simulator to the component that is initializing. Call it after the component's `onDestroy`. */
 export function ownLab(lab: Lab, isReduced: () => boolean): void {

@@ -77,7 +77,7 @@
   const { shape, logs, evidence } = $derived.by(() => {
     const space = { width: size.width / zoom, height: size.height / zoom };
     const isLow = space.height <= LOW_HEIGHT + 1;
-    return arrangePanes(space, hasLogs && !isLow && !isPaxos ? servers : 0);
+    return arrangePanes(space, hasLogs && !isLow && !isPaxos ? servers : 0, showsRule);
   });
   const only = $derived(shape === "either" ? (chosen ?? (kind ? "evidence" : "logs")) : null);
   const units = (count: number): string => `calc(${count} * var(--unit))`;
@@ -124,7 +124,7 @@
           {@render causes?.()}
         {:else if card}
           <EvidenceCard {lab} {card} {viewpoint} space={evidence} />
-        {:else if !lab.futureHidden}
+        {:else if !lab.futureHidden && !showsRule}
           <p class="muted">{t("band.empty")}</p>
         {/if}
       </div>
@@ -194,6 +194,10 @@
     column-gap: var(--padding);
   }
 
+  .row .card:empty {
+    display: none;
+  }
+
   .row .evidence > * {
     flex: 1 1 22em;
     min-width: 0;
@@ -224,7 +228,7 @@
 
   /* The rule stays in place while the card changes. */
   .column .card {
-    min-height: calc(92 * var(--unit));
+    min-height: calc(72 * var(--unit));
   }
 
   .choices {

@@ -17,9 +17,10 @@ const CARD_WIDTH = 420;
 /** The share of a row's width that the logs get. */
 const LOGS_SHARE = 0.45;
 const ROW_HEIGHT = 28;
+const RULE_HEIGHT = 200;
 
 /** `servers` is the number of logs to show. */
-export function arrangePanes(space: Size, servers: number): Panes {
+export function arrangePanes(space: Size, servers: number, showsRule: boolean): Panes {
   const width = Math.floor(space.width) - 2 * PADDING.x;
   const height = Math.floor(space.height) - 2 * PADDING.y;
   const isColumn = height >= 2 * LEAST_PANE.height;
@@ -33,8 +34,10 @@ export function arrangePanes(space: Size, servers: number): Panes {
 
   if (isColumn) {
     const room = height - LEAST_PANE.height - 2 * PADDING.y;
-    const isUpright = uprightFits(servers, { width, height: room });
-    const wanted = isUpright ? UPRIGHT_HEIGHT : HEADING_HEIGHT + servers * ROW_HEIGHT;
+    const isUpright = uprightFits(servers, width) && room >= UPRIGHT_HEIGHT.least;
+    const isShort = room - (showsRule ? RULE_HEIGHT : 0) < UPRIGHT_HEIGHT.full;
+    const upright = UPRIGHT_HEIGHT[isShort ? "least" : "full"];
+    const wanted = isUpright ? upright : HEADING_HEIGHT + servers * ROW_HEIGHT;
     const logs = { width, height: Math.min(room, wanted), isUpright };
     return { shape: "column", logs, evidence: card(width) };
   }

@@ -1,4 +1,4 @@
-// The height of the band. It depends only on which servers exist, so that nothing moves in a run.
+// The height of the band. It does not depend on the step, so that nothing moves in a run.
 import type { ServerFrame } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 
@@ -6,6 +6,8 @@ import type { Picture } from "../../engine/model/picture/picture";
 const LEAST_HEIGHT = 152;
 /** A low band has no logs, and only one piece of evidence. */
 export const LOW_HEIGHT = 84;
+/** The most that a band takes while it shows a rule. */
+const RULE_HEIGHT = 260;
 const SMALL_RING = 5;
 const LEAST_ROW = 18;
 const HEADING_AND_PADDING = 36;
@@ -19,7 +21,12 @@ export const fullHeight = (servers: readonly ServerFrame[]): number =>
   );
 
 /** The height of the band if it may take `room`, or 0 if there is no room for one. */
-export function bandHeight(servers: readonly ServerFrame[], room: number): number {
+export function bandHeight(
+  servers: readonly ServerFrame[],
+  room: number,
+  showsRule = false,
+): number {
+  if (showsRule && room >= fullHeight(servers)) return Math.min(Math.floor(room), RULE_HEIGHT);
   return [fullHeight(servers), LOW_HEIGHT].find((height) => height <= room) ?? 0;
 }
 

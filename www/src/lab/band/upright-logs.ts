@@ -28,10 +28,14 @@ const KEY_HEIGHT = 26;
 const TILES = { ...METRICS.large, font: 13 };
 const ROW_PITCH = TILES.tile + ROW_GAP;
 
-export const UPRIGHT_HEIGHT = LOGS_Y + ROWS * ROW_PITCH + KEY_HEIGHT;
+/** The least height has one row less, and no key. */
+export const UPRIGHT_HEIGHT = {
+  least: LOGS_Y + (ROWS - 1) * ROW_PITCH,
+  full: LOGS_Y + ROWS * ROW_PITCH + KEY_HEIGHT,
+};
 
-export const uprightFits = (servers: number, { width, height }: Size): boolean =>
-  servers <= SERVERS_MAX && width >= servers * LEAST_COLUMN_WIDTH && height >= UPRIGHT_HEIGHT;
+export const uprightFits = (servers: number, width: number): boolean =>
+  servers <= SERVERS_MAX && width >= servers * LEAST_COLUMN_WIDTH;
 
 function head(server: ServerFrame): Mark[] {
   const { sid, observer, paused } = server;
@@ -59,14 +63,14 @@ export function drawUprightLogs(
   const servers = shownLogs({ ...picture, servers: serversInSeatOrder(picture) });
   const width = space.width / servers.length;
 
+  const isFull = space.height >= UPRIGHT_HEIGHT.full;
+  const height = (isFull ? ROWS : ROWS - 1) * ROW_PITCH;
+
   const named = [...(marked ? [marked.zxid] : []), ...(subject?.zxids ?? [])];
   const end = Math.max(1, ...servers.map(({ log, log_index }) => log_index + log.length));
-  const positions = shownPositions(
-    servers,
-    named,
-    { width, height: ROWS * ROW_PITCH },
-    TILES,
-  ).filter((position) => position < end);
+  const positions = shownPositions(servers, named, { width, height }, TILES).filter(
+    (position) => position < end,
+  );
   const slot = { width, height: positions.length * ROW_PITCH };
 
   const columns = servers.map((server, index): Mark[] => {
@@ -80,6 +84,7 @@ export function drawUprightLogs(
     ];
   });
   const topics = topicBoxes(columns.flat(), { x: 0, y: 0 }).map(({ topic }) => topic);
-  const key = at(4, UPRIGHT_HEIGHT - KEY_HEIGHT / 2 + 3, tileKey(topics, space.width).marks);
-  return [[label(t("view.logs"), 0, 10, { ...HEADING, size: 15 }), key], ...columns];
+  const key = at(4, UPRIGHT_HEIGHT.full - KEY_HEIGHT / 2 + 3, tileKey(topics, space.width).marks);
+  const heading = label(t("view.logs"), 0, 10, { ...HEADING, size: 15 });
+  return [isFull ? [heading, key] : [heading], ...columns];
 }

@@ -154,10 +154,11 @@
     if (!hasBand || isBeside) return 0;
     const picture = lab.stepPicture;
     const room = (board.height - HEIGHT_ABOVE_BAND[viewport.phone ? "phone" : "wide"]) / zoom;
-    const isLow = isSelfContained
-      ? !workspace.ruleOpen
-      : viewport.phone && picture && needsTallStage(picture);
-    return bandHeight(picture?.servers ?? [], isLow ? Math.min(room, LOW_HEIGHT) : room);
+    const servers = picture?.servers ?? [];
+    if (workspace.ruleOpen || workspace.spotlight?.evidence?.kind === "rule")
+      return bandHeight(servers, room, true);
+    const isLow = isSelfContained || (viewport.phone && picture && needsTallStage(picture));
+    return bandHeight(servers, isLow ? Math.min(room, LOW_HEIGHT) : room);
   });
   const hasFullBand = $derived(isBeside ? hasBand : band > LOW_HEIGHT);
 
