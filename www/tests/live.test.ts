@@ -127,7 +127,7 @@ function logsOf(servers: ServerStatus[]) {
   const first = { ...picture.frame, servers: picture.servers.map((one) => ({ ...one, log: [] })) };
   const repairs = repairsOf({ frameAt: () => first }, picture);
   const table = logsTable(picture.servers, picture.ensemble, repairs);
-  const band = JSON.stringify(drawLogs(table, { width: 600, height: 120 }, null));
+  const band = JSON.stringify(drawLogs(table, { width: 600, height: 120 }, []));
   return { table, band };
 }
 

@@ -17,7 +17,7 @@ test("a wide panel shows the last 12 entries, and more if a text names an entry"
   const picture = pictureOf(lab);
   const table = logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture));
   const tilesOf = (zxids: string[]): string[] => {
-    const [, row] = drawLogs(table, { width: 1400, height: 120 }, null, zxids);
+    const [, row] = drawLogs(table, { width: 1400, height: 120 }, [], zxids);
     return JSON.stringify(row).match(/(?<=tile )\d+:\d+/g) ?? [];
   };
   expect(tilesOf([])).toEqual(Array.from({ length: 12 }, (_, index) => `1:${index + 5}`));
@@ -42,11 +42,7 @@ test.each([
   expect(first?.length).toBeGreaterThanOrEqual(3);
   for (const other of others) expect(other).toEqual(first);
 
-  const [, ...columns] = drawUprightLogs(
-    picture,
-    { width: 330, height: UPRIGHT_HEIGHT.full },
-    null,
-  );
+  const [, ...columns] = drawUprightLogs(picture, { width: 330, height: UPRIGHT_HEIGHT.full }, []);
   for (const column of columns) expect(JSON.stringify(column)).toContain(String.raw`1:3 \"y\"`);
 
   const table = logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture));

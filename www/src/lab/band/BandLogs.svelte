@@ -6,13 +6,14 @@
   import { formatZxid } from "../../i18n/format";
   import type { Subject } from "../../stage/subject";
   import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
+  import { wrongEntries } from "../../stage/ensemble/wrong-entries";
   import { logsTable } from "../../stage/logs/align-by-zxid";
   import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeCell } from "../../stage/logs/labels";
   import { deduplicator } from "../../ui/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
   import type { Mark, Size } from "../../stage/pieces/marks";
-  import { drawLogs, type Marked } from "./log-rows";
+  import { drawLogs } from "./log-rows";
   import LogList from "./LogList.svelte";
   import { drawUprightLogs } from "./upright-logs";
 
@@ -34,11 +35,7 @@
     logsTable(serversInSeatOrder(picture), picture.ensemble, repairsOf(lab, picture)),
   );
   const hosts = $derived(table.rows.map(({ server }) => serverHost(server.sid)));
-  const marked = $derived.by((): Marked => {
-    const { ending } = picture;
-    if (!ending?.breaks_guarantee || !ending.record || lab.futureHidden) return null;
-    return { servers: ending.servers, zxid: formatZxid(ending.record) };
-  });
+  const marked = $derived(lab.futureHidden ? [] : wrongEntries(picture));
 
   // Most steps change one row at most.
   const keepers: ((marks: Mark[]) => Mark[])[] = [];

@@ -3,6 +3,7 @@ import type { LogEntry, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
+import type { WrongEntry } from "../../stage/ensemble/wrong-entries";
 import { DIMMED, dimmedIf, isOutside } from "../../stage/dimming";
 import { memoized } from "../../ui/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";
@@ -16,7 +17,7 @@ import { writeToken } from "../../stage/pieces/value";
 import { HEADING, HEADING_HEIGHT, NOTE, ROWS_LEFT, rowHead, rowPitch } from "./rows";
 
 /** The entries that an ending names as its evidence. */
-export type Marked = { servers: readonly number[]; zxid: string } | null;
+export type Marked = readonly WrongEntry[];
 
 /** The columns from `first` on are drawn, each `pitch` wide, starting at `left`. */
 type Columns = { first: number; left: number; pitch: number; tile: Size & { size: number } };
@@ -107,7 +108,7 @@ function tiles(
     const zxid = formatZxid(entry.zxid);
     const piece = cachedTile(entry.zxid, state, tile, inSnapshot.has(column));
     const mark = explained(`tile ${zxid} ${state}`, x, y, piece);
-    if (marked?.zxid !== zxid || !marked.servers.includes(server.sid)) {
+    if (!marked.some((one) => one.zxid === zxid && one.sid === server.sid)) {
       return dimmedIf(isDimmed(zxid), [mark], DIMMED.entry);
     }
     const d = box(x - 1.5, y - 1.5, tile.width + 3, tile.height + 3, 7);
@@ -149,7 +150,7 @@ export function drawLogs(
   named: readonly string[] = [],
   focused: readonly string[] = [],
 ): Mark[][] {
-  const namesEntries = marked !== null || named.length > 0;
+  const namesEntries = marked.length > 0 || named.length > 0;
   const columns = columnsOf(table, space, namesEntries ? Infinity : COLUMNS_MAX);
   const pitch = rowPitch(table.rows.length, space);
   const shown = table.columns.length - columns.first;

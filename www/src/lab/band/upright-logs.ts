@@ -43,9 +43,9 @@ function head(server: ServerFrame): Mark[] {
 }
 
 function harmMarks(log: readonly Mark[], { sid }: ServerFrame, marked: Marked): Mark[] {
-  if (!marked?.servers.includes(sid)) return [];
+  const own = marked.filter((one) => one.sid === sid);
   return topicBoxes(log, { x: 0, y: 0 })
-    .filter(({ topic }) => topic.startsWith(`tile ${marked.zxid} `))
+    .filter(({ topic }) => own.some(({ zxid }) => topic.startsWith(`tile ${zxid} `)))
     .map(({ box: { x, y, width, height } }) => ({
       d: box(x - 1, y - 1, width + 2, height + 2, 7),
       stroke: "danger",
@@ -66,7 +66,7 @@ export function drawUprightLogs(
   const isFull = space.height >= UPRIGHT_HEIGHT.full;
   const height = (isFull ? ROWS : ROWS - 1) * ROW_PITCH;
 
-  const named = [...(marked ? [marked.zxid] : []), ...(subject?.zxids ?? [])];
+  const named = [...marked.map(({ zxid }) => zxid), ...(subject?.zxids ?? [])];
   const end = Math.max(1, ...servers.map(({ log, log_index }) => log_index + log.length));
   const positions = shownPositions(servers, named, { width, height }, TILES).filter(
     (position) => position < end,

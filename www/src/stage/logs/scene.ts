@@ -3,7 +3,7 @@ import type { Host, ServerFrame, SyncFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
-import { DIMMED, dimmedIf, focusedHosts, isOutside } from "../dimming";
+import { DIMMED, dimmedIf, focusedHosts, halo, isOutside } from "../dimming";
 import { epochChip, flag } from "../pieces/chip";
 import { at, type Mark } from "../pieces/marks";
 import { box, hatchBox } from "../pieces/outlines";
@@ -52,6 +52,7 @@ export function drawScene(
   const hasEpochs = usesTerm(subject, "epoch");
   const fixed = table.rows.flatMap((row) => [
     ...drawGroove(row, layout),
+    ...(subject.focus?.hosts.includes(hostOf(row)) ? [drawHalo(row, layout)] : []),
     ...dimmedIf(isOtherHost(hostOf(row)), drawHead(row.server, layout, hasEpochs), DIMMED.host),
   ]);
   const bases = table.rows.flatMap((row) => {
@@ -116,6 +117,10 @@ function drawGroove({ server }: Row, { left, right, tile, yOf, isNarrow }: Layou
 
 /** The center of a server's piece. */
 export const coinX = ({ isNarrow, coin }: Layout): number => (isNarrow ? 27 : 18 + coin / 2);
+
+function drawHalo({ server }: Row, layout: Layout): Mark {
+  return at(coinX(layout), layout.yOf(server.sid), [halo(layout.coin * 0.65)]);
+}
 
 function drawHead(server: ServerFrame, layout: Layout, hasEpoch: boolean): Mark[] {
   const { sid, observer, current_epoch, deposed, paused } = server;

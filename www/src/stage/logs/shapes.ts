@@ -1,5 +1,6 @@
 // The shapes of the Logs view that no other view has.
 import type { Zxid } from "../../engine/types";
+import { FRAME } from "../dimming";
 import { formatZxid } from "../../i18n/format";
 import { zxidChip } from "../pieces/chip";
 import { epochLook } from "../pieces/epoch-colors";
@@ -150,6 +151,6 @@ const tree = (ink: Ink): Mark[] => [
 /** Frames the entries with a zxid that a text names. */
 export const columnHighlight = (zxid: Zxid, { x, y, width, height }: Box): Mark =>
   explained(`named ${formatZxid(zxid)}`, x, y, {
-    marks: [{ d: box(0, 0, width, height, 8), fill: "surface", stroke: "text", width: 1.5 }],
+    marks: [{ d: box(0, 0, width, height, 8), fill: "surface", ...FRAME }],
     box: { x: 0, y: 0, width, height },
   });
