@@ -80,6 +80,7 @@
     const { x, y } = placeAt(shown, progress);
     copy.removeAttribute("data-message");
     copy.style.transform = `translate(${snapped(x)}px, ${snapped(y)}px)`;
+    // eslint-disable-next-line svelte/no-dom-manipulating -- Svelte renders nothing into this layer.
     remains?.append(copy);
     copy.animate(FALL, FALL_MS).onfinish = () => copy.remove();
   }
