@@ -29,6 +29,7 @@ import type { Item, SceneOptions } from "./scene-items";
 import { type Figure, figureContent, type FigureStyle, serverFigure } from "./server-figure";
 import { brokenReplyFlags } from "./violation-marks";
 import { voteNotes } from "./vote-notes";
+import { wrongEntries } from "./wrong-entries";
 
 /** What the cells show besides the state of their hosts. */
 export type CellContext = {
@@ -170,7 +171,8 @@ function serverNotes(server: ServerFrame, own: Note[], context: CellContext): No
 export function serverItems(context: CellContext, all: readonly ServerFrame[]): Item[] {
   const { layout, picture, options, ballots } = context;
   const { path, truncated, overlay, hidden = [] } = options;
-  const named = options.subject?.zxids ?? [];
+  const wrong = hidden.includes("reasons") ? [] : wrongEntries(picture).map(({ zxid }) => zxid);
+  const named = [...(options.subject?.zxids ?? []), ...wrong];
   const focused = options.subject?.focus?.zxids ?? [];
   const servers = shownLogs(picture).map((server) =>
     picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
