@@ -12,6 +12,16 @@ test("routes", () => {
   expect(routeOf("#/pieces")).toEqual({ name: "pieces" });
 });
 
+test.each([
+  ["#/scenarios", "scenarios"],
+  ["#/scenario/", "scenarios"],
+  ["#/course", "map"],
+  ["#/manual/guide/course", "manual/guide/course"],
+  ["#/nonsense", "nonsense"],
+])("%s does not open free play", (hash, path) => {
+  expect(routeOf(hash)).toEqual({ name: "learn", path });
+});
+
 test("a popover opens on the side with room, and stays inside the window", () => {
   const window = { width: 400, height: 600 };
   const place = (x: number, y: number, height: number) =>

@@ -10,7 +10,18 @@ export type Route =
   | { name: "live" }
   | { name: "start" | "pieces" | "recording" | "logs" };
 
-/** Parses a URL fragment. Unknown routes lead to the lab. */
+/** The lists that an address without an id leads to. */
+const LISTS = new Map([
+  ["course", "map"],
+  ["lesson", "map"],
+  ["lessons", "map"],
+  ["challenges", "map/challenges"],
+  ["scenario", "scenarios"],
+  ["stories", "scenarios"],
+  ["bug", "bugs"],
+]);
+
+/** Parses a URL fragment. Any other page is looked up under `#/learn`, which says if there is none. */
 export function routeOf(hash: string): Route {
   const path = hash.split("?", 1)[0] ?? "";
   if (path === "#/start") return { name: "start" };
@@ -31,7 +42,11 @@ export function routeOf(hash: string): Route {
       use: lecture ? "lecture" : "assignment",
       path: path.slice(start.length),
     };
-  return { name: "lab", link: /^#\/(lab|lesson|scenario|bug)\/./.test(path) ? path : null };
+  if (/^#\/(lab|lesson|scenario|bug)\/./.test(path)) return { name: "lab", link: path };
+
+  const other = /^#\/(.+?)\/?$/.exec(path)?.[1] ?? "lab";
+  if (other === "lab") return { name: "lab", link: null };
+  return { name: "learn", path: LISTS.get(other) ?? other };
 }
 
 /** `anchor` is the scenario, topic or bug to scroll to. */
