@@ -10,6 +10,8 @@ export type Segment = {
   skipsFrom_us: number | null;
   /** True if simulated time passes evenly, so that a timer drains at a constant rate. */
   isEven?: boolean;
+  /** If set, the cursor moves only at this interval. Drawing a new step in every frame is expensive. */
+  stride?: number;
 };
 
 /** A part of a run, from one position to another. */
@@ -30,9 +32,11 @@ export function instantAt({ from, segments }: Timing, story: Story, ms: number):
   let reached = from;
   let elapsed = ms;
   for (const segment of segments) {
-    const { position, travel, pause, skipsFrom_us } = segment;
-    if (elapsed < travel)
-      return { ...placeWithin(segment, reached, elapsed / travel, story), skipsFrom_us };
+    const { position, travel, pause, skipsFrom_us, stride } = segment;
+    if (elapsed < travel) {
+      const shown = stride ? elapsed - (elapsed % stride) : elapsed;
+      return { ...placeWithin(segment, reached, shown / travel, story), skipsFrom_us };
+    }
     if (elapsed < travel + pause) return { position, fraction: 0, skipsFrom_us: null };
     elapsed -= travel + pause;
     reached = position;

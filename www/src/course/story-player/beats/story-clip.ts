@@ -67,6 +67,7 @@ const DELAYED_US = 5_000;
 const SKIP_MIN_MS = 700;
 const SKIP_MAX_MS = 1_400;
 const SKIP_MESSAGE_MS = 35;
+const SKIP_STRIDE_MS = 200;
 /** A stretch with at most these messages and this length passes at once, unless it is notable. */
 const UNNOTICED = { messages: 2, span_us: 500_000 };
 /** Where a message is lost that no partition stops. */
@@ -140,7 +141,7 @@ class Planner {
     // The messages that are already drawn need time to arrive.
     const lead = undrawn.length < delivered.length ? travel / 2 : 0;
     this.#move(this.#position, { travel: lead, skipsFrom_us: from_us });
-    this.#move(position, { travel: travel - lead, skipsFrom_us: from_us });
+    this.#move(position, { travel: travel - lead, skipsFrom_us: from_us, stride: SKIP_STRIDE_MS });
   }
 
   play(beat: Beat, view: BeatView): void {
