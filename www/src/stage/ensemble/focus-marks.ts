@@ -39,7 +39,7 @@ export function focusMarks(
 ): { spots: Mark[]; frames: Mark[] } {
   const named = scene.hosts.filter(({ key }) => focus.hosts.includes(key));
   const halos = named.map(({ box, origin }): Mark => ({
-    ...halo(box.width / 2 + 5),
+    ...halo(box.width / 2 + 1),
     dx: origin.x,
     dy: origin.y,
   }));
