@@ -116,6 +116,8 @@ test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1,
   },
 );
 
+const LOW_PHONE: Stage = { ...STAGES["390x844"], height: 232 };
+
 function paxosSeats(counts: Record<"acceptor" | "proposer" | "learner", number>): Seat[] {
   const roles = (["acceptor", "proposer", "learner"] as const).flatMap((role) =>
     Array.from({ length: counts[role] }, () => role),
@@ -139,8 +141,9 @@ test.for([
   const layoutAt = (stage: Stage): Layout =>
     defined(layOut({ ...stage, ...input, arrangement: "ring", column: "acceptor" }));
   expect(layoutAt(STAGES["1280x720"]).shape).toBe("paxos");
+  expect(layoutAt(STAGES["390x844"]).shape).toBe("paxos-turned");
 
-  for (const layout of SIZES.map(layoutAt).filter(hasCards)) {
+  for (const layout of [...SIZES, LOW_PHONE].map(layoutAt).filter(hasCards)) {
     const hosts = [...layout.servers.keys()];
     const acceptors = hosts.filter((host) => layout.servers.get(host)?.card);
     const links = hosts

@@ -3,8 +3,9 @@
 import type { Host } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 import { type Box, explained, type Piece } from "../pieces/marks";
-import { centered, coversLine, fitsIn, isClear } from "./geometry";
+import { centered, coversLine, fitsIn, grown, isClear } from "./geometry";
 import { hostAreas, type Layout } from "./layout";
+import { outlineMargin } from "./layout/paxos";
 import { pointAt } from "./link-routes";
 import { type Link, linesOf, linkLabels } from "./links";
 import type { Note } from "./notes";
@@ -13,7 +14,7 @@ import type { Item, Scene } from "./scene-items";
 /** The places on a link, from the middle outwards. */
 const SHARES = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74];
 /** On a link to an acceptor's card, a label leaves the other half to the messages. */
-const SHARES_TO_CARD = [0.82, 0.74, 0.66, 0.58, 0.5];
+const SHARES_TO_CARD = [0.82, 0.78, 0.74, 0.66, 0.58, 0.5];
 
 function sharesOn({ servers }: Layout, { a, b }: Link): number[] {
   const [startsAtCard, endsAtCard] = [a, b].map((host) => servers.get(host)?.card !== undefined);
@@ -49,7 +50,11 @@ export function faultLabels(
 ): { items: Item[]; notes: Map<Host, Note[]> } {
   const { layout } = scene;
   const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
-  captions.push(...(layout.titles ?? []));
+  // The outline of a majority runs around the cards.
+  const cards = [...layout.servers.values()].flatMap(({ card }) =>
+    card ? grown(card, outlineMargin(layout.metrics)) : [],
+  );
+  captions.push(...cards, ...(layout.titles ?? []));
   const items: Item[] = [];
   const notes = new Map<Host, Note[]>();
   const taken: Box[] = [];

@@ -239,6 +239,8 @@ const ON_LINK: Shift = { offset: 0, dx: 0, cost: 0 };
 const beside = (offset: number): Shift[] =>
   [offset, -offset].map((signed) => ({ offset: signed, dx: 0, cost: 5 * offset }));
 const BESIDE_LINK = [12, 22].flatMap(beside);
+/** A label of two or three lines still touches its link from further away. */
+const BESIDE_PACKED_LINK = [12, 22, 32].flatMap(beside);
 /** The horizontal and vertical distances that are tried for a token without room on its link. */
 const NEARBY = Array.from({ length: 25 }, (_, index) => (index - 12) * (STEP / 2));
 
@@ -263,7 +265,8 @@ function spotOnLink(board: Board, request: Request, box: Box, avoids: Lines | nu
     isClear(area, gaps, 0) &&
     !(avoids && coversLine(area, avoids));
 
-  const aside = isMinor(board, request) ? [] : BESIDE_LINK;
+  const offsets = board.policy.isPacked ? BESIDE_PACKED_LINK : BESIDE_LINK;
+  const aside = isMinor(board, request) ? [] : offsets;
   const isShifted = avoids !== null || board.policy.coversLinks;
   const shifts = [ON_LINK, ...(isShifted ? labelShifts(box) : []), ...aside];
 

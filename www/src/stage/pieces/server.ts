@@ -196,7 +196,7 @@ export function pieceOf(server: ServerFrame, size: number): Piece {
 }
 
 /** Paxos has no leader, so its roles reuse the plain shapes. */
-export const paxosLook = ({ up, acceptor, proposer }: PaxosFrame): ServerLook =>
+const paxosLook = ({ up, acceptor, proposer }: PaxosFrame): ServerLook =>
   !up ? "Down" : acceptor || proposer ? "Plain" : "Observing";
 
 /** A running proposer has its own color. */

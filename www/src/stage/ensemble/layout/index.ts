@@ -111,12 +111,16 @@ const PAXOS_COLUMNS = [
   between("tall", 280)(large, 5),
   between("tall", 260)(medium, 5, [1.1, 1]),
   between("tall", 240)(medium, 4, [1], NO_KEY),
-  between("flat", 260)(row, 5, [1.3, 1.15, 1]),
-  between("line", 240)(small, 5, [1.15, 1]),
-  between("tall", 170)(small, 4, [1], NO_KEY),
+  between("flat", 330)(row, 5, [1.3, 1.15]),
+  between("flat", 260)(row, 5),
+  between("line", 300)(small, 5, [1.15]),
+  between("line", 240)(small, 5),
+  between("tall", 170)(row, 4, [1], NO_KEY),
+  between("tall", 150)(small, 4, [1], NO_KEY),
   between("line", 170)(small, 4, [1], NO_KEY),
   between("tall", 170)(small, 3, [1], NO_KEY),
   between("line", 170)(tiny, 4, [1], NO_KEY),
+  between("tall", 115)(small, 4, [1], NO_KEY),
   between("flat", 150)(small, 3, [1], NO_TITLES),
   between("line", 150)(least, 2, [1], NO_TITLES),
 ].flat();
@@ -127,6 +131,7 @@ const PAXOS_ROWS = [
   across("tall", 75)(tiny, 2, [1], NO_KEY),
   across("narrow", 65)(tiny, 2, [1], NO_KEY),
   across("tall", 55)(tiny, 2, [1], NO_TITLES),
+  across("tall", 40)(least, 2, [1], NO_TITLES),
   across("slender", 65)(tiny, 2, [1], NO_KEY),
 ].flat();
 const FRUGAL = [

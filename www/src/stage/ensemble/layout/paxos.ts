@@ -23,9 +23,11 @@ const CARD_NOTES_WIDTH = 84;
 const NOTE_LINE = 21;
 const TITLE_HEIGHT = 21;
 const SIDE_TEXT_WIDTH = 190;
+/** Small pieces may have to do with these widths of a tile and of a proposer's text. */
+const SMALL_WIDTH_MIN = 136;
 const SIDE_GAP = 6;
 /** The distance between a link and the corner of a text. */
-const CLEARANCE = 12;
+const CLEARANCE = 8;
 /** A learner shows its role and what it has learned. */
 const LEARNER_LINES = 2;
 
@@ -106,6 +108,9 @@ function sideCell(seat: Seat, { metrics, lines }: Plan, facing: Facing, width: n
   return stackedCell(metrics, facing, { width, column: 0, notes });
 }
 
+const widthAt = (metrics: Metrics, most: number, spare: number): number =>
+  isSmall(metrics) ? within([SMALL_WIDTH_MIN, most], Math.min(1, 4 * spare)) : most;
+
 function placementOf(all: readonly Seated[], titles: Box[]): Placement {
   const servers = new Map(all.map(({ seat, cell }) => [seat.host, cell]));
   return { servers, clients: new Map(), islands: [], sites: [], arcRoom: 0, titles };
@@ -118,7 +123,7 @@ const LOW_LINES = 3;
 const OUTER_TEXT_WIDTH = 150;
 
 /** One or two hosts have their text above and below them, and otherwise it is outside. */
-function besideColumn(seats: Seat[], plan: Plan, column: Box, x: number, spare: number): Seated[] {
+function besideColumn(seats: Seat[], plan: Plan, column: Box, x: number, spare: Point): Seated[] {
   const { zone } = plan.metrics;
   const outward = Math.sign(x);
   if (seats.length > (plan.lines > LOW_LINES ? 2 : 1)) {
@@ -130,21 +135,23 @@ function besideColumn(seats: Seat[], plan: Plan, column: Box, x: number, spare: 
     });
   }
 
-  const apart = seats.length === 1 ? 0 : within([zone / 2 + SIDE_GAP, zone], spare);
+  const apart = seats.length === 1 ? 0 : within([zone / 2 + SIDE_GAP, zone], spare.y);
+  const width = widthAt(plan.metrics, SIDE_TEXT_WIDTH, spare.x);
   // A proposer stays level with its rival, if only a learner shares its side.
   const middle = seats[0]?.paxosRole === seats[1]?.paxosRole ? 0 : apart;
   return seats.map((seat, index) => {
     const isUpper = index < seats.length - 1;
     const y = middle + (isUpper ? -apart : apart);
     const facing = { side: "across", flow: isUpper ? "up" : "down" } as const;
-    const cell = sideCell(seat, plan, facing, SIDE_TEXT_WIDTH);
+    const cell = sideCell(seat, plan, facing, width);
 
     // The text moves outward until the steepest link passes it.
     const slope =
       Math.max(1, column.height / 2 + (isUpper ? y : -y)) / (Math.abs(x) - column.width / 2);
-    const shift = Math.max(0, SIDE_TEXT_WIDTH / 2 - (zone / 2 - CLEARANCE / 2) / slope);
+    const shift = Math.max(0, width / 2 - (zone / 2 - CLEARANCE) / slope);
     const notes = moved(cell.notes, { x: outward * Math.round(shift), y: 0 });
-    return { seat, cell: movedCell({ ...cell, notes }, { x, y }) };
+    const align = shift > width / 4 ? Number(outward < 0) : cell.align;
+    return { seat, cell: movedCell({ ...cell, notes, align }, { x, y }) };
   });
 }
 
@@ -155,14 +162,15 @@ export const paxosColumn =
     const { metrics, countLines } = plan;
     const { acceptors, sides } = groupsOf(plan);
     const margin = outlineMargin(metrics);
-    const cell = cardCell(metrics, form, form === "line" ? TILE_WIDTH_IN_LINE : TILE_WIDTH);
+    const width = form === "line" ? TILE_WIDTH_IN_LINE : widthAt(metrics, TILE_WIDTH, spare.x);
+    const cell = cardCell(metrics, form, width);
     const pitch = (cell.card?.height ?? 0) + within([1.5 * margin, CARD_GAP_MAX], spare.y);
     const cards = cardsOf(acceptors, cell, { x: 0, y: pitch });
     const column = union(cards.flatMap((one) => one.cell.card ?? []));
 
     const x = column.width / 2 + within([shortest, LINK_LENGTH_MAX], spare.x);
-    const left = besideColumn(sides[0], plan, column, -x, spare.y);
-    const right = besideColumn(sides[1], plan, column, x, spare.y);
+    const left = besideColumn(sides[0], plan, column, -x, spare);
+    const right = besideColumn(sides[1], plan, column, x, spare);
 
     const tops = [column.y - margin - TITLE_HEIGHT - 1, column.y + column.height + margin + 1];
     const titles = tops.map((y) => ({ ...column, y, height: TITLE_HEIGHT }));
