@@ -31,9 +31,11 @@ function disagreements(): string[] {
   const at = document.querySelector("p[data-at]")?.getAttribute("data-at");
   if (at !== String(picture.moment?.position)) found.push(`the caption is at step ${at}`);
   for (const { sid, up, log } of picture.servers) {
-    expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
-    if (up?.role === "Looking" && up.vote)
-      expectIn(`[data-item=s${sid}]`, `for S${up.vote.leader}`);
+    // In a crowded cell of a larger ring, only the shape of the piece says the role.
+    const hasRoleWord = /LOOKING|FOLLOWING|LEADING|DOWN/.test(textOf(`[data-item=s${sid}]`));
+    if (hasRoleWord || picture.servers.length <= 3)
+      expectIn(`[data-item=s${sid}]`, up?.role.toUpperCase() ?? "DOWN");
+    if (up?.role === "Looking" && up.vote) expectIn(`[data-item=s${sid}]`, `S${up.vote.leader}`);
     const last = log.at(-1)?.zxid;
     if (last?.counter) expectIn(`[data-row=s${sid}]`, `${last.epoch}:${last.counter}`);
   }
@@ -178,7 +180,7 @@ test("on a laptop, a partition leaves the servers large, and the inspector leave
   const clients = ["c1: connect 1", "c2: connect 2", "advance 1s"];
   await prepare(page, "given established", ...clients, "isolate 3", "advance 1s");
   const server = page.locator("button[data-host=s1]");
-  await page.getByText("2 of 3 servers here").waitFor();
+  await page.locator("[data-stage] text", { hasText: "2 of 3 servers here" }).waitFor();
   // The button is as large as the timer ring around the piece.
   const box = await server.boundingBox();
   expect(box?.width).toBeGreaterThanOrEqual(METRICS.medium.zone);

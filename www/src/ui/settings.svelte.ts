@@ -39,7 +39,7 @@ const DEFAULTS: Saved = {
   everyMessage: false,
   simple: false,
   letters: true,
-  inspectorWidth: 22,
+  inspectorWidth: 20,
   inspectorFolded: true,
   ruleOpen: false,
   consoleHeight: 12,

@@ -16,9 +16,9 @@
 </script>
 
 <svg><path d={ticks} /></svg>
-<span class="muted" data-omitted title={list}>
+<p class="muted" data-omitted title={list}>
   {viewport.phone ? `+${count}` : t("timeline.omitted", { count })}
-</span>
+</p>
 
 <style>
   svg {
@@ -31,7 +31,7 @@
     stroke: var(--line);
   }
 
-  span {
+  p {
     position: absolute;
     bottom: 0;
     left: calc(100% + 0.5rem);
