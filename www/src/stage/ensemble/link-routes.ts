@@ -44,8 +44,8 @@ const SERVER_RIM = 0.42;
 const PAWN_RIM_MAX = 26;
 /** The height of the arc between neighbors, as a share of the highest one. */
 const LOWEST_ARC = 0.58;
-/** The bend of a link between two cards, per square root of their distance. */
-const CARD_ARC = { x: 20, y: 11 };
+/** The highest arc between two cards: in layout units, and as a share of the way to a proposer. */
+const CARD_ARC = { most: 150, share: 0.75 };
 
 export const pointAt: (track: Track, share: number) => Point = pointOnCurve;
 
@@ -130,8 +130,21 @@ function toCard(layout: Layout, start: Cell, end: Cell): Track {
 
   const [from, to] = [endOf(start, end), endOf(end, start)];
   const middle = between(from, to, 0.5);
-  const bend = start.card && end.card ? CARD_ARC[across] * Math.sqrt(distance(from, to)) : 0;
+  const bend = start.card && end.card ? 2 * cardArcHeight(layout, from, to) : 0;
   return trackOf(layout, { from, via: { ...middle, [across]: middle[across] - bend }, to });
+}
+
+/** An arc is higher the more cards it spans, but stays clear of the proposers. */
+function cardArcHeight({ shape, servers, metrics }: Layout, from: Point, to: Point): number {
+  const across = shape === "paxos" ? "x" : "y";
+  const cells = [...servers.values()];
+  const rooms = cells
+    .filter(({ card }) => !card)
+    .map(({ anchor }) => Math.abs(anchor[across] - from[across]) - metrics.zone / 2);
+  const cards = cells.filter(({ card }) => card).map(({ anchor }) => anchor);
+  const longest = distance(cards[0] ?? from, cards.at(-1) ?? to);
+  const highest = Math.min(CARD_ARC.most, CARD_ARC.share * Math.min(...rooms));
+  return highest * Math.sqrt(distance(from, to) / longest);
 }
 
 /** The places of the hosts that stand in one line with a point, along that line. */
