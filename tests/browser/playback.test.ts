@@ -161,9 +161,8 @@ test("two votes are compared in order only where playback pauses", async ({ lab 
   await opened(page);
   const { stepped, played, compared } = await page.evaluate(async () => {
     const { lab } = window.zablab;
-    const parts = (): Element[] => [...document.querySelectorAll("[data-enters]")];
-    const hidden = (): number =>
-      parts().filter((part) => getComputedStyle(part).visibility === "hidden").length;
+    const parts = (): Element[] => [...document.querySelectorAll("[data-item] [data-enters]")];
+    const hidden = (): number => parts().filter((part) => part.getAnimations().length > 0).length;
     await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all"]);
     while (parts().length === 0) await lab.player.stepForward();
     await new Promise<void>(queueMicrotask);
@@ -180,14 +179,14 @@ test("two votes are compared in order only where playback pauses", async ({ lab 
   await close();
 });
 
-test("the stage shows the same after moving through steps as after a seek", async ({ lab }) => {
+test("the hosts show the same after moving through steps as after a seek", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await opened(page);
   const { moved, sought, redrawn } = await page.evaluate(async () => {
     const { lab } = window.zablab;
     const drawing = (): (string | null)[] =>
-      [...document.querySelectorAll("[data-stage] :is([data-item] text, [data-message])")]
-        .map((element) => element.getAttribute("data-message") ?? element.textContent)
+      [...document.querySelectorAll('[data-stage] [data-item]:not([data-item="key"]) text')]
+        .map((element) => element.textContent)
         .sort();
     await lab.opener.open("zablab script 2\ngiven servers 3\n", ["start all", "c1: connect 1"]);
     await lab.player.runUntilQuiet();

@@ -6,7 +6,7 @@
   import { onDestroy, untrack } from "svelte";
 
   import Marks from "../pieces/Marks.svelte";
-  import { CARD_TURN, CHANGE_MS, haloKeyframes, keyframesOf } from "./change-keyframes";
+  import { CARD_TURN, CHANGE_MS, haloKeyframes, keyframesOf, originOf } from "./change-keyframes";
   import { type Change, partsOf, reactionsBetween, slidesBetween } from "./scene-changes";
   import type { Scene, SceneOptions } from "./scene-items";
 
@@ -18,9 +18,11 @@
     scale: number;
     /** True if playback has led to the scene. Results do not react to a seek. */
     isPlayed: boolean;
+    /** True if playback does not pause at this step. */
+    passing: boolean;
     truncated: SceneOptions["truncated"];
   };
-  let { root, scene, scale, isPlayed, truncated }: Props = $props();
+  let { root, scene, scale, isPlayed, passing, truncated }: Props = $props();
 
   /** More reactions than this to one step show nothing but a fast-forward. */
   const REACTIONS_MAX = 12;
@@ -48,7 +50,10 @@
   function begin(before: Scene): void {
     const slides = slidesBetween(before, scene);
     const isSliding = slides.length > 0 || running.some(({ effect }) => effect.is === "slide");
-    const reactions = isPlayed && !isSliding ? reactionsBetween(before, scene, truncated) : [];
+    // Where playback passes over many steps, overlapping reactions could not be told apart.
+    const isHurried = passing && running.length > 0;
+    const reacts = isPlayed && !isSliding && !isHurried;
+    const reactions = reacts ? reactionsBetween(before, scene, truncated) : [];
     const changes = [...slides, ...(reactions.length > REACTIONS_MAX ? [] : reactions)];
     if (changes.length + running.length === 0) return;
 
@@ -111,7 +116,11 @@
             play(element, () => (is === "flip" ? CARD_TURN : haloKeyframes(width)))}
         ></div>
       {/if}
-      <div class="copy" {@attach (element) => play(element, () => keyframesOf(change, scale))}>
+      <div
+        class="copy"
+        style:transform-origin={originOf(change, scale)}
+        {@attach (element) => play(element, () => keyframesOf(change, scale))}
+      >
         <svg viewBox="{x} {y} {width} {height}"><Marks marks={change.part.marks} /></svg>
       </div>
     </div>

@@ -59,6 +59,7 @@
   type Drawn = { shown: ShownMessage; progress: number; isLost: boolean; motion: Motion | null };
   type Motion = Glide & { path: Point[] };
   let drawn: ReadonlyMap<Element, Drawn> = new Map();
+  let drawnScale = 0;
   let remains: HTMLElement | undefined;
 
   /** Eases a change of place, such as to where a message has room when playback stops. */
@@ -90,6 +91,8 @@
     const state = { shown, progress: now?.progress ?? 1, isLost: now?.lost ?? false };
     if (!isJourney(shown)) return { ...state, motion: null };
 
+    if (before?.shown === shown && drawnScale === scale) return { ...state, motion: before.motion };
+
     const path = pathOf(shown);
     const isKept = before?.motion && isEqual(before.motion.path, path);
     return { ...state, motion: isKept ? before.motion : { path, ...glide(element, path) } };
@@ -102,10 +105,11 @@
         const element = children[index] as Element;
         const before = previous.get(element);
         const after = draw(element, one, before);
-        if (before && !reduced) slide(element, before, after);
+        if (before && before.shown !== one && !reduced) slide(element, before, after);
         return [element, after];
       }),
     );
+    drawnScale = scale;
     for (const [element, before] of previous) {
       if (before.motion !== drawn.get(element)?.motion) before.motion?.cancel();
       if (before.motion && before.isLost && !drawn.has(element)) fall(element, before);

@@ -422,7 +422,7 @@
       <Marks marks={scene.highlights} />
     </svg>
     {#if !reduced}
-      <ChangeLayer {root} {scene} {scale} isPlayed={step.isPlayed === true} {truncated} />
+      <ChangeLayer {root} {scene} {scale} isPlayed={step.isPlayed === true} {passing} {truncated} />
     {/if}
     {#each items as item (item.key)}
       {@const { host, selects, box } = item}

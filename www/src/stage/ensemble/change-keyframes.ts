@@ -66,13 +66,16 @@ export function keyframesOf({ effect, part: { box } }: Change, scale: number): K
         },
         { translate: "0 0" },
       ];
-    case "swing": {
-      const { pivot, turn } = effect;
-      const transformOrigin = `${(pivot.x - box.x) * scale}px ${(pivot.y - box.y) * scale}px`;
+    case "swing":
       return [
-        { transformOrigin, transform: `rotate(${turn}deg) scale(${effect.scale})`, easing: SETTLE },
-        { transformOrigin, transform: "rotate(0deg) scale(1)" },
+        { transform: `rotate(${effect.turn}deg) scale(${effect.scale})`, easing: SETTLE },
+        { transform: "rotate(0deg) scale(1)" },
       ];
-    }
   }
+}
+
+/** The point around which a part turns. As a keyframe, it would keep the animation on the main thread. */
+export function originOf({ effect, part: { box } }: Change, scale: number): string | undefined {
+  if (effect.is !== "swing") return undefined;
+  return `${(effect.pivot.x - box.x) * scale}px ${(effect.pivot.y - box.y) * scale}px`;
 }

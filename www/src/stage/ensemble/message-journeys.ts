@@ -35,6 +35,8 @@ export type Journey = Pick<
   /** The message stays inside this area. */
   area: Size;
   departure: Departure | null;
+  /** What the journey was planned for, besides its track. */
+  state: string;
 };
 
 export type ShownMessage = PlacedMessage | Journey;
@@ -138,6 +140,15 @@ export function planJourneys(
   const journeys = lanesOf(scene, flights).flatMap((lane) =>
     [...slotsOf(lane, traffic, earlier)].map(([now, slot]) => {
       const before = earlier.get(now.flight.id);
+      const old = before && isJourney(before.shown) ? before.shown : null;
+      // Most steps concern other messages.
+      if (
+        old?.track === lane.track &&
+        old.message === now.flight &&
+        old.state === stateOf(now, traffic)
+      )
+        return old;
+
       const form = formOf(now, lane, slot, traffic, before?.shown);
       const journey = journeyOf(now, lane, slot, form, traffic);
       return before ? { ...journey, departure: departureOf(journey, now, before) } : journey;
@@ -145,6 +156,11 @@ export function planJourneys(
   );
   // Important messages come last, so that a click finds them first.
   return journeys.sort((a, b) => a.priority - b.priority);
+}
+
+function stateOf({ flight, held, cut, lost, voteAge_us }: FlightNow, traffic: Traffic): string {
+  const { selected, scene } = traffic;
+  return [held, cut, lost, voteAge_us, flight.id === selected, ...scene.hidden].join();
 }
 
 /** A message keeps its slot. A new one gets the first that is free, or is not drawn yet. */
@@ -207,8 +223,9 @@ function journeyOf(
   { track, blockedAt }: Lane,
   slot: number,
   form: MessageForm,
-  { scene, selected }: Traffic,
+  traffic: Traffic,
 ): Journey {
+  const { scene, selected } = traffic;
   const { flight: message } = now;
   const { layout } = scene;
   const piece = drawMessage(now, form, angleAt(track, 0.5), scene);
@@ -239,6 +256,7 @@ function journeyOf(
     lift: slot < STACKED_MAX ? liftOf(track, slot * box.height, layout) : 0,
     area: layout,
     departure: null,
+    state: stateOf(now, traffic),
   };
 }
 
