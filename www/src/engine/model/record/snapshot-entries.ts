@@ -6,8 +6,14 @@ import { isAdjacent, isSameZxid } from "../zxid";
 
 export type HistoryEntry = LogEntry & { inSnapshot?: boolean };
 
-/** The end of a history. It begins with a snapshot only if the run has not shown its content. */
-export type History = { entries: readonly HistoryEntry[]; index: number };
+export type History = {
+  /** The newest entries. They begin with a snapshot only if the run has not shown its content. */
+  entries: readonly HistoryEntry[];
+  /** The position of the first one. */
+  index: number;
+  /** The zxid of the server's snapshot. */
+  snapshot: Zxid | undefined;
+};
 
 export type Histories = {
   byServer: ReadonlyMap<Sid, History>;
@@ -47,39 +53,43 @@ const snapshotOf = ({ log: [first] }: ServerFrame): Zxid | undefined =>
 /** Puts the entries of an earlier history before those that a server's frame lists. */
 function historyOf(server: ServerFrame, source: History | undefined): History {
   const snapshot = snapshotOf(server);
+  const asListed = { entries: server.log, index: server.log_index, snapshot };
+  if (!source) return asListed;
+
   const listed = snapshot ? server.log.slice(1) : server.log;
-  const older = source && entriesBefore(listed[0]?.zxid, snapshot, source.entries);
-  if (!source || !older?.length) return { entries: server.log, index: server.log_index };
+  const first = listed[0]?.zxid;
+  const overlap = first ? source.entries.findIndex(({ zxid }) => isSameZxid(zxid, first)) : -1;
+  const covered = snapshot ? countCovered(snapshot, source, overlap) : 0;
+  if (snapshot && covered === 0) return asListed;
 
-  const inSnapshot = snapshot ? countUpTo(snapshot, older) : 0;
-  // Outside a snapshot, frames call every entry in the tree applied.
+  // Without an overlap, nothing may be missing between the snapshot and the listed entries.
+  const continues = snapshot && (!first || isAdjacent(snapshot, first));
+  const count = overlap >= covered ? overlap : continues ? covered : 0;
+  if (count === 0) return asListed;
+
+  // Frames call every entry in a server's tree applied.
   const state = server.up ? "applied" : "disk";
-  const restored = older.map((entry, index): HistoryEntry =>
-    entry.state === "snapshot" ? entry : { ...entry, state, inSnapshot: index < inSnapshot },
-  );
+  const restored = source.entries
+    .slice(0, count)
+    .map((entry, index): HistoryEntry =>
+      entry.state === "snapshot" ? entry : { ...entry, state, inSnapshot: index < covered },
+    );
   const entries = [...restored, ...listed].slice(-ENTRIES_MAX);
-  const start = snapshot ? source.index : server.log_index - older.length;
-  return { entries, index: start + older.length + listed.length - entries.length };
+  const start = snapshot ? source.index : server.log_index - count;
+  return { entries, index: start + count + listed.length - entries.length, snapshot };
 }
 
-/** Returns nothing unless the source has the snapshot's last entry, and reaches the first listed one. */
-function entriesBefore(
-  first: Zxid | undefined,
-  snapshot: Zxid | undefined,
-  source: readonly HistoryEntry[],
-): readonly HistoryEntry[] {
-  const overlap = first ? source.findIndex(({ zxid }) => isSameZxid(zxid, first)) : -1;
-  if (!snapshot) return source.slice(0, Math.max(0, overlap));
+/** How many entries of a history a snapshot has. The server lists them again from `overlap` on. */
+function countCovered(snapshot: Zxid, source: History, overlap: number): number {
+  const { entries } = source;
+  if (snapshot.counter > 0) return entries.findIndex(({ zxid }) => isSameZxid(zxid, snapshot)) + 1;
+  if (source.snapshot && isSameZxid(source.snapshot, snapshot)) {
+    return entries.findLastIndex((entry) => entry.inSnapshot || entry.state === "snapshot") + 1;
+  }
 
-  const covered = countUpTo(snapshot, source);
-  if (covered === 0) return [];
-  if (overlap >= covered) return source.slice(0, overlap);
-  return !first || isAdjacent(snapshot, first) ? source.slice(0, covered) : [];
-}
-
-/** A snapshot whose counter is 0 has all entries of the earlier epochs. */
-function countUpTo(snapshot: Zxid, entries: readonly LogEntry[]): number {
-  const isCovered = ({ zxid }: LogEntry): boolean =>
-    isSameZxid(zxid, snapshot) || (snapshot.counter === 0 && zxid.epoch < snapshot.epoch);
-  return entries.findLastIndex(isCovered) + 1;
+  // A counter of 0 names the start of an epoch, when the server had none of its entries.
+  const end = entries.findIndex(
+    ({ zxid }, index) => zxid.epoch === snapshot.epoch || index === overlap,
+  );
+  return end < 0 ? entries.length : end;
 }
