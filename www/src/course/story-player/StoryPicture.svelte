@@ -11,6 +11,7 @@
   import { asksForCalls } from "../../lab/band/spotlight";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
+  import { VIEW_LOADERS } from "../../lab/workbench/view-loaders";
   import { focusedHosts } from "../../stage/dimming";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { NO_SUBJECT, type Subject } from "../../stage/subject";
@@ -36,8 +37,6 @@
   let { lab, text, player, view, variant, onact }: Props = $props();
 
   const VIEW_FADE_MS = 300;
-  const loadLogs = (): Promise<typeof import("../../stage/logs/LogsView.svelte")> =>
-    import("../../stage/logs/LogsView.svelte");
 
   let stage = $state.raw<Stage>();
 
@@ -81,6 +80,13 @@
       !lab.stepPicture?.servers.some(({ paxos }) => paxos),
   );
 
+  // The picture would be blank while the next screen's view is downloaded.
+  $effect(() => {
+    const next = player.moments[player.index + 1]?.text.look.view;
+    // A failure is reported when the view is shown.
+    if (next && next !== "servers") VIEW_LOADERS[next]().catch(() => undefined);
+  });
+
   function onselect(selection: Selection): void {
     if (!variant) lab.select(selection);
   }
@@ -91,25 +97,17 @@
     <div class="cover" transition:fade={{ duration: lab.reducedMotion ? 0 : VIEW_FADE_MS }}>
       <CurrentView
         {lab}
-        view={shownView === "logs" ? null : shownView}
+        view={shownView}
         {focus}
         {subject}
         {spotlight}
         zxids={subject.zxids.length > 0}
+        captioned
+        flights={picture?.flights}
+        inClip={player.isWatching}
         {onselect}
       >
-        {#if shownView === "logs"}
-          <LazyComponent
-            load={loadLogs}
-            {lab}
-            captioned
-            {focus}
-            {subject}
-            flights={picture?.flights}
-            inClip={player.isWatching}
-            {onselect}
-          />
-        {:else if picture}
+        {#if picture}
           <Stage
             bind:this={stage}
             {picture}

@@ -3,6 +3,7 @@
   import type { ComponentProps, Snippet } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
+  import type { FlightNow } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { focusedHosts } from "../../stage/dimming";
   import type DataView from "../../stage/znodes/DataView.svelte";
@@ -10,6 +11,7 @@
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { Spotlight } from "../band/spotlight";
+  import { VIEW_LOADERS } from "./view-loaders";
 
   /** `children` draws the servers, or the parent's own picture if `view` is null. */
   type Props = {
@@ -19,6 +21,9 @@
     spotlight?: Spotlight | null;
     /** What the text beside the view names. By default, the spotlight. */
     subject?: Subject;
+    /** The messages of the Logs view, if the parent chooses them, and whether they are in a clip. */
+    flights?: FlightNow[] | undefined;
+    inClip?: boolean;
     children: Snippet;
   };
   let {
@@ -26,6 +31,8 @@
     captioned = false,
     spotlight = null,
     subject = spotlight ?? NO_SUBJECT,
+    flights,
+    inClip = false,
     children,
     ...data
   }: Props & ComponentProps<typeof DataView> = $props();
@@ -41,31 +48,26 @@
   </p>
 {:else if view === "logs"}
   <LazyComponent
-    load={() => import("../../stage/logs/LogsView.svelte")}
+    load={VIEW_LOADERS.logs}
     {lab}
     {captioned}
+    {flights}
+    {inClip}
     {focus}
     {subject}
     {onselect}
   />
 {:else if view === "quorum"}
   <LazyComponent
-    load={() => import("../../stage/quorum/QuorumView.svelte")}
+    load={VIEW_LOADERS.quorum}
     {lab}
     focus={focusedHosts(subject)}
     zxids={subject.focus?.zxids}
   />
 {:else if view === "data"}
-  <LazyComponent load={() => import("../../stage/znodes/DataView.svelte")} {subject} {...data} />
+  <LazyComponent load={VIEW_LOADERS.data} {subject} {...data} />
 {:else if view === "diagram"}
-  <LazyComponent
-    load={() => import("../../stage/diagram/SpaceTime.svelte")}
-    {lab}
-    {focus}
-    {subject}
-    {onselect}
-    embedded
-  />
+  <LazyComponent load={VIEW_LOADERS.diagram} {lab} {focus} {subject} {onselect} embedded />
 {:else}
   {@render children()}
 {/if}
