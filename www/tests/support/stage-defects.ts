@@ -63,7 +63,7 @@ export const LAB_STAGES = {
   "1366x768 with a scenario": { ...ABOVE_BAND, width: 1004, height: 361, corners: [306, 242] },
   "1366x768": {
     ...ABOVE_BAND,
-    width: 988,
+    width: 1020,
     height: 513,
     corners: [306, 242, 136],
     buttons: COLOR_BUTTONS.mouse,

@@ -81,6 +81,7 @@ const RINGS = [
   wide(large, 2),
   wide(medium, 2, [1.1, 1]),
   narrow(large, 2),
+  narrow(medium, 3),
   narrow(medium, 2),
   wide(small, 2),
   narrow(small, 2),
