@@ -169,10 +169,10 @@ function wantedNote({ up }: PaxosFrame, row: BallotRow | undefined, room: number
 
 /** The answers that a proposer has counted in its current phase. */
 function answersNote({ up }: PaxosFrame, servers: readonly ServerFrame[]): Note[] {
-  const phase = up?.stage === "Accepting" ? "accepted" : "promised";
-  if (!up || !["Preparing", "Ready", "Accepting"].includes(up.stage)) return [];
+  if (!up || !["Preparing", "Ready", "Accepting", "Done"].includes(up.stage)) return [];
+  const phase = up.stage === "Accepting" || up.stage === "Done" ? "accepted" : "promised";
   const names = up.counted.map((sid) => called(serverHost(sid), servers).replace(/^A/, ""));
-  const dots = countDots(names, up.need, up.stage === "Ready");
+  const dots = countDots(names, up.need, up.stage === "Ready" || up.stage === "Done");
   return [
     { topic: "tally", forms: [inRow([dots, textLine(t(`stage.paxos.${phase}`), MUTED)], 3)] },
   ];
