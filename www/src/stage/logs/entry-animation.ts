@@ -59,7 +59,7 @@ export function drawMotion(
       layout.isNarrow &&
       trip.flight.kind === "SNAP" &&
       trips.some(({ flight, to }) => flight.kind === "SNAPSHOT" && to === trip.to);
-    const load = taken.has(key) || isCovered ? null : loadOf(trip, table, layout);
+    const load = taken.has(key) || isCovered ? null : loadOf(trip, table, layout, isMoving);
     if (!load) continue;
     taken.add(key);
     const from = layout.yOf(trip.from);
@@ -115,7 +115,12 @@ type Load = {
   lag?: number;
 };
 
-function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load | null {
+function loadOf(
+  { flight, from, to }: Trip,
+  table: Table,
+  layout: Layout,
+  isMoving: boolean,
+): Load | null {
   const { tile, isNarrow, left } = layout;
   const repair = table.rows.find(({ server }) => server.sid === to)?.repair;
   const landsAt = layout.yOf(to);
@@ -138,8 +143,9 @@ function loadOf({ flight, from, to }: Trip, table: Table, layout: Layout): Load 
     return { piece, landsAt: y };
   }
   if (flight.family === "sync") {
-    if (isNarrow) return null;
     const { marks, box } = packet(flight.kind, "sync", 22);
+    // A narrow view has no column for packets, so they only pass over it.
+    if (isNarrow) return isMoving ? { piece: moved({ marks, box }, layout.width / 2) } : null;
     // Beside the packet, the route fits between the pills of two rows.
     const route = tagBefore(box, `${serverName(from)} → ${serverName(to)}`);
     return { piece: moved({ marks: [...marks, route], box }, packetsX(layout)) };
