@@ -56,7 +56,7 @@ test("with reduced motion, a screen reader hears the captions of the stills", as
   await button(page, "Step through").click();
   expect(await status.innerText()).toContain("S3 crashes.");
   await button(page, "Next").click();
-  expect(await status.innerText()).toBe("S1 and S2 notice, and start an election.");
+  expect(await status.innerText()).toBe("S1 and S2 notice, and vote for themselves.");
   await button(page, "Next").click();
   await reached(page, "crashed");
   await close();

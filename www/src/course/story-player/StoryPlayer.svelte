@@ -88,7 +88,7 @@
       <LazyComponent load={() => import("./FixScreen.svelte")} {lab} fix={player.fix} />
     {:else}
       <StoryPicture {lab} {text} {player} {view} onact={() => row?.advance()} />
-      {#if screens[player.screen]?.isAnswer}<StoryNotes {text} />{/if}
+      {#if screens[player.screen]?.isAnswer && player.target === null}<StoryNotes {text} />{/if}
     {/if}
   </div>
   <div class="bottom">

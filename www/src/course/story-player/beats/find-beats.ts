@@ -152,9 +152,8 @@ function stepsOf(stretch: Stretch, { name, hosts }: EventSelector): Step[] {
   const steps: Step[] = [];
   for (let position = after + 1; position <= to; position += 1) {
     const { action, action_details, narration = [] } = record.frame(position) ?? {};
-    const followsLast = (steps.at(-1)?.position ?? position - 1) === position - 1;
     if (action !== undefined && action_details?.keyword === name) {
-      if (followsLast) steps.push({ position, host: undefined });
+      steps.push({ position, host: undefined });
       continue;
     }
     for (const { key, host } of narration) {

@@ -53,20 +53,22 @@ export const CLIP_MAX_MS = 14_000;
 const READING_SHARE = 0.6;
 const READING_MAX_MS = 2_000;
 const HOP_MS = 900;
-/** The time between two arrivals, and between two messages on the same link. */
-const STAGGER_MS = 80;
+/** The messages of a group follow each other closely, so that their labels do not cover each other. */
+const STAGGER_MS = 170;
+const GROUP_MS = 520;
+/** The time between two messages on the same link. */
 const QUEUE_MS = 350;
 const WAIT_MS = 2_000;
 /** The time for which an effect stays. One that no message has announced needs longer. */
 const LANDING_MS = 600;
 const EVENT_MS = 1_000;
 /** Two votes are compared field by field. */
-const COMPARISON_MS = 1_500;
+const COMPARISON_MS = 1_400;
 /** An effect that follows later than this gets a moment of its own. */
 const DELAYED_US = 5_000;
 const SKIP_MIN_MS = 700;
-const SKIP_MAX_MS = 1_400;
-const SKIP_MESSAGE_MS = 35;
+const SKIP_MAX_MS = 1_100;
+const SKIP_MESSAGE_MS = 25;
 const SKIP_STRIDE_MS = 200;
 /** A stretch with at most these messages and this length passes at once, unless it is notable. */
 const UNNOTICED = { messages: 2, span_us: 500_000 };
@@ -189,17 +191,14 @@ class Planner {
     const group = passages.filter(isReady);
     this.#move(Math.max(departure, ...group.map(({ life }) => life.sent)));
 
-    const departure_ms = this.#now;
+    const stagger = Math.min(STAGGER_MS, GROUP_MS / group.length);
     const links = new Set<string>();
     for (const { life, position } of group) {
       const link = `${life.flight.from} ${life.flight.to}`;
-      const isQueued = links.has(link);
-      this.#hold(links.size === 0 ? HOP_MS : isQueued ? QUEUE_MS : STAGGER_MS);
+      this.#hold(links.size === 0 ? HOP_MS : links.has(link) ? QUEUE_MS : stagger);
       links.add(link);
       this.#move(position);
-
-      const start_ms = isQueued ? this.#now - HOP_MS : departure_ms;
-      this.#addTrip(life, start_ms, this.#now, progressAt(life, position));
+      this.#addTrip(life, this.#now - HOP_MS, this.#now, progressAt(life, position));
     }
     this.#travel(passages.filter((passage) => !group.includes(passage)));
   }
