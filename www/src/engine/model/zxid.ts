@@ -6,7 +6,3 @@ export const isSameZxid = (a: Zxid | null, b: Zxid): boolean =>
 /** False if the counters show that there are transactions between two zxids. */
 export const isAdjacent = (a: Zxid, b: Zxid): boolean =>
   a.epoch === b.epoch ? b.counter - a.counter === 1 : b.counter <= 1;
-
-/** Negative if `a` comes before `b`. */
-export const compareZxids = (a: Zxid, b: Zxid): number =>
-  a.epoch - b.epoch || a.counter - b.counter;

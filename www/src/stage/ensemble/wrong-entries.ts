@@ -1,7 +1,7 @@
 // Finds the log entries that a broken guarantee is about.
 import type { Picture } from "../../engine/model/picture/picture";
 import type { EndingFrame, LogEntry, ServerFrame, Sid, Zxid } from "../../engine/types";
-import { compareZxids, isSameZxid } from "../../engine/model/zxid";
+import { isSameZxid } from "../../engine/model/zxid";
 import { formatZxid } from "../../i18n/format";
 
 /** `zxid` has the form of `formatZxid`. */
@@ -19,9 +19,6 @@ export function wrongEntries({
     ? differingEntries(ending, ending.record, servers)
     : copiesOf(ending, ending.record, servers);
 }
-
-const keptEntries = ({ log }: ServerFrame): LogEntry[] =>
-  log.filter(({ state }) => state !== "truncated");
 
 const hasEntry = (log: readonly LogEntry[], zxid: Zxid): boolean =>
   log.some((entry) => isSameZxid(entry.zxid, zxid));
@@ -49,16 +46,22 @@ function differingEntries(
   const isListed = ({ sid }: ServerFrame): boolean => ending.servers.includes(sid);
   return servers.flatMap((server) => {
     const others = servers.filter((other) => isListed(server) || isListed(other));
-    return keptEntries(server)
-      .filter(({ zxid }) => compareZxids(zxid, record) < 0)
-      .filter(({ zxid }) => others.some((other) => skips(keptEntries(other), zxid)))
-      .map(({ zxid }) => ({ sid: server.sid, zxid: formatZxid(zxid) }));
+    const own = entriesBefore(record, server);
+    const extras = others.flatMap((other) => extraEntries(own, entriesBefore(record, other)));
+    return [...new Set(extras)].map(({ zxid }) => ({ sid: server.sid, zxid: formatZxid(zxid) }));
   });
 }
 
-/** True if a log has entries on both sides of a zxid, but none with it. */
-function skips(log: readonly LogEntry[], zxid: Zxid): boolean {
-  // A snapshot may include the entry.
-  const next = log.findIndex((entry) => compareZxids(entry.zxid, zxid) > 0);
-  return next > 0 && log[next]?.state !== "snapshot" && !hasEntry(log, zxid);
+/** Empty if the server's log lacks `record`. */
+function entriesBefore(record: Zxid, { log }: ServerFrame): LogEntry[] {
+  const kept = log.filter(({ state }) => state !== "truncated");
+  const index = kept.findIndex(({ zxid }) => isSameZxid(zxid, record));
+  return index < 0 ? [] : kept.slice(0, index);
+}
+
+/** The entries of `log` after the last one that it shares with `other`. */
+function extraEntries(log: readonly LogEntry[], other: readonly LogEntry[]): LogEntry[] {
+  const shared = log.findLastIndex(({ zxid }) => hasEntry(other, zxid));
+  // A frame lists only the end of a log, so without a shared entry nothing is known.
+  return shared < 0 ? [] : log.slice(shared + 1);
 }
