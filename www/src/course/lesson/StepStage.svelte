@@ -43,8 +43,8 @@
     isAtRest && mode === "reading" ? passage.clicks.flatMap(hostsNamed) : [],
   );
   const actors = $derived(player.busy || player.isReviewing ? actorsOf(player.cue) : null);
-  /** The focus describes the run at rest. During playback, a caption points at its own actors. */
-  const shownFocus = $derived(player.busy || player.isReviewing ? undefined : focus);
+  /** The focus describes the run at rest, before the first move of a task. */
+  const shownFocus = $derived(isAtRest ? focus : undefined);
   const hosts = $derived(new Set(actors ?? [...focusedHosts({ focus: shownFocus }), ...triggers]));
 
   function isTrigger(selection: Selection): boolean {
