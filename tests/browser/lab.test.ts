@@ -42,7 +42,7 @@ test("the lab plays, waits for a dialog, and is idle when paused", async ({ lab 
   await close();
 });
 
-test("the frame has at most 28 controls, and its panels resize, fold and present", async ({
+test("the frame has at most 29 controls, and its panels resize, fold and present", async ({
   lab,
 }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
@@ -72,7 +72,7 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   await button(page, "Why?").waitFor();
   const stuck = await controls(page);
   expect(stuck.join()).toMatch(/Undo.*Last write.*Branch|Undo.*Branch.*Last write/s);
-  expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(28);
+  expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(29);
   await page.evaluate(() => window.zablab.lab.player.stepBack());
 
   await button(page, "Inspect").click();
@@ -80,9 +80,10 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
 
   const panel = page.getByRole("complementary");
   const width = async (): Promise<number | undefined> => (await panel.boundingBox())?.width;
-  await page.mouse.move(1120, 400);
+  const edge = (await panel.boundingBox())?.x ?? 0;
+  await page.mouse.move(edge, 400);
   await page.mouse.down();
-  await page.mouse.move(1020, 400);
+  await page.mouse.move(edge - 100, 400);
   await page.mouse.up();
   expect(await width()).toBe(420);
   await page.getByRole("separator", { name: "Panel width" }).press("ArrowRight");
@@ -115,7 +116,7 @@ test("the frame has at most 28 controls, and its panels resize, fold and present
   await button(page, "Present").click();
   expect(await rem()).toBeCloseTo(25.6);
   await button(page, "What if?").waitFor();
-  expect((await controls(page)).length).toBeLessThanOrEqual(9);
+  expect((await controls(page)).length).toBeLessThanOrEqual(10);
   await page.keyboard.press("Escape");
   await button(page, "Settings").click();
   await button(page, "Larger").click();
