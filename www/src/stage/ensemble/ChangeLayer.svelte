@@ -47,13 +47,17 @@
     });
   }
 
+  /** Votes change at almost every step of an election, so they react only where playback pauses. */
+  const isShown = ({ effect }: Change): boolean =>
+    !passing || (effect.is !== "flip" && effect.is !== "swing");
+
   function begin(before: Scene): void {
     const slides = slidesBetween(before, scene);
     const isSliding = slides.length > 0 || running.some(({ effect }) => effect.is === "slide");
     // Where playback passes over many steps, overlapping reactions could not be told apart.
     const isHurried = passing && running.length > 0;
     const reacts = isPlayed && !isSliding && !isHurried;
-    const reactions = reacts ? reactionsBetween(before, scene, truncated) : [];
+    const reactions = reacts ? reactionsBetween(before, scene, truncated).filter(isShown) : [];
     const changes = [...slides, ...(reactions.length > REACTIONS_MAX ? [] : reactions)];
     if (changes.length + running.length === 0) return;
 
