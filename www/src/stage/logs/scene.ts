@@ -188,19 +188,29 @@ function drawBase(row: Row, layout: Layout): Mark[] {
 
 /** Encloses the tiles of a snapshot whose entries are known. */
 function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout): Mark[] {
-  const { tile, left, pitch, gap, slots, yOf } = layout;
+  const { tile, left, pitch, gap, slots, slotOf, yOf } = layout;
   const top = yOf(row.server.sid) - tile.height / 2;
   const width = end.x + end.width - left;
   const pad = Math.min(gap / 2, 4);
-  const d = box(left - pad, top - pad, width + 2 * pad, tile.height + 2 * pad + 2, tile.height / 3);
-  const marks: Mark[] = [{ d, fill: "surface", stroke: "line", width: 1.5 }];
+  const height = tile.height + 2 * pad + 2;
+  // A discarded entry with a tile of its own stays outside.
+  const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
+  const marks = baseSpans({ ...row, cells }, 0, end.last).flatMap((span): Mark[] => {
+    const [first, last] = [slotOf(span.first), slotOf(span.last)];
+    if (!first || !last) return [];
+    const spanWidth = last.x + last.width - first.x + 2 * pad;
+    const d = box(first.x - pad, top - pad, spanWidth, height, tile.height / 3);
+    return [{ d, fill: "surface", stroke: "line", width: 1.5 }];
+  });
 
   const unknown = slots.findLast(({ last }) => last <= barEnd(row));
   if (unknown) {
     const size = { ...tile, width: unknown.x + unknown.width - left };
     marks.push(at(left, top, bar("earlier", row.base?.zxid.epoch ?? 0, size, [])));
   }
-  if (pitch - tile.height < SNAPSHOT_NAME_HEIGHT) return marks;
+  // The room under the last row belongs to the operations.
+  const isLast = yOf(row.server.sid) + pitch > layout.bottom;
+  if (isLast || pitch - tile.height < SNAPSHOT_NAME_HEIGHT) return marks;
   const style = { ...NOTE, size: 12 };
   return [...marks, label(fitting(texts, width, style), left, top + tile.height + 16, style)];
 }
