@@ -312,7 +312,7 @@ test("finds 200 messages in flight among thousands of steps", () => {
 
 test("a real client leaves the picture while it has no connection and no session", () => {
   const client = (gone: boolean) =>
-    ({ host: "c1", server: null, pending: [], gone }) as unknown as ClientFrame;
+    ({ host: "c1", server: null, pending: [], claims: [], gone }) as unknown as ClientFrame;
   const record = new BranchRecord();
   record.append([false, true, false].map((gone, at) => frame(at, at, { clients: [client(gone)] })));
   expect([0, 1, 2].map((at) => picture(record, at).clients.length)).toEqual([1, 0, 1]);
