@@ -42,7 +42,10 @@ describe("knowledge", () => {
     const scene = buildScene(picture, { ...STAGE, path: "/a", viewpoint });
     const own = ownPicture(picture, "s1");
     const { hosts = [], notes, links, arrows, spots, partition } = scene ?? {};
-    const known = hosts[0]?.marks.filter((mark) => !(isGroup(mark) && mark.spoiler));
+    // A hidden note can change the spacing of the others by a pixel.
+    const known = hosts[0]?.marks
+      .filter((mark) => !(isGroup(mark) && mark.spoiler))
+      .map((mark) => ({ ...mark, dy: 0 }));
     if (!viewpoint) return [known, own.deadlines];
     return [hosts, notes, links, arrows, spots, partition];
   }
