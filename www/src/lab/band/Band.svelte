@@ -82,6 +82,14 @@
   const only = $derived(shape === "either" ? (chosen ?? (kind ? "evidence" : "logs")) : null);
   const units = (count: number): string => `calc(${count} * var(--unit))`;
 
+  /** A rule can be longer than its room in a column. */
+  function revealCurrentLine(pane: HTMLElement): void {
+    const line = showsRule && rule ? pane.querySelector("[aria-current]") : null;
+    if (!line) return;
+    const [inner, outer] = [line.getBoundingClientRect(), pane.getBoundingClientRect()];
+    pane.scrollTop += Math.max(0, inner.bottom - outer.bottom) + Math.min(0, inner.top - outer.top);
+  }
+
   function toggleRule(): void {
     isRuleOpen = !showsRule;
     isRuleAsked = false;
@@ -129,7 +137,7 @@
         {/if}
       </div>
       {#if !lab.futureHidden}
-        <div class="rule">
+        <div class="rule" {@attach revealCurrentLine}>
           <StepRule {rule} isOpen={showsRule} ontoggle={hasRuleButton ? toggleRule : null} />
         </div>
       {/if}
@@ -219,7 +227,15 @@
   }
 
   .column .evidence {
+    display: flex;
+    flex-direction: column;
     padding-top: calc(12 * var(--unit));
+  }
+
+  .column .rule:not(:empty) {
+    min-height: var(--control);
+    overflow: hidden auto;
+    scrollbar-width: thin;
   }
 
   .column .logs + .evidence {
@@ -228,6 +244,7 @@
 
   /* The rule stays in place while the card changes. */
   .column .card {
+    flex: none;
     min-height: calc(72 * var(--unit));
   }
 

@@ -34,10 +34,12 @@ export function arrangePanes(space: Size, servers: number, showsRule: boolean): 
 
   if (isColumn) {
     const room = height - LEAST_PANE.height - 2 * PADDING.y;
-    const isUpright = uprightFits(servers, width) && room >= UPRIGHT_HEIGHT.least;
-    const isShort = room - (showsRule ? RULE_HEIGHT : 0) < UPRIGHT_HEIGHT.full;
-    const upright = UPRIGHT_HEIGHT[isShort ? "least" : "full"];
-    const wanted = isUpright ? upright : HEADING_HEIGHT + servers * ROW_HEIGHT;
+    const spare = room - (showsRule ? RULE_HEIGHT : 0);
+    const rows = HEADING_HEIGHT + servers * ROW_HEIGHT;
+    const fitsUpright = uprightFits(servers, width) && room >= UPRIGHT_HEIGHT.least;
+    const isUpright = fitsUpright && (spare >= UPRIGHT_HEIGHT.least || rows > UPRIGHT_HEIGHT.least);
+    const upright = UPRIGHT_HEIGHT[spare < UPRIGHT_HEIGHT.full ? "least" : "full"];
+    const wanted = isUpright ? upright : rows;
     const logs = { width, height: Math.min(room, wanted), isUpright };
     return { shape: "column", logs, evidence: card(width) };
   }
