@@ -3,13 +3,14 @@ import { union } from "../geometry";
 import { type Cell, movedCell, zoneAt } from "./cell";
 import { borderBetween, extentOf, type FrameStyle, type Seated, withFrames } from "./frames";
 import { within } from "./sizes";
-import type { Arrange, Frame, Plan, Seat } from "./types";
+import { type Arrange, type Frame, LINE_UP_MAX, type Plan, type Seat } from "./types";
 
 const TEXT_WIDTH = { least: 220, most: 440 };
 /** The room for the arcs beside the pieces. */
 const ARC_ROOM = { least: 26, most: 72 };
 /** Rows without a column need less width for their text. */
 const ARC_ROOM_WITHOUT_COLUMN = 190;
+const ARC_CLEARANCE = 9;
 const ROW_SPARE_MAX = 34;
 const SLOT_GAP = 4;
 /** The links leave a piece at its left. */
@@ -62,12 +63,20 @@ function rowOf(seat: Seat, { metrics, column, lines, buttons }: Plan, width: num
   };
 }
 
+/** The room in which the longest arc between two servers passes the pieces next to its ends. */
+function roomToClear(all: readonly Seated[], piece: number): number {
+  const places = all.filter(({ seat }) => !seat.isClient).map(({ cell }) => cell.anchor.y);
+  if (places.length <= LINE_UP_MAX) return 0;
+  const gaps = places.slice(1).map((y, index) => y - (places[index] ?? y));
+  const share = Math.min(...gaps) / gaps.reduce((sum, gap) => sum + gap, 0);
+  return (piece / 2 + ARC_CLEARANCE) / (4 * share * (1 - share));
+}
+
 export const rows: Arrange = (plan, spare) => {
   const { seats, metrics } = plan;
   const width = Math.round(TEXT_WIDTH.least + (TEXT_WIDTH.most - TEXT_WIDTH.least) * spare.x);
   const most = plan.column ? ARC_ROOM.most : ARC_ROOM_WITHOUT_COLUMN;
   const room = within([ARC_ROOM.least, most], spare.x);
-  const arcRoom = Math.round(metrics.zone / 2 + room);
 
   const all: Seated[] = [];
   let end = 0;
@@ -84,6 +93,7 @@ export const rows: Arrange = (plan, spare) => {
     all.push({ seat, cell: movedCell(cell, { x: 0, y }) });
   }
 
+  const arcRoom = Math.round(Math.max(metrics.zone / 2 + room, roomToClear(all, metrics.piece)));
   const whole = union(all.map((one) => extentOf(one, metrics)));
   const band = { x: -arcRoom - SLOT_GAP, width: whole.x + whole.width + arcRoom + SLOT_GAP };
   const framed = withFrames(all, plan, FRAMES, (box) => ({ ...box, ...band }));
