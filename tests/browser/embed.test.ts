@@ -96,7 +96,7 @@ test("the released commands and messages work in the embed of a story", async ()
   await receives({ is: "ready", position: linked, bugs: [] });
 
   await send(page, { do: "seek", position: linked - 1 });
-  await reached("proposed");
+  await reached("elected");
   await send(page, { do: "step", by: 1 });
   await reached("two-leaders");
   await send(page, { do: "setView", view: "data" });
