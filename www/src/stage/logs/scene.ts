@@ -22,6 +22,7 @@ export type Item = { key: string; x: number; marks: Mark[] };
 const TWO_LINES = 38;
 /** The room between two rows that the name of a snapshot needs. */
 const SNAPSHOT_NAME_HEIGHT = 34;
+const PIN_HEIGHT = 16;
 
 export const serverName = (sid: number): string => `S${sid}`;
 
@@ -55,9 +56,9 @@ export function drawScene(
     ...(subject.focus?.hosts.includes(hostOf(row)) ? [drawHalo(row, layout)] : []),
     ...dimmedIf(isOtherHost(hostOf(row)), drawHead(row.server, layout, hasEpochs), DIMMED.host),
   ]);
-  const bases = table.rows.flatMap((row) => {
+  const bases = table.rows.flatMap((row, index) => {
     const zxid = row.base && row.base.kind !== "earlier" ? formatZxid(row.base.zxid) : "";
-    return inRow(row, zxid, drawBase(row, layout));
+    return inRow(row, zxid, drawBase(row, table.rows[index + 1], layout));
   });
   const hasCache = usesTerm(subject, "committedLog");
   const brackets = hasCache ? table.rows.flatMap((row) => drawBracket(row, layout)) : [];
@@ -160,7 +161,7 @@ function baseEndOf(row: Row, { slotOf }: Layout): Slot | undefined {
   return hidesEntries ? slotOf(slot.first - 1) : slot;
 }
 
-function drawBase(row: Row, layout: Layout): Mark[] {
+function drawBase(row: Row, below: Row | undefined, layout: Layout): Mark[] {
   const { server, base } = row;
   const { slotOf, tile, yOf } = layout;
   const end = baseEndOf(row, layout);
@@ -171,7 +172,12 @@ function drawBase(row: Row, layout: Layout): Mark[] {
       ? [t("logs.earlier"), t("logs.earlier.short")]
       : [t("logs.snapshot", { zxid }), `≤ ${zxid}`];
   const top = yOf(server.sid) - tile.height / 2;
-  if (row.inSnapshot.size > 0) return drawOpenSnapshot(row, end, texts, layout);
+  if (row.inSnapshot.size > 0) {
+    // The room under the last row belongs to the operations, and that above a repair to its pin.
+    const room = layout.pitch - tile.height - (below?.repair ? PIN_HEIGHT : 0);
+    const isLast = yOf(server.sid) + layout.pitch > layout.bottom;
+    return drawOpenSnapshot(row, end, isLast || room < SNAPSHOT_NAME_HEIGHT ? [] : texts, layout);
+  }
   // Only an entry with a tile of its own interrupts the block.
   const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
   return baseSpans({ ...row, cells }, 0, end.last).flatMap((span) => {
@@ -188,7 +194,7 @@ function drawBase(row: Row, layout: Layout): Mark[] {
 
 /** Encloses the tiles of a snapshot whose entries are known. */
 function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout): Mark[] {
-  const { tile, left, pitch, gap, slots, slotOf, yOf } = layout;
+  const { tile, left, gap, slots, slotOf, yOf } = layout;
   const top = yOf(row.server.sid) - tile.height / 2;
   const width = end.x + end.width - left;
   const pad = Math.min(gap / 2, 4);
@@ -208,9 +214,7 @@ function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout):
     const size = { ...tile, width: unknown.x + unknown.width - left };
     marks.push(at(left, top, bar("earlier", row.base?.zxid.epoch ?? 0, size, [])));
   }
-  // The room under the last row belongs to the operations.
-  const isLast = yOf(row.server.sid) + pitch > layout.bottom;
-  if (isLast || pitch - tile.height < SNAPSHOT_NAME_HEIGHT) return marks;
+  if (texts.length === 0) return marks;
   const style = { ...NOTE, size: 12 };
   return [...marks, label(fitting(texts, width, style), left, top + tile.height + 16, style)];
 }
