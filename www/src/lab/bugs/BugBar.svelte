@@ -92,6 +92,10 @@
       width: 0.75rem;
     }
 
+    .brief p {
+      padding-block: 0.125rem;
+    }
+
     .button span,
     .brief p span {
       display: none;
