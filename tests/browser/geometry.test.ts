@@ -112,7 +112,10 @@ for (const sizeName of sizeNames) {
 
 test("planted faults are found", async ({ lab }) => {
   const { page, close } = await lab.open({ ...READER, size: SIZES.laptop });
-  await picturesOf(page, { name: "scenario/uncommitted-write-discarded", stops: ["point"] }).next();
+  await picturesOf(page, {
+    name: "scenario/uncommitted-write-discarded",
+    stops: ["reported"],
+  }).next();
   expect(await faultsOn(page)).toEqual([]);
 
   await page.locator(".logs-view").evaluate((view) => {

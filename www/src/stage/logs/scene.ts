@@ -175,8 +175,7 @@ function drawBase(row: Row, below: Row | undefined, layout: Layout): Mark[] {
   if (row.inSnapshot.size > 0) {
     // The room under the last row belongs to the operations, and that above a repair to its pin.
     const room = layout.pitch - tile.height - (below?.repair ? PIN_HEIGHT : 0);
-    const isLast = yOf(server.sid) + layout.pitch > layout.bottom;
-    return drawOpenSnapshot(row, end, isLast || room < SNAPSHOT_NAME_HEIGHT ? [] : texts, layout);
+    return drawOpenSnapshot(row, end, !below || room < SNAPSHOT_NAME_HEIGHT ? [] : texts, layout);
   }
   // Only an entry with a tile of its own interrupts the block.
   const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
