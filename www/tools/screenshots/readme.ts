@@ -32,11 +32,11 @@ export async function readme(open: OpenTab): Promise<void> {
   await page.evaluate((script) => window.zablab.lab.opener.openPlayed(script, Infinity), SCRIPT);
   await tab.settle();
 
-  // Only the stage and its caption are recorded.
+  // Only the stage, its evidence and its caption are recorded.
   const topOf = (selector: string): Promise<number> =>
     page.locator(selector).evaluate((element) => Math.floor(element.getBoundingClientRect().top));
   const top = await topOf("main");
-  const area = { x: 0, y: top, width: WINDOW.width, height: (await topOf(".band")) - top };
+  const area = { x: 0, y: top, width: WINDOW.width, height: (await topOf("footer")) - top };
   const recorder = new Recorder(page, area);
   await recorder.start();
   await recorder.recordFor(480);
