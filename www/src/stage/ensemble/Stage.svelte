@@ -141,7 +141,8 @@
   const { step, moving } = $derived(steps);
   const playback = buffered(() => clip !== undefined || picture.isPlaying === true);
   const isPlaying = $derived(playback.current);
-  const isTraveling = $derived((isPlaying || moving) && !reduced);
+  // With reduced motion, a clip is shown as stills of its journeys.
+  const isTraveling = $derived(clip !== undefined || ((isPlaying || moving) && !reduced));
 
   const focusKey = $derived(viewpoint ? "" : [...(focus ?? [])].join());
   const highlighted = $derived(new Set(focusKey.split(",").filter(Boolean)));

@@ -31,7 +31,18 @@ const cachedBallot = memoized(ballot);
 /** Centered on the origin. `angle` is the direction of travel in degrees. */
 export function drawMessage(now: FlightNow, form: MessageForm, angle: number, scene: Scene): Piece {
   const pill = pillOf(now, form, angle, scene);
-  return showsAge(scene) ? withAge(pill, now) : pill;
+  const aged = showsAge(scene) ? withAge(pill, now) : pill;
+  return scene.layout.shape === "rows" && form !== "token" ? withRoute(aged, now, scene) : aged;
+}
+
+/** In rows, a label can be beside hosts that have no part in it, so it names its own. */
+function withRoute(piece: Piece, { flight }: FlightNow, { servers }: Scene): Piece {
+  const route = routeToken(flight, servers, "flight");
+  const center = { x: 0, y: piece.box.y - route.box.height / 2 };
+  return {
+    marks: [at(center.x, center.y, route.marks), ...piece.marks],
+    box: union([piece.box, moved(route.box, center)]),
+  };
 }
 
 /** The length of track that a box occupies. */

@@ -59,6 +59,8 @@ const SEARCH_STEP = 0.02;
 const ASIDE_MAX = 28;
 /** A label travels only if it takes at most this part of its link. */
 const LABEL_SHARE_MAX = 0.8;
+/** Up to this many messages keep their names, even where those cover something on their way. */
+const NAMED_MAX = 5;
 /** With more votes than this, they travel as small ballots. */
 const VOTE_LIMIT = 2;
 /** Messages on one link travel together if their progress differs by less than this. */
@@ -200,12 +202,14 @@ function formOf(
 ): MessageForm {
   if (now.flight.id === selected) return "full";
   if (before && isJourney(before)) return before.form;
-  // The links of rows run through a narrow margin. The sender's cell names the message, and a slim
-  // vote is a ballot with its candidate.
-  if (scene.layout.shape === "rows" && !now.held) return now.flight.vote ? "slim" : "token";
 
-  // Without its number and value, a Paxos message says nothing.
-  const smallest = now.flight.paxos && slot < STACKED_MAX && count <= FOLD_LIMIT ? "name" : "token";
+  // Without its number and value, a Paxos message says nothing. A slim vote shows its candidate.
+  const isOneOfFew = count <= NAMED_MAX && !now.flight.vote && !scene.hidden.includes("names");
+  const needsName = isOneOfFew || (now.flight.paxos && count <= FOLD_LIMIT);
+  const smallest = needsName && slot < STACKED_MAX ? "name" : "token";
+  // The links of rows run through a narrow margin. In a crowd, the sender's cell names the message.
+  if (scene.layout.shape === "rows" && !now.held) return now.flight.vote ? "slim" : smallest;
+
   const isMinor = slot >= STACKED_MAX || (Boolean(now.flight.vote) && votes > VOTE_LIMIT);
   const canTravel = (form: MessageForm): boolean => {
     if (isMinor || count > FORM_LIMITS[form]) return false;

@@ -7,7 +7,6 @@ import type { FlightNow } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
 import { MESSAGE_FORMS, messagePill, type MessageForm } from "../pieces/message";
-import { routeToken } from "../pieces/route-token";
 import { coversLine, distance, fitsIn, isClear, type Lines, moved, union } from "./geometry";
 import { hasCards } from "./layout";
 import { angleAt, linkName, pointAt, pointBeside, type Track } from "./link-routes";
@@ -168,9 +167,7 @@ function choose(board: Board, request: Request): Choice | null {
   for (const form of isMinor(board, request) ? (["token"] as const) : policy.forms) {
     if (priority < 2 && crowd > FORM_LIMITS[form] * (1 + priority)) continue;
     if (now.lost && form === "full" && crowd > 2) continue;
-    const drawn = drawMessage(now, form, angleAt(lane.track, share), scene);
-    const needsRoute = scene.layout.shape === "rows" && form !== "token";
-    const piece = needsRoute ? withRoute(drawn, now, scene) : drawn;
+    const piece = drawMessage(now, form, angleAt(lane.track, share), scene);
 
     // A form that is too long would leave no room for the other messages on this link.
     const room = (lane.last - lane.first) * lane.track.length + 60;
@@ -194,16 +191,6 @@ function choose(board: Board, request: Request): Choice | null {
   }));
   const { piece = dot, point = pointAt(lane.track, share) } = tokens.find((one) => one.point) ?? {};
   return { point, share, form: "token", piece, avoids: null };
-}
-
-/** In rows, a label can rest beside hosts that have no part in it, so it names its own. */
-function withRoute(piece: Piece, { flight }: FlightNow, { servers }: Scene): Piece {
-  const route = routeToken(flight, servers, "flight");
-  const center = { x: 0, y: piece.box.y - route.box.height / 2 };
-  return {
-    marks: [at(center.x, center.y, route.marks), ...piece.marks],
-    box: union([piece.box, moved(route.box, center)]),
-  };
 }
 
 function put({ taken, placed }: Board, request: Request, choice: Choice): void {
