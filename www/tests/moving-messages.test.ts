@@ -178,3 +178,12 @@ test("a pause shows as many names as a seek, and a seek forgets the playback", a
     expect(place(scene, { ...picture, cursor, isMoving: false }, OPTIONS)).toEqual(sought);
   }
 });
+
+test("on a phone, a message that travels alone has its name", async () => {
+  const steps = await stepsOf("availability/split-brain", "line-up", "390x844");
+  const forms = steps.flatMap(({ scene, picture }) =>
+    picture.flights.flatMap((now) => planJourneys(scene, [now]).map(({ form }) => form)),
+  );
+  expect(forms.length).toBeGreaterThan(100);
+  expect(forms).not.toContain("token");
+});
