@@ -9,7 +9,8 @@ import { cueText } from "../src/course/lesson/caption-cues";
 import { hostNamesIn } from "../src/stage/focus";
 import { hostNamed } from "../src/course/lesson/introduced-parts";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
-import { drawnMessages, durationOf, planClip } from "../src/course/lesson/playback-pace";
+import { durationOf } from "../src/course/clips/timing";
+import { drawnMessages, planClip } from "../src/course/lesson/playback-pace";
 import { describeDraw, generatePractice, seedBase } from "../src/course/lesson/generate-problem";
 import { END, type LessonContent, lessonOf } from "../src/course/lesson/steps";
 import {

@@ -6,8 +6,8 @@
   import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
+  import { durationOf } from "../clips/timing";
   import type { Lesson } from "./lesson.svelte";
-  import { durationOf } from "./playback-pace";
   import RichText from "./RichText.svelte";
   import TaskHelp from "./TaskHelp.svelte";
   import { parseAnswer } from "./parse-text";

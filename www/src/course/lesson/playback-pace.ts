@@ -8,8 +8,6 @@ import { type Cue, cuesOf, cueText } from "./caption-cues";
 import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
 import type { Pace, Speed } from "./layout";
 
-export { durationOf } from "../clips/timing";
-
 /** A part of a run, with its captions and its timing. */
 export type Clip = Timing & { pace: Pace; cues: Cue[] };
 
