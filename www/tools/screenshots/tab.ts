@@ -17,7 +17,8 @@ export type LabWindow = { zablab: { lab: LabApi } };
 /** The narrowest window that has the side panel. */
 export const VIEWPORT = { width: 1280, height: 720 };
 const LAZY_LOAD_MS = 1000;
-const STEP_MS = 300;
+/** Longer than the animation of a step. */
+const STEP_MS = 600;
 const MAX_PRESSES = 60;
 const WEBP_QUALITY = 70;
 const CONTROL_ROLES = ["link", "tab", "menuitem", "menuitemradio", "radio"] as const;
