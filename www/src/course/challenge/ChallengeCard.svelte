@@ -2,7 +2,6 @@
 <script lang="ts">
   import { tick, untrack } from "svelte";
 
-  import BugLabel from "../../lab/bugs/BugLabel.svelte";
   import { textOf } from "../../i18n/parts";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Paragraphs from "../lesson/Paragraphs.svelte";
@@ -96,9 +95,6 @@
     <p class="muted small"><RichText text={t("challenge.yourRule", { rule: chosenRule })} /></p>
   {/if}
   <div><Paragraphs text={passage.body} /></div>
-  {#if lab.bugs[0] && phase !== "safety" && phase !== "question" && !challenge.loading}
-    <p><BugLabel bug={lab.bugs[0]} linked /></p>
-  {/if}
 
   {#if phase === "attempt" && attempt}
     {#key attempt}

@@ -10,6 +10,7 @@
   import RichText from "../lesson/RichText.svelte";
   import { replyOf, sectionOf } from "../lesson/parse-text";
   import type { LabApi } from "../../engine/model/api";
+  import BugBar from "../../lab/bugs/BugBar.svelte";
   import { Timeline } from "../../lab/timeline";
   import Icon from "../../ui/Icon.svelte";
   import RequestError from "../../ui/RequestError.svelte";
@@ -68,6 +69,9 @@
   <div class="column flex-column">
     <RequestError {lab} />
     <div class="board board-frame" class:harmed={harm}>
+      {#if lab.bugs.length > 0 && phase !== "safety" && phase !== "question"}
+        <BugBar bugs={lab.bugs} compact brief linked />
+      {/if}
       <LessonStage
         {lab}
         view={setting.view === "none" ? "servers" : setting.view}

@@ -14,14 +14,23 @@
     compact?: boolean;
     /** Shows only the labels on a phone, beside a text that explains them. */
     brief?: boolean;
+    /** Whether the label of a reported bug leads to its report. */
+    linked?: boolean;
   };
-  let { bugs, altered, oncompare, compact = false, brief = false }: Props = $props();
+  let {
+    bugs,
+    altered,
+    oncompare,
+    compact = false,
+    brief = false,
+    linked = false,
+  }: Props = $props();
 </script>
 
 <div class="bugs" class:compact class:brief role="note" aria-label={t("bugs.mode")}>
   <p>
     {#each bugs as bug (bug)}
-      <BugLabel {bug} /> <b lang="en">{bug}</b> <span>{bugSentence(bug)}</span>
+      <BugLabel {bug} {linked} /> <b lang="en">{bug}</b> <span>{bugSentence(bug)}</span>
     {/each}
     {#if altered}<BugLabel /> <span>{altered}</span>{/if}
   </p>
