@@ -43,7 +43,7 @@ describe("a beat's line", () => {
     });
   });
 
-  test("tells a request from the action of the same name by its arrow", () => {
+  test("distinguishes a request from the action of the same name by its arrow", () => {
     expect(["connect", "connect ->"].map((line) => parsed(line).subject.is)).toEqual([
       "event",
       "messages",

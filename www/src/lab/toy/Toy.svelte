@@ -86,7 +86,7 @@
 
   function proceed(): void {
     if (!reduced) return lab.player.play();
-    // Only the simulator can tell that a run stays quiet.
+    // Only the simulator knows that a run stays quiet.
     if (lab.status === "loading") seekRecordedResult(lab);
     if (!isRecorded) void lab.player.runUntilQuiet();
   }

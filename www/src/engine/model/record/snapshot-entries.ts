@@ -1,5 +1,5 @@
 // A frame lists a snapshot as one entry. This follows each server's history through the run, to
-// tell which transactions a snapshot has: those of the server itself, or of the leader that sent it.
+// find which transactions a snapshot has: those of the server itself, or of the leader that sent it.
 import type { Frame, LogEntry, ServerFrame, Sid, Zxid } from "../../types";
 import { foldFrames } from "./fold-frames";
 import { isAdjacent, isSameZxid } from "../zxid";
