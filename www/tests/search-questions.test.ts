@@ -20,6 +20,7 @@ const ANSWERS = [
   ["Could two proposers keep going forever?", "livelock"],
   ["Why does the leader election take so much time?", "failover"],
   ["选举为什么这么久", "failover"],
+  ["Can I set the same watch twice?", "duplicate-watches"],
   ["Isn't ZAB just two phase commit?", "write-path/two-phase"],
   ["Are reads served by the leader or by any node?", "stale-reads/lagging-read"],
   ["How should I handle the CONNECTION_LOSS error?", "lost-answer/end"],
@@ -71,6 +72,14 @@ const ANSWERS = [
 test.each(ANSWERS)("%s finds %s among the first three results", (question, answer) => {
   const routes = search(index, question).documents.map(({ route }) => route);
   expect(routes.slice(0, 3)).toContainEqual(expect.stringContaining(answer));
+});
+
+test.each([
+  ["Is leader election the same as bully?", "leader-election/names"],
+  ["Can a queue get too full?", "bounded-queue"],
+  ["Can the sequence number of a sequential znode wrap around?", "sequence-overflow"],
+])("%s finds %s before the pages on its topic", (question, answer) => {
+  expect(search(index, question).documents[0]?.route).toContain(answer);
 });
 
 test.each([

@@ -8,8 +8,11 @@ const ALTERNATIVE_WEIGHT = 0.85;
 const QUESTION_WEIGHT = 2.1;
 const TITLE_WEIGHT = 1.1;
 const ADJACENCY_WEIGHT = 0.3;
-/** A sentence with terms that the query lacks is probably about something else. */
-const SENTENCE_SHARE_EXPONENT = 1.5;
+/**
+ * A partial match counts less than its share. A sentence with terms that the query lacks is
+ * probably about something else, and one with only the query's topic does not answer the question.
+ */
+const SHARE_EXPONENT = 1.5;
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 const weightOf = (terms: readonly QueryTerm[]): number => sum(terms.map(({ weight }) => weight));
@@ -85,10 +88,10 @@ function similarity(
     else if (matched.some(({ meanings }) => meanings.includes(term)))
       sharedWeight += ALTERNATIVE_WEIGHT * weight;
   }
-  return (
-    (weightOf(matched) / weightOf(terms)) *
-    (sharedWeight / sentenceWeight) ** SENTENCE_SHARE_EXPONENT
-  );
+
+  const queryShare = weightOf(matched) / weightOf(terms);
+  const sentenceShare = sharedWeight / sentenceWeight;
+  return (queryShare * sentenceShare) ** SHARE_EXPONENT;
 }
 
 /** The share of the query's neighboring terms that are also neighbors in the document. */
