@@ -360,6 +360,18 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
 }
 
 #[test]
+fn a_lasting_outage_is_dated_from_its_start_whatever_its_kind() {
+    let retry_loop = "given tick 100ms; given init-limit 2; given delay 150ms; start all";
+    for (actions, kind) in
+        [("given established; crash 1,2", "no-quorum"), (retry_loop, "retry-loop")]
+    {
+        let text = script_of(&["zablab script 2", actions, "advance 6s"]);
+        assert_eq!(why_json(&text)["ending"]["kind"], kind);
+        assert!(why_command(&text, &[]).1.contains("Outage since"), "{kind}");
+    }
+}
+
+#[test]
 fn a_search_that_reaches_its_limit_says_so() {
     let faults = vec!["jump-clock 1 1s; advance 1ms"; 600];
     let text =

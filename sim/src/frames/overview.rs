@@ -261,6 +261,10 @@ pub struct EndingFrame {
     pub severity: Severity,
     /// True if the harm is over, and is stated in the past tense.
     pub has_passed: bool,
+    /// True if the harm is an outage that still lasts. Its stated cause may have begun later.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub is_lasting_outage: bool,
     /// When the harm began.
     pub from_us: MonoTime,
     /// When it ended, which for a single event is the same time. Null while it lasts.

@@ -380,6 +380,10 @@ severity: Severity,
  */
 has_passed: boolean, 
 /**
+ * True if the harm is an outage that still lasts. Its stated cause may have begun later.
+ */
+is_lasting_outage?: boolean, 
+/**
  * When the harm began.
  */
 from_us: Micros, 

@@ -82,8 +82,7 @@ impl English {
         };
         let start = seconds(ending.from_us.0);
         match ending.to_us.map(|it| seconds(it.0)) {
-            // The cause that the harm names may have begun later.
-            None if matches!(ending.kind, "no-quorum" | "no-leader") => {
+            None if ending.is_lasting_outage => {
                 self.wrap("why.period.outage", &[("start", &start)])
             }
             None => self.wrap("why.period.since", &[("start", &start)]),

@@ -115,7 +115,7 @@ impl Listing {
         if listed.iter().any(|it| ending.is_restatement_of(it)) {
             return false;
         }
-        let outage = || listed.iter().find(|it| it.is_lasting_outage());
+        let outage = || listed.iter().find(|it| it.is_lasting_outage);
         match self {
             Listing::Each => true,
             Listing::Distinct => listed.iter().all(|it| {
@@ -203,13 +203,6 @@ impl EndingFrame {
         )
     }
 
-    fn is_lasting_outage(&self) -> bool {
-        matches!(
-            self.harm.sentence,
-            Sentence::NoQuorum | Sentence::NoLeader | Sentence::LeaderIsStuck
-        )
-    }
-
     /// Returns true if a worse harm has said the same already.
     fn is_restatement_of(&self, worse: &EndingFrame) -> bool {
         let implies = match (&worse.harm.sentence, &self.harm.sentence) {
@@ -241,6 +234,10 @@ impl EndingFrame {
             breaks_guarantee: false,
             severity: Severity::Disruption,
             has_passed: false,
+            is_lasting_outage: matches!(
+                harm.sentence,
+                Sentence::NoQuorum | Sentence::NoLeader | Sentence::LeaderIsStuck
+            ),
             from_us: from,
             to_us: None,
             harm,

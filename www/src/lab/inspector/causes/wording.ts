@@ -40,11 +40,10 @@ function actionsText(scene: Scene, phrases: readonly Phrase[]): string {
 }
 
 /** Says when a harm occurred. */
-export function periodText({ kind, from_us, to_us }: EndingFrame): string {
+export function periodText({ is_lasting_outage, from_us, to_us }: EndingFrame): string {
   const start = formatSeconds(from_us);
-  // The cause that an outage's harm names may have begun later.
-  const isOutage = kind === "no-quorum" || kind === "no-leader";
-  if (to_us === null) return t(isOutage ? "why.period.outage" : "why.period.since", { start });
+  if (is_lasting_outage) return t("why.period.outage", { start });
+  if (to_us === null) return t("why.period.since", { start });
   const end = formatSeconds(to_us);
   return end === start ? t("why.period.at", { start }) : t("why.period.between", { start, end });
 }
