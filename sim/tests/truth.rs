@@ -14,6 +14,7 @@ pub mod free_play;
 mod histories;
 mod paxos;
 mod phrases;
+mod single_steps;
 mod slow_servers;
 mod summaries;
 

@@ -16,7 +16,7 @@ mod claims;
 mod client;
 mod compound_actions;
 mod console;
-mod ending;
+pub(crate) mod ending;
 mod ensemble;
 mod faults;
 mod frame;

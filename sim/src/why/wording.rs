@@ -295,13 +295,14 @@ fn of_fault(fault: Fault) -> Option<Phrase> {
         | Fault::HealAll => Phrase::new("heal"),
 
         Fault::Forge { .. } => on("forge"),
-        Fault::Reset { .. } => Phrase::new("reset"),
         Fault::Duplicate { .. } => Phrase::new("duplicate"),
         Fault::Release { .. } => Phrase::new("release"),
         Fault::Trouble { times: 0, .. } => Phrase::new("stopChaos"),
         Fault::Trouble { .. } => Phrase::new("chaos"),
-        // A hold or a drop gets here only if its message was not in flight.
-        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Lose { .. } => return None,
+        // A hold, a drop or a reset gets here only if its message or connection was gone.
+        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Lose { .. } | Fault::Reset { .. } => {
+            return None;
+        }
 
         _ => {
             let action = Action::from_fault(fault, &ClientNames::new())?;

@@ -1,5 +1,7 @@
 //! Requires each kind of sentence that an ending or a fate can have to occur in a named run, in
 //! which it is checked. A sentence without a condition fails that check.
+//!
+//! For a violation that no known bug causes by itself, that run is a test of the invariant checker.
 
 use zablab_sim::lab::frames::sentence::Sentence;
 
@@ -9,14 +11,6 @@ use crate::why::script_of;
 
 /// An ending's mechanism can have any sentence about the situation.
 const PREFIXES: [&str; 5] = ["ending.", "cause.", "wait.", "quorum.", "state.stuck"];
-
-/// No known run has these. A worse violation hides them, or it takes a new bug to cause them. They
-/// have conditions, so they are checked if a random run has them.
-const WITHOUT_A_RUN: &str = "cause.unknownId cause.newerConfig ending.X1.early \
-    ending.wasLeaderless ending.Z1 ending.Z4.applied ending.Z8 ending.Z16 ending.Z17.deleted \
-    ending.L6 ending.E5 ending.K1 ending.K2 ending.K2.reconnect ending.K4 ending.K5 \
-    ending.K6 ending.K6.leader ending.K7 ending.K7.reply ending.K9.ended ending.K10 \
-    ending.W2 ending.W3 ending.W4 ending.X1";
 
 pub fn kinds() -> impl Iterator<Item = &'static str> {
     Sentence::KEYS.iter().copied().filter(|key| PREFIXES.iter().any(|it| key.starts_with(it)))
@@ -42,6 +36,17 @@ fn scripts_of_other_tests() -> Vec<String> {
     let fates =
         crate::harms::FATES.iter().map(|(it, _)| script_of(&[crate::harms::BEFORE_FATE, it]));
     endings.map(|(parts, ..)| script_of(parts)).chain(fates).collect()
+}
+
+/// Returns the sentences that the tests of the invariant checker have checked and recorded.
+fn sentences_of_checker_tests() -> Vec<String> {
+    let mut keys = Vec::new();
+    for entry in std::fs::read_dir("src/invariants/tests").expect("the directory is readable") {
+        let text = std::fs::read_to_string(entry.expect("an entry").path()).expect("a text file");
+        let recorded = text.lines().filter_map(|line| line.trim().strip_prefix("Sentences: "));
+        keys.extend(recorded.flat_map(|line| line.split(' ')).map(str::to_owned));
+    }
+    keys
 }
 
 fn check_named_runs(checker: &mut Checker) {
@@ -71,14 +76,11 @@ fn every_kind_of_sentence_in_an_ending_occurs_and_is_true() {
         checker.check_frames(name, script, record_run(script));
     }
 
-    let missing: Vec<&str> = kinds().filter(|key| !checker.reached.contains(key)).collect();
-    println!(
-        "{} of {} kinds occurred: all but {missing:?}",
-        kinds().count() - missing.len(),
-        kinds().count()
-    );
     checker.assert_all_true();
-    let is_new = |key: &&str| !WITHOUT_A_RUN.split(' ').any(|it| it == *key);
-    let new: Vec<&str> = missing.into_iter().filter(is_new).collect();
-    assert!(new.is_empty(), "add runs to named-runs.txt that have {new:?}");
+
+    let mut missing: Vec<&str> = kinds().filter(|key| !checker.reached.contains(key)).collect();
+    println!("of {} kinds, no script has these {}: {missing:?}", kinds().count(), missing.len());
+    let of_checker_tests = sentences_of_checker_tests();
+    missing.retain(|key| of_checker_tests.iter().all(|it| it != key));
+    assert!(missing.is_empty(), "add runs to named-runs.txt that have {missing:?}");
 }

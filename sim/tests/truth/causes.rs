@@ -16,7 +16,7 @@ use zablab_sim::why::{self, Explanation, Phrase, Suspect, Verdict};
 
 use super::facts::{World, is_durable};
 use super::phrases::{self, Change, Place, hosts_of, text_of};
-use super::{bad_seeds, catalog, free_play};
+use super::{bad_seeds, catalog, free_play, single_steps};
 use crate::frames::{initial_world, steps_of};
 
 const DEFAULT_RUNS: u64 = 12;
@@ -28,18 +28,8 @@ const LAYOUT: [&str; 7] =
 /// These print the fields `from_us` and `to_us` of a harm.
 const PERIOD_PREFIX: &str = "period.";
 
-/// These occur only with the single steps of the lab or the fuzzer, or when a search fails.
-/// `why.rs` tests the picks, the limit and `resetOne`.
-const NOT_IN_SCRIPTS: [&str; 8] = [
-    "caveat.limit",
-    "caveat.picks",
-    "caveat.unrepeatable",
-    "pick",
-    "picks",
-    "reset",
-    "resetOne",
-    "unknown",
-];
+/// This reports a failure of the search itself, so it counts as false wherever it occurs.
+const UNREPEATABLE: &str = "caveat.unrepeatable";
 
 /// A rerun can have the harm later than the run.
 const PATIENCE: &str = "advance 4s\n";
@@ -75,7 +65,7 @@ impl Checker {
             }
         };
         for caveat in &explanation.caveats {
-            check(caveat.key, caveat.key != "caveat.unrepeatable", caveat);
+            check(caveat.key, caveat.key != UNREPEATABLE, caveat);
         }
         for phrase in &explanation.summary {
             check(phrase.key, case.is_true_summary(phrase) == Some(true), phrase);
@@ -290,16 +280,12 @@ fn every_kind_of_sentence_in_an_explanation_occurs_and_is_true() {
     let kinds = messages.keys().filter_map(|key| key.strip_prefix("why."));
     let kinds: Vec<&str> =
         kinds.filter(|key| !LAYOUT.contains(key) && !key.starts_with(PERIOD_PREFIX)).collect();
-    let missing: Vec<&str> =
-        kinds.iter().copied().filter(|it| !checker.reached.contains(*it)).collect();
-    println!(
-        "{} of {} kinds occurred: all but {missing:?}",
-        kinds.len() - missing.len(),
-        kinds.len()
-    );
     checker.assert_all_true();
-    let new: Vec<&str> = missing.into_iter().filter(|it| !NOT_IN_SCRIPTS.contains(it)).collect();
-    assert!(new.is_empty(), "add runs to named-runs.txt that have {new:?}");
+
+    let is_elsewhere = |key: &str| key == UNREPEATABLE || single_steps::PHRASES.contains(&key);
+    let is_missing = |key: &&str| !checker.reached.contains(*key) && !is_elsewhere(key);
+    let missing: Vec<&str> = kinds.into_iter().filter(is_missing).collect();
+    assert!(missing.is_empty(), "add runs to named-runs.txt that have {missing:?}");
 }
 
 #[test]

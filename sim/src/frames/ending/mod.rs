@@ -29,6 +29,8 @@ use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::world::World;
 pub(crate) use kind::HarmKind;
+#[cfg(test)]
+pub(crate) use violations::sentences_of_violation;
 
 /// The most harms that are listed. The least severe ones are left out.
 const HARMS_MAX: usize = 32;

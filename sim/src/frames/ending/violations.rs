@@ -93,7 +93,8 @@ fn describe(
 ) -> (Harm, EndingFrame) {
     let record = subject_of(violation);
     let zxid = record.unwrap_or_default();
-    let (harm, mechanism) = classify(scene, violation, context, zxid);
+    let acceptor_fault = scene.world.checker().acceptor_fault();
+    let (harm, mechanism) = classify(violation, context, acceptor_fault, zxid);
     let (kind, sentence) = harm.describe(zxid);
 
     let server = violation.servers.first().map(|sid| Host::Server(*sid));
@@ -113,15 +114,27 @@ fn describe(
     (harm, ending.explained_by(vec![mechanism]))
 }
 
+/// Returns a violation's harm and mechanism, for the checker's tests, which have no world.
+#[cfg(test)]
+pub(crate) fn sentences_of_violation(
+    violation: &Violation,
+    context: ViolationContext,
+    acceptor_fault: Option<AcceptorFault>,
+) -> [S; 2] {
+    let zxid = subject_of(violation).unwrap_or_default();
+    let (harm, mechanism) = classify(violation, context, acceptor_fault, zxid);
+    [harm.describe(zxid).1, mechanism]
+}
+
 fn other_server(violation: &Violation) -> Option<Host> {
     violation.servers.get(1).map(|sid| Host::Server(*sid))
 }
 
 /// Returns a violation's harm and mechanism. An invariant has several if it has several checks.
 fn classify(
-    scene: &StepContext<'_>,
     violation: &Violation,
     context: ViolationContext,
+    acceptor_fault: Option<AcceptorFault>,
     zxid: Zxid,
 ) -> (Harm, S) {
     use Invariant::*;
@@ -192,7 +205,7 @@ fn classify(
         (W3, _) => (Harm::UnreliableWatch, S::NotifiedNeedlessly),
         (W4, _) => (Harm::UnreliableWatch, S::NeverNotified),
 
-        (X1, _) => (Harm::TwoValuesPossible, acceptor_mechanism(scene)),
+        (X1, _) => (Harm::TwoValuesPossible, acceptor_mechanism(acceptor_fault)),
         (X2, _) => (Harm::TwoValuesPossible, S::ProposedOtherValue),
         (X3, _) => (Harm::TwoValues, S::SecondValueChosen),
         (X4, _) => (Harm::TwoValuesPossible, S::NumberReused),
@@ -200,8 +213,8 @@ fn classify(
     }
 }
 
-fn acceptor_mechanism(scene: &StepContext<'_>) -> S {
-    match scene.world.checker().acceptor_fault() {
+fn acceptor_mechanism(fault: Option<AcceptorFault>) -> S {
+    match fault {
         Some(AcceptorFault::Forgot) => S::AcceptorForgot,
         Some(AcceptorFault::AnsweredEarly) => S::AcceptorAnsweredEarly,
         Some(AcceptorFault::BrokePromise) | None => S::AcceptorBrokePromise,

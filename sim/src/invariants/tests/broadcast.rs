@@ -3,12 +3,13 @@
 use bytes::Bytes;
 use expect_test::expect;
 use zablab_core::quorum::Quorums;
-use zablab_core::storage::Write;
+use zablab_core::storage::{FileId, StorageDir, Write};
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
-use super::{Checker, LIMITS, TestRun, VOTERS, after_one_write, record, z};
+use super::{CREATE, Checker, LIMITS, SESSION, TestRun, VOTERS, after_one_write, record, z};
+use crate::disk::DeletedRecord;
 
 #[test]
 fn z1_two_leaders_of_one_epoch() {
@@ -22,6 +23,7 @@ fn z1_two_leaders_of_one_epoch() {
     run.assert_violations(expect![[r#"
         Z1 violated at step 19: server 2 was established as leader of epoch 1, which
             already had leader 3
+            Sentences: ending.epochReused ending.Z1
     "#]]);
 }
 
@@ -44,6 +46,7 @@ fn z2_one_epoch_promised_to_two_leaders() {
     run.assert_violations(expect![[r#"
         Z2 violated at step 23: a quorum accepted epoch 1 twice: first from leader 3,
             then from leader 3
+            Sentences: ending.epochReused ending.Z2
     "#]]);
 }
 
@@ -87,6 +90,7 @@ fn z3_detects_skipped_transaction() {
     run.assert_violations(expect![[r#"
         Z3 violated at step 39: server 2 applied (1,2) after (0,0), but its predecessor
             is (1,1)
+            Sentences: ending.diverged ending.Z3
     "#]]);
 }
 
@@ -105,10 +109,13 @@ fn z3_detects_diverging_commits() {
     run.assert_violations(expect![[r#"
         Z11 violated at step 46: leader 1 of epoch 2 is missing committed transactions:
             its history matches up to (0,0), but (1,1) was already committed
+            Sentences: ending.commitLost ending.Z11
         L5 violated at step 48: leader 1 committed (2,1) before a quorum of 3 voters
             acknowledged it (only [1] did)
+            Sentences: ending.atRisk ending.L5
         Z3 violated at step 48: leader 1 committed (2,1) in a history that diverges
             after (0,0), but (1,1) was already committed
+            Sentences: ending.diverged ending.Z3
     "#]]);
 }
 
@@ -121,6 +128,7 @@ fn z4_delivered_before_it_is_committed() {
     run.assert_violations(expect![[r#"
         Z4 violated at step 41: server 2 delivered (1,2) before any leader committed it
             (last committed: (1,1))
+            Sentences: ending.uncommitted ending.Z4
     "#]]);
 }
 
@@ -130,6 +138,7 @@ fn z4_delivered_twice() {
     run.apply(2, z(1, 1));
     run.assert_violations(expect![[r#"
         Z4 violated at step 37: server 2 applied (1,1) again
+            Sentences: ending.order ending.Z4.applied
     "#]]);
 }
 
@@ -139,6 +148,7 @@ fn z4_never_proposed() {
     run.apply(2, z(1, 2));
     run.assert_violations(expect![[r#"
         Z4 violated at step 37: server 2 applied (1,2), which no server ever logged
+            Sentences: ending.order ending.Z4.applied
     "#]]);
 }
 
@@ -149,6 +159,7 @@ fn z10_detects_truncated_committed_transaction() {
     run.assert_violations(expect![[r#"
         Z10 violated at step 38: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
+            Sentences: ending.atRisk ending.Z10
     "#]]);
 }
 
@@ -171,6 +182,7 @@ fn z11_detects_leader_missing_committed_transaction() {
     run.assert_violations(expect![[r#"
         Z11 violated at step 44: leader 1 of epoch 2 is missing committed transactions:
             its history matches up to (0,0), but (1,1) was already committed
+            Sentences: ending.commitLost ending.Z11
     "#]]);
 }
 
@@ -185,6 +197,7 @@ fn z13_detects_different_predecessors() {
     run.assert_violations(expect![[r#"
         Z13 violated at step 12: server 2 logged (2,1) after (0,0), but in another log
             it follows (1,1)
+            Sentences: ending.diverged ending.Z13
     "#]]);
 }
 
@@ -198,6 +211,7 @@ fn z14_detects_zxid_with_different_content() {
     run.assert_violations(expect![[r#"
         Z14 violated at step 10: server 2 logged (1,1) with different content than an
             earlier log
+            Sentences: ending.diverged ending.Z14
     "#]]);
 }
 
@@ -207,6 +221,7 @@ fn z15_detects_log_gap() {
     run.append(3, z(1, 3));
     run.assert_violations(expect![[r#"
         Z15 violated at step 37: server 3 has a gap in its log: (1,3) follows (1,1)
+            Sentences: ending.gap ending.Z15
     "#]]);
 }
 
@@ -228,6 +243,7 @@ fn z16_detects_reply_before_history_is_applied() {
     run.assert_violations(expect![[r#"
         Z16 violated at step 60: server 2 replied to a client at (0,0), before applying
             the initial history (up to (1,1)) of epoch 2 from leader 3
+            Sentences: ending.stale ending.Z16
     "#]]);
 }
 
@@ -241,6 +257,7 @@ fn z17_detects_lost_durable_write() {
     run.assert_violations(expect![[r#"
         Z17 violated at step 9: server 1 recovered a history up to (0,0) with
             acceptedEpoch 1 and currentEpoch 0, which matches no prefix of its writes
+            Sentences: ending.recovery ending.Z17
     "#]]);
 }
 
@@ -256,6 +273,7 @@ fn z17_detects_writes_surviving_out_of_order() {
     run.assert_violations(expect![[r#"
         Z17 violated at step 9: server 1 recovered a history up to (0,0) with
             acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
+            Sentences: ending.recovery ending.Z17
     "#]]);
 }
 
@@ -297,4 +315,26 @@ fn z3_in_a_recording_begins_at_the_first_known_transaction() {
     run.write(3, 2, z(2, 2));
     run.apply(1, z(2, 2));
     assert_eq!(run.checker.violations()[0].invariant, super::Invariant::Z3);
+}
+
+#[test]
+fn z8_proposal_in_another_epoch() {
+    let mut run = after_one_write();
+    run.event(3, Event::Proposed { zxid: z(2, 0), op: CREATE, session: SESSION, cxid: Xid(1) });
+    run.assert_violations(expect![[r#"
+        Z8 violated at step 37: leader 3 of epoch 1 proposed (2,0)
+            Sentences: ending.epochReused ending.Z8
+    "#]]);
+}
+
+#[test]
+fn z17_record_deleted_without_a_copy() {
+    let mut run = after_one_write();
+    let file = FileId { folder: StorageDir::Log, name: "log.100000001".to_owned() };
+    run.next().on_record_deleted(ServerId(2), &DeletedRecord { file, zxid: z(1, 1) });
+    run.assert_violations(expect![[r#"
+        Z17 violated at step 37: server 2 deleted (1,1) from log.100000001 without
+            keeping a copy
+            Sentences: ending.recovery ending.Z17.deleted
+    "#]]);
 }

@@ -26,6 +26,7 @@ fn k6_detects_acknowledged_uncommitted_write() {
     run.assert_violations(expect![[r#"
         K6 violated at step 37: write (1,2) of call 7 was acknowledged, but no leader
             committed it (last committed: (1,1))
+            Sentences: ending.uncommitted ending.K6
     "#]]);
 }
 
@@ -41,10 +42,13 @@ fn k6_detects_lost_acknowledged_write() {
     run.assert_violations(expect![[r#"
         Z10 violated at step 39: (1,1) was committed, but is durable only on servers [3]
             of 3 voters
+            Sentences: ending.atRisk ending.Z10
         Z11 violated at step 47: leader 2 of epoch 2 is missing committed transactions:
             its history matches up to (0,0), but (1,1) was already committed
+            Sentences: ending.commitLost ending.Z11
         K6 violated at step 47: write (1,1) of call 7 was acknowledged, but leader 2 of
             epoch 2 does not have it (its history ends with (0,0))
+            Sentences: ending.commitLost ending.K6.leader
     "#]]);
 }
 
@@ -65,6 +69,7 @@ fn k1_detects_non_linearizable_writes() {
     run.assert_violations(expect![[r#"
         K1 violated at step 50: write order violated: call 8 began after call 7
             succeeded at (1,2), but was committed with the earlier zxid (1,1)
+            Sentences: ending.order ending.K1
     "#]]);
 }
 
@@ -88,6 +93,7 @@ fn k2_detects_reordered_replies() {
     run.assert_violations(expect![[r#"
         K2 violated at step 50: client 1 received the reply to call 7 after the reply to
             call 8
+            Sentences: ending.order ending.K2
     "#]]);
 }
 
@@ -101,8 +107,10 @@ fn k2_detects_reordered_writes() {
     run.assert_violations(expect![[r#"
         K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
             in call 8 of the same session
+            Sentences: ending.stale ending.K4
         K2 violated at step 50: client 1 sent call 7 before call 8, but they were
             committed as (1,2) and (1,1)
+            Sentences: ending.order ending.K2
     "#]]);
 }
 
@@ -120,6 +128,7 @@ fn k4_detects_decreasing_zxid() {
     run.assert_violations(expect![[r#"
         K4 violated at step 50: client 1 saw (1,2) in call 7, and then the older (1,1)
             in call 8 of the same session
+            Sentences: ending.stale ending.K4
     "#]]);
 }
 
@@ -149,8 +158,10 @@ fn k8_detects_orphaned_ephemeral() {
     run.assert_violations(expect![[r#"
         K8 violated at step 5: server 1 recovered ephemeral znode /e, but its session
             0x5 does not exist at (1,1)
+            Sentences: ending.recovery ending.K8
         Z17 violated at step 5: server 1 recovered a history up to (1,1) with
             acceptedEpoch 1 and currentEpoch 1, which matches no prefix of its writes
+            Sentences: ending.recovery ending.Z17
     "#]]);
 }
 
@@ -164,6 +175,7 @@ fn k5_detects_stale_sync() {
     run.assert_violations(expect![[r#"
         K5 violated at step 50: stale sync: call 8 returned zxid (1,1), but began after
             call 7 succeeded at (1,2)
+            Sentences: ending.stale ending.K5
     "#]]);
 }
 
@@ -191,6 +203,7 @@ fn k5_detects_deposed_leader_with_sync_quorum() {
     after_sync_at_deposed_leader(true).assert_violations(expect![[r#"
         K5 violated at step 71: stale sync: call 8 returned zxid (1,1), but began after
             call 7 succeeded at (2,1)
+            Sentences: ending.stale ending.K5
     "#]]);
 }
 
@@ -205,6 +218,7 @@ fn k7_detects_duplicate_commit() {
     run.assert_violations(expect![[r#"
         K7 violated at step 58: leader 3 committed xid 4 of session 0x5 as (1,3), but
             xid 4 was committed as (1,2)
+            Sentences: ending.order ending.K7
     "#]]);
 }
 
@@ -214,6 +228,7 @@ fn k9_detects_expiry_by_follower() {
     run.event(2, Event::SessionExpired { session: SessionId(5) });
     run.assert_violations(expect![[r#"
         K9 violated at step 37: server 2 expired session 0x5, but is not the leader
+            Sentences: ending.session ending.K9.follower
     "#]]);
 }
 
@@ -232,6 +247,7 @@ fn k9_detects_early_expiry() {
     run.assert_violations(expect![[r#"
         K9 violated at step 41: leader 3 expired session 0x5 less than its timeout of
             10000 ms after its last request
+            Sentences: ending.session ending.K9
     "#]]);
 }
 
@@ -258,6 +274,7 @@ fn k9_detects_expiry_soon_after_reply_of_follower() {
     run.assert_violations(expect![[r#"
         K9 violated at step 44: leader 3 expired session 0x5 less than its timeout of
             10000 ms after a request that server 2 answered
+            Sentences: ending.session ending.K9
     "#]]);
 }
 
@@ -319,6 +336,7 @@ fn k9_detects_reply_in_closed_session() {
     run.assert_violations(expect![[r#"
         K9 violated at step 46: server 3 answered a request of session 0x5 at (1,2), but
             the session was closed at (1,2)
+            Sentences: ending.session ending.K9.ended
     "#]]);
 }
 
@@ -347,5 +365,6 @@ fn k11_detects_reused_sequence_number() {
     run.assert_violations(expect![[r#"
         K11 violated at step 63: sequence numbers under / do not increase in zxid order:
             call 9 got 1 at (1,3), and call 8 got 1
+            Sentences: ending.order ending.K11
     "#]]);
 }

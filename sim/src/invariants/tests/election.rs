@@ -1,4 +1,6 @@
-//! Tests for invariant E2, which forbids changing to a worse vote within a round.
+//! Tests for two invariants of elections: no change to a worse vote (E2), and no endless one (E5).
+
+use zablab_core::types::MonoTime;
 
 use super::*;
 
@@ -25,4 +27,17 @@ fn e2_detects_change_to_worse_vote() {
         assert_eq!(violations_for_vote_change(worse, better), []);
         assert_eq!(violations_for_vote_change(better, worse), [Invariant::E2]);
     }
+}
+
+#[test]
+fn e5_detects_a_quorum_that_stays_without_a_leader() {
+    let mut run = TestRun::new();
+    let start = MonoTime(0);
+    run.next().on_time(start.plus_ms(LIMITS.recovery_limit_ms()), start);
+    run.next().on_stable(start);
+    run.assert_violations(expect![[r#"
+        E5 violated at step 5: servers [1, 2, 3] are up, but have no leader after 286000
+            ms
+            Sentences: ending.wasLeaderless ending.E5
+    "#]]);
 }

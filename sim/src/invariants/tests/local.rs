@@ -18,6 +18,7 @@ fn l1_leaderinfo_before_acceptedepoch() {
     run.assert_violations(expect![[r#"
         L1 violated at step 7: server 3 sent LEADERINFO for epoch 1 before its
             acceptedEpoch was durable (on disk: 0)
+            Sentences: ending.promise ending.L1
     "#]]);
 }
 
@@ -31,6 +32,7 @@ fn l1_ackepoch_before_acceptedepoch() {
     run.assert_violations(expect![[r#"
         L1 violated at step 11: server 2 sent ACKEPOCH for epoch 1 before its
             acceptedEpoch was durable (on disk: 0)
+            Sentences: ending.promise ending.L1
     "#]]);
 }
 
@@ -45,6 +47,7 @@ fn l2_ack_newleader_before_currentepoch() {
     run.assert_violations(expect![[r#"
         L2 violated at step 18: server 2 acknowledged NEWLEADER of epoch 1 to 3 before
             its currentEpoch was durable (on disk: 0)
+            Sentences: ending.atRisk ending.L2
     "#]]);
 }
 
@@ -62,8 +65,10 @@ fn l2_l3_epoch_and_ack_before_the_history() {
     run.assert_violations(expect![[r#"
         L3 violated at step 22: server 2 wrote currentEpoch 2 before the epoch's history
             up to (1,1) was durable (last durable zxid: (0,0))
+            Sentences: ending.election ending.L3
         L2 violated at step 24: server 2 acknowledged NEWLEADER of epoch 2 to 3 before
             the epoch's history up to (1,1) was durable (last durable zxid: (0,0))
+            Sentences: ending.atRisk ending.L2
     "#]]);
 }
 
@@ -95,6 +100,7 @@ fn l4_ack_before_record_is_durable() {
     run.assert_violations(expect![[r#"
         L4 violated at step 40: server 2 acknowledged (1,2) to 3 before its log record
             was durable (last durable zxid: (1,1))
+            Sentences: ending.atRisk ending.L4
     "#]]);
 }
 
@@ -107,6 +113,7 @@ fn l4_leader_self_ack_before_record_is_durable() {
     run.assert_violations(expect![[r#"
         L4 violated at step 38: server 3 acknowledged (1,2) to itself before its log
             record was durable (last durable zxid: (1,1))
+            Sentences: ending.atRisk ending.L4
     "#]]);
 }
 
@@ -122,6 +129,7 @@ fn l5_commit_without_a_quorum() {
     run.assert_violations(expect![[r#"
         L5 violated at step 43: leader 3 committed (1,2) before a quorum of 3 voters
             acknowledged it (only [3, 4] did)
+            Sentences: ending.atRisk ending.L5
     "#]]);
 }
 
@@ -138,6 +146,7 @@ fn l5_commit_out_of_order() {
     run.commit(3, z(1, 3));
     run.assert_violations(expect![[r#"
         L5 violated at step 49: leader 3 committed (1,3) before its predecessor (1,2)
+            Sentences: ending.atRisk ending.L5
     "#]]);
 }
 
@@ -149,6 +158,7 @@ fn l5_commit_sent_before_quorum() {
     run.assert_violations(expect![[r#"
         L5 violated at step 39: leader 3 sent COMMIT of (1,2) to 2 before committing
             locally
+            Sentences: ending.atRisk ending.L5
     "#]]);
 }
 
@@ -159,6 +169,7 @@ fn l6_epoch_decreases() {
     run.accept(1, 1);
     run.assert_violations(expect![[r#"
         L6 violated at step 7: server 1 decreased acceptedEpoch from 2 to 1
+            Sentences: ending.promise ending.L6
     "#]]);
 }
 
@@ -169,6 +180,7 @@ fn l6_currentepoch_above_acceptedepoch() {
     run.assert_violations(expect![[r#"
         L6 violated at step 5: server 1 wrote currentEpoch 1, which exceeds its durable
             acceptedEpoch 0
+            Sentences: ending.promise ending.L6
     "#]]);
 }
 
@@ -178,6 +190,7 @@ fn l6_log_ahead_of_acceptedepoch() {
     run.append(1, z(1, 1));
     run.assert_violations(expect![[r#"
         L6 violated at step 5: server 1 logged (1,1), but its durable acceptedEpoch is 0
+            Sentences: ending.promise ending.L6
     "#]]);
 }
 
@@ -192,6 +205,7 @@ fn l7_ack_to_stale_leader() {
     run.assert_violations(expect![[r#"
         L7 violated at step 12: server 2 sent ACKEPOCH to leader 3 of epoch 4 after
             accepting epoch 5
+            Sentences: ending.promise ending.L7
     "#]]);
 }
 
@@ -204,6 +218,7 @@ fn l8_vote_and_ackepoch_report_stale_zxid() {
     run.assert_violations(expect![[r#"
         L8 violated at step 39: server 2 voted for itself with (1,1) in epoch 1, but its
             disk has (1,2) in epoch 1
+            Sentences: ending.election ending.L8
     "#]]);
     let mut run = after_one_write();
     run.append(2, z(1, 2));
@@ -212,5 +227,6 @@ fn l8_vote_and_ackepoch_report_stale_zxid() {
     run.assert_violations(expect![[r#"
         L8 violated at step 50: server 2 reported (1,1) as its last transaction in
             ACKEPOCH, but its log ends with (1,2)
+            Sentences: ending.election ending.L8
     "#]]);
 }

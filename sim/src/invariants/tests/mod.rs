@@ -10,6 +10,7 @@ mod local;
 mod paxos;
 mod reads;
 mod replies;
+mod report;
 mod watches;
 
 use bytes::Bytes;
@@ -227,28 +228,8 @@ impl TestRun {
     /// Ends the run and compares its violations with `expected`.
     fn assert_violations(mut self, expected: Expect) {
         self.next().on_end();
-        let lines =
-            self.checker.violations().iter().map(|violation| wrap_text(&violation.to_string()));
-        expected.assert_eq(&lines.collect::<String>());
+        expected.assert_eq(&report::report(&self.checker));
     }
-}
-
-/// Wraps text at 80 columns, indenting the continuation lines.
-fn wrap_text(text: &str) -> String {
-    let mut lines = String::new();
-    let mut column = 0;
-    for word in text.split(' ') {
-        if column > 0 && column + word.len() > 80 {
-            lines.push_str("\n   ");
-            column = 3;
-        }
-        if column > 0 {
-            lines.push(' ');
-        }
-        lines.push_str(word);
-        column += word.len() + 1;
-    }
-    lines + "\n"
 }
 
 fn record(zxid: Zxid) -> Write {

@@ -6,7 +6,8 @@ use zablab_core::quorum::Quorums;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, WriteSeq};
 
-use super::{LIMITS, wrap_text};
+use super::LIMITS;
+use super::report::report;
 use crate::invariants::Checker;
 
 const P1: i64 = 11;
@@ -86,8 +87,7 @@ impl PaxosRun {
     }
 
     fn assert_violations(self, expected: Expect) {
-        let lines = self.checker.violations().iter().map(|broken| wrap_text(&broken.to_string()));
-        expected.assert_eq(&lines.collect::<String>());
+        expected.assert_eq(&report(&self.checker));
     }
 }
 
@@ -116,10 +116,11 @@ fn x1_detects_promise_lost_in_restart() {
     let mut run = PaxosRun::new();
     run.promise(2, ballot(2, P1));
     run.restart(2, |state| state.promised = None);
-    run.assert_violations(expect![["
+    run.assert_violations(expect![[r#"
         X1 violated at step 1: acceptor 2 promised (2,11), but recovered no ballot after
             a restart
-    "]]);
+            Sentences: ending.twoValuesPossible ending.X1.forgot
+    "#]]);
 }
 
 #[test]
@@ -128,17 +129,19 @@ fn x1_detects_reply_before_durable() {
     run.write(1, false, |state| state.promised = Some(ballot(1, P1)));
     let event = Event::PromiseGiven { to: ServerId(P1), ballot: ballot(1, P1), accepted: None };
     run.event(1, event);
-    run.assert_violations(expect![["
+    run.assert_violations(expect![[r#"
         X1 violated at step 1: acceptor 1 promised (1,11) before the promise was durable
-    "]]);
+            Sentences: ending.twoValuesPossible ending.X1.early
+    "#]]);
 
     let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.event(1, Event::ValueAccepted { ballot: ballot(1, P1), value: "v".into() });
-    run.assert_violations(expect![["
+    run.assert_violations(expect![[r#"
         X1 violated at step 2: acceptor 1 reported accepting (1,11) before it was
             durable
-    "]]);
+            Sentences: ending.twoValuesPossible ending.X1.early
+    "#]]);
 }
 
 #[test]
@@ -147,9 +150,10 @@ fn x1_detects_accept_below_promise() {
     run.promise(1, ballot(2, P1));
     run.propose(ballot(1, P2), "v");
     run.accept(1, ballot(1, P2), "v");
-    run.assert_violations(expect![["
+    run.assert_violations(expect![[r#"
         X1 violated at step 3: acceptor 1 accepted (1,12) after promising (2,11)
-    "]]);
+            Sentences: ending.twoValuesPossible ending.X1
+    "#]]);
 }
 
 #[test]
@@ -160,6 +164,7 @@ fn x2_detects_later_proposal_with_different_value() {
     run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
+            Sentences: ending.twoValuesPossible ending.X2
     "#]]);
 
     // The conflicting proposal is made before the value is chosen.
@@ -169,6 +174,7 @@ fn x2_detects_later_proposal_with_different_value() {
     run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
+            Sentences: ending.twoValuesPossible ending.X2
     "#]]);
 }
 
@@ -182,8 +188,10 @@ fn x3_detects_second_or_unproposed_chosen_value() {
     run.assert_violations(expect![[r#"
         X2 violated at step 7: "v" was chosen in ballot (1,12), but "w" was proposed in
             ballot (2,11)
+            Sentences: ending.twoValuesPossible ending.X2
         X3 violated at step 9: two values were chosen: "v" in ballot (1,12) and "w" in
             ballot (2,11)
+            Sentences: ending.twoValues ending.X3
     "#]]);
 
     let mut run = PaxosRun::new();
@@ -199,15 +207,17 @@ fn x4_detects_reused_ballot() {
     let mut run = PaxosRun::new();
     run.begin(ballot(1, P1));
     run.begin(ballot(1, P1));
-    run.assert_violations(expect![["
+    run.assert_violations(expect![[r#"
         X4 violated at step 2: proposer 11 reused ballot (1,11)
-    "]]);
+            Sentences: ending.twoValuesPossible ending.X4
+    "#]]);
 
     let mut run = PaxosRun::new();
     run.propose(ballot(1, P1), "v");
     run.propose(ballot(1, P1), "w");
     run.assert_violations(expect![[r#"
         X4 violated at step 2: both "v" and "w" were proposed in ballot (1,11)
+            Sentences: ending.twoValuesPossible ending.X4
     "#]]);
 }
 
@@ -219,5 +229,6 @@ fn x5_detects_read_of_unchosen_value() {
     run.read(3, ballot(1, P1), "v");
     run.assert_violations(expect![[r#"
         X5 violated at step 3: reader 3 returned "v", which was not chosen
+            Sentences: ending.unchosen ending.X5
     "#]]);
 }

@@ -66,6 +66,7 @@ fn k3_detects_value_never_written() {
     check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: calls 1 and 2 observed different values of /a for zxid
             (1,1)
+            Sentences: ending.answer ending.K3
     "#]]);
 }
 
@@ -75,6 +76,7 @@ fn k3_detects_overwritten_value() {
     check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: stale read: call 3 read /a at (1,2) with mzxid (1,1), but
             call 2 observed a newer value written at (1,2)
+            Sentences: ending.answer ending.K3
     "#]]);
 }
 
@@ -84,6 +86,7 @@ fn k3_detects_value_newer_than_reply() {
     check_calls(&calls).assert_violations(expect![[r#"
         K3 violated at step 4: call 1 returned a stat of /a with zxid (1,2), which is
             later than the reply's zxid (1,1)
+            Sentences: ending.answer ending.K3
     "#]]);
 }
 
@@ -98,6 +101,7 @@ fn k10_detects_mzxid_before_czxid() {
     check_calls(&[exists(1, z(1, 2), stat)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 1 read /a with czxid (1,2), which is later than its
             mzxid (1,1) or pzxid (1,2)
+            Sentences: ending.answer ending.K10
     "#]]);
 }
 
@@ -107,6 +111,7 @@ fn k10_detects_ephemeral_with_children() {
     check_calls(&[exists(1, z(1, 1), stat)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 1 read ephemeral znode /a of session 0x5 with 1
             children
+            Sentences: ending.answer ending.K10
     "#]]);
 }
 
@@ -118,5 +123,6 @@ fn k10_detects_non_increasing_version() {
     check_calls(&[read(1, 3, 2), read(2, 1, 0), read(3, 2, 2)]).assert_violations(expect![[r#"
         K10 violated at step 4: call 3 read version 2 of /a with mzxid (1,2), which is
             inconsistent with the stat that call 1 read
+            Sentences: ending.answer ending.K10
     "#]]);
 }

@@ -164,7 +164,11 @@ fn k7_does_not_exempt_another_xid_through_another_server() {
     run.attach(FOLLOWER);
     run.submit(FOLLOWER, 2, z(1, 3));
     run.answer_write(FOLLOWER, 2, z(1, 2));
-    assert_eq!(run.violated(), ["K7"]);
+    run.assert_violations(expect![[r#"
+        K7 violated at step 57: server 2 answered the write with xid 2 of session 0x5
+            with the result of (1,2), which belongs to another request
+            Sentences: ending.answer ending.K7.reply
+    "#]]);
 }
 
 #[test]
@@ -199,18 +203,22 @@ fn k7_detects_a_sync_that_an_earlier_sync_answers() {
 
 #[test]
 fn k2_detects_a_read_that_overtakes_a_write_on_the_same_server() {
-    let violated = |write_at, read_at| {
+    let overtaking = |write_at, read_at| {
         let mut run = after_one_write();
         run.attach(write_at);
         run.submit(write_at, 1, z(1, 2));
         run.attach(read_at);
         run.request(read_at, 2, OpCode::Exists);
         run.reply(read_at, 2, OpCode::Exists, z(1, 1));
-        run.violated()
+        run
     };
-    assert_eq!(violated(LEADER, LEADER), ["K2"]);
-    assert_eq!(violated(FOLLOWER, FOLLOWER), ["K2"]);
-    assert_eq!(violated(LEADER, FOLLOWER), [""; 0]);
+    overtaking(LEADER, LEADER).assert_violations(expect![[r#"
+        K2 violated at step 42: server 3 answered xid 2 of session 0x5 before it applied
+            the write with xid 1 from the session's earlier connection
+            Sentences: ending.order ending.K2.reconnect
+    "#]]);
+    assert_eq!(overtaking(FOLLOWER, FOLLOWER).violated(), ["K2"]);
+    assert_eq!(overtaking(LEADER, FOLLOWER).violated(), [""; 0]);
 }
 
 #[test]

@@ -57,6 +57,7 @@ fn w1_detects_notification_after_reply() {
     run.assert_violations(expect![[r#"
         W1 violated at step 7: client 1 received the watch event for /a at (1,2) late:
             call 2 had already returned zxid (1,2)
+            Sentences: ending.watch ending.W1
     "#]]);
 }
 
@@ -70,8 +71,10 @@ fn w1_w4_detect_missing_notification() {
     run.assert_violations(expect![[r#"
         W1 violated at step 7: client 1 saw a change to /a in call 2 before receiving
             the event of the watch set by call 1
+            Sentences: ending.watch ending.W1
         W4 violated at step 8: client 1 missed a watch event for /a: call 1 set the
             watch, and call 2 saw the change
+            Sentences: ending.watch ending.W4
     "#]]);
 }
 
@@ -85,6 +88,7 @@ fn w2_detects_reordered_notifications() {
     run.assert_violations(expect![[r#"
         W2 violated at step 7: client 1 received the watch event for /a at (1,2) out of
             order, after (1,3)
+            Sentences: ending.watch ending.W2
     "#]]);
 }
 
@@ -98,6 +102,7 @@ fn w3_detects_notification_for_seen_change() {
     run.assert_violations(expect![[r#"
         W3 violated at step 7: client 1 received a watch event for /a at (1,2), but call
             1, which set the watch, had already seen (1,2)
+            Sentences: ending.watch ending.W3
     "#]]);
 }
 
@@ -111,6 +116,7 @@ fn w3_detects_watch_firing_twice() {
     run.assert_violations(expect![[r#"
         W3 violated at step 7: client 1 received a watch event for /a, but the watch set
             by call 1 is not active
+            Sentences: ending.watch ending.W3
     "#]]);
 }
 
@@ -126,5 +132,6 @@ fn z16_detects_diverged_replicas() {
     run.assert_violations(expect![[r#"
         Z16 violated at step 39: servers 2 and 3 both applied all transactions up to
             (1,1), but their sessions differ
+            Sentences: ending.diverged ending.Z16.trees
     "#]]);
 }
