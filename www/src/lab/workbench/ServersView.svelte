@@ -7,7 +7,7 @@
   import { hiddenAt } from "../../stage/ensemble/detail-levels";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import type { Arrangement, Corners } from "../../stage/ensemble/layout/types";
-  import type { Overlay } from "../../stage/ensemble/scene-items";
+  import type { Overlay, StageGeometry } from "../../stage/ensemble/scene-items";
   import { COLOR_BUTTONS } from "../../stage/ensemble/layout/sizes";
   import Stage from "../../stage/ensemble/Stage.svelte";
   import { remInPixels, viewport } from "../../ui/breakpoints.svelte";
@@ -109,38 +109,50 @@
   />
 {/snippet}
 
-<div class="halves" bind:clientWidth={width}>
-  {#if isSplit}
-    <section aria-label={t("viewpoint.truth")} data-export="skip">
-      {@render half(null, [corners[0], TRUTH_WIDTH], false)}
-      <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
-    </section>
+{#snippet phaseButtons(geometry: StageGeometry | null)}
+  {#if actions && hasPhaseButtons}
+    <LazyComponent
+      load={() => import("../actions/paxos/PhaseButtons.svelte")}
+      {lab}
+      {actions}
+      {geometry}
+    />
   {/if}
-  <div data-known>
-    {@render half(viewpoint, [isSplit ? 0 : corners[0], corners[1], corners[2] ?? 0], true)}
-    {#if actions && stage}
-      {@const { geometry } = stage}
-      {#if hasPhaseButtons}
-        <LazyComponent
-          load={() => import("../actions/paxos/PhaseButtons.svelte")}
-          {lab}
-          {actions}
-          {geometry}
-        />
-      {/if}
-      <Lazy load={() => import("../actions")}>
-        {#snippet children({ StageControls })}
-          <StageControls {lab} {actions} {geometry} bind:holder />
-        {/snippet}
-      </Lazy>
+{/snippet}
+
+<div class="servers flex-column">
+  <div class="halves" bind:clientWidth={width}>
+    {#if isSplit}
+      <section aria-label={t("viewpoint.truth")} data-export="skip">
+        {@render half(null, [corners[0], TRUTH_WIDTH], false)}
+        <p class="truth" aria-hidden="true">{t("viewpoint.truth")}</p>
+      </section>
     {/if}
+    <div data-known>
+      {@render half(viewpoint, [isSplit ? 0 : corners[0], corners[1], corners[2] ?? 0], true)}
+      {#if actions && stage}
+        {@const { geometry } = stage}
+        {#if !viewport.phone}{@render phaseButtons(geometry)}{/if}
+        <Lazy load={() => import("../actions")}>
+          {#snippet children({ StageControls })}
+            <StageControls {lab} {actions} {geometry} bind:holder />
+          {/snippet}
+        </Lazy>
+      {/if}
+    </div>
   </div>
+  {#if viewport.phone}{@render phaseButtons(null)}{/if}
 </div>
 
 <style>
+  .servers {
+    height: 100%;
+  }
+
   .halves {
     display: flex;
-    height: 100%;
+    flex: 1;
+    min-height: 0;
   }
 
   .halves > * {

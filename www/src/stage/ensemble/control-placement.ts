@@ -1,13 +1,18 @@
 // Places a box of controls next to a piece, where it covers as little as possible.
 import type { Box, Size } from "../pieces/marks";
-import { centerOf, distance, lengthInside, segmentsOf } from "./geometry";
+import { centerOf, distance, grown, lengthInside, segmentsOf, union } from "./geometry";
 import { hostAreas } from "./layout";
+import { areasOf, type Cell } from "./layout/cell";
 import type { Scene } from "./scene-items";
 
 const GAP = 6;
 const MARGIN = 4;
-/** The cost of covering one unit of a link's length, and of one unit of distance, in square units. */
-const LINK_COST = 6;
+/** `cost` is that of one unit of a link's length within `margin` of the controls, in square units. */
+type LinkClearance = { cost: number; margin: number };
+const PASSING: LinkClearance = { cost: 6, margin: 0 };
+/** Controls that stay while the run plays must not hide the messages beside a link. */
+const PERMANENT: LinkClearance = { cost: 100, margin: 40 };
+/** The cost of one unit of distance, in square units. */
 const DISTANCE_COST = 40;
 /** The first control is the usual one, so the distance is measured to its middle. */
 const FIRST_CONTROL = { x: 48, y: 20 };
@@ -47,11 +52,24 @@ function candidates(anchor: Box, size: Size, stage: Size): Box[] {
   );
 }
 
+type Surroundings = Pick<Scene, "layout" | "links">;
+
 /** The result depends on the layout and the links, and not on what the figures show at the moment. */
-export function placeControls(
+export const placeControls = (anchor: Box, size: Size, scene: Surroundings): Box =>
+  cheapest(candidates(anchor, size, scene.layout), anchor, scene, PASSING);
+
+/** Places controls that are always shown. They may stand beyond the texts of their host. */
+export function placePermanentControls(cell: Cell, size: Size, scene: Surroundings): Box {
+  const anchors = [cell.zone, union(areasOf(cell))];
+  const places = anchors.flatMap((anchor) => candidates(anchor, size, scene.layout));
+  return cheapest(places, cell.zone, scene, PERMANENT);
+}
+
+function cheapest(
+  places: readonly Box[],
   anchor: Box,
-  size: Size,
-  { layout, links }: Pick<Scene, "layout" | "links">,
+  { layout, links }: Surroundings,
+  { cost, margin }: LinkClearance,
 ): Box {
   const obstacles = [...hostAreas(layout), ...layout.reserved];
   const cells = [...layout.servers.values(), ...layout.clients.values()];
@@ -59,12 +77,12 @@ export function placeControls(
   const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0);
   const costOf = (box: Box): number =>
     OWN_WEIGHT * sharedArea(box, anchor) +
-    PIECE_WEIGHT * sum(cells.map(({ zone }) => sharedArea(box, zone))) +
+    PIECE_WEIGHT * sum(cells.map(({ card, zone }) => sharedArea(box, card ?? zone))) +
     sum(obstacles.map((obstacle) => sharedArea(box, obstacle))) +
-    LINK_COST * sum(segments.map(([from, to]) => lengthInside(from, to, box))) +
+    cost * sum(segments.map(([from, to]) => lengthInside(from, to, grown(box, margin)))) +
     reachCost(
       distance({ x: box.x + FIRST_CONTROL.x, y: box.y + FIRST_CONTROL.y }, centerOf(anchor)),
     );
-  const ranked = candidates(anchor, size, layout).map((box) => ({ box, cost: costOf(box) }));
-  return ranked.sort((a, b) => a.cost - b.cost)[0]?.box ?? { ...anchor, ...size };
+  const ranked = places.map((box) => ({ box, total: costOf(box) }));
+  return ranked.sort((a, b) => a.total - b.total)[0]?.box ?? anchor;
 }
