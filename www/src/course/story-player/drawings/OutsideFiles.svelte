@@ -19,9 +19,10 @@
   let { drawing, labels, picture, isLarge }: Props = $props();
 
   const { files, write, read } = $derived(outsideState(drawing, picture));
+  const missed = $derived(files.find(({ unread }) => unread)?.unread.trim());
 </script>
 
-{#snippet host(id: Host)}
+{#snippet host(id: Host, lacks = "")}
   {@const client = picture.clients.find((one) => one.host === id)}
   {#if client}
     <div class="host">
@@ -35,6 +36,7 @@
         {#if client.expired_unaware || client.state === "Expired"}
           <b class="text-danger">{t("stage.client.Expired")}</b>
         {/if}
+        {#if lacks}<b class="text-danger">{t("drawing.files.lacks", { value: lacks })}</b>{/if}
       </p>
     </div>
   {/if}
@@ -45,7 +47,7 @@
   <p class="arrow" class:idle={!write}>
     {#if write}
       <span>{t("drawing.files.write", { value: write.value ?? "" })}</span>
-      {#if write.result !== "OK"}<b>{t("drawing.files.refused")}</b>{/if}
+      <b>{t(write.result === "OK" ? "drawing.files.accepted" : "drawing.files.refused")}</b>
     {/if}
   </p>
   <div class="store">
@@ -65,7 +67,7 @@
   <p class="arrow" class:idle={!read}>
     {#if read}<span>{t("drawing.files.read", { value: read.found ?? "" })}</span>{/if}
   </p>
-  {@render host(drawing.reader)}
+  {@render host(drawing.reader, missed)}
 </div>
 
 <style>
