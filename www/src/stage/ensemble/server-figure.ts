@@ -149,10 +149,10 @@ function valueNote(
   const room = width - value.box.width;
   const hasPath = room - 4 >= Math.min(58, textWidth(read.path, pathStyle));
   // "not found" alone would seem to be about the server.
-  const short =
-    read.data === null
-      ? textLine(t("stage.read.absentPath", { path: read.path }), MUTED, width)
-      : value;
+  const absence = t("stage.read.absentPath", { path: read.path });
+  const short = read.data === null ? textLine(absence, MUTED, width) : value;
+  const isPathCut = room - 4 < textWidth(read.path, pathStyle);
+  if (read.data === null && isPathCut && textWidth(absence, MUTED) <= width) return note(short);
   if (hasPath) return note(inRow([pathIn(room), value], 0), ...(isOnFace ? [] : [short]));
   return isOnFace ? null : note(short);
 }
