@@ -92,8 +92,7 @@ test.for(thinned(ROUTES, 2))(
     }
     for (const stop of stops) {
       await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
-      if (stops.length > 1 && stop !== CHALLENGE)
-        await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
+      if (stops.length > 1) await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
       await finishStop(page, stop);
     }
 

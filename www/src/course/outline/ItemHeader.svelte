@@ -1,4 +1,4 @@
-<!-- The header of a drill or challenge: its place in the course, its lesson, and the way to skip it. -->
+<!-- The header of a drill or challenge: its place in the course, its lesson or route, and Next. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
@@ -9,12 +9,14 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import NextLinks from "./NextLinks.svelte";
   import { describe, ITEMS } from "./course-order";
+  import { routeLink } from "./short-routes";
 
   type Props = { settings: Settings; id: string; address: string; children?: Snippet };
   let { settings, id, address, children: buttons }: Props = $props();
 
   const item = $derived(ITEMS.find((one) => one.id === id));
   const kind = $derived(item?.kind === "drill" ? "drill" : "challenge");
+  const route = $derived(routeLink(id));
 </script>
 
 <SiteHeader {settings} page="map" place={{ kind: kind === "drill" ? "problem" : kind, address }}>
@@ -24,9 +26,9 @@
     {item?.kind === "drill" ? describe(item).title : t("kind.challenge")}
   </svelte:element>
   {#snippet tools()}
-    <a class="button quiet" href="#/lesson/{item?.lessons[0]}">
+    <a class="button quiet" href={route?.href ?? `#/lesson/${item?.lessons[0]}`}>
       <Icon name="book" size={16} />
-      <span class:visually-hidden={viewport.phone}>{t("lesson.related")}</span>
+      <span class:visually-hidden={viewport.phone}>{route?.label ?? t("lesson.related")}</span>
     </a>
     {#if !viewport.phone}
       {@render buttons?.()}

@@ -51,7 +51,7 @@ export type Link = {
 };
 
 function faultText(act: string, value: number): string | null {
-  if (act === "Delay") return formatDuration(value);
+  if (act === "Delay") return t("stage.link.delay", { time: formatDuration(value) });
   if (act === "Jitter") return t("stage.link.jitter", { time: formatDuration(value) });
   if (act === "Lossy") return t("stage.link.lossy", { percent: value });
   return act === "Double" ? t("stage.link.duplicates") : null;

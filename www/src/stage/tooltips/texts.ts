@@ -95,14 +95,12 @@ function explainServer(
       const entry = log.findLast(({ zxid }) => formatZxid(zxid) === arg);
       // A tile that is not in the log has been truncated.
       if (!entry) return legendEntry("tile.truncated");
-      const name = [`${arg} = ${formatZxidHex(entry.zxid)}`, entry.op, entry.path]
-        .filter(Boolean)
-        .join(" ");
+      const name = [arg, entry.op, entry.path].filter(Boolean).join(" ");
       const damaged = frame.damaged && formatZxid(frame.damaged) === arg;
-      return {
-        name,
-        text: t(damaged ? "pieces.damaged.is" : `pieces.tile.${shownState(frame, entry.state)}.is`),
-      };
+      const state = t(
+        damaged ? "pieces.damaged.is" : `pieces.tile.${shownState(frame, entry.state)}.is`,
+      );
+      return { name, text: t("explain.tile", { state, hex: formatZxidHex(entry.zxid) }) };
     }
     case "vote": {
       if (up?.role !== "Looking" || !up.vote) return null;
