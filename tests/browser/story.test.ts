@@ -233,6 +233,11 @@ test("What if? opens from a story's sweep, and has a link, an embed and a lectur
   const sweep = page.locator("[data-sweep=done]");
   await sweep.filter({ hasText: "/a does not exist" }).waitFor();
   await button(page, "Look closer").click();
+  await page.getByRole("tab", { name: "Space-time" }).waitFor();
+  expect(await page.getByRole("dialog").count()).toBe(0);
+  await page.goBack();
+  await sweep.waitFor();
+  await page.locator("header").getByRole("button", { name: "What if?" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "S2", exact: true }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Share" }).click();
 

@@ -118,13 +118,16 @@
     void tick().then(() => workbench?.focusView());
   }
 
-  function lookCloser(): void {
-    const sweep = story?.player.sweep;
+  async function lookCloser(): Promise<void> {
     launcher.lookCloser();
-    void tick().then(() => {
-      workbench?.focusView();
-      if (sweep) whatIfOf(lab).open(sweep);
-    });
+    await tick();
+    workbench?.focusView();
+  }
+
+  async function openStorySweep(): Promise<void> {
+    const sweep = story?.player.sweep;
+    await lookCloser();
+    if (sweep) whatIfOf(lab).open(sweep);
   }
 
   /** It waits for the workbench, which closes What if? when a run opens. */
@@ -221,6 +224,7 @@
     scenario={launcher.guide?.scenario}
     {visible}
     onlookcloser={lookCloser}
+    onwhatif={openStorySweep}
   />
 {:else}
   <Workbench

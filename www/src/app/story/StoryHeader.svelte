@@ -23,13 +23,21 @@
     route: { label: string; href: string } | undefined;
     isCompact: boolean;
     onlookcloser: () => void;
+    onwhatif: () => void;
   };
-  let { settings, workspace, story, lesson, route, isCompact, onlookcloser }: Props = $props();
+  let { settings, workspace, story, lesson, route, isCompact, onlookcloser, onwhatif }: Props =
+    $props();
 
   type Command = { label: string; icon: IconName; onselect: () => void };
 
   const title = $derived(story?.text[currentLanguage()].title);
+  const whatIf: Command = $derived({
+    label: t("whatIf.title"),
+    icon: "branch",
+    onselect: onwhatif,
+  });
   const commands: Command[] = $derived([
+    ...(story?.player.sweep ? [whatIf] : []),
     { label: t("story.lookCloser"), icon: "search", onselect: onlookcloser },
     { label: t("header.present"), icon: "present", onselect: () => workspace.togglePresentation() },
     { label: t("header.share"), icon: "share", onselect: () => (workspace.dialog = "share") },

@@ -33,8 +33,11 @@
     /** False while another page is shown. */
     visible: boolean;
     onlookcloser: () => void;
+    /** Opens the sweep of the last screen in the lab. */
+    onwhatif: () => void;
   };
-  let { lab, settings, workspace, story, scenario, visible, onlookcloser }: Props = $props();
+  let { lab, settings, workspace, story, scenario, visible, onlookcloser, onwhatif }: Props =
+    $props();
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
   const wide = new MediaQuery("(min-width: 80em) and (min-height: 36em)");
@@ -113,6 +116,7 @@
       {route}
       isCompact={!roomy.current}
       {onlookcloser}
+      {onwhatif}
     />
   {/if}
   <main class="flex-column">
