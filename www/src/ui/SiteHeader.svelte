@@ -183,8 +183,9 @@
     color: var(--muted);
     font-size: var(--t-14);
     font-weight: 600;
+    line-height: 1.1;
+    text-align: center;
     text-decoration: none;
-    white-space: nowrap;
     outline-offset: -0.1875rem;
   }
 

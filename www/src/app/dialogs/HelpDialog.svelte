@@ -93,4 +93,8 @@
     padding-top: 0.875rem;
     border-top: 1px solid var(--hair);
   }
+
+  .storage button {
+    white-space: normal;
+  }
 </style>

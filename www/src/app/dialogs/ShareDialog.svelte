@@ -233,6 +233,11 @@
     border-top: 1px solid var(--hair);
   }
 
+  .row,
+  .row .segment {
+    flex-wrap: wrap;
+  }
+
   .row {
     gap: 0.5rem;
   }

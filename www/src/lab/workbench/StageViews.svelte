@@ -248,6 +248,7 @@
   class="frame flex-column"
   class:presenting={workspace.presenting}
   style:--switch-width="{switchWidth}rem"
+  style:--tools-width="{tools.width}px"
 >
   <div class="corner" {@attach measure((size) => (corner = size))}>
     {#if !workspace.presenting}
@@ -521,11 +522,14 @@
     .corner {
       position: static;
       grid-auto-flow: column;
-      grid-template-columns: 1fr;
+      grid-template-columns: minmax(0, 1fr);
     }
 
     .corner :global([role="tab"]) {
+      min-width: 0;
       padding-inline: 0.3125rem;
+      overflow: hidden;
+      text-overflow: ellipsis;
     }
 
     .presenting .corner {

@@ -286,6 +286,7 @@
   .choice button {
     padding-inline: 0.5rem;
     font-size: var(--t-13);
+    white-space: normal;
   }
 
   .note {

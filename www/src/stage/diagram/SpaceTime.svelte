@@ -299,7 +299,8 @@
     gap: 0.125rem;
     height: 3.5rem;
     /* The views lie over the left corner, and the Inspect button over the right one. */
-    padding: 0 7rem 0 calc(var(--switch-width, 15.5rem) + 0.875rem);
+    padding: 0 calc(var(--tools-width, 0px) + 0.75rem) 0
+      calc(var(--switch-width, 15.5rem) + 0.875rem);
   }
 
   .toolbar[hidden] {
