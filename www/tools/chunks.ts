@@ -34,15 +34,14 @@ export const PAGES = {
 };
 type Page = keyof typeof PAGES;
 
+/** What a story needs besides the lab's page. */
+const STORY = [moduleId("app/story/StoryPage.svelte"), moduleId("manual/open-scenario.ts")];
+
 /** What the early script can preload. The gallery needs no chunk other than `main`. */
 export const PRELOADS = {
   ...PAGES,
   gallery: [moduleId("manual/gallery/Gallery.svelte"), "\0gallery:story-covers"],
-  story: [
-    ...PAGES.lab,
-    moduleId("app/story/StoryPage.svelte"),
-    moduleId("manual/open-scenario.ts"),
-  ],
+  story: [...PAGES.lab, ...STORY],
 };
 
 /** Returns a module and all modules that import it statically, directly or not. */
@@ -70,7 +69,9 @@ function chunkOf(id: string, graph: Rolldown.ChunkingContext): string | null {
   if (isInCourse && /\/src\/(engine|i18n|lab|stage|ui)\//.test(id)) return "shared";
   // Each of these small components would be a request of its own for the views that use it.
   if (id.includes("/src/stage/pieces/")) return "shared";
-  if (pages.length > 1) return "catalogue";
+  // A story uses a few modules of the course, and should not have to load its pages for them.
+  const isInStory = STORY.some((root) => dependents.has(root));
+  if (pages.length > 1 || (isInCourse && isInStory)) return "catalogue";
   return pages[0] ?? null;
 }
 
