@@ -2,13 +2,14 @@
 // the result is smooth on a machine of any speed.
 import { writeFile } from "node:fs/promises";
 
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import sharp from "sharp";
 
 type Frame = { png: Buffer; delay: number };
 type Area = { x: number; y: number; width: number; height: number };
 
-const FRAME_MS = 40;
+const FRAME_MS = 60;
+const CLIP_MS_MAX = 20_000;
 const COLORS = 128;
 /** Each version stays in the repository's history. */
 const MAX_BYTES = 800_000;
@@ -22,7 +23,8 @@ export class Recorder {
 
   constructor(page: Page, area: Area) {
     this.#page = page;
-    this.#area = area;
+    const { x, y, width, height } = area;
+    this.#area = { x, y: Math.ceil(y), width: Math.floor(width), height: Math.floor(height) };
   }
 
   /** Stops the page's timers and CSS animations. */
@@ -36,6 +38,14 @@ export class Recorder {
 
   async recordFor(ms: number): Promise<void> {
     for (let elapsed = 0; elapsed < ms; elapsed += FRAME_MS) await this.#recordFrame();
+  }
+
+  async recordUntil(target: Locator): Promise<void> {
+    for (let elapsed = 0; elapsed < CLIP_MS_MAX; elapsed += FRAME_MS) {
+      await this.#recordFrame();
+      if (await target.isVisible()) return;
+    }
+    throw new Error(`${target.toString()} did not appear within ${CLIP_MS_MAX} ms`);
   }
 
   async save(path: string): Promise<void> {
