@@ -69,8 +69,7 @@ pub fn build_with(progress: &Progress, profile: Profile) -> Result {
 fn compile(progress: &Progress, profile: Profile) -> Result {
     if profile != Profile::Published {
         let mut build = wasm_cargo("build", profile)?;
-        build.args(Module::ALL.iter().flat_map(|module| ["--package", module.package()]));
-        return progress.run(Step::Modules, &mut build);
+        return progress.run(Step::Modules, build.args(all_packages()));
     }
 
     // Cargo optimizes at link time only if a package builds no Rust library besides.
@@ -79,6 +78,12 @@ fn compile(progress: &Progress, profile: Profile) -> Result {
         build.args(["--package", module.package(), "--lib", "--crate-type", "cdylib"]);
         progress.run(Step::Modules, &mut build)
     })
+}
+
+/// Returns cargo's options that select both modules. One alone has other features of their shared
+/// dependencies, for which the simulator would be compiled again.
+fn all_packages() -> impl Iterator<Item = &'static str> {
+    Module::ALL.into_iter().flat_map(|module| ["--package", module.package()])
 }
 
 impl Module {
@@ -112,7 +117,11 @@ impl Module {
 pub fn test_command(profile: Profile) -> Result<Command> {
     let mut test = wasm_cargo("test", profile)?;
     test.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", bindgen::test_runner());
-    test.args(["--package", Module::Simulator.package(), "--lib"]);
+    match profile {
+        Profile::Published => test.args(["--package", Module::Simulator.package()]),
+        Profile::Lab | Profile::Incremental => test.args(all_packages()),
+    };
+    test.arg("--lib");
     // The libraries are already optimized. Optimizing them again at link time would not pay off.
     test.arg(format!("--config=profile.{}.package.zablab-wasm.opt-level=0", profile.name()));
     Ok(test)
