@@ -16,7 +16,6 @@ import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { simulatorPort } from "../simulator-port";
 import type { WrittenScenario } from "../stories/parse-texts";
 import { readTopic } from "../stories/resolve-texts";
-import { outlineOf } from "../stories/script-outline";
 import { subjectsIn } from "../stories/split-names";
 
 export type CoverMoment = {
@@ -66,33 +65,31 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
   const script = await read(fileOf(scenario));
   const marked = text.moments.filter(({ look }) => look.isCover);
   // The order of the servers also depends on the partitions after a moment.
-  const { record } = await playScript(script);
-  const moments: CoverMoment[] = [];
-  for (const { key, look, en } of marked.length > 0 ? marked : text.moments.slice(-1)) {
-    const { end } = await playScript(script, key);
-    moments.push(momentIn(record, end, look, en.paragraphs.join(" ")));
-  }
+  const { record, marks } = await playScript(script);
+  const moments = (marked.length > 0 ? marked : text.moments.slice(-1)).map(({ key, look, en }) => {
+    const position = marks.get(key);
+    if (position === undefined) throw new Error(`its script has no mark ${key}`);
+    return momentIn(record, position, look, en.paragraphs.join(" "));
+  });
   cache.set(id, { text, moments });
   return { text, moments };
 }
 
-/** Plays a script up to a mark, or to its end. */
+/** Plays a script to its end, and returns its frames and the positions of its marks. */
 export async function playScript(
-  script: string,
-  mark?: string,
-): Promise<{ record: BranchRecord; end: number }> {
+  played: string,
+): Promise<{ record: BranchRecord; marks: ReadonlyMap<string, number> }> {
   const client = new WorkerClient(await simulatorPort(), {
     loading: ignore,
     ready: ignore,
     failed: ignore,
   });
-  const played = mark ? (await outlineOf(client, script)).upTo(mark) : script;
   const run = new BranchingRun(client);
   const { cursor } = await run.open({ played, from: Infinity }, ignore);
   client.close();
   const record = run.branches.record(cursor.branch);
   if (!record) throw new Error("its run has no frames");
-  return { record, end: cursor.position };
+  return { record, marks: run.scriptMarks };
 }
 
 export function momentIn(
