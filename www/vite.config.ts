@@ -28,6 +28,7 @@ const LONG_TESTS = [
   "actions",
   "challenge",
   "class-property",
+  "declared-focus",
   "declared-sweeps",
   "diagram-layout",
   "guessing",

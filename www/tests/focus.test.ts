@@ -1,4 +1,4 @@
-// What a `@focus` emphasizes. The build checks that of every story and lesson (tools/focus).
+// What a `@focus` emphasizes. declared-focus.test.ts checks that of every story and lesson.
 import { beforeAll, expect, test } from "vitest";
 
 import { hostNamed } from "../src/course/lesson/introduced-parts";

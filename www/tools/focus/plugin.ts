@@ -1,4 +1,5 @@
-// Fails the build if a `@focus` names something that its screen does not draw.
+// Fails the published build if a `@focus` names something that its screen does not draw. The check
+// plays every story and lesson, so `cargo xtask up` leaves it to tests/declared-focus.test.ts.
 import { fileURLToPath } from "node:url";
 
 import { svelte } from "@sveltejs/vite-plugin-svelte";
@@ -25,7 +26,7 @@ let errors: Promise<string[]> | undefined;
 
 export const focusCheck: Plugin = {
   name: "focus-check",
-  apply: "build",
+  apply: (_, { command, mode }) => command === "build" && mode !== "lab",
   watchChange: () => void (errors = undefined),
   async buildStart() {
     const report = (await (errors ??= findErrors())).join("\n");
