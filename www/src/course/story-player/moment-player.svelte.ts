@@ -223,7 +223,8 @@ export class MomentPlayer {
 
     this.#target = index;
     const isLoaded = await lab.player.reach(moment.position);
-    const clip = isLoaded ? await this.#planClip(index, lab.position) : null;
+    const isCurrent = isLoaded && this.#target === index;
+    const clip = isCurrent ? await this.#planClip(index, lab.position) : null;
     if (this.#target !== index) return;
     if (!clip) return this.goTo(index);
     this.#clips.keep(clip);
@@ -302,21 +303,26 @@ export class MomentPlayer {
   }
 
   async #prepare(shown: Moment, index: number): Promise<void> {
+    const lab = this.#lab;
+    const { runs } = lab;
+    const isCurrent = (): boolean => lab.runs === runs && this.shown === shown;
+
     const [previous, next] = [this.moments[index - 1], this.moments[index + 1]];
     if (previous && !this.clip) {
       const clip = await this.#planClip(index, previous.position);
-      if (this.shown === shown) this.#clips.keep(clip);
+      if (isCurrent()) this.#clips.keep(clip);
     }
-    if (!next || !(await this.#lab.player.reach(next.position)) || this.shown !== shown) return;
+    if (!next || !isCurrent() || !(await lab.player.reach(next.position)) || !isCurrent()) return;
     const upcoming = await this.#planClip(index + 1, shown.position);
-    if (this.shown === shown) this.#upcoming = upcoming;
+    if (isCurrent()) this.#upcoming = upcoming;
   }
 
   /** A story still turns its pages if the planner cannot be downloaded. */
   async #planClip(index: number, from: number): Promise<PlannedClip | null> {
+    // Another run may open during the download.
+    const record = this.#lab.recording?.record;
     try {
       const { planStoryClip } = await import("./beats/plan-clip");
-      const record = this.#lab.recording?.record;
       return record ? await planStoryClip(record, this.moments, index, from) : null;
     } catch (error) {
       console.warn(error);
