@@ -1,4 +1,5 @@
-// How the page handles its host: a path prefix, failed downloads and unknown addresses.
+// How the page handles its host: a path prefix, slow or failed downloads, and unknown addresses.
+import type { Route } from "playwright-core";
 import { expect, onTestFinished } from "vitest";
 
 import { test } from "./fixtures";
@@ -39,6 +40,37 @@ test("a failed download offers a retry, also without the APIs that Safari 16 lac
   await page.getByRole("tabpanel", { name: "Data" }).getByRole("button").first().waitFor();
 
   expect(requests.filter((url) => !url.startsWith(lab.url))).toEqual([]);
+  await close();
+});
+
+const SCENARIO = { route: "#/scenario/rolling-restart", file: /availability-scenarios-.*\.js$/ };
+const BUG = { route: "#/bug/M02", file: /\/scripts-.*\.js$/ };
+const STORY = { later: "#/scenario/stale-read/sync", shown: "[data-moment=sync]" };
+const FREE_PLAY = { later: "#/lab", shown: "button[data-host=s1][aria-label*=FOLLOWING]" };
+
+test.for([
+  { ...SCENARIO, ...STORY },
+  { ...SCENARIO, ...FREE_PLAY },
+  { ...BUG, ...STORY },
+])("a slow download of $route yields to $later", async ({ route, file, later, shown }, { lab }) => {
+  const held: Route[] = [];
+  const { page, close } = await lab.open({
+    route,
+    calm: true,
+    prepare: async (page) => void (await page.route(file, (one) => void held.push(one))),
+  });
+  await expect.poll(() => held.length).toBeGreaterThan(0);
+
+  await page.evaluate((later) => (window.location.hash = later), later);
+  await page.locator(shown).waitFor();
+  const runs = await page.evaluate(() => window.zablab.lab.runs);
+
+  for (const one of held) await one.continue();
+  await page.waitForLoadState("networkidle");
+  await waitFor(page, () => window.zablab.lab.status === "ready" && !window.zablab.lab.working);
+  expect(await page.evaluate(() => window.zablab.lab.runs)).toBe(runs);
+  expect(new URL(page.url()).hash).toBe(later);
+  expect(await page.locator(shown).isVisible()).toBe(true);
   await close();
 });
 

@@ -185,7 +185,9 @@
 
   /** The bare address is that of free play. A run that the user has changed stays open. */
   function onhashchange(): void {
-    if (window.location.hash !== "#/lab" || !launcher.guide) return;
+    if (window.location.hash !== "#/lab") return;
+    lab.opener.supersede();
+    if (!launcher.guide) return;
     if (!lab.canUndo) startFreePlay(FREE_PLAY);
     else if (showsStory) launcher.closeGuide();
   }

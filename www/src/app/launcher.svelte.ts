@@ -187,7 +187,9 @@ export class Launcher {
   /** Rejects if a download fails. */
   async open(address: string): Promise<void> {
     const query = address.startsWith("#/lab/") ? /\?.*/.exec(window.location.hash) : null;
+    const visit = this.#visits;
     const opened = await openAddress(this.#lab, address + (query?.[0] ?? ""));
+    if (visit !== this.#visits) return;
     this.#address = opened ? address : null;
     window.history.replaceState(OPENED, "");
     this.#failedAddress = null;

@@ -14,12 +14,12 @@ export async function openAddress(
   address: string,
 ): Promise<Guide | boolean> {
   if (address.startsWith("#/scenario/")) {
-    const { openScenario } = await import("./open-scenario");
-    return (await openScenario(lab, address)) ?? false;
+    const module = await lab.opener.unlessSuperseded(import("./open-scenario"));
+    return (await module?.openScenario(lab, address)) ?? false;
   }
   if (address.startsWith("#/bug/")) {
-    const { openBug } = await import("../lab/bugs/scripts");
-    return openBug(lab, address);
+    const module = await lab.opener.unlessSuperseded(import("../lab/bugs/scripts"));
+    return module?.openBug(lab, address) ?? false;
   }
   return lab.opener.openLink(address);
 }

@@ -40,7 +40,7 @@ export type OpenScenario = {
 
 type Lab = LabWith<"player" | "edits" | "opener" | "select" | "refuse">;
 
-/** On failure it returns null, and `lab.problem` has the reason. */
+/** Returns null if another run is requested meanwhile, or on failure, with a `lab.problem`. */
 export const openScenario = (lab: Lab, address: string): Promise<OpenScenario | null> =>
   lab.opener.whileOpening(() => openAtStart(lab, address));
 
@@ -49,18 +49,13 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
   const id = currentId(requested);
   const name = rest.join("/");
   const scenario = findScenario(id);
-  // A story uses only the messages of the first view.
-  const opening = storyAt(address) ? await requestedOpening(id) : null;
-  const [texts, script = ""] = await Promise.all([
-    opening ? [opening.text] : scenario && loadTopicTexts(scenario.topic),
-    opening?.script ?? (scenario && scriptOf(scenario)),
-    opening ? requestMessages() : loadMessages(),
-  ]);
+  const files = await lab.opener.unlessSuperseded(loadFiles(id, storyAt(address) !== undefined));
+  if (!files) return null;
+  const { text, script = "" } = files;
   const refuse = (reason: string): null => {
     lab.refuse(reason);
     return null;
   };
-  const text = texts?.find(({ key }) => key === id);
   if (!scenario || !text) return refuse(t("scenario.unknown", { id }));
   if (hasTooManyClients(scenario))
     return refuse(t("scenario.tooManyClients", { command: commandOf(scenario) }));
@@ -107,6 +102,22 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
   const player = new MomentPlayer(lab, plan);
   if (opensSweep) await player.goTo(moments.length);
   return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
+}
+
+/** The text and the script are undefined for an unknown scenario. */
+async function loadFiles(
+  id: string,
+  isStory: boolean,
+): Promise<{ text: ScenarioText | undefined; script: string | undefined }> {
+  const scenario = findScenario(id);
+  // A story uses only the messages of the first view.
+  const opening = isStory ? await requestedOpening(id) : null;
+  const [texts, script] = await Promise.all([
+    opening ? [opening.text] : scenario && loadTopicTexts(scenario.topic),
+    opening?.script ?? (scenario && scriptOf(scenario)),
+    opening ? requestMessages() : loadMessages(),
+  ]);
+  return { text: texts?.find(({ key }) => key === id), script };
 }
 
 async function loadSource(id: string): Promise<ScenarioSource> {

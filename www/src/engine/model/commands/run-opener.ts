@@ -17,6 +17,7 @@ export class RunOpener {
   readonly #selection: SelectionState;
   readonly #commands: RunCommands;
   #pendingOpenings = 0;
+  #endWait = (): void => undefined;
 
   constructor(state: LabState) {
     this.#session = state.session;
@@ -27,7 +28,7 @@ export class RunOpener {
 
   /** Opens a script's initial state and performs `actions`, which cannot be undone. */
   open(script: string, actions: readonly string[] = []): Promise<boolean> {
-    return this.#commands.open({ script }, actions);
+    return this.#open({ script }, actions);
   }
 
   /** Opens a link (`#/lab/z1.…`), and restores `view` if it is given. */
@@ -41,7 +42,7 @@ export class RunOpener {
    * `isRoutine` are shown only when heartbeats are.
    */
   openPlayed(script: string, from = 0, isRoutine?: (frame: Frame) => boolean): Promise<boolean> {
-    return this.#commands.open({ played: script, from, isRoutine });
+    return this.#open({ played: script, from, isRoutine });
   }
 
   /**
@@ -50,7 +51,7 @@ export class RunOpener {
    */
   openOwnScript(script: string, base: string | null = null): Promise<boolean> {
     return this.whileOpening(async () => {
-      if (!(await this.#commands.open({ played: script, from: 0, own: { base } }))) return false;
+      if (!(await this.#open({ played: script, from: 0, own: { base } }))) return false;
       const position = this.#session.run.ownStory?.moments[0]?.position;
       if (position && (await reach(this.#playback, position)))
         seekPosition(this.#playback, position, 0);
@@ -70,11 +71,12 @@ export class RunOpener {
 
   /** Opens a prepared run. Its later steps are hidden until reached, and are never discarded. */
   openPrepared(link: string, from: number): Promise<boolean> {
-    return this.#commands.open({ prepared: link, from });
+    return this.#open({ prepared: link, from });
   }
 
   /** Swaps the current run and the previous one. */
   openPreviousRun(): Promise<boolean> {
+    this.supersede();
     return this.#commands.openPrevious();
   }
 
@@ -83,7 +85,22 @@ export class RunOpener {
     const { exercise } = this.#session.run;
     if (!exercise) return false;
     const { solution: prepared, position: from } = exercise;
-    return this.#commands.open({ prepared, from, answered: { ...exercise, guess } });
+    return this.#open({ prepared, from, answered: { ...exercise, guess } });
+  }
+
+  /**
+   * Waits for a download that a run needs before it can open. It resolves to null as soon as another
+   * run is requested, so that a slow download never replaces the user's later choice.
+   */
+  unlessSuperseded<T extends object>(download: Promise<T>): Promise<T | null> {
+    this.supersede();
+    const superseded = new Promise<null>((resolve) => (this.#endWait = () => resolve(null)));
+    return Promise.race([superseded, download]);
+  }
+
+  /** Gives up the run whose download `unlessSuperseded` is waiting for, if there is one. */
+  supersede(): void {
+    this.#endWait();
   }
 
   /**
@@ -144,6 +161,11 @@ export class RunOpener {
     this.#commands.setSource(script);
   }
 
+  #open(...request: Parameters<RunCommands["open"]>): Promise<boolean> {
+    this.supersede();
+    return this.#commands.open(...request);
+  }
+
   /** A link does not say where its script ends, but the undo stack has the user's own actions. */
   #beforeUserActions(): number {
     const { done, undone } = this.#commands.history.state;
@@ -154,7 +176,7 @@ export class RunOpener {
 
   async #openLink(link: string, view?: ViewState): Promise<boolean> {
     const answered = view?.answered;
-    const opened = await this.#commands.open({ zlab: link, ...(answered && { answered }) });
+    const opened = await this.#open({ zlab: link, ...(answered && { answered }) });
     const { problem } = this.#session;
     if (!opened && problem) this.#session.problem = { ...problem, kind: "link" };
     if (!opened) return false;
