@@ -1,6 +1,12 @@
 // Finds the place nearest to a piece at which a button covers nothing that the stage draws.
 import type { FlightNow } from "../../engine/model/picture/picture";
-import { centerOf, coversLine, distance, isClear } from "../../stage/ensemble/geometry";
+import {
+  centerOf,
+  coversLine,
+  distance,
+  distanceToBox,
+  isClear,
+} from "../../stage/ensemble/geometry";
 import { trackBetween } from "../../stage/ensemble/link-routes";
 import type { Scene } from "../../stage/ensemble/scene-items";
 import type { Box, Size } from "../../stage/pieces/marks";
@@ -8,17 +14,34 @@ import type { Box, Size } from "../../stage/pieces/marks";
 const GRID = 8;
 /** Also clears the halo of a focus. */
 const GAP = 12;
+/** The gap on a crowded stage. */
+const TIGHT_GAP = 2;
+/** Further from its piece, a button would seem to belong to another one. */
+const REACH = 160;
 /** A message may rest anywhere along its link, and this far from it. */
 const MESSAGE_GAP = 34;
 /** Covering an idle link is as bad as standing this much further away. */
 const LINK_COST = 70;
 
-/** Returns null if the stage is full. */
+/** Returns null if there is no room near the anchor. */
 export function freePlace(
+  anchor: Box,
+  size: Size,
+  scene: Scene,
+  flights: readonly FlightNow[],
+): Box | null {
+  return (
+    nearestPlace(anchor, size, scene, flights, GAP) ??
+    nearestPlace(anchor, size, scene, flights, TIGHT_GAP)
+  );
+}
+
+function nearestPlace(
   anchor: Box,
   size: Size,
   { layout, hosts, notes, links, arrows }: Scene,
   flights: readonly FlightNow[],
+  gap: number,
 ): Box | null {
   const obstacles = [...[...hosts, ...notes].flatMap(({ boxes }) => boxes), ...layout.reserved];
   const tracks = flights.flatMap(
@@ -30,9 +53,10 @@ export function freePlace(
 
   let best: { box: Box; cost: number } | null = null;
   for (const box of gridOf(size, layout)) {
+    if (distanceToBox(centerOf(box), anchor) > REACH) continue;
     const away = distance(centerOf(box), centerOf(anchor));
     if (best && away >= best.cost) continue;
-    if (!isClear(box, obstacles, GAP) || coversLine(box, busy) || coversLine(box, votes)) continue;
+    if (!isClear(box, obstacles, gap) || coversLine(box, busy) || coversLine(box, votes)) continue;
     const cost = away + (coversLine(box, idle) ? LINK_COST : 0);
     if (!best || cost < best.cost) best = { box, cost };
   }
