@@ -312,7 +312,10 @@ export class MomentPlayer {
       const clip = await this.#planClip(index, previous.position);
       if (isCurrent()) this.#clips.keep(clip);
     }
-    if (!next || !isCurrent() || !(await lab.player.reach(next.position)) || !isCurrent()) return;
+    if (!next || !isCurrent()) return;
+
+    const isLoaded = await lab.player.reach(next.position);
+    if (!isLoaded || !isCurrent()) return;
     const upcoming = await this.#planClip(index + 1, shown.position);
     if (isCurrent()) this.#upcoming = upcoming;
   }
