@@ -55,7 +55,7 @@ fn a_failover_has_its_phases_and_ends_with_the_situation() {
     );
 }
 
-/// `www/tests/key-moments.test.ts` checks the page against the same times.
+/// `www/tests/engine/key-moments.test.ts` checks the page against the same times.
 #[test]
 fn key_moments_are_those_of_the_page() {
     let script = include_str!("key-moments.txt");

@@ -74,7 +74,7 @@ fn replay(file: &[u8]) -> (Replay, Vec<TraceEvent>) {
 
 /// The recordings must keep opening in every later release. `race` and `revision-4` have
 /// revision 4, and the others revision 3.
-/// `www/tests/replay.test.ts` expects the same results from the WebAssembly module.
+/// `www/tests/engine/replay.test.ts` expects the same results from the WebAssembly module.
 #[test]
 fn recordings_have_their_stored_trace_hashes() {
     let mut table = String::new();

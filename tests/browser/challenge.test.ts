@@ -16,7 +16,7 @@ const SOLUTIONS = readdirSync(ROOT).flatMap((id) => {
   const moves = /^## task solved\n([^#]*)/m.exec(text)?.[1];
   return moves ? { id, moves: moves.trim().split("\n") } : [];
 });
-/** www/tests/challenge.test.ts plays all challenges, so CI plays only one in the page. */
+/** www/tests/course/challenge.test.ts plays all challenges, so CI plays only one in the page. */
 const PLAYED = thinned(SOLUTIONS, SOLUTIONS.length);
 
 /** Runs the clock until nothing is loading or playing. */

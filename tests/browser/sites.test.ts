@@ -1,4 +1,4 @@
-// Sites and faults with a duration in a browser. www/tests/sites.test.ts checks the layout.
+// Sites and faults with a duration in a browser. www/tests/stage/sites.test.ts checks the layout.
 import { expect } from "vitest";
 
 import { fastForward } from "./clock";

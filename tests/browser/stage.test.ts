@@ -1,4 +1,4 @@
-// The stage in a browser. Its layout is checked in Node (www/tests/stage.test.ts); this file confirms
+// The stage in a browser. Its layout is checked in Node (www/tests/stage); this file confirms
 // that the rendered page agrees, and that mouse, keyboard and touch work.
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";

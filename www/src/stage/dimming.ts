@@ -4,7 +4,7 @@ import { at, type Mark, type PathMark } from "./pieces/marks";
 import { disc } from "./pieces/outlines";
 import type { Subject } from "./subject";
 
-/** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/tokens.test.ts). */
+/** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/ui/tokens.test.ts). */
 export const DIMMED = { entry: 0.66, host: 0.75 };
 
 export const FRAME = { stroke: "ring", width: 2.5 };

@@ -1,5 +1,5 @@
 // Fails the published build if a `@focus` names something that its screen does not draw. The check
-// plays every story and lesson, so `cargo xtask up` leaves it to tests/declared-focus.test.ts.
+// plays every story and lesson, so `cargo xtask up` leaves it to declared-focus.test.ts.
 import { fileURLToPath } from "node:url";
 
 import { svelte } from "@sveltejs/vite-plugin-svelte";

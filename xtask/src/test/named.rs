@@ -124,7 +124,7 @@ mod tests {
             ("core/src/wire/frame.rs", "wire::frame::tests", "--lib"),
             ("sim/tests/harms.rs", "harms::", "--test *"),
             ("tests/process/overload.rs", "overload::memory", "--test process"),
-            ("www/tests/twin.test.ts", "twin", "Node"),
+            ("www/tests/stage/quorum.test.ts", "quorum", "Node"),
             ("tests/browser/door.test.ts", "door", "Browser"),
         ] {
             assert_eq!(options(file, name).as_deref(), Some(expected), "{file}");

@@ -1,0 +1,220 @@
+// The beats of a story's clips: their notation, and the player. sweeps/story-clips.test.ts plays all.
+import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+
+import { instantAt, type Timing } from "../../src/course/clips/timing";
+import { TOUR } from "../../src/course/stories/stories";
+import { findBeats } from "../../src/course/story-player/beats/find-beats";
+import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
+import { openOwnStory } from "../../src/course/story-player/own-story";
+import { plainTextOf } from "../../src/course/story-player/screens";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { Story } from "../../src/engine/model/record/story";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { openScenario } from "../../src/manual/open-scenario";
+import { openSource } from "../../src/teach/playlist/open-source";
+import { parseBeats } from "../../tools/stories/parse-beats";
+import { defined } from "../support/defined";
+import { loadCore, realPort } from "../support/real";
+import { SERVING } from "../support/scripted";
+
+beforeAll(loadCore);
+
+const parsed = (selector: string) =>
+  defined(parseBeats("m", { en: [`@beat ${selector}: It votes: 1:2.`], "zh-CN": ["@beat 甲"] })[0]);
+
+describe("a beat's line", () => {
+  test("selects messages, an effect and a view", () => {
+    expect(parsed("sent all ACK S1,S2-> 1:4 for S3 causing a.b then c.d S1 in logs")).toEqual({
+      subject: {
+        is: "messages",
+        name: "ACK",
+        from: ["S1", "S2"],
+        to: [],
+        isSent: true,
+        isAll: true,
+        zxid: "1:4",
+        candidate: "S3",
+        causing: "a.b",
+      },
+      then: { is: "event", name: "c.d", hosts: ["S1"] },
+      view: "logs",
+      caption: { en: "It votes: 1:2.", "zh-CN": "甲" },
+      terms: ["vote"],
+    });
+  });
+
+  test("distinguishes a request from the action of the same name by its arrow", () => {
+    expect(["connect", "connect ->"].map((line) => parsed(line).subject.is)).toEqual([
+      "event",
+      "messages",
+    ]);
+  });
+
+  test.each(["ACK", "crash in tree", "crash then ACK", "ACK s1->s2"])("cannot be `%s`", (line) => {
+    expect(() => parsed(line)).toThrow(`invalid beat "@beat ${line}`);
+  });
+
+  test("needs a translation", () => {
+    expect(() => parseBeats("m", { en: ["@beat crash: Down."], "zh-CN": [] })).toThrow(
+      '"m" has 1 beats in en.md, but not in zh-CN.md',
+    );
+  });
+});
+
+test("the cursor does not go back when rounding reaches the end of a segment", () => {
+  const story = new Story();
+  for (const at_us of [0, 7_000, 13_000]) story.append(at_us, true);
+  const segments = [1, 2].map((position) => ({
+    position,
+    travel: 3,
+    pause: 0,
+    skipsFrom_us: null,
+  }));
+  const clip: Timing = { from: 0, to: 2, segments };
+  const lastInstant = defined(instantAt(clip, story, 6 - 4 * Number.EPSILON));
+  expect(story.of(lastInstant)).toBeCloseTo(story.at(2));
+});
+
+describe("a story's player", () => {
+  let frames: ((ms: number) => void)[] = [];
+  let clock_ms = 0;
+
+  beforeEach(() => {
+    frames = [];
+    vi.stubGlobal("requestAnimationFrame", (draw: (ms: number) => void) => frames.push(draw));
+    vi.stubGlobal("cancelAnimationFrame", () => (frames = []));
+  });
+  afterEach(() => vi.unstubAllGlobals());
+
+  async function pass(ms: number) {
+    for (let passed = 0; passed < ms; passed += 50) {
+      clock_ms += 50;
+      for (const draw of frames.splice(0)) draw(clock_ms);
+      await Promise.resolve();
+    }
+  }
+
+  async function openAt(mark: string) {
+    const lab = new Lab(realPort());
+    const { player } = defined(await openScenario(lab, `#/scenario/${TOUR}/${mark}`));
+    const caption = () => plainTextOf(player.beat?.caption() ?? []);
+    async function start() {
+      void player.next();
+      await expect.poll(() => player.isWatching).toBe(true);
+    }
+    return { lab, player, caption, start };
+  }
+
+  test("shows the beats first, and the text at the end, where it stays", async () => {
+    const { lab, player, caption, start } = await openAt("acknowledged");
+    await start();
+    expect([player.shown, caption()]).toEqual([
+      undefined,
+      "S1's ACK makes a quorum. S3 commits 1:3.",
+    ]);
+    await pass(30_000);
+    expect([player.shown?.text.key, player.target, lab.playing]).toEqual([
+      "committed",
+      null,
+      false,
+    ]);
+  });
+
+  test("keeps a clip's end while a message is selected", async () => {
+    const { lab, player, start } = await openAt("sessions");
+    await start();
+    await pass(1_500);
+    lab.player.wait("message", true);
+    const { now } = player;
+    await pass(1_000);
+    expect([player.isWatching, player.now]).toEqual([true, now]);
+    lab.player.wait("message", false);
+    await pass(30_000);
+    expect(player.shown?.text.key).toBe("proposed");
+  });
+
+  test("leaves a clip at once with Next and with Back", async () => {
+    const { player, start } = await openAt("sessions");
+    await start();
+    await player.next();
+    expect(player.shown?.text.key).toBe("proposed");
+    await start();
+    await pass(4_500);
+    await player.back();
+    expect(player.shown?.text.key).toBe("proposed");
+  });
+
+  test("replays a clip, and pauses at any of its beats", async () => {
+    const { lab, player, caption, start } = await openAt("sessions");
+    await start();
+    await pass(30_000);
+    player.showBeat(1);
+    await pass(1_000);
+    expect([caption(), lab.playing]).toEqual(["S1 forwards it. The leader logs it as 1:3.", false]);
+    player.replay();
+    expect([player.beatIndex, lab.playing]).toEqual([0, true]);
+    await pass(30_000);
+    expect(player.shown?.text.key).toBe("proposed");
+  });
+
+  test("with reduced motion, steps through the beats as stills", async () => {
+    const { lab, player, start } = await openAt("sessions");
+    await start();
+    await player.next();
+    lab.player.configure({ reducedMotion: true });
+    player.replay();
+    const stills = [];
+    while (player.showsStills) {
+      stills.push([player.beatIndex, lab.playing]);
+      await player.next();
+    }
+    expect(stills).toEqual([0, 1, 2].map((index) => [index, false]));
+    expect(player.shown?.text.key).toBe("proposed");
+  });
+
+  test("gives the playback back to the lab", async () => {
+    const { lab, player, start } = await openAt("sessions");
+    await start();
+    await pass(30_000);
+    const { position } = lab;
+    lab.player.play();
+    await pass(2_000);
+    expect([player.isWatching, lab.position > position]).toEqual([false, true]);
+  });
+
+  test("gives a user's story the beats of its fault and its election", async () => {
+    const lab = new Lab(realPort());
+    const lines = ["# Before", "mark before", "crash 3", "run for 2s", "# After", "mark after"];
+    await openSource(lab, [SCRIPT_HEADER, ...SERVING, "", ...lines, ""].join("\n"));
+    const { player } = defined(await openOwnStory(lab));
+    await player.goTo(player.moments.length - 2);
+    void player.next();
+    await expect.poll(() => player.isWatching).toBe(true);
+    const captions = defined(player.clip).beats.map(({ caption }) => plainTextOf(caption()));
+    expect(captions[0]).toMatch(/S3/);
+    expect(captions.join()).toContain("S2 is elected leader");
+  });
+
+  test.each([
+    ["sessions", "create"],
+    ["pending", "crash"],
+    ["returned", "partition"],
+    ["stepped-down", "heal"],
+    ["proposed", undefined],
+    ["partitioned", undefined],
+  ])("offers at %s the action %s", async (mark, keyword) => {
+    const { lab, player } = await openAt(mark);
+    const { moments, index } = player;
+    await lab.player.reach(defined(moments[index + 1]).position);
+    const { record } = defined(lab.recording);
+    const { offer } = defined(await planStoryClip(record, moments, index + 1, lab.position));
+    expect(offer?.details.keyword).toBe(keyword);
+  });
+
+  test("refuses a beat that selects nothing", async () => {
+    const { lab } = await openAt("elected");
+    const whole = { record: defined(lab.recording).record, after: 0, to: lab.position };
+    const beat = { ...parsed("TRUNC ->"), caption: { en: [], "zh-CN": [] } };
+    expect(() => findBeats(whole, [beat])).toThrow("beat 1 selects nothing");
+  });
+});

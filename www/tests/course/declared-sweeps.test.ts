@@ -1,0 +1,148 @@
+// The sweeps that lessons and stories name with `@try`.
+import { beforeAll, expect, test } from "vitest";
+
+import { LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
+import { linkBeforeFault } from "../../src/course/lesson/link-before-fault";
+import { sectionOf } from "../../src/course/lesson/parse-text";
+import type { Step } from "../../src/course/lesson/steps";
+import { withSweepLast } from "../../src/course/lesson/sweep-last";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { type DeclaredTopic, parseTopic } from "../../src/engine/model/reruns/parse-topic";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
+import { Sweep } from "../../src/engine/model/reruns/sweep.svelte";
+import type { SweepResult } from "../../src/engine/types";
+import { sceneOf, valueText, wordBands } from "../../src/lab/what-if/wording";
+import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
+import { SCENARIOS } from "../../src/manual/scenarios";
+import { scriptOf } from "../../src/manual/scripts";
+import { defined } from "../support/defined";
+import { loadCore, realPort } from "../support/real";
+
+type Declared = { name: string; script: string; topic: DeclaredTopic };
+
+const NO_WRITE = /does not exist.*C1 gets CONNECTIONLOSS/;
+const WRITE_WITH_ERROR = /exists.*C1 gets CONNECTIONLOSS/;
+const WRITE_WITH_OK = /exists.*C1 gets OK/;
+const THREE_OUTCOMES = [NO_WRITE, WRITE_WITH_ERROR, WRITE_WITH_OK];
+
+/** What each band with an outcome must say. A band of values begins with their range. */
+const CLAIMS: Record<string, RegExp[]> = {
+  "sessions/every-timeout": [/^4 s–10 s.*C1 loses its session/, /^13.297 s–40 s.*No client/],
+  "majority/every-size": [/^\d–4, 10–10 s/, /^5–7, 0–0 s/],
+  "two-leaders/every-timeout": [/^1–5, 2–10 s.*election/, /^6–10, 11–11 s.*leader stays/],
+  "uncommitted/every-moment": THREE_OUTCOMES,
+  "commit-messages-lost moment": THREE_OUTCOMES,
+  "crash-before-proposal moment": THREE_OUTCOMES,
+  "disconnect-or-expiry session-timeout": [/^4 s–5 s.*C1 loses/, /^5.361 s–10 s.*No client/],
+  "gc-pause sync-limit": [/^1–6.*election/, /^7–10.*leader stays/],
+  "leader-crashes moment": THREE_OUTCOMES,
+  "pause-expires-sessions session-timeout": [/^4 s–8 s.*C1 and C2/, /^9.287 s–20 s.*No client/],
+  "one-way-partition sync-limit": [/^1–5.*CONNECTIONLOSS/, /^6–10.*gets OK/],
+  "reply-lost moment": [/^No write/, /^C1's write takes effect twice/],
+  "rolling-restart-too-fast servers": [/^2–2.*unable to commit/, /^3–4, 2–2 s/, /^5–7, 0–0 s/],
+  "split-brain duration": [/–8 s,.*takes effect.*OK/, /^10 s–.*10–10 s.*no effect/],
+  "sync-never-finishes init-limit": [/^2–16.*unable to commit/, /^17–20.*recovers/],
+  "uncommitted-write-discarded duration": [/a exists/, /a does not exist/],
+  "uncommitted-write-survives moment": THREE_OUTCOMES,
+  "wiped-disk-loses-write moment": [NO_WRITE, /is lost, although C1 got OK/],
+};
+
+const DECLARED = [...(await lessonSweeps()), ...(await storySweeps())];
+
+beforeAll(loadCore);
+
+async function lessonSweeps(): Promise<Declared[]> {
+  const found: Declared[] = [];
+  for (const id of LESSONS) {
+    const { steps, texts, runs } = await loadLesson(id);
+    for (const { name, run } of steps) {
+      const topic = sectionOf(texts.en, name)?.sweep;
+      if (topic)
+        found.push({ name: `${id}/${name}`, script: defined(runs.get(run)).script, topic });
+    }
+  }
+  return found;
+}
+
+async function storySweeps(): Promise<Declared[]> {
+  const found: Declared[] = [];
+  for (const scenario of SCENARIOS) {
+    const text = (await loadTopicTexts(scenario.topic)).find(({ key }) => key === scenario.id);
+    const topic = text?.sweep;
+    if (!topic) continue;
+    const name = `${scenario.id} ${topic.value ?? "moment"}`;
+    found.push({ name, script: await scriptOf(scenario), topic });
+  }
+  return found;
+}
+
+/** A band of values reads "1–5, 2–10 s: OUTCOME", with its measurements in whole seconds. */
+function describeBands(lab: Lab, result: SweepResult): string[] {
+  const seconds = (point: number): number =>
+    Math.round((result.points[point]?.measure_us ?? Infinity) / 1e6);
+  const bands = wordBands(sceneOf(lab), result).filter(({ tone }) => tone !== "unknown");
+  return bands.map(({ first, last, lines }) => {
+    const outcome = lines.join(". ");
+    if (!result.unit) return outcome;
+    const range = `${valueText(result, first)}–${valueText(result, last)}`;
+    return `${range}, ${seconds(first)}–${seconds(last)} s: ${outcome}`;
+  });
+}
+
+test("each sweep has its claims", () => {
+  expect(DECLARED.map(({ name }) => name).sort()).toEqual(Object.keys(CLAIMS).sort());
+});
+
+test.each(DECLARED)("$name shows what its text claims", async ({ name, script, topic }) => {
+  const lab = new Lab(realPort());
+  await lab.opener.openPlayed(script, 0);
+  await lab.player.reach(lab.preparedSteps);
+  const sweep = new Sweep(lab, { isTrack: true });
+  await sweep.open({ ...topic, end: lab.preparedSteps });
+
+  expect([sweep.status, sweep.error]).toEqual(["done", null]);
+  if (topic.fault) expect(sweep.fault?.action).toContain(topic.fault);
+  const claims = CLAIMS[name]?.map((claim): unknown => expect.stringMatching(claim));
+  const result = defined(sweep.result);
+  expect(describeBands(lab, result)).toEqual(claims);
+  const borders = result.unit === "us" ? result.bands.slice(1) : [];
+  expect(borders.filter(({ first }) => !result.points[first]?.is_edge)).toEqual([]);
+  lab.dispose();
+});
+
+test.each(LESSONS)("in the course, %s has no step between a sweep and its end", async (id) => {
+  const content = await loadLesson(id);
+  const isSweep = ({ name }: Step): boolean => Boolean(sectionOf(content.texts.en, name)?.sweep);
+  const { steps } = withSweepLast(content);
+  expect(steps.filter((step) => !isSweep(step))).toEqual(
+    content.steps.filter((one) => !isSweep(one)),
+  );
+  if (steps.some(isSweep)) expect(steps.findIndex(isSweep)).toBe(steps.length - 2);
+});
+
+test("a lesson opens a run in the lab just before its fault", async () => {
+  const { link } = defined((await loadLesson("uncommitted")).runs.get("moments"));
+  const lab = new Lab(realPort());
+  await lab.opener.openLink(await linkBeforeFault(link, spareCore(realPort())));
+  expect(lab.stepPicture?.servers[2]?.up?.role).toBe("Leading");
+
+  await lab.player.reach(lab.position + 1);
+  lab.player.seekPosition(lab.position + 1);
+  expect(lab.stepPicture?.servers[2]?.up).toBeNull();
+  lab.dispose();
+});
+
+test("a directive names a value, a measure and a fault", () => {
+  expect(parseTopic("delay latency of delay 1->2")).toEqual({
+    value: "delay",
+    measure: "latency",
+    fault: "delay 1->2",
+  });
+});
+
+test.each(["", "moment", "moment outage of crash 3", "syncLimit", "servers of"])(
+  '"@try %s" is invalid',
+  (text) => {
+    expect(() => parseTopic(text)).toThrow(`invalid "@try ${text}"`);
+  },
+);

@@ -1,0 +1,139 @@
+// Comparing two runs: one time axis, one moment, the first difference, and the outcomes.
+import { beforeAll, expect, test } from "vitest";
+
+import { choosePair } from "../../src/stage/diagram/branch-pair";
+import { outcomeRows } from "../../src/stage/diagram/outcome-rows";
+import type { Lane } from "../../src/engine/model/api";
+import { Comparison, onlyIn } from "../../src/engine/model/reruns/comparison";
+import { Continuation } from "../../src/engine/model/reruns/continuation";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { outcomeOf, pairZnodes, writesOf } from "../../src/engine/model/record/run-outcome";
+import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
+import { nearestSending } from "../../src/engine/model/diagram/diagram-span";
+import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
+import { defined } from "../support/defined";
+import { loadCore, realPort } from "../support/real";
+
+beforeAll(loadCore);
+
+const timeOf = (record: BranchRecord, position: number): number =>
+  record.frame(position)?.at_us ?? Infinity;
+
+/** C1 creates /a on the first branch. On the second, the leader fails while it proposes the write. */
+async function forked(fault: string): Promise<{ lab: Lab; other: Continuation; fork: number }> {
+  const lab = new Lab(realPort());
+  await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
+  await lab.player.runUntilQuiet();
+  await lab.edits.act('c1: create /a "x"');
+  await lab.player.advanceBy(100);
+  const request = defined(
+    defined(lab.recording).record.lives.findLast(({ flight }) => flight.kind === "REQUEST"),
+  );
+  lab.player.seekPosition(request.sent);
+  await lab.edits.act(fault);
+  await lab.player.advanceBy(30_000);
+  const { record, fork } = defined(await lab.queries.loadBranch(0));
+  const other = new Continuation(0, record, async () => {
+    const core = spareCore(realPort());
+    await core.ask({ do: "open", link: defined(await lab.queries.exportAs("zlab")).text });
+    return core;
+  });
+  return { lab, other, fork };
+}
+
+test("a branch is continued exactly as the lab would continue it", async () => {
+  const { lab, other } = await forked("pause 3");
+  const until_us = defined(lab.picture).at_us;
+  expect(other.until_us).toBeLessThan(until_us);
+  await other.reach(until_us);
+  await lab.edits.switchBranch(0);
+  await lab.player.reach(other.record.length);
+  const { record } = defined(lab.recording);
+  const frames = (of: BranchRecord) =>
+    Array.from({ length: other.record.length }, (_, position) => of.frame(position));
+  expect(frames(other.record)).toEqual(frames(record));
+  expect(timeOf(record, other.record.length)).toBeGreaterThan(until_us);
+});
+
+test("both runs are at the cursor's time wherever it is, or where the shorter run ends", async () => {
+  const { lab, other, fork } = await forked("pause 3");
+  const { record, story } = defined(lab.recording);
+  const short = new Comparison([record, other.record], fork).momentAt(lab.cursor, other.until_us);
+  expect(short).toMatchObject({ at_us: other.until_us, isCutShort: true });
+  expect(timeOf(record, short.positions[0])).toBeLessThanOrEqual(short.at_us);
+
+  await other.reach(story.lastTime);
+  const comparison = new Comparison([record, other.record], fork);
+  let previous = 0;
+  for (let time = 0; time < lab.duration; time += 70) {
+    const cursor = story.place(time);
+    const moment = comparison.momentAt(cursor);
+    expect(moment.at_us).toBe(story.time(cursor));
+    comparison.records.forEach((run, side) => {
+      const position = defined(moment.positions[side]);
+      expect(timeOf(run, position)).toBeLessThanOrEqual(moment.at_us);
+      expect(timeOf(run, position + 1)).toBeGreaterThanOrEqual(moment.at_us);
+      // The state in a lane's head is never one that its line reaches only later.
+      expect(defined(comparison.times[side]).at(position)).toBeLessThanOrEqual(moment.story + 1e-6);
+    });
+    expect(moment.story).toBeGreaterThanOrEqual(previous - 1e-6);
+    previous = moment.story;
+  }
+  for (const { position, at_us } of other.record.momentsBetween(fork, Infinity, false)) {
+    const moment = comparison.momentAt(comparison.placeOfOther(position));
+    expect(moment.at_us).toBe(at_us);
+  }
+
+  // While the followers wait for the paused leader, the first branch has no messages to show.
+  const end = comparison.times[0].at(lab.position);
+  const window = { from: end - 500, to: end, seen: end };
+  const last = other.record.lives.findLast(({ flight }) => !flight.quiet);
+  expect(nearestSending(other.record, comparison.times[1], window, false)).toBe(last?.sent);
+  expect(
+    nearestSending(other.record, comparison.times[1], { ...window, from: 0 }, false),
+  ).toBeNull();
+});
+
+test("the outcomes name the leader, the surviving writes and the outage", async () => {
+  const { lab, other, fork } = await forked("crash 3");
+  const { record, story } = defined(lab.recording);
+  await other.reach(story.lastTime);
+  const comparison = new Comparison([record, other.record], fork);
+  const { positions, at_us } = comparison.momentAt(lab.cursor);
+  const outcomes = comparison.records.map((run, side) =>
+    outcomeOf(run, writesOf(run), defined(positions[side]), at_us),
+  );
+  const znodes = pairZnodes(defined(outcomes[0]).tree, defined(outcomes[1]).tree);
+  expect(outcomeRows(outcomes, znodes, { isPaxos: false, hasBug: false })).toMatchObject([
+    { name: "Leader", differs: true, cells: [{ text: "S2, epoch 2" }, { text: "S3, epoch 1" }] },
+    {
+      name: "Surviving writes",
+      cells: [
+        { text: "no /a", note: "0 of 1 write acknowledged" },
+        { text: '/a = "x"', note: "1 of 1 write acknowledged" },
+      ],
+    },
+    { name: "Outage", cells: [{ text: expect.stringMatching(/^0\.\d\d s$/) }, { text: "None" }] },
+  ]);
+  const [outage] = lab.outages;
+  expect(outcomes[0]?.outage.total_us).toBe(defined(outage).to.at_us - defined(outage).from.at_us);
+  expect(comparison.differences.map((first) => first?.narration)).toMatchObject([
+    [{ host: "s3" }],
+    [{ key: expect.stringMatching(/^propos/), host: "s3" }],
+  ]);
+  expect(onlyIn(record, record, 0, false)).toBeNull();
+});
+
+test("the compared pair is kept while it contains the current branch", () => {
+  const lane = (id: number, parent: number | null, current = false) =>
+    ({
+      id,
+      current,
+      parent: parent === null ? null : { branch: parent, position: 1, story: 1 },
+    }) as Lane;
+  expect(choosePair([lane(0, null), lane(1, 0, true)], [0, 1])).toEqual([0, 1]);
+  expect(choosePair([lane(0, null, true), lane(1, 0), lane(2, 0)], [1, 2])).toEqual([0, 2]);
+  expect(choosePair([lane(0, null, true), lane(1, 0), lane(2, 0)], [0, 1])).toEqual([0, 1]);
+  expect(choosePair([lane(0, null), lane(1, 0), lane(2, 1, true)], [0, 1])).toEqual([1, 2]);
+});

@@ -1,0 +1,160 @@
+// The sentences of the narration, and the choice of a step's caption.
+// scenarios.test.ts applies the same style rules to every scenario.
+import { readFile } from "node:fs/promises";
+import { describe, expect, test } from "vitest";
+
+import {
+  type ClientFrame,
+  type MessageFrame,
+  type SentenceKey,
+  SENTENCES,
+} from "../../src/engine/types";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { captionFor, type Scene, sentencesFor } from "../../src/i18n/caption";
+import { captionItem } from "../../src/i18n/caption-priority";
+import { LANGUAGES } from "../../src/i18n/language";
+import messages from "../../../messages/en/narration.json";
+import { setLanguage } from "../../src/i18n/t.svelte";
+import { styleDefects } from "../support/captions";
+import { item } from "../support/frames";
+import { playedFrames } from "../support/real";
+
+const client = { host: "c1", name: "alice", session: "0x1f" } as ClientFrame;
+const EMPTY: Scene = { servers: [], clients: [], flights: [] };
+const HOSTS = ["S", "C"];
+
+/** An argument of each kind. */
+const EXAMPLES = {
+  hosts: { hosts: ["s2"] },
+  zxid: { zxid: { epoch: 1, counter: 2 } },
+  op: { op: { code: 1, path: "/a" } },
+  epoch: { number: 1 },
+  text: { text: "X" },
+  session: { session: "0x1f" },
+  message: { message: "12a.7" },
+  ballot: { ballot: { round: 1, proposer: 2 } },
+  error: { error: -110 },
+  cause: { cause: { code: "ClientAhead", text: "" } },
+};
+
+test("every message of the narration belongs to a sentence", () => {
+  const keys = Object.keys(messages).flatMap((key) => /^step\.(.+)/.exec(key)?.[1] ?? []);
+  expect(keys.filter((key) => !(key in SENTENCES))).toEqual([]);
+});
+
+/** These sentences state a harm, a rule or a limit, and so need no actor. */
+const STATES_A_RULE = /^(ending|quorum)\.|^cause\.(init|sync)Limit$/;
+
+describe.each(LANGUAGES)("in %s", (language) => {
+  test("every sentence is short, begins with the actor, and uses only its arguments", async () => {
+    await setLanguage(language);
+    const defects = Object.entries(SENTENCES).flatMap(([key, [, kinds]]) => {
+      const entries = Object.entries<keyof typeof EXAMPLES | "number">(kinds);
+      // The numbers select each plural form.
+      return [0, 1, 2].flatMap((number) => {
+        const examples = { ...EXAMPLES, number: { number } };
+        const args = Object.fromEntries(entries.map(([name, kind]) => [name, examples[kind]]));
+        const { text } = captionFor(EMPTY, [item(key as SentenceKey, "s1", { args })]);
+        const found = styleDefects(text, language, HOSTS);
+        return STATES_A_RULE.test(key) ? found.filter((it) => !it.startsWith("no actor")) : found;
+      });
+    });
+    expect([...new Set(defects)]).toEqual([]);
+  });
+
+  test.each(["leader-election", "write-path"])("the captions of %s are as recorded", async (id) => {
+    await setLanguage(language);
+    const script = new URL(`../../../lessons/course/${id}/script.txt`, import.meta.url);
+    const frames = await playedFrames(await readFile(script, "utf8"));
+    const captions = frames
+      .filter(({ noise, narration }) => !noise && narration.length > 0)
+      .map(({ narration }) => captionFor(EMPTY, narration).text);
+    await expect(`${captions.join("\n")}\n`).toMatchFileSnapshot(
+      `../fixtures/captions/${id}.${language}.txt`,
+    );
+  });
+});
+
+describe("a step", () => {
+  const leader = { hosts: ["s2"] };
+  const switched = item("vote.adopted.Sid", "s1", {
+    args: { leader, ownLeader: { hosts: ["s1"] } },
+    is_caption: true,
+  });
+  const quorum = item("votes.quorum", "s1", {
+    args: { leader, have: { number: 2 }, all: { number: 3 } },
+  });
+
+  test("has the simulator's most important item marked", async () => {
+    const frames = await playedFrames(`${SCRIPT_HEADER}\ngiven servers 3\nstart all\nadvance 1s`);
+    for (const { narration } of frames.filter((frame) => frame.narration.length > 0)) {
+      const highest = Math.max(...narration.map(({ importance }) => importance));
+      expect(captionItem(narration)).toBe(narration.findLast((it) => it.importance === highest));
+    }
+    expect(frames.some(({ narration }) => narration.some((it) => it.is_caption))).toBe(true);
+  });
+
+  test("has the marked item as the caption, and lists each sentence once", async () => {
+    await setLanguage("en");
+    expect(captionFor(EMPTY, [switched, quorum])).toMatchObject({
+      text: "S1 switches its vote to S2: same epoch and zxid as S1, higher id.",
+      hosts: ["s1", "s2"],
+      message: null,
+    });
+    expect(sentencesFor(EMPTY, [switched, quorum, quorum]).map(({ text }) => text)).toEqual([
+      "S1 switches its vote to S2: same epoch and zxid as S1, higher id.",
+      "S1 sees a quorum for S2 (2 of 3 votes).",
+    ]);
+    expect(captionFor(EMPTY, []).text).toBe("");
+  });
+
+  test("names a message by its kind, zxid and direction", async () => {
+    await setLanguage("en");
+    const flight = {
+      id: "12a.7",
+      kind: "PROPOSAL",
+      zxid: { epoch: 1, counter: 2 },
+      from: "s3",
+      to: "s1",
+    } as MessageFrame;
+    const scene = { ...EMPTY, flights: [{ flight }] as Scene["flights"] };
+    expect(
+      captionFor(scene, [item("message.held", "s3", { args: { message: EXAMPLES.message } })]),
+    ).toMatchObject({
+      text: "The network holds PROPOSAL 1:2 S3→S1 until it is released.",
+      hosts: ["s3", "s1"],
+      message: "12a.7",
+    });
+  });
+
+  test("abbreviates the prefix of a recipe's znode", async () => {
+    await setLanguage("en");
+    const op = { op: { code: 2, path: "/line/_c_0000000100000001-lock-0000000000" } };
+    expect(captionFor(EMPTY, [item("client.asks", "c1", { args: { op } })]).text).toBe(
+      "C1 calls delete /line/…lock-0000000000.",
+    );
+  });
+
+  test("names a session by its client", async () => {
+    await setLanguage("en");
+    const expired = [item("expiry.started", "s4", { args: { client: EXAMPLES.session } })];
+    expect(captionFor({ ...EMPTY, clients: [client] }, expired).text).toMatch(
+      /^S4 starts closing ALICE's session/,
+    );
+    expect(captionFor(EMPTY, expired).text).toMatch(/^S4 starts closing a client's session/);
+  });
+});
+
+test("a power failure is captioned as one, and a candidate counts the votes for itself", async () => {
+  await setLanguage("en");
+  const frames = await playedFrames(
+    "zablab script 2\nstart all\nrun for 1s\npower-off 1\nlose-sectors 2 1",
+  );
+  for (const { narration } of frames.slice(-2))
+    expect(captionFor(EMPTY, narration).text).toMatch(/^S[12] loses power/);
+  const texts = frames
+    .flatMap(({ narration }) => sentencesFor(EMPTY, narration))
+    .map(({ text }) => text);
+  expect(texts).toContain("S3 sees a quorum for itself (2 of 3 votes).");
+  expect(texts.filter((text) => /^(S\d) sees .*\1/.test(text))).toEqual([]);
+});

@@ -1,0 +1,24 @@
+// Every scenario of 56064f86 keeps its address, and every story the addresses of its moments.
+import { readFileSync } from "node:fs";
+
+import { expect, test } from "vitest";
+
+import { storyAt } from "../../src/course/stories/stories";
+import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
+import { findScenario } from "../../src/manual/scenarios";
+
+const RELEASED = readFileSync(
+  new URL("../../../tests/released/56064f86/scenarios.txt", import.meta.url),
+  "utf8",
+);
+
+test("the released scenarios and their moments still exist", async () => {
+  const texts = await loadScenarioTexts();
+  for (const [id = "", ...moments] of RELEASED.trim()
+    .split("\n")
+    .map((line) => line.split(" "))) {
+    expect(findScenario(id)?.id).toBe(id);
+    expect(texts.find(({ key }) => key === id)?.marks, id).toEqual(expect.arrayContaining(moments));
+    if (moments.length > 1) expect(storyAt(`#/scenario/${id}/${moments[1]}`)).toBe(id);
+  }
+});

@@ -1,0 +1,124 @@
+// The pair of quorums of a run, and the exercise with movable sets.
+import { expect, test } from "vitest";
+
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { canSeparate, MAJORITIES, outcomeOf, resize } from "../../src/stage/quorum/exercise";
+import {
+  hasQuorumPair,
+  isPaxosRun,
+  pairAt,
+  paxosAt,
+} from "../../src/stage/quorum/find-overlapping-quorums";
+import { runFigure } from "../../src/stage/quorum/run-figure";
+import { played, type Played, playedFile } from "../support/played";
+
+/** The figure at a step, as text. By default that is the last step. */
+function describe(run: Played, position = run.pictures.length - 1): string[] {
+  const stepPicture = run.pictures[position] ?? null;
+  const pair = pairAt(run, position, isPaxosRun({ stepPicture }));
+  if (!pair || !stepPicture) return [];
+  const { figure, descriptions, verdict } = runFigure(
+    pair,
+    stepPicture.servers,
+    paxosAt(run, position).accepted,
+  );
+  return [
+    ...figure.bands.map(
+      ({ label, start }, index) => `${label}: ${descriptions[index]} from ${start}`,
+    ),
+    figure.members.map(({ key, holding }) => `${key} ${holding}`).join(", "),
+    verdict,
+  ];
+}
+
+test("the pair appears at the first election after a committed write", async () => {
+  const run = await playedFile("scenarios/availability/five-servers-two-crash");
+  const first = run.pictures.findIndex((stepPicture, position) =>
+    hasQuorumPair({ ...run, stepPicture, position }),
+  );
+  expect(first).toBe(run.pictures.findLastIndex(({ frame }) => frame.mark === "elected"));
+  expect(describe(run, first)).toMatchInlineSnapshot(`
+    [
+      "ACKs counted for 1:3: S5, S3, and S4 from 0",
+      "voted for S4: S3, S4, and S2 from 1",
+      "s5 stored, s3 stored, s4 stored, s2 stored, s1 stored",
+      "S3 and S4 are in both sets, and S4 was elected with 1:3 in its log.",
+    ]
+  `);
+});
+
+test("if half were a quorum, the sets could be disjoint", async () => {
+  const run = await played(`${SCRIPT_HEADER}
+given servers 4
+given bug M30
+start all
+run until leads(4) and all(s in all: serving(s)) within 20s
+c: connect 4 timeout 30s
+run until state(c) == CONNECTED within 5s
+partition 1,2 from 3,4
+c: create /a "1"
+run until successes(c) == 1 within 5s
+run until role(2) == LEADING within 30s
+`);
+  expect(describe(run)).toMatchInlineSnapshot(`
+    [
+      "ACKs counted for 1:2: S3 and S4 from 0",
+      "voted for S2: S1 and S2 from 2",
+      "s3 stored, s4 stored, s1 none, s2 missing",
+      "No server is in both sets, and S2 was elected without committed write 1:2.",
+    ]
+  `);
+});
+
+test("an overlap does not help if its server has lost its disk", async () => {
+  expect(describe(await playedFile("scenarios/storage/wiped-disk-loses-write")))
+    .toMatchInlineSnapshot(`
+      [
+        "ACKs counted for 1:5: S3 and S1 from 0",
+        "voted for S2: S1 and S2 from 1",
+        "s3 none, s1 none, s2 missing",
+        "S1 is in both sets, yet S2 was elected without committed write 1:5.",
+      ]
+    `);
+});
+
+test("in Paxos, the sets accepted the chosen value and promised a later ballot", async () => {
+  const run = await playedFile("course/paxos/script");
+  expect(
+    describe(
+      run,
+      run.pictures.findIndex(({ frame }) => frame.chosen),
+    ),
+  ).toEqual([]);
+  expect(describe(run)).toMatchInlineSnapshot(`
+    [
+      "accepted Y: A2 and A3 from 0",
+      "promised number 4: A3 and A1 from 1",
+      "s2 stored, s3 stored, s1 stored",
+      "A3 is in both sets: it accepted Y before it promised number 4.",
+    ]
+  `);
+});
+
+test.each([...MAJORITIES])(
+  "the exercise agrees with the core that %i servers need %i",
+  async (total, size) => {
+    const { pictures } = await played(`${SCRIPT_HEADER}\ngiven servers ${total}\n`);
+    expect(pictures[0]?.ensemble?.quorum).toBe(size);
+  },
+);
+
+test("the exercise calls it impossible exactly if no position loses the write", () => {
+  for (const total of MAJORITIES.keys()) {
+    for (let size = 1; size <= total; size += 1) {
+      const apart = resize({ total, size, starts: [0, total] }, total, size);
+      expect(outcomeOf(apart, "zab").isLost, `${size} of ${total}`).toBe(canSeparate(apart));
+    }
+  }
+});
+
+test("the exercise crowns the newest log, then the highest id", () => {
+  const crowned = (size: number, starts: [number, number]): number | undefined =>
+    outcomeOf({ total: 5, size, starts }, "zab").figure.crown;
+  expect([crowned(3, [0, 2]), crowned(3, [0, 1]), crowned(2, [0, 3])]).toEqual([2, 2, 4]);
+});

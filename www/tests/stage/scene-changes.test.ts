@@ -1,0 +1,109 @@
+// The parts of the stage that react to a step, and the hosts that slide to a partition.
+import { readFile } from "node:fs/promises";
+import { beforeAll, expect, test } from "vitest";
+
+import type { LogEntry } from "../../src/engine/types";
+import { WorkerClient } from "../../src/engine/worker-client";
+import { buildScene } from "../../src/stage/ensemble/scene";
+import { partsOf, reactionsBetween, slidesBetween } from "../../src/stage/ensemble/scene-changes";
+import type { Scene } from "../../src/stage/ensemble/scene-items";
+import { isGroup, isText } from "../../src/stage/pieces/marks";
+import { defined } from "../support/defined";
+import { momentAt, playFrames, recordOf } from "../support/moments";
+import { loadCore, realPort } from "../support/real";
+import { STAGES } from "../support/stage-defects";
+
+/** The scenes of a run with a partition, an election, writes and a discarded entry. */
+let steps: [Scene, Scene][];
+
+beforeAll(async () => {
+  await loadCore();
+  const ignore = (): void => undefined;
+  const client = new WorkerClient(realPort(), {
+    loading: ignore,
+    ready: ignore,
+    failed: expect.fail,
+  });
+  const file = new URL("../../../lessons/scenarios/availability/split-brain.txt", import.meta.url);
+  const frames = await playFrames(client, await readFile(file, "utf8"));
+  const record = recordOf(frames);
+  const scenes = frames
+    .map(({ position }) => {
+      const { picture, path } = momentAt(record, position);
+      return buildScene(picture, { ...STAGES["1280x720"], arrangement: "line-up", path });
+    })
+    .filter((scene) => scene !== null);
+  steps = scenes.slice(1).map((scene, index) => [defined(scenes[index]), scene]);
+}, 60_000);
+
+const logOf = ({ servers }: Scene, sid: number): LogEntry[] =>
+  defined(servers.find((server) => server.sid === sid)).log;
+
+test("each kind of result reacts, and is a part of the new scene", () => {
+  const seen = new Set<string>();
+  for (const [before, after] of steps) {
+    const parts = partsOf(after);
+    for (const { part, effect } of reactionsBetween(before, after)) {
+      expect(parts.has(part.id), part.id).toBe(true);
+      const kind = /arrow|piece|tile|vote|tally/.exec(part.id)?.[0];
+      seen.add(`${kind} ${effect.is}`);
+    }
+  }
+  const expected = [
+    "piece land",
+    "tile drop",
+    "tile pulse",
+    "vote flip",
+    "arrow swing",
+    "tally pulse",
+  ];
+  expect([...seen]).toEqual(expect.arrayContaining(expected));
+});
+
+test("a tile drops only into a log that has got a new entry", () => {
+  for (const [before, after] of steps) {
+    for (const { part, effect } of reactionsBetween(before, after)) {
+      if (effect.is !== "drop") continue;
+      const sid = Number(part.id.slice(1, 2));
+      expect(logOf(after, sid).at(-1)?.zxid).not.toEqual(logOf(before, sid).at(-1)?.zxid);
+    }
+  }
+});
+
+test("only an entry that was truncated falls", () => {
+  const hasX = (scene: Scene): boolean => logOf(scene, 5).some(({ value }) => value === "x");
+  const [before, after] = defined(steps.find(([one, next]) => hasX(one) && !hasX(next)));
+  const fallen = (removed: LogEntry[]): string[] =>
+    reactionsBetween(before, after, new Map([[5, removed]]))
+      .filter(({ effect }) => effect.is === "fall")
+      .map(({ part }) => part.id);
+  expect(fallen(logOf(before, 5).filter(({ value }) => value === "x"))).toEqual(["s5 tile 1:4"]);
+  expect(fallen([])).toEqual([]);
+});
+
+test("hosts slide only when their places change, and start at the old ones", () => {
+  const slides = steps.flatMap(([before, after]) =>
+    slidesBetween(before, after).map((change) => ({ before, after, ...change })),
+  );
+  expect(slides.length).toBeGreaterThan(0);
+  for (const { before, after, part, effect } of slides) {
+    const [old, current] = [before, after].map(
+      ({ hosts }) => defined(hosts.find(({ key }) => key === part.id)).origin,
+    );
+    const ratio = before.layout.zoom / after.layout.zoom;
+    expect(current).not.toEqual(old);
+    expect(effect.is === "slide" && defined(current).x + effect.from.x).toBeCloseTo(
+      defined(old).x * ratio,
+    );
+  }
+});
+
+test("an island keeps its color while its tally fills", () => {
+  const colors = ({ spots }: Scene): string =>
+    spots.flatMap((mark) => (isGroup(mark) || isText(mark) ? [] : (mark.fill ?? []))).join();
+  const split = steps.filter(([before, after]) => before.partition && after.partition);
+  expect(split.length).toBeGreaterThan(20);
+  expect(split.filter(([before, after]) => colors(before) !== colors(after)).length).toBeLessThan(
+    2,
+  );
+});

@@ -1,0 +1,758 @@
+// The stage's layout and content, on runs of the real simulator. scenarios.test.ts checks the key
+// moments of every scenario for overlaps.
+import { readFile } from "node:fs/promises";
+import { beforeAll, describe, expect, test } from "vitest";
+
+import { WorkerClient } from "../../src/engine/worker-client";
+import { placeTooltip } from "../../src/stage/tooltips/place";
+import { explain } from "../../src/stage/tooltips/texts";
+import { setLanguage, t } from "../../src/i18n/t.svelte";
+import { called } from "../../src/engine/model/hosts";
+import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
+import { paxosSetup } from "../../src/engine/model/setups/paxos-presets";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { isGroup, type Mark } from "../../src/stage/pieces/marks";
+import { messagePill } from "../../src/stage/pieces/message";
+import { translatePath } from "../../src/stage/pieces/translate-path";
+import { logTile } from "../../src/stage/pieces/tile";
+import { tallyOf } from "../../src/stage/ensemble/panels/content";
+import { dragLine, dragMessage } from "../../src/stage/ensemble/drag-to-partition-or-delay";
+import { centerOf, distanceToBox, overlaps } from "../../src/stage/ensemble/geometry";
+import { explainMessage } from "../../src/stage/tooltips/message-texts";
+import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
+import { keyItem } from "../../src/stage/ensemble/legend-strip";
+import { withAlignedLogs } from "../../src/stage/ensemble/log-positions";
+import { placeMessages } from "../../src/stage/ensemble/message-positions";
+import { accessibleLinkName, hostName } from "../../src/stage/ensemble/accessible-names";
+import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
+import { buildScene } from "../../src/stage/ensemble/scene";
+import { statusForms, statusOf } from "../../src/stage/ensemble/quorum-status";
+import { pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
+import { NO_SUBJECT } from "../../src/stage/subject";
+import { defined } from "../support/defined";
+import { flight } from "../support/frames";
+import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "../support/moments";
+import { sweepOf } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+import { labAfter, SERVING } from "../support/scripted";
+import {
+  keyMomentDefects,
+  LAB_STAGES,
+  stageDefects,
+  STAGES,
+  textsOf,
+  type StageSize,
+} from "../support/stage-defects";
+
+const DESKTOP = STAGES["1920x1080"];
+const RING = { ...DESKTOP, arrangement: "ring" } as const;
+
+let client: WorkerClient;
+beforeAll(async () => {
+  await loadCore();
+  const ignore = (): void => undefined;
+  client = new WorkerClient(realPort(), { loading: ignore, ready: ignore, failed: expect.fail });
+});
+
+const script = (...lines: string[]): string => [SCRIPT_HEADER, ...lines, ""].join("\n");
+
+const ensemble = (count: number, ...more: string[]): string =>
+  script(
+    `given servers ${count}`,
+    `start 1..${count}`,
+    "run for 1s",
+    "c1: connect 1",
+    `c2: connect ${count}`,
+    "run for 200ms",
+    'c1: create /config "v1"',
+    "run for 200ms",
+    ...more,
+  );
+
+const scenario = (path: string): Promise<string> =>
+  readFile(new URL(`../../../lessons/${path}.txt`, import.meta.url), "utf8");
+
+/** The first moment of a run that satisfies a condition, or else its end. */
+async function moment(text: string, holds?: (picture: Picture) => unknown): Promise<KeyMoment> {
+  const frames = await playFrames(client, text);
+  const record = recordOf(frames);
+  const found = holds
+    ? frames.find(({ position }) => holds(momentAt(record, position).picture))
+    : frames.at(-1);
+  if (!found) throw new Error("the run has no such moment");
+  return momentAt(record, found.position);
+}
+
+function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP): Scene {
+  const scene = buildScene(picture, { ...stage, path });
+  if (!scene) throw new Error("no layout");
+  return scene;
+}
+
+const countsOf = ({ notes }: Scene): unknown[] =>
+  notes.filter(({ key }) => key.startsWith("count")).map(({ name }) => name);
+
+const topicsAt = ({ hosts }: Scene, host: string): string[] =>
+  hosts
+    .filter(({ key }) => key === host)
+    .flatMap(({ marks, origin }) => topicBoxes(marks, origin).map(({ topic }) => topic));
+
+const tilesAt = (scene: Scene, host: string): unknown[] =>
+  topicsAt(scene, host)
+    .filter((topic) => topic.startsWith("tile "))
+    .map((topic) => topic.split(" ")[1]);
+
+const naming = (subject: Partial<NonNullable<SceneOptions["subject"]>>): StageSize => ({
+  ...DESKTOP,
+  subject: { ...NO_SUBJECT, ...subject },
+});
+
+function textOf(scene: Scene, key: string): string {
+  const items = [...scene.hosts, ...scene.notes].filter(
+    (one) => one.key === key || one.host === key,
+  );
+  return textsOf(items.flatMap(({ marks }) => marks))
+    .map(({ text }) => text)
+    .join(" ");
+}
+
+const inFlight = (id: string, more: Partial<FlightNow> = {}): FlightNow => ({
+  flight: flight(id, { zxid: { epoch: 1, counter: 4 } }),
+  progress: 0.5,
+  held: false,
+  cut: false,
+  lost: false,
+  ...more,
+});
+
+describe("layout", () => {
+  const counts = sweepOf({ short: [1, 3, 9], whole: [1, 2, 3, 4, 5, 6, 7, 8, 9] });
+
+  test.each(counts)("nothing overlaps with %i servers", async (count) => {
+    const faults = count > 2 ? ["partition 1 from 2.." + count, "pause 2", "run for 1s"] : [];
+    expect(keyMomentDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
+  });
+
+  test.each([
+    ["acceptors 5", "proposers 3", "learners 2"],
+    ["acceptors 7", "proposers 2", "learners 1"],
+    ["peers 5"],
+  ])("nothing overlaps in Paxos with %s", async (...given) => {
+    const proposer = given.length > 1 ? "P1" : "A1";
+    const text = script(
+      ...given.map((line) => `given paxos ${line}`),
+      `${proposer}: propose "v1"`,
+      "run for 1s",
+    );
+    expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
+  });
+
+  test.each([
+    [3, 0, "390x844"],
+    [3, 1, "1280x720"],
+    [5, 1, "1280x720"],
+    [7, 0, "1920x1080"],
+  ] as const)(
+    "in a duel before %i acceptors and %i learner, every message has its name at %s",
+    async (acceptors, learners, window) => {
+      const setup = paxosSetup({ acceptors, learners, preset: "two" });
+      const text = [setup.script, ...setup.actions, "run for 1s", ""].join("\n");
+      const frames = await playFrames(client, text);
+      const record = recordOf(frames);
+      const defects = frames.flatMap(({ position }) => {
+        const shown = momentAt(record, position);
+        const { flights } = shown.picture;
+        const placed = placeMessages(sceneOf(shown, STAGES[window]), flights, { selected: null });
+        const unnamed = flights.length - placed.filter(({ form }) => form !== "token").length;
+        return unnamed > 0 ? `step ${position}: ${unnamed} of ${flights.length} have no name` : [];
+      });
+      expect(defects).toEqual([]);
+    },
+  );
+
+  test("blocked and slow links among observers keep their labels off the other links", async () => {
+    const text = script(
+      "given servers 6",
+      "given observers 6",
+      "start all",
+      "run for 1s",
+      "c1: connect 2",
+      "partition 1 from 3",
+      "partition 2 from 4",
+      "delay 4->1 300ms",
+      "crash 5",
+      "run for 1s",
+    );
+    expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
+    const labels = sceneOf(await moment(text)).notes.filter((one) => one.selects?.kind === "way");
+    expect(labels).toHaveLength(3);
+  });
+
+  test("puts the acceptors between the proposers, and turns them on a phone", async () => {
+    const paxos = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
+    const { layout, servers } = sceneOf(paxos, STAGES["390x844"]);
+    const names = [...layout.servers.keys()].map((host) => called(host, servers));
+    expect([layout.shape, ...names]).toEqual(["paxos-turned", "P1", "A1", "A2", "A3", "P2"]);
+  });
+
+  test("Chinese labels fit as well", async () => {
+    await setLanguage("zh-CN");
+    const defects = [];
+    for (const name of [
+      "scenarios/consistency/stale-read-after-sync",
+      "scenarios/recipes/fencing-a-paused-master",
+      "scenarios/paxos/paxos-competing-proposals",
+    ]) {
+      defects.push(...keyMomentDefects(await playFrames(client, await scenario(name))));
+    }
+    await setLanguage("en");
+    expect(defects).toEqual([]);
+  });
+
+  test("keeps roles, epochs, logs and values on a phone", async () => {
+    const phone = sceneOf(await moment(ensemble(5)), STAGES["390x844"]);
+    for (const { key } of phone.hosts.slice(0, 5))
+      expect(textOf(phone, key)).toMatch(/1:3.*(FOLLOW|LEAD)ING epoch 1.*v1/);
+  });
+
+  test("hosts stay in place when roles and connections change", async () => {
+    const frames = await playFrames(
+      client,
+      ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"),
+    );
+    const record = recordOf(frames);
+    const origins = keyPositions(frames).map((position) =>
+      JSON.stringify(sceneOf(momentAt(record, position)).hosts.map(({ origin }) => origin)),
+    );
+    expect(new Set(origins).size).toBe(1);
+  });
+
+  test("a stage that is too small for the least pieces shrinks them", async () => {
+    const tiny = { ...STAGES["390x844"], height: 170 };
+    const defects = stageDefects(await moment(ensemble(5)), tiny);
+    expect(defects.filter((defect) => !defect.endsWith("too small"))).toEqual([]);
+  });
+});
+
+describe("content", () => {
+  test("marks a deposed leader and its stale value", async () => {
+    const split = await moment(
+      await scenario("scenarios/consistency/stale-read-after-sync"),
+      ({ servers, data }) =>
+        servers.some((server) => server.deposed && data.read(server, "/a").stale),
+    );
+    const scene = sceneOf(split);
+    expect(topicsAt(scene, "s5")).toEqual(expect.arrayContaining(["deposed", "stale"]));
+    expect(topicsAt(scene, "s4")).not.toContain("deposed");
+    expect(textOf(scene, "s5")).toContain('"0"');
+    expect(statusOf(split.picture, [], true).forms[0]).toBe(
+      "5 of 5 up · quorum 3 · last commit 2:1",
+    );
+    expect(hostName("s5", split.picture, "/a")).toMatch(
+      /^Server 5, LEADING, epoch 1, .*thinks it is still leader, stale/,
+    );
+  });
+
+  test("the status names voters beside observers, and omits a quorum size that a bug changes", async () => {
+    const { picture } = await moment(
+      `${SCRIPT_HEADER}\ngiven servers 4\ngiven observers 4\nstart all\nrun for 1s\n`,
+      ({ servers }) => servers.every(({ up }) => up),
+    );
+    expect(statusForms(picture)[0]).toBe("3 of 3 voters up · quorum 2");
+    expect(statusForms(picture, ["M30"])).toEqual(["3 of 3 voters up"]);
+  });
+
+  test("the status says when running servers cannot form a quorum", async () => {
+    const { picture } = await moment(
+      `${SCRIPT_HEADER}\ngiven servers 4\nstart all\npartition 1,2 from 3,4\nrun for 1s\n`,
+      ({ cuts }) => cuts.length === 8,
+    );
+    expect(statusForms(picture)).toEqual(["4/4 up · no quorum"]);
+  });
+
+  test("without the status, an ensemble that is too small says how many it needs", async () => {
+    const stage = {
+      ...RING,
+      hidden: ["status"],
+      subject: { ...NO_SUBJECT, evidence: { kind: "none", server: null } },
+    } as const;
+    const halved = await moment(
+      await scenario("scenarios/outages/two-sites"),
+      ({ ensemble, at_us }) => ensemble?.up === 3 && at_us > 1e7,
+    );
+    expect(countsOf(sceneOf(halved, stage))).toEqual(["3 of 6 servers up: at least 4 are needed"]);
+  });
+
+  test("the key explains the symbols on screen, and nothing else", async () => {
+    const keyOf = (shown: KeyMoment): string[] => {
+      const key = keyItem(sceneOf(shown), shown.picture, [], null, false);
+      return textsOf(defined(key).marks).map(({ text }) => text);
+    };
+    expect(keyOf(await moment(ensemble(3)))).toEqual([t("stage.key.applied")]);
+    const proposing = await moment(
+      ensemble(3, "crash 1", 'c2: set /config "v2"', "run for 1s"),
+      ({ servers }) => !servers[0]?.up && servers[2]?.up?.tray?.of === "acks",
+    );
+    expect(keyOf(proposing)).toContain(t("stage.key.memory"));
+  });
+
+  test("a story's key explains a zxid, and a message that has no room for its name", async () => {
+    const shown = await moment(ensemble(3));
+    const scene = sceneOf(shown);
+    const flights = [inFlight("1", { flight: flight("1", { from: "s1", to: "s3" }) })];
+    const placed = placeMessages(scene, flights, { selected: null, focus: new Set() });
+    const tokens = placed.map((one) => ({ ...one, form: "token" as const }));
+    const key = keyItem(scene, shown.picture, tokens, null, false, { explainsNumbers: true });
+    const texts = textsOf(defined(key).marks).map(({ text }) => text);
+    expect(texts.join(" ")).toMatch(/^a message (\d+):(\d+) = entry \2 of epoch \1 /);
+  });
+
+  test("names the packet that an ACK of the synchronization answers", async () => {
+    const frames = await playFrames(client, ensemble(3));
+    const acks = recordOf(frames).lives.filter(
+      ({ flight }) => flight.from === "s1" && flight.kind === "ACK" && flight.family === "sync",
+    );
+    expect(acks.map(({ flight }) => textsOf(messagePill(flight).marks)[1]?.text)).toEqual([
+      "for NEWLEADER",
+      "for UPTODATE",
+    ]);
+    const lost = acks.map(({ flight }) => messagePill(flight, { form: "name", state: "dropped" }));
+    expect(lost.map(({ marks }) => textsOf(marks)[1]?.text)).toEqual(["lost", "lost"]);
+  });
+
+  test("the servers show a stale znode when no client has read or set one", async () => {
+    const lab = await labAfter(
+      ...SERVING,
+      "c1: create /n- sequential",
+      "run until exists(3,/n-0000000000) within 1s",
+    );
+    expect(lab.shownPath).toBe("/n-0000000000");
+  });
+
+  test("compares two votes field by field", async () => {
+    const switched = await moment(
+      await scenario("scenarios/elections/newest-zxid-wins"),
+      ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
+    );
+    const scene = sceneOf(switched);
+    expect(textOf(scene, "s3")).toMatch(
+      /epoch 1 zxid 1:122 for S3 epoch 1 zxid 1:123 for S1 adopted from S1/,
+    );
+    expect(countsOf(scene)).toEqual(["S3 counts 2 of 3 votes for S1: a quorum"]);
+    for (const stage of [DESKTOP, RING, STAGES["390x844"]]) {
+      const arrows = sceneOf(switched, stage).arrows.map(({ key, to }) => `${key} ${to}`);
+      expect(arrows).toEqual(["vote s1 s1", "vote s3 s1"]);
+    }
+    const { notes, column } = defined(scene.layout.servers.get("s3"));
+    expect(notes.y).toBeLessThan(defined(column).y);
+  });
+
+  test("distinguishes the true holder of a resource from an expired one", async () => {
+    const both = await moment(
+      await scenario("scenarios/recipes/fencing-a-paused-master"),
+      ({ clients }) => clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
+    );
+    const texts = sceneOf(both).hosts.map(({ key }) => textOf(sceneOf(both), key));
+    expect(texts.filter((text) => text.includes("stale master"))).toHaveLength(1);
+    expect(texts.filter((text) => text.includes("is the master"))).toHaveLength(1);
+  });
+
+  test("a new leader names its epoch while it still shows the old one", async () => {
+    const found = await moment(
+      await scenario("scenarios/availability/isolated-leader"),
+      (picture) =>
+        picture.servers.some(({ up }) => up?.tray?.of === "promises" && up.tray.epoch === 2),
+    );
+    const scene = sceneOf(found);
+    expect(textOf(scene, "s2")).toMatch(/LEADING epoch 1.*proposes epoch \W*2/);
+    expect(textOf(scene, "s3")).not.toContain("proposes");
+  });
+
+  test("tells a server that never started from one that crashed", async () => {
+    const scene = sceneOf(
+      await moment(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
+    );
+    expect(textOf(scene, "s1")).toContain("DOWN");
+    expect(textOf(scene, "s3")).toContain("not running");
+  });
+
+  test("draws connected, crashed, paused and disconnected clients differently", async () => {
+    const shapes = [];
+    for (const line of ["run for 1ms", "c1: crash", "c1: pause", "c1: disconnect"]) {
+      const { hosts } = sceneOf(await moment(ensemble(3, line, "run for 1ms")));
+      shapes.push(JSON.stringify(hosts.find(({ key }) => key === "c1")?.marks[0]));
+    }
+    expect(new Set(shapes).size).toBe(4);
+  });
+
+  test("marks the evidence of a lost write, without naming an invariant", async () => {
+    const lost = await moment(
+      await scenario("challenges/wiped-disk/script"),
+      ({ ending }) => ending?.kind === "write-lost",
+    );
+    const scene = sceneOf(lost);
+    const text = scene.hosts.map(({ key }) => textOf(scene, key)).join("\n");
+    expect(text).toMatch(/got OK for 1:\d/);
+    expect(text).not.toMatch(/\b[ZKL]\d/);
+    expect(scene.highlights).not.toEqual([]);
+  });
+
+  test("calls a group member registered", async () => {
+    const holds = ({ claims }: Picture["clients"][number]) => claims.some(({ held }) => held);
+    const joined = await moment(
+      await scenario("scenarios/recipes/service-discovery"),
+      ({ clients }) => clients.some(holds),
+    );
+    expect(textOf(sceneOf(joined), joined.picture.clients.find(holds)?.host ?? "")).toContain(
+      "registered",
+    );
+  });
+
+  test("shows faults with their direction and size, and explains every part", async () => {
+    const faults = [
+      "partition 1->2",
+      "delay 2->3 250ms",
+      "pause 1",
+      "fill-disk 2 20",
+      "jump-clock 3 5s",
+    ];
+    const faulty = await moment(ensemble(3, ...faults));
+    const scene = sceneOf(faulty, RING);
+    const items = [...scene.hosts, ...scene.notes];
+    const all = items.map(({ key }) => textOf(scene, key)).join("\n");
+    for (const text of ["S1 → S2", "250 ms", "paused", "low disk space", "clock +5 s"])
+      expect(all).toContain(text);
+
+    const topicsOf = (marks: readonly Mark[]): string[] =>
+      marks
+        .filter(isGroup)
+        .flatMap((group) => [...(group.topic ? [group.topic.name] : []), ...topicsOf(group.marks)]);
+    for (const { marks, host = null } of items) {
+      for (const topic of topicsOf(marks)) {
+        expect(explain(topic, host, faulty)?.text, topic).toBeTruthy();
+      }
+    }
+  });
+
+  test("counts at the leader that the step is about, although another one leads too", async () => {
+    const twoLeaders = await moment(
+      await scenario("scenarios/availability/split-brain"),
+      ({ servers, moment }) =>
+        servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 &&
+        moment?.narration[0]?.host === "s3",
+    );
+    expect(tallyOf(twoLeaders.picture, null)?.sid).toBe(3);
+    expect(tallyOf(twoLeaders.picture, { kind: "server", sid: 5 })?.sid).toBe(5);
+  });
+
+  test("strikes out a truncated entry until the server logs a new one", async () => {
+    const { picture } = await moment(ensemble(3));
+    const lastTile = (epoch: number): string | undefined => {
+      const entry = {
+        zxid: { epoch, counter: 9 },
+        op: "set",
+        path: null,
+        state: "truncated",
+      } as const;
+      const options = {
+        ...DESKTOP,
+        path: null,
+        truncated: new Map([[1, [entry]]]),
+      };
+      const texts = textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []);
+      return texts.findLast(({ text }) => text.includes(":"))?.text;
+    };
+    expect([lastTile(1), lastTile(0)]).toEqual(["1:9", '1:3 "v1"']);
+  });
+
+  test("shows an empty log after a wipe, without an entry that was truncated before", async () => {
+    const { picture } = await moment(ensemble(3, "crash 1", "wipe 1"));
+    const zxid = { epoch: 1, counter: 9 };
+    const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
+    const truncated = new Map([[1, [entry]]]);
+    const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
+    expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN$/);
+  });
+
+  test("accessible names give the direction of a one-way block", async () => {
+    const { picture } = await moment(ensemble(3, "partition 2->1", "partition 2 from 3"));
+    expect(hostName("s1", picture, null)).toMatch(/, cannot receive from S2$/);
+    expect(hostName("s2", picture, null)).toMatch(/, link to S3 blocked, cannot send to S1$/);
+    expect(accessibleLinkName("s1", "s2", picture)).toBe(
+      "Link between S1 and S2, blocked from S2 to S1",
+    );
+    expect(accessibleLinkName("s2", "s3", picture)).toBe("Link between S2 and S3");
+  });
+
+  test("shows the ballots and the whole accepted value in every size", async () => {
+    const end = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
+    for (const stage of Object.values(STAGES))
+      expect(textOf(sceneOf(end, stage), "s1")).toMatch(
+        /^[^…]*3·P2 (acc(epted)? )?3·P2 "v2"[^…]*$/,
+      );
+  });
+
+  test.each(["NEWLEADER", "UPTODATE"])("explains the ACK for %s", (acknowledges) => {
+    const ack = flight("1", { kind: "ACK", family: "sync", acknowledges });
+    expect(explainMessage(inFlight("1", { flight: ack }), String)).toContain(acknowledges);
+  });
+
+  test("outlines the majority that chose a value, and the one that a later proposal asked", async () => {
+    const retried = await moment(
+      await scenario("scenarios/paxos/paxos-competing-proposals"),
+      ({ servers }) => servers.some(({ paxos }) => paxos?.up?.proposal?.ballot.round === 3),
+    );
+    const scene = sceneOf(retried);
+    expect(countsOf(scene)).toEqual([
+      "A1 and A2 promised 3·P2",
+      "“v2” is chosen: A2 and A3 accepted 2·P1",
+    ]);
+    const proposer = scene.servers.find(({ paxos }) => paxos?.name === "P2");
+    expect(textOf(scene, `s${proposer?.sid}`)).toMatch(
+      /3·P2 "v2" wanted "v1" A1 reported 1·P2 "v1" A2 reported 2·P1 "v2"/,
+    );
+  });
+
+  test("says that the ACKs which completed a quorum are only the first", async () => {
+    const subject = { zxids: ["1:3"], evidence: { kind: "tally", server: 3 } } as const;
+    expect(countsOf(sceneOf(await moment(ensemble(3)), naming(subject)))).toEqual([
+      "S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
+    ]);
+  });
+
+  test("draws a shorter log shorter, and keeps a named entry in view", async () => {
+    const writes = ["a", "b", "c", "d"].map((name) => [`c2: create /${name}`, "run for 100ms"]);
+    const behind = await moment(
+      ensemble(3, ...writes.flat(), "crash 1", "c2: create /e", "run for 1s"),
+    );
+    const scene = sceneOf(behind);
+    expect([tilesAt(scene, "s1"), tilesAt(scene, "s2")]).toEqual([
+      ["1:6", "1:7"],
+      ["1:6", "1:7", "1:8"],
+    ]);
+    for (const stage of [DESKTOP, STAGES["390x844"]]) {
+      const named = sceneOf(behind, { ...naming({ zxids: ["1:3"] }), ...stage });
+      expect(tilesAt(named, "s2")).toEqual(["1:3", "1:7", "1:8"]);
+    }
+  });
+
+  test.each(["availability/three-data-centers", "membership/growing-too-fast"])(
+    "logs that agree end in the same row in %s, also after a snapshot",
+    async (name) => {
+      const end = await moment(await scenario(`scenarios/${name}`), ({ servers }) =>
+        servers.every(({ up }) => up?.serving && up.epochs.current === 2),
+      );
+      const ends = withAlignedLogs(end.picture.servers).map(
+        (one) => one.log_index + one.log.length,
+      );
+      expect(end.picture.servers.map(({ log }) => log[0]?.state)).toContain("snapshot");
+      expect(new Set(ends).size).toBe(1);
+    },
+  );
+
+  test("draws the working links of Paxos", async () => {
+    const scene = sceneOf(
+      await moment(await scenario("scenarios/paxos/paxos-competing-proposals")),
+    );
+    expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);
+    expect(textOf(scene, "s1")).toMatch(/promised 3·P2 accepted .*Acceptor/);
+  });
+});
+
+describe("messages", () => {
+  let scene: Scene;
+  beforeAll(async () => {
+    scene = sceneOf(await moment(ensemble(3)), { ...RING, width: 1800 });
+  });
+  const place = (flights: FlightNow[], selected: string | null = null) =>
+    placeMessages(scene, flights, { selected });
+
+  test("have their name and zxid", () => {
+    const [placed] = place([inFlight("1a.1", { held: true })]);
+    if (!placed) throw new Error("not placed");
+    expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual([
+      "PROPOSAL",
+      "1:4",
+      "held",
+    ]);
+  });
+
+  test("of a broadcast keep their names, and never cover each other or another link", async () => {
+    const proposals = ({ flights }: Picture): boolean =>
+      flights.filter(({ flight }) => flight.kind === "PROPOSAL").length === 4;
+    const broadcast = await moment(ensemble(5), proposals);
+    const stage = LAB_STAGES["1366x768"];
+    const placed = placeMessages(sceneOf(broadcast, stage), broadcast.picture.flights, {
+      selected: null,
+    });
+    expect(placed.filter(({ form }) => form === "token")).toEqual([]);
+    expect(stageDefects(broadcast, stage)).toEqual([]);
+  });
+
+  test("name both of their hosts in rows", async () => {
+    const rows = sceneOf(await moment(ensemble(3)), STAGES["390x844"]);
+    const flights = [inFlight("1", { flight: flight("1", { from: "s3", to: "s1" }) })];
+    for (const selected of [null, "1"]) {
+      const [placed] = placeMessages(rows, flights, { selected });
+      expect(textsOf(defined(placed).piece.marks).map(({ text }) => text)).toContain("3→1");
+    }
+  });
+
+  test("shrink in a burst and keep their order, but the selected one stays whole", () => {
+    const burst = Array.from({ length: 25 }, (_, index) => inFlight(`1a.${index + 10}`));
+    const placed = place(burst, "1a.20").sort((a, b) => a.message.id.localeCompare(b.message.id));
+    expect(placed.filter(({ form }) => form === "full").map(({ message }) => message.id)).toEqual([
+      "1a.20",
+    ]);
+    expect(placed.flatMap(({ message, stacked }) => [message.id, ...stacked])).toHaveLength(25);
+    const shares = placed.map(({ share }) => share);
+    expect(shares).toEqual([...shares].sort((a, b) => b - a));
+  });
+
+  test("can be hit, dragged to the receiver and dragged off the stage", () => {
+    const now = inFlight("1a.1");
+    const boxes = place([now]).map(({ message, box }) => ({ id: message.id, box }));
+    const [receiver, message] = [scene.hosts[1], boxes[0]];
+    if (!receiver || !message) throw new Error("not placed");
+    expect(hitTest(centerOf(message.box), scene, boxes)?.selects).toEqual({
+      kind: "flight",
+      id: "1a.1",
+    });
+    expect(dragMessage(scene.layout, now.flight, centerOf(receiver.box))).toMatchObject({
+      share: 1,
+    });
+    expect(dragMessage(scene.layout, now.flight, { x: -5, y: 50 })).toEqual({
+      is: "off",
+      id: "1a.1",
+    });
+  });
+});
+
+describe("partitions", () => {
+  test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])("%s makes two islands", async (sides) => {
+    const split = await moment(ensemble(5, `partition ${sides}`));
+    for (const stage of [RING, DESKTOP, STAGES["390x844"]]) {
+      const scene = sceneOf(split, stage);
+      const { layout, partition } = scene;
+      expect(countsOf(scene)).toEqual([
+        "2 of 5 servers here: not a quorum",
+        "3 of 5 servers here: a quorum",
+      ]);
+      for (const [host, { anchor }] of [...layout.servers, ...layout.clients]) {
+        const under = layout.islands.filter(({ box }) => distanceToBox(anchor, box) === 0);
+        expect(under).toEqual(layout.islands.filter(({ hosts }) => hosts.includes(host)));
+      }
+      const gap = centerOf(defined(partition?.gaps[0]));
+      expect(hitTest(gap, scene, [])?.selects).toEqual({ kind: "partition" });
+    }
+  });
+
+  test("the servers have the order of a later partition from the start", async () => {
+    const record = recordOf(await playFrames(client, ensemble(3, "partition 2 from 1,3")));
+    expect([...sceneOf(momentAt(record, 1)).layout.servers.keys()]).toEqual(["s1", "s3", "s2"]);
+  });
+
+  test("one order suits all partitions of a run, and of a run that it is compared with", async () => {
+    const orderAt = (picture: Picture): string =>
+      [...defined(buildScene(picture, { ...DESKTOP, path: null })).layout.servers.keys()].join();
+    const frames = await playFrames(
+      client,
+      ensemble(3, "isolate 2", "run for 10ms", "heal", "isolate 3", "run for 10ms"),
+    );
+    const record = recordOf(frames);
+    const orders = keyPositions(frames).map((step) => orderAt(momentAt(record, step).picture));
+    expect(new Set(orders)).toEqual(new Set(["s2,s1,s3"]));
+
+    const { picture } = await moment(ensemble(3));
+    const comparedRuns = [record, defined(picture.history)];
+    expect(orderAt({ ...picture, comparedRuns })).toBe("s2,s1,s3");
+  });
+
+  test("a client is on an island only if it is cut off with it", async () => {
+    const split = await moment(ensemble(3, "partition 1 from 2,3", "partition c1 from 2,3"));
+    expect(sceneOf(split).partition?.sides).toEqual([
+      ["s1", "c1"],
+      ["s2", "s3"],
+    ]);
+  });
+
+  test("each island counts the ACKs of the entry that the text names", async () => {
+    const both = await moment(await scenario("scenarios/availability/split-brain"), ({ clients }) =>
+      clients.some(({ host, done }) => host === "c2" && done.some(({ op }) => op === "set")),
+    );
+    const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
+    expect(countsOf(sceneOf(both, naming(subject)))).toEqual([
+      "S3 has 3 of 5 ACKs for 2:1: a quorum",
+      "S5 has 2 of 5 ACKs for 1:4: 3 are needed",
+    ]);
+  });
+
+  test.each([
+    [["given weight 1: 3"], []],
+    [[], ["M30"]],
+  ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
+    const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
+    expect(countsOf(sceneOf(await moment(text), { ...DESKTOP, bugs }))).toEqual([
+      "1 of 3 servers here",
+      "2 of 3 servers here",
+    ]);
+  });
+
+  test("a line through the line-up separates the servers on its two sides", async () => {
+    const { layout } = sceneOf(await moment(ensemble(3)));
+    const [first, second] = [...layout.servers.values()].map(({ anchor }) => anchor.x);
+    const x = (defined(first) + defined(second)) / 2;
+    const dragged = dragLine(layout, { x, y: 0 }, { x, y: layout.height });
+    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual([
+      "1,2",
+      "1,3",
+    ]);
+  });
+
+  test("one blocked link is not a partition, and a dragged line blocks what it crosses", async () => {
+    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2")), RING);
+    expect(scene.partition).toBeNull();
+    const track = trackBetween(scene.layout, "s1", "s2");
+    if (!track) throw new Error("no link");
+    const { y } = pointAt(track, 0.5);
+    expect(hitTest(pointAt(track, 0.5), scene, [])?.selects).toEqual({
+      kind: "way",
+      a: "s1",
+      b: "s2",
+    });
+    const dragged = dragLine(scene.layout, { x: 0, y }, { x: scene.layout.width, y });
+    expect(dragged?.is === "line" && dragged.links.map((link) => link.sort().join())).toEqual([
+      "1,2",
+      "2,3",
+    ]);
+  });
+});
+
+test("translating a path moves only its absolute coordinates", () => {
+  expect(translatePath("M1-2H.5V3A4 4 0 0 1 5 6l1 1Z", 10, 20)).toBe(
+    "M 11 18H 10.5V 23A 4 4 0 0 1 15 26l 1 1Z",
+  );
+});
+
+describe("a tooltip", () => {
+  const [view, size] = [
+    { width: 800, height: 600 },
+    { width: 200, height: 60 },
+  ];
+  const target = { x: 380, y: 300, width: 40, height: 40 };
+
+  test("goes above its target, unless it would cover something there", () => {
+    expect(placeTooltip(target, size, view)).toEqual({ x: 300, y: 230 });
+    const card = { x: 200, y: 200, width: 400, height: 90 };
+    const box = { ...placeTooltip(target, size, view, [card]), ...size };
+    expect([card, target].some((other) => overlaps(box, other))).toBe(false);
+  });
+
+  test("stays in the window", () => {
+    expect(placeTooltip({ ...target, x: 0, y: 0 }, size, view)).toEqual({ x: 8, y: 50 });
+  });
+});
+
+test("a snapshot's tile covers the earlier transactions", () => {
+  expect(textsOf(logTile({ epoch: 2, counter: 4 }, "snapshot").marks)[0]?.text).toBe("≤2:4");
+});

@@ -1,0 +1,130 @@
+// The teacher's class list: Moodle's worksheet in any language, and the list with its totals.
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+
+import { classListsOf, formatClassList } from "../../src/teach/marking/class-list-csv";
+import { appendRows, type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
+import { withDistinctNames } from "../../src/teach/marking/same-file-name";
+import { rememberAssigned } from "../../src/teach/playlist/drafts";
+import { xlsxOf, xlsxOfTable, zipOf } from "../support/archives";
+import { defined } from "../support/defined";
+import { addFile, codeFor, HOMEWORK, markPage } from "../support/marking-page";
+import { openTab } from "../support/tabs";
+
+beforeEach(() => {
+  openTab();
+  rememberAssigned(HOMEWORK);
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const CODES = rowsOf(
+  [
+    codeFor(HOMEWORK, "0071234", { solved: "ab" }),
+    codeFor(HOMEWORK, "202310010001", { solved: "" }),
+    codeFor(HOMEWORK, "1003", { solved: "a", text: "Not marked yet" }),
+  ].join("\n"),
+);
+
+/** Returns the first list without its byte-order mark, and with plain line breaks. */
+async function withTotals(rows: readonly Row[], title = "HW"): Promise<string> {
+  const { ledger, results } = await markPage(rows);
+  const csv = formatClassList(defined(classListsOf(ledger, results)[0]), results, title);
+  return csv.trim().replaceAll("\r\n", "\n");
+}
+
+describe("the class list with totals", () => {
+  const WIDE = ",x".repeat(50);
+
+  // Square brackets enclose what is added.
+  test.each([
+    "Id,Name[,HW]\n202310010001,王芳[,0]\n0071234,Ada[,2]\n1003,Bob[,]\n1004[,,]",
+    'sep=;\n名单\n学号;姓名;备注[;HW]\n００７１２３４; Ada ;"<b>a</b>，""b""\nc &amp;"[;2]',
+    'Student,ID,SIS User ID[,HW]\n    Points Possible,,[,]\n"Lovelace, Ada",11,0071234[,2]',
+    'Numéro,Étudiant[,HW]\n="0071234",Ada[,2]\n1003,Bob[,]',
+    "0071234,Ada[,2]\n1003,Bob[,]",
+    "学号[,HW]\n0071234[,2]",
+    `Id${WIDE}[,HW]\n0071234${WIDE}[,2]`,
+  ])("adds one column to list %#, and changes nothing else", async (text) => {
+    const list = await addFile("list.csv", text.replace(/\[.*?\]/g, ""));
+    expect(await withTotals([...CODES, ...list])).toBe(text.replace(/[[\]]/g, ""));
+  });
+
+  test("makes no formula of a title or of a worksheet's text", async () => {
+    const table = [
+      ["Id", "Name", "Note"],
+      ["0071234", '=A1&amp;"x"', "-"],
+    ];
+    const list = await addFile("list.xlsx", await xlsxOfTable(table));
+    expect(await withTotals([...CODES, ...list], "@a,b")).toBe(
+      `Id,Name,Note,"'@a,b"\n0071234,"'=A1&""x""",-,2`,
+    );
+  });
+
+  test("keeps the zeros that a cell's format adds to an id", async () => {
+    const styles =
+      '<numFmt numFmtId="164" formatCode="0000000"/><cellXfs><xf/><xf numFmtId="164"/></cellXfs>';
+    const sheet = '<row><c t="s"><v>0</v></c></row><row><c s="1"><v>71234</v></c></row>';
+    const list = await addFile("list.xlsx", await xlsxOf(sheet, ["Id"], styles));
+    expect(await withTotals([...CODES, ...list])).toBe("Id,HW\n0071234,2");
+  });
+
+  test("exists for each of two classes whose files have the same name", async () => {
+    let rows = CODES;
+    for (const students of ["0071234,Ada", "1003,Bob", "1004,Eve\n1003,Bob"]) {
+      const added = await addFile("list.csv", `Id,Name\n${students}`);
+      rows = appendRows(rows, withDistinctNames(rows, added));
+    }
+    const { ledger, results } = await markPage(rows);
+    expect(classListsOf(ledger, results).map(({ file }) => file)).toEqual([
+      "list (2).csv",
+      "list.csv",
+    ]);
+    expect(await withTotals(rows)).toBe("Id,Name,HW\n1004,Eve,\n1003,Bob,");
+  });
+
+  test("is the latest copy of a file, also of one saved as Unicode text", async () => {
+    const read = (rows: string) =>
+      addFile("list.txt", Buffer.from(`\ufeffId\tName\r\n${rows}`, "utf16le"));
+    const list = appendRows(await read("1004\tEve\r\n0071234\tAda"), await read("0071234\tAda"));
+    expect(await withTotals([...CODES, ...list])).toBe("Id,Name,HW\n0071234,Ada,2");
+  });
+});
+
+describe.each([
+  ["Participant ", "Identifier,Full name,Email address,Status,Grade,Maximum grade"],
+  ["参与人", "标识符,姓名,电子邮件地址,状态,成绩,最高成绩"],
+  ["Teilnehmer/in", "ID,Vollständiger Name,E-Mail-Adresse,Status,Bewertung,Bestwertung"],
+  ["Participante", "Identificador,Nombre completo,Correo,Estado,Calificación,Calificación máxima"],
+  ["Участник", "Идентификатор,Полное имя,Почта,Статус,Оценка,Максимальная оценка"],
+])("Moodle's worksheet with %s", (word, heading) => {
+  const lineOf = (name: string, at: number): string =>
+    `${word}${71 + at},${name},202300${at}@x.org,-,,"5,00"`;
+  const LINES = ["李明", "李明", "王芳"].map(lineOf);
+
+  /** The namesakes have swapped their codes, so only the numbers of their folders give these totals. */
+  test.each(["李明", "Participant"])("matches the folders of %s by their numbers", async (name) => {
+    const zip = await zipOf({
+      [`${name}_71_assignsubmission_file/a.txt`]: codeFor(HOMEWORK, "2023001", { solved: "a" }),
+      [`${name}_72_assignsubmission_file/a.txt`]: codeFor(HOMEWORK, "2023000", { solved: "ab" }),
+    });
+    const sheet = await addFile("grades.csv", [heading, ...LINES].join("\n"));
+    const rows = [...sheet, ...(await addFile("a.zip", zip))];
+
+    const { results, ledger } = await markPage(rows);
+    expect(results.map(({ member, total }) => `${member.id} ${member.name} ${total}`)).toEqual([
+      "2023000@x.org 李明 1",
+      "2023001@x.org 李明 2",
+      "2023002@x.org 王芳 null",
+    ]);
+    expect(ledger.entries[0]?.status).toBe("heading");
+    const [head, first] = (await withTotals(rows)).split("\n");
+    expect([head, first]).toEqual([`${heading},${heading.split(",")[4]}`, `${LINES[0]},1`]);
+  });
+
+  test("can have the codes as online text", async () => {
+    const code = codeFor(HOMEWORK, "2023000", { solved: "a", name: "李明" });
+    const { results } = await markPage(
+      rowsOf(`${heading},Text\n${LINES[0]},${code}\n${LINES[1]},`),
+    );
+    expect(results).toMatchObject([{ total: 1, remarks: [] }, { total: null }]);
+  });
+});
