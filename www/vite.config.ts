@@ -13,6 +13,7 @@ import { licenses } from "./tools/licenses.ts";
 import { manual } from "./tools/manual/plugin.ts";
 import { messages } from "./tools/messages.ts";
 import { offline } from "./tools/offline.ts";
+import { outline } from "./tools/outline/plugin.ts";
 import { asyncEarlyScript, firstRun, firstViews, pagePreloads, policy } from "./tools/plugins.ts";
 import { simplifiedCharacters } from "./tools/simplified-characters.ts";
 import { singleFile } from "./tools/single-file/pack.ts";
@@ -74,6 +75,7 @@ export default defineConfig({
     lessonFiles,
     pagePreloads,
     firstViews,
+    outline,
     gallery,
     stories,
     focusCheck,

@@ -5,6 +5,7 @@ import { availableParallelism } from "node:os";
 import type { ViteUserConfig } from "vitest/config";
 
 import { filesOfPart } from "../../www/tests/support/part.ts";
+import { outline } from "../../www/tools/outline/plugin.ts";
 
 /** One short file for each main page, and for the real servers. */
 const SAMPLE = ["page", "door", "lab", "console", "lesson", "logs", "live-znodes"].map(
@@ -18,6 +19,7 @@ const folder = (name: string): string =>
 const config: ViteUserConfig = {
   root: new URL(".", import.meta.url).pathname,
   cacheDir: new URL("../../www/node_modules/.vite/browser", import.meta.url).pathname,
+  plugins: [outline],
   resolve: {
     alias: {
       "playwright-core": `${folder("playwright-core")}/index.mjs`,

@@ -65,6 +65,15 @@ fn lessons_have_zookeepers_outcomes() {
 }
 
 #[test]
+fn a_script_can_declare_that_it_has_no_transcript() {
+    let script = include_str!("../../lessons/scenarios/sync/sync-diff.txt");
+    assert!(lessons::derive_text("compared", script).is_ok());
+
+    let declared = format!("{script}{}\n", lessons::UNRECORDED_LINE);
+    assert_eq!(lessons::derive_text("declared", &declared).err(), Some("not yet run on ZooKeeper"));
+}
+
+#[test]
 fn a_sequence_that_varies_requires_one_of_its_outcomes() {
     let mut record = Record::default();
     for transcript in ["start\npause | a\n", "start\npause | b\n", "start\npause | a\n"] {

@@ -33,10 +33,11 @@ for (const id of ids)
 
 // Node cannot import TypeScript by itself.
 const { messages } = (await runnerImport(here("messages.ts"))).module;
+const { outline } = (await runnerImport(here("outline/plugin.ts"))).module;
 const vite = await createServer({
   configFile: false,
   root: here(".."),
-  plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false }), messages],
+  plugins: [svelte({ configFile: false, prebundleSvelteLibraries: false }), messages, outline],
   logLevel: "error",
   server: { middlewareMode: true, ws: false, watch: null },
   ssr: { external: ["svelte"] },

@@ -2,12 +2,12 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 
-import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { type Plugin, runnerImport } from "vite";
+import type { Plugin } from "vite";
 
+import { importModule } from "./import-module.ts";
 import { LANGUAGES } from "../src/i18n/language.ts";
 import { filesFor, PAGES, PRELOADS } from "./chunks.ts";
-import { messages, partModule } from "./messages.ts";
+import { partModule } from "./messages.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
@@ -42,12 +42,7 @@ const FIRST_STEP = /([\w-]+)[\\/]en\.md\?first-step$/;
 export const isRecording = (id: string): boolean =>
   FIRST_STEP.test(id) || [...RECORDINGS.keys()].some((name) => name === id);
 
-const importRecorder = () =>
-  runnerImport<typeof import("./first-run")>(here("tools/first-run.ts"), {
-    configFile: false,
-    root: here("."),
-    plugins: [svelte(), messages],
-  });
+const importRecorder = () => importModule<typeof import("./first-run")>(here("tools/first-run.ts"));
 let recorder: ReturnType<typeof importRecorder> | undefined;
 
 export const loadRecorder = (): ReturnType<typeof importRecorder> =>

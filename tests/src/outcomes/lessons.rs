@@ -28,6 +28,10 @@ const SETTING: Obstacle = "Paxos, an old election algorithm, or another special 
 const FAULT: Obstacle = "message, disk or clock fault, or partial partition";
 const CLIENT: Obstacle = "recipe, console or credentials";
 const TIMING: Obstacle = "another outcome if every step settles";
+const UNRECORDED: Obstacle = "not yet run on ZooKeeper";
+
+/// With this line, a contributor who has no ZooKeeper adds a script without a transcript.
+pub const UNRECORDED_LINE: &str = "# Not compared with ZooKeeper.";
 
 /// Returns the name of each script, with its sequence or the reason that it has none.
 pub fn derive_all() -> Vec<(String, Result<Sequence, Obstacle>)> {
@@ -52,7 +56,18 @@ pub fn derive_all() -> Vec<(String, Result<Sequence, Obstacle>)> {
 /// Returns the reason that the script has none.
 pub fn derive_script(name: &str) -> Result<Sequence, Obstacle> {
     let text = fs::read_to_string(root().join(name)).map_err(|_| "invalid script")?;
-    derive(name.to_owned(), script::parse(&text).map_err(|_| "invalid script")?)
+    derive_text(name, &text)
+}
+
+/// Like [`derive_script`], for a script's text.
+///
+/// # Errors
+/// Returns the reason that the script has no sequence.
+pub fn derive_text(name: &str, text: &str) -> Result<Sequence, Obstacle> {
+    if text.lines().any(|line| line.trim() == UNRECORDED_LINE) {
+        return Err(UNRECORDED);
+    }
+    derive(name.to_owned(), script::parse(text).map_err(|_| "invalid script")?)
 }
 
 fn root() -> PathBuf {

@@ -2,13 +2,12 @@
 import topics from "stories:index";
 
 import type { ScenarioText } from "../course/stories/scenario-text";
-import { type Topic, TOPICS } from "./scenario-topics";
+import { type Topic, TOPIC_NAMES } from "./scenario-topics";
 
 export async function loadTopicTexts(topic: Topic): Promise<ScenarioText[]> {
   return (await topics[topic]()).default;
 }
 
 export async function loadScenarioTexts(): Promise<ScenarioText[]> {
-  const names = Object.keys(TOPICS) as Topic[];
-  return (await Promise.all(names.map(loadTopicTexts))).flat();
+  return (await Promise.all(TOPIC_NAMES.map(loadTopicTexts))).flat();
 }

@@ -4,3 +4,9 @@ declare module "stories:index" {
   const topics: Record<import("./scenario-topics").Topic, () => Promise<Texts>>;
   export default topics;
 }
+
+// A module that tools/outline/plugin.ts provides.
+declare module "outline:scenarios" {
+  const outline: import("./scenario-topics").ScenarioOutline;
+  export default outline;
+}

@@ -1,239 +1,41 @@
-// The scenarios of each directory in `lessons/scenarios/`, in the order in which they are listed.
-import type { LessonId } from "../course/lesson/catalogue";
+// The directories of `lessons/scenarios/`, and what the build collects there (tools/outline).
+import type { LessonId } from "../course/lesson/catalogue.ts";
 
-/**
- * An entry is `NAME[/MARK]`. The scenario opens at the mark, or else after its start-up.
- * The scenarios named `bug-*` follow these, and are listed in the generated bug-definitions.ts.
- */
-export const TOPICS = {
-  overview: { lesson: "leader-election", entries: ["zab-in-ten-minutes"] },
-  "data-model": {
-    lesson: "znodes",
-    entries: [
-      "zkcli-basics",
-      "znode-types",
-      "znode-paths",
-      "stat-fields",
-      "conditional-write",
-      "sequential-znodes",
-      "sequence-overflow",
-      "multi",
-      "acls",
-      "size-limit",
-    ],
-  },
-  sessions: {
-    lesson: "sessions",
-    entries: [
-      "timeout-negotiation/start",
-      "disconnect-or-expiry",
-      "expiry-buckets/touch",
-      "session-survives-election/silent",
-      "slow-client/stop",
-      "clock-jump/jump",
-    ],
-  },
-  watches: {
-    lesson: "watches",
-    entries: [
-      "watch-events",
-      "one-time-watch",
-      "persistent-watch",
-      "notification-order/change",
-      "duplicate-watches",
-      "watches-after-reconnect/away",
-    ],
-  },
-  consistency: {
-    lesson: "stale-reads",
-    entries: [
-      "stale-read/write",
-      "stale-read-after-sync/cut",
-      "quorum-sync/healthy",
-      "monotonic-reads/behind",
-      "reply-lost",
-      "session-moved/move",
-    ],
-  },
-  recipes: {
-    lesson: "recipes",
-    entries: [
-      "configuration-management",
-      "service-discovery",
-      "master-election",
-      "group-membership",
-      "fencing-a-paused-master/sleep",
-      "two-lock-holders",
-      "simple-lock",
-      "fair-lock",
-      "lock-waiter-expires",
-      "lock-reply-lost/lost",
-      "reentrant-lock",
-      "simple-lock-50-clients",
-      "fair-lock-50-clients",
-      "queue",
-      "bounded-queue-race/count",
-      "bounded-queue/full",
-      "barrier",
-      "double-barrier",
-    ],
-  },
-  elections: {
-    lesson: "newest-wins",
-    entries: [
-      "startup-election/start",
-      "fast-leader-election",
-      "newest-zxid-wins/crash",
-      "five-server-election/crash",
-      "vote-arrival-order/crash",
-      "comparing-votes/card-1",
-      "stale-election-round",
-      "finalize-wait",
-      "epoch-beats-zxid",
-      "duplicate-myid/wrong",
-      "swapped-myid/wrong",
-      "polling-election",
-      "polling-candidate-crashes/crash",
-      "polling-election-time",
-      "authenticated-election",
-      "forged-vote",
-      "lost-udp-vote",
-    ],
-  },
-  broadcast: {
-    lesson: "write-path",
-    entries: [
-      "broadcast-packets/write",
-      "slow-follower/slow",
-      "slow-leader-disk/slow",
-      "concurrent-writes",
-    ],
-  },
-  availability: {
-    lesson: "majority",
-    entries: [
-      "five-servers-two-crash",
-      "rolling-restart",
-      "rolling-restart-too-fast/first",
-      "standalone-server",
-      "isolated-leader/cut",
-      "quorum-lost/three",
-      "read-only-mode",
-      "four-servers",
-      "six-servers",
-      "split-brain/split",
-      "gc-pause/short-pause",
-      "hung-leader-disk/hang",
-      "hung-learner-disks/hang",
-      "three-data-centers/partition",
-      "one-way-partition/silence",
-      "partial-partition",
-      "blocked-quorum-port",
-    ],
-  },
-  epochs: {
-    lesson: "epochs",
-    entries: [
-      "choosing-the-epoch",
-      "epoch-already-accepted",
-      "later-epoch-accepted",
-      "two-election-winners",
-      "zxid-rollover",
-      "paused-leader/pause",
-    ],
-  },
-  recovery: {
-    lesson: "uncommitted",
-    entries: [
-      "leader-crashes",
-      "crash-before-proposal",
-      "commit-messages-lost/write",
-      "new-leader-commits-its-log",
-      "uncommitted-write-discarded/write",
-      "uncommitted-write-survives/write",
-      "old-leader-gets-snap/write",
-      "old-leader-gets-trunc-diff/write",
-    ],
-  },
-  sync: {
-    lesson: "catching-up",
-    entries: [
-      "sync-diff/return",
-      "sync-trunc/return",
-      "sync-trunc-diff/return",
-      "sync-snap/return",
-      "snap-across-epochs/return",
-      "snap-for-one-write/return",
-      "empty-diff/return",
-      "writes-during-sync/join",
-      "flapping-link",
-    ],
-  },
-  storage: {
-    lesson: "disks",
-    entries: [
-      "power-loss-before-fsync/write",
-      "power-loss-after-one-fsync/write",
-      "full-restart/off",
-      "power-loss-leaves-holes/off",
-      "torn-write/write",
-      "corrupt-log/damage",
-      "damaged-log-refuses-start/damage",
-      "damaged-log-loses-writes/damage",
-      "corrupt-snapshot/damage",
-      "disk-full/full",
-      "fsync-failure/fail",
-      "fsync-failure-leaves-hole/fail",
-      "halt-on-log-error/fail",
-      "halt-on-trunc-error/return",
-      "replacing-a-disk/lost",
-      "wiped-disk-loses-write/write",
-      "wiped-server-abstains/write",
-      "restore-from-backup/backup",
-      "restore-beside-a-majority/backup",
-    ],
-  },
-  membership: {
-    lesson: "observers",
-    entries: [
-      "observers-do-not-vote",
-      "promoting-an-observer",
-      "reconfig-needs-both-quorums/change",
-      "growing-by-rolling-restart",
-      "growing-too-fast",
-      "shortened-member-list/wrong",
-      "foreign-ensemble/ours",
-    ],
-  },
-  outages: {
-    lesson: "running",
-    entries: [
-      "second-ensemble",
-      "second-ensemble-fixed",
-      "sync-never-finishes",
-      "pause-expires-sessions",
-      "stuck-leader",
-      "stuck-leader-fixed",
-      "juliet-pause",
-      "juliet-pause-fixed",
-      "two-sites",
-      "two-sites-fixed",
-    ],
-  },
-  paxos: {
-    lesson: "paxos",
-    entries: [
-      "paxos-one-proposer",
-      "paxos-successive-proposals",
-      "paxos-competing-proposals/links",
-      "paxos-livelock",
-      "paxos-read",
-      "paxos-read-one-value",
-      "paxos-read-two-values",
-      "paxos-read-equal-values/read",
-      "paxos-acceptor-restart",
-    ],
-  },
-} as const satisfies Record<string, { lesson: LessonId; entries: readonly string[] }>;
+/** The topics in the order of the lists, each with the lesson for its scenarios without `@lesson`. */
+export const TOPIC_LESSONS = {
+  overview: "leader-election",
+  "data-model": "znodes",
+  sessions: "sessions",
+  watches: "watches",
+  consistency: "stale-reads",
+  recipes: "recipes",
+  elections: "newest-wins",
+  broadcast: "write-path",
+  availability: "majority",
+  epochs: "epochs",
+  recovery: "uncommitted",
+  sync: "catching-up",
+  storage: "disks",
+  membership: "observers",
+  outages: "running",
+  paxos: "paxos",
+} as const satisfies Record<string, LessonId>;
 
-export type Topic = keyof typeof TOPICS;
+export type Topic = keyof typeof TOPIC_LESSONS;
+
+export const TOPIC_NAMES = Object.keys(TOPIC_LESSONS) as Topic[];
+
+export type ScenarioEntry = {
+  id: string;
+  topic: Topic;
+  lesson?: string | undefined;
+  /** The scenario opens at this mark, or else after its start-up. */
+  mark?: string | undefined;
+  isObsolete?: true | undefined;
+};
+
+export type ScenarioOutline = {
+  entries: ScenarioEntry[];
+  /** The scenarios to watch after each lesson, most relevant first. */
+  related: Record<string, string[]>;
+};

@@ -1,10 +1,9 @@
 // Plays every challenge through the page's model: its scripted attempts, solution and answers.
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
 
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
-import { type ChallengeCard, CHALLENGES } from "../../src/course/outline/challenges";
+import { CHALLENGES } from "../../src/course/outline/challenges";
 import { Challenge } from "../../src/course/challenge/challenge.svelte";
 import { loadChallenge } from "../../src/course/challenge/load-challenge";
 import { recordSolved, solvedChallenges } from "../../src/course/outline/solved-challenges";
@@ -85,14 +84,11 @@ function outlineOf({ sections }: LessonText): unknown {
 test.each(IDS)(
   "%s has a card, a related lesson and the same text in both languages",
   async (id) => {
-    const { texts, runs } = await loadChallenge(id);
-    const card: ChallengeCard = {
+    const { texts } = await loadChallenge(id);
+    expect(CHALLENGES.find((entry) => entry.id === id)).toMatchObject({
       title: { en: texts.en.title, "zh-CN": texts["zh-CN"].title },
       about: { en: texts.en.about, "zh-CN": texts["zh-CN"].about },
-      bug: /^given bug (\w+)/m.exec(runs.get("main")?.script ?? "")?.[1] ?? null,
-    };
-    const file = fileURLToPath(new URL(`${id}/card.json`, ROOT));
-    await expect(`${JSON.stringify(card, null, 2)}\n`).toMatchFileSnapshot(file);
+    });
     expect(outlineOf(texts["zh-CN"])).toEqual(outlineOf(texts.en));
     expect(CHALLENGES.find((entry) => entry.id === id)?.lesson).toSatisfy(isLesson);
   },

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 
 import type { ScenarioText } from "../../src/course/stories/scenario-text";
-import { TOPIC_NAMES } from "../../src/manual/scenarios";
+import { TOPIC_NAMES } from "../../src/manual/scenario-topics";
 import { focusErrors } from "../../tools/focus/check";
 import { resolveTopic } from "../../tools/stories/resolve-texts";
 

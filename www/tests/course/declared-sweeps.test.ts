@@ -1,6 +1,7 @@
 // The sweeps that lessons and stories name with `@try`.
 import { beforeAll, expect, test } from "vitest";
 
+import table from "../../../lessons/sweeps.tsv?raw";
 import { LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
 import { linkBeforeFault } from "../../src/course/lesson/link-before-fault";
 import { sectionOf } from "../../src/course/lesson/parse-text";
@@ -20,32 +21,11 @@ import { loadCore, realPort } from "../support/real";
 
 type Declared = { name: string; script: string; topic: DeclaredTopic };
 
-const NO_WRITE = /does not exist.*C1 gets CONNECTIONLOSS/;
-const WRITE_WITH_ERROR = /exists.*C1 gets CONNECTIONLOSS/;
-const WRITE_WITH_OK = /exists.*C1 gets OK/;
-const THREE_OUTCOMES = [NO_WRITE, WRITE_WITH_ERROR, WRITE_WITH_OK];
-
-/** What each band with an outcome must say. A band of values begins with their range. */
-const CLAIMS: Record<string, RegExp[]> = {
-  "sessions/every-timeout": [/^4 s–10 s.*C1 loses its session/, /^13.297 s–40 s.*No client/],
-  "majority/every-size": [/^\d–4, 10–10 s/, /^5–7, 0–0 s/],
-  "two-leaders/every-timeout": [/^1–5, 2–10 s.*election/, /^6–10, 11–11 s.*leader stays/],
-  "uncommitted/every-moment": THREE_OUTCOMES,
-  "commit-messages-lost moment": THREE_OUTCOMES,
-  "crash-before-proposal moment": THREE_OUTCOMES,
-  "disconnect-or-expiry session-timeout": [/^4 s–5 s.*C1 loses/, /^5.361 s–10 s.*No client/],
-  "gc-pause sync-limit": [/^1–6.*election/, /^7–10.*leader stays/],
-  "leader-crashes moment": THREE_OUTCOMES,
-  "pause-expires-sessions session-timeout": [/^4 s–8 s.*C1 and C2/, /^9.287 s–20 s.*No client/],
-  "one-way-partition sync-limit": [/^1–5.*CONNECTIONLOSS/, /^6–10.*gets OK/],
-  "reply-lost moment": [/^No write/, /^C1's write takes effect twice/],
-  "rolling-restart-too-fast servers": [/^2–2.*unable to commit/, /^3–4, 2–2 s/, /^5–7, 0–0 s/],
-  "split-brain duration": [/–8 s,.*takes effect.*OK/, /^10 s–.*10–10 s.*no effect/],
-  "sync-never-finishes init-limit": [/^2–16.*unable to commit/, /^17–20.*recovers/],
-  "uncommitted-write-discarded duration": [/a exists/, /a does not exist/],
-  "uncommitted-write-survives moment": THREE_OUTCOMES,
-  "wiped-disk-loses-write moment": [NO_WRITE, /is lost, although C1 got OK/],
-};
+/** What each band with an outcome must say. */
+const CLAIMS = Array.from(table.matchAll(/^([\w/-]+)\t(.+)$/gm), ([, name = "", band = ""]) => ({
+  name,
+  band: new RegExp(band),
+}));
 
 const DECLARED = [...(await lessonSweeps()), ...(await storySweeps())];
 
@@ -70,8 +50,7 @@ async function storySweeps(): Promise<Declared[]> {
     const text = (await loadTopicTexts(scenario.topic)).find(({ key }) => key === scenario.id);
     const topic = text?.sweep;
     if (!topic) continue;
-    const name = `${scenario.id} ${topic.value ?? "moment"}`;
-    found.push({ name, script: await scriptOf(scenario), topic });
+    found.push({ name: scenario.id, script: await scriptOf(scenario), topic });
   }
   return found;
 }
@@ -89,8 +68,9 @@ function describeBands(lab: Lab, result: SweepResult): string[] {
   });
 }
 
-test("each sweep has its claims", () => {
-  expect(DECLARED.map(({ name }) => name).sort()).toEqual(Object.keys(CLAIMS).sort());
+test("lessons/sweeps.tsv has the claims of each sweep, and no others", () => {
+  const namesOf = (all: readonly { name: string }[]) => new Set(all.map(({ name }) => name));
+  expect(namesOf(CLAIMS)).toEqual(namesOf(DECLARED));
 });
 
 test.each(DECLARED)("$name shows what its text claims", async ({ name, script, topic }) => {
@@ -102,7 +82,8 @@ test.each(DECLARED)("$name shows what its text claims", async ({ name, script, t
 
   expect([sweep.status, sweep.error]).toEqual(["done", null]);
   if (topic.fault) expect(sweep.fault?.action).toContain(topic.fault);
-  const claims = CLAIMS[name]?.map((claim): unknown => expect.stringMatching(claim));
+  const own = CLAIMS.filter((claim) => claim.name === name);
+  const claims = own.map(({ band }): unknown => expect.stringMatching(band));
   const result = defined(sweep.result);
   expect(describeBands(lab, result)).toEqual(claims);
   const borders = result.unit === "us" ? result.bands.slice(1) : [];

@@ -3,7 +3,8 @@ import { describe, expect, test } from "vitest";
 
 import type { RichPart } from "../../src/i18n/parts";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
-import { hasTooManyClients, SCENARIOS, TOPIC_NAMES } from "../../src/manual/scenarios";
+import { TOPIC_NAMES } from "../../src/manual/scenario-topics";
+import { hasTooManyClients, SCENARIOS } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { playsAsStory, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import type { Article } from "../../src/manual/texts";

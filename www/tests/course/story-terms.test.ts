@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { plainTextOf } from "../../src/course/story-player/screens";
 import type { RichPart } from "../../src/i18n/parts";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
-import { TOPIC_NAMES } from "../../src/manual/scenarios";
+import { TOPIC_NAMES } from "../../src/manual/scenario-topics";
 import { loadArticles, termKey } from "../../src/manual/texts";
 import { GLOSSARY_FORMS } from "../../tools/stories/glossary-forms";
 import { FIRST_LINKS_MAX, linkTerms } from "../../tools/stories/glossary-links";

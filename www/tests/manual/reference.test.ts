@@ -12,7 +12,7 @@ import {
   fileOf,
   findScenario,
   hasTooManyClients,
-  RELATED,
+  relatedToLesson,
   SCENARIOS,
 } from "../../src/manual/scenarios";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
@@ -202,10 +202,9 @@ test("terms, questions, exercises and recipes link to lessons and scenarios that
     [],
   );
   expect((await keysOf("discussion")).sort()).toEqual(LESSONS.toSorted());
-  expect(Object.keys(RELATED).sort()).toEqual(LESSONS.toSorted());
+  expect(LESSONS.filter((id) => relatedToLesson(id).length === 0)).toEqual([]);
   expect(IDS).toEqual(
     expect.arrayContaining([
-      ...Object.values(RELATED).flat(),
       ...(await keysOf("exercises")),
       ...Object.values(EXAMPLES).map(({ scenario }) => scenario),
     ]),

@@ -4,13 +4,7 @@ import { expect, test } from "vitest";
 import { LESSONS } from "../../src/course/lesson/catalogue";
 import { nextStory, STORIES, storyAt, SWEEP_SCREEN } from "../../src/course/stories/stories";
 import { type ExactTopic, sweepIn, withSweep } from "../../src/lab/what-if/sweep-query";
-import {
-  findScenario,
-  isObsolete,
-  neighborsOf,
-  relatedToLesson,
-  SCENARIOS,
-} from "../../src/manual/scenarios";
+import { findScenario, neighborsOf, relatedToLesson, SCENARIOS } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
 import { defined } from "../support/defined";
 
@@ -35,10 +29,10 @@ test("a merged story is not offered, and continues like the one that replaces it
 test("only an obsolete election algorithm leads to another", () => {
   const offered = [
     ...LESSONS.flatMap(relatedToLesson),
-    ...SCENARIOS.filter((scenario) => !isObsolete(scenario)).flatMap(neighborsOf),
+    ...SCENARIOS.filter((scenario) => !scenario.isObsolete).flatMap(neighborsOf),
   ];
-  expect(SCENARIOS.filter(isObsolete)).toHaveLength(6);
-  expect(offered.filter(isObsolete)).toEqual([]);
+  expect(SCENARIOS.filter((scenario) => scenario.isObsolete)).toHaveLength(6);
+  expect(offered.filter((scenario) => scenario.isObsolete)).toEqual([]);
 });
 
 test("no story has a mark with the name of its sweep", async () => {

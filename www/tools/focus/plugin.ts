@@ -2,21 +2,16 @@
 // plays every story and lesson, so `cargo xtask up` leaves it to declared-focus.test.ts.
 import { fileURLToPath } from "node:url";
 
-import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { type Plugin, runnerImport } from "vite";
+import type { Plugin } from "vite";
 
+import { importModule } from "../import-module.ts";
 import type { ScenarioText } from "../../src/course/stories/scenario-text.ts";
-import { messages } from "../messages.ts";
 import { resolvedTopic, topicNames } from "../stories/plugin.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
 async function findErrors(): Promise<string[]> {
-  const { module } = await runnerImport<typeof import("./check")>(here("check.ts"), {
-    configFile: false,
-    root: here("../.."),
-    plugins: [svelte(), messages],
-  });
+  const { module } = await importModule<typeof import("./check")>(here("check.ts"));
   const topics = new Map<string, ScenarioText[]>();
   for (const topic of await topicNames()) topics.set(topic, (await resolvedTopic(topic)).texts);
   return module.focusErrors(topics);

@@ -1,14 +1,10 @@
 // Builds the cards of the stories and textbook examples, and the lessons' frames, in both languages.
-import { CHAPTERS, LESSONS } from "../../src/course/lesson/catalogue";
-import { storiesOfChapter } from "../../src/course/map/chapter-stories";
-import { type Key, loadMessages, t } from "../../src/i18n/t.svelte";
+import { loadMessages, type PlainKey, t } from "../../src/i18n/t.svelte";
 import { CLASSIC_EXAMPLES, EXAMPLE_GROUPS } from "../../src/manual/examples";
 import type { Card, CardRow, Covers, StoryCards } from "../../src/course/stories/cards";
-import { storiesOfLesson } from "../../src/manual/lesson-stories";
-import { findScenario, isObsolete, TOPIC_NAMES } from "../../src/manual/scenarios";
-import { playsAsStory, STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
+import { findScenario } from "../../src/manual/scenarios";
+import { STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
-import { readTopic } from "../stories/resolve-texts";
 import { drawCover } from "./cover";
 import { coverMomentsOf } from "./cover-moments";
 import { localize } from "./localize";
@@ -17,7 +13,7 @@ import { drawRecaps } from "./recaps";
 /** `path` is the part of the route after `#/scenario/`. An example has its own title and note. */
 type Entry = { path: string; example?: Article | undefined };
 
-/** One error for each card that cannot be drawn, and for each story that is not offered. */
+/** One error for each card that cannot be drawn. */
 export const errors: Error[] = [];
 
 /** "Zab in ten minutes" has twenty moments. */
@@ -43,28 +39,7 @@ async function storyCards(): Promise<StoryCards> {
     const entries = STORY_ROWS[name].map((path) => ({ path }));
     rows.push(await rowOf(`gallery.row.${name}`, entries));
   }
-  await checkMap(rows.flatMap(({ cards }) => cards));
-  checkLessons();
   return { tour, rows };
-}
-
-function checkLessons(): void {
-  const offered = LESSONS.flatMap(storiesOfLesson);
-  for (const id of STORIES.filter((story) => !offered.includes(story)))
-    errors.push(new Error(`no lesson offers the story ${id}: add it to RELATED in scenarios.ts`));
-}
-
-/** Every scenario that is written as a story must be on the course map. */
-async function checkMap(cards: Card[]): Promise<void> {
-  const offered = [TOUR, ...CHAPTERS.flatMap(({ lessons }) => storiesOfChapter(lessons, cards))];
-  const texts = (await Promise.all(TOPIC_NAMES.map((topic) => readTopic(topic)))).flat();
-  for (const { key, moments } of texts) {
-    const isMerged = playsAsStory(key) && !STORIES.includes(key);
-    if (moments.length > 1 && !isMerged && !offered.includes(key))
-      errors.push(
-        new Error(`the course map does not offer the story ${key}: list it in stories.ts`),
-      );
-  }
 }
 
 async function exampleRows(): Promise<CardRow[]> {
@@ -75,13 +50,13 @@ async function exampleRows(): Promise<CardRow[]> {
       path,
       example: articles.find((article) => article.key === key),
     }));
-    const current = entries.filter(({ path }) => !isObsolete({ id: path }));
+    const current = entries.filter(({ path }) => !findScenario(path)?.isObsolete);
     rows.push(await rowOf(`examples.${name}`, current));
   }
   return rows;
 }
 
-async function rowOf(title: Key, entries: Entry[]): Promise<CardRow> {
+async function rowOf(title: PlainKey, entries: Entry[]): Promise<CardRow> {
   return { title: await localize(() => t(title)), cards: await cardsOf(entries) };
 }
 

@@ -57,7 +57,7 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
   if (cached) return cached;
 
   const scenario = findScenario(id);
-  if (!scenario) throw new Error("scenario-topics.ts does not list it");
+  if (!scenario) throw new Error("lessons/scenarios has no such scenario");
   const directory = `lessons/scenarios/${scenario.topic}`;
   const text = (await readTopic(scenario.topic)).find(({ key }) => key === id);
   if (!text?.moments.length) throw new Error(`${directory}/en.md has no moment for it`);

@@ -2,13 +2,12 @@
 // their pictures as `gallery:story-covers` and `gallery:example-covers`. `gallery:recaps` has the
 // frames on which the lessons end.
 import { readdir } from "node:fs/promises";
-import { isAbsolute, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { type Plugin, runnerImport } from "vite";
+import type { Plugin } from "vite";
 
-import { messages } from "../messages.ts";
+import { importModule } from "../import-module.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 
@@ -18,18 +17,12 @@ const LESSONS = here("../../../lessons");
 type Drawing = { cards: typeof import("./cards"); files: string[] };
 
 async function drawCards(): Promise<Drawing> {
-  const { module, dependencies } = await runnerImport<Drawing["cards"]>(here("cards.ts"), {
-    configFile: false,
-    root: here("../.."),
-    plugins: [svelte(), messages],
-  });
+  const { module, dependencies } = await importModule<Drawing["cards"]>(here("cards.ts"));
   const names = await readdir(LESSONS, { recursive: true });
   const sources = names.filter((name) => /\.(md|txt)$/.test(name));
-  // Virtual modules cannot be watched.
-  const modules = dependencies.filter((id) => isAbsolute(id));
   return {
     cards: module,
-    files: [here("cards.ts"), ...modules, ...sources.map((name) => join(LESSONS, name))],
+    files: [here("cards.ts"), ...dependencies, ...sources.map((name) => join(LESSONS, name))],
   };
 }
 

@@ -4,11 +4,10 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { type Plugin, runnerImport } from "vite";
+import type { Plugin } from "vite";
 
+import { importModule } from "../import-module.ts";
 import { readLessonFiles } from "../lesson-files.ts";
-import { messages } from "../messages.ts";
 import { shortTexts } from "./short-version.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -18,11 +17,7 @@ const MODULE =
 const UNUSED_FILES = /^(attempts\.md|card\.json|short\..*)$/;
 
 const importResolver = () =>
-  runnerImport<typeof import("./resolve-texts")>(here("resolve-texts.ts"), {
-    configFile: false,
-    root: here("../.."),
-    plugins: [svelte(), messages],
-  });
+  importModule<typeof import("./resolve-texts")>(here("resolve-texts.ts"));
 
 let resolver: ReturnType<typeof importResolver> | undefined;
 

@@ -1,11 +1,12 @@
 // Provides each story's text, script and first answers as the module `openings:TOPIC/ID`, and their
 // loaders as `openings:index`. A link then shows its story before the simulator has loaded.
-import { readdir, readFile } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
 
 import type { Plugin } from "vite";
 
-import { playsAsStory } from "../../src/course/stories/stories.ts";
+import { TOUR } from "../../src/course/stories/story-outline.ts";
+import { readScenarioOutlines } from "../outline/plugin.ts";
 import { loadRecorder } from "../plugins.ts";
 import { resolvedTopic, SCENARIOS } from "./plugin.ts";
 
@@ -13,13 +14,13 @@ const PREFIX = "\0openings:";
 
 export const isOpening = (id: string): boolean => id.startsWith(PREFIX) && id !== `${PREFIX}index`;
 
-async function indexModule(): Promise<string> {
-  const loaders: string[] = [];
-  for (const file of (await readdir(SCENARIOS, { recursive: true })).sort()) {
-    const id = basename(file, ".txt");
-    if (!file.endsWith(".txt") || !playsAsStory(id)) continue;
-    loaders.push(`"${id}": () => import("openings:${dirname(file)}/${id}")`);
-  }
+/** The stories are the tour, those in the gallery's rows, and the merged ones. */
+function indexModule(watch: (path: string) => void): string {
+  const { stories, scenarios } = readScenarioOutlines(watch);
+  const ids = [TOUR, ...Object.values(stories.rows).flat(), ...Object.keys(stories.merged)];
+  const loaders = scenarios.entries
+    .filter(({ id }) => ids.includes(id))
+    .map(({ id, topic }) => `"${id}": () => import("openings:${topic}/${id}")`);
   return `export default { ${loaders.join(", ")} };`;
 }
 
@@ -29,7 +30,7 @@ export const openings: Plugin = {
   load: {
     filter: { id: /^.openings:/ },
     async handler(moduleId) {
-      if (!isOpening(moduleId)) return indexModule();
+      if (!isOpening(moduleId)) return indexModule((path) => this.addWatchFile(path));
 
       const [topic = "", id = ""] = moduleId.slice(PREFIX.length).split("/");
       for (const name of [`${id}.txt`, "en.md", "zh-CN.md"]) {

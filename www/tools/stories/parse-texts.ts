@@ -11,6 +11,7 @@ import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
 import { parseFocus } from "../../src/stage/focus";
 import { EVIDENCE_KINDS } from "../../src/stage/subject";
 import { STAGE_VIEWS } from "../../src/ui/views";
+import { SCENARIO_DIRECTIVE } from "../outline/directives";
 import { BEAT, parseBeats, type WrittenBeat } from "./parse-beats";
 import { DRAW, LABEL, parseDrawing, parseLabels } from "./parse-drawings";
 import { termsIn } from "./terms";
@@ -86,7 +87,7 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
     const about = aboutLine ? parseQuestion(aboutLine.slice(ABOUT.length)) : undefined;
     const faultLine = en.directives.find((line) => line.startsWith(FAULT));
     const directives = en.directives.filter(
-      (line) => ![sweepLine, aboutLine, faultLine].includes(line),
+      (line) => ![sweepLine, aboutLine, faultLine].includes(line) && !SCENARIO_DIRECTIVE.test(line),
     );
     const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
     const illustration = illustrationOf(en, zh, {});

@@ -1,12 +1,12 @@
 // Provides the texts of each topic's scenarios as the module `stories:TOPIC`, and their loaders as
 // `stories:index`. A topic is resolved when it is first requested.
 import { readdir } from "node:fs/promises";
-import { isAbsolute, join } from "node:path";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-import { svelte } from "@sveltejs/vite-plugin-svelte";
-import { type Plugin, runnerImport } from "vite";
+import type { Plugin } from "vite";
 
+import { importModule } from "../import-module.ts";
 import type { ResolvedTopic } from "./resolve-texts.ts";
 
 const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -15,11 +15,7 @@ export const SCENARIOS = here("../../../lessons/scenarios");
 const PREFIX = "\0stories:";
 
 const importResolver = () =>
-  runnerImport<typeof import("./resolve-texts")>(here("resolve-texts.ts"), {
-    configFile: false,
-    root: here("../.."),
-    plugins: [svelte()],
-  });
+  importModule<typeof import("./resolve-texts")>(here("resolve-texts.ts"));
 
 let resolver: ReturnType<typeof importResolver> | undefined;
 
@@ -65,8 +61,7 @@ export const stories: Plugin = {
       const { dependencies } = await (resolver ??= importResolver());
       const sources = await readdir(join(SCENARIOS, topic));
       for (const name of sources) this.addWatchFile(join(SCENARIOS, topic, name));
-      // Virtual modules cannot be watched.
-      for (const file of dependencies.filter((id) => isAbsolute(id))) this.addWatchFile(file);
+      for (const file of dependencies) this.addWatchFile(file);
 
       // While a scenario is being written, the development server still shows the others.
       const { texts, errors } = await resolvedTopic(topic);

@@ -51,6 +51,7 @@ export function parseAnswer(item: string): { key: string; label: string } {
   return { key: key.trim(), label };
 }
 
+/** Skips the directives under the title, which place a challenge in the course (tools/outline). */
 export function parseLesson(file: string): LessonText {
   const sections: Section[] = [];
   const head = emptyPassage("");
@@ -64,6 +65,7 @@ export function parseLesson(file: string): LessonText {
       if (line.startsWith("```")) passage.blocks.push(readCode(line, lines));
       else if (line.startsWith("# ")) head.heading = line.slice(2);
       else if (/^###? /.test(line)) passage = startPassage(sections, line);
+      else if (passage === head && line.startsWith("@")) continue;
       else if (line !== "") addLine(passage, line, previous);
     } catch (error) {
       const place = `"${line}" under "## ${sections.at(-1)?.name ?? ""}"`;

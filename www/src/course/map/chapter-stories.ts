@@ -1,4 +1,4 @@
-// Assigns the stories to the chapters of the course map. The build imports this module.
+// Assigns the stories to the chapters of the course map.
 import type { Card } from "../stories/cards";
 import { TOUR } from "../stories/stories";
 

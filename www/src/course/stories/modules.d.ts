@@ -30,3 +30,9 @@ declare module "gallery:recaps" {
   const recaps: import("./cards").Recaps;
   export default recaps;
 }
+
+// A module that tools/outline/plugin.ts provides.
+declare module "outline:stories" {
+  const outline: import("./story-outline").StoryOutline;
+  export default outline;
+}

@@ -1,48 +1,17 @@
-// The stories, and their addresses. The build imports this module.
+// The stories that `lessons/scenarios` declares, and their addresses.
+import outline from "outline:stories";
 
-/** The story that covers the whole protocol. */
-export const TOUR = "zab-in-ten-minutes";
+import { TOUR } from "./story-outline";
 
-/** The rows of the gallery. */
-export const STORY_ROWS = {
-  crashes: ["leader-crashes", "quorum-lost", "full-restart", "rolling-restart-too-fast"],
-  writes: [
-    "crash-before-proposal",
-    "uncommitted-write-discarded",
-    "uncommitted-write-survives",
-    "commit-messages-lost",
-  ],
-  partitions: ["split-brain", "one-way-partition", "gc-pause", "three-data-centers"],
-  returns: ["sync-diff", "sync-snap", "old-leader-gets-snap"],
-  elections: ["startup-election", "newest-zxid-wins", "epoch-beats-zxid"],
-  clients: ["stale-read", "one-time-watch", "disconnect-or-expiry", "reply-lost"],
-  locks: ["two-lock-holders", "simple-lock", "fair-lock"],
-  disks: ["replacing-a-disk", "wiped-disk-loses-write", "growing-too-fast"],
-  outages: [
-    "second-ensemble",
-    "sync-never-finishes",
-    "pause-expires-sessions",
-    "stuck-leader",
-    "juliet-pause",
-    "two-sites",
-  ],
-  paxos: [
-    "paxos-one-proposer",
-    "paxos-successive-proposals",
-    "paxos-competing-proposals",
-    "paxos-livelock",
-    "paxos-read",
-  ],
-} as const;
+export { TOUR };
+
+/** The stories in each row of the gallery. */
+export const STORY_ROWS = outline.rows;
 
 /** The stories that the gallery, the course map and the lessons offer. */
 export const STORIES: readonly string[] = [TOUR, ...Object.values(STORY_ROWS).flat()];
 
-/** Textbook examples that repeat a story with other numbers, each with the story that replaces it. */
-const MERGED: ReadonlyMap<string, string> = new Map([
-  ["five-server-election", "newest-zxid-wins"],
-  ["sync-trunc", "uncommitted-write-discarded"],
-]);
+const MERGED: ReadonlyMap<string, string> = new Map(Object.entries(outline.merged));
 
 /** A merged story keeps its moments, because released links and lectures name them. */
 export const playsAsStory = (id: string): boolean => STORIES.includes(id) || MERGED.has(id);

@@ -8,14 +8,8 @@
   import "../reference.css";
   import { STORIES } from "../../course/stories/stories";
   import type { ScenarioText } from "../../course/stories/scenario-text";
-  import {
-    commandOf,
-    hasTooManyClients,
-    isObsolete,
-    type Scenario,
-    SCENARIOS,
-    TOPIC_NAMES,
-  } from "../scenarios";
+  import { TOPIC_NAMES } from "../scenario-topics";
+  import { commandOf, hasTooManyClients, type Scenario, SCENARIOS } from "../scenarios";
 
   /** `anchor` is the scenario or topic to scroll to. */
   let { texts, anchor }: { texts: ScenarioText[]; anchor: string } = $props();
@@ -25,8 +19,8 @@
   const textsById = $derived(new Map(texts.map((text) => [text.key, text])));
   const words = $derived(query.toLowerCase().split(/\s+/));
   const shown = $derived(SCENARIOS.filter((scenario) => !scenario.bug && matches(scenario)));
-  const obsolete = $derived(shown.filter(isObsolete));
-  const current = $derived(shown.filter((scenario) => !isObsolete(scenario)));
+  const obsolete = $derived(shown.filter((scenario) => scenario.isObsolete));
+  const current = $derived(shown.filter((scenario) => !scenario.isObsolete));
   const topics = $derived(
     TOPIC_NAMES.filter((name) => current.some(({ topic }) => topic === name)),
   );

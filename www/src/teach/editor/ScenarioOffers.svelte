@@ -10,7 +10,6 @@
   import {
     findScenario,
     hasTooManyClients,
-    isObsolete,
     type Scenario,
     SCENARIOS,
   } from "../../manual/scenarios";
@@ -34,7 +33,7 @@
   const FILTERED: Record<GalleryFilter, { cards: readonly Card[]; listed: readonly Scenario[] }> = {
     stories: { cards: STORY_CARDS, listed: [] },
     examples: { cards: exampleRows.flatMap(({ cards }) => cards), listed: [] },
-    allScenarios: { cards: [], listed: PLAYABLE.filter((one) => !one.bug && !isObsolete(one)) },
+    allScenarios: { cards: [], listed: PLAYABLE.filter((one) => !one.bug && !one.isObsolete) },
     bugs: { cards: [], listed: PLAYABLE.filter(({ bug }) => bug) },
   };
 
@@ -42,7 +41,7 @@
 
   const itemOf = (id: string): Item => ({ is: "scenario", id });
   const aboutOf = (scenario: Scenario): string =>
-    t(isObsolete(scenario) ? "scenarios.obsolete" : `topic.${scenario.topic}`);
+    t(scenario.isObsolete ? "scenarios.obsolete" : `topic.${scenario.topic}`);
 
   function isFound(id: string): boolean {
     const scenario = findScenario(id);
