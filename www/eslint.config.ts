@@ -26,7 +26,12 @@ const zablab = {
 } as unknown as ESLint.Plugin;
 
 const configs = defineConfig([
-  globalIgnores(["www/.svelte-check", "www/dist", "www/src/engine/wasm"]),
+  globalIgnores([
+    "www/.svelte-check",
+    "www/dist",
+    "www/src/engine/wasm",
+    "www/src/i18n/placeholders.d.ts",
+  ]),
   { plugins: { zablab } },
   {
     files: ["**/*.{js,ts,mts,svelte}"],

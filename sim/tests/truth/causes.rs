@@ -5,6 +5,7 @@
 //! script is run again.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::LazyLock;
 
 use serde_json::Value;
 use zablab_core::types::Zxid;
@@ -34,6 +35,10 @@ const UNREPEATABLE: &str = "caveat.unrepeatable";
 /// A rerun can have the harm later than the run.
 const PATIENCE: &str = "advance 4s\n";
 
+static MESSAGES: LazyLock<BTreeMap<String, Value>> = LazyLock::new(|| {
+    serde_json::from_str(include_str!("../../../messages/en/endings.json")).expect("JSON")
+});
+
 #[derive(Default)]
 struct Checker {
     reached: BTreeSet<String>,
@@ -57,6 +62,15 @@ impl Checker {
         assert_eq!(explanation.ending.as_ref().map(|it| it.id.clone()), ending, "{name}");
         let Some(harm) = &explanation.ending else { return };
         let case = Case { text, explanation: &explanation, harm, changes, end };
+
+        let of_suspects = explanation.suspects.iter().flat_map(|it| {
+            it.effects.iter().chain(&it.assumption).chain(&it.enablers).chain([&it.phrase])
+        });
+        for phrase in of_suspects.chain(&explanation.caveats).chain(&explanation.summary) {
+            for placeholder in unfilled_placeholders(phrase) {
+                self.failures.push(format!("{name}: why.{} gets no {placeholder}", phrase.key));
+            }
+        }
 
         let mut check = |key: &str, is_true: bool, what: &dyn std::fmt::Debug| {
             self.reached.insert(key.to_owned());
@@ -250,6 +264,18 @@ impl Case<'_> {
     }
 }
 
+/// Returns the placeholders of a phrase's message for which it has no argument.
+fn unfilled_placeholders(phrase: &Phrase) -> Vec<&'static str> {
+    let message = MESSAGES.get(&format!("why.{}", phrase.key));
+    let texts: Vec<&str> = match message {
+        Some(Value::Object(forms)) => forms.values().filter_map(Value::as_str).collect(),
+        _ => message.and_then(Value::as_str).into_iter().collect(),
+    };
+    let after_braces = texts.into_iter().flat_map(|text| text.split('{').skip(1));
+    let names = after_braces.filter_map(|rest| rest.split('}').next());
+    names.filter(|name| phrase.args.0.iter().all(|(own, _)| own != name)).collect()
+}
+
 /// Runs a script with the plain runner. Returns its actions' steps, and the world at its end.
 fn replay(text: &str) -> (Vec<Change>, World) {
     let (mut world, _) = initial_world(text);
@@ -275,9 +301,7 @@ fn every_kind_of_sentence_in_an_explanation_occurs_and_is_true() {
         }
     }
 
-    let messages: BTreeMap<String, Value> =
-        serde_json::from_str(include_str!("../../../messages/en/endings.json")).expect("JSON");
-    let kinds = messages.keys().filter_map(|key| key.strip_prefix("why."));
+    let kinds = MESSAGES.keys().filter_map(|key| key.strip_prefix("why."));
     let kinds: Vec<&str> =
         kinds.filter(|key| !LAYOUT.contains(key) && !key.starts_with(PERIOD_PREFIX)).collect();
     checker.assert_all_true();

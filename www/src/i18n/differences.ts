@@ -2,10 +2,13 @@
 import type { Narration } from "../engine/types";
 import type { Key } from "./keys";
 
+/** The messages that name the departures of decision 15. */
+type DepartureKey = Exclude<Extract<Key, `departure.${string}`>, "departure.rule">;
+
 export type Difference = {
   route: string;
   /** The message that names the rule, if it is a departure of decision 15. */
-  rule?: Key;
+  rule?: DepartureKey;
 };
 
 /** The sentences about smaller differences. The simulator itself marks the departures. */
@@ -26,7 +29,7 @@ export function differenceOf(
   const anchor = departures[0] ?? items.find((item) => item.departure)?.departure;
   if (anchor) {
     const route = `#/learn/manual/develop/decisions/0015-departures/${anchor}`;
-    return { route, rule: `departure.${anchor}` as Key };
+    return { route, rule: `departure.${anchor}` as DepartureKey };
   }
   const section = items.map(({ key }) => SECTIONS[key]).find(Boolean);
   return section ? smallerDifference(section) : null;

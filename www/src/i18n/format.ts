@@ -54,7 +54,7 @@ export function isolate(text: string): string {
 export function format(message: Message, args: Args, language: string): string {
   return piecesOf(formOf(message, args["count"], language)).reduce(
     (done, part, at) =>
-      done + (at % 2 === 0 ? part : formatArg(args[part] ?? `{${part}}`, language)),
+      done + (at % 2 === 0 ? part : formatArg(args[part] ?? missing(part, message), language)),
   );
 }
 
@@ -62,12 +62,20 @@ export function format(message: Message, args: Args, language: string): string {
 export function formatParts(message: Message, args: PartArgs, language: string): Part[] {
   const parts: Part[] = [];
   for (const [at, piece] of piecesOf(formOf(message, args["count"], language)).entries()) {
-    const value = at % 2 === 0 ? piece : (args[piece] ?? `{${piece}}`);
+    const value = at % 2 === 0 ? piece : (args[piece] ?? missing(piece, message));
     if (typeof value === "number") parts.push(formatNumber(value, language));
     else if (typeof value !== "string") parts.push(...value.map(isolatePart));
     else if (value !== "") parts.push(value);
   }
   return parts;
+}
+
+/** Fails a test in Node by throwing, and one in a browser by its console error. */
+function missing(name: string, message: Message): string {
+  const error = new Error(`no argument "${name}" for the message ${JSON.stringify(message)}`);
+  if (import.meta.env.DEV) throw error;
+  console.error(error);
+  return "…";
 }
 
 const isolatePart = (part: Part): Part =>

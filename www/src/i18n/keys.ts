@@ -86,3 +86,17 @@ export type Key =
   | keyof typeof timeline
   | keyof typeof ui
   | keyof typeof whatIf;
+
+/** The names of each message's placeholders. `npm run check` adds them in placeholders.d.ts. */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type -- The generated file extends it.
+export interface Placeholders {}
+
+/** The key of a message without placeholders. */
+export type PlainKey = Exclude<Key, keyof Placeholders>;
+
+type NamesOf<K> = K extends keyof Placeholders ? Placeholders[K] : never;
+
+/** The parameters after a key. A computed key needs the arguments of every message that it can name. */
+export type ArgsFor<K, Value> = [NamesOf<K>] extends [never]
+  ? [args?: Readonly<Record<string, Value>>]
+  : [args: Readonly<Record<NamesOf<K>, Value> & Record<string, Value>>];

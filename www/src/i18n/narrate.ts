@@ -12,7 +12,7 @@ import type lesson from "../../../messages/zh-CN/lesson.json";
 import type narration from "../../../messages/zh-CN/narration.json";
 import type recording from "../../../messages/zh-CN/recording.json";
 import { isName, type Name, type Part, textOf } from "./parts";
-import { currentLanguage, t, tOptional, tParts } from "./t.svelte";
+import { currentLanguage, t, tOptional, tPartsUntyped } from "./t.svelte";
 
 /** `t` accepts only English keys, so a sentence that lacks either message is a type error. */
 type ChineseKey = keyof (typeof narration &
@@ -64,7 +64,7 @@ export function narrate(item: Narration, context: Context, wording?: Key): Sente
     args["candidate"] = isItself ? [t("word.itself")] : leader;
   }
 
-  const parts = tParts(wording ?? (`step.${item.key}` satisfies ChineseKey), args);
+  const parts = tPartsUntyped(wording ?? (`step.${item.key}` satisfies ChineseKey), args);
   return { parts, text: textOf(parts), hosts: [...hosts], message };
 }
 
@@ -102,7 +102,7 @@ function argValue(arg: SentenceArg, context: Context): PartArgs[string] {
   }
   if ("error" in arg) {
     const code = errorName(arg.error);
-    return [tOptional(`error.${code}`) ?? t("error.other", { code })];
+    return [tOptional(`error.${code}`, { code }) ?? t("error.other", { code })];
   }
   if ("session" in arg) {
     const owner = context.sessionOwner(arg.session);

@@ -2,7 +2,7 @@
 import type { Phrase } from "../engine/types";
 import { contextOf, type Scene } from "./caption";
 import { formatArg } from "./narrate";
-import { isKey, t } from "./t.svelte";
+import { isKey, t, tUntyped } from "./t.svelte";
 
 export function phraseText(scene: Scene, { key, args }: Phrase): string {
   const context = contextOf(scene, []);
@@ -10,7 +10,7 @@ export function phraseText(scene: Scene, { key, args }: Phrase): string {
     Object.entries(args).map(([name, arg]) => [name, formatArg(arg, context)]),
   );
   const message = `why.${key}`;
-  const action = isKey(message) ? t(message, values) : "";
+  const action = isKey(message) ? tUntyped(message, values) : "";
   const { duration } = values;
   return duration === undefined ? action : t("why.temporary", { action, duration });
 }

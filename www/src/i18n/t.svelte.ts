@@ -4,13 +4,13 @@
 // English one, and a message whose part is not loaded is empty until it has arrived.
 import { type Catalogue, fetchMessages, type Part } from "./fetch-messages";
 import { type Args, format, formatParts, type PartArgs } from "./format";
-import type { Key } from "./keys";
+import type { ArgsFor, Key, Placeholders, PlainKey } from "./keys";
 import type { Language } from "./language";
 import { rememberLanguage, wantedLanguage } from "./language-preference";
 import type { Part as TextPart } from "./parts";
 import { withTouchWording } from "./touch-wording";
 
-export type { Key };
+export type { Key, PlainKey };
 
 const FALLBACK: Language = "en";
 
@@ -30,31 +30,55 @@ let languageChanges = 0;
 let hasRequestedMessages = false;
 
 /** Returns a message, or an empty string while its part is not loaded. */
-export function t(key: Key, args: Args = {}): string {
+export function t<K extends Key>(key: K, ...[args]: ArgsFor<K, Args[string]>): string {
+  return tUntyped(key, args ?? {});
+}
+
+/** Like `t`, for a text whose names stay typed. */
+export function tParts<K extends Key>(key: K, ...[args]: ArgsFor<K, PartArgs[string]>): TextPart[] {
+  return tPartsUntyped(key, args ?? {});
+}
+
+/**
+ * Like `t`, for a message whose arguments the simulator or the log reader supplies. The type checker
+ * cannot see those, so each caller needs a test that words all of its messages.
+ */
+export function tUntyped(key: string, args: Args): string {
   const message = isKey(key) ? messages[key] : undefined;
   if (message !== undefined) return format(message, args, language);
   requestMessages();
   return "";
 }
 
-/** Like `t`, for a text whose names stay typed. */
-export function tParts(key: Key, args: PartArgs = {}): TextPart[] {
+/** Is to `tParts` what `tUntyped` is to `t`. */
+export function tPartsUntyped(key: string, args: PartArgs): TextPart[] {
   const message = isKey(key) ? messages[key] : undefined;
   if (message !== undefined) return formatParts(message, args, language);
   requestMessages();
   return [];
 }
 
-/** Returns true if the key's message is loaded. Use it for keys that are computed at run time. */
-export function isKey(key: string): key is Key {
+/** Returns true if the key's message is loaded. Write a computed key `as const`, to keep its form. */
+export const isKey = (key: string): key is Key => isLoaded(key);
+
+function isLoaded(key: string): boolean {
   if (Object.hasOwn(messages, key)) return true;
   void additions;
   return false;
 }
 
+/** Returns true if a message begins with an argument. */
+export function beginsWithArgument(key: string): boolean {
+  const message = isKey(key) ? messages[key] : undefined;
+  return typeof message === "string" && message.startsWith("{");
+}
+
 /** Returns the message of a computed key, or undefined if it is not loaded. */
-export function tOptional(key: string): string | undefined {
-  return isKey(key) ? t(key) : undefined;
+export function tOptional<Pattern extends string>(
+  key: Pattern,
+  ...[args]: ArgsFor<Extract<keyof Placeholders, Pattern>, Args[string]>
+): string | undefined {
+  return isLoaded(key) ? tUntyped(key, args ?? {}) : undefined;
 }
 
 /** Returns the current language, for `lang` attributes and `Intl`. */

@@ -3,7 +3,7 @@
 </script>
 
 <script lang="ts">
-  import { isKey, t } from "../i18n/t.svelte";
+  import { t, tOptional } from "../i18n/t.svelte";
   import Piece from "../stage/pieces/Piece.svelte";
   import Styled from "../ui/Styled.svelte";
   import { legendEntries } from "./legend";
@@ -13,7 +13,7 @@
   const PICTURE_WIDTH = 120;
 
   const groups = $derived(Object.entries(legendEntries()));
-  const textOf = (key: string): string => (isKey(key) ? t(key) : "");
+  const textOf = (key: `pieces.${string}`): string => tOptional(key) ?? "";
 </script>
 
 <Styled href={styles}>

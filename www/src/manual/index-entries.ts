@@ -1,6 +1,6 @@
 // The index. An entry finds its step by a predicate over frames, so there is no step number to maintain.
 import type { Frame, SentenceKey, ServerFrame, LogEntryState, ZnodeFrame } from "../engine/types";
-import { isKey, t } from "../i18n/t.svelte";
+import { tOptional } from "../i18n/t.svelte";
 import type { Target } from "../lab/inspector/targets";
 import { sidOf } from "../engine/model/hosts";
 import type { Selection } from "../engine/model/picture/picture";
@@ -235,12 +235,14 @@ export const ENTRIES: readonly Entry[] = Object.values(INDEX).flat();
 
 export const addressOf = ({ scenario, key }: Entry): string => `#/scenario/${scenario}/${key}`;
 
-const loadedMessage = (key: string): string | undefined => (isKey(key) ? t(key) : undefined);
+type EntryKey = `${"index" | "packet"}.${string}`;
+
+const loadedMessage = (key: EntryKey): string | undefined => tOptional(key);
 
 /** Returns an entry's name and definition. */
 export function describeEntry(
   { key, name }: Entry,
-  message: (key: string) => string | undefined = loadedMessage,
+  message: (key: EntryKey) => string | undefined = loadedMessage,
 ): { name: string; definition: string } {
   return {
     name: message(`index.${key}.name`) ?? API_NAMES[key] ?? name,

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 
 import {
   format,
+  formatParts,
   formatSeconds,
   formatZxid,
   formatZxidHex,
@@ -12,11 +13,17 @@ import {
   placeholders,
 } from "../../src/i18n/format";
 import { chooseLanguage, languageOf, LANGUAGES } from "../../src/i18n/language";
+import { t, tOptional } from "../../src/i18n/t.svelte";
 import { bugMessages } from "../../tools/messages";
 import { withTouchWording } from "../../src/i18n/touch-wording";
 
 type Catalogue = { readonly [key: string]: Message };
 const files = import.meta.glob<{ default: Catalogue }>("../../../messages/*/*.json", {
+  eager: true,
+});
+const sources = import.meta.glob<string>("../../../messages/*/*.json", {
+  query: "?raw",
+  import: "default",
   eager: true,
 });
 const catalogues = new Map(
@@ -93,6 +100,29 @@ describe("the catalogues", () => {
     expect(new Set(keys).size).toBe(keys.length);
   });
 
+  test("repeat no key within a file, where the last one would win", () => {
+    for (const [path, text] of Object.entries(sources)) {
+      const keys = Array.from(text.matchAll(/^ {2}"([^"]+)":/gm), ([, key]) => key);
+      expect
+        .soft(
+          keys.filter((key, index) => keys.indexOf(key) !== index),
+          path,
+        )
+        .toEqual([]);
+    }
+  });
+
+  test("have no braces except around placeholders", () => {
+    for (const [name, messages] of catalogues) {
+      for (const [key, message] of Object.entries(messages)) {
+        const args = Object.fromEntries(Array.from(placeholders(message), (one) => [one, ""]));
+        const texts = typeof message === "string" ? [message] : Object.values(message);
+        for (const text of texts)
+          expect(format(text, args, "en"), `${name} ${key}`).not.toMatch(/[{}]/);
+      }
+    }
+  });
+
   test("have every plural form of their language", () => {
     for (const [name, messages] of catalogues) {
       const language = name.split("/")[0] ?? "en";
@@ -115,7 +145,22 @@ describe("a message", () => {
       "1 step",
       "2 steps",
     ]);
-    expect(format("{missing}", {}, "en")).toBe("{missing}");
+  });
+
+  test("fails a test if an argument is missing", () => {
+    expect(() => format("{a} of {b}", { a: 1 }, "en")).toThrow('no argument "b"');
+    expect(() => formatParts("{a} of {b}", { b: 1 }, "en")).toThrow('no argument "a"');
+  });
+
+  test("fails the type check if an argument is missing, also with a computed key", () => {
+    const path = "zab" as "zab" | "using";
+    const code = "other" as string;
+    // @ts-expect-error It needs `all`.
+    expect(() => t("course.done", { done: 1 })).toThrow('no argument "all"');
+    // @ts-expect-error Both messages need `count` and `all`.
+    expect(() => t(`path.${path}.about`)).toThrow("no argument");
+    // @ts-expect-error One message of this form needs `code`.
+    expect(() => tOptional(`error.${code}`)).toThrow('no argument "code"');
   });
 });
 

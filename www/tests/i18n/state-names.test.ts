@@ -13,16 +13,17 @@ const STATES = [
   "truncated",
   "torn",
   "snapshot",
-];
+] as const;
 
-const keysOf = (state: string): string[] => [
-  `stage.key.${state}`,
-  `stage.key.${state}.short`,
-  `logs.state.${state}`,
-  `pieces.tile.${state}`,
-  `inspector.entry.${state}`,
-  `index.record.${state}.name`,
-];
+const keysOf = (state: (typeof STATES)[number]) =>
+  [
+    `stage.key.${state}`,
+    `stage.key.${state}.short`,
+    `logs.state.${state}`,
+    `pieces.tile.${state}`,
+    `inspector.entry.${state}`,
+    `index.record.${state}.name`,
+  ] as const;
 
 afterAll(() => setLanguage("en"));
 

@@ -140,7 +140,7 @@ function showBallots(lab: LabApi, world: World, show: Show): void {
         if (!response) t("inspector.ballots.noResponse");
         for (const kind of ["promised", "reported", "accepted", "rejected"] as const)
           if (response?.[kind])
-            t(`inspector.ballots.${kind}`, { value: response.reported?.value ?? "" });
+            t(`inspector.ballots.${kind}`, { ballot: "", value: response.reported?.value ?? "" });
       });
     }
   }
@@ -194,7 +194,8 @@ export function showSidePanel(
     for (const entry of [...removed, ...server.log.slice(-1)])
       show({ server, entry }, () => {
         const action = corruptAction(server, entry);
-        if ("reason" in action) t(`inspector.corrupt.${action.reason}`);
+        if ("reason" in action)
+          t(`inspector.corrupt.${action.reason}`, { server: `S${server.sid}` });
         explain(`tile ${label(entry.zxid)}`, `s${server.sid}`, { picture, path: null });
       });
     const shown = picture.servers.find(({ sid }) => sid === server.sid) ?? server;

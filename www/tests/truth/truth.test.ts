@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
 import { doorCaption } from "../../src/lab/toy/caption";
 import { type Frame, REVISION } from "../../src/engine/types";
+import type { Args } from "../../src/i18n/format";
 import * as i18n from "../../src/i18n/t.svelte";
 import { sections } from "../../src/lab/inspector/sections.svelte";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
@@ -64,7 +65,7 @@ const [NO_FACT = [], COPIED = []] = read("unchecked.txt")
   .slice(1)
   .map((section) => section.trim().split(/,\s+/));
 
-const { t } = i18n;
+const t = i18n.t as (key: string, args?: Args) => string;
 let sentences: Parameters<typeof t>[] = [];
 const reached = new Set<string>();
 /** The first counterexample for each key in each run. */

@@ -46,7 +46,7 @@
           {/each}
         </span>
         <span class="left" class:text-alert={left === 0}>
-          {t("challenge.budget.left", { left, limit })}
+          {t("challenge.budgetLeft", { left, limit })}
         </span>
       </li>
     {/each}

@@ -35,7 +35,7 @@
 
 <div class="drill-choices" role="group" aria-label={t("drill.choices")} data-kind={kind}>
   {#each kind === "epoch" ? EPOCH_CHOICES : Object.keys(CHOICES[kind]) as one (one)}
-    {@const about = `drill.choice.${one}.about`}
+    {@const about = `drill.choice.${one}.about` as const}
     <button
       class="button large"
       data-choice={one}

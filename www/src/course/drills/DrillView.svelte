@@ -105,7 +105,7 @@
           {#if result === undefined}{at + 1}
           {:else}
             <Icon name={result ? "check" : "close"} size={14} />
-            <span class="visually-hidden">{t(result ? "drill.right" : "drill.wrong")}</span>
+            <span class="visually-hidden">{t(result ? "drill.right" : "drill.incorrect")}</span>
           {/if}
         </li>
       {/each}

@@ -1,5 +1,6 @@
 // The two paths through the course. Both begin and end with the same lessons.
-import { type Chapter, chapterOf, CHAPTERS, type LessonId } from "./catalogue";
+import { t } from "../../i18n/t.svelte";
+import { type Chapter, chapterOf, CHAPTERS, type LessonId, LESSONS } from "./catalogue";
 
 export const PATHS = ["zab", "using"] as const;
 export type Path = (typeof PATHS)[number];
@@ -12,6 +13,9 @@ export const chaptersOf = (path: Path): Chapter[] =>
 
 export const lessonsOf = (path: Path): LessonId[] =>
   chaptersOf(path).flatMap(({ lessons }): readonly LessonId[] => lessons);
+
+export const aboutPath = (path: Path): string =>
+  t(`path.${path}.about`, { count: lessonsOf(path).length, all: LESSONS.length });
 
 /** Returns the paths that contain a lesson. */
 export function pathsOf(id: LessonId): readonly Path[] {

@@ -3,8 +3,8 @@
   import { onMount } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
-  import { CHAPTERS, LESSONS } from "../lesson/catalogue";
-  import { isPath, PATHS } from "../lesson/course-paths";
+  import { CHAPTERS } from "../lesson/catalogue";
+  import { aboutPath, isPath, PATHS } from "../lesson/course-paths";
   import { lastLesson } from "../lesson/saved-progress";
   import {
     describe,
@@ -72,7 +72,7 @@
       {#if isPath(shown)}· <a href="#/learn/recap/{shown}">{t("next.summary")}</a>{/if}
     </p>
   </div>
-  <p class="muted">{t(`path.${shown}.about`, { count: counted.length, all: LESSONS.length })}</p>
+  <p class="muted">{isPath(shown) ? aboutPath(shown) : t("path.challenges.about")}</p>
   {#if tour}
     <TourBanner card={tour} startsCourse />
   {:else}

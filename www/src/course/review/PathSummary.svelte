@@ -4,7 +4,7 @@
   import Lazy from "../../ui/Lazy.svelte";
   import { loadTexts } from "../lesson/catalogue";
   import Paragraphs from "../lesson/Paragraphs.svelte";
-  import { chaptersOf, type Path, PATHS } from "../lesson/course-paths";
+  import { aboutPath, chaptersOf, type Path, PATHS } from "../lesson/course-paths";
   import { END } from "../lesson/steps";
   import { replyOf, sectionOf } from "../lesson/parse-text";
   import { topicTitle } from "../problem/topics";
@@ -24,7 +24,7 @@
     </a>
     {#each PATHS.filter((other) => other !== path) as other (other)}
       <a class="button" href="#/learn/map/{other}">
-        <b>{t(`path.${other}`)}</b>{t(`path.${other}.about`)}
+        <b>{t(`path.${other}`)}</b>{aboutPath(other)}
       </a>
     {/each}
     <a class="button" href="#/learn/handout"><b>{t("nav.handout")}</b>{t("review.handout")}</a>

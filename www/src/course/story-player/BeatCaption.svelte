@@ -15,7 +15,7 @@
 
   function noticeOf({ topic, span_us }: Skip): string {
     if (span_us >= LONG_US) return t("story.skipping.time", { time: formatSeconds(span_us, 0) });
-    const key = `story.skipping.${topic}`;
+    const key = `story.skipping.${topic}` as const;
     return t(isKey(key) ? key : "story.skipping");
   }
 </script>

@@ -10,7 +10,13 @@
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";
   import { faultsOfSelection } from "./active-faults";
-  import { type Action, ACTION_ICONS, type ActionId, type Actions } from "./available-actions";
+  import {
+    type Action,
+    ACTION_ICONS,
+    type ActionId,
+    type Actions,
+    NO_LINK,
+  } from "./available-actions";
   import type { ActionController } from "./action-controller.svelte";
   import { actionLabel } from "./action-name";
   import { selectionName } from "./action-conditions";
@@ -40,7 +46,7 @@
   const ends = $derived(
     selection.kind === "way"
       ? { a: hostName(selection.a, picture), b: hostName(selection.b, picture) }
-      : {},
+      : NO_LINK,
   );
   const label = ({ id }: Action): string => actionLabel(id, picture, ends);
 

@@ -77,7 +77,7 @@ function describe(fault: Lasting, picture: Picture): ActiveFault[] {
   // Backups are listed with the faults but are not one.
   if (line === undefined) return [];
 
-  const key = `actions.active.${act}`;
+  const key = `actions.active.${act}` as const;
   const args = {
     host: hostName(host, picture),
     to: hostName(to ?? "", picture),
@@ -117,13 +117,13 @@ export function activeFaults(picture: Picture): ActiveFault[] {
   if (links > 0)
     add(
       "Blocked",
-      t("actions.active.Blocked", { count: links }),
+      t("actions.blockedLinks", { count: links }),
       t("action.heal"),
       healLines(picture.cuts, picture),
     );
   const held = picture.flights.filter((message) => message.held).length;
   if (held > 0)
-    add("Held", t("actions.active.Held", { count: held }), t("action.release"), ["release"]);
+    add("Held", t("actions.heldMessages", { count: held }), t("action.release"), ["release"]);
   faults.push(...(picture.faults?.lasting ?? []).flatMap((fault) => describe(fault, picture)));
   if (picture.faults?.trouble)
     add("Random", t("actions.active.Random"), t("actions.active.stop"), ["stop-chaos"]);

@@ -8,7 +8,6 @@ import type {
   Sid,
   SiteFrame,
 } from "../../engine/types";
-import type { Args } from "../../i18n/format";
 import { isUp, scriptHost, scriptName, serverHost, sidOf } from "../../engine/model/hosts";
 import type { FlightNow, Picture, Selection } from "../../engine/model/picture/picture";
 import type { Color } from "../../engine/model/picture/value-colors";
@@ -82,6 +81,10 @@ export const ACTION_ICONS = {
   read: "search",
   allFaults: "more",
 } as const satisfies Record<string, IconName>;
+/** The names of a selected link's hosts. Only the actions on a link mention them. */
+export type LinkEnds = { a: string; b: string };
+export const NO_LINK: LinkEnds = { a: "", b: "" };
+
 export type ActionId = keyof typeof ACTION_ICONS;
 
 /** A form, with its initial values. */
@@ -90,7 +93,7 @@ export type Form =
   | { kind: "connect"; client?: Host; server?: Sid }
   | { kind: "proposal"; server: Sid; operation: "propose" | "prepare" | "accept" }
   /** `name` is the selection's name, and `ends` has the hosts of a selected link. */
-  | { kind: "duration"; name: string; ends: Args; faults: { id: ActionId; line: string }[] }
+  | { kind: "duration"; name: string; ends: LinkEnds; faults: { id: ActionId; line: string }[] }
   | { kind: "script" };
 
 export type Effect =

@@ -1,9 +1,8 @@
 // Translates the simulator's diagnostics.
 import type { Change, Issue } from "../../engine/types";
-import type { Key } from "../../i18n/keys";
 import { shorten } from "../../i18n/format-fields";
 import { characterName } from "../../i18n/invisible-characters";
-import { t } from "../../i18n/t.svelte";
+import { t, tUntyped } from "../../i18n/t.svelte";
 
 /** Longer values, such as a pasted paragraph that was taken for a key, are shortened. */
 const VALUE_LENGTH_MAX = 160;
@@ -12,8 +11,8 @@ export function issueText({ code, args, detail }: Issue): string {
   const values = Object.entries(args).map(([name, value = ""]) => {
     return [name, name === "character" ? characterName(value) : shorten(value, VALUE_LENGTH_MAX)];
   });
-  const text = t(
-    `issue.${args["case"] ?? code}` as Key,
+  const text = tUntyped(
+    `issue.${args["case"] ?? code}`,
     Object.fromEntries(values) as Record<string, string>,
   );
   return detail === null

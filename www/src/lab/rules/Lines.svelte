@@ -1,6 +1,6 @@
 <!-- The rows of a listing, with their marks and values. -->
 <script lang="ts">
-  import { isKey, t } from "../../i18n/t.svelte";
+  import { t, tOptional } from "../../i18n/t.svelte";
   import CodeText from "../../ui/CodeText.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { LineId } from "./listings";
@@ -20,7 +20,7 @@
   /** A step can receive many ACKs. */
   const VALUES_MAX = 4;
 
-  const message = (key: string): string => (isKey(key) ? t(key) : "");
+  const message = (key: `${"rule" | "wrong"}.${string}`): string => tOptional(key) ?? "";
   const noteOf = ({ id, bug }: Row): string => (notes && !bug ? message(`rule.${id}.note`) : "");
   const noted = $derived(rows.filter(noteOf));
 </script>

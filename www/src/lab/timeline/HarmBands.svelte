@@ -13,7 +13,7 @@
 
   const bands = $derived(
     harms.flatMap(({ kind, from, to }) => {
-      const key = `timeline.harm.${kind}`;
+      const key = `timeline.harm.${kind}` as const;
       if (!isKey(key)) return [];
       const title = `${t(key)} · ${formatDuration(to.at_us - from.at_us)}`;
       const labels = slim ? [] : [title, t(key)];

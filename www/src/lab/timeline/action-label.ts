@@ -36,7 +36,7 @@ export function actionParts(
 ): Part[] {
   const action = labelWithoutDuration(details, message, names) ?? [details.keyword];
   if (details.duration_us === undefined) return action;
-  return tParts("timeline.action.for", { action, duration: [`${details.duration_us / 1e6} s`] });
+  return tParts("timeline.temporary", { action, duration: [`${details.duration_us / 1e6} s`] });
 }
 
 function labelWithoutDuration(
@@ -103,18 +103,18 @@ function callLabel(
 ): Part[] {
   const target = hostList([host], names);
   const request = (...words: string[]): Part[] =>
-    tParts("timeline.action.request", { target, request: [words.join(" ").trim()] });
+    tParts("timeline.request", { target, request: [words.join(" ").trim()] });
   if (command !== null) return request(command, operand ?? "");
 
   const path = shortPath(operand ?? "");
-  const named = `timeline.call.${keyword}`;
+  const named = `timeline.call.${keyword}` as const;
   if (isKey(named)) return trimParts(tParts(named, { target, path: [path] }));
   // A recipe's `release /path` is not the action of that name.
   return (operand === null ? labelFor(keyword, target) : null) ?? request(keyword, path);
 }
 
 function labelFor(keyword: string, target: readonly Part[]): Part[] | null {
-  const key = `timeline.action.${keyword}`;
+  const key = `timeline.action.${keyword}` as const;
   return isKey(key) ? trimParts(tParts(key, { target })) : null;
 }
 

@@ -44,7 +44,7 @@ const formatTime = (micros: number): string =>
 /** Returns a phase's labels, from the longest to the shortest. */
 export function phaseLabels({ phase, epoch }: Pick<PhaseSpan, "phase" | "epoch">): string[] {
   const name = t(`timeline.phase.${phase}`);
-  const short = `timeline.phase.${phase}.short`;
+  const short = `timeline.phase.${phase}.short` as const;
   if (phase !== "broadcast" || !epoch) return isKey(short) ? [name, t(short)] : [name];
   return [t("timeline.phase.withEpoch", { name, epoch }), t("timeline.epoch", { epoch })];
 }

@@ -1,4 +1,4 @@
-import { isKey, t } from "../../i18n/t.svelte";
+import { beginsWithArgument, isKey, t, tUntyped } from "../../i18n/t.svelte";
 import { formatDuration, formatPeriod } from "./time";
 import type { Finding, Incident, Message, Row, Skipped } from "./types";
 
@@ -10,9 +10,9 @@ export function sentence({ key, args }: Message): string {
     const isPhrase = typeof value === "object" && "key" in value;
     return [name, isPhrase ? sentence({ key: value.key, args: {} }) : value] as const;
   });
-  const text = t(known, Object.fromEntries(values));
+  const text = tUntyped(known, Object.fromEntries(values));
   // A phrase such as "the leader" may begin the sentence.
-  return t(known).startsWith("{") ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+  return beginsWithArgument(known) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
 
 export const partOf = ({ topic, args }: Finding, part: "title" | "text"): string =>

@@ -45,8 +45,10 @@ export function describeRepair(learner: number, { leader, last, sync }: Repair):
   return sync ? describeSync(sync, names) : t("logs.reported", names);
 }
 
-const describeSync = ({ why, to }: SyncFrame, names: Record<string, string>): string =>
-  t(`logs.why.${why}`, { ...names, to: formatZxid(to) });
+const describeSync = (
+  { why, to }: SyncFrame,
+  names: Record<"leader" | "learner" | "last", string>,
+): string => t(`logs.why.${why}`, { ...names, to: formatZxid(to) });
 
 export function describeRow(row: Row, { columns }: Table): string {
   const { server, base, bracket, repair } = row;

@@ -1,7 +1,7 @@
 // Explains a message in one sentence that names its sender and its receiver.
 import type { Host, MessageFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
-import { isKey, t } from "../../i18n/t.svelte";
+import { isKey, type Key, t } from "../../i18n/t.svelte";
 import type { FlightNow } from "../../engine/model/picture/picture";
 import { fieldOf } from "../pieces/message";
 import { ballotText } from "../pieces/proposer-colors";
@@ -31,14 +31,33 @@ function variantOf(message: MessageFrame): string {
   }
 }
 
+/** These keys explain other things than messages. */
+type OtherTopic =
+  | "name"
+  | "then"
+  | "tile"
+  | "deposed"
+  | "vote"
+  | "watch"
+  | "role"
+  | "read"
+  | "client"
+  | "claim";
+
+type MessageKey = Exclude<
+  Extract<Key, `explain.${string}`>,
+  `explain.${OtherTopic}` | `explain.${OtherTopic}.${string}`
+>;
+
+const isMessageKey = (key: string): key is MessageKey => isKey(key);
+
 export function explainMessage(
   { flight, held, cut, lost }: FlightNow,
   nameOf: (host: Host) => string,
 ): string {
   const { kind, zxid, paxos } = flight;
-  const key =
-    [`explain.${kind}.${variantOf(flight)}`, `explain.${kind}`].find(isKey) ?? "explain.other";
-  const first = t(key, {
+  const keys = [`explain.${kind}.${variantOf(flight)}`, `explain.${kind}`];
+  const first = t(keys.find(isMessageKey) ?? "explain.other", {
     from: nameOf(flight.from),
     to: nameOf(flight.to),
     zxid: zxid ? formatZxid(zxid) : "",

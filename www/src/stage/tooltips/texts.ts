@@ -20,7 +20,7 @@ export type Context = {
 };
 
 function legendEntry(topic: string): Explanation | null {
-  const [name, text] = [`pieces.${topic}`, `pieces.${topic}.is`];
+  const [name, text] = [`pieces.${topic}`, `pieces.${topic}.is`] as const;
   return isKey(name) && isKey(text) ? { name: t(name), text: t(text) } : null;
 }
 

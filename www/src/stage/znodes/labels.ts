@@ -7,7 +7,7 @@ export const clientName = ({ name }: ClientFrame): string => name.toUpperCase();
 /** A place in a queue, worded so that it is not taken for the sequence number. */
 export function ordinal(rank: number): string {
   const form = new Intl.PluralRules(currentLanguage(), { type: "ordinal" }).select(rank);
-  const key = `data.ordinal.${form}`;
+  const key = `data.ordinal.${form}` as const;
   return t(isKey(key) ? key : "data.ordinal.other", { rank });
 }
 
@@ -30,7 +30,7 @@ export function watchText(clients: readonly ClientFrame[], path: string): string
 
 /** Explains a ZooKeeper error, given its name such as `NONODE`. */
 export function errorText(code: string): string {
-  return tOptional(`data.code.${code}`) ?? t("data.code.other", { code });
+  return tOptional(`data.code.${code}`, { code }) ?? t("data.code.other", { code });
 }
 
 /** Returns null for a client that is simply connected. */

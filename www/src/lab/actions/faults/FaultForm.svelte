@@ -27,7 +27,7 @@
   let refusal = $state<string | null>(null);
 
   function labelOf({ value, label, isLeader }: Choice): string {
-    if (isLeader) return t("choice.leader", { server: label ?? value });
+    if (isLeader) return t("choiceOfLeader", { server: label ?? value });
     return label ?? tOptional(`choice.${value}`) ?? value;
   }
 

@@ -2,7 +2,7 @@
 import type { EndingFrame, HarmKind, Suspect } from "../../../engine/types";
 import { joinSentences, type Scene } from "../../../i18n/caption";
 import { phraseText } from "../../../i18n/phrase";
-import { type Key, t } from "../../../i18n/t.svelte";
+import { type Key, type PlainKey, t } from "../../../i18n/t.svelte";
 
 /** `text` may be empty. */
 export type Moral = { text: string; lesson: string };
@@ -20,7 +20,7 @@ const DISK_LOSSES = new Set<string>([
 ] satisfies Key[]);
 
 /** The lesson about each kind of harm, and the general rule to learn from it, if there is one. */
-export const TEACHINGS: Record<HarmKind, { lesson: string; moral: Key | null }> = {
+export const TEACHINGS: Record<HarmKind, { lesson: string; moral: PlainKey | null }> = {
   "write-lost": { lesson: "guarantees", moral: null },
   "split-brain": { lesson: "two-leaders", moral: null },
   "commit-lost": { lesson: "guarantees", moral: null },
@@ -72,7 +72,7 @@ export function moralOf(scene: Scene, ending: EndingFrame, causes: readonly Susp
 }
 
 /** The rule about silent clients does not explain a session that the servers have let down. */
-function ruleOf({ kind, mechanism }: EndingFrame): Key | null {
+function ruleOf({ kind, mechanism }: EndingFrame): PlainKey | null {
   const keys = mechanism.map(({ key }) => key);
   if (keys.includes("ending.expired.unknown")) return "why.moral.session-unknown";
   if (keys.includes("ending.expired.serverCutOff")) return "why.moral.session-relayed";

@@ -42,7 +42,8 @@
   }
 
   function resultOf({ result }: CallFrame): string {
-    return tOptional(`error.${result}`) ?? result ?? t("inspector.client.pending");
+    if (!result) return t("inspector.client.pending");
+    return tOptional(`error.${result}`, { code: result }) ?? result;
   }
 </script>
 

@@ -2,6 +2,8 @@
 import type { MarkerPhrase } from "../../../engine/types";
 import { type Key, t } from "../../../i18n/t.svelte";
 
+export type PhraseKey = Extract<Key, `recording.phrase.${string}`>;
+
 /** The kinds that have one message each, which is named after them. */
 const KINDS = [
   "reply",
@@ -34,7 +36,7 @@ export function markerPhraseText(phrase: MarkerPhrase): string | undefined {
   return t(key, { host: host ?? "", op: op ?? "", n: n ?? 1, sid: String(sid), message, other });
 }
 
-function keyOf({ kind, host, n }: MarkerPhrase): Key | undefined {
+function keyOf({ kind, host, n }: MarkerPhrase): PhraseKey | undefined {
   if (kind === "request") {
     const isFirst = (n ?? 1) === 1;
     if (host) return isFirst ? "recording.phrase.request" : "recording.phrase.nthRequest";

@@ -1,10 +1,11 @@
 // Translates the phrases of explore's report in recordings of version 0.4.0 and earlier, which have
 // them only in English. Later recordings have them as data, so this list does not grow.
 import type { Marker } from "../../../engine/types";
-import { type Key, t } from "../../../i18n/t.svelte";
+import { tUntyped } from "../../../i18n/t.svelte";
+import type { PhraseKey } from "./marker-phrase";
 
 /** Longer phrases come first. The groups `message` and `other` are phrases themselves. */
-const PHRASES: readonly [Key, RegExp][] = [
+export const PHRASES: readonly [PhraseKey, RegExp][] = [
   ["recording.phrase.loseRequest", /^(?<message>.+) is lost before it reaches the server$/],
   ["recording.phrase.loseReply", /^(?<message>.+) is executed, but its reply is lost$/],
   [
@@ -69,5 +70,5 @@ function translatePhrase(text: string, depth = 1): string | undefined {
     if (value === undefined) return undefined;
     args[name] = value;
   }
-  return t(key, args);
+  return tUntyped(key, args);
 }
