@@ -6,11 +6,11 @@
   import LevelSwitch from "../../stage/ensemble/LevelSwitch.svelte";
   import type { Level } from "../../stage/ensemble/detail-levels";
   import SiteHeader from "../../ui/SiteHeader.svelte";
-  import Icon from "../../ui/Icon.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import { viewport } from "../../ui/breakpoints.svelte";
   import { firstRun, opensAtDoor } from "../early-downloads";
   import { rememberVisit } from "../first-visit";
+  import CourseButton from "./CourseButton.svelte";
   import Toy from "../../lab/toy/Toy.svelte";
 
   let { settings }: { settings: Settings } = $props();
@@ -32,14 +32,13 @@
       <Toy {level} reduced={settings.reduced} recorded={opensAtDoor ? firstRun : null} />
     </div>
     <nav aria-label={t("door.onward")}>
-      <a class="button large primary" href="#/lesson/why-zookeeper">
-        {t("door.course")}<Icon name="arrow" />
-      </a>
-      <a href="#/scenario/zab-in-ten-minutes">{t("route.ten-minutes")}</a>
-      <a href="#/learn/map/hour">{t("route.hour")}</a>
-      <a href="#/learn/map/election">{t("route.election")}</a>
+      <CourseButton />
+      <p>
+        <a href="#/learn/map/hour">{t("route.hour")}</a>
+        <a href="#/learn/map/election">{t("route.election")}</a>
       <!-- On a phone, the header's sections are in a menu. -->
       {#if viewport.phone}<a href="#/learn/scenarios">{t("header.scenarios")}</a>{/if}
+      </p>
     </nav>
   </main>
 </div>
@@ -85,18 +84,19 @@
     gap: 0 1.75rem;
   }
 
-  nav .button {
-    min-width: 14rem;
+  p {
+    display: flex;
+    flex-wrap: wrap;
+    justify-content: center;
+    gap: 0 1.25rem;
   }
 
-  nav a:not(.button) {
+  p a {
     display: grid;
     place-items: center;
     min-height: var(--control);
-    color: inherit;
-    font-size: 0.9375rem;
-    line-height: 1.2;
-    text-align: center;
+    color: var(--muted);
+    font-size: var(--t-14);
     text-underline-offset: 3px;
   }
 
@@ -111,16 +111,15 @@
 
     nav {
       display: grid;
-      grid-template-columns: 1fr 1fr;
-      gap: 0 0.5rem;
+      justify-content: stretch;
+      gap: 0.25rem;
     }
 
-    nav .button {
-      grid-column: 1 / -1;
-      margin-bottom: 0.25rem;
+    p {
+      gap: 0 0.75rem;
     }
 
-    nav a:not(.button) {
+    p a {
       min-height: 2.25rem;
     }
   }

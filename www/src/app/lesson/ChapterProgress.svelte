@@ -1,9 +1,8 @@
 <!-- The chapter of a lesson, or the short route that the user follows, with a segment per item. -->
 <script lang="ts">
   import { chapterOf, type LessonId } from "../../course/lesson/catalogue";
-  import { stopsOf } from "../../course/map/route-stops";
   import { doneItems, ITEMS } from "../../course/outline/course-order";
-  import { routeOf } from "../../course/outline/short-routes";
+  import { isDone, routeOf, SHORT_ROUTES } from "../../course/outline/short-routes";
   import { t } from "../../i18n/t.svelte";
 
   let { lesson }: { lesson: LessonId } = $props();
@@ -11,12 +10,12 @@
   const chapter = $derived(chapterOf(lesson));
   const route = $derived(routeOf(lesson));
   const items: { id: string; isDone: boolean }[] = $derived.by(() => {
-    if (route) return stopsOf(route);
+    if (route) return SHORT_ROUTES[route].map((stop) => ({ id: stop.id, isDone: isDone(stop) }));
     const finished = doneItems();
     const own = ITEMS.filter((item) => item.chapter === chapter);
     return own.map((item) => ({ id: item.id, isDone: finished.includes(item) }));
   });
-  const done = $derived(items.filter(({ isDone }) => isDone));
+  const done = $derived(items.filter((item) => item.isDone));
 </script>
 
 <p data-chapter-progress>

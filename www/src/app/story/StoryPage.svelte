@@ -3,10 +3,11 @@
   import { untrack } from "svelte";
   import { MediaQuery } from "svelte/reactivity";
 
-  import { nextStop, routeLink } from "../../course/outline/short-routes";
+  import { activityAddress, activityLabel, nextActivity } from "../../course/outline/next-activity";
+  import { routeLink } from "../../course/outline/short-routes";
   import type { OpenStory } from "../../course/story-player/own-story";
   import { markSeen } from "../../course/stories/seen-stories";
-  import { nextStory } from "../../course/stories/stories";
+  import { nextStory, TOUR } from "../../course/stories/stories";
   import LookCloserButton from "../../course/story-player/LookCloserButton.svelte";
   import StoryPlayer from "../../course/story-player/StoryPlayer.svelte";
   import type { LabApi } from "../../engine/model/api";
@@ -40,25 +41,16 @@
     $props();
 
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
-  const wide = new MediaQuery("(min-width: 80em) and (min-height: 36em)");
 
   // The user may choose another route while this page is hidden.
   const sequel = $derived(story && scenario && visible ? sequelOf(scenario.id) : undefined);
   const route = $derived(scenario && visible ? routeLink(scenario.id) : undefined);
-  const isOnRoute = $derived(scenario && visible && nextStop(scenario.id) !== null);
+  const isOnRoute = $derived(route !== undefined || scenario?.id === TOUR);
   const hasKeys = $derived(visible && workspace.dialog === null);
 
-  function sequelOf(id: string): { label: string; open: () => void } | undefined {
-    const following = nextStory(id);
-    const inGallery = following && {
-      label: t("story.nextScenario"),
-      address: `#/scenario/${following}`,
-      title: null,
-    };
-    const link = nextStop(id) ?? inGallery;
-    if (!link) return undefined;
-    const label = (wide.current ? link.title : null) ?? link.label;
-    return { label, open: () => (window.location.hash = link.address) };
+  function sequelOf(id: string): { label: string; open: () => void } {
+    const next = nextActivity(id);
+    return { label: activityLabel(next), open: () => (window.location.hash = activityAddress(next)) };
   }
 
   function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {
@@ -103,7 +95,9 @@
 {/snippet}
 
 {#snippet ending()}
-  {#if scenario}<LessonLink id={scenario.lesson} brief={!wide.current} />{/if}
+  {@const following = scenario && nextStory(scenario.id)}
+  {#if scenario}<LessonLink id={scenario.lesson} brief />{/if}
+  {#if following}<a class="following" href="#/scenario/{following}">{t("story.nextScenario")}</a>{/if}
 {/snippet}
 
 <div class="page flex-column" class:bare={workspace.presenting || !roomy.current}>
@@ -156,6 +150,10 @@
 </div>
 
 <style>
+  .following {
+    white-space: nowrap;
+  }
+
   .page {
     /* In a very low window, the page scrolls. */
     height: max(100dvh, 16rem);

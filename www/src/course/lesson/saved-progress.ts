@@ -7,18 +7,9 @@ import { readText, writeText } from "../../engine/model/storage/browser-storage"
 import { clearWork } from "../../engine/model/storage/student-work";
 import { currentId } from "../../ui/old-ids";
 import { type LessonId, LESSONS, topicOf } from "./catalogue";
+import { KEYS } from "./progress-keys";
 import { END } from "./steps";
 
-const FINISHED = "zablab.lessons";
-const RESULTS = "zablab.results";
-const POSITION = "zablab.place";
-/** The last visited step of each lesson, as `LESSON:STEP`. */
-const STEPS = "zablab.steps";
-/** The same two for short versions, which do not finish their lessons. */
-const SHORT_FINISHED = "zablab.shortLessons";
-const SHORT_STEPS = "zablab.shortSteps";
-/** The latest practice results and wrong predictions, oldest first, as `TOPIC:1` or `TOPIC:0`. */
-const OUTCOMES = "zablab.outcomes";
 /** The number of outcomes that are kept for each topic. */
 const OUTCOMES_MAX = 10;
 
@@ -79,33 +70,32 @@ const append = (key: string, name: string, value: string, limit: number): void =
 };
 
 export const finished = (): LessonId[] =>
-  LESSONS.filter((id) => read(FINISHED).map(currentId).includes(id));
-export const results = (): Result[] => read(RESULTS).flatMap((text) => parseResult(text) ?? []);
+  LESSONS.filter((id) => read(KEYS.finished).map(currentId).includes(id));
+export const results = (): Result[] => read(KEYS.results).flatMap((text) => parseResult(text) ?? []);
 export const clearProgress = (): void => {
-  const keys = [FINISHED, RESULTS, POSITION, STEPS, SHORT_FINISHED, SHORT_STEPS, OUTCOMES];
-  for (const key of keys) write(key, []);
+  for (const key of Object.values(KEYS)) write(key, []);
   clearWork();
 };
 
 /** A topic's latest practice results, oldest first. A wrong prediction counts as a failure. */
 export const outcomes = (topic: string): boolean[] =>
-  valuesOf(OUTCOMES, topic).map((value) => value === "1");
+  valuesOf(KEYS.outcomes, topic).map((value) => value === "1");
 
 // An effect that tracked these reads would answer another tab's write with a write of its own.
 export const recordVisit = (id: LessonId, part: string): void =>
   untrack(() => {
-    write(POSITION, [id, part]);
-    append(STEPS, id, part, 1);
-    if (part === END) write(FINISHED, [...new Set([...read(FINISHED).map(currentId), id])]);
+    write(KEYS.position, [id, part]);
+    append(KEYS.steps, id, part, 1);
+    if (part === END) write(KEYS.finished, [...new Set([...read(KEYS.finished).map(currentId), id])]);
   });
 
 export const hasVisited = (id: LessonId): boolean =>
-  untrack(() => lastLesson() === id || valuesOf(STEPS, id).length > 0);
+  untrack(() => lastLesson() === id || valuesOf(KEYS.steps, id).length > 0);
 
 /** Returns the address of the step at which the user has left an unfinished lesson, or of its start. */
 export const lessonAddress = (id: LessonId): string => {
-  const [last = "", lastPart] = read(POSITION);
-  const part = currentId(last) === id ? lastPart : valuesOf(STEPS, id)[0];
+  const [last = "", lastPart] = read(KEYS.position);
+  const part = currentId(last) === id ? lastPart : valuesOf(KEYS.steps, id)[0];
   return `#/lesson/${id}${part && !finished().includes(id) ? `/${part}` : ""}`;
 };
 
@@ -114,20 +104,27 @@ export const SHORT = "short";
 
 export const recordShortVisit = (id: LessonId, part: string, isFinished: boolean): void =>
   untrack(() => {
-    append(SHORT_STEPS, id, part, 1);
-    if (isFinished) write(SHORT_FINISHED, [...new Set([...read(SHORT_FINISHED), id])]);
+    append(KEYS.shortSteps, id, part, 1);
+    if (isFinished) write(KEYS.shortFinished, [...new Set([...read(KEYS.shortFinished), id])]);
   });
 
-export const hasFinishedShort = (id: LessonId): boolean => read(SHORT_FINISHED).includes(id);
+export const hasFinishedShort = (id: LessonId): boolean => read(KEYS.shortFinished).includes(id);
 
 /** Like `lessonAddress`, for the short version. */
 export function shortAddress(id: LessonId): string {
-  const [part] = hasFinishedShort(id) ? [] : valuesOf(SHORT_STEPS, id);
+  const [part] = hasFinishedShort(id) ? [] : valuesOf(KEYS.shortSteps, id);
   return `#/lesson/${id}/${SHORT}${part ? `/${part}` : ""}`;
 }
 
 /** The id of the last visited lesson, or an empty string. */
-export const lastLesson = (): string => currentId(read(POSITION)[0] ?? "");
+export const lastLesson = (): string => currentId(read(KEYS.position)[0] ?? "");
+
+/** The same for short versions. */
+export const lastShortLesson = (): string => read(KEYS.shortSteps).at(-1)?.split(":")[0] ?? "";
+
+export const savedStage = (): string | undefined => read(KEYS.stage)[0];
+
+export const saveStage = (stage: string): void => write(KEYS.stage, [stage]);
 
 /** Records a result. A skipped question, whose `choice` is null, does not count. */
 export const recordResult = (
@@ -142,7 +139,7 @@ export const recordResult = (
   const correct = Number(isCorrect);
   const isWrongPrediction = kind === "question" && !isCorrect;
   if (kind === "practice" || isWrongPrediction) {
-    append(OUTCOMES, topicOf(lesson), String(correct), OUTCOMES_MAX);
+    append(KEYS.outcomes, topicOf(lesson), String(correct), OUTCOMES_MAX);
   }
 
   // A prediction keeps its first result, and a task its best.
@@ -159,7 +156,7 @@ export const recordResult = (
     previous.correct += correct;
     previous.tries += 1;
   }
-  write(RESULTS, all.map(serializeResult));
+  write(KEYS.results, all.map(serializeResult));
 };
 
 /** Sums the results of one kind. */

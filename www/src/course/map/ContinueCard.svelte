@@ -3,11 +3,11 @@
   import Icon from "../../ui/Icon.svelte";
 
   /** `place` stands above the title, and `action` on the button. */
-  type Props = { href: string; place: string; title: string; action: string };
-  let { href, place, title, action }: Props = $props();
+  type Props = { href: string; place: string; title: string; action: string; onclick?: () => void };
+  let { href, place, title, action, onclick }: Props = $props();
 </script>
 
-<a class="course-card" data-continue {href}>
+<a class="course-card" data-continue {href} {onclick}>
   <span class="text">{place}<b>{title}</b></span>
   <span class="button large">{action}<Icon name="arrow" /></span>
 </a>
@@ -15,7 +15,6 @@
 <style>
   a.course-card {
     display: flex;
-    flex: 9 1 21rem;
     align-items: center;
     gap: 0.75rem;
     background: var(--ink-btn);

@@ -2,54 +2,67 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import { followRoute, type RouteName } from "../outline/short-routes";
+  import {
+    enterStage,
+    isDone,
+    nextStop,
+    type RouteName,
+    SHORT_ROUTES,
+    stopAddress,
+  } from "../outline/short-routes";
   import ContinueCard from "./ContinueCard.svelte";
-  import { stopsOf, summaryOf } from "./route-stops";
+  import { describeStop, summaryOf } from "./route-stops";
   import RouteEnd from "./RouteEnd.svelte";
 
   let { name, isEnd }: { name: RouteName; isEnd: boolean } = $props();
 
   const title = $derived(t(`route.${name}`));
-  const stops = $derived(stopsOf(name));
-  const next = $derived(isEnd ? undefined : stops.find(({ isDone }) => !isDone));
+  const stops = $derived(SHORT_ROUTES[name]);
+  const next = $derived(isEnd ? undefined : (nextStop(name) ?? stops.find((stop) => !isDone(stop))));
 
-  $effect(() => followRoute(name));
+  /** Only opening a stop changes what the main buttons continue. */
+  function follow(): void {
+    if (name !== "ten-minutes") enterStage(name);
+  }
 </script>
 
 <div class="route grid-column">
   <a class="back" href="#/learn/map/zab"><Icon name="back" size={16} />{t("nav.map")}</a>
   <h1>{isEnd ? t("route.end", { title }) : title}</h1>
-  <p>{t(`route.${name}.about`)} <span class="muted">{summaryOf(stops)}</span></p>
+  <p>{t(`route.${name}.about`)} <span class="muted">{summaryOf(name)}</span></p>
   {#if next}
     <ContinueCard
-      href={next.address}
+      href={stopAddress(next)}
+      onclick={follow}
       place={t(next === stops[0] ? "route.part.first" : "route.part.next")}
-      title={next.title}
+      title={describeStop(next).title}
       action={t(next === stops[0] ? "course.start" : "lesson.continue")}
     />
   {:else}
-    <RouteEnd {name} />
+    {#key name}<RouteEnd {name} />{/key}
   {/if}
   {#if stops.length > 1}
     <h2>{t("route.parts")}</h2>
     <ol class="course-card plain-list">
-      {#each stops as stop (stop.address)}
+      {#each stops as stop (stop.id)}
+        {@const card = describeStop(stop)}
         <li>
           <a
             class="course-item"
-            href={stop.address}
+            href={stopAddress(stop)}
+            onclick={follow}
             aria-current={stop === next ? "step" : undefined}
           >
-            <span class="course-mark" class:done={stop.isDone}>
-              {#if stop.isDone}
+            <span class="course-mark" class:done={isDone(stop)}>
+              {#if isDone(stop)}
                 <Icon name="check" size={14} />
                 <span class="visually-hidden">{t("lesson.finished")}</span>
               {:else}
-                <Icon name={stop.icon} size={14} />
+                <Icon name={card.icon} size={14} />
               {/if}
             </span>
-            <span class="name">{stop.title}</span>
-            <small>{stop.kind} · {t("route.minutes", { minutes: stop.minutes })}</small>
+            <span class="name">{card.title}</span>
+            <small>{card.kind} · {t("route.minutes", { minutes: card.minutes })}</small>
           </a>
         </li>
       {/each}

@@ -1,69 +1,51 @@
 // Describes the stops of a short route.
 import { currentLanguage, t } from "../../i18n/t.svelte";
 import type { IconName } from "../../ui/icons";
-import { cardOf, isLesson, type LessonId } from "../lesson/catalogue";
-import { finished, hasFinishedShort } from "../lesson/saved-progress";
+import { cardOf } from "../lesson/catalogue";
 import { CHALLENGES } from "../outline/challenges";
-import { type RouteName, SHORT_ROUTES, stopAddress } from "../outline/short-routes";
-import { solvedChallenges } from "../outline/solved-challenges";
-import { seenStories } from "../stories/seen-stories";
+import { isDone, type RouteName, SHORT_ROUTES, type Stop } from "../outline/short-routes";
 import { storyCardOf } from "../stories/story-cards";
 
-export type Stop = {
-  id: string;
-  title: string;
-  kind: string;
-  icon: IconName;
-  address: string;
-  minutes: number;
-  isDone: boolean;
-};
+export type StopCard = { title: string; kind: string; icon: IconName; minutes: number };
 
 /** A challenge has no fixed length. This allows for two attempts and its question. */
 const CHALLENGE_MINUTES = 5;
+/** A drill has about five decisions, each with a picture to study and a rule to read. */
+const DRILL_MINUTES = 5;
 
-export const stopsOf = (name: RouteName): Stop[] =>
-  SHORT_ROUTES[name].flatMap((id) => describeStop(name, id) ?? []);
+export function describeStop(stop: Stop): StopCard {
+  const language = currentLanguage();
+  switch (stop.kind) {
+    case "lesson":
+    case "short": {
+      const card = cardOf(stop.id);
+      const short = stop.kind === "short" ? card.short : undefined;
+      const kind = t(short ? `lesson.phase.${short.phase}` : "kind.lesson");
+      return { title: card.title[language], kind, icon: "book", minutes: (short ?? card).minutes };
+    }
+    case "drill": {
+      const title = t(`drill.${stop.id}`);
+      return { title, kind: t("kind.drill"), icon: "dice", minutes: DRILL_MINUTES };
+    }
+    case "challenge": {
+      const title = CHALLENGES.find(({ id }) => id === stop.id)?.title[language] ?? "";
+      return { title, kind: t("kind.challenge"), icon: "flag", minutes: CHALLENGE_MINUTES };
+    }
+    case "story": {
+      const card = storyCardOf(stop.id);
+      const title = card?.[language].title ?? "";
+      return { title, kind: t("kind.story"), icon: "play", minutes: card?.minutes ?? 0 };
+    }
+  }
+}
 
-export const minutesOf = (stops: readonly Stop[]): number =>
-  stops.reduce((sum, { minutes }) => sum + minutes, 0);
+export const minutesOf = (name: RouteName): number =>
+  SHORT_ROUTES[name].reduce((sum, stop) => sum + describeStop(stop).minutes, 0);
 
 /** The length of a route, and the user's progress on it. */
-export function summaryOf(stops: readonly Stop[]): string {
-  const length = t("route.minutes", { minutes: minutesOf(stops) });
-  const done = stops.filter(({ isDone }) => isDone).length;
+export function summaryOf(name: RouteName): string {
+  const stops = SHORT_ROUTES[name];
+  const length = t("route.minutes", { minutes: minutesOf(name) });
+  const done = stops.filter(isDone).length;
   return done > 0 ? `${length} · ${t("course.done", { done, all: stops.length })}` : length;
-}
-
-function describeStop(name: RouteName, id: string): Stop | undefined {
-  const address = stopAddress(name, id);
-  if (isLesson(id)) {
-    const title = cardOf(id).title[currentLanguage()];
-    return { id, title, icon: "book", address, ...describeLesson(name, id) };
-  }
-
-  const challenge = CHALLENGES.find((entry) => entry.id === id);
-  if (challenge) {
-    const title = challenge.title[currentLanguage()];
-    const isDone = solvedChallenges().includes(id);
-    const kind = t("kind.challenge");
-    return { id, title, kind, icon: "flag", address, minutes: CHALLENGE_MINUTES, isDone };
-  }
-
-  const card = storyCardOf(id);
-  if (!card) return undefined;
-  const { title } = card[currentLanguage()];
-  const isDone = seenStories().includes(id);
-  const kind = t("route.scenario");
-  return { id, title, kind, icon: "play", address, minutes: card.minutes, isDone };
-}
-
-/** The whole lesson also counts for its short version. */
-function describeLesson(name: RouteName, id: LessonId): Pick<Stop, "kind" | "minutes" | "isDone"> {
-  const { minutes, short } = cardOf(id);
-  const isDone = finished().includes(id);
-  if (name !== "hour" || !short) return { kind: t("kind.lesson"), minutes, isDone };
-
-  const kind = t(`lesson.phase.${short.phase}`);
-  return { kind, minutes: short.minutes, isDone: isDone || hasFinishedShort(id) };
 }

@@ -1,41 +1,33 @@
-<!-- The link to what follows a lesson, drill or challenge. Where the paths part, there is one for each. -->
+<!-- The main button at the end of an activity. Where the paths part, the other path stands beside it. -->
 <script lang="ts">
-  import { t } from "../../i18n/t.svelte";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { forgetWayBack } from "../../ui/way-back";
-  import { PATHS } from "../lesson/course-paths";
-  import { describe, ITEMS, itemsAfter, pathOf } from "./course-order";
-  import { nextStop } from "./short-routes";
+  import { cardOf } from "../lesson/catalogue";
+  import { lessonAddress } from "../lesson/saved-progress";
+  import { otherPathAt } from "./course-order";
+  import { activityAddress, activityLabel, nextActivity } from "./next-activity";
 
-  /** With `skips`, the link leads past the chapter's drills and challenges. */
+  /** `id` names the activity. With `skips`, the link leaves it before its end. */
   type Props = { id: string; skips?: boolean; class?: string };
   let { id, skips = false, class: look = "large primary" }: Props = $props();
 
-  const links = $derived.by(() => {
-    const stop = nextStop(id);
-    if (stop) return [stop];
-
-    const next = itemsAfter(id).find(({ kind }) => !skips || kind === "lesson");
-    if (!next)
-      return [{ label: t("next.summary"), address: `#/learn/recap/${pathOf(id)}`, title: null }];
-    const isShared = ITEMS.some((item) => item.id === id && item.chapter.path === "both");
-    if (!isShared || next.chapter.path === "both")
-      return [{ label: t(`next.${next.kind}`), ...describe(next) }];
-    return PATHS.map((path) => ({
-      label: t(`path.${path}`),
-      ...describe(itemsAfter(id, path)[0] ?? next),
-    }));
-  });
+  const next = $derived(nextActivity(id));
+  const lesson = $derived(next.kind === "lesson" || next.kind === "short" ? next.id : undefined);
+  const fork = $derived(next.kind === "lesson" && !skips ? otherPathAt(id, next.id) : undefined);
 </script>
 
-{#each links as { label, address, title } (address)}
-  <a
-    class="button {look}"
-    data-onward={!skips || undefined}
-    href={address}
-    {title}
-    onclick={forgetWayBack}
-  >
-    {label}<Icon name="forward" size={16} />
+{#if fork}
+  <a class="button large" href={lessonAddress(fork.lesson)} onclick={forgetWayBack}>
+    {t(`path.${fork.path}`)}
   </a>
-{/each}
+{/if}
+<a
+  class="button {look}"
+  data-onward={!skips || undefined}
+  href={activityAddress(next)}
+  title={lesson && t("next.lesson.titled", { title: cardOf(lesson).title[currentLanguage()] })}
+  onclick={forgetWayBack}
+>
+  {activityLabel(next)}<Icon name="forward" size={16} />
+</a>

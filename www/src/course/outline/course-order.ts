@@ -1,8 +1,8 @@
 // The order of the course. A chapter lists its lessons, then the drills and challenges that use them.
 import { currentLanguage, t } from "../../i18n/t.svelte";
 import { cardOf, type Chapter, CHAPTERS, type LessonId, LESSONS } from "../lesson/catalogue";
-import { chaptersOf, type Path, PATHS } from "../lesson/course-paths";
-import { finished, lastLesson, lessonAddress, results } from "../lesson/saved-progress";
+import { chaptersOf, lessonsOf, type Path, PATHS } from "../lesson/course-paths";
+import { finished, lessonAddress, results } from "../lesson/saved-progress";
 import { type ChallengeEntry, CHALLENGES } from "./challenges";
 import { DRILL_NAMES, drillAddress, type DrillName, DRILLS } from "./drills";
 import { solvedChallenges } from "./solved-challenges";
@@ -64,20 +64,13 @@ export function pathOf(id: string | undefined): Path {
   return PATHS.reduce((best, one) => (count(one) > count(best) ? one : best));
 }
 
-/** The rest of a path after one of its items. */
-export function itemsAfter(id: string, path: Path = pathOf(id)): Item[] {
-  const items = itemsOf(path);
-  return items.slice(items.findIndex((item) => item.id === id) + 1);
-}
-
-/**
- * The first open item from the last visited lesson on, or else the first open lesson. A drill or
- * challenge that the user has skipped is therefore not offered again.
- */
-export function resumeItem(): Item | undefined {
-  const last = lastLesson();
-  const done = doneItems();
-  const lessons = ITEMS.filter(({ kind }) => kind === "lesson");
-  const candidates = [...lessons.filter(({ id }) => id === last), ...itemsAfter(last), ...lessons];
-  return candidates.find((item) => !done.includes(item));
+/** The path that the learner does not take from the lesson `from` to the next, if they part there. */
+export function otherPathAt(from: string, to: LessonId): { path: Path; lesson: LessonId } | undefined {
+  const lessonAfter = (path: Path): LessonId | undefined =>
+    lessonsOf(path).find((_, index, all) => all[index - 1] === from);
+  const ways = PATHS.flatMap((path) => {
+    const lesson = lessonAfter(path);
+    return lesson ? { path, lesson } : [];
+  });
+  return ways.some(({ lesson }) => lesson === to) ? ways.find(({ lesson }) => lesson !== to) : undefined;
 }

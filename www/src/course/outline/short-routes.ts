@@ -1,38 +1,59 @@
-// Selections from the path "How Zab works" for people with little time, and Next along them.
-import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
-import { currentLanguage, t } from "../../i18n/t.svelte";
-import { cardOf, isLesson } from "../lesson/catalogue";
-import { lessonAddress, shortAddress } from "../lesson/saved-progress";
+// Selections from the path "How Zab works" for people with little time.
+import { readStored } from "../../engine/model/storage/browser-storage";
+import { t } from "../../i18n/t.svelte";
+import type { LessonId } from "../lesson/catalogue";
+import {
+  finished,
+  hasFinishedShort,
+  lastLesson,
+  lastShortLesson,
+  lessonAddress,
+  results,
+  savedStage,
+  saveStage,
+  shortAddress,
+} from "../lesson/saved-progress";
+import { seenStories } from "../stories/seen-stories";
 import { TOUR } from "../stories/stories";
+import { drillAddress, type DrillName } from "./drills";
+import { solvedChallenges } from "./solved-challenges";
 
 export const ROUTE_NAMES = ["ten-minutes", "hour", "election"] as const;
 export type RouteName = (typeof ROUTE_NAMES)[number];
 
-/** The challenge on which the one-hour route ends. Its servers have no bug. */
-const FINAL_CHALLENGE = "crashes-and-partitions";
+/** `short` is the short version of a lesson. No two stops of a route have the same id. */
+export type Stop =
+  | { kind: "lesson" | "short"; id: LessonId }
+  | { kind: "drill"; id: DrillName }
+  | { kind: "story" | "challenge"; id: string };
 
-/** The stops of each route. The one-hour route has the short versions of its lessons. */
-export const SHORT_ROUTES: Readonly<Record<RouteName, readonly string[]>> = {
-  "ten-minutes": [TOUR],
+export const SHORT_ROUTES: Readonly<Record<RouteName, readonly Stop[]>> = {
+  "ten-minutes": [{ kind: "story", id: TOUR }],
   hour: [
-    "leader-election",
-    "write-path",
-    "newest-wins",
-    "epochs",
-    "catching-up",
-    "uncommitted",
-    "two-leaders",
-    FINAL_CHALLENGE,
+    { kind: "short", id: "leader-election" },
+    { kind: "short", id: "write-path" },
+    { kind: "short", id: "newest-wins" },
+    { kind: "short", id: "epochs" },
+    { kind: "short", id: "catching-up" },
+    { kind: "short", id: "uncommitted" },
+    { kind: "short", id: "two-leaders" },
+    // Its servers have no bug.
+    { kind: "challenge", id: "crashes-and-partitions" },
   ],
-  election: ["leader-election", "leader-crashes", "newest-wins", "epochs"],
+  election: [
+    { kind: "lesson", id: "leader-election" },
+    { kind: "story", id: "leader-crashes" },
+    { kind: "lesson", id: "newest-wins" },
+    { kind: "lesson", id: "epochs" },
+  ],
 };
 
-export const routeAddress = (name: RouteName): string => `#/learn/map/${name}`;
+/** The lessons whose short versions are on the one-hour route. */
+export const HOUR_LESSONS: readonly LessonId[] = SHORT_ROUTES.hour.flatMap((stop) =>
+  stop.kind === "short" ? stop.id : [],
+);
 
-export function stopAddress(name: RouteName, id: string): string {
-  if (isLesson(id)) return name === "hour" ? shortAddress(id) : lessonAddress(id);
-  return id === FINAL_CHALLENGE ? `#/challenge/${id}` : `#/scenario/${id}`;
-}
+export const routeAddress = (name: RouteName): string => `#/learn/map/${name}`;
 
 /** Parses the part of an address after `#/learn/`. */
 export function parseShortRoute(path: string): { name: RouteName; isEnd: boolean } | null {
@@ -41,48 +62,95 @@ export function parseShortRoute(path: string): { name: RouteName; isEnd: boolean
   return name ? { name, isEnd: part === "end" } : null;
 }
 
-const STORAGE_KEY = "zablab.route";
+export function stopAddress(stop: Stop): string {
+  switch (stop.kind) {
+    case "lesson":
+      return lessonAddress(stop.id);
+    case "short":
+      return shortAddress(stop.id);
+    case "drill":
+      return drillAddress(stop.id);
+    case "story":
+      return `#/scenario/${stop.id}`;
+    case "challenge":
+      return `#/challenge/${stop.id}`;
+  }
+}
 
-let followed =
-  readStored<RouteName | null>("tab", STORAGE_KEY, (name) =>
-    ROUTE_NAMES.some((one) => one === name),
-  ) ?? null;
+/** A whole lesson also counts for its short version, and a drill counts even with mistakes. */
+export function isDone(stop: Stop): boolean {
+  switch (stop.kind) {
+    case "lesson":
+      return finished().includes(stop.id);
+    case "short":
+      return finished().includes(stop.id) || hasFinishedShort(stop.id);
+    case "drill":
+      return results().some(({ lesson }) => lesson === stop.id);
+    case "story":
+      return seenStories().includes(stop.id);
+    case "challenge":
+      return solvedChallenges().includes(stop.id);
+  }
+}
 
-/** Next follows the list that this tab showed last: a short route, or with null the course. */
-export function followRoute(name: RouteName | null): void {
-  followed = name;
-  writeStored("tab", STORAGE_KEY, name);
+export const isOnRoute = (name: RouteName, id: string | undefined): boolean =>
+  SHORT_ROUTES[name].some((stop) => stop.id === id);
+
+/** What the learner is busy with: a route, the review after the hour, or the whole lessons. */
+const STAGES = ["hour", "election", "review", "lessons"] as const;
+export type Stage = (typeof STAGES)[number];
+
+/** Release 0.5.0 stored no stage, but each tab had the route that it followed under this key. */
+const TAB_ROUTE_KEY = "zablab.route";
+
+/** Returns undefined for a learner who has opened no lesson. */
+export function currentStage(): Stage | undefined {
+  const saved = savedStage() ?? readStored<unknown>("tab", TAB_ROUTE_KEY, () => true);
+  const stage = STAGES.find((name) => name === saved);
+  if (stage) return stage;
+  if (lastLesson()) return "lessons";
+  return lastShortLesson() ? "hour" : undefined;
+}
+
+export const enterStage: (stage: Stage) => void = saveStage;
+
+/** The tour has one stop, so nobody needs to follow it. */
+export function followedRoute(): "hour" | "election" | undefined {
+  const stage = currentStage();
+  return stage === "hour" || stage === "election" ? stage : undefined;
+}
+
+/** A short version belongs to the hour. A whole lesson leaves a route, unless the route has it. */
+export function enterLesson(id: LessonId, isShort: boolean): void {
+  const route = followedRoute();
+  if (isShort) enterStage("hour");
+  else enterStage(route && isOnRoute(route, id) ? route : "lessons");
+}
+
+export function leaveRoute(name: RouteName): void {
+  if (followedRoute() === name) enterStage(name === "hour" ? "review" : "lessons");
 }
 
 /** The route on which the user has reached a stop, if any. */
-export const routeOf = (id: string): RouteName | undefined =>
-  // The tour is a route by itself, however the user has reached it.
-  [followed ?? "ten-minutes", "ten-minutes" as const].find((name) =>
-    SHORT_ROUTES[name].includes(id),
-  );
-
-/** The link from a lesson or story to the list of its route. A single stop has no list. */
-export function routeLink(id: string): { label: string; href: string } | undefined {
-  const name = routeOf(id);
-  if (!name || SHORT_ROUTES[name].length === 1) return undefined;
-  return { label: t("route.named", { title: t(`route.${name}`) }), href: routeAddress(name) };
+export function routeOf(id: string): RouteName | undefined {
+  const route = followedRoute();
+  return route && isOnRoute(route, id) ? route : undefined;
 }
 
-/** `title` is the label with the title of the next lesson, if a lesson is next. */
-type NextStop = { label: string; address: string; title: string | null };
-
-/** The link after a stop, or null if the user is not on a route that has it. */
-export function nextStop(id: string): NextStop | null {
+/** The link from a stop to the list of its route. */
+export function routeLink(id: string): { label: string; href: string } | undefined {
   const name = routeOf(id);
-  if (!name) return null;
+  return name && { label: t("route.named", { title: t(`route.${name}`) }), href: routeAddress(name) };
+}
 
+/**
+ * The first open stop after the one with the id `after`, or else from the route's last visited
+ * lesson on. A stop that the user has skipped is therefore not offered again.
+ */
+export function nextStop(name: RouteName, after?: string): Stop | undefined {
   const stops = SHORT_ROUTES[name];
-  const next = stops[stops.indexOf(id) + 1];
-  if (!next) return { label: t("route.finish"), address: `${routeAddress(name)}/end`, title: null };
-
-  const address = stopAddress(name, next);
-  if (next === FINAL_CHALLENGE) return { label: t("route.challenge"), address, title: null };
-  if (!isLesson(next)) return { label: t("story.nextScenario"), address, title: null };
-  const title = t("next.lesson.titled", { title: cardOf(next).title[currentLanguage()] });
-  return { label: t("next.lesson"), address, title };
+  const indexOf = (id: string | undefined): number => stops.findIndex((stop) => stop.id === id);
+  const visited = name === "hour" ? lastShortLesson() : lastLesson();
+  const start = isOnRoute(name, after) ? indexOf(after) + 1 : Math.max(0, indexOf(visited));
+  return stops.slice(start).find((stop) => !isDone(stop));
 }
