@@ -10,7 +10,8 @@
   import LessonHeader from "../../course/lesson/LessonHeader.svelte";
   import PhaseBar from "../../course/lesson/PhaseBar.svelte";
   import NextLinks from "../../course/outline/NextLinks.svelte";
-  import { enterLesson, routeLink } from "../../course/outline/short-routes";
+  import { enterLesson } from "../../course/outline/enter-lesson";
+  import { routeLink } from "../../course/outline/short-routes";
   import { keepStep, savedStep, stepAddress } from "../../course/lesson/saved-step.svelte";
   import { withSweepLast } from "../../course/lesson/sweep-last";
   import { ahead } from "../../engine/prerecorded-responses";
@@ -60,7 +61,7 @@
     );
     if (current !== visits) return;
     hasFailed = false;
-    if (opened) enterLesson(opened.id, opened.lesson.content.isShort === true);
+    if (opened) enterLesson(opened.id, opened.lesson);
     open = opened;
     await opened?.ready;
     if (current === visits) isRestored = true;

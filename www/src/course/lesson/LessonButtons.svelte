@@ -59,7 +59,7 @@
   let changedAt = -Infinity;
   let shownButtons: string | undefined;
   $effect(() => {
-    const buttons = lesson.showsMistake ? "mistake" : mode;
+    const buttons = lesson.showsMistake ? "mistake" : `${mode} ${lesson.isRepeated}`;
     if (shownButtons !== undefined && shownButtons !== buttons) changedAt = performance.now();
     shownButtons = buttons;
   });
@@ -87,8 +87,8 @@
 
 <div
   class="buttons"
-  class:asking={mode === "question"}
-  class:task={mode === "task"}
+  class:asking={mode === "question" && !lesson.isRepeated}
+  class:task={mode === "task" && !lesson.isRepeated}
   class:replayable={hasClip}
   class:pictured={hasPicture && lesson.shown.figure === null}
 >
@@ -126,7 +126,18 @@
     {/if}
     {@render controls()}
   </div>
-  {#if mode === "question"}
+  {#if lesson.isRepeated}
+    <div class="main">
+      {#if mode === "question"}
+        <button class="button large" data-answer-again onclick={() => lesson.answerAgain()}>
+          {t("lesson.answerAgain")}
+        </button>
+      {/if}
+      <button class="button large primary" data-continue onclick={guarded(() => lesson.skipAnswered())}>
+        {t("lesson.skipAnswered")}<Icon name="forward" size={16} />
+      </button>
+    </div>
+  {:else if mode === "question"}
     <div
       class="main answers"
       role="group"

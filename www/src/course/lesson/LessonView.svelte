@@ -19,7 +19,7 @@
   import LessonButtons from "./LessonButtons.svelte";
   import PlayNotice from "./PlayNotice.svelte";
   import { getPresentation } from "./lecture-context";
-  import { hasVisited, recordShortVisit, recordVisit } from "./saved-progress";
+  import { recordProgress } from "./record-progress";
   import { hasRules, rememberRules, rulesOf, staleUntil, wantsRules } from "./step-rules";
   import { setProse } from "./prose";
   import { shownPassage } from "./shown-passage";
@@ -179,11 +179,7 @@
   });
 
   $effect(() => {
-    if (standalone) return;
-    if (lesson.content.isShort) return recordShortVisit(id, step.name, mode === "finished");
-    // A search result can open the summary of an unread lesson, which does not finish it.
-    if (step.name === END && !hasVisited(id)) return;
-    recordVisit(id, step.name);
+    if (!standalone) recordProgress(id, lesson);
   });
 
   $effect(() => {
@@ -199,7 +195,7 @@
 
   // Keeps the focus in the lesson when the focused button disappears.
   $effect.pre(() => {
-    void [step, mode, explanation, lesson.showsMistake, lesson.attempt?.hasBegun];
+    void [step, mode, explanation, lesson.showsMistake, lesson.isRepeated, lesson.attempt?.hasBegun];
     const hasFocus = (): boolean => untrack(() => root?.contains(document.activeElement) === true);
     if (!hasFocus()) return;
     void tick().then(() => {

@@ -20,6 +20,7 @@
   const isCorrect = $derived(lesson.solved || (explained && choice !== null && choice === answer));
   const labelFor = (key: string | null): string => fill(labelOf(section.items, key));
   const verdict = $derived.by(() => {
+    if (lesson.isRepeated) return t("lesson.repeatedStep");
     if (step.is === "task") {
       if (!explained) return t(mode === "task" ? "lesson.yourTurn" : "lesson.showingSolution");
       return t(isCorrect ? "lesson.taskDone" : "lesson.taskShown");

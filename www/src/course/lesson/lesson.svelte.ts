@@ -24,6 +24,8 @@ export class Lesson {
   readonly player: ClipPlayer;
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
   readonly #onresult: OnResult;
+  /** The names of the questions and tasks that are offered to be skipped. */
+  #answered = $state.raw<readonly string[]>([]);
   #at = $state(0);
   #isExplained = $state(false);
   #showsVariant = $state(false);
@@ -142,6 +144,12 @@ export class Lesson {
     return this.#hasNewRun;
   }
 
+  /** True if the user has answered the open question or task before, in the lesson's other version. */
+  get isRepeated(): boolean {
+    const isOpen = this.mode === "question" || this.#openAttempt?.hasBegun === false;
+    return isOpen && this.#answered.includes(this.step.name);
+  }
+
   /** The result of the current question, in the form that embeds report. */
   get answered(): { question: string; said: string; answer: string } | null {
     const { step, choice, answer } = this;
@@ -216,6 +224,28 @@ export class Lesson {
   /** Makes the first question the end: its choice can change, and the run never reveals the answer. */
   withhold(choice: string | null): void {
     this.#withheld = { choice };
+  }
+
+  /** Names the questions and tasks that the user has answered before. */
+  offerToSkip(names: readonly string[]): void {
+    this.#answered = names;
+  }
+
+  /** Asks the current question as if it were new. */
+  answerAgain(): void {
+    this.#answered = this.#answered.filter((name) => name !== this.step.name);
+  }
+
+  /** Goes to the next step that is not answered. A lesson that has none left shows its last result. */
+  async skipAnswered(): Promise<void> {
+    const { steps } = this.content;
+    const isNew = ({ name }: Step, at: number): boolean =>
+      at > this.#at && !this.#answered.includes(name);
+    const index = steps.findIndex(isNew);
+    if (index >= 0) return this.goTo(index);
+
+    await this.goTo(steps.length - 1);
+    return this.step.is === "task" ? this.showSolution() : this.next();
   }
 
   /** Follows the lab, in which the user may have acted or stepped. */

@@ -108,6 +108,8 @@ export const recordShortVisit = (id: LessonId, part: string, isFinished: boolean
     if (isFinished) write(KEYS.shortFinished, [...new Set([...read(KEYS.shortFinished), id])]);
   });
 
+export const hasVisitedShort = (id: LessonId): boolean => valuesOf(KEYS.shortSteps, id).length > 0;
+
 export const hasFinishedShort = (id: LessonId): boolean => read(KEYS.shortFinished).includes(id);
 
 /** Like `lessonAddress`, for the short version. */

@@ -4,8 +4,6 @@
   import { chapterOf } from "../lesson/catalogue";
   import { type Activity, activityAddress, activityLabel } from "../outline/next-activity";
   import { routeOf } from "../outline/short-routes";
-  import { topicTitle } from "../problem/topics";
-  import { standings } from "../review/choose-next-topic";
   import ContinueCard from "./ContinueCard.svelte";
   import { describeStop, summaryOf } from "./route-stops";
 
@@ -16,10 +14,8 @@
       case "route":
       case "end":
         return { place: summaryOf(activity.id), title: activityLabel(activity) };
-      case "review": {
-        const weak = standings().find(({ level }) => level === "weak");
-        return { place: weak ? topicTitle(weak.topic) : "", title: t("course.reviewMistakes") };
-      }
+      case "review":
+        return { place: t("route.hour"), title: t("course.reviewMistakes") };
       case "summary":
         return { place: t(`path.${activity.id}`), title: t("course.complete") };
       default: {

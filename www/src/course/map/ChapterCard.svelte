@@ -8,16 +8,22 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import { cardOf, type Chapter } from "../lesson/catalogue";
   import { doneItems } from "../outline/course-order";
+  import { seenStories } from "../stories/seen-stories";
   import { STORY_CARDS, storyCardOf } from "../stories/story-cards";
   import { storiesOfChapter } from "./chapter-stories";
   import ItemList from "./ItemList.svelte";
 
   let { chapter, ...list }: { chapter: Chapter } & ComponentProps<typeof ItemList> = $props();
 
-  const done = $derived(doneItems().filter((item) => list.items.includes(item)).length);
   const minutes = $derived(chapter.lessons.reduce((sum, id) => sum + cardOf(id).minutes, 0));
   const storyIds = $derived(list.detailed ? [] : storiesOfChapter(chapter.lessons, STORY_CARDS));
   const stories = $derived(storyIds.flatMap((id) => storyCardOf(id) ?? []));
+  const seen = $derived(stories.filter(({ scenario }) => seenStories().includes(scenario)));
+  const lessons = $derived(list.items.filter(({ kind }) => kind === "lesson"));
+  const exercises = $derived(list.items.filter(({ kind }) => kind !== "lesson"));
+  /** The drills and challenges are optional, so they count only in their own list. */
+  const counted = $derived(list.detailed ? exercises : lessons);
+  const done = $derived(doneItems().filter((item) => counted.includes(item)).length);
 </script>
 
 <section class="course-card">
@@ -28,20 +34,36 @@
     {t(`chapter.${chapter.name}`)}
     <small class="muted">
       {done > 0 || list.detailed
-        ? t("course.done", { done, all: list.items.length })
+        ? t("course.done", { done, all: counted.length })
         : t("course.minutes", { minutes })}
     </small>
   </h2>
-  <div class="items"><ItemList {...list} /></div>
-  {#if stories.length > 0}
-    <details class="stories">
-      <summary class="muted">{t("course.stories", { count: stories.length })}</summary>
-      <p>
-        {#each stories as card (card)}
-          <a href={card.route}>{card[currentLanguage()].title}</a>
-        {/each}
-      </p>
-    </details>
+  <div class="items"><ItemList {...list} items={counted} /></div>
+  {#if !list.detailed && exercises.length + stories.length > 0}
+    <div class="more">
+      {#if exercises.length > 0}
+        <details>
+          <summary class="muted">{t("course.exercises", { count: exercises.length })}</summary>
+          <ItemList items={exercises} />
+        </details>
+      {/if}
+      {#if stories.length > 0}
+        <details>
+          <summary class="muted">
+            {t("course.stories", { count: stories.length })}
+            {#if seen.length > 0}· {t("course.storiesSeen", { count: seen.length })}{/if}
+          </summary>
+          <p>
+            {#each stories as card (card)}
+              <span>
+                <a href={card.route}>{card[currentLanguage()].title}</a>
+                {#if seen.includes(card)}<small class="text-ok">{t("gallery.seen")}</small>{/if}
+              </span>
+            {/each}
+          </p>
+        </details>
+      {/if}
+    </div>
   {/if}
 </section>
 
@@ -74,9 +96,15 @@
   .items {
     grid-area: items;
   }
-  .stories {
+  .more {
+    display: flex;
+    flex-wrap: wrap;
     grid-column: -2;
+    gap: 0 1.5rem;
     padding-inline: 0.5rem;
+  }
+  details[open] {
+    flex-basis: 100%;
   }
   summary {
     line-height: var(--control);
@@ -97,7 +125,7 @@
     h2 {
       align-self: center;
     }
-    .stories {
+    .more {
       grid-column: 1 / -1;
     }
   }

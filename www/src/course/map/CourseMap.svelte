@@ -3,7 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import { CHAPTERS } from "../lesson/catalogue";
   import { aboutPath, isPath, PATHS } from "../lesson/course-paths";
-  import { doneItems, ITEMS, itemsOf, pathOf } from "../outline/course-order";
+  import { doneItems, isDoneInShort, ITEMS, itemsOf, pathOf } from "../outline/course-order";
   import { nextActivity } from "../outline/next-activity";
   import { followedRoute } from "../outline/short-routes";
   import { standings } from "../review/choose-next-topic";
@@ -28,6 +28,12 @@
   /** A path counts only its lessons, because the drills and challenges are optional. */
   const counted = $derived(isPath(shown) ? items.filter(({ kind }) => kind === "lesson") : items);
   const done = $derived(doneItems().filter((item) => counted.includes(item)).length);
+  const progress = $derived.by(() => {
+    const all = counted.length;
+    const short = counted.filter(isDoneInShort).length;
+    if (short > 0) return t("course.lessonsDone.short", { done, short, all });
+    return t(isPath(shown) ? "course.lessonsDone" : "course.done", { done, all });
+  });
   const weakCount = $derived(standings().filter(({ level }) => level === "weak").length);
   const tour = $derived(next.kind === "story" && next.id === TOUR ? storyCardOf(TOUR) : undefined);
   const offeredRoute = $derived.by(() => {
@@ -56,7 +62,7 @@
       {/each}
     </div>
     <p class="muted">
-      {t(isPath(shown) ? "course.lessonsDone" : "course.done", { done, all: counted.length })} ·
+      {progress} ·
       <a href="#/learn/review">{weakCount > 0 ? t("course.weak", { count: weakCount }) : t("nav.review")}</a>
       {#if isPath(shown)}· <a href="#/learn/recap/{shown}">{t("next.summary")}</a>{/if}
     </p>

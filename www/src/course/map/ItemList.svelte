@@ -2,8 +2,7 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import { describe, doneItems, type Item } from "../outline/course-order";
-  import { SHORT_ROUTES } from "../outline/short-routes";
+  import { describe, doneItems, isDoneInShort, type Item } from "../outline/course-order";
   import "./course.css";
 
   /** `current` is highlighted. With `detailed`, each title has its description below it. */
@@ -19,6 +18,7 @@
   {#each items as item (item.id)}
     {@const { title, about, address } = describe(item)}
     {@const isDone = done.includes(item)}
+    {@const isHalfDone = isDoneInShort(item)}
     <li>
       <a
         class="course-item"
@@ -27,7 +27,7 @@
         data-course-item={item.id}
         aria-current={item === current ? "step" : undefined}
       >
-        <span class="course-mark" class:done={isDone}>
+        <span class="course-mark" class:done={isDone} class:half={isHalfDone}>
           {#if isDone}
             <Icon name="check" size={14} /><span class="visually-hidden">
               {t("lesson.finished")}
@@ -40,9 +40,7 @@
           {title}{#if detailed}<small class="muted">{about}</small>{/if}
         </span>
         {#if item.kind !== "lesson"}<span class="kind muted">{t(`kind.${item.kind}`)}</span>{/if}
-        {#if SHORT_ROUTES.hour.includes(item.id)}<span class="kind route">
-            {t("route.hour.mark")}
-          </span>{/if}
+        {#if isHalfDone}<span class="short muted">{t("course.shortDone")}</span>{/if}
       </a>
     </li>
   {/each}
@@ -71,8 +69,12 @@
     font-size: var(--t-12);
     font-weight: 650;
   }
-  .route {
-    background: none;
-    box-shadow: inset 0 0 0 1px var(--line);
+  .short {
+    font-size: var(--t-12);
+    font-weight: 400;
+    white-space: nowrap;
+  }
+  .half {
+    border: 2.5px solid var(--ok);
   }
 </style>

@@ -2,7 +2,7 @@
 import { currentLanguage, t } from "../../i18n/t.svelte";
 import { cardOf, type Chapter, CHAPTERS, type LessonId, LESSONS } from "../lesson/catalogue";
 import { chaptersOf, lessonsOf, type Path, PATHS } from "../lesson/course-paths";
-import { finished, lessonAddress, results } from "../lesson/saved-progress";
+import { finished, hasFinishedShort, lessonAddress, results } from "../lesson/saved-progress";
 import { type ChallengeEntry, CHALLENGES } from "./challenges";
 import { DRILL_NAMES, drillAddress, type DrillName, DRILLS } from "./drills";
 import { solvedChallenges } from "./solved-challenges";
@@ -55,6 +55,10 @@ export function doneItems(): Item[] {
   };
   return ITEMS.filter(({ kind, id }) => ids[kind].includes(id));
 }
+
+/** True for a lesson of which the user has finished only the short version. */
+export const isDoneInShort = (item: Item): boolean =>
+  item.kind === "lesson" && hasFinishedShort(item.id) && !finished().includes(item.id);
 
 /** The path of an item. In a chapter of both paths, it is the one on which the user has done more. */
 export function pathOf(id: string | undefined): Path {

@@ -120,13 +120,6 @@ export function followedRoute(): "hour" | "election" | undefined {
   return stage === "hour" || stage === "election" ? stage : undefined;
 }
 
-/** A short version belongs to the hour. A whole lesson leaves a route, unless the route has it. */
-export function enterLesson(id: LessonId, isShort: boolean): void {
-  const route = followedRoute();
-  if (isShort) enterStage("hour");
-  else enterStage(route && isOnRoute(route, id) ? route : "lessons");
-}
-
 export function leaveRoute(name: RouteName): void {
   if (followedRoute() === name) enterStage(name === "hour" ? "review" : "lessons");
 }

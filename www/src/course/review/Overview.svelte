@@ -58,12 +58,15 @@
             {t("practice.weak.about", { count: STREAK })}
           </p>{/if}
         <ul class="plain-list">
-          {#each topics as { topic, correct, tries, missed } (topic)}
+          {#each topics as { topic, correct, tries, missed, missedIn } (topic)}
             <li>
               <a class="course-card" href={practiceAddress(topic)} data-topic={topic}>
                 <b>{topicTitle(topic)}</b>
                 {#if tries > 0}
                   <small>{t("practice.score", { correct, tries })}</small>
+                {:else if missedIn.some((id) => id !== topic)}
+                  {@const lessons = missedIn.map((id) => t("practice.lessonTitle", { title: topicTitle(id) }))}
+                  <small>{t("practice.missedIn", { count: missed, lessons })}</small>
                 {:else if missed > 0}
                   <small>{t("practice.missed", { count: missed })}</small>
                 {:else if isDrill(topic)}

@@ -1,8 +1,8 @@
 // Rates each topic by the user's results, and chooses the topic of the next problem.
 import { DRILLS } from "../outline/drills";
-import { type LessonId, topicOf } from "../lesson/catalogue";
+import { type LessonId, LESSONS, topicOf } from "../lesson/catalogue";
 import { isPath, PATHS, pathsOf } from "../lesson/course-paths";
-import { finished, outcomes, results, scoreOf } from "../lesson/saved-progress";
+import { finished, hasFinishedShort, outcomes, results, scoreOf } from "../lesson/saved-progress";
 import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
 import { workKey } from "../../engine/model/storage/student-work";
 import { isDrill, type Topic, TOPICS } from "../problem/topics";
@@ -20,7 +20,9 @@ export type Standing = {
   tries: number;
   /** The number of wrong predictions in the topic's lessons. */
   missed: number;
-  /** True if the user has finished a lesson that teaches the topic. */
+  /** The lessons in which they were made. A lesson without problems has the topic of another. */
+  missedIn: LessonId[];
+  /** True if the user has finished a lesson that teaches the topic, or its short version. */
   isTaught: boolean;
 };
 
@@ -51,12 +53,14 @@ export function standings(scope: Scope = "all"): Standing[] {
     const { correct, tries } = scoreOf(own, "practice");
     const predictions = scoreOf(own, "question");
     const missed = predictions.tries - predictions.correct;
+    const mistakes = own.filter((result) => result.kind === "question" && result.correct === 0);
+    const missedIn = LESSONS.filter((id) => mistakes.some(({ lesson }) => lesson === id));
     const latest = outcomes(topic).slice(-STREAK);
     const hasRecovered = latest.length === STREAK && latest.every(Boolean);
     const isWeak = (missed > 0 || correct < tries || latest.includes(false)) && !hasRecovered;
     const level = levelOf(isWeak, tries);
-    const isTaught = lessonsFor(topic).some((id) => done.includes(id));
-    return { topic, level, correct, tries, missed, isTaught };
+    const isTaught = lessonsFor(topic).some((id) => done.includes(id) || hasFinishedShort(id));
+    return { topic, level, correct, tries, missed, missedIn, isTaught };
   };
 
   const isInScope = ({ topic, isTaught }: Standing): boolean => {
