@@ -12,7 +12,7 @@
   import LoadError from "./LoadError.svelte";
   import Menu from "./Menu.svelte";
   import type { MenuEntry } from "./menu";
-  import { type Page, pagesOf, SECTION_NAMES, sectionOf, SECTIONS } from "./navigation";
+  import { type Page, pagesOf, type Section, SECTION_NAMES, sectionOf, SECTIONS } from "./navigation";
   import type { Settings } from "./settings.svelte";
   import SettingsMenu from "./SettingsMenu.svelte";
   import { isStudentCopy } from "./single-file";
@@ -39,20 +39,17 @@
     settingsActions,
   }: Props = $props();
 
-  const offered = SECTION_NAMES.filter((name) => name !== "teach" || !isStudentCopy());
+  /** Teach is reached from the course map and the manual. */
+  const PLACES = SECTION_NAMES.filter((name) => name !== "teach");
   const roomy = new MediaQuery("(min-width: 50em) and (min-height: 36em)");
 
-  const section = $derived(offered.find((name) => name === sectionOf(page)));
+  const section = $derived(SECTION_NAMES.find(isCurrentSection));
   const links = $derived(
-    offered.map((name) => ({
+    PLACES.map((name) => ({
       name,
       label: t(`header.${name}`),
       href: pagesOf(name)[0]?.[1] ?? "",
     })),
-  );
-  /** A lesson or a run has many controls of its own, so its bar leaves out Teach. */
-  const barLinks = $derived(
-    links.filter(({ name }) => name !== "teach" || name === section || !children),
   );
   /** The course map has its own links, and a detour ends there. */
   const isMap = $derived(page === "map" && !children);
@@ -65,6 +62,11 @@
   const pages = $derived(
     section && listsPages ? pagesOf(section).filter(([name]) => name !== "search") : [],
   );
+
+  /** A students' copy has no pages for teachers. */
+  function isCurrentSection(name: Section): boolean {
+    return name === sectionOf(page) && !(name === "teach" && isStudentCopy());
+  }
 
   let back = $state.raw<Place>();
   $effect.pre(() => {
@@ -119,7 +121,7 @@
 <Header home="#/start" slim={roomy.current} hasLogo={!viewport.phone || !back || !children}>
   {#if roomy.current}
     <nav aria-label={t("header.menu")}>
-      {#each barLinks as { name, label, href } (name)}
+      {#each links as { name, label, href } (name)}
         <a {href} aria-current={name === section || undefined}>{label}</a>
       {/each}
     </nav>
@@ -159,6 +161,9 @@
             {t(`nav.${name}`)}
           </a>
         {/each}
+        {#if section === "manual" && pages.length > 0 && !isStudentCopy()}
+          <a class="button quiet" href={SECTIONS.teach.teach}>{t("header.teach")}</a>
+        {/if}
         {#if roomy.current}
           {@render children?.()}
           <div class="tools">{@render pageTools?.()}</div>

@@ -1,6 +1,8 @@
 <!-- The course map: the one thing to do next, the other routes, and the chapters of a path. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
+  import { SECTIONS } from "../../ui/navigation";
+  import { isStudentCopy } from "../../ui/single-file";
   import { CHAPTERS } from "../lesson/catalogue";
   import { aboutPath, isPath, PATHS } from "../lesson/course-paths";
   import { doneItems, isDoneInShort, ITEMS, itemsOf, pathOf } from "../outline/course-order";
@@ -65,6 +67,7 @@
       {progress} ·
       <a href="#/learn/review">{weakCount > 0 ? t("course.weak", { count: weakCount }) : t("nav.review")}</a>
       {#if isPath(shown)}· <a href="#/learn/recap/{shown}">{t("next.summary")}</a>{/if}
+      {#if !isStudentCopy()}· <a href={SECTIONS.teach.teach}>{t("header.teach")}</a>{/if}
     </p>
   </div>
   <p class="muted">{isPath(shown) ? aboutPath(shown) : t("path.challenges.about")}</p>

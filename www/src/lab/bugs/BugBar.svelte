@@ -30,7 +30,7 @@
 <div class="bugs" class:compact class:brief role="note" aria-label={t("bugs.mode")}>
   <p>
     {#each bugs as bug (bug)}
-      <BugLabel {bug} {linked} /> <b lang="en">{bug}</b> <span>{bugSentence(bug)}</span>
+      <BugLabel {bug} {linked} /> <span>{bugSentence(bug)}</span>
     {/each}
     {#if altered}<BugLabel /> <span>{altered}</span>{/if}
   </p>
@@ -72,12 +72,8 @@
     padding-block: 0.25rem;
   }
 
-  b {
-    margin-left: 0.25rem;
-  }
-
   p span {
-    margin-right: 0.375rem;
+    margin-inline: 0.25rem 0.375rem;
   }
 
   .button {

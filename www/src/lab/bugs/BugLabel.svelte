@@ -1,4 +1,5 @@
-<!-- Labels an injected bug as a reported ZooKeeper bug or as a rule that was changed on purpose. -->
+<!-- Labels an injected bug as a reported ZooKeeper bug or as a rule that was changed on purpose.
+     Its tooltip has the code by which a script names the bug. -->
 <script lang="ts">
   import { bugOrigin } from "../../i18n/bugs";
   import { originOf } from "../../engine/model/setups/bugs";
@@ -12,7 +13,7 @@
   const name = $derived(bug ? bugOrigin(bug) : t("bugs.origin.changed"));
 </script>
 
-<span class="label" class:reported={origin.kind === "reported"} data-origin={origin.kind}>
+<span class="label" class:reported={origin.kind === "reported"} data-origin={origin.kind} title={bug}>
   <Icon name={origin.kind === "reported" ? "bug" : "warning"} size={14} />
   {#if linked && origin.kind === "reported"}
     <a

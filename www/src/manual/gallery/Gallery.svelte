@@ -9,6 +9,7 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import Lazy from "../../ui/Lazy.svelte";
   import LazyComponent from "../../ui/LazyComponent.svelte";
+  import { SECTIONS } from "../../ui/navigation";
   import type { GalleryRoute } from "../../ui/route";
   import CardRows from "./CardRows.svelte";
   import GalleryFilters from "./GalleryFilters.svelte";
@@ -57,6 +58,9 @@
   {:else}
     <LazyComponent load={() => import("./KnownBugs.svelte")} {anchor} />
   {/if}
+  {#if filter !== "allScenarios"}
+    <p class="all"><a href={SECTIONS.scenarios.allScenarios}>{t("nav.allScenarios")}</a></p>
+  {/if}
 </main>
 
 <style>
@@ -82,5 +86,9 @@
   p {
     flex: 1 1 22rem;
     font-size: var(--t-14);
+  }
+
+  .all {
+    margin-top: 1.5rem;
   }
 </style>

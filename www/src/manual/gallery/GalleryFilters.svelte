@@ -11,10 +11,15 @@
   let { current, onchoose }: Props = $props();
 
   const FILTERS = Object.keys(SECTIONS.scenarios) as GalleryFilter[];
+
+  /** In the gallery, the list of all scenarios is a link below the cards. */
+  const shown = $derived(
+    FILTERS.filter((name) => name !== "allScenarios" || name === current || onchoose),
+  );
 </script>
 
 <div class="segment" role="group" aria-label={t("gallery.filters")}>
-  {#each FILTERS as name (name)}
+  {#each shown as name (name)}
     {#if onchoose}
       <button type="button" aria-pressed={name === current} onclick={() => onchoose(name)}>
         {t(`nav.${name}`)}
