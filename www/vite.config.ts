@@ -31,6 +31,7 @@ const LONG_TESTS = [
   "course/declared-sweeps",
   "course/guessing",
   "course/one-hour",
+  "course/one-path",
   "engine/long-runs",
   "engine/same-moment",
   "engine/twin",

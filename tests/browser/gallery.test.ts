@@ -58,6 +58,6 @@ test("a link reveals a scenario in its list, and a bug's scenario among the bugs
   const demos = page.locator("a[href^='#/scenario/bug-']");
   expect(await demos.count()).toBe(BUG_SCENARIOS.length);
   await row.getByRole("link", { name: "Try it" }).click();
-  await page.getByRole("note", { name: "Broken protocol" }).getByText("M30").waitFor();
+  await page.getByRole("note", { name: "Broken protocol" }).getByTitle("M30").waitFor();
   await close();
 });

@@ -14,13 +14,15 @@ test("every page has the same header, which marks its section", async ({ lab }) 
     ["learn/review/recovery", "Course"],
     ["live", "Real servers"],
     ["challenge/half-quorum", "Course"],
-    ["learn/answers", "Teach"],
+    ["learn/answers", undefined],
     ["pieces", "Manual"],
     ["learn/glossary", "Manual"],
   ]) {
     await page.evaluate((route) => (window.location.hash = `#/${route}`), route);
-    await expect.poll(() => menu.locator("[aria-current]").allInnerTexts()).toEqual([section]);
-    expect((await menu.getByRole("link").allInnerTexts()).slice(0, 5)).toEqual([
+    await expect
+      .poll(() => menu.locator("[aria-current]").allInnerTexts())
+      .toEqual(section ? [section] : []);
+    expect(await menu.getByRole("link").allInnerTexts()).toEqual([
       "Course",
       "Scenarios",
       "Free play",
@@ -28,6 +30,7 @@ test("every page has the same header, which marks its section", async ({ lab }) 
       "Manual",
     ]);
   }
+  await page.getByRole("link", { name: "Teach", exact: true }).waitFor();
   await page.keyboard.press("/");
   await page.keyboard.type("marking\n");
   await page.locator("main li a[href='#/learn/mark']").waitFor();
@@ -55,11 +58,11 @@ test("the way back to a lesson survives further detours and a reload", async ({ 
   expect(await back.count()).toBe(0);
 
   await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
-  await page.getByRole("link", { name: "Next challenge" }).click();
-  await page.locator(".challenge[data-phase]").waitFor();
+  await page.getByRole("link", { name: "Next lesson" }).click();
+  await page.locator("[data-part=four]").waitFor();
   expect(await back.count()).toBe(0);
   await choose(/^Main menu/, "Course");
-  await page.locator("[data-course-item=leader-counts-itself][aria-current]").waitFor();
+  await page.locator("[data-course-item=majority][aria-current]").waitFor();
   expect(await axeFindings(page)).toEqual([]);
   await close();
 });

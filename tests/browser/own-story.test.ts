@@ -97,7 +97,7 @@ test("a story with an injected bug says so", async ({ lab }) => {
   await opened(page);
   await drop(page, "story.txt", SCRIPT.replace("given servers 3", "given bug M02"));
   await shows(page, "S1 is down");
-  await page.getByRole("note").getByText("M02").waitFor();
+  await page.getByRole("note").getByTitle("M02").waitFor();
   await close();
 });
 

@@ -52,8 +52,8 @@ const ROUTES: Record<string, Row[]> = {
     ["scenario/sync-trunc/compared", moment("3/4")],
     ["scenario/sync-trunc/packet.TRUNC", 'h2:text-is("TRUNC")'],
     ["scenario/polling-election", 'h2:has-text("LeaderElection")'],
-    ["bug/M02", '[role=note]:has-text("M02")'],
-    ["bug/M30/try", '[role=note]:has-text("M30")'],
+    ["bug/M02", "[role=note] [title=M02]"],
+    ["bug/M30/try", "[role=note] [title=M30]"],
   ],
   "real servers and teaching": [
     ["live", ':text("$ zablab up")'],

@@ -1,35 +1,54 @@
-// A newcomer with little time finds a route from the front door, and Next follows it to its end.
+// The main button leads a newcomer from the front door through the tour and the hour to the lessons.
+// www/tests/course/one-path.test.ts walks the whole course.
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
 
 import { STORIES } from "../../www/src/course/stories/stories";
-import { thinned } from "../../www/tests/support/part";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES } from "./harness";
 
 const TOUR = "scenario/zab-in-ten-minutes";
-const HOUR = [
-  "leader-election",
-  "write-path",
-  "newest-wins",
-  "epochs",
-  "catching-up",
-  "uncommitted",
-  "two-leaders",
-];
+const DRILL = "learn/drill/leader";
 const CHALLENGE = "challenge/crashes-and-partitions";
+const PROBLEMS = "learn/practice/hour";
+const short = (id: string): string => `lesson/${id}/short`;
+const HOUR = [
+  ...["leader-election", "write-path", "newest-wins", "epochs", "catching-up"].map(short),
+  DRILL,
+  ...["uncommitted", "two-leaders", "majority"].map(short),
+  CHALLENGE,
+  PROBLEMS,
+];
 
 async function finishChallenge(page: Page): Promise<void> {
   await page.getByRole("button", { name: "It is impossible" }).click();
   await page.locator("[data-answer=overlap]").click();
-  await page.locator("main").getByRole("link", { name: "What next?" }).click();
+  await page.locator("main").getByRole("link", { name: "Five problems" }).click();
 }
 
-/** A short version ends on a task, whose solution finishes it, or on a plain step. */
-async function finishShortVersion(page: Page): Promise<void> {
+/** Always choosing the first button makes a mistake: no new epoch is 1. */
+async function finishDrill(page: Page): Promise<void> {
+  const choice = page.locator("[data-choice]").first();
+  await choice.waitFor();
+  while ((await choice.count()) > 0) {
+    await choice.click();
+    await page.locator("[data-next]").click();
+  }
+  await page.locator("main [data-onward]").click();
+}
+
+async function finishProblems(page: Page): Promise<void> {
+  for (const number of [1, 2, 3, 4, 5]) {
+    await page.getByText(`Problem ${number} of 5`).waitFor();
+    await page.locator("[data-mode=question]:not([data-seeking]) [data-answer]").first().click();
+    await pressOnward(page);
+  }
+}
+
+/** Shows the solution of a task, and skips what plays, until the main button leads on. */
+async function pressOnward(page: Page): Promise<void> {
   const onward = page.locator("[data-onward]");
   const help = page.locator("[data-hint], [data-solution]");
-  await page.locator("[data-phases] [aria-current]").waitFor();
   while (!(await onward.isVisible())) {
     const next = onward.or(help).or(page.locator("[data-skip]")).first();
     await next.waitFor();
@@ -41,6 +60,8 @@ async function finishShortVersion(page: Page): Promise<void> {
 /** Goes to the last screen of a lesson or story, and presses the main button there. */
 async function finishStop(page: Page, stop: string): Promise<void> {
   if (stop === CHALLENGE) return finishChallenge(page);
+  if (stop === DRILL) return finishDrill(page);
+  if (stop === PROBLEMS) return finishProblems(page);
   const isLesson = stop.startsWith("lesson/");
   await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Screens/ }).click();
   await page
@@ -48,8 +69,8 @@ async function finishStop(page: Page, stop: string): Promise<void> {
     .filter({ hasText: /^\s*\d+\. / })
     .last()
     .click();
-  if (stop.endsWith("/short")) return finishShortVersion(page);
-  const name = /^(Next lesson(: .+)?|Next scenario|What next\?)$/;
+  if (stop.endsWith("/short")) return pressOnward(page);
+  const name = /^(Next lesson|Next scenario|Zab in one hour|What next\?)$/;
   if (!isLesson) {
     await page.getByRole("button", { name }).waitFor();
     expect(await page.locator("main a[href^='#/lesson/']").count()).toBe(0);
@@ -57,63 +78,75 @@ async function finishStop(page: Page, stop: string): Promise<void> {
   await page.getByRole(isLesson ? "link" : "button", { name }).click();
 }
 
-const ROUTES = [
-  { title: "Zab in ten minutes", stops: [TOUR], sequel: "Zab in one hour" },
-  {
-    title: "Zab in one hour",
-    stops: [...HOUR.map((id) => `lesson/${id}/short`), CHALLENGE],
-    sequel: "How Zab works",
-  },
-  {
-    title: "Leader election only",
-    stops: [
-      "lesson/leader-election",
-      "scenario/leader-crashes",
-      "lesson/newest-wins",
-      "lesson/epochs",
-    ],
-    sequel: "Be a voter",
-  },
-];
+async function finishStops(page: Page, stops: readonly string[]): Promise<void> {
+  for (const stop of stops) {
+    await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
+    await finishStop(page, stop);
+  }
+}
 
-test.for(thinned(ROUTES, 2))(
-  "$title",
-  { timeout: 240_000 },
-  async ({ title, stops, sequel }, { lab }) => {
-    const { page, close } = await lab.open({ calm: true, route: "#/start" });
-    await page.getByRole("link", { name: "Start the course" }).click();
-    await page.getByRole("heading", { name: /^Lesson/, level: 1 }).waitFor();
-    await page.getByRole("link", { name: "Course", exact: true }).click();
-    await page.locator("[data-continue]").waitFor();
-    await page.getByRole("link", { name: new RegExp(`^${title}`) }).click();
-    if (stops.length > 1) {
-      await page.getByRole("heading", { name: title, level: 1 }).waitFor();
-      await page.locator("[data-continue]").click();
-    }
-    for (const stop of stops) {
-      await page.waitForFunction((stop) => window.location.hash.startsWith(`#/${stop}`), stop);
-      if (stops.length > 1) await page.getByRole("link", { name: `Route: ${title}` }).waitFor();
-      await finishStop(page, stop);
-    }
+test("the tour leads to the hour, and that to Review and the lessons", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/start" });
+  const main = page.locator("main a[data-continue]");
+  await page.getByRole("link", { name: "Start the course" }).click();
+  await finishStops(page, [TOUR]);
+  await page.getByRole("heading", { name: "Zab in one hour", level: 1 }).waitFor();
+  await main.click();
+  await finishStops(page, HOUR);
 
-    await page.getByRole("heading", { name: `The end of “${title}”` }).waitFor();
-    expect(await page.locator(".route p").innerText()).toContain(
-      `${stops.length} of ${stops.length} done`,
-    );
-    expect(await page.locator(".route .primary b").innerText()).toBe(sequel);
-    if (title !== "Zab in one hour") {
-      const hour = await page.getByRole("link", { name: /^Zab in one hour/ }).innerText();
-      expect(hour).toMatch(stops.length === 1 ? /\d+ min$/ : /3 of 8 done/);
-    }
-    expect(await axeFindings(page)).toEqual([]);
-    await close();
-  },
-);
+  await page.getByRole("heading", { name: "The end of “Zab in one hour”" }).waitFor();
+  expect(await page.locator(".route p").innerText()).toContain("11 of 11 done");
+  expect(await axeFindings(page)).toEqual([]);
+  await main.getByText("Review your mistakes").click();
+  await page.getByRole("link", { name: /^Start a review/ }).click();
+  await finishStops(page, [PROBLEMS]);
+  await page.getByRole("heading", { name: /What is ZooKeeper for/, level: 1 }).waitFor();
 
-test("the front door shows all three routes on a phone's first screen", async ({ lab }) => {
+  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByText("21 lessons: 8 done in short, 0 in full").waitFor();
+  const next = await main.getAttribute("href");
+  expect(next).toMatch(/^#\/lesson\/why-zookeeper/);
+  await page.evaluate(() => (window.location.hash = "#/start"));
+  const door = page.getByRole("link", { name: "Continue the course" });
+  await expect.poll(() => door.getAttribute("href")).toBe(next);
+  await close();
+});
+
+test("the route on elections leads through its lessons and its story", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/start" });
+  await page.getByRole("link", { name: "Leader election only" }).click();
+  await page.getByRole("heading", { name: "Leader election only", level: 1 }).waitFor();
+  await page.locator("[data-continue]").click();
+  await page.getByRole("link", { name: "Route: Leader election only" }).waitFor();
+  const lessons = ["lesson/newest-wins", "lesson/epochs"];
+  await finishStops(page, ["lesson/leader-election", "scenario/leader-crashes", ...lessons]);
+  await page.getByText("4 of 4 done").waitFor();
+  await page.locator("[data-continue]").getByText("Can there be two leaders at once?").waitFor();
+  await close();
+});
+
+test("a whole lesson offers to skip what its short version has asked", async ({ lab }) => {
+  const route = "#/lesson/leader-election/short/better-vote";
+  const { page, close } = await lab.open({ calm: true, route });
+  await page.locator("[data-part]:not([data-seeking]) [data-answer=switches]").click();
+  await page.getByText("Correct:").waitFor();
+
+  await page.evaluate(() => (window.location.hash = "#/lesson/leader-election/second"));
+  await page.getByRole("button", { name: "Start S2" }).click();
+  await page.getByRole("button", { name: "Skip what you have done" }).click();
+  await page.locator("[data-part=two-votes] [data-answers]").waitFor();
+  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await page.getByRole("button", { name: "Answer again" }).click();
+  await page.locator("[data-answer=switches]").waitFor();
+  await close();
+});
+
+test("the front door shows the course and both routes on a phone's first screen", async ({
+  lab,
+}) => {
   const size = { width: 390, height: 664 };
   const { page, close } = await lab.open({ calm: true, route: "#/start", size });
-  for (const name of ["Zab in ten minutes", "Zab in one hour", "Leader election only"]) {
+  for (const name of ["Start the course", "Zab in one hour", "Leader election only"]) {
     const link = page.getByRole("link", { name });
     const bottom = await link.evaluate((element) => element.getBoundingClientRect().bottom);
     expect(bottom, name).toBeLessThanOrEqual(size.height);
@@ -121,7 +154,7 @@ test("the front door shows all three routes on a phone's first screen", async ({
   await close();
 });
 
-test("the map offers every story, and Next then follows the course again", async ({ lab }) => {
+test("the map offers every story, and marks those that were seen", async ({ lab }) => {
   const { page, close } = await lab.open({
     calm: true,
     route: "#/learn/map/hour",
@@ -138,7 +171,11 @@ test("the map offers every story, and Next then follows the course again", async
   }
   expect(new Set(offered)).toEqual(new Set(STORIES.map((id) => `#/scenario/${id}`)));
 
-  await page.evaluate(() => (window.location.hash = "#/lesson/write-path/end"));
-  await page.getByRole("link", { name: "Next challenge" }).waitFor();
+  await page.evaluate(() =>
+    localStorage.setItem("zablab.seenStories", '{"version":1,"value":["stale-read"]}'),
+  );
+  await page.reload();
+  await page.getByText("1 seen").click();
+  await page.locator("a[href='#/scenario/stale-read'] + small", { hasText: "seen" }).waitFor();
   await close();
 });

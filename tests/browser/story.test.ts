@@ -153,7 +153,7 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
   expect(await sideways(page, "[data-stage]")).toEqual([]);
 
   await next.tap();
-  await page.getByRole("region", { name: "One-way partition" }).waitFor();
+  await page.getByRole("region", { name: "Zab in ten minutes" }).waitFor();
   await page.getByRole("link", { name: "Scenarios" }).click();
   await page.getByRole("button", { name: "Main menu Scenarios" }).click();
   await page.getByRole("menuitem", { name: "Free play" }).click();

@@ -12,7 +12,14 @@
   import LoadError from "./LoadError.svelte";
   import Menu from "./Menu.svelte";
   import type { MenuEntry } from "./menu";
-  import { type Page, pagesOf, type Section, SECTION_NAMES, sectionOf, SECTIONS } from "./navigation";
+  import {
+    type Page,
+    pagesOf,
+    type Section,
+    SECTION_NAMES,
+    sectionOf,
+    SECTIONS,
+  } from "./navigation";
   import type { Settings } from "./settings.svelte";
   import SettingsMenu from "./SettingsMenu.svelte";
   import { isStudentCopy } from "./single-file";

@@ -67,7 +67,8 @@ const ENTRIES: Record<string, RegExp> = {
 
 test("on a short route, a term from a skipped lesson links to the glossary", async () => {
   // The one-hour route defines its terms itself, which one-hour.test.ts checks.
-  for (const stops of [SHORT_ROUTES["ten-minutes"], SHORT_ROUTES.election]) {
+  for (const route of [SHORT_ROUTES["ten-minutes"], SHORT_ROUTES.election]) {
+    const stops = route.map(({ id }) => id);
     const skipped = Object.entries(ENTRIES).filter(
       ([entry]) => !stops.some((stop) => entry.startsWith(`${stop}/`)),
     );

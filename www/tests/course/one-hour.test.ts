@@ -1,16 +1,21 @@
 // The editorial rules of the route "Zab in one hour", checked on its screens as they play.
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import { cardOf, isLesson, LESSONS } from "../../src/course/lesson/catalogue";
+import { cardOf, LESSONS } from "../../src/course/lesson/catalogue";
 import { settingAt } from "../../src/course/lesson/layout";
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import * as progress from "../../src/course/lesson/saved-progress";
 import { stepAddress } from "../../src/course/lesson/saved-step.svelte";
 import { loadShortVersion } from "../../src/course/lesson/short-version";
 import { PHASES } from "../../src/course/lesson/zab-phases";
-import { minutesOf, stopsOf } from "../../src/course/map/route-stops";
+import { minutesOf } from "../../src/course/map/route-stops";
 import { CHALLENGES } from "../../src/course/outline/challenges";
-import { SHORT_ROUTES } from "../../src/course/outline/short-routes";
+import {
+  HOUR_LESSONS as IDS,
+  isDone,
+  SHORT_ROUTES,
+  stopAddress,
+} from "../../src/course/outline/short-routes";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { checkShortVersion, type Report } from "../../tools/check-lesson";
@@ -18,7 +23,6 @@ import { shortTexts } from "../../tools/lessons/short-version";
 import { defined } from "../support/defined";
 import { loadCore, realPort } from "../support/real";
 
-const IDS = SHORT_ROUTES.hour.filter(isLesson);
 const lessons = await Promise.all(
   IDS.map(async (id) => ({ id, content: defined(await loadShortVersion(id)) })),
 );
@@ -62,21 +66,22 @@ test("the route has every short version, and each plays without a defect", () =>
 
 test("it begins with the four phases, and places every later screen among them", () => {
   const [first, ...others] = screens;
-  expect(SHORT_ROUTES.hour[0]).toBe(IDS[0]);
+  expect(SHORT_ROUTES.hour[0]?.id).toBe(IDS[0]);
   expect(first?.setting.figure).toBe("phase-cycle");
   expect(new Set(others.map(({ setting }) => setting.phaseTopic))).toEqual(new Set(PHASES));
 });
 
-test("the learner acts on the second screen, and on at least two in five", () => {
+test("the learner acts on the second screen, and on at least half of them", () => {
   const active = screens.filter(({ is }) => is !== "mark");
   expect(active[0]).toBe(screens[1]);
-  expect(active.length / screens.length).toBeGreaterThanOrEqual(2 / 5);
+  expect(active.length / screens.length).toBeGreaterThanOrEqual(1 / 2);
 });
 
-test("every phase has a task, and the route ends on a challenge with correct servers", () => {
+test("every phase has a task, and the route's challenge has correct servers", () => {
   const tasks = screens.filter(({ is }) => is === "task");
   expect(new Set(tasks.map(({ setting }) => setting.phaseTopic))).toEqual(new Set(PHASES));
-  expect(CHALLENGES.find(({ id }) => id === SHORT_ROUTES.hour.at(-1))?.bug).toBeNull();
+  const challenge = SHORT_ROUTES.hour.find(({ kind }) => kind === "challenge");
+  expect(CHALLENGES.find(({ id }) => id === challenge?.id)?.bug).toBeNull();
 });
 
 test("no question or task has a difference between logs that another run has already shown", () => {
@@ -129,7 +134,12 @@ test("the first text or caption that uses a term defines it", () => {
   for (const passage of all) expect.soft(passage).not.toMatch(UNEXPLAINED);
 });
 
-test("with its clips, the route leaves a third of its hour for mistakes", () => {
+test("no screen defines more than four terms", () => {
+  for (const passage of passages())
+    expect.soft(passage.match(/\*\*.+?\*\*/g)?.length ?? 0, passage).toBeLessThanOrEqual(4);
+});
+
+test("the route takes 45 to 60 minutes", () => {
   for (const id of IDS) {
     const measured = defined(reports.get(id)?.card.short);
     const listed = defined(cardOf(id).short);
@@ -138,7 +148,8 @@ test("with its clips, the route leaves a third of its hour for mistakes", () => 
     // A reworded caption may change the rounding.
     expect(Math.abs(listed.minutes - measured.minutes), advice).toBeLessThanOrEqual(1);
   }
-  expect(minutesOf(stopsOf("hour"))).toBeLessThanOrEqual(40);
+  expect(minutesOf("hour")).toBeGreaterThanOrEqual(45);
+  expect(minutesOf("hour")).toBeLessThanOrEqual(60);
 });
 
 test("a short version has its own place and tick, and the whole lesson counts for it", () => {
@@ -146,10 +157,10 @@ test("a short version has its own place and tick, and the whole lesson counts fo
   const getItem = (key: string) => storage.get(key) ?? null;
   vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
   progress.clearProgress();
-  const done = (): string[] => stopsOf("hour").flatMap(({ id, isDone }) => (isDone ? id : []));
+  const done = (): string[] => SHORT_ROUTES.hour.filter(isDone).map(({ id }) => id);
 
   progress.recordShortVisit("write-path", "proposal", false);
-  expect(stopsOf("hour")[1]?.address).toBe("#/lesson/write-path/short/proposal");
+  expect(stopAddress(defined(SHORT_ROUTES.hour[1]))).toBe("#/lesson/write-path/short/proposal");
   expect(progress.lessonAddress("write-path")).toBe("#/lesson/write-path");
 
   progress.recordShortVisit("write-path", "two-deliveries", true);

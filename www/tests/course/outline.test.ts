@@ -4,17 +4,18 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { pageOf } from "../../src/app/learn-route";
 import { LESSONS } from "../../src/course/lesson/catalogue";
 import { PATHS } from "../../src/course/lesson/course-paths";
-import { clearProgress, recordResult, recordVisit } from "../../src/course/lesson/saved-progress";
+import {
+  clearProgress,
+  recordResult,
+  recordShortVisit,
+  recordVisit,
+} from "../../src/course/lesson/saved-progress";
 import { CHALLENGES } from "../../src/course/outline/challenges";
 import { DRILL_NAMES } from "../../src/course/outline/drills";
-import {
-  ITEMS,
-  itemsAfter,
-  itemsOf,
-  pathOf,
-  resumeItem,
-} from "../../src/course/outline/course-order";
-import { followRoute, nextStop } from "../../src/course/outline/short-routes";
+import { ITEMS, itemsOf, otherPathAt, pathOf } from "../../src/course/outline/course-order";
+import { numberInRound, recordHourProblem } from "../../src/course/outline/hour-problems";
+import { activityAddress, nextActivity } from "../../src/course/outline/next-activity";
+import { enterStage, leaveRoute } from "../../src/course/outline/short-routes";
 import { recordSolved } from "../../src/course/outline/solved-challenges";
 import { routeOf } from "../../src/ui/route";
 import { forgetWayBack, type Place, wayBackFrom } from "../../src/ui/way-back";
@@ -40,44 +41,69 @@ test.for(PATHS)("on the path %s, an exercise follows the lessons that it needs",
   }
 });
 
+const next = (after?: string): string => activityAddress(nextActivity(after));
+
 test("the paths part after the basics, and meet again at the real servers", () => {
-  expect(PATHS.map((path) => itemsAfter("ensemble", path)[0]?.id)).toEqual([
-    "leader-election",
-    "znodes",
-  ]);
-  for (const id of ["lock-queue", "finding-bugs"])
-    expect(itemsAfter(id)[0]?.chapter.name).toBe("operation");
+  recordVisit("ensemble", "end");
+  expect(next("ensemble")).toBe("#/lesson/leader-election");
+  expect(otherPathAt("ensemble", "leader-election")).toEqual({ path: "using", lesson: "znodes" });
+  expect(otherPathAt("why-zookeeper", "ensemble")).toBeUndefined();
+  for (const id of ["queues", "finding-bugs"]) expect(next(id)).toBe("#/lesson/reading-logs");
   expect(pathOf("running")).toBe("zab");
   recordVisit("locks", "end");
   expect(pathOf("running")).toBe("using");
 });
 
-test("Continue follows the list, and does not return to a skipped challenge", () => {
-  expect(resumeItem()?.id).toBe("why-zookeeper");
-  recordVisit("write-path", "end");
-  expect(resumeItem()?.id).toBe("leader-counts-itself");
-  recordSolved("leader-counts-itself");
-  expect(resumeItem()?.id).toBe("majority");
-  recordVisit("partial-partitions", "end");
-  recordResult("acks", "practice", "practice", false, "");
-  expect(resumeItem()?.id).toBe("acks");
-  recordResult("acks", "practice", "practice", true, "");
-  expect(resumeItem()?.id).toBe("voter");
-  for (const id of LESSONS) recordVisit(id, "end");
-  expect(resumeItem()).toBeUndefined();
+test("whatever a newcomer tries first leads on to the tour, and that to the hour", () => {
+  for (const id of [undefined, "split-brain", "voter", "half-quorum"])
+    expect(next(id)).toBe("#/scenario/zab-in-ten-minutes");
+  expect(next("zab-in-ten-minutes")).toBe("#/learn/map/hour");
 });
 
-test("the one-hour route has short versions, and Next leaves it only at its end", () => {
-  followRoute("hour");
-  expect(nextStop("write-path")?.address).toBe("#/lesson/newest-wins/short");
-  expect(nextStop("two-leaders")?.address).toBe("#/challenge/crashes-and-partitions");
-  expect(nextStop("crashes-and-partitions")?.address).toBe("#/learn/map/hour/end");
-  expect(nextStop("majority")).toBeNull();
-  followRoute("election");
-  expect(nextStop("newest-wins")?.address).toBe("#/lesson/epochs");
-  followRoute(null);
-  expect(nextStop("write-path")).toBeNull();
-  expect(nextStop("zab-in-ten-minutes")?.address).toBe("#/learn/map/ten-minutes/end");
+test("the lessons continue from the last visited one, and skipped ones come last", () => {
+  recordVisit("write-path", "proposal");
+  expect(next()).toBe("#/lesson/write-path/proposal");
+  recordVisit("write-path", "end");
+  recordSolved("leader-counts-itself");
+  expect([next(), next("leader-counts-itself")]).toEqual([
+    "#/lesson/majority",
+    "#/lesson/majority",
+  ]);
+  recordVisit("running", "end");
+  expect(next("running")).toBe("#/lesson/why-zookeeper");
+  for (const id of LESSONS) recordVisit(id, "end");
+  expect(next()).toMatch(/^#\/learn\/recap\//);
+});
+
+test("the hour passes over what is done, and does not return to a skipped stop", () => {
+  recordShortVisit("catching-up", "repaired", true);
+  expect(next()).toBe("#/learn/drill/leader");
+  expect(next("split-brain")).toBe("#/learn/drill/leader");
+  recordShortVisit("majority", "restore", true);
+  recordSolved("crashes-and-partitions");
+  expect(next("majority")).toBe("#/learn/practice/hour");
+  expect(next("problems")).toBe("#/learn/map/hour/end");
+});
+
+test("Review follows the hour only after a mistake", () => {
+  enterStage("hour");
+  leaveRoute("hour");
+  expect(next()).toBe("#/lesson/why-zookeeper");
+  recordResult("epochs", "question", "next-epoch", false, "four");
+  expect(next()).toBe("#/learn/review");
+});
+
+test("the route on elections has whole lessons and a story", () => {
+  enterStage("election");
+  expect(next("leader-election")).toBe("#/scenario/leader-crashes");
+  expect(next("newest-wins")).toBe("#/lesson/epochs");
+  expect(next("epochs")).toBe("#/learn/map/election/end");
+});
+
+test("a problem keeps its number, and a new round begins at one", () => {
+  const problem = (seed: number) => ({ topic: "epochs", seed });
+  for (const seed of [1, 2, 2, 3, 4, 5]) recordHourProblem(problem(seed));
+  expect([2, 5, 6].map((seed) => numberInRound(problem(seed)))).toEqual([2, 5, 1]);
 });
 
 test("detours nest, and each way back leads to the step that was left", () => {

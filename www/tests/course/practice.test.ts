@@ -70,6 +70,12 @@ describe("topics", () => {
     expect(weak.map(({ topic }) => topic)).toEqual([TOPICS.includes(id) ? id : topicOf(id)]);
   });
 
+  test("name the lesson in which a prediction was wrong", () => {
+    recordResult("two-leaders", "question", "old-leader", false, "looks");
+    recordResult("epochs", "question", "next-epoch", true, "six");
+    expect(standings()[0]).toMatchObject({ topic: "epochs", missed: 1, missedIn: ["two-leaders"] });
+  });
+
   test("are ordered: weak ones, those of finished lessons, and the rest", () => {
     recordResult("locks", "question", "next-holder", false, "all");
     recordVisit("watches", "end");

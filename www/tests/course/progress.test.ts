@@ -7,7 +7,7 @@ import { loadMissed } from "../../src/course/review/missed-questions";
 import { isLesson, LESSONS } from "../../src/course/lesson/catalogue";
 import { loadFirstEdition } from "../../src/course/lesson/first-edition";
 import { lessonsOf, PATHS } from "../../src/course/lesson/course-paths";
-import { describe, type Item, resumeItem } from "../../src/course/outline/course-order";
+import { activityAddress, nextActivity } from "../../src/course/outline/next-activity";
 import * as progress from "../../src/course/lesson/saved-progress";
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
 import { rowsOf } from "../../src/teach/marking/find-codes-in-rows";
@@ -37,7 +37,7 @@ afterEach(() => vi.unstubAllGlobals());
 
 test("the first edition's progress is kept when new results are added", () => {
   expect(progress.finished()).toEqual(OLD_FINISHED);
-  expect(describe(resumeItem() as Item).address).toBe("#/lesson/write-path/q2");
+  expect(activityAddress(nextActivity())).toBe("#/lesson/write-path/q2");
   progress.recordResult("leader-election", "question", "late-server", false, "wins");
   progress.recordResult("leader-election", "question", "late-server", true, "follows");
   progress.recordResult("leader-election", "question", "skipped", false, null);

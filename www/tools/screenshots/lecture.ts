@@ -71,7 +71,7 @@ export async function lecture(open: OpenTab): Promise<void> {
   for (const material of ["notes.title", "ref.handout"] as const) {
     await tab.control(material, card).click();
     await tab.control("handout.print").waitFor();
-    await tab.choose("header.teach");
+    await tab.choose("nav.teach");
   }
   await tab.control("header.present", card).click();
   await tab.control("lecture.start").waitFor();

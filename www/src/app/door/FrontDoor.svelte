@@ -36,8 +36,8 @@
       <p>
         <a href="#/learn/map/hour">{t("route.hour")}</a>
         <a href="#/learn/map/election">{t("route.election")}</a>
-      <!-- On a phone, the header's sections are in a menu. -->
-      {#if viewport.phone}<a href="#/learn/scenarios">{t("header.scenarios")}</a>{/if}
+        <!-- On a phone, the header's sections are in a menu. -->
+        {#if viewport.phone}<a href="#/learn/scenarios">{t("header.scenarios")}</a>{/if}
       </p>
     </nav>
   </main>

@@ -50,7 +50,10 @@
 
   function sequelOf(id: string): { label: string; open: () => void } {
     const next = nextActivity(id);
-    return { label: activityLabel(next), open: () => (window.location.hash = activityAddress(next)) };
+    return {
+      label: activityLabel(next),
+      open: () => (window.location.hash = activityAddress(next)),
+    };
   }
 
   function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {
@@ -97,7 +100,9 @@
 {#snippet ending()}
   {@const following = scenario && nextStory(scenario.id)}
   {#if scenario}<LessonLink id={scenario.lesson} brief />{/if}
-  {#if following}<a class="following" href="#/scenario/{following}">{t("story.nextScenario")}</a>{/if}
+  {#if following}<a class="following" href="#/scenario/{following}">
+      {t("story.nextScenario")}
+    </a>{/if}
 {/snippet}
 
 <div class="page flex-column" class:bare={workspace.presenting || !roomy.current}>

@@ -133,7 +133,11 @@
           {t("lesson.answerAgain")}
         </button>
       {/if}
-      <button class="button large primary" data-continue onclick={guarded(() => lesson.skipAnswered())}>
+      <button
+        class="button large primary"
+        data-continue
+        onclick={guarded(() => lesson.skipAnswered())}
+      >
         {t("lesson.skipAnswered")}<Icon name="forward" size={16} />
       </button>
     </div>

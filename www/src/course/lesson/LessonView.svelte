@@ -195,7 +195,14 @@
 
   // Keeps the focus in the lesson when the focused button disappears.
   $effect.pre(() => {
-    void [step, mode, explanation, lesson.showsMistake, lesson.isRepeated, lesson.attempt?.hasBegun];
+    void [
+      step,
+      mode,
+      explanation,
+      lesson.showsMistake,
+      lesson.isRepeated,
+      lesson.attempt?.hasBegun,
+    ];
     const hasFocus = (): boolean => untrack(() => root?.contains(document.activeElement) === true);
     if (!hasFocus()) return;
     void tick().then(() => {

@@ -12,6 +12,8 @@ export const KEYS = {
   shortSteps: "zablab.shortSteps",
   /** The latest practice results and wrong predictions, oldest first, as `TOPIC:1` or `TOPIC:0`. */
   outcomes: "zablab.outcomes",
+  /** The answered problems on the topics of the one-hour route, as `TOPIC/SEED`, oldest first. */
+  hourProblems: "zablab.hourProblems",
   /** The part of the course that the main button continues. */
   stage: "zablab.stage",
 } as const;

@@ -71,7 +71,8 @@ const append = (key: string, name: string, value: string, limit: number): void =
 
 export const finished = (): LessonId[] =>
   LESSONS.filter((id) => read(KEYS.finished).map(currentId).includes(id));
-export const results = (): Result[] => read(KEYS.results).flatMap((text) => parseResult(text) ?? []);
+export const results = (): Result[] =>
+  read(KEYS.results).flatMap((text) => parseResult(text) ?? []);
 export const clearProgress = (): void => {
   for (const key of Object.values(KEYS)) write(key, []);
   clearWork();
@@ -86,7 +87,8 @@ export const recordVisit = (id: LessonId, part: string): void =>
   untrack(() => {
     write(KEYS.position, [id, part]);
     append(KEYS.steps, id, part, 1);
-    if (part === END) write(KEYS.finished, [...new Set([...read(KEYS.finished).map(currentId), id])]);
+    if (part === END)
+      write(KEYS.finished, [...new Set([...read(KEYS.finished).map(currentId), id])]);
   });
 
 export const hasVisited = (id: LessonId): boolean =>
@@ -127,6 +129,11 @@ export const lastShortLesson = (): string => read(KEYS.shortSteps).at(-1)?.split
 export const savedStage = (): string | undefined => read(KEYS.stage)[0];
 
 export const saveStage = (stage: string): void => write(KEYS.stage, [stage]);
+
+export const answeredHourProblems = (): readonly string[] => read(KEYS.hourProblems);
+
+export const saveHourProblem = (name: string): void =>
+  write(KEYS.hourProblems, [...new Set([...read(KEYS.hourProblems), name])]);
 
 /** Records a result. A skipped question, whose `choice` is null, does not count. */
 export const recordResult = (

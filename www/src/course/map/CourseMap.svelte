@@ -65,7 +65,9 @@
     </div>
     <p class="muted">
       {progress} ·
-      <a href="#/learn/review">{weakCount > 0 ? t("course.weak", { count: weakCount }) : t("nav.review")}</a>
+      <a href="#/learn/review">
+        {weakCount > 0 ? t("course.weak", { count: weakCount }) : t("nav.review")}
+      </a>
       {#if isPath(shown)}· <a href="#/learn/recap/{shown}">{t("next.summary")}</a>{/if}
       {#if !isStudentCopy()}· <a href={SECTIONS.teach.teach}>{t("header.teach")}</a>{/if}
     </p>
@@ -74,12 +76,7 @@
   {#each CHAPTERS as chapter (chapter.name)}
     {@const own = items.filter((item) => item.chapter === chapter)}
     {#if own.length > 0}
-      <ChapterCard
-        {chapter}
-        items={own}
-        {current}
-        detailed={!isPath(shown)}
-      />
+      <ChapterCard {chapter} items={own} {current} detailed={!isPath(shown)} />
     {/if}
   {/each}
   <p class="muted">{t("course.about")}</p>

@@ -18,7 +18,9 @@
 
   const title = $derived(t(`route.${name}`));
   const stops = $derived(SHORT_ROUTES[name]);
-  const next = $derived(isEnd ? undefined : (nextStop(name) ?? stops.find((stop) => !isDone(stop))));
+  const next = $derived(
+    isEnd ? undefined : (nextStop(name) ?? stops.find((stop) => !isDone(stop))),
+  );
 
   /** Only opening a stop changes what the main buttons continue. */
   function follow(): void {

@@ -3,6 +3,7 @@ import { currentLanguage, t } from "../../i18n/t.svelte";
 import type { IconName } from "../../ui/icons";
 import { cardOf } from "../lesson/catalogue";
 import { CHALLENGES } from "../outline/challenges";
+import { ROUND_LENGTH } from "../outline/hour-problems";
 import { isDone, type RouteName, SHORT_ROUTES, type Stop } from "../outline/short-routes";
 import { storyCardOf } from "../stories/story-cards";
 
@@ -12,6 +13,8 @@ export type StopCard = { title: string; kind: string; icon: IconName; minutes: n
 const CHALLENGE_MINUTES = 5;
 /** A drill has about five decisions, each with a picture to study and a rule to read. */
 const DRILL_MINUTES = 5;
+/** A problem has new numbers to work through, a run to watch and an explanation to read. */
+const PROBLEM_MINUTES = 1.5;
 
 export function describeStop(stop: Stop): StopCard {
   const language = currentLanguage();
@@ -30,6 +33,10 @@ export function describeStop(stop: Stop): StopCard {
     case "challenge": {
       const title = CHALLENGES.find(({ id }) => id === stop.id)?.title[language] ?? "";
       return { title, kind: t("kind.challenge"), icon: "flag", minutes: CHALLENGE_MINUTES };
+    }
+    case "problems": {
+      const minutes = Math.ceil(ROUND_LENGTH * PROBLEM_MINUTES);
+      return { title: t("route.problems"), kind: t("nav.review"), icon: "dice", minutes };
     }
     case "story": {
       const card = storyCardOf(stop.id);

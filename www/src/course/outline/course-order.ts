@@ -69,12 +69,17 @@ export function pathOf(id: string | undefined): Path {
 }
 
 /** The path that the learner does not take from the lesson `from` to the next, if they part there. */
-export function otherPathAt(from: string, to: LessonId): { path: Path; lesson: LessonId } | undefined {
+export function otherPathAt(
+  from: string,
+  to: LessonId,
+): { path: Path; lesson: LessonId } | undefined {
   const lessonAfter = (path: Path): LessonId | undefined =>
     lessonsOf(path).find((_, index, all) => all[index - 1] === from);
   const ways = PATHS.flatMap((path) => {
     const lesson = lessonAfter(path);
     return lesson ? { path, lesson } : [];
   });
-  return ways.some(({ lesson }) => lesson === to) ? ways.find(({ lesson }) => lesson !== to) : undefined;
+  return ways.some(({ lesson }) => lesson === to)
+    ? ways.find(({ lesson }) => lesson !== to)
+    : undefined;
 }

@@ -85,7 +85,9 @@ export function activityLabel(activity: Activity): string {
     case "drill":
       return t(`drill.${activity.id}`);
     case "challenge":
-      return t("route.challenge");
+      return t("kind.challenge");
+    case "problems":
+      return t("route.problems");
     case "route":
       return t(`route.${activity.id}`);
     case "end":

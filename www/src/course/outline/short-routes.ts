@@ -16,6 +16,7 @@ import {
 import { seenStories } from "../stories/seen-stories";
 import { TOUR } from "../stories/stories";
 import { drillAddress, type DrillName } from "./drills";
+import { hasFinishedRound, PROBLEMS_ADDRESS, PROBLEMS_ID } from "./hour-problems";
 import { solvedChallenges } from "./solved-challenges";
 
 export const ROUTE_NAMES = ["ten-minutes", "hour", "election"] as const;
@@ -25,7 +26,7 @@ export type RouteName = (typeof ROUTE_NAMES)[number];
 export type Stop =
   | { kind: "lesson" | "short"; id: LessonId }
   | { kind: "drill"; id: DrillName }
-  | { kind: "story" | "challenge"; id: string };
+  | { kind: "story" | "challenge" | "problems"; id: string };
 
 export const SHORT_ROUTES: Readonly<Record<RouteName, readonly Stop[]>> = {
   "ten-minutes": [{ kind: "story", id: TOUR }],
@@ -35,10 +36,13 @@ export const SHORT_ROUTES: Readonly<Record<RouteName, readonly Stop[]>> = {
     { kind: "short", id: "newest-wins" },
     { kind: "short", id: "epochs" },
     { kind: "short", id: "catching-up" },
+    { kind: "drill", id: "leader" },
     { kind: "short", id: "uncommitted" },
     { kind: "short", id: "two-leaders" },
+    { kind: "short", id: "majority" },
     // Its servers have no bug.
     { kind: "challenge", id: "crashes-and-partitions" },
+    { kind: "problems", id: PROBLEMS_ID },
   ],
   election: [
     { kind: "lesson", id: "leader-election" },
@@ -74,6 +78,8 @@ export function stopAddress(stop: Stop): string {
       return `#/scenario/${stop.id}`;
     case "challenge":
       return `#/challenge/${stop.id}`;
+    case "problems":
+      return PROBLEMS_ADDRESS;
   }
 }
 
@@ -90,6 +96,8 @@ export function isDone(stop: Stop): boolean {
       return seenStories().includes(stop.id);
     case "challenge":
       return solvedChallenges().includes(stop.id);
+    case "problems":
+      return hasFinishedRound();
   }
 }
 
@@ -120,6 +128,11 @@ export function followedRoute(): "hour" | "election" | undefined {
   return stage === "hour" || stage === "election" ? stage : undefined;
 }
 
+/** The review after the hour is one round of problems. */
+export function finishReview(): void {
+  if (currentStage() === "review") enterStage("lessons");
+}
+
 export function leaveRoute(name: RouteName): void {
   if (followedRoute() === name) enterStage(name === "hour" ? "review" : "lessons");
 }
@@ -133,7 +146,9 @@ export function routeOf(id: string): RouteName | undefined {
 /** The link from a stop to the list of its route. */
 export function routeLink(id: string): { label: string; href: string } | undefined {
   const name = routeOf(id);
-  return name && { label: t("route.named", { title: t(`route.${name}`) }), href: routeAddress(name) };
+  return (
+    name && { label: t("route.named", { title: t(`route.${name}`) }), href: routeAddress(name) }
+  );
 }
 
 /**

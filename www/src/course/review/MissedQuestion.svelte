@@ -5,6 +5,7 @@
   import { topicTitle } from "../problem/topics";
   import { isFormerName } from "../lesson/first-edition";
   import Paragraphs from "../lesson/Paragraphs.svelte";
+  import { SHORT } from "../lesson/saved-progress";
   import RichText from "../lesson/RichText.svelte";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
@@ -26,7 +27,9 @@
     <article class="course-card" data-missed={part}>
       {#if isLesson(lesson)}
         <p class="source muted">
-          <a href="#/lesson/{lesson}/{part}">{topicTitle(lesson)}</a>
+          <a href="#/lesson/{lesson}/{missed?.isShort ? `${SHORT}/` : ''}{part}">
+            {topicTitle(lesson)}
+          </a>
           {#if isFormerName(part)}{t("review.firstEdition")}{/if}
         </p>
       {/if}

@@ -2,19 +2,25 @@
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import { chapterOf } from "../lesson/catalogue";
+  import { PATHS } from "../lesson/course-paths";
   import { clearProgress, results, scoreOf } from "../lesson/saved-progress";
+  import { nextActivity } from "../outline/next-activity";
+  import { leaveRoute } from "../outline/short-routes";
   import { isDrill, topicTitle } from "../problem/topics";
   import { forgetSeenStories } from "../stories/seen-stories";
   import Icon from "../../ui/Icon.svelte";
   import MissedQuestion from "./MissedQuestion.svelte";
   import { practiceAddress } from "./route";
-  import { GROUPS, type Standing, standings, STREAK } from "./choose-next-topic";
+  import { type Standing, standings, STREAK } from "./choose-next-topic";
 
   const SECTIONS = ["weak", "drills", "new", "solid"] as const;
   const sectionOf = ({ topic, level }: Standing): (typeof SECTIONS)[number] =>
     level !== "weak" && isDrill(topic) ? "drills" : level;
 
   const all = $derived(standings());
+  /** Directly after the hour, the main set has only its topics. */
+  const main = $derived(nextActivity().kind === "review" ? "hour" : "all");
+  const groups = $derived([main, "finished", ...PATHS] as const);
   /** The latest first. */
   const wrong = $derived(
     results()
@@ -36,13 +42,21 @@
     <p class="muted">{t("practice.about")}</p>
   </header>
   <div class="course-links">
-    {#each GROUPS as group (group)}
+    {#each groups as group (group)}
       {@const count = standings(group).length}
       {#if count > 0}
-        <a class="button" class:primary={group === "all"} href={practiceAddress(group)}>
+        <a
+          class="button"
+          class:primary={group === main}
+          href={practiceAddress(group)}
+          onclick={() => group === "hour" && leaveRoute("hour")}
+        >
           <b>
-            {#if group === "all"}<Icon name="play" size={16} />{/if}
-            {t(group === "all" || group === "finished" ? `practice.${group}` : `path.${group}`)}
+            {#if group === "all" || group === "hour"}
+              <Icon name="play" size={16} />{t("practice.all")}
+            {:else}
+              {t(group === "finished" ? "practice.finished" : `path.${group}`)}
+            {/if}
           </b>
           {t("practice.topics", { count })}
         </a>
@@ -65,7 +79,9 @@
                 {#if tries > 0}
                   <small>{t("practice.score", { correct, tries })}</small>
                 {:else if missedIn.some((id) => id !== topic)}
-                  {@const lessons = missedIn.map((id) => t("practice.lessonTitle", { title: topicTitle(id) }))}
+                  {@const lessons = missedIn.map((id) =>
+                    t("practice.lessonTitle", { title: topicTitle(id) }),
+                  )}
                   <small>{t("practice.missedIn", { count: missed, lessons })}</small>
                 {:else if missed > 0}
                   <small>{t("practice.missed", { count: missed })}</small>

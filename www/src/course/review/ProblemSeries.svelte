@@ -1,9 +1,17 @@
-<!-- One problem after another, from the topics of a scope. -->
+<!-- One problem after another, from the topics of a scope. Those of the hour end after a round. -->
 <script lang="ts">
   import { onDestroy, untrack } from "svelte";
 
   import { t } from "../../i18n/t.svelte";
   import { pickSeed } from "../lesson/problem-seeds";
+  import {
+    numberInRound,
+    PROBLEMS_ID,
+    recordHourProblem,
+    ROUND_LENGTH,
+  } from "../outline/hour-problems";
+  import NextLinks from "../outline/NextLinks.svelte";
+  import { finishReview } from "../outline/short-routes";
   import { isDrill, loadTemplate, topicTitle } from "../problem/topics";
   import Icon from "../../ui/Icon.svelte";
   import LoadError from "../../ui/LoadError.svelte";
@@ -15,6 +23,13 @@
   let { settings, route }: { settings: Settings; route: PracticeRoute } = $props();
 
   const { problem } = $derived(route);
+  const number = $derived(route.scope === "hour" && problem ? numberInRound(problem) : null);
+
+  function onscored(): void {
+    if (number === null || !problem) return;
+    if (number === ROUND_LENGTH) finishReview();
+    recordHourProblem(problem);
+  }
 
   let area = $state<HTMLElement>();
   let hasFailed = $state(false);
@@ -52,9 +67,13 @@
 </script>
 
 {#snippet onward()}
-  <button class="button large primary" data-onward onclick={advance}>
-    {t("practice.next")}<Icon name="forward" size={16} />
-  </button>
+  {#if number === ROUND_LENGTH}
+    <NextLinks id={PROBLEMS_ID} />
+  {:else}
+    <button class="button large primary" data-onward onclick={advance}>
+      {t("practice.next")}<Icon name="forward" size={16} />
+    </button>
+  {/if}
 {/snippet}
 
 <div class="practice-session" class:practice-fixed={problem && !isDrill(problem.topic)}>
@@ -66,10 +85,15 @@
       {:else}
         <h1><a href="#/lesson/{topic}">{topicTitle(topic)}</a></h1>
       {/if}
+      {#if number !== null}
+        <span class="muted" data-problem-number>
+          {t("practice.number", { number, all: ROUND_LENGTH })}
+        </span>
+      {/if}
       <button class="button quiet" data-skip-problem onclick={advance}>{t("practice.skip")}</button>
     </div>
     <div class="practice-problem" tabindex="-1" bind:this={area}>
-      <ScoredProblem {settings} {topic} {seed} {onward} />
+      <ScoredProblem {settings} {topic} {seed} {onscored} {onward} />
     </div>
   {:else if !hasFailed}
     <p class="muted" role="status">{t("practice.loading")}</p>

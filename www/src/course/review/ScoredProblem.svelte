@@ -10,8 +10,15 @@
   import type { Topic } from "../problem/topics";
   import type { Settings } from "../../ui/settings.svelte";
 
-  type Props = { settings: Settings; topic: Topic; seed: number; onward?: Snippet | undefined };
-  let { settings, topic, seed, onward }: Props = $props();
+  type Props = {
+    settings: Settings;
+    topic: Topic;
+    seed: number;
+    /** Called once, when the result is known. */
+    onscored?: (() => void) | undefined;
+    onward?: Snippet | undefined;
+  };
+  let { settings, topic, seed, onscored, onward }: Props = $props();
 
   type Saved = { choices: string[]; isScored: boolean };
   const isSaved = ({ choices }: Saved): boolean => choices.every((one) => typeof one === "string");
@@ -30,6 +37,7 @@
     saved.isScored = true;
     writeStored("tab", key, saved);
     recordResult(topic, PRACTICE, PRACTICE, isCorrect, "");
+    onscored?.();
   }
 </script>
 

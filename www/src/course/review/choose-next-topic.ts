@@ -1,5 +1,6 @@
 // Rates each topic by the user's results, and chooses the topic of the next problem.
 import { DRILLS } from "../outline/drills";
+import { HOUR_LESSONS } from "../outline/short-routes";
 import { type LessonId, LESSONS, topicOf } from "../lesson/catalogue";
 import { isPath, PATHS, pathsOf } from "../lesson/course-paths";
 import { finished, hasFinishedShort, outcomes, results, scoreOf } from "../lesson/saved-progress";
@@ -7,7 +8,7 @@ import { readStored, writeStored } from "../../engine/model/storage/browser-stor
 import { workKey } from "../../engine/model/storage/student-work";
 import { isDrill, type Topic, TOPICS } from "../problem/topics";
 
-export const GROUPS = ["all", "finished", ...PATHS] as const;
+export const GROUPS = ["all", "hour", "finished", ...PATHS] as const;
 export type Scope = (typeof GROUPS)[number] | Topic;
 
 const LEVELS = ["weak", "new", "solid"] as const;
@@ -64,6 +65,7 @@ export function standings(scope: Scope = "all"): Standing[] {
   };
 
   const isInScope = ({ topic, isTaught }: Standing): boolean => {
+    if (scope === "hour") return HOUR_LESSONS.some((id) => id === topic);
     if (isPath(scope)) return lessonsFor(topic).some((id) => pathsOf(id).includes(scope));
     return scope === "all" || scope === topic || (scope === "finished" && isTaught);
   };

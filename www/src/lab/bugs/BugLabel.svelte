@@ -13,7 +13,12 @@
   const name = $derived(bug ? bugOrigin(bug) : t("bugs.origin.changed"));
 </script>
 
-<span class="label" class:reported={origin.kind === "reported"} data-origin={origin.kind} title={bug}>
+<span
+  class="label"
+  class:reported={origin.kind === "reported"}
+  data-origin={origin.kind}
+  title={bug}
+>
   <Icon name={origin.kind === "reported" ? "bug" : "warning"} size={14} />
   {#if linked && origin.kind === "reported"}
     <a

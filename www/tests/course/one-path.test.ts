@@ -1,0 +1,155 @@
+// A learner who presses only the main button, from empty storage to the end of the course.
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+
+import { lessonsOf } from "../../src/course/lesson/course-paths";
+import type { Lesson } from "../../src/course/lesson/lesson.svelte";
+import { openLesson } from "../../src/course/lesson/open-lesson";
+import { recordProgress } from "../../src/course/lesson/record-progress";
+import * as progress from "../../src/course/lesson/saved-progress";
+import { withSweepLast } from "../../src/course/lesson/sweep-last";
+import { enterLesson } from "../../src/course/outline/enter-lesson";
+import { recordHourProblem, ROUND_LENGTH } from "../../src/course/outline/hour-problems";
+import {
+  type Activity,
+  activityAddress,
+  nextActivity,
+} from "../../src/course/outline/next-activity";
+import * as routes from "../../src/course/outline/short-routes";
+import { recordSolved } from "../../src/course/outline/solved-challenges";
+import { loadMissed } from "../../src/course/review/missed-questions";
+import { markSeen } from "../../src/course/stories/seen-stories";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { withoutPlayback } from "../../tools/check-attempts";
+import { defined } from "../support/defined";
+import { loadCore, realPort } from "../support/real";
+
+let lab: Lab;
+beforeAll(loadCore);
+beforeEach(() => {
+  const storage = new Map<string, string>();
+  const getItem = (key: string) => storage.get(key) ?? null;
+  vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
+  vi.stubGlobal("requestAnimationFrame", () => 0);
+  vi.stubGlobal("cancelAnimationFrame", () => undefined);
+  progress.clearProgress();
+  lab = new Lab(realPort());
+});
+afterEach(() => {
+  lab.dispose();
+  vi.unstubAllGlobals();
+});
+
+/** What a question or a task asks, whichever lesson and version it is in. */
+function askedIn({ step, content }: Lesson): string {
+  const givens = content.runs.get(step.run)?.script.match(/^given .*/gm) ?? [];
+  const subject = step.is === "question" ? step.line : step.is === "task" ? step.predicate : "";
+  return [...givens, subject].join("; ");
+}
+
+/** Presses the main button of each step, and chooses the first answer. Returns what was asked. */
+async function takeLesson(address: string): Promise<string[]> {
+  const opened = defined(await openLesson(lab, address, () => true, undefined, withSweepLast));
+  const { id, lesson } = opened;
+  enterLesson(id, lesson);
+  await withoutPlayback(lesson.player, opened.ready);
+
+  const asked: string[] = [];
+  function pressMainButton(): Promise<void> {
+    const { step, mode } = lesson;
+    if (lesson.isRepeated) return lesson.skipAnswered();
+    if (mode !== "question" && mode !== "task") return lesson.next();
+    asked.push(askedIn(lesson));
+    return step.is === "question" ? lesson.choose(defined(step.answers[0])) : lesson.showSolution();
+  }
+  for (recordProgress(id, lesson); lesson.mode !== "finished"; recordProgress(id, lesson))
+    await withoutPlayback(lesson.player, pressMainButton());
+  await lesson.close();
+  return asked;
+}
+
+/** Does what the page of an activity records. Returns the activity that its main button leads to. */
+async function perform(activity: Activity, asked: string[]): Promise<Activity> {
+  switch (activity.kind) {
+    case "lesson":
+    case "short":
+      asked.push(...(await takeLesson(activityAddress(activity))));
+      break;
+    case "story":
+      markSeen(activity.id);
+      break;
+    case "drill":
+      progress.recordResult(activity.id, "practice", "practice", false, "");
+      break;
+    case "challenge":
+      recordSolved(activity.id);
+      break;
+    case "problems":
+      for (let seed = 0; seed < ROUND_LENGTH; seed += 1)
+        recordHourProblem({ topic: "epochs", seed });
+      break;
+    case "route":
+      return defined(routes.nextStop(activity.id));
+    case "end":
+      routes.leaveRoute(activity.id);
+      return nextActivity();
+    case "review":
+      routes.finishReview();
+      return nextActivity();
+    case "summary":
+      throw new Error("the path has ended");
+  }
+  return nextActivity(activity.id);
+}
+
+const nameOf = (activity: Activity): string =>
+  "id" in activity ? `${activity.kind} ${activity.id}` : activity.kind;
+
+test("the main button leads through every lesson on Zab, and repeats no question", async () => {
+  const visited: string[] = [];
+  const asked: string[] = [];
+  for (let next = nextActivity(); next.kind !== "summary";) {
+    expect(visited).not.toContain(nameOf(next));
+    visited.push(nameOf(next));
+    next = await perform(next, asked);
+
+    // The start page and the map offer the same, without knowing what has just ended.
+    const isInterlude = next.kind === "end" || visited.at(-1) === "route hour";
+    if (!isInterlude) expect(nextActivity()).toEqual(next);
+  }
+
+  expect(visited).toEqual([
+    "story zab-in-ten-minutes",
+    "route hour",
+    ...routes.SHORT_ROUTES.hour.map(nameOf),
+    "end hour",
+    "review",
+    ...lessonsOf("zab").map((id) => `lesson ${id}`),
+  ]);
+  expect(progress.finished()).toEqual(lessonsOf("zab"));
+  expect(asked.length).toBeGreaterThan(70);
+  expect(asked.filter((question, index) => asked.indexOf(question) !== index)).toEqual([]);
+}, 600_000);
+
+test("a short version offers to skip what its whole lesson has asked, and still ends", async () => {
+  progress.recordVisit("epochs", "first-vote");
+  for (const part of ["two-winners", "next-epoch"])
+    progress.recordResult("epochs", "question", part, true, "any");
+  progress.recordResult("epochs", "task", "epoch-five", true);
+
+  const asked = await takeLesson("#/lesson/epochs/short");
+  expect(asked.map((line) => /predict (\S+)/.exec(line)?.[1])).toEqual([
+    "serves-now",
+    "enough-acks",
+  ]);
+  expect(progress.hasFinishedShort("epochs")).toBe(true);
+});
+
+test("a lesson that is repeated in the same version asks everything again", async () => {
+  const first = await takeLesson("#/lesson/write-path/short");
+  expect(await takeLesson("#/lesson/write-path/short")).toEqual(first);
+});
+
+test("Review explains a mistake in a question that only a short version has", async () => {
+  const { en } = await loadMissed("write-path", "hex", "sum");
+  expect(en).toMatchObject({ isShort: true, answer: "Number 28 of epoch 7" });
+});
