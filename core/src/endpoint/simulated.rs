@@ -5,6 +5,7 @@ use super::Endpoint;
 use crate::request::clients::Stall;
 use crate::trace::Role;
 use crate::types::{MonoTime, ServerId};
+use crate::zab::leader::FollowerDeadlines;
 
 #[doc(hidden)]
 impl Endpoint {
@@ -59,6 +60,21 @@ impl Endpoint {
     /// Returns when this leader stops waiting for a learner that is still synchronizing.
     pub fn sync_deadline(&self, learner: ServerId) -> Option<MonoTime> {
         self.peer.as_leader()?.sync_deadline(&self.server.config, learner)
+    }
+
+    /// Returns when this leader disconnects a synchronized follower.
+    pub fn follower_deadlines(&self, follower: ServerId) -> Option<FollowerDeadlines> {
+        self.peer.as_leader()?.follower_deadlines(&self.server.config, follower)
+    }
+
+    /// Returns when this learner gives up on a silent leader, once it serves.
+    pub fn silence_deadline(&self) -> Option<MonoTime> {
+        self.peer.silence_deadline(&self.server.config)
+    }
+
+    /// Returns when this server leaves its role, if a commit still waits for its disk by then.
+    pub fn disk_deadline(&self) -> Option<MonoTime> {
+        self.peer.disk_deadline(&self.server.config)
     }
 
     /// Returns when this learner next stops waiting for its leader.

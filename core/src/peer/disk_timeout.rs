@@ -109,6 +109,11 @@ impl Peer {
         }
     }
 
+    /// Returns when this server leaves its role, unless its disk completes a write before then.
+    pub(crate) fn disk_deadline(&self, config: &Config) -> Option<MonoTime> {
+        self.disk_waits.apply_deadline(config)
+    }
+
     /// Returns the reason to leave the role if the unapplied commits have reached a limit.
     pub(super) fn apply_timeout(&self, ctx: &Context) -> Option<Event> {
         // A pause may already have ended the role during this input.

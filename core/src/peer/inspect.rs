@@ -3,6 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{Peer, RoleState};
+use crate::config::Config;
 use crate::config::PeerRole;
 use crate::election::PeerVote;
 use crate::request::sessions::SessionTracker;
@@ -158,6 +159,12 @@ impl Peer {
     pub(crate) fn as_leader(&self) -> Option<&Leader> {
         let RoleState::Leading(leader) = &self.role else { return None };
         Some(leader)
+    }
+
+    /// Returns when a serving learner gives up on a silent leader.
+    pub(crate) fn silence_deadline(&self, config: &Config) -> Option<MonoTime> {
+        let RoleState::Learning(learner) = &self.role else { return None };
+        learner.silence_deadline(config)
     }
 
     /// Returns the number of learner sync requests waiting for a commit, or 0 unless leading.

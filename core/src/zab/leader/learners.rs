@@ -340,6 +340,11 @@ impl LearnerHandler {
         time >= self.last_heard.plus_ms(limit_ms)
     }
 
+    /// Returns the proposal whose ACK is due within syncLimit, and when it was sent.
+    pub(super) fn unacked(&self) -> Option<(Zxid, MonoTime)> {
+        self.unacked
+    }
+
     /// Returns whether a proposal has waited syncLimit for this learner's ACK at `time`.
     pub(super) fn owes_ack(&self, config: &Config, time: MonoTime) -> bool {
         let Some((_, sent_at)) = self.unacked else { return false };

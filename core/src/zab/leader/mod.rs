@@ -32,6 +32,9 @@ mod sync_plan;
 mod synchronization;
 mod timer;
 
+#[doc(hidden)]
+pub use timer::FollowerDeadlines;
+
 use alloc::boxed::Box;
 
 use crate::limits::{HANDSHAKE_MESSAGE_MAX, QUORUM_PACKET_MAX};

@@ -9,7 +9,7 @@ use super::{Leader, LeaderPhase, old_revisions};
 use crate::config::Config;
 use crate::server::Context;
 use crate::trace::RoleExitReason;
-use crate::types::{ConnId, MonoTime, ServerId};
+use crate::types::{ConnId, MonoTime, ServerId, Zxid};
 use crate::zab::packet;
 
 impl Leader {
@@ -98,6 +98,16 @@ impl Leader {
     }
 }
 
+/// When a leader disconnects a synchronized follower. Used only by simulations.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct FollowerDeadlines {
+    /// The time by which any packet must arrive.
+    pub packet: MonoTime,
+    /// The proposal whose ACK is awaited, and the time by which it must arrive.
+    pub ack: Option<(Zxid, MonoTime)>,
+}
+
 /// Deadlines.
 impl Leader {
     /// Returns when [`Leader::on_timer`] must be called next, unless initLimit ends earlier.
@@ -121,6 +131,30 @@ impl Leader {
             return None;
         }
         Some(handler.last_heard.plus_ms(config.init_limit_ms()))
+    }
+
+    /// Returns the deadlines of a learner that has acknowledged NEWLEADER.
+    pub(crate) fn follower_deadlines(
+        &self,
+        config: &Config,
+        learner: ServerId,
+    ) -> Option<FollowerDeadlines> {
+        let handler = self.learners.handlers.get(&self.learners.connections_of(learner).last()?)?;
+        if !handler.is_ready() {
+            return None;
+        }
+
+        // The leader notices at its first half tick after syncLimit has passed.
+        let half_tick_us = (config.half_tick_ms() * 1000).max(1);
+        let deadline = |since: MonoTime| {
+            let limit = since.plus_ms(config.sync_limit_ms());
+            let half_ticks = limit.0.saturating_sub(self.next_half_tick.0).div_ceil(half_tick_us);
+            MonoTime(self.next_half_tick.0 + half_ticks * half_tick_us)
+        };
+        Some(FollowerDeadlines {
+            packet: deadline(handler.last_heard),
+            ack: handler.unacked().map(|(zxid, sent_at)| (zxid, deadline(sent_at))),
+        })
     }
 
     /// Lets initLimit begin no earlier than at `start`. Used only by simulations.

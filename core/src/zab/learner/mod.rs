@@ -357,6 +357,12 @@ impl Learner {
         }
     }
 
+    /// Returns when syncLimit ends unless the leader sends a packet, or `None` before broadcast.
+    pub(crate) fn silence_deadline(&self, config: &Config) -> Option<MonoTime> {
+        let LearnerPhase::Broadcast(_) = self.phase else { return None };
+        Some(self.last_heard.plus_ms(config.sync_limit_ms()))
+    }
+
     /// Returns the kind of timer that fires at the next deadline.
     pub fn timer_kind(&self, config: &Config) -> TimerKind {
         match &self.phase {
