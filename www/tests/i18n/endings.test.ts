@@ -212,7 +212,7 @@ test("running until quiet passes the warnings, and stops at the loss", async () 
   expect(lab.recording?.record.ending(lab.position - 1)?.severity).toBe("risk");
 });
 
-test("a past harm stays the ending, and hides no later caption", async () => {
+test("a past harm stays the ending, but does not return to the caption after an action", async () => {
   const { lab, scene } = await explain(
     scriptOf(
       `${SERVING}; c2: connect 1; c1: lock /l; advance 1s; c2: lock /l; advance 1s; pause-until-expired c1; advance 25s`,
@@ -228,7 +228,7 @@ test("a past harm stays the ending, and hides no later caption", async () => {
 
   await lab.player.runUntilQuiet();
   lab.player.narrate("situation");
-  expect(fullCaptionOf(defined(lab.stepPicture))).toMatch(/both believed.*S1 and S3 serve/);
+  expect(fullCaptionOf(defined(lab.stepPicture))).toBe("S1 and S3 serve writes. S2 is down.");
 });
 
 test.each([

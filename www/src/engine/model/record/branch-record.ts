@@ -360,7 +360,8 @@ export class BranchRecord {
 
   /** True if the ending is over, and a client has sent a request since. */
   isEndingOutdated(position: number): boolean {
-    return isEndingOutdated(this.#tracks.endings, this.#tracks.requests, position);
+    const { endings, requests, actions } = this.#tracks;
+    return isEndingOutdated(endings, requests, actions, position);
   }
 
   otherHarms(position: number): readonly EndingFrame[] | undefined {

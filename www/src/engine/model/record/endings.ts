@@ -65,19 +65,22 @@ export function endingStart(track: Track<EndingChange>, position: number): numbe
   return start;
 }
 
-/** A past harm in the caption of a later request would read as that request's result. */
+/**
+ * A past harm in the caption of a later request would read as that request's result. It also gives
+ * way for good to any action that the user takes after seeing it.
+ */
 export function isEndingOutdated(
   track: Track<EndingChange>,
   requests: Track<number>,
+  actions: Track<unknown>,
   position: number,
 ): boolean {
   const ending = endingAt(track, position);
-  const requested_us = requests.at(position);
   if (!ending?.has_passed || ending.breaks_guarantee) return false;
+  if (actions.changed(position) > endingStart(track, position)) return true;
+
+  const requested_us = requests.at(position);
   if (requested_us === undefined || ending.to_us === null) return false;
-  // While playback is paused, a request has the same time as the step before it.
-  if (requested_us === ending.to_us)
-    return requests.changed(position) > endingStart(track, position);
   return requested_us > ending.to_us;
 }
 
