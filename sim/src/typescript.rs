@@ -106,6 +106,7 @@ pub fn types() -> String {
     file.add::<crate::frames::Severity>();
     file.text += &harm_kinds();
     file.add::<crate::frames::EndingFrame>();
+    file.add::<crate::frames::StageFrame>();
     file.add::<crate::frames::ClientFateFrame>();
     file.add::<WaitFrame>();
     file.add::<ReasonFrame>();

@@ -1,7 +1,9 @@
 //! Tests of a run's list of harms, and of what it says about the clients.
 
+mod failed_writes;
 mod oracle;
 mod outages;
+mod probe;
 
 use serde_json::{Value, json};
 use zablab_core::prng::Prng;
@@ -209,7 +211,7 @@ const RUNS: &[Run] = &[
             "c1: lock /l; advance 1s; c2: lock /l; advance 1s; isolate c1; c1: unlock /l; advance 20s",
         ],
         &[
-            ("is stuck without an answer", &["isolate c1"]),
+            ("is still waiting for the answer", &["isolate c1"]),
             ("C1 had tried to release /l", &["isolate c1"]),
             ("cannot get a new one", &["isolate c1"]),
         ],
@@ -229,17 +231,14 @@ const RUNS: &[Run] = &[
         ],
         &[("could not commit", &["slow-disk 1,2 15s"]), ("CONNECTIONLOSS", &["slow-disk 1,2 15s"])],
     ),
-    // Each stage of an outage has its own causes.
+    // An outage that lasts is about its present cause, and one that is over about all of them.
     (
         &[START, "stall-requests 3; advance 40s; crash 1,3; advance 30s"],
-        &[("s to 41.4 s, the leader, S3, sent heartbeats", &["stall-requests 3", "crash 1,3"])],
+        &[("cannot commit any write. S1 and S3 are down.", &["crash 1,3"])],
     ),
     (
         &[START, "crash 1,2; advance 5s; block-port all election for 9s; start 1,2; advance 30s"],
-        &[(
-            "there was no quorum: S1 and S2 could not take part. From 6.4",
-            &["crash 1,2", "block-port all election for 9s"],
-        )],
+        &[("they had no working leader", &["crash 1,2", "block-port all election for 9s"])],
     ),
     (
         &["zablab script 2; given data-size 3GB; given log all: 1:1; start all; advance 100s"],
@@ -315,7 +314,8 @@ fn an_outage_includes_the_wait_for_slow_disks_before_it() {
     let slow = "slow-disk 1,2 20s; c1: create /x; advance 30s; slow-disk 1,2 1ms; advance 30s";
     let start = "zablab script 2; given established; c1: connect 3 timeout 40s; advance 1s";
     let result = explain_harm(&script_of(&[start, slow]), 1);
-    assert!(ending_text(&result).contains("C1 had already waited 1"), "{result:#}");
+    assert!(result["ending"]["from_ms"].as_u64() < Some(2_000), "{result:#}");
+    assert!(ending_text(&result).contains("enough ACKs within syncLimit"), "{result:#}");
 }
 
 /// Returns the harm of a kind from the output of `why --json`.
@@ -334,6 +334,24 @@ fn an_unrelated_outage_neither_restarts_a_harm_nor_inherits_its_departure() {
     ];
     assert!(harm_of(&run, "cannot-connect")["from_ms"].as_u64() < Some(2_000));
     assert_eq!(harm_of(&run, "no-quorum")["departures"], json!([]));
+}
+
+#[test]
+fn a_departure_is_not_cited_for_a_client_that_has_recovered_from_it() {
+    let run = [
+        START,
+        "fill-disk 3; c1: create /a bytes 3000; advance 5s; c2: pause for 15s; advance 20s",
+    ];
+    assert_ne!(harm_of(&run, "halted")["departures"], json!([]));
+    assert_eq!(harm_of(&run, "session-expired")["departures"], json!([]));
+}
+
+#[test]
+fn the_stages_of_an_outage_are_printed_only_on_request() {
+    let text = script_of(&[START, "stall-requests 3; advance 5s; crash 1,3; advance 5s"]);
+    let stage = "From 1.36 s to 6.36 s: The leader, S3, kept sending heartbeats";
+    assert!(!why_command(&text, &[]).1.contains(stage));
+    assert!(why_command(&text, &["--details"]).1.contains(stage));
 }
 
 #[test]
@@ -357,16 +375,16 @@ fn a_dropped_watch_names_the_lock_that_its_client_still_awaits() {
     let queue = "c2: on-reconnect drop-watches; c1: lock /l; advance 1s; c2: lock /l; advance 1s";
     let release = "reset c2 2; advance 3s; c1: unlock /l; advance 30s";
     let result = explain_harm(&script_of(&[START, queue, release]), 1);
-    assert!(ending_text(&result).contains("C2 is stuck waiting in “lock /l”"), "{result:#}");
+    assert!(ending_text(&result).contains("C2 is still waiting in “lock /l”"), "{result:#}");
 }
 
 #[test]
 fn the_command_points_to_the_other_harms_and_rejects_one_that_does_not_exist() {
     let text = script_of(RUNS[0].0);
     let (_, output) = why_command(&text, &[]);
-    let place = |words: &str| output.rfind(words).expect(&output);
-    let expiry = place("(--harm 2):\n    C1's session expired");
-    assert!(expiry < place("1. C1 was paused") && place("1. C1 was paused") < place("no quorum"));
+    assert!(output.contains("(--harm 2): C1's session expired"), "{output}");
+    assert!(!output.contains("C1 was paused"), "{output}");
+    assert!(why_command(&text, &["--details"]).1.contains("C1 was paused"));
     for number in ["0", "3"] {
         let (code, output) = why_command(&text, &["--harm", number]);
         assert_eq!(code, Some(2));
@@ -404,13 +422,12 @@ pub const FATES: &[(&str, &str)] = &[
     ),
     (
         "c1: lock /l; advance 1s; isolate c1; advance 12s",
-        "C1 lost its session, ephemeral znodes and locks. C1 was cut off from its servers. The \
-         leader, S3, heard nothing from C1 within the session timeout. It does not know that yet. \
+        "C1 lost its session, ephemeral znodes and locks. It does not know that yet. \
          Today's Java client would have abandoned the session after 8 s without contact.",
     ),
     (
         "crash all; wipe all; start all; advance 3s; c2: connect 1; advance 5s",
-        "C1 lost its session. C1 reached a server that did not know the session.",
+        "C1 lost its session.",
     ),
 ];
 pub const BEFORE_FATE: &str =

@@ -122,7 +122,8 @@ fn a_reused_proposal_number_is_not_a_second_chosen_value() {
 fn a_lost_write_names_the_quorum_of_the_leaders_own_configuration() {
     let script = "given servers 4; given reconfig on; given skip-acl on; given joining 4; \
         given bug M49; start all; advance 1s; c1: connect 3; advance 1s; partition 1,2 from 3,4; \
-        expect-violation L5; expect-violation Z10; c1: reconfig members 3,4; advance 15s";
+        expect-violation L5; expect-violation Z10; c1: reconfig members 3,4; advance 5s; \
+        crash 3,4; advance 10s";
     let output = narrate("old-quorum", &[script], 1);
     assert_in_order(&output, &["At the end", "S1 and S2 formed a quorum"]);
 }

@@ -13,6 +13,7 @@ mod facts;
 pub mod free_play;
 mod histories;
 mod paxos;
+mod paxos_states;
 mod phrases;
 mod single_steps;
 mod slow_servers;
@@ -273,6 +274,14 @@ impl Checker {
             [&ending.harm].into_iter().chain(&ending.mechanism).cloned().collect();
         let facts = Facts { ending: Some(ending), passage: &passage, ..step.about(NO_HOST) };
         passage.iter().for_each(|statement| self.check(run, statement, &facts));
+
+        for stage in &ending.stages {
+            let key = stage.cause.sentence.key();
+            self.reached.insert(key);
+            if !endings::is_true_of_stage(stage, &facts) {
+                self.failures.entry(key).or_default().push(format!("{run}: {stage:?}"));
+            }
+        }
     }
 
     fn check(&mut self, run: &str, statement: &Statement, step: &Facts<'_>) {
@@ -391,6 +400,19 @@ fn the_sentences_about_slow_servers_and_firewalls_are_true() {
             println!("{script}");
         }
         checker.check_frames(&format!("slow seed {seed}"), &script, record_any_run(&script));
+    }
+    checker.assert_all_true();
+}
+
+#[test]
+fn the_sentences_about_late_followers_are_true() {
+    let mut checker = Checker::new();
+    for seed in bad_seeds(crate::sweep::cases(20)) {
+        let script = free_play::late_script(seed);
+        if setting("TRUTH_SEED").is_some() {
+            println!("{script}");
+        }
+        checker.check_frames(&format!("late seed {seed}"), &script, record_any_run(&script));
     }
     checker.assert_all_true();
 }

@@ -202,14 +202,14 @@ pub const BAD_RUNS: &[BadRun] = &[
     (
         &[THREE, "hold 1->3 ACK; advance 1ms; hold 2->3 ACK; c1: create /a; advance 4s"],
         "request-stalled",
-        "C1's create /a is stuck without an answer.",
+        "C1 is still waiting for the answer to its create /a.",
         &["hold 1->3 ACK", "hold 2->3 ACK"],
     ),
     (
         &["zablab script 2; given servers 5; given established; c1: connect 1; advance 1s; \
            crash 4; advance 1s; slow-disk 3,5 10m; c1: create /a; advance 20s"],
         "request-stalled",
-        "The leader, S5, cannot commit C1's create /a",
+        "The leader, S5, has not committed C1's create /a yet.",
         &["crash 4", "slow-disk 3,5 10m"],
     ),
     (
@@ -227,7 +227,7 @@ pub const BAD_RUNS: &[BadRun] = &[
     (
         &["given bug M32", THREE, "delay 1->2 5ms; c1: create /a; advance 1s"],
         "write-at-risk",
-        "A crash at the wrong moment could lose a committed write.",
+        "A rule that protects committed writes against crashes was broken.",
         &["given bug M32"],
     ),
 ];
@@ -311,12 +311,20 @@ fn runs_that_recover_have_no_ending() {
 #[test]
 fn faults_that_replace_each_other_are_named_together() {
     for (actions, summary, causes) in [
-        ("crash 1; advance 1s; crash 2; advance 1s; crash 3", "Any 2 of these 3 are enough.", 3),
-        ("crash 1,2; advance 1s; isolate 1,2; partition 1 from 2", "is enough: 1, 2 + 3", 3),
-        ("crash 1,2; advance 1s; power-off 2,3", "Either of these is enough.", 2),
+        (
+            "crash 1; advance 1s; crash 2; advance 1s; crash 3",
+            "Any 2 of these causes are enough",
+            3,
+        ),
+        (
+            "crash 1,2; advance 1s; isolate 1,2; partition 1 from 2",
+            "which can replace each other",
+            3,
+        ),
+        ("crash 1,2; advance 1s; power-off 2,3", "Any one of these causes is enough", 2),
         (
             "crash 1; advance 1s; isolate 2; advance 1s; pause 2",
-            "either of these is enough: 2, 3",
+            "the following cause. The harm also needs one of these.",
             3,
         ),
     ] {
@@ -326,6 +334,15 @@ fn faults_that_replace_each_other_are_named_together() {
         assert_eq!(result["causes"].as_array().map(Vec::len), Some(causes), "{result:#}");
         assert_eq!(lines_in(&text, &result["irrelevant"]), ["jump-clock 1 5s"]);
     }
+}
+
+#[test]
+fn a_write_is_not_lost_while_one_side_of_a_split_serves_it() {
+    let text = include_str!("../../lessons/scenarios/outages/second-ensemble.txt");
+    let result = why_json(text);
+    let harms = result["harms"].as_array().expect("a list");
+    assert_eq!(result["ending"]["kind"], "split-brain");
+    assert!(harms.iter().all(|it| it["kind"] != "write-lost"), "{result:#}");
 }
 
 /// Without the crash of S1 the write survives, although the ensemble then ends without a quorum.
@@ -380,7 +397,7 @@ fn a_search_that_reaches_its_limit_says_so() {
     assert_eq!(lines_in(&text, &result["causes"]), ["crash 1,2"]);
     assert!(result["caveats"][0].as_str().is_some_and(|it| it.contains("limit")), "{result:#}");
     assert!(result["unknown"].as_array().is_some_and(|it| it.len() > 100));
-    assert_eq!(result["summary"], "Without this cause, the run ends differently.");
+    assert_eq!(result["summary"], "This harm depends on the following cause.");
 }
 
 #[test]
@@ -454,7 +471,8 @@ fn the_command_reads_links_and_reports_bad_input() {
 
     let (code, output) = why_command(link.as_str().expect("a link"), &[]);
     assert_eq!(code, Some(0));
-    expect_test::expect_file!["why_output.txt"].assert_eq(&output);
+    let (_, details) = why_command(link.as_str().expect("a link"), &["--details"]);
+    expect_test::expect_file!["why_output.txt"].assert_eq(&format!("{output}----\n{details}"));
 
     // A wait that times out is a common way for a bad run to end.
     let stuck = script_of(&[THREE, "crash 2,3; run until serving(1) and leads(1) within 5s"]);
@@ -476,7 +494,7 @@ fn every_phrase_has_a_message_in_both_languages() {
     let code: String =
         code.filter(|it| !it.contains("#[serde") && !has_literal_quote(it)).collect();
     let literals = code.split('"').skip(1).step_by(2);
-    let arguments = ["hosts", "others", "count", "size", "value", "duration", "reconfig"];
+    let arguments = ["hosts", "others", "count", "value", "duration", "reconfig"];
     let is_key = |it: &&str| it.starts_with(char::is_alphabetic) && !arguments.contains(it);
     let keys: Vec<&str> = literals.filter(is_key).collect();
     assert!(keys.len() > 60, "{keys:?}");

@@ -130,6 +130,7 @@ test("a second harm has its own causes, and the client's fate is stated", async 
   await page.getByRole("button", { name: "Why?" }).press("Enter");
   const cause = page.locator("[data-cause]");
   await cause.filter({ hasText: "S1 and S3 crashed" }).waitFor();
+  await page.getByText("What became of the clients").click();
   await page.locator("[data-fate]", { hasText: "C1 lost its session and ephemeral" }).waitFor();
   expect(await axeFindings(page, { within: "aside" })).toEqual([]);
 
@@ -137,6 +138,21 @@ test("a second harm has its own causes, and the client's fate is stated", async 
   await cause.filter({ hasText: "C1 was paused" }).waitFor();
   await page.locator("aside h2:focus", { hasText: "/master" }).waitFor();
   await page.locator("[data-harm-kind=no-quorum]").waitFor();
+  await close();
+});
+
+test("an outage states its present cause, and a click shows the earlier one", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.desktop });
+  await opened(page);
+  await prepare(page, ...SERVING, "stall-requests 3", "advance 5s", "crash 1,3", "advance 5s");
+  await page.getByRole("button", { name: "Why?" }).press("Enter");
+  await page.locator("[data-cause]", { hasText: "S1 and S3 crashed" }).waitFor();
+  const stage = page.getByText("kept sending heartbeats, but processed no requests");
+  expect(await stage.isVisible()).toBe(false);
+
+  await page.getByText("Stages of the outage").press("Enter");
+  await stage.waitFor();
+  expect(await axeFindings(page, { within: "aside" })).toEqual([]);
   await close();
 });
 

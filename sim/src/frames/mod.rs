@@ -72,8 +72,8 @@ pub(crate) use message_decoder::error_name;
 pub(crate) use messages::has_messages_in_flight;
 pub use overview::{
     ClientFateFrame, DeposedFrame, EndingFrame, EnsembleFrame, EnsemblePhase, LinkDirection,
-    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, SyncForecast, VoteComparison,
-    VoteDecision, VoteField, WaitFrame,
+    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, StageFrame, SyncForecast,
+    VoteComparison, VoteDecision, VoteField, WaitFrame,
 };
 pub use paxos_message::{NamedBallot, PaxosContent};
 pub use tally_frame::{ChosenValue, TallyFrame, TallyId};

@@ -10,7 +10,7 @@ pub(super) struct Period {
 }
 
 impl Period {
-    const ALWAYS: Period = Period { from: 0, to: u64::MAX };
+    pub(super) const ALWAYS: Period = Period { from: 0, to: u64::MAX };
 
     pub(super) fn new(from: MonoTime, to: MonoTime) -> Period {
         Period { from: from.0, to: to.0 }

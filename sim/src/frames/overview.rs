@@ -275,6 +275,10 @@ pub struct EndingFrame {
     /// How it came about.
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub mechanism: Vec<Statement>,
+    /// The stages that have ended, if the harm is an outage whose cause has changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<StageFrame>>", optional))]
+    pub stages: Vec<StageFrame>,
     /// The servers whose state is the evidence for a broken guarantee.
     pub servers: Vec<ServerId>,
     /// The transaction that the ending is about.
@@ -287,10 +291,24 @@ pub struct EndingFrame {
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
     pub(crate) occurrences: Vec<Occurrence>,
-    /// The stages that have ended, if the harm is an outage whose cause has changed.
+    /// The stages that another run must have too, if the harm is the whole length of an outage.
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
-    pub(crate) stages: Vec<Stage>,
+    pub(crate) long_stages: Vec<Stage>,
+}
+
+/// A part of an outage that had one cause.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[non_exhaustive]
+pub struct StageFrame {
+    /// When it began.
+    pub from_us: MonoTime,
+    /// When it ended.
+    pub to_us: MonoTime,
+    /// Why no server could commit.
+    #[cfg_attr(feature = "ts", ts(type = "Narration"))]
+    pub cause: Statement,
 }
 
 /// How bad an ending is.

@@ -29,6 +29,7 @@ mod sessions;
 mod snapshot_times;
 mod stalls;
 mod temporary_faults;
+mod timeliness;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

@@ -1,7 +1,7 @@
 //! Turns what is necessary for a harm into what is worth reading.
 //!
-//! A fault or setting that only makes another cause possible is merged with it, and the causes that
-//! break an assumption of the protocol come first.
+//! A fault or setting that only makes another cause possible is merged with it. The needed causes
+//! come first, and in each group those that break an assumption of the protocol.
 
 use zablab_core::wire::client::OpCode;
 
@@ -94,7 +94,11 @@ impl Evidence<'_> {
             .into_iter()
             .partition(|it| Assumption::broken_by(&candidates[it.index]).is_some());
         decisive.append(&mut tolerated);
-        decisive
+
+        let (mut needed, mut replaceable): (Vec<Cause>, Vec<Cause>) =
+            decisive.into_iter().partition(|it| self.findings.needed.contains(&it.index));
+        needed.append(&mut replaceable);
+        needed
     }
 
     fn needed_parts(&self, index: usize) -> Set {

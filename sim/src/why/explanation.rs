@@ -30,7 +30,7 @@ pub struct Explanation {
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
     pub client_fates: Vec<ClientFateFrame>,
-    /// How the causes work together. It refers to them by their numbers.
+    /// How the causes work together: their headings, or that there is no cause.
     pub summary: Vec<Phrase>,
     /// The causes in the order of their numbers, followed by the other actions and settings.
     pub suspects: Vec<Suspect>,
@@ -53,6 +53,10 @@ pub struct Explanation {
 pub struct Suspect {
     /// Whether it is a cause.
     pub verdict: Verdict,
+    /// What the harm needs of this cause and the following ones, up to the next heading.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub heading: Option<Phrase>,
     /// What was done.
     pub phrase: Phrase,
     /// What a run without it leaves out, if `phrase` also names a step that made it possible.
@@ -105,6 +109,22 @@ impl Verdict {
     }
 }
 
+impl Explanation {
+    /// Introduces the causes that are all needed, and those that can replace each other.
+    fn add_headings(&mut self, needed: usize, alternatives: &[Set]) {
+        let headings = [
+            (Verdict::Needed, counted("summary.needed", needed)),
+            (Verdict::Alternative, describe_alternatives(alternatives, needed > 0)),
+        ];
+        for (verdict, heading) in headings {
+            if let Some(first) = self.suspects.iter_mut().find(|it| it.verdict == verdict) {
+                self.summary.push(heading.clone());
+                first.heading = Some(heading);
+            }
+        }
+    }
+}
+
 impl Evidence<'_> {
     /// Returns the summary, the suspects and the caveats.
     pub(super) fn explain(&self, explanation: &mut Explanation) {
@@ -142,18 +162,10 @@ impl Evidence<'_> {
         if findings.is_incomplete || !findings.unexamined.is_empty() {
             explanation.caveats.push(Phrase::new("caveat.limit"));
         }
-        if !causes.is_empty() || explanation.caveats.is_empty() {
-            explanation.summary = summarize(&causes, &needed, &findings.alternatives);
+        if causes.is_empty() && explanation.caveats.is_empty() {
+            explanation.summary = vec![counted("summary.needed", 0)];
         }
-
-        // Without one of its causes, such an outage still has its other stages.
-        if explanation.ending.as_ref().is_some_and(|it| !it.stages.is_empty()) && causes.len() > 1 {
-            if findings.alternatives.is_empty() {
-                explanation.summary = vec![Phrase::new("summary.stages")];
-            } else {
-                explanation.summary.insert(0, Phrase::new("summary.allStages"));
-            }
-        }
+        explanation.add_headings(needed.len(), &findings.alternatives);
     }
 
     /// Servers that never start have no ending, but that does not make their start a reason for
@@ -196,6 +208,7 @@ impl Evidence<'_> {
         };
         Suspect {
             verdict,
+            heading: None,
             phrase: candidate.account(verdict.is_cause() || verdict == Verdict::Precondition),
             omitted: None,
             assumption: None,
@@ -260,35 +273,20 @@ fn affected_servers(fault: Fault) -> (Vec<ServerId>, bool) {
     }
 }
 
-/// Says how the causes work together. A cause's number is its place in `causes`.
-fn summarize(causes: &[usize], needed: &[usize], alternatives: &[Set]) -> Vec<Phrase> {
-    let count = |number: usize| SentenceArg::Number(number as u32);
-    let numbers = |set: &[usize], separator: &str| {
-        let places = (1..).zip(causes).filter(|(_, index)| set.contains(index));
-        places.map(|(number, _): (u32, _)| number.to_string()).collect::<Vec<_>>().join(separator)
-    };
-    if alternatives.is_empty() {
-        return vec![Phrase::new("summary.needed").with("count", count(needed.len()))];
-    }
-
+fn describe_alternatives(alternatives: &[Set], follows_needed: bool) -> Phrase {
     let pool = union(&alternatives.concat(), &[]);
-    let size = alternatives[0].len();
+    let size = alternatives.first().map_or(0, Vec::len);
     let is_any_choice = alternatives.iter().all(|set| set.len() == size)
         && alternatives.len() == binomial(pool.len(), size);
-    if needed.is_empty() && is_any_choice {
-        let key = if size == 1 { "summary.either" } else { "summary.any" };
-        return vec![Phrase::new(key).with("count", count(pool.len())).with("size", count(size))];
+    match (is_any_choice, follows_needed) {
+        (true, false) => counted("summary.any", size),
+        (true, true) => counted("summary.more", size),
+        (false, _) => Phrase::new("summary.some"),
     }
+}
 
-    let mut summary = Vec::new();
-    if !needed.is_empty() {
-        let phrase = Phrase::new("summary.some").with("count", count(needed.len()));
-        summary.push(phrase.value(&numbers(needed, ", ")));
-    }
-    let sets: Vec<String> = alternatives.iter().map(|set| numbers(set, " + ")).collect();
-    let key = if needed.is_empty() { "summary.sets" } else { "summary.more" };
-    summary.push(Phrase::new(key).with("count", count(sets.len())).value(&sets.join(", ")));
-    summary
+fn counted(key: &'static str, count: usize) -> Phrase {
+    Phrase::new(key).with("count", SentenceArg::Number(count as u32))
 }
 
 fn binomial(all: usize, chosen: usize) -> usize {

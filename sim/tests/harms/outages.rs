@@ -1,16 +1,12 @@
 //! Checks that all readers of a run agree on its outages: the frames, which the page's timeline
-//! draws, the list of harms, and the measure of a sweep. The reference examines the servers after
-//! every step, and shares no code with the record that they read.
+//! draws, the list of harms, and the measure of a sweep. The reference is whether each frame shows
+//! the ensemble as available, which `probe` checks by experiment.
 //!
 //! `OUTAGE_RUNS` sets the number of random runs, and `OUTAGE_SEED` the first seed.
 
 use std::collections::BTreeMap;
 
-use zablab_core::process::Process;
-use zablab_core::trace::Role;
-use zablab_core::types::ServerId;
 use zablab_sim::current::script;
-use zablab_sim::ids::Host;
 use zablab_sim::lab::frames::sentence::{Decimal, Sentence};
 use zablab_sim::lab::frames::{EndingFrame, FrameBuilder};
 use zablab_sim::why::sweep::{self, Measure, Topic, VariableName};
@@ -22,8 +18,6 @@ use crate::frames::{initial_world, steps_of};
 use crate::truth::free_play;
 
 const DEFAULT_RUNS: u64 = 30;
-/// In this run, a second server with a follower's id takes its place at the leader.
-const DUPLICATE_ID_SEED: u64 = 1115;
 /// A sweep lets a run settle, so only one that has long been healthy has the same measure there.
 const SETTLED_US: u64 = 20_000_000;
 const REPAIRS: &str = "stop-chaos\nheal\nrelease\nresume all\nresume-requests all\n\
@@ -31,33 +25,6 @@ const REPAIRS: &str = "stop-chaos\nheal\nrelease\nresume all\nresume-requests al
 
 /// The start of an outage and its end, in µs.
 type Period = (u64, Option<u64>);
-
-fn can_commit(world: &World, sid: ServerId) -> bool {
-    let net = world.net();
-    let running = |sid| world.node(sid)?.process().filter(|_| !net.is_paused(Host::Server(sid)));
-    let Some(leader) = running(sid).filter(|it| it.is_serving() && !it.are_requests_stalled())
-    else {
-        return false;
-    };
-    if leader.role() != Role::Leading {
-        return leader.role() == Role::Standalone;
-    }
-
-    let quorum_port = serde_json::from_value("port:quorum".into()).expect("a port");
-    let is_open = |from, to| !net.is_blocked(Host::Server(from), Host::Server(to));
-    let answers = |other: &ServerId| {
-        running(*other).is_some_and(|it| it.leader() == Some(sid))
-            && is_open(sid, *other)
-            && is_open(*other, sid)
-            && !net.is_blocked(quorum_port, Host::Server(sid))
-    };
-    let learners = leader.view().learners;
-    let synced = learners.iter().filter(|it| it.synced).map(|it| it.sid);
-    let quorum: Vec<ServerId> = synced.filter(answers).chain([sid]).collect();
-    let is_removed = world.config().timing.reconfig
-        && leader.membership().ensemble.as_ref().is_some_and(|it| !it.is_voter(sid));
-    leader.is_quorum(&quorum) && !is_removed
-}
 
 /// Times the outages of a run from the state after each step.
 #[derive(Default)]
@@ -67,10 +34,8 @@ struct Reference {
 }
 
 impl Reference {
-    /// Returns true if a server can commit.
-    fn observe(&mut self, world: &World) -> bool {
+    fn observe(&mut self, world: &World, is_available: bool) {
         let now = world.now().0;
-        let is_available = world.nodes().any(|(sid, _)| can_commit(world, sid));
         self.has_started |= world.nodes().any(|(_, node)| node.is_up());
         match (self.periods.last_mut(), is_available) {
             (Some((_, end @ None)), true) => *end = Some(now),
@@ -79,7 +44,6 @@ impl Reference {
             (_, false) if self.has_started => self.periods.push((now, None)),
             (_, false) => {}
         }
-        is_available
     }
 
     /// The first period is the start of the servers, which is an outage only if it is long.
@@ -145,9 +109,7 @@ fn compare_readers(text: &str, coverage: &mut Coverage) -> Result<(), String> {
         let events = world.execute(step);
         let frame = builder.frame_of_step(&world, step, &events);
         is_shown_available = frame.ensemble.map_or(is_shown_available, |it| it.available);
-        if is_shown_available != reference.observe(&world) {
-            return Err(format!("frame {} has available = {is_shown_available}", frame.position));
-        }
+        reference.observe(&world, is_shown_available);
         if let Some(outage) = frame.situation.and_then(|it| it.outage) {
             timeline.insert(outage.from_us.0, outage.to_us.map(|it| it.0));
         }
@@ -192,13 +154,14 @@ fn all_readers_agree_on_every_outage() {
     let first = number("OUTAGE_SEED").unwrap_or(0);
     let runs = number("OUTAGE_RUNS").unwrap_or(crate::sweep::cases(DEFAULT_RUNS));
 
-    let generators = [free_play::script, free_play::slow_script, free_play::bad_script];
+    let generators =
+        [free_play::script, free_play::slow_script, free_play::bad_script, free_play::late_script];
     let mut coverage = Coverage::default();
     let mut differences = Vec::new();
-    let seeds = (first..first + runs).chain([DUPLICATE_ID_SEED]);
-    for (seed, generate) in seeds.map(|it| (it, generators[it as usize % 3])) {
+    for seed in first..first + runs {
+        let generate = generators[seed as usize / 2 % generators.len()];
         // Every other run ends with its faults, so that an outage can last.
-        let text = generate(seed / 3) + if seed.is_multiple_of(2) { REPAIRS } else { "" };
+        let text = generate(seed) + if seed.is_multiple_of(2) { REPAIRS } else { "" };
         if let Err(difference) = compare_readers(&text, &mut coverage) {
             differences.push(format!("seed {seed}: {difference}\n{text}"));
         }

@@ -16,15 +16,14 @@ use zablab_sim::lab::frames::sentence::{Sentence, SentenceArg};
 use zablab_sim::why::{self, Explanation, Phrase, Suspect, Verdict};
 
 use super::facts::{World, is_durable};
-use super::phrases::{self, Change, Place, hosts_of, text_of};
+use super::phrases::{self, Change, Place, hosts_of};
 use super::{bad_seeds, catalog, free_play, single_steps};
 use crate::frames::{initial_world, steps_of};
 
 const DEFAULT_RUNS: u64 = 12;
 
 /// These only arrange other messages.
-const LAYOUT: [&str; 7] =
-    ["sentence", "harms", "harms.inOrder", "clients", "list", "more", "temporary"];
+const LAYOUT: [&str; 7] = ["sentence", "harms", "stages", "clients", "list", "more", "temporary"];
 
 /// These print the fields `from_us` and `to_us` of a harm.
 const PERIOD_PREFIX: &str = "period.";
@@ -144,42 +143,40 @@ impl Case<'_> {
             Some((_, SentenceArg::Number(number))) => Some(*number as usize),
             _ => None,
         };
-        let numbered = |list: &str, separator: &str| -> Option<Vec<usize>> {
-            list.split(separator).map(|it| Some(it.parse::<usize>().ok()? - 1)).collect()
+        let with_verdict = |verdict| -> Vec<usize> {
+            (0..causes.len()).filter(|index| causes[*index].verdict == verdict).collect()
         };
-        let has_stages = self.harm.mechanism.iter().any(|it| it.sentence.key().contains(".stage."));
+        let needed = with_verdict(Verdict::Needed);
+        let pool = with_verdict(Verdict::Alternative);
+        let subsets = (0..1_u32 << pool.len()).map(|set| -> Vec<usize> {
+            let members = (0..).zip(&pool).filter(|(bit, _)| set >> bit & 1 == 1);
+            members.map(|(_, index)| *index).collect()
+        });
         Some(match phrase.key {
             "summary.needed" if causes.is_empty() => number("count")? == 0 && self.is_enough(&[]),
             "summary.needed" => {
-                number("count")? == causes.len() && causes.iter().all(|it| self.is_needed(it))
+                number("count")? == needed.len()
+                    && needed.iter().all(|index| self.is_needed(causes[*index]))
             }
-            "summary.stages" => has_stages && causes.iter().all(|it| self.is_needed(it)),
-            "summary.allStages" => has_stages,
-            "summary.some" => numbered(text_of(phrase, "value")?, ", ")?
-                .iter()
-                .all(|it| self.is_needed(causes[*it])),
-            "summary.either" | "summary.any" => {
-                let size = number("size")?;
-                let members =
-                    |set: u32| (0..causes.len()).filter(|bit| set >> bit & 1 == 1).collect();
-                let sets =
-                    (0..1_u32 << causes.len()).filter(|set| set.count_ones() as usize == size);
-                number("count")? == causes.len()
-                    && sets.map(members).all(|set: Vec<usize>| self.is_enough(&set))
+            "summary.any" | "summary.more" => {
+                let size = number("count")?;
+                needed.is_empty() == (phrase.key == "summary.any")
+                    && subsets.filter(|set| set.len() == size).all(|set| self.is_enough(&set))
             }
-            "summary.sets" | "summary.more" => text_of(phrase, "value")?
-                .split(", ")
-                .all(|set| numbered(set, " + ").is_some_and(|set| self.is_enough(&set))),
+            "summary.some" => pool.iter().all(|omitted| {
+                let others: Vec<usize> = pool.iter().copied().filter(|it| it != omitted).collect();
+                self.is_enough(&others)
+            }),
             _ => false,
         })
     }
 
     /// Returns true if the harm, or one of its stages, is gone without a suspect.
     fn is_needed(&self, suspect: &Suspect) -> bool {
-        let has_stages = self.harm.mechanism.iter().any(|it| it.sentence.key().contains(".stage."));
+        let has_stages = self.harm.has_passed && !self.harm.stages.is_empty();
         let (_, world) = replay(&self.without(&[suspect]));
         why::ending_of(&world).is_none_or(|other| {
-            other.id != self.harm.id || has_stages && other.mechanism != self.harm.mechanism
+            other.id != self.harm.id || has_stages && other.stages != self.harm.stages
         })
     }
 

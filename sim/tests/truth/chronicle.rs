@@ -1,7 +1,8 @@
 //! The states that a run has passed through, against which sentences in the past tense are checked.
 //!
 //! It is read from the processes and the network after each step, and shares nothing with the
-//! simulator's own record, from which the sentences are chosen.
+//! simulator's own record, from which the sentences are chosen. The exception is whether connected
+//! followers answer in time, which only an experiment can tell: `harms/probe.rs` checks that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,7 @@ use zablab_core::types::{MonoTime, Path, ServerId, SessionId, Zxid};
 use zablab_sim::client::Client;
 use zablab_sim::current::{EventKind, SnapshotWork, Step, TraceEvent};
 use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::ids::LinkId;
+use zablab_sim::ids::{LinkId, Side};
 use zablab_sim::link::EndState;
 use zablab_sim::op::ClientOp;
 
@@ -26,6 +27,8 @@ use super::facts::{World, is_durable, is_port_blocked, process, server_of};
 pub struct Chronicle {
     /// Each state lasts until the next one.
     pub moments: Vec<Moment>,
+    /// Whether the frames show the ensemble as available.
+    pub is_available: bool,
     /// Each committed state, with the time at which it was reached.
     pub committed: Vec<(MonoTime, Database)>,
     pub timeouts: Vec<Timeout>,
@@ -56,6 +59,8 @@ pub struct State {
     pub blocked_election_ports: Vec<ServerId>,
     /// The quorums of the committed configuration.
     pub quorums: Quorums,
+    pub has_held_messages: bool,
+    is_available: bool,
 }
 
 #[derive(PartialEq)]
@@ -125,7 +130,7 @@ impl Chronicle {
             }
         }
 
-        let state = State::of(world, committed);
+        let state = State::of(world, committed, self.is_available);
         let previous = self.moments.last().map(|it| &it.state);
         if previous == Some(&state) {
             return has_commit;
@@ -223,7 +228,7 @@ impl Chronicle {
 }
 
 impl State {
-    fn of(world: &World, committed: &Database) -> State {
+    fn of(world: &World, committed: &Database, is_available: bool) -> State {
         let net = world.net();
         let sids = || world.nodes().map(|(sid, _)| sid);
         let hosts = sids().map(Server).chain(world.clients().map(|(id, _)| Host::Client(id)));
@@ -240,6 +245,10 @@ impl State {
             blocked_quorum_ports: with_blocked("port:quorum"),
             blocked_election_ports: with_blocked("port:election"),
             quorums: world.checker().quorums().clone(),
+            has_held_messages: net.links().any(|(_, link)| {
+                link.has_held_messages(Side::Opener) || link.has_held_messages(Side::Acceptor)
+            }),
+            is_available,
         };
         state.servers =
             sids().filter_map(|sid| Some((sid, state.server_in(world, sid)?))).collect();
@@ -280,7 +289,7 @@ impl State {
             is_stalled,
             supporters,
             has_quorum,
-            can_commit: has_quorum && is_working && !is_removed,
+            can_commit: has_quorum && is_working && !is_removed && self.is_available,
             is_removed,
             has_proposed_config: own.membership().next.is_some(),
         })

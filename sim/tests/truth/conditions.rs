@@ -54,7 +54,7 @@ macro_rules! summaries {
             CauseSlowLink, CauseLostMessage, CauseSlowDisk, CauseOwnFsync,
             CauseHeldReads, CauseWrongId,
             CauseMemberList, CauseRemoved, CauseJointQuorum, CauseNotSynced, AwaitsJointAcks,
-            CauseNotVoting, CauseBackoff, CauseNotLeading, CauseNotServing,
+            CauseNotVoting, CauseEmptyDisk, CauseBackoff, CauseNotLeading, CauseNotServing,
             CauseClientAhead, CauseFirewall, CauseFirewalls, CauseStalledRequests, LeadsStuck,
             LeaderIsStuck, CauseSnapshotLoad,
             CauseSnapshotReceive, CauseSnapshotWrite
@@ -658,6 +658,17 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             others >= paxos.need as usize
                 && paxos.stage != Stage::Refused
                 && it.have_rejected(servers, ballot)?
+        }
+        S::PaxosOutbid { ballot, ref servers } => {
+            let has_moved_on = |acceptor: &Host| {
+                let Server(acceptor) = *acceptor else { return false };
+                after.paxos(acceptor).is_some_and(|it| it.promised > Some(ballot))
+            };
+            let paxos = paxos?;
+            paxos.ballot? == ballot
+                && paxos.stage != Stage::Refused
+                && servers.iter().all(has_moved_on)
+                && after.config().acceptors().count() - servers.len() < paxos.need as usize
         }
         S::BallotStarted { ballot } => paxos?.ballot? == ballot && it.sends_phase("PREPARE"),
         S::BallotRejected { ballot, promised, .. } => {

@@ -77,6 +77,9 @@ impl<'a> Past<'a> {
         for sid in frame.servers.iter().map(|it| it.sid) {
             self.add_server(sid, world);
         }
+        if let Some(ensemble) = &frame.ensemble {
+            self.chronicle.is_available = ensemble.available;
+        }
         self.chronicle.add(world, &self.committed)
     }
 

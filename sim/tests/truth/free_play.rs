@@ -68,6 +68,13 @@ const SLOW_FAULTS: &str = "firewall A->B; firewall B->A for T; firewall C->A for
     stall-requests A; stall-requests A for T; resume-requests A; crash A + wipe A + start A; \
     crash A for T; pause A for T; isolate A for T; force-election; heal";
 
+/// Held messages, and disks and links that take a little less or more than syncLimit.
+const LATE_FAULTS: &str = "hold A->B PROPOSAL; hold B->A ACK; hold A->B PING; hold B->A PING; \
+    hold A->1 PROPOSAL + hold A->2 PROPOSAL + C: set /a \"H\"; slow-disk A,B 8s; slow-disk 1,2 60s; \
+    slow-disk B 10500ms; slow-disk A 30s; slow-disk all 1ms; delay A->B 6s + delay B->A 6s; \
+    delay A->B 9500ms; delay B->A 10s; delay A->B 20s; delay A->B 3s; crash B; crash B; start all; \
+    release; heal";
+
 /// The faults that clients suffer from most, and those that the other lists lack.
 const CLIENT_FAULTS: &str = "C: pause; C: pause for T; C: resume; isolate C; partition C from A; \
     reset C A; pause A for 11s; pause A,B for T; crash A,B for T; power-off A; \
@@ -93,6 +100,11 @@ pub fn script(seed: u64) -> String {
 /// Like [`script`], but with large snapshots, firewall rules and stuck leaders.
 pub fn slow_script(seed: u64) -> String {
     generate(seed, SLOW_SETTINGS, SLOW_FAULTS, "")
+}
+
+/// Like [`script`], but with followers that are connected and answer late or never.
+pub fn late_script(seed: u64) -> String {
+    generate(seed, SETTINGS, LATE_FAULTS, "") + "run for 12s\n"
 }
 
 /// Mixes all kinds of fault, so that a run has several harms. Every tenth run is one of Paxos.

@@ -14,7 +14,7 @@ use super::facts::Facts;
 use super::{Checker, bad_seeds};
 
 const DECISIONS: &str = "paxos.ready paxos.refused paxos.backsOff paxos.continues paxos.repeated \
-    paxos.ignored.number value.own value.adopted value.chosen value.learned read.value \
+    paxos.outbid paxos.ignored.number value.own value.adopted value.chosen value.learned read.value \
     read.undecided";
 
 #[test]

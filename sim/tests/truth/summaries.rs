@@ -128,7 +128,11 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
                 net.links().any(|(_, it)| SIDES.iter().any(|to| it.has_held_messages(*to)));
             serves(sid) && (is_held || after.nodes().any(|(sid, _)| !is_prompt(it, sid)))
         }
-        S::Unavailable => !after.nodes().any(|(sid, _)| serves(sid) && reaches_quorum(after, sid)),
+        S::Unavailable => {
+            !after.nodes().any(|(sid, _)| serves(sid) && reaches_quorum(after, sid))
+                || it.has_had_slowdown()
+                || it.past.chronicle.now().has_held_messages
+        }
         S::VotesMissing { ref group, need } => {
             group.count < need && all(group, |sid| has_role(sid, Role::Looking))
         }
@@ -237,6 +241,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::CauseBackoff => {
             let is_vote = |it: &&MessageFrame| it.kind == "NOTIFICATION" && it.to == host;
             it.in_flight().filter(is_vote).all(|it| net.is_blocked(it.from, it.to))
+                && timer(after, sid, TimerKind::Canvass).is_some()
+        }
+        S::CauseEmptyDisk => {
+            !after.config().timing.autocreate
+                && is_looking
+                && now?.last_logged == Zxid::ZERO
+                && it.candidate() != Some(sid)
         }
         S::CauseNotLeading => !leads,
         S::CauseNotServing { ref group } => all(group, |sid| !serves(sid)),
@@ -350,4 +361,17 @@ pub fn reaches_quorum(world: &World, leader: ServerId) -> bool {
             && is_voter
             && own.is_quorum(&servers)
             && !own.are_requests_stalled()
+}
+
+impl Facts<'_> {
+    /// Returns true if a fault has made a disk or a link slow. Its effect can outlast its repair.
+    pub fn has_had_slowdown(&self) -> bool {
+        self.past.faults.iter().any(|fault| match *fault {
+            Fault::SlowDisk { sync_us: us, .. }
+            | Fault::Delay { delay_us: us, .. }
+            | Fault::Jitter { jitter_us: us, .. } => us >= SLOW_US,
+            Fault::Lossy { .. } | Fault::Retime { .. } => true,
+            _ => false,
+        })
+    }
 }

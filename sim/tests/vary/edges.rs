@@ -38,7 +38,8 @@ fn an_edge_far_below_the_own_value_is_exact_and_has_round_values_around_it() {
 
 #[test]
 fn an_edge_far_above_the_own_value_is_found() {
-    let script = "given init-limit 2; given established; crash 1,3; start 1; slow-disk 1 24s";
+    let script = "given init-limit 2; given sync-limit 20; given established; crash 1,3; start 1; \
+        slow-disk 1 24s";
     let result = vary_json(&["zablab script 2", script, "advance 60s"], "--setting init-limit");
     assert_eq!(result["about"], "outage");
 

@@ -36,7 +36,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[START, "isolate 2; advance 12s"],
         "cut-off",
-        "keeps serving: it tolerates S2 being unable to follow the leader. S2 is cut off from S3.",
+        "S2 is left out, while the ensemble serves. S2 is cut off from S3.",
         &["isolate 2"],
     ),
     (
@@ -138,7 +138,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[PAXOS, "crash A1; crash A2; P1: propose \"x\"; advance 1s"],
         "nothing-chosen",
-        "2 of the 3 acceptors. A1 and A2 are down.",
+        "2 of 3 acceptors, and has 1. A1 and A2 are down.",
         &["crash A1", "crash A2"],
     ),
     (
@@ -195,9 +195,9 @@ pub const RUNS: &[BadRun] = &[
             "a: set /x \"1\"; advance 25ms; crash 3 for 1s; advance 4s",
             "a: set /x \"2\"; crash 2; advance 4s",
         ],
-        "write-failed",
-        "A's setData /x ended with an error",
-        &["crash 3 for 1s", "crash 2"],
+        "applied-despite-error",
+        "A's setData /x “1” took effect",
+        &["crash 3 for 1s"],
     ),
     (
         &[

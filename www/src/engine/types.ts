@@ -400,6 +400,10 @@ harm: Narration,
  */
 mechanism: Array<Narration>, 
 /**
+ * The stages that have ended, if the harm is an outage whose cause has changed.
+ */
+stages?: Array<StageFrame>, 
+/**
  * The servers whose state is the evidence for a broken guarantee.
  */
 servers: Array<Sid>, 
@@ -411,6 +415,23 @@ record: Zxid | null,
  * The rules of Zablab's own that the harm may depend on, latest first.
  */
 departures?: Array<string>, };
+
+/**
+ * A part of an outage that had one cause.
+ */
+export type StageFrame = { 
+/**
+ * When it began.
+ */
+from_us: Micros, 
+/**
+ * When it ended.
+ */
+to_us: Micros, 
+/**
+ * Why no server could commit.
+ */
+cause: Narration, };
 
 /**
  * Whether a client's session and what depends on it have survived, and why.
@@ -2330,6 +2351,7 @@ export const SENTENCES = {
   "cause.jointQuorum": ["Situation", {servers: "hosts", count: "number"}],
   "cause.notSynced": ["Situation", {servers: "hosts", count: "number"}],
   "cause.notVoting": ["Situation", {servers: "hosts", count: "number"}],
+  "cause.emptyDisk": ["Situation", {}],
   "cause.backoff": ["Situation", {}],
   "cause.notLeading": ["Situation", {}],
   "cause.notServing": ["Situation", {servers: "hosts", count: "number"}],
@@ -2385,6 +2407,10 @@ export const SENTENCES = {
   "ending.outage.paused": ["Ending", {}],
   "ending.outage.cutOff": ["Ending", {}],
   "ending.outage.stuck": ["Ending", {}],
+  "ending.outage.held": ["Ending", {}],
+  "ending.outage.unanswered": ["Ending", {}],
+  "ending.outage.removed": ["Ending", {}],
+  "ending.outage.joint": ["Ending", {}],
   "ending.outage.standalone": ["Ending", {}],
   "ending.outage.wait": ["Ending", {}],
   "ending.sides.two": ["Ending", {servers: "hosts", count: "number", others: "hosts"}],
@@ -2399,7 +2425,6 @@ export const SENTENCES = {
   "ending.fate.inTime": ["Ending", {}],
   "ending.fate.restarted": ["Ending", {server: "hosts"}],
   "ending.fate.watches": ["Ending", {}],
-  "ending.fate.mustReconnect": ["Ending", {}],
   "ending.fate.noExpiry": ["Ending", {}],
   "ending.fate.new": ["Ending", {}],
   "ending.fate.unaware": ["Ending", {}],
@@ -2418,20 +2443,10 @@ export const SENTENCES = {
   "ending.outage.quorum": ["Ending", {servers: "hosts", count: "number"}],
   "ending.outage.leader": ["Ending", {}],
   "ending.outage.request": ["Ending", {op: "op"}],
-  "ending.outage.waited": ["Ending", {seconds: "text"}],
-  "ending.stage.down": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.paused": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.cutOff": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.stuck": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.removed": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.joint": ["Ending", {start: "text", end: "text"}],
-  "ending.stage.quorum": ["Ending", {start: "text", end: "text", servers: "hosts", count: "number"}],
-  "ending.stage.leader": ["Ending", {start: "text", end: "text"}],
   "ending.outage.loaded": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
   "ending.outage.wrote": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
   "ending.outage.received": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
   "ending.outage.initLimit": ["Ending", {count: "number"}],
-  "ending.stage.changed": ["Ending", {start: "text"}],
   "ending.offline": ["Ending", {seconds: "text"}],
   "ending.offline.stopped": ["Ending", {servers: "hosts", count: "number"}],
   "ending.offline.unreachable": ["Ending", {servers: "hosts", count: "number"}],
@@ -2483,8 +2498,7 @@ export const SENTENCES = {
   "ending.chosen": ["Ending", {}],
   "ending.duel": ["Ending", {servers: "hosts", count: "number"}],
   "ending.duel.rejected": ["Ending", {count: "number"}],
-  "ending.duel.progress": ["Ending", {}],
-  "ending.acceptors": ["Ending", {need: "number", all: "number"}],
+  "ending.acceptors": ["Ending", {phase: "number", have: "number", need: "number", all: "number"}],
   "ending.preempted": ["Ending", {}],
   "ending.restarted": ["Ending", {}],
   "ending.X1.forgot": ["Ending", {}],
@@ -2579,6 +2593,7 @@ export const SENTENCES = {
   "paxos.refused": ["Paxos", {ballot: "ballot", servers: "hosts"}],
   "paxos.backsOff": ["Paxos", {ballot: "ballot", servers: "hosts"}],
   "paxos.continues": ["Paxos", {ballot: "ballot", servers: "hosts"}],
+  "paxos.outbid": ["Paxos", {ballot: "ballot", servers: "hosts"}],
   "ballot.started": ["Paxos", {ballot: "ballot"}],
   "ballot.rejected": ["Paxos", {to: "hosts", ballot: "ballot", promised: "ballot"}],
   "promise.empty": ["Paxos", {to: "hosts", ballot: "ballot"}],
@@ -4195,7 +4210,7 @@ export type Explanation = {
  */
 ending: EndingFrame | null, 
 /**
- * How the causes work together. It refers to them by their numbers.
+ * How the causes work together: their headings, or that there is no cause.
  */
 summary: Array<Phrase>, 
 /**
@@ -4215,6 +4230,10 @@ export type Suspect = {
  * Whether it is a cause.
  */
 verdict: Verdict, 
+/**
+ * What the harm needs of this cause and the following ones, up to the next heading.
+ */
+heading?: Phrase, 
 /**
  * What was done.
  */

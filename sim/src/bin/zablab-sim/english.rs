@@ -3,11 +3,11 @@
 use serde_json::{Map, Value, json};
 use zablab_core::departure::Departure;
 use zablab_core::injected_bugs::Bug;
-use zablab_core::types::Zxid;
+use zablab_core::types::{MonoTime, Zxid};
 use zablab_core::wire::client::ErrorCode;
 use zablab_sim::ids::Host;
 use zablab_sim::lab::frames::sentence::{Args, SentenceArg, Statement};
-use zablab_sim::lab::frames::{ClientFateFrame, EndingFrame, MessageId};
+use zablab_sim::lab::frames::{ClientFateFrame, EndingFrame, MessageId, StageFrame};
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::Phrase;
 
@@ -32,6 +32,8 @@ pub(crate) struct EndingText {
     pub(crate) kind: &'static str,
     pub(crate) harm: String,
     pub(crate) mechanism: String,
+    /// One line for each stage of an outage.
+    pub(crate) stages: Vec<String>,
     departures: Vec<Departure>,
     from_ms: u64,
     to_ms: Option<u64>,
@@ -43,7 +45,7 @@ impl EndingText {
     }
 
     pub(crate) fn json(&self) -> Value {
-        json!({ "kind": self.kind, "text": self.text(), "departures": self.departures, "from_ms": self.from_ms, "to_ms": self.to_ms })
+        json!({ "kind": self.kind, "text": self.text(), "stages": self.stages, "departures": self.departures, "from_ms": self.from_ms, "to_ms": self.to_ms })
     }
 }
 
@@ -68,27 +70,37 @@ impl English {
             kind: ending.kind,
             harm,
             mechanism: sentences.join(" "),
+            stages: ending.stages.iter().map(|it| self.stage(it)).collect(),
             departures,
             from_ms: ending.from_us.0 / 1000,
             to_ms: ending.to_us.map(|it| it.0 / 1000),
         }
     }
 
-    /// Says when a harm occurred, to a hundredth of a second.
+    fn stage(&self, stage: &StageFrame) -> String {
+        let period = self.span(stage.from_us, stage.to_us);
+        format!("{period}: {}", self.statement(&stage.cause))
+    }
+
+    /// Says when a harm occurred.
     pub(crate) fn period(&self, ending: &EndingFrame) -> String {
-        let seconds = |us: u64| {
-            let hundredths = (us + 5000) / 10_000;
-            format!("{}.{:02} s", hundredths / 100, hundredths % 100)
-        };
-        let start = seconds(ending.from_us.0);
-        match ending.to_us.map(|it| seconds(it.0)) {
+        let start = seconds(ending.from_us);
+        match ending.to_us {
             None if ending.is_lasting_outage => {
                 self.wrap("why.period.outage", &[("start", &start)])
             }
             None => self.wrap("why.period.since", &[("start", &start)]),
-            Some(end) if end == start => self.wrap("why.period.at", &[("start", &start)]),
-            Some(end) => self.wrap("why.period.between", &[("start", &start), ("end", &end)]),
+            Some(end) => self.span(ending.from_us, end),
         }
+    }
+
+    fn span(&self, from: MonoTime, to: MonoTime) -> String {
+        let start = seconds(from);
+        let end = seconds(to);
+        if start == end {
+            return self.wrap("why.period.at", &[("start", &start)]);
+        }
+        self.wrap("why.period.between", &[("start", &start), ("end", &end)])
     }
 
     /// Words what has become of a client, as one line.
@@ -260,6 +272,12 @@ impl English {
     fn lookup(&self, key: &str) -> Option<String> {
         self.messages.get(key)?.as_str().map(str::to_owned)
     }
+}
+
+/// Rounds to a hundredth of a second.
+fn seconds(time: MonoTime) -> String {
+    let hundredths = (time.0 + 5000) / 10_000;
+    format!("{}.{:02} s", hundredths / 100, hundredths % 100)
 }
 
 fn zxid_text(zxid: Zxid) -> String {

@@ -5,8 +5,9 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::{Value, json};
+use zablab_sim::lab::frames::EndingFrame;
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::why::{self, Explanation, HarmChoice, Phrase, Source, Suspect, Verdict};
+use zablab_sim::why::{self, Explanation, HarmChoice, Phrase, Suspect, Verdict};
 
 use crate::english::English;
 use crate::input;
@@ -21,12 +22,13 @@ pub(crate) struct Options {
     /// Explain the run's Nth harm. The first is the worst, and the output numbers the others.
     #[arg(long, value_name = "N")]
     harm: Option<usize>,
+    /// Also print an outage's stages, the faults that made no difference, how the other harms came
+    /// about, and what became of each client.
+    #[arg(long)]
+    details: bool,
     /// A script, a `.zlab` file, or a file that contains a link.
     file: PathBuf,
 }
-
-/// Each search repeats the run many times, so the lesser harms are listed without their causes.
-const SEARCHED_HARMS_MAX: usize = 6;
 
 /// The suspects that are not causes, with their JSON field and their heading, if printed.
 const OTHERS: [(Verdict, &str, Option<&str>); 3] = [
@@ -40,31 +42,113 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let describe_error = |error| format!("{}: {error}", options.file.display());
     let source = input::read_source(&options.file).map_err(describe_error)?;
     let choice = options.harm.map_or(HarmChoice::Worst, HarmChoice::Number);
-    let explanation = explain(&source, choice).map_err(describe_error)?;
+    let explanation =
+        why::explain_harm(source, choice).map_err(|error| describe_error(error.to_string()))?;
     let english = English::new(Names::new(explanation.clients.clone(), explanation.is_paxos));
-    let report = Report { explanation: &explanation, english: &english };
+    let report =
+        Report { explanation: &explanation, english: &english, has_details: options.details };
     if options.json {
         print_line!("{}", report.json());
-        return Ok(ExitCode::SUCCESS);
+    } else {
+        report.print();
     }
-
-    report.print_causes();
-    let harms = report.harms_in_order(&source).map_err(describe_error)?;
-    print_section(&english.wrap("why.harms.inOrder", &[]), &harms);
-    print_section(&english.wrap("why.clients", &[]), &report.fates());
     Ok(ExitCode::SUCCESS)
-}
-
-fn explain(source: &Source, choice: HarmChoice) -> Result<Explanation, String> {
-    why::explain_harm(source.clone(), choice).map_err(|error| error.to_string())
 }
 
 struct Report<'a> {
     explanation: &'a Explanation,
     english: &'a English,
+    has_details: bool,
 }
 
 impl Report<'_> {
+    fn print(&self) {
+        let clients = self.english.wrap("why.clients", &[]);
+        let Some(ending) = &self.explanation.ending else {
+            print_line!("Nothing has gone wrong at the end of this run.");
+            return print_section(&clients, &self.fates());
+        };
+
+        self.print_harm(ending);
+        self.print_causes();
+        if self.has_details {
+            self.print_other_suspects();
+            let stages = self.english.ending(ending).stages;
+            print_section(&self.english.wrap("why.stages", &[]), &stages);
+        }
+        print_section(&self.english.wrap("why.harms", &[]), &self.other_harms(ending));
+        if self.has_details {
+            print_section(&clients, &self.fates());
+        } else if !ending.stages.is_empty() {
+            print_line!("\n--details lists the stages of this outage.");
+        }
+    }
+
+    fn print_harm(&self, ending: &EndingFrame) {
+        let text = self.english.ending(ending);
+        print_line!("{}", format!("{}\n{}", text.harm, text.mechanism).trim_end());
+        print_line!("{}.", self.english.period(ending));
+        for departure in &ending.departures {
+            print_line!("{}", self.english.departure(*departure));
+        }
+    }
+
+    fn print_causes(&self) {
+        if self.causes().next().is_none() {
+            for sentence in self.sentences(&self.explanation.summary) {
+                print_line!("\n{sentence}");
+            }
+        }
+
+        // Several causes can break the same assumption.
+        let mut stated = Vec::new();
+        for cause in self.causes() {
+            if let Some(heading) = &cause.heading {
+                print_line!("\n{}", self.english.phrase(heading));
+            }
+            print_line!("  - {}", self.located(cause));
+            for detail in self.details(cause) {
+                if !stated.contains(&detail) {
+                    print_line!("    {detail}");
+                    stated.push(detail);
+                }
+            }
+        }
+        for caveat in self.sentences(&self.explanation.caveats) {
+            print_line!("\n{caveat}");
+        }
+    }
+
+    fn print_other_suspects(&self) {
+        for (verdict, _, heading) in OTHERS {
+            let texts: Vec<String> =
+                self.with_verdict(verdict).map(|it| self.located(it)).collect();
+            if let Some(key) = heading
+                && !texts.is_empty()
+            {
+                print_line!("\n{}", self.english.wrap(key, &[("actions", &texts.join("; "))]));
+            }
+        }
+    }
+
+    /// Returns the lines that list the harms besides the explained one, in the order of time.
+    fn other_harms(&self, explained: &EndingFrame) -> Vec<String> {
+        let mut harms: Vec<_> = (1..).zip(&self.explanation.harms).collect();
+        harms.retain(|(_, harm)| *harm != explained);
+        harms.sort_by_key(|(_, harm)| harm.from_us);
+
+        let mut lines = Vec::new();
+        for (number, harm) in harms {
+            let text = self.english.ending(harm);
+            let period = self.english.period(harm);
+            lines.push(format!("{period} (--harm {number}): {}", text.harm));
+            if self.has_details && !text.mechanism.is_empty() {
+                lines.push(format!("  {}", text.mechanism));
+            }
+        }
+        lines
+    }
+
     fn causes(&self) -> impl Iterator<Item = &Suspect> {
         self.explanation.suspects.iter().filter(|suspect| suspect.verdict.is_cause())
     }
@@ -101,81 +185,8 @@ impl Report<'_> {
         }
     }
 
-    /// Returns the lines that list the harms of a run with several, each with its causes.
-    fn harms_in_order(&self, source: &Source) -> Result<Vec<String>, String> {
-        let mut harms: Vec<_> = (1..).zip(&self.explanation.harms).collect();
-        if harms.len() < 2 {
-            return Ok(Vec::new());
-        }
-        harms.sort_by_key(|(_, harm)| harm.from_us);
-
-        let mut lines = Vec::new();
-        for (number, harm) in harms {
-            let text = self.english.ending(harm);
-            let period = self.english.period(harm);
-            if Some(harm) == self.explanation.ending.as_ref() {
-                lines.extend([format!("{period} (explained above):"), format!("  {}", text.harm)]);
-                continue;
-            }
-
-            lines.push(format!("{period} (--harm {number}):"));
-            let mut details = vec![text.harm, text.mechanism];
-            details.extend(harm.departures.iter().map(|it| self.english.departure(*it)));
-            if number <= SEARCHED_HARMS_MAX {
-                let explanation = explain(source, HarmChoice::Number(number))?;
-                details.extend(Report { explanation: &explanation, ..*self }.causes_in_brief());
-            }
-            lines.extend(details.iter().filter(|it| !it.is_empty()).map(|it| format!("  {it}")));
-        }
-        Ok(lines)
-    }
-
-    fn causes_in_brief(&self) -> Vec<String> {
-        let mut lines = vec![self.sentences(&self.explanation.summary).join(" ")];
-        for (number, cause) in (1..).zip(self.causes()) {
-            lines.push(format!("{number:>3}. {}", self.located(cause)));
-        }
-        lines.extend(self.sentences(&self.explanation.caveats));
-        lines
-    }
-
     fn fates(&self) -> Vec<String> {
         self.explanation.client_fates.iter().map(|fate| self.english.fate(fate)).collect()
-    }
-
-    fn print_causes(&self) {
-        let Some(ending) = &self.explanation.ending else {
-            return print_line!("Nothing has gone wrong at the end of this run.");
-        };
-        let text = self.english.ending(ending);
-        print_line!("{}", format!("{}\n{}", text.harm, text.mechanism).trim_end());
-        print_line!("{}.", self.english.period(ending));
-        for departure in &ending.departures {
-            print_line!("{}", self.english.departure(*departure));
-        }
-
-        if !self.explanation.summary.is_empty() {
-            print_line!("\n{}", self.sentences(&self.explanation.summary).join(" "));
-        }
-        for (number, cause) in (1..).zip(self.causes()) {
-            print_line!("{number:>3}. {}", self.located(cause));
-            for detail in self.details(cause) {
-                print_line!("     {detail}");
-            }
-        }
-
-        for (verdict, _, heading) in OTHERS {
-            let texts: Vec<String> =
-                self.with_verdict(verdict).map(|it| self.located(it)).collect();
-            if let Some(key) = heading
-                && !texts.is_empty()
-            {
-                print_line!("\n{}", self.english.wrap(key, &[("actions", &texts.join("; "))]));
-            }
-        }
-        for caveat in self.sentences(&self.explanation.caveats) {
-            print_line!("\n{caveat}");
-        }
     }
 
     fn json(&self) -> Value {
@@ -187,13 +198,16 @@ impl Report<'_> {
             value["details"] = self.details(cause).into();
             value
         };
+        let mut causes: Vec<&Suspect> = self.causes().collect();
+        causes.sort_by_key(|it| it.assumption.is_none());
+
         let harms = self.explanation.harms.iter().map(|it| self.english.ending(it).json());
         let mut result = json!({
             "ending": ending,
             "harms": harms.collect::<Value>(),
             "clients": self.fates(),
             "summary": self.sentences(&self.explanation.summary).join(" "),
-            "causes": self.causes().map(cause_json).collect::<Value>(),
+            "causes": causes.into_iter().map(cause_json).collect::<Value>(),
             "caveats": self.sentences(&self.explanation.caveats),
         });
         for (verdict, field, _) in OTHERS {

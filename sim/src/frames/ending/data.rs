@@ -12,7 +12,7 @@ use crate::world::history::{AcknowledgedWrite, Loss};
 
 pub(super) fn lost_write(state: &State<'_>) -> Vec<EndingFrame> {
     let scene = state.scene;
-    let Some(loss) = &scene.world.history().losses.current else { return Vec::new() };
+    let Some(loss) = current_loss(scene) else { return Vec::new() };
     let write = &loss.writes[0];
     let op = Operation(write.op, write.path.as_deref().map(str::to_owned));
     let harm = match loss.writes.len() as u32 - 1 {
@@ -33,9 +33,21 @@ pub(super) fn lost_write(state: &State<'_>) -> Vec<EndingFrame> {
     }]
 }
 
+/// After a split, a write is not lost as long as the leader of one side has it.
+fn current_loss<'a>(scene: &StepContext<'a>) -> Option<&'a Loss> {
+    let world = scene.world;
+    let loss = world.history().losses.current.as_ref()?;
+    let transaction = loss.writes[0].transaction?;
+    let has_it = |leader: ServerId| {
+        let last = world.checker().last_logged(leader);
+        last.is_some_and(|last| world.checker().precedes(transaction, last))
+    };
+    if world.leaders().iter().any(|it| has_it(it.sid)) { None } else { Some(loss) }
+}
+
 /// Returns true if `id` is that of any lost write. The ending names only the first.
 pub(super) fn is_among_lost_writes(scene: &StepContext<'_>, id: &str) -> bool {
-    let mut writes = scene.world.history().losses.current.iter().flat_map(|loss| &loss.writes);
+    let mut writes = current_loss(scene).into_iter().flat_map(|loss| &loss.writes);
     writes.any(|write| id == format!("{} {}", HarmKind::WriteLost.name(), subject(write)))
 }
 

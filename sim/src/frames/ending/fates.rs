@@ -1,6 +1,5 @@
 //! Says what became of each client whose session has met an outage or lost its connection.
 
-use super::sessions::why_lost;
 use super::{State, general};
 use crate::frames::overview::ClientFateFrame;
 use crate::frames::sentence::{Decimal, Group, Possessions, Sentence, Statement};
@@ -43,9 +42,9 @@ fn state_outcome(fate: &Fate<'_>) -> Vec<Statement> {
     let what = possessions(fate.holdings);
     let mut sentences = Vec::new();
     match fate.outcome {
-        SessionOutcome::Lost(lost, awareness) => {
+        SessionOutcome::Lost(awareness) => {
+            // The list of harms says why.
             sentences.push(Sentence::FateLost { what });
-            sentences.extend(why_lost(lost).into_iter().map(|it| it.sentence));
             match awareness {
                 Awareness::Unaware => sentences.push(Sentence::IsUnaware),
                 Awareness::Aware => {}
@@ -54,11 +53,9 @@ fn state_outcome(fate: &Fate<'_>) -> Vec<Statement> {
         }
         SessionOutcome::Disconnected { is_in_outage } => {
             sentences.push(Sentence::FateWaiting { what });
-            sentences.push(if is_in_outage {
-                Sentence::NoExpiryWithoutLeader
-            } else {
-                Sentence::MustReconnect
-            });
+            if is_in_outage {
+                sentences.push(Sentence::NoExpiryWithoutLeader);
+            }
         }
         SessionOutcome::StayedConnected => {
             sentences.extend([Sentence::FateKept { what }, Sentence::StayedConnected]);

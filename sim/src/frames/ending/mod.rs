@@ -96,12 +96,13 @@ const ZOOKEEPER_FINDERS: &[(Finder, Listing)] = &[
     (surprises::missing_notifications, Listing::Each),
     (surprises::skipped_versions, Listing::Each),
     (clients::lost_connections, Listing::UnlessOutage),
-    (surprises::failed_writes, Listing::Distinct),
+    (surprises::failed_writes, Listing::Each),
     (sessions::without_ephemerals, Listing::Each),
     (surprises::denied_requests, Listing::Each),
     (servers::cut_off, Listing::Each),
     (outages::lasting, Listing::Background),
     (outages::unfelt, Listing::Background),
+    (surprises::undecided_writes, Listing::Background),
     (offline::past, Listing::Background),
     (clients::delayed_requests, Listing::Background),
 ];
@@ -146,7 +147,7 @@ impl State<'_> {
             {
                 if listing.admits(&ending, &listed) {
                     has_headline |= *listing != Listing::Background;
-                    listed.push(self.with_stages(ending.with_departures(self.scene.world)));
+                    listed.push(ending.with_departures(self.scene.world));
                 }
             }
         }
@@ -157,7 +158,7 @@ impl State<'_> {
 
     /// Returns true if this run has a harm of another run, even one that the list leaves out.
     pub(super) fn has_harm(&self, harm: &EndingFrame) -> bool {
-        if !harm.stages.iter().all(|stage| outages::has_stage(self, stage)) {
+        if !harm.long_stages.iter().all(|stage| outages::has_stage(self, stage)) {
             return false;
         }
         harm.occurrences.iter().all(|wanted| {
@@ -168,7 +169,7 @@ impl State<'_> {
                 wanted.recurs_as(found) && !is_shortened
             };
             data::is_among_lost_writes(self.scene, &wanted.key)
-                || surprises::is_among_failed_writes(self, &wanted.key)
+                || surprises::is_among_failed_writes(self, wanted)
                 || outages::is_unfinished(self, wanted)
                 || offline::has_period(self, wanted)
                 || self.finders().iter().any(|(find, _)| find(self).iter().any(is_wanted))
@@ -231,6 +232,7 @@ impl EndingFrame {
             kind: kind.name(),
             harm_kind: kind,
             stages: Vec::new(),
+            long_stages: Vec::new(),
             occurrences: vec![Occurrence::new(id.clone())],
             id,
             breaks_guarantee: false,
@@ -273,8 +275,9 @@ impl EndingFrame {
             // What befalls an observer cannot cause an outage.
             hosts.extend(world.checker().quorums().voters().map(Host::Server));
         }
-        let past = if self.has_passed { Some(self.time_span()) } else { None };
-        self.departures = world.history().departures.behind_harm(&hosts, past);
+        let (began, ended) = self.time_span();
+        let ended = if self.has_passed { Some(ended) } else { None };
+        self.departures = world.history().departures.behind_harm(&hosts, began, ended);
         for departure in self.mechanism.iter().filter_map(Statement::departure) {
             self.departures.retain(|other| *other != departure);
             self.departures.insert(0, departure);

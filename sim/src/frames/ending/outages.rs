@@ -4,12 +4,13 @@
 
 use zablab_core::types::{MonoTime, ServerId};
 
-use super::clients::{STUCK_US, operation_of};
+use super::clients::operation_of;
 use super::repetitions::separate_repetitions;
 use super::{HarmKind, State, general, lasting_obstacles, seconds};
 use crate::frames::occurrence::{Occurrence, Period};
-use crate::frames::overview::EndingFrame;
+use crate::frames::overview::{EndingFrame, StageFrame};
 use crate::frames::sentence::{Sentence, Statement};
+use crate::frames::situation::ack_delays;
 use crate::frames::snapshot_work::snapshot_time;
 use crate::ids::Host;
 use crate::simulation::data_size::SnapshotWork;
@@ -17,8 +18,8 @@ use crate::world::history::{LeaderLoss, Outage, OutageCause, Stage};
 
 /// An earlier outage must not count as the present one in a rerun, so it has an id of its own.
 const PAST_OUTAGE_ID: &str = "past-outage";
-/// Of an outage with more stages, the longest ones are stated.
-const STAGES_MAX: usize = 4;
+/// Of an outage with more stages, only the latest are listed.
+const STAGES_MAX: usize = 32;
 /// Shorter work on a snapshot does not explain an outage.
 const SNAPSHOT_WORK_MIN_US: u64 = 1_000_000;
 
@@ -59,7 +60,12 @@ pub(super) fn lasting(state: &State<'_>) -> Vec<EndingFrame> {
         OutageCause::Leader(leader, LeaderLoss::Removed | LeaderLoss::JointQuorum) => {
             obstacles_of(leader).unwrap_or_default()
         }
-        OutageCause::Leader(leader, loss) => lost_leader(state, &stage, leader, loss),
+        OutageCause::Leader(leader, LeaderLoss::Held | LeaderLoss::Unanswered) => {
+            let mut mechanism = describe_cause(state, &stage.cause);
+            mechanism.extend(ack_delays(state.scene, state.ensemble, leader));
+            mechanism
+        }
+        OutageCause::Leader(..) => describe_cause(state, &stage.cause),
         OutageCause::NoQuorum(_) | OutageCause::NoLeader => Vec::new(),
     };
     vec![state.present_outage(kind, "yet", general(sentence)).explained_by(mechanism)]
@@ -94,26 +100,11 @@ impl State<'_> {
             return EndingFrame::new(kind, subject, harm, MonoTime::default());
         };
 
-        let mut stages = outage.stages(now);
-        let present = stages.pop();
-        stages.retain(Stage::is_long);
-        stages.extend(present);
-        let ending = EndingFrame::new(kind, subject, harm, outage.began.at);
-        if has_changed_cause(&stages)
-            && let Some(present) = stages.pop()
-        {
-            let change = general(Sentence::CauseChanged { start: seconds(present.from.0) });
-            let stages = longest(stages, STAGES_MAX - 1);
-            return EndingFrame { stages, ..ending.explained_by(vec![change]) };
-        }
-        ending
-    }
-
-    /// Puts the stages of an outage whose cause has changed before the rest of its mechanism.
-    pub(super) fn with_stages(&self, mut ending: EndingFrame) -> EndingFrame {
-        let stages = ending.stages.iter().map(|stage| describe_stage(self, stage));
-        ending.mechanism.splice(0..0, stages);
-        ending
+        let stages = outage.stages(now);
+        let mut listed = list_stages(self, &stages);
+        // The mechanism states the present cause.
+        listed.pop();
+        EndingFrame { stages: listed, ..EndingFrame::new(kind, subject, harm, outage.began.at) }
     }
 }
 
@@ -148,6 +139,7 @@ fn past(state: &State<'_>, has_hit_request: bool) -> Vec<EndingFrame> {
 fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
     let now = state.scene.world.now();
     let mut stages = outage.stages(now);
+    let listed = list_stages(state, &stages);
     if stages.iter().any(Stage::is_long) {
         stages.retain(Stage::is_long);
     }
@@ -159,8 +151,12 @@ fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
     });
     let kind = if lacked_quorum { HarmKind::NoQuorum } else { HarmKind::NoLeader };
 
-    let has_changed = has_changed_cause(&stages);
-    let mut mechanism = if has_changed { Vec::new() } else { single_cause(state, &stages) };
+    let mut long_stages = Vec::new();
+    if has_changed_cause(&stages) {
+        long_stages = std::mem::take(&mut stages);
+        stages.extend(long_stages.iter().max_by_key(|it| it.duration_us()).cloned());
+    }
+    let mut mechanism = main_cause(state, &stages);
     if stages.iter().any(|it| it.cause == OutageCause::NoLeader) {
         mechanism.extend(slow_synchronization(state, outage));
     }
@@ -171,7 +167,8 @@ fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
         id: PAST_OUTAGE_ID.to_owned(),
         occurrences: vec![Occurrence::new(PAST_OUTAGE_ID.to_owned())],
         has_passed: true,
-        stages: if has_changed { longest(stages, STAGES_MAX) } else { Vec::new() },
+        stages: listed,
+        long_stages,
         ..EndingFrame::new(kind, "", harm, outage.began.at).until(outage.end(now))
     };
     ending.during(Period::new(outage.began.at, outage.end(now))).explained_by(mechanism)
@@ -181,82 +178,78 @@ fn has_changed_cause(stages: &[Stage]) -> bool {
     stages.windows(2).any(|pair| pair[1].replaces(&pair[0]))
 }
 
-/// Keeps the `count` longest stages, in their order.
-fn longest(mut stages: Vec<Stage>, count: usize) -> Vec<Stage> {
-    while stages.len() > count
-        && let Some(shortest) = (0..stages.len()).min_by_key(|index| stages[*index].duration_us())
-    {
-        stages.remove(shortest);
+/// Returns the stages of an outage, if a fault or a repair has changed its cause.
+fn list_stages(state: &State<'_>, stages: &[Stage]) -> Vec<StageFrame> {
+    // A quick election follows any loss of a leader or a quorum.
+    let is_election = |it: &Stage| it.cause == OutageCause::NoLeader && !it.is_long();
+    let mut causes = stages.iter().filter(|it| !is_election(it));
+    let Some(first) = causes.next() else { return Vec::new() };
+    if !causes.any(|it| it.follows_fault_since(first)) {
+        return Vec::new();
     }
-    stages
+
+    let latest = &stages[stages.len().saturating_sub(STAGES_MAX)..];
+    let describe = |stage: &Stage| StageFrame {
+        from_us: stage.from,
+        to_us: stage.to,
+        cause: state_cause(state, &stage.cause),
+    };
+    latest.iter().map(describe).collect()
 }
 
-/// Describes the stages of an outage whose cause no fault has replaced.
-fn single_cause(state: &State<'_>, stages: &[Stage]) -> Vec<Statement> {
-    let is_missing = |sid: ServerId| {
-        stages
-            .iter()
-            .any(|it| matches!(&it.cause, OutageCause::NoQuorum(all) if all.contains(&sid)))
-    };
+/// Describes stages whose cause no fault has replaced.
+fn main_cause(state: &State<'_>, stages: &[Stage]) -> Vec<Statement> {
+    let mut missing: Vec<ServerId> = Vec::new();
+    for stage in stages {
+        if let OutageCause::NoQuorum(servers) = &stage.cause {
+            missing.extend(servers);
+        }
+    }
+
     let mut mechanism = Vec::new();
     for stage in stages {
-        match stage.cause {
-            OutageCause::NoQuorum(_) if state.scene.world.config().standalone => {
-                mechanism.push(general(Sentence::OnlyServerStopped));
-            }
-            OutageCause::NoQuorum(_) => {
-                let group = state.scene.group(&is_missing);
-                mechanism.push(general(Sentence::HadNoQuorum { group }));
-            }
-            OutageCause::Leader(leader, loss) => {
-                mechanism.extend(lost_leader(state, stage, leader, loss));
-            }
+        let cause = match &stage.cause {
+            OutageCause::NoQuorum(_) => OutageCause::NoQuorum(missing.clone()),
             // The election after a lost leader or quorum is worth a sentence only if it was slow.
-            OutageCause::NoLeader if stage.is_long() || mechanism.is_empty() => {
-                mechanism.push(general(Sentence::HadNoLeader));
-            }
-            OutageCause::NoLeader => {}
-        }
+            OutageCause::NoLeader if !stage.is_long() && !mechanism.is_empty() => continue,
+            cause => cause.clone(),
+        };
+        mechanism.extend(describe_cause(state, &cause));
     }
     mechanism
 }
 
-/// Says what became of a leader that its followers have waited for.
-fn lost_leader(
-    state: &State<'_>,
-    stage: &Stage,
-    leader: ServerId,
-    loss: LeaderLoss,
-) -> Vec<Statement> {
-    let host = Host::Server(leader);
-    let sentence = match loss {
-        LeaderLoss::Down => Sentence::LeaderWentDown,
-        LeaderLoss::Paused => Sentence::LeaderWasPaused,
-        LeaderLoss::CutOff => Sentence::LeaderWasCutOff,
-        // The followers still get heartbeats in these cases.
-        LeaderLoss::Stuck => return vec![Sentence::LeaderWasStuck.at(host)],
-        LeaderLoss::Removed | LeaderLoss::JointQuorum => return vec![describe_stage(state, stage)],
-    };
-    vec![sentence.at(host), general(Sentence::FollowersWait)]
+/// States a cause, and the timer that makes it last if the leader is silent.
+fn describe_cause(state: &State<'_>, cause: &OutageCause) -> Vec<Statement> {
+    let mut statements = vec![state_cause(state, cause)];
+    if let OutageCause::Leader(_, LeaderLoss::Down | LeaderLoss::Paused | LeaderLoss::CutOff) =
+        cause
+    {
+        statements.push(general(Sentence::FollowersWait));
+    }
+    statements
 }
 
-fn describe_stage(state: &State<'_>, stage: &Stage) -> Statement {
-    let start = seconds(stage.from.0);
-    let end = seconds(stage.to.0);
-    match &stage.cause {
+fn state_cause(state: &State<'_>, cause: &OutageCause) -> Statement {
+    match cause {
+        OutageCause::NoQuorum(_) if state.scene.world.config().standalone => {
+            general(Sentence::OnlyServerStopped)
+        }
         OutageCause::NoQuorum(missing) => {
             let group = state.scene.group(&|sid| missing.contains(&sid));
-            general(Sentence::StageNoQuorum { start, end, group })
+            general(Sentence::HadNoQuorum { group })
         }
-        OutageCause::NoLeader => general(Sentence::StageNoLeader { start, end }),
+        OutageCause::NoLeader => general(Sentence::HadNoLeader),
         OutageCause::Leader(leader, loss) => {
             let sentence = match loss {
-                LeaderLoss::Down => Sentence::StageLeaderDown { start, end },
-                LeaderLoss::Paused => Sentence::StageLeaderPaused { start, end },
-                LeaderLoss::CutOff => Sentence::StageLeaderCutOff { start, end },
-                LeaderLoss::Stuck => Sentence::StageLeaderStuck { start, end },
-                LeaderLoss::Removed => Sentence::StageLeaderRemoved { start, end },
-                LeaderLoss::JointQuorum => Sentence::StageJointQuorum { start, end },
+                LeaderLoss::Down => Sentence::LeaderWentDown,
+                LeaderLoss::Paused => Sentence::LeaderWasPaused,
+                LeaderLoss::CutOff => Sentence::LeaderWasCutOff,
+                LeaderLoss::Stuck => Sentence::LeaderWasStuck,
+                LeaderLoss::Held => Sentence::LeaderWasHeldUp,
+                LeaderLoss::Unanswered => Sentence::LeaderWasUnanswered,
+                LeaderLoss::Removed => Sentence::LeaderWasRemoved,
+                LeaderLoss::JointQuorum => Sentence::LeaderLackedJointQuorum,
             };
             sentence.at(Host::Server(*leader))
         }
@@ -292,15 +285,8 @@ fn slow_synchronization(state: &State<'_>, outage: &Outage) -> Vec<Statement> {
     sentences.into_iter().map(general).collect()
 }
 
-fn unserved_request(outage: &Outage) -> Vec<Statement> {
-    let Some(unserved) = &outage.unserved else { return Vec::new() };
-    let host = Host::Client(unserved.client);
-    let mut statements =
-        vec![Sentence::WasNotServed { op: operation_of(&unserved.request) }.at(host)];
-    // Slow disks hold a write up long before the servers give up.
-    let earlier_us = outage.began.at.0.saturating_sub(unserved.called.0);
-    if earlier_us >= STUCK_US {
-        statements.push(Sentence::HadWaited { seconds: seconds(earlier_us) }.at(host));
-    }
-    statements
+fn unserved_request(outage: &Outage) -> Option<Statement> {
+    let unserved = outage.unserved.as_ref()?;
+    let op = operation_of(&unserved.request);
+    Some(Sentence::WasNotServed { op }.at(Host::Client(unserved.client)))
 }

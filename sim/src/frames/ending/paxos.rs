@@ -7,9 +7,9 @@ use zablab_core::types::ServerId;
 use super::clients::STUCK_US;
 use super::{HarmKind, State, general};
 use crate::frames::faults::can_communicate;
-use crate::frames::frame::PaxosState;
+use crate::frames::narration::{drawn_state, outbid};
 use crate::frames::overview::EndingFrame;
-use crate::frames::sentence::Sentence;
+use crate::frames::sentence::{Quorum, Sentence};
 use crate::frames::situation::Obstacles;
 use crate::ids::Host;
 
@@ -26,7 +26,7 @@ pub(super) fn duel(state: &State<'_>) -> Vec<EndingFrame> {
     let since = world.history().ballots.first_ballot_at;
     let ending =
         EndingFrame::new(HarmKind::NothingChosen, "duel", general(Sentence::Duel { group }), since);
-    vec![ending.explained_by(vec![general(rejected), general(Sentence::NeedsOneProposer)])]
+    vec![ending.explained_by(vec![general(rejected)])]
 }
 
 /// Finds a run in which none of the proposers that have begun can finish.
@@ -54,7 +54,7 @@ pub(super) fn stuck_proposers(state: &State<'_>) -> Vec<EndingFrame> {
 pub(super) fn failed_reads(state: &State<'_>) -> Vec<EndingFrame> {
     let mut endings = Vec::new();
     for &sid in state.scene.servers.keys() {
-        let Some(up) = process_of(state, sid) else { continue };
+        let Some(up) = drawn_state(state.scene, sid) else { continue };
         if up.reading != ReadStatus::Failed || state.scene.world.checker().chosen().is_none() {
             continue;
         }
@@ -86,7 +86,7 @@ fn may_finish(state: &State<'_>, sid: ServerId) -> bool {
     let world = state.scene.world;
     let is_quiet = world.event_queue().first().is_none() && !state.scene.has_holds;
     let is_overdue = world.now().0 - world.history().ballots.last_command_at.0 >= STUCK_US;
-    let Some(up) = process_of(state, sid) else { return !is_quiet && !is_overdue };
+    let Some(up) = drawn_state(state.scene, sid) else { return !is_quiet && !is_overdue };
 
     let helps = |it: &&ServerId| {
         can_communicate(world, sid, **it)
@@ -102,18 +102,27 @@ fn add_obstacles(state: &State<'_>, sid: ServerId, obstacles: &mut Obstacles<'_>
     if obstacles.add_process(host) {
         return;
     }
-    let Some(up) = process_of(state, sid) else { return };
+    let Some(up) = drawn_state(state.scene, sid) else { return };
     match up.stage {
         Stage::Refused => return obstacles.add(Sentence::WasPreempted.at(host), None),
         Stage::Idle => return obstacles.add(Sentence::ForgotAttempt.at(host), None),
         Stage::Preparing | Stage::Ready | Stage::Accepting | Stage::Waiting | Stage::Done => {}
     }
 
+    if let Some(sentence) = outbid(state.scene, sid) {
+        return obstacles.add(sentence.at(host), None);
+    }
+
     let acceptors = &state.faults.voters;
-    obstacles.add(
-        general(Sentence::NeedsAcceptors { need: up.need, all: acceptors.len() as u32 }),
-        None,
-    );
+    let (phase, have) = match up.stage {
+        Stage::Preparing => (1, up.counted.len() as u32),
+        Stage::Accepting => (2, up.counted.len() as u32),
+        Stage::Ready => (2, 0),
+        Stage::Idle | Stage::Refused | Stage::Waiting | Stage::Done => (1, 0),
+    };
+    let quorum = Quorum { have, need: up.need, all: acceptors.len() as u32 };
+    obstacles.add(Sentence::NeedsAcceptors { phase, quorum }.at(host), None);
+
     let accepted = if up.stage == Stage::Accepting { &up.counted[..] } else { &[] };
     let has_majority = reaches_majority(state, sid, up.need, accepted);
     for &acceptor in acceptors {
@@ -141,8 +150,4 @@ fn reaches_majority(state: &State<'_>, sid: ServerId, need: u32, answered: &[Ser
             )
     };
     state.faults.voters.iter().filter(can_answer).count() >= need as usize
-}
-
-fn process_of<'a>(state: &State<'a>, sid: ServerId) -> Option<&'a PaxosState> {
-    state.scene.servers.get(&sid)?.paxos.as_ref()?.up.as_ref()
 }

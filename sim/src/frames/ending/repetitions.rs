@@ -6,12 +6,12 @@ use crate::frames::occurrence::Period;
 use crate::frames::overview::EndingFrame;
 
 impl EndingFrame {
-    /// Returns when the first occurrence began and the last one ended, as far as that is known.
+    /// Returns when the harm or what led up to it began, and when it ended, if it has.
     pub(super) fn time_span(&self) -> (MonoTime, MonoTime) {
         let periods = self.occurrences.iter().map(|it| it.period);
-        let from = periods.clone().map(|it| it.from).min().unwrap_or(0);
-        let to = periods.map(|it| it.to).max().unwrap_or(u64::MAX);
-        (MonoTime(from), MonoTime(to))
+        let known = periods.filter(|it| *it != Period::ALWAYS);
+        let from = known.map(|it| MonoTime(it.from)).fold(self.from_us, MonoTime::min);
+        (from, self.to_us.unwrap_or(MonoTime(u64::MAX)))
     }
 
     /// Marks a harm that can occur several times in a run.

@@ -171,7 +171,7 @@ pub(super) fn stopped(state: &State<'_>) -> Vec<EndingFrame> {
         let harm = why_down(group.clone(), Some(stop)).at(group.servers[0]);
 
         let mut mechanism = Vec::from_iter(rule_behind(stop).map(general));
-        if state.faults.quorum {
+        if state.ensemble.available && state.faults.quorum {
             mechanism.push(general(Sentence::QuorumRemains));
         }
         let since = earliest(state, &group.servers, |it| it.stopped_at);
@@ -263,7 +263,6 @@ pub(super) fn cut_off(state: &State<'_>) -> Vec<EndingFrame> {
     for &host in &group.servers {
         obstacles.add_blockage(host, leader, PortKind::Quorum, &[]);
     }
-    obstacles.add(general(Sentence::QuorumRemains), None);
     let names: Vec<String> = group.servers.iter().map(Host::to_string).collect();
     let since = earliest(state, &group.servers, |it| it.inactive_since);
     let harm = general(Sentence::CutOffFromLeader { group });

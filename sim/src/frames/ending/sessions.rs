@@ -75,7 +75,7 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
 }
 
 /// Says why the heartbeats were missing, and which server ended the session.
-pub(super) fn why_lost(lost: &LostSession) -> Vec<Statement> {
+fn why_lost(lost: &LostSession) -> Vec<Statement> {
     let host = Host::Client(lost.client);
     let Some(timeout) = lost.timeout else { return vec![Sentence::SessionUnknown.at(host)] };
     let leader = timeout.server;

@@ -6,9 +6,11 @@ use zablab_core::wire::client::{ErrorCode, Request};
 
 use super::blocked::recipe_awaiting;
 use super::clients::{STUCK_US, only_server, operation_of, request_subject};
+use super::repetitions::separate_repetitions;
 use super::{HarmKind, State, general};
 use crate::frames::frame::ClientState;
 use crate::frames::narration::value_text;
+use crate::frames::occurrence::{Occurrence, Period};
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{ErrorNumber, Sentence, Statement};
 use crate::frames::situation::Obstacles;
@@ -26,7 +28,7 @@ pub(super) fn repeated_writes(state: &State<'_>) -> Vec<EndingFrame> {
             endings.push(about_write(HarmKind::AppliedTwice, write, harm, mechanism));
         }
     }
-    endings
+    latest_first(endings)
 }
 
 fn is_applied_twice(write: &FailedWrite, all: &[FailedWrite]) -> bool {
@@ -41,16 +43,8 @@ fn is_applied_twice(write: &FailedWrite, all: &[FailedWrite]) -> bool {
 
 pub(super) fn unanswered_writes(state: &State<'_>) -> Vec<EndingFrame> {
     let mut endings = Vec::new();
-    let writes = &state.scene.world.history().failed_writes.all;
-    for write in writes {
-        // Of several failed writes to one znode, only the latest is still of interest.
-        let is_later = |it: &FailedWrite| {
-            it.client == write.client
-                && it.failed_at > write.failed_at
-                && it.request.op() == write.request.op()
-                && it.request.path() == write.request.path()
-        };
-        if write.is_applied != Some(true) || writes.iter().any(is_later) {
+    for write in &state.scene.world.history().failed_writes.all {
+        if write.is_applied != Some(true) {
             continue;
         }
         let op = operation_of(&write.request);
@@ -67,15 +61,33 @@ pub(super) fn unanswered_writes(state: &State<'_>) -> Vec<EndingFrame> {
         }
         endings.push(about_write(HarmKind::AppliedDespiteError, write, harm, mechanism));
     }
+    latest_first(endings)
+}
+
+/// Finds the writes that a fault has made fail, and that their clients have not repeated.
+pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = write_errors(state);
+    endings.retain(|it| !is_about_to_be_decided(state, it));
     endings
 }
 
-/// Finds the writes that a fault has made fail. If the client can write again, that was a failover.
-pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
+/// Finds the writes that have only just lost their connection, and may yet take effect.
+pub(super) fn undecided_writes(state: &State<'_>) -> Vec<EndingFrame> {
+    let mut endings = write_errors(state);
+    endings.retain(|it| is_about_to_be_decided(state, it));
+    endings
+}
+
+fn is_about_to_be_decided(state: &State<'_>, ending: &EndingFrame) -> bool {
+    ending.mechanism[0].sentence == Sentence::OutcomeUnknown
+        && state.scene.world.now().0 - ending.from_us.0 < STUCK_US
+}
+
+fn write_errors(state: &State<'_>) -> Vec<EndingFrame> {
     let world = state.scene.world;
-    let mut endings = Vec::new();
+    let mut endings: Vec<EndingFrame> = Vec::new();
     for write in &world.history().failed_writes.all {
-        if write.has_recovered || write.retry.is_some() {
+        if write.is_applied == Some(true) || write.retry == Some(0) {
             continue;
         }
         // A real server may have another limit.
@@ -84,9 +96,8 @@ pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
             (Some(ErrorCode::SessionExpired), _) => Sentence::SessionHadExpired,
             (Some(ErrorCode::NotReadOnly), _) => Sentence::ServerWasReadOnly,
             _ if write.is_oversized && is_simulated => Sentence::RequestTooLarge,
-            (_, Some(false)) => Sentence::NeverCommitted,
-            (_, None) if world.now().0 - write.failed_at.0 >= STUCK_US => Sentence::OutcomeUnknown,
-            _ => continue,
+            (_, Some(_)) => Sentence::NeverCommitted,
+            (_, None) => Sentence::OutcomeUnknown,
         };
         let harm = Sentence::WriteGotError {
             op: operation_of(&write.request),
@@ -97,8 +108,22 @@ pub(super) fn failed_writes(state: &State<'_>) -> Vec<EndingFrame> {
         if is_read_only {
             ending.mechanism.extend(only_server(state, Host::Client(write.client)));
         }
-        endings.push(ending);
+
+        // A pipeline fails as a whole, and its first write stands for the others.
+        let is_same_failure =
+            |it: &EndingFrame| it.from_us == ending.from_us && it.mechanism == ending.mechanism;
+        if !endings.iter().any(is_same_failure) {
+            endings.push(ending);
+        }
     }
+    latest_first(endings)
+}
+
+/// Keeps the harms to equal writes apart, unless they have failed together.
+fn latest_first(mut endings: Vec<EndingFrame>) -> Vec<EndingFrame> {
+    endings.dedup_by(|one, other| one.id == other.id && one.from_us == other.from_us);
+    separate_repetitions(&mut endings);
+    endings.reverse();
     endings
 }
 
@@ -215,14 +240,15 @@ fn why_not_notified(state: &State<'_>, watch: &ExpectedWatch, server: ServerId) 
     obstacles.into_items()
 }
 
-/// Returns true if a write has failed, even if a later success keeps it out of the list of harms.
-pub(super) fn is_among_failed_writes(state: &State<'_>, key: &str) -> bool {
-    let Some((kind, subject)) = key.split_once(' ') else { return false };
+/// Returns true if a write of another run has failed in this one too, even if it is not listed.
+pub(super) fn is_among_failed_writes(state: &State<'_>, wanted: &Occurrence) -> bool {
+    let Some((kind, subject)) = wanted.key.split_once(' ') else { return false };
     if kind != HarmKind::WriteFailed.name() {
         return false;
     }
     state.scene.world.history().failed_writes.all.iter().any(|write| {
         write.is_applied != Some(true)
+            && wanted.vicinity.overlaps(Period::new(write.failed_at, write.failed_at))
             && request_subject(Host::Client(write.client), &operation_of(&write.request)) == subject
     })
 }
@@ -237,6 +263,7 @@ fn about_write(
     let subject = request_subject(host, &operation_of(&write.request));
     surprise(kind, &subject, harm.at(host), write.failed_at)
         .until(write.retried_at.max(write.applied_at).unwrap_or(write.failed_at))
+        .during(Period::new(write.failed_at, write.failed_at))
         .explained_by(mechanism.into_iter().map(|it| it.at(host)).collect())
 }
 

@@ -59,11 +59,12 @@ pub(super) fn of_paxos(state: &State<'_>) -> Vec<EndingFrame> {
     if has_two_values && let [worst, earlier @ ..] = &mut all[..] {
         let risks = earlier.iter().filter(|it| it.severity == Severity::Risk);
         let mut mechanism: Vec<_> = risks.flat_map(|it| it.mechanism.clone()).collect();
-        mechanism.append(&mut worst.mechanism);
         if let [first, second, ..] = &chosen_values(state.scene.world, 0)[..] {
             let (first, second) = (first.value.as_bytes(), second.value.as_bytes());
             let values = S::ValuesChosen { first: value_text(first), second: value_text(second) };
             mechanism.insert(0, general(values));
+        } else {
+            mechanism.append(&mut worst.mechanism);
         }
         worst.mechanism = mechanism;
     }

@@ -102,7 +102,8 @@ pub(super) fn stale_read(scene: &StepContext<'_>, sid: ServerId, request: &Event
 fn stale_read_cause(world: &World, server: Host, read: StaleRead) -> S {
     let leader = world.committed().established.map(|(_, leader)| leader);
     let leader = leader.filter(|sid| world.role(*sid) == Some(Role::Leading)).map(Host::Server);
-    if leader.is_some_and(|leader| world.net().is_link_blocked(leader, server)) {
+    let net = world.net();
+    if leader.is_some_and(|it| net.is_link_blocked(it, server) || net.has_firewall(server, it)) {
         return S::StalePartitioned { read };
     }
     let is_in_flight = in_flight_messages(world).iter().any(|message| {

@@ -27,6 +27,7 @@ use crate::simulation::trace::{EventKind, TraceEvent};
 const VALUE_MAX: usize = 40;
 
 pub(super) use beliefs::{narrate_deposed, narrate_lost_claims};
+pub(super) use paxos::{drawn_state, outbid};
 
 /// How an event is narrated.
 enum Choice {

@@ -7,6 +7,7 @@ use zablab_core::trace::Event;
 use zablab_core::types::ServerId;
 
 use super::Choice::{self, Omitted, Restated};
+use crate::frames::frame::PaxosState;
 use crate::frames::sentence::{Quorum, Sentence as S};
 use crate::frames::step_context::StepContext;
 use crate::ids::Host;
@@ -61,7 +62,7 @@ fn why_ignored(
 /// Narrates that a proposer has a majority of promises, or what it does about a rejection.
 pub(super) fn reaction_to_reply(scene: &StepContext<'_>, sid: ServerId) -> Option<S> {
     let before = scene.before.get(&sid)?;
-    let up = scene.servers.get(&sid)?.paxos.as_ref()?.up.as_ref()?;
+    let up = drawn_state(scene, sid)?;
     let ballot = up.ballot?;
     let is_new_stage = before.stage != Some(up.stage);
     let is_rejected = up.rejected.len() > before.rejections;
@@ -77,10 +78,33 @@ pub(super) fn reaction_to_reply(scene: &StepContext<'_>, sid: ServerId) -> Optio
         Stage::Refused => Some(S::PaxosPreempted { ballot, servers }),
         Stage::Waiting => Some(S::PaxosBacksOff { ballot, servers }),
         Stage::Preparing | Stage::Ready | Stage::Accepting => {
-            Some(S::PaxosContinues { ballot, servers })
+            Some(outbid(scene, sid).unwrap_or(S::PaxosContinues { ballot, servers }))
         }
         Stage::Idle | Stage::Done => None,
     }
+}
+
+/// Says so if too many acceptors have promised a higher number than a proposer's, without having
+/// accepted its proposal. The proposer itself knows only of the rejections that it has received.
+pub(in crate::frames) fn outbid(scene: &StepContext<'_>, sid: ServerId) -> Option<S> {
+    let up = drawn_state(scene, sid)?;
+    let ballot = up.ballot?;
+    if !matches!(up.stage, Stage::Preparing | Stage::Ready | Stage::Accepting) {
+        return None;
+    }
+
+    let accepted = up.proposal.as_ref().filter(|it| it.ballot == ballot);
+    let accepted = accepted.map_or(Vec::new(), |it| scene.world.checker().acceptors_of(it));
+    let has_moved_on = |acceptor: &ServerId| {
+        drawn_state(scene, *acceptor).is_some_and(|it| it.promised > Some(ballot))
+            && !accepted.contains(acceptor)
+    };
+    let (lost, remaining): (Vec<_>, Vec<_>) =
+        scene.world.config().acceptors().partition(has_moved_on);
+    if remaining.len() >= up.need as usize {
+        return None;
+    }
+    Some(S::PaxosOutbid { ballot, servers: hosts(&lost) })
 }
 
 /// Narrates how a proposer has selected its value.
@@ -99,7 +123,7 @@ pub(super) fn accepted(scene: &StepContext<'_>, ballot: Ballot, value: &Value) -
     let acceptors = scene.world.checker().acceptors_of(&Proposal { ballot, value: value.clone() });
     let majority = scene.world.config().acceptors().count() / 2 + 1;
     let holds_value = |sid: &ServerId| {
-        let accepted = scene.world.paxos(*sid).and_then(|it| it.accepted);
+        let accepted = drawn_state(scene, *sid).and_then(|it| it.accepted.as_ref());
         accepted.is_some_and(|it| it.value == *value)
     };
     let holders = scene.world.config().acceptors().filter(holds_value).count();
@@ -128,6 +152,14 @@ pub(super) fn read_ended(scene: &StepContext<'_>, sid: ServerId, found: Option<&
         None if servers.is_empty() => S::ReadNothing,
         None => S::ReadUndecided { servers },
     }
+}
+
+/// Returns the state in the picture, which lacks what an acceptor is still writing to its disk.
+pub(in crate::frames) fn drawn_state<'a>(
+    scene: &StepContext<'a>,
+    sid: ServerId,
+) -> Option<&'a PaxosState> {
+    scene.servers.get(&sid)?.paxos.as_ref()?.up.as_ref()
 }
 
 fn process<'a>(scene: &StepContext<'a>, sid: ServerId) -> Option<&'a Paxos> {

@@ -481,6 +481,7 @@ sentences! {
         CauseJointQuorum { group: Group } = "cause.jointQuorum", Major, Skipped;
         CauseNotSynced { group: Group } = "cause.notSynced", Major, Skipped;
         CauseNotVoting { group: Group } = "cause.notVoting", Major, Skipped;
+        CauseEmptyDisk = "cause.emptyDisk", Major, Skipped;
         CauseBackoff = "cause.backoff", Major, Skipped;
         CauseNotLeading = "cause.notLeading", Major, Skipped;
         CauseNotServing { group: Group } = "cause.notServing", Major, Skipped;
@@ -538,6 +539,10 @@ sentences! {
         LeaderWasPaused = "ending.outage.paused", Major, Skipped;
         LeaderWasCutOff = "ending.outage.cutOff", Major, Skipped;
         LeaderWasStuck = "ending.outage.stuck", Major, Skipped;
+        LeaderWasHeldUp = "ending.outage.held", Major, Skipped;
+        LeaderWasUnanswered = "ending.outage.unanswered", Major, Skipped;
+        LeaderWasRemoved = "ending.outage.removed", Major, Skipped;
+        LeaderLackedJointQuorum = "ending.outage.joint", Major, Skipped;
         OnlyServerStopped = "ending.outage.standalone", Major, Skipped;
         FollowersWait = "ending.outage.wait", Major, Skipped;
         TwoSides { group: Group, others: Vec<Host> } = "ending.sides.two", Major, Skipped;
@@ -552,7 +557,6 @@ sentences! {
         ReconnectedInTime = "ending.fate.inTime", Major, Skipped;
         TimeoutRestarted { server: ServerId } = "ending.fate.restarted", Major, Skipped;
         WatchesSetAgain = "ending.fate.watches", Major, Skipped;
-        MustReconnect = "ending.fate.mustReconnect", Major, Skipped;
         NoExpiryWithoutLeader = "ending.fate.noExpiry", Major, Skipped;
         HasNewSession = "ending.fate.new", Major, Skipped;
         IsUnaware = "ending.fate.unaware", Major, Skipped;
@@ -571,24 +575,12 @@ sentences! {
         HadNoQuorum { group: Group } = "ending.outage.quorum", Major, Skipped;
         HadNoLeader = "ending.outage.leader", Major, Skipped;
         WasNotServed { op: Operation } = "ending.outage.request", Major, Skipped;
-        HadWaited { seconds: Decimal } = "ending.outage.waited", Major, Skipped;
-        StageLeaderDown { start: Decimal, end: Decimal } = "ending.stage.down", Major, Skipped;
-        StageLeaderPaused { start: Decimal, end: Decimal } = "ending.stage.paused", Major, Skipped;
-        StageLeaderCutOff { start: Decimal, end: Decimal } = "ending.stage.cutOff", Major, Skipped;
-        StageLeaderStuck { start: Decimal, end: Decimal } = "ending.stage.stuck", Major, Skipped;
-        StageLeaderRemoved { start: Decimal, end: Decimal } =
-            "ending.stage.removed", Major, Skipped;
-        StageJointQuorum { start: Decimal, end: Decimal } = "ending.stage.joint", Major, Skipped;
-        StageNoQuorum { start: Decimal, end: Decimal, group: Group } =
-            "ending.stage.quorum", Major, Skipped;
-        StageNoLeader { start: Decimal, end: Decimal } = "ending.stage.leader", Major, Skipped;
         LoadedSnapshot { group: Group, time: SnapshotTime } =
             "ending.outage.loaded", Major, Skipped;
         WroteSnapshot { group: Group, time: SnapshotTime } = "ending.outage.wrote", Major, Skipped;
         ReceivedSnapshot { group: Group, time: SnapshotTime } =
             "ending.outage.received", Major, Skipped;
         LeadersTimedOut { count: u32 } = "ending.outage.initLimit", Major, Skipped;
-        CauseChanged { start: Decimal } = "ending.stage.changed", Major, Skipped;
         WasOffline { seconds: Decimal } = "ending.offline", Major, Skipped;
         ServersWereStopped { group: Group } = "ending.offline.stopped", Major, Skipped;
         ServersWereUnreachable { group: Group } = "ending.offline.unreachable", Major, Skipped;
@@ -641,8 +633,7 @@ sentences! {
         SomethingChosen = "ending.chosen", Major, Skipped;
         Duel { group: Group } = "ending.duel", Major, Skipped;
         BallotsPreempted { count: u32 } = "ending.duel.rejected", Major, Skipped;
-        NeedsOneProposer = "ending.duel.progress", Major, Skipped;
-        NeedsAcceptors { need: u32, all: u32 } = "ending.acceptors", Major, Skipped;
+        NeedsAcceptors { phase: u32, quorum: Quorum } = "ending.acceptors", Major, Skipped;
         WasPreempted = "ending.preempted", Major, Skipped;
         ForgotAttempt = "ending.restarted", Major, Skipped;
         AcceptorForgot = "ending.X1.forgot", Major, Skipped;
@@ -739,6 +730,7 @@ sentences! {
         PaxosPreempted { ballot: Ballot, servers: Vec<Host> } = "paxos.refused", Normal, Supporting(Any);
         PaxosBacksOff { ballot: Ballot, servers: Vec<Host> } = "paxos.backsOff", Normal, Skipped;
         PaxosContinues { ballot: Ballot, servers: Vec<Host> } = "paxos.continues", Normal, Supporting(Any);
+        PaxosOutbid { ballot: Ballot, servers: Vec<Host> } = "paxos.outbid", Normal, Supporting(Any);
         BallotStarted { ballot: Ballot } = "ballot.started", Normal, Decisive(Any);
         BallotRejected { to: ServerId, ballot: Ballot, promised: Ballot } = "ballot.rejected", Normal, Decisive(Any);
         PromiseEmpty { to: ServerId, ballot: Ballot } = "promise.empty", Normal, Decisive(Any);

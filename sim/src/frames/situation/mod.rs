@@ -9,6 +9,7 @@ mod servers;
 use std::cmp::Reverse;
 
 use zablab_core::trace::Role;
+use zablab_core::types::ServerId;
 
 use super::ensemble::is_own_quorum;
 use super::overview::{EnsembleFrame, OutageFrame, ReasonFrame, SituationFrame, WaitFrame};
@@ -214,6 +215,26 @@ fn outcome(
     outcome
 }
 
+/// Returns the held messages and the slow links and disks that keep ACKs from a leader.
+pub(super) fn ack_delays(
+    scene: &StepContext<'_>,
+    ensemble: &EnsembleFrame,
+    leader: ServerId,
+) -> Vec<Statement> {
+    let mut delays = Obstacles::new(scene, ensemble);
+    add_ack_delays(leader, &mut delays);
+    delays.into_items()
+}
+
+fn add_ack_delays(leader: ServerId, delays: &mut Obstacles<'_>) {
+    let world = delays.scene.world;
+    for sid in world.supporters(leader) {
+        if !world.acknowledges_in_time(leader, sid) {
+            delays.add_delays(leader, sid);
+        }
+    }
+}
+
 /// Returns true if the stage already shows why votes are missing.
 fn is_evident(wait: &Sentence, cause: &Sentence) -> bool {
     matches!(wait, Sentence::VotesMissing { .. })
@@ -229,6 +250,9 @@ fn service(delays: &mut Obstacles<'_>) -> Statement {
     }
     let leader = if ensemble.available { ensemble.leader } else { None };
     let Some((leader, up)) = leader.and_then(|sid| Some((sid, scene.up(sid)?))) else {
+        if let Some(leader) = ensemble.leader.filter(|sid| scene.world.leads_quorum(*sid)) {
+            add_ack_delays(leader, delays);
+        }
         return Statement {
             host: None,
             sentence: Sentence::Unavailable,

@@ -130,6 +130,7 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
             agreeing.retain(|it| {
                 scene.up(*it).is_some_and(|up| up.leader == leader)
                     && !scene.is_settling_slowly(*it)
+                    && !is_empty_voter(scene, *it)
             });
             agreeing.extend(leader.filter(|it| !servers.contains(it)));
             is_enough(&agreeing)
@@ -162,6 +163,9 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
             if !suffices(&reachable) {
                 if scene.is_settling_slowly(voter) {
                     obstacles.add_disk(voter);
+                }
+                if leader.is_none() && is_empty_voter(scene, voter) {
+                    obstacles.add(Sentence::CauseEmptyDisk.at(Host::Server(voter)), None);
                 }
             } else if is_slowed {
                 obstacles.add_link_quality(host, Host::Server(voter));
@@ -207,6 +211,14 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         return Sentence::AwaitsAnyLeader;
     }
     describe_votes(scene, sid, up, &reachable, suffices(&reachable))
+}
+
+/// Returns true if a LOOKING voter casts no vote, because it may have lost its data.
+fn is_empty_voter(scene: &StepContext<'_>, sid: ServerId) -> bool {
+    !scene.world.config().timing.autocreate
+        && scene.role(sid) == Some(Role::Looking)
+        && scene.up(sid).is_some_and(|up| up.last_logged == Zxid::ZERO)
+        && scene.vote(sid).is_none_or(|vote| !vote.leader.is_valid())
 }
 
 /// Says which votes a LOOKING server has, and whether more can arrive. `can_be_completed` is

@@ -33,14 +33,14 @@ impl World {
         newest_committing(&self.leaders()).map(|it| it.sid)
     }
 
-    /// Returns true if a server leads a quorum. It can commit unless its requests are stalled.
+    /// Returns true if a server leads a quorum. It may still be unable to commit.
     pub(crate) fn leads_quorum(&self, sid: ServerId) -> bool {
         self.leaders().iter().any(|it| it.sid == sid)
     }
 
     /// Returns true if a server can commit. Unlike the record, this holds in the middle of a step.
     pub(super) fn can_commit(&self, sid: ServerId) -> bool {
-        self.as_leader(sid).is_some_and(|it| !it.is_stuck)
+        self.as_leader(sid).is_some_and(|it| it.can_commit())
     }
 
     /// Returns a leader and the synchronized learners that it can reach.
@@ -68,7 +68,7 @@ impl World {
         self.history.service.on_committing(leader, now);
         // A second leader can regain its quorum through an ordinary ACK.
         let has_rival = self.nodes.keys().any(|sid| *sid != leader.sid && self.is_deciding(*sid));
-        self.history.service.is_steady = !has_rival;
+        self.history.service.is_steady = !has_rival && !self.has_slowdown();
     }
 
     fn process_of(&self, sid: ServerId) -> Option<&Endpoint> {
@@ -86,12 +86,19 @@ impl World {
         if !self.is_deciding(sid) || !is_running(self, sid) {
             return None;
         }
-        if process.role() == Role::Leading
-            && (self.is_removed(sid) || !process.is_quorum(&self.supporters(sid)))
-        {
-            return None;
+
+        let mut obstacle = None;
+        if process.role() == Role::Leading {
+            let supporters = self.supporters(sid);
+            if self.is_removed(sid) || !process.is_quorum(&supporters) {
+                return None;
+            }
+            obstacle = self.missing_acks(sid, supporters);
         }
-        Some(Leader { sid, epoch: process.view().epochs.current, is_stuck: self.is_stuck(sid) })
+        if self.is_stuck(sid) {
+            obstacle = Some(LeaderLoss::Stuck);
+        }
+        Some(Leader { sid, epoch: process.view().epochs.current, obstacle })
     }
 
     /// Returns true for a server that serves as leader, or on its own.
@@ -139,8 +146,8 @@ impl World {
     /// Returns the leader that the other servers are still waiting for, and why it cannot commit.
     fn lost_leader(&self) -> Option<(ServerId, LeaderLoss)> {
         let service = &self.history.service;
-        if let Some(stuck) = service.leaders.last() {
-            return Some((stuck.sid, LeaderLoss::Stuck));
+        if let Some(leader) = service.leaders.last() {
+            return Some((leader.sid, leader.obstacle?));
         }
 
         let leader = service.last_leader?.sid;
@@ -223,7 +230,7 @@ impl World {
 }
 
 fn newest_committing(leaders: &[Leader]) -> Option<Leader> {
-    leaders.iter().copied().filter(|it| !it.is_stuck).max_by_key(|it| it.epoch)
+    leaders.iter().copied().filter(|it| it.can_commit()).max_by_key(|it| it.epoch)
 }
 
 pub(crate) fn is_running(world: &World, sid: ServerId) -> bool {

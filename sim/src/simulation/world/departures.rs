@@ -34,6 +34,9 @@ impl World {
                 self.history.departures.reconfigured.retain(|it| *it != sid);
                 self.history.departures.unapplied.retain(|(server, _)| *server != sid);
             }
+            (EventKind::ClientConnected { .. }, Some(client)) => {
+                self.history.departures.on_recovered(client, event.at);
+            }
             (EventKind::Core(core), Some(Host::Server(sid))) => {
                 self.track_role_departures(sid, core);
                 self.track_connection_attempts(sid, core);
@@ -70,9 +73,11 @@ impl World {
     fn track_role_departures(&mut self, sid: ServerId, event: &Event) {
         let departures = &mut self.history.departures;
         match *event {
-            Event::PhaseEntered { phase: Phase::Broadcast } | Event::Committed { .. } => {
+            Event::PhaseEntered { phase: Phase::Broadcast } => {
                 departures.on_serving(sid);
+                departures.on_recovered(Host::Server(sid), self.now);
             }
+            Event::Committed { .. } => departures.on_serving(sid),
             Event::Established { .. } => departures.is_leader_abandoned = false,
             Event::RoleLeft { why: RoleExitReason::Synced, .. } => {
                 self.mark_step(sid, Departure::EmptyVoter);

@@ -17,7 +17,7 @@ use crate::link::EndState;
 /// What has become of a session that has met an outage or lost its connection.
 pub(crate) struct Fate<'a> {
     pub(crate) client: ClientId,
-    pub(crate) outcome: SessionOutcome<'a>,
+    pub(crate) outcome: SessionOutcome,
     /// What has been lost with the session, or else what has been kept.
     pub(crate) holdings: Holdings,
     /// A lock that an open session has lost without its client's knowledge.
@@ -28,8 +28,8 @@ pub(crate) struct Fate<'a> {
     pub(crate) java_limit_ms: Option<u64>,
 }
 
-pub(crate) enum SessionOutcome<'a> {
-    Lost(&'a LostSession, Awareness),
+pub(crate) enum SessionOutcome {
+    Lost(Awareness),
     /// The session exists, but has no connection.
     Disconnected {
         is_in_outage: bool,
@@ -78,7 +78,7 @@ impl World {
         Some(fate)
     }
 
-    fn fate_of_lost_session<'a>(&self, client: &Client, lost: &'a LostSession) -> Fate<'a> {
+    fn fate_of_lost_session(&self, client: &Client, lost: &LostSession) -> Fate<'_> {
         let current = client.session().map(|it| it.view().session);
         let awareness = match current {
             Some(session) if session != lost.session && session != SessionId(0) => {
@@ -94,7 +94,7 @@ impl World {
         let remain = self.committed.database.tree.ephemerals_of(lost.session).next().is_some();
         Fate {
             client: lost.client,
-            outcome: SessionOutcome::Lost(lost, awareness),
+            outcome: SessionOutcome::Lost(awareness),
             holdings: Holdings { ephemerals: lost.holdings.ephemerals && !remain, ..lost.holdings },
             lost_lock: None,
             had_holdings: lost.holdings != Holdings::default(),
@@ -145,7 +145,7 @@ impl World {
     }
 
     /// Returns `None` for a session that is about to expire, or whose client only reads.
-    fn outlook(&self, client: &Client, session: SessionId) -> Option<SessionOutcome<'_>> {
+    fn outlook(&self, client: &Client, session: SessionId) -> Option<SessionOutcome> {
         let sessions = &self.history.sessions;
         let is_in_outage = self.committing_leader().is_none();
         let took_over_at = sessions.last_takeover.map(|(at, _)| at);

@@ -35,7 +35,7 @@ const HEARTBEATS_PER_TIMEOUT: u64 = 3;
 #[serde(rename_all = "kebab-case")]
 #[non_exhaustive]
 pub enum Measure {
-    /// The ensemble's outage: the total time without a leader that can reach a quorum.
+    /// The ensemble's outage: the total time without a leader that can get ACKs from a quorum.
     Outage,
     /// How long the slowest write took. In Paxos, how long it took to choose a value.
     Latency,

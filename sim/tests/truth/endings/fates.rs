@@ -81,7 +81,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             chronicle.moments[first..=first + gap()?.len() + 1].windows(2).any(begins_to_serve)
         }
         S::WatchesSetAgain => has_set_watches_again(it)?,
-        S::MustReconnect => !client.is_connected() && !is_timed_out(it.after.now()),
         S::NoExpiryWithoutLeader => chronicle.now().is_outage(),
         _ => return None,
     })

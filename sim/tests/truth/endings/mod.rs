@@ -20,6 +20,7 @@ use zablab_sim::ids::Host;
 use zablab_sim::lab::frames::sentence::{Operation, Sentence as S, SentenceArg};
 
 use super::facts::{Facts, client_of};
+pub use outages::is_true_of_stage;
 
 /// "Stuck", "keeps" and "cannot" are about a state that has lasted this long.
 const LASTING_US: u64 = 3_000_000;

@@ -5,6 +5,7 @@ use zablab_core::wire::client::ErrorCode;
 use zablab_sim::client::Call;
 use zablab_sim::current::SnapshotWork;
 use zablab_sim::ids::Host::Server;
+use zablab_sim::lab::frames::StageFrame;
 use zablab_sim::lab::frames::sentence::{Group, Operation, Sentence as S};
 
 use super::servers::attempts_of;
@@ -26,9 +27,6 @@ struct Outage<'a> {
 }
 
 pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
-    if sentence.key().starts_with("ending.stage") {
-        return is_true_of_stage(sentence, it);
-    }
     if !sentence.key().starts_with("ending.outage") {
         return None;
     }
@@ -88,7 +86,9 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
             })
         })
     };
-    let was_leader = || Some(outage.before?.can_commit(sid));
+    let was_leader = || {
+        Some(outage.before?.can_commit(sid) || states().any(|it| it.serves(sid) && it.leads(sid)))
+    };
     Some(match *sentence {
         S::WasUnavailable { .. } => true,
         S::HadNoQuorum { ref group } => all(group, |sid| {
@@ -111,6 +111,10 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
                 })
         }
         S::LeaderWasStuck => states().any(|it| it.is_running(sid) && it.servers[&sid].is_stalled),
+        S::LeaderWasHeldUp
+        | S::LeaderWasUnanswered
+        | S::LeaderWasRemoved
+        | S::LeaderLackedJointQuorum => states().any(|state| is_cause_in(sentence, state, it)),
         S::FollowersWait => states()
             .any(|state| state.servers.iter().any(|(sid, it)| it.serves && !state.leads(*sid))),
 
@@ -143,64 +147,49 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
         }),
 
         S::WasNotServed { ref op } => unserved_calls(op, outage, it).next().is_some(),
-        S::HadWaited { seconds } => {
-            let op = it.passage.iter().find_map(|statement| match &statement.sentence {
-                S::WasNotServed { op } if statement.host == Some(host) => Some(op),
-                _ => None,
-            });
-            unserved_calls(op?, outage, it).any(|call| {
-                (call.called.0 + micros(seconds)).abs_diff(outage.began.0) <= ROUNDING_US
-            })
-        }
         _ => false,
     })
 }
 
 /// Returns true if no server could commit, and the stated cause held, throughout a stage.
-fn is_true_of_stage(sentence: &S, it: &Facts<'_>) -> Option<bool> {
+pub fn is_true_of_stage(stage: &StageFrame, it: &Facts<'_>) -> bool {
+    let it = &it.about(stage.cause.host.unwrap_or(it.host));
+    let moments = &it.past.chronicle.moments;
+    let ends = moments.iter().skip(1).map(|next| next.at).chain([it.after.now()]);
+    let mut within = moments
+        .iter()
+        .zip(ends)
+        .filter(|(it, end)| it.at.max(stage.from_us) < stage.to_us.min(*end));
+    stage.to_us <= it.after.now()
+        && within.all(|(moment, _)| {
+            moment.state.is_outage() && is_cause_in(&stage.cause.sentence, &moment.state, it)
+        })
+}
+
+fn is_cause_in(cause: &S, state: &State, it: &Facts<'_>) -> bool {
     let Facts { host, sid, .. } = *it;
-    let lasts = |start, end, is_cause: &dyn Fn(&State) -> bool| {
-        let from = micros(start) + ROUNDING_US;
-        let to = micros(end).saturating_sub(ROUNDING_US);
-        let moments = &it.past.chronicle.moments;
-        let ends = moments.iter().skip(1).map(|next| next.at).chain([it.after.now()]);
-        let mut within =
-            moments.iter().zip(ends).filter(|(it, end)| it.at.0.max(from) < end.0.min(to));
-        to <= it.after.now().0 && within.all(|(it, _)| it.state.is_outage() && is_cause(&it.state))
-    };
-    let has_led = it.past.chronicle.states().any(|state| state.leads(sid) && state.serves(sid));
-    Some(match *sentence {
-        S::StageLeaderDown { start, end } => {
-            has_led && lasts(start, end, &|it| !it.servers.contains_key(&sid))
+    let has_led = || it.past.chronicle.states().any(|state| state.leads(sid) && state.serves(sid));
+    let leader = state.servers.get(&sid).filter(|_| state.leads(sid));
+    match cause {
+        S::LeaderWentDown => has_led() && !state.servers.contains_key(&sid),
+        S::LeaderWasPaused => has_led() && state.paused.contains(&host),
+        S::LeaderWasCutOff => {
+            has_led() && state.is_running(sid) && !state.is_quorum(&state.reachable_from(sid))
         }
-        S::StageLeaderPaused { start, end } => {
-            has_led && lasts(start, end, &|it| it.paused.contains(&host))
+        S::LeaderWasStuck => state.is_running(sid) && state.servers[&sid].is_stalled,
+        S::LeaderWasHeldUp => leader.is_some_and(|it| it.has_quorum) && state.has_held_messages,
+        S::LeaderWasUnanswered => leader.is_some_and(|it| it.has_quorum) && it.has_had_slowdown(),
+        S::LeaderWasRemoved => leader.is_some_and(|it| it.is_removed),
+        S::LeaderLackedJointQuorum => {
+            leader.is_some_and(|it| it.has_proposed_config && !it.has_quorum)
         }
-        S::StageLeaderCutOff { start, end } => {
-            has_led
-                && lasts(start, end, &|it| {
-                    it.is_running(sid) && !it.is_quorum(&it.reachable_from(sid))
-                })
+        S::HadNoQuorum { group } => {
+            !state.has_connected_quorum() && all(group, |sid| is_away(sid, state))
         }
-        S::StageLeaderStuck { start, end } => {
-            lasts(start, end, &|it| it.is_running(sid) && it.servers[&sid].is_stalled)
-        }
-        S::StageLeaderRemoved { start, end } => {
-            lasts(start, end, &|it| it.leads(sid) && it.servers[&sid].is_removed)
-        }
-        S::StageJointQuorum { start, end } => lasts(start, end, &|it| {
-            it.leads(sid) && it.servers[&sid].has_proposed_config && !it.servers[&sid].has_quorum
-        }),
-        S::StageNoQuorum { start, end, ref group } => lasts(start, end, &|it| {
-            !it.has_connected_quorum() && all(group, |sid| is_away(sid, it))
-        }),
-        S::StageNoLeader { start, end } => lasts(start, end, &|it| it.is_quorum(&it.running())),
-        S::CauseChanged { start } => {
-            let moments = outages(it).pop().filter(|it| it.ended.is_none())?.moments.get(1..)?;
-            moments.iter().any(|it| it.at.0.abs_diff(micros(start)) <= ROUNDING_US)
-        }
+        S::HadNoLeader => state.is_quorum(&state.running()),
+        S::OnlyServerStopped => it.after.config().standalone && state.running().is_empty(),
         _ => false,
-    })
+    }
 }
 
 fn is_away(sid: ServerId, state: &State) -> bool {

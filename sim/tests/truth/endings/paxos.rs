@@ -1,7 +1,7 @@
 //! The conditions of the endings in which Paxos chooses no value, or two.
 
 use zablab_core::paxos::{ReadStatus, Stage};
-use zablab_sim::lab::frames::sentence::Sentence as S;
+use zablab_sim::lab::frames::sentence::{Quorum, Sentence as S};
 
 use crate::truth::facts::*;
 
@@ -33,8 +33,15 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             !is_chosen && group.count > 1 && group.servers.iter().all(|it| is_rejected(*it))
         }
         S::BallotsPreempted { count } => count > 1 && rejections().count() >= count as usize,
-        S::NeedsOneProposer => matches!(it.harm()?, S::Duel { .. }),
-        S::NeedsAcceptors { need, all } => acceptors == all as usize && need == all / 2 + 1,
+        S::NeedsAcceptors { phase, quorum: Quorum { have, need, all } } => {
+            let has_promises = matches!(after.paxos(sid)?.stage, Stage::Ready | Stage::Accepting);
+            let counted = after.paxos(sid)?.counted.len() as u32;
+            (phase == 2) == has_promises
+                && acceptors == all as usize
+                && need == all / 2 + 1
+                && have < need
+                && have <= counted
+        }
         S::WasPreempted => {
             after.paxos(sid)?.stage == Stage::Refused && rejections().any(|it| it.to == host)
         }

@@ -97,9 +97,7 @@ fn is_true_of(sentence: &S, loss: &Loss<'_>, it: &Facts<'_>) -> Option<bool> {
         S::NoHeartbeat { leader } => is_decided_by(leader)? && then()?.leads(leader),
         S::NoHeartbeatAtServer { server } => is_decided_by(server)?,
         S::TimedOutWithoutQuorum { leader } => {
-            loss.timeout?.server == leader
-                && then()?.leads(leader)
-                && !then()?.servers[&leader].has_quorum
+            loss.timeout?.server == leader && then()?.leads(leader) && !then()?.can_commit(leader)
         }
         S::ToldBeforeCommit => {
             let mut states = states_of(session, it).map(|(_, it)| it);

@@ -34,6 +34,8 @@ struct Effect {
     server: ServerId,
     /// The server and its clients, or `None` for a leader, on which every host depends.
     hosts: Option<Vec<Host>>,
+    /// The other hosts that have served or connected since, and when each first did.
+    recovered: Vec<(Host, MonoTime)>,
     /// When the departure first took effect.
     since: MonoTime,
     age: Age,
@@ -49,6 +51,14 @@ enum Age {
     Superseded(MonoTime),
 }
 
+impl Effect {
+    /// Returns true if a host still suffered from the departure at some time, or did so later.
+    fn affects(&self, host: Host, at: MonoTime) -> bool {
+        let has_recovered = self.recovered.iter().any(|it| it.0 == host && it.1 < at);
+        !has_recovered && self.hosts.as_ref().is_none_or(|affected| affected.contains(&host))
+    }
+}
+
 impl Departures {
     /// Returns the departure that decides what the current step says about a host.
     pub(crate) fn in_step(&self, host: Host) -> Option<Departure> {
@@ -59,7 +69,7 @@ impl Departures {
     /// Returns the departures that may have changed the run's outcome, or how long it took.
     /// `has_size` is true if a snapshot takes time.
     pub(crate) fn behind_outcome(&self, has_size: bool) -> Vec<Departure> {
-        let mut selected = self.behind_harm(&[], Some((MonoTime(0), MonoTime(u64::MAX))));
+        let mut selected = self.behind_harm(&[], MonoTime(0), Some(MonoTime(u64::MAX)));
 
         // These cause no harm, but decide which servers run or vote, and when.
         for departure in &self.in_any_step {
@@ -76,21 +86,19 @@ impl Departures {
     }
 
     /// Returns the departures that a harm to `hosts` can depend on, latest first. Without any host,
-    /// the harm concerns the whole ensemble. `past` is the time of a harm that is over.
+    /// the harm concerns the whole ensemble. `ended` is set if the harm is over.
     pub(crate) fn behind_harm(
         &self,
         hosts: &[Host],
-        past: Option<(MonoTime, MonoTime)>,
+        began: MonoTime,
+        ended: Option<MonoTime>,
     ) -> Vec<Departure> {
         let mut selected = Vec::new();
         for effect in self.effects.iter().rev() {
-            let is_related = match &effect.hosts {
-                Some(affected) if !hosts.is_empty() => hosts.iter().any(|it| affected.contains(it)),
-                _ => true,
-            };
-            let is_in_time = match (effect.age, past) {
-                (_, Some((_, end))) if end < effect.since => false,
-                (Age::Superseded(at), past) => past.is_some_and(|(start, _)| start < at),
+            let is_related = hosts.is_empty() || hosts.iter().any(|it| effect.affects(*it, began));
+            let is_in_time = match (effect.age, ended) {
+                (_, Some(end)) if end < effect.since => false,
+                (Age::Superseded(at), ended) => ended.is_some() && began < at,
                 (Age::Open | Age::Recovered, _) => true,
             };
             if is_related && is_in_time && !selected.contains(&effect.departure) {
@@ -120,7 +128,8 @@ impl Departures {
         now: MonoTime,
     ) {
         let is_same = |effect: &Effect| effect.server == server && effect.departure == departure;
-        let mut effect = Effect { departure, server, hosts, since: now, age: Age::Open };
+        let recovered = Vec::new();
+        let mut effect = Effect { departure, server, hosts, recovered, since: now, age: Age::Open };
         if is_serving {
             effect.age = Age::Recovered;
         }
@@ -148,6 +157,16 @@ impl Departures {
                 if matches!(effect.departure, Departure::ShortRetry | Departure::ObserverVote) {
                     self.in_step.push((server, effect.departure));
                 }
+            }
+        }
+    }
+
+    /// Called when a server begins to serve, or a client has connected.
+    pub(crate) fn on_recovered(&mut self, host: Host, now: MonoTime) {
+        for effect in &mut self.effects {
+            let is_known = effect.recovered.iter().any(|it| it.0 == host);
+            if host != Host::Server(effect.server) && !is_known {
+                effect.recovered.push((host, now));
             }
         }
     }

@@ -29,8 +29,6 @@ pub(crate) struct FailedWrite {
     pub(crate) retried_at: Option<MonoTime>,
     /// True if the client has written to the same path since.
     is_superseded: bool,
-    /// True if any later write of the client has succeeded.
-    pub(crate) has_recovered: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -72,7 +70,6 @@ impl FailedWrites {
                 retry: None,
                 retried_at: None,
                 is_superseded: false,
-                has_recovered: false,
             });
         }
     }
@@ -87,7 +84,6 @@ impl FailedWrites {
                 write.retry.get_or_insert(code);
                 write.retried_at.get_or_insert(now);
             }
-            write.has_recovered |= code == 0;
             write.is_superseded = code == 0 && write.request.path() == call.request.path();
         }
     }

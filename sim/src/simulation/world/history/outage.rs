@@ -42,7 +42,6 @@ pub(crate) struct Instant {
 pub(crate) struct UnservedRequest {
     pub(crate) client: ClientId,
     pub(crate) request: Request,
-    pub(crate) called: MonoTime,
 }
 
 /// Why no server can commit.
@@ -63,6 +62,10 @@ pub(crate) enum LeaderLoss {
     Paused,
     CutOff,
     Stuck,
+    /// It reaches a quorum, but not without a connection on which a message is held.
+    Held,
+    /// It reaches a quorum, but disks or links are too slow for that quorum's ACKs.
+    Unanswered,
     /// A reconfig has removed it, and it has not handed over yet.
     Removed,
     /// It has a quorum of the active configuration, but none of the proposed one.
@@ -170,7 +173,12 @@ impl Stage {
             }
             (one, other) => one == other,
         };
-        !is_same_cause && self.last_fault != earlier.last_fault
+        !is_same_cause && self.follows_fault_since(earlier)
+    }
+
+    /// Returns true if there was a fault or a repair between the beginnings of two stages.
+    pub(crate) fn follows_fault_since(&self, earlier: &Stage) -> bool {
+        self.last_fault != earlier.last_fault
     }
 
     /// Returns true if a stage of another run has the same kind of cause at the same time. That run

@@ -8,7 +8,7 @@ use zablab_core::types::{Epoch, MonoTime, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
-use super::outage::{Instant, Outage, OutageCause, UnservedRequest};
+use super::outage::{Instant, LeaderLoss, Outage, OutageCause, UnservedRequest};
 use super::push_recent;
 use crate::client::Call;
 use crate::ids::{ClientId, Host};
@@ -23,8 +23,14 @@ const SPLIT_MIN_US: u64 = 1_000_000;
 pub(crate) struct Leader {
     pub(crate) sid: ServerId,
     pub(crate) epoch: Epoch,
-    /// True if its request pipeline is stalled, so that it cannot commit.
-    pub(crate) is_stuck: bool,
+    /// What keeps it from committing nevertheless: `Stuck`, `Held` or `Unanswered`.
+    pub(crate) obstacle: Option<LeaderLoss>,
+}
+
+impl Leader {
+    pub(crate) fn can_commit(&self) -> bool {
+        self.obstacle.is_none()
+    }
 }
 
 /// What the world shows while no server can commit.
@@ -131,11 +137,9 @@ impl Service {
         if let Some(outage) = &mut self.outage
             && outage.noticed_at.is_some()
         {
-            outage.unserved.get_or_insert_with(|| UnservedRequest {
-                client,
-                request: call.request.clone(),
-                called: call.called,
-            });
+            outage
+                .unserved
+                .get_or_insert_with(|| UnservedRequest { client, request: call.request.clone() });
         }
     }
 
@@ -156,7 +160,7 @@ impl Service {
 
     pub(crate) fn set_leaders(&mut self, leaders: Vec<Leader>, now: MonoTime) {
         self.leaders = leaders;
-        let committing = self.leaders.iter().filter(|it| !it.is_stuck);
+        let committing = self.leaders.iter().filter(|it| it.can_commit());
         if committing.clone().count() > 1 {
             let began = self.split.as_ref().map_or(now, |it| it.began);
             let leaders = committing.map(|it| it.sid).collect();

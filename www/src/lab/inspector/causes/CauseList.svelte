@@ -25,11 +25,12 @@
 
   const { ending, summary } = $derived(explanation);
   const moral = $derived(ending && moralOf(scene, ending, search.causes));
+  const caveats = $derived(sentencesText(scene, explanation.caveats));
   const notes = $derived(
     [
       listText(scene, explanation, "irrelevant"),
       listText(scene, explanation, "unknown"),
-      sentencesText(scene, explanation.caveats),
+      t("why.limits.text"),
     ].filter(Boolean),
   );
   const whatIf = $derived(whatIfOf(lab));
@@ -44,11 +45,12 @@
     {moral.text} <a href="#/lesson/{moral.lesson}">{t("why.lesson")}</a>
   </p>
 {/if}
-{#if summary.length > 0}<p>{sentencesText(scene, summary)}</p>{/if}
+{#if search.causes.length === 0 && summary.length > 0}<p>{sentencesText(scene, summary)}</p>{/if}
 <ol>
   {#each search.causes as cause, index (index)}
     {@const { position, at_us } = cause}
     {@const details = detailsOf(scene, cause)}
+    {#if cause.heading}<li class="heading">{phraseText(scene, cause.heading)}</li>{/if}
     <li data-cause>
       <CauseNumber number={index + 1} isGrave={ending?.breaks_guarantee} />
       <div>
@@ -95,7 +97,11 @@
     </li>
   {/each}
 </ol>
-{#each notes as note (note)}<p class="inspector-note">{note}</p>{/each}
+{#if caveats}<p class="inspector-note">{caveats}</p>{/if}
+<details class="inspector-fold">
+  <summary>{t("why.limits")}</summary>
+  {#each notes as note (note)}<p class="inspector-note">{note}</p>{/each}
+</details>
 
 <style>
   .moral {
@@ -126,6 +132,20 @@
     gap: 0.625rem;
     padding: 0.375rem 1.25rem 0.625rem;
     border-top: 1px solid var(--hair);
+  }
+
+  .heading {
+    display: block;
+    padding-bottom: 0.375rem;
+  }
+
+  .heading:first-child {
+    padding-top: 0;
+    border-top: 0;
+  }
+
+  .inspector-note + .inspector-note {
+    margin-top: 0.375rem;
   }
 
   b {

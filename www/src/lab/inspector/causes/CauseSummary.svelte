@@ -10,7 +10,6 @@
   import { t } from "../../../i18n/t.svelte";
   import CauseNumber from "../../../ui/CauseNumber.svelte";
   import AssumptionMark from "./AssumptionMark.svelte";
-  import { sentencesText } from "./wording";
 
   type Props = {
     scene: Picture;
@@ -24,7 +23,8 @@
   const harm = $derived(
     scene.ending && !statedEnding(scene) ? endingText(scene, scene.ending)?.harm : undefined,
   );
-  const summary = $derived(sentencesText(scene, explanation.summary) || t("why.causes"));
+  const firstHeading = $derived(search.causes[0]?.heading);
+  const summary = $derived(firstHeading ? phraseText(scene, firstHeading) : t("why.causes"));
 
   function runWithout(cause: Suspect): void {
     if (search.current) onwithout({ question: search.current.question, cause });
@@ -34,6 +34,9 @@
 <h2>{joinSentences([harm ?? "", summary])}</h2>
 <ol class="plain-list">
   {#each search.causes as cause, index (index)}
+    {#if cause.heading && index > 0}
+      <li class="heading">{phraseText(scene, cause.heading)}</li>
+    {/if}
     <li>
       <CauseNumber number={index + 1} isGrave={explanation.ending?.breaks_guarantee} />
       <span>
@@ -73,6 +76,12 @@
     gap: 0.5em;
     padding-block: 0.1em 0.2em;
     line-height: 1.15;
+  }
+
+  .heading {
+    display: block;
+    font-weight: 750;
+    line-height: 1.4;
   }
 
   .button {

@@ -13,6 +13,7 @@
   import { sections } from "../sections.svelte";
   import CauseList from "./CauseList.svelte";
   import { followEnding } from "./follow-ending.svelte";
+  import OutageStages from "./OutageStages.svelte";
   import { periodText } from "./wording";
 
   type Props = {
@@ -59,6 +60,7 @@
     {#if (ending.has_passed || !isInCaption) && text?.mechanism}
       <p>{text.mechanism} <DifferenceLink difference={differenceOf([], ending.departures)} /></p>
     {/if}
+    {#if ending.stages}<OutageStages {scene} stages={ending.stages} />{/if}
     {#if shown && search.isVisiting}
       {@const { position } = shown.question}
       <button type="button" class="inspector-link" onclick={() => search.visit(position)}>
@@ -91,10 +93,6 @@
     {#if scene.broken.length > 0}
       <button type="button" class="inspector-link" onclick={showChecks}>{t("why.checks")}</button>
     {/if}
-    <details class="inspector-note">
-      <summary>{t("why.limits")}</summary>
-      {t("why.limits.text")}
-    </details>
   </section>
 {/if}
 
@@ -104,11 +102,6 @@
     grid-template-columns: minmax(0, 1fr);
     gap: 0.375rem;
     margin-top: -0.5rem;
-  }
-
-  summary {
-    padding-block: 0.25rem;
-    cursor: pointer;
   }
 
   h2 {

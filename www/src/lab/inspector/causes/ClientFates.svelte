@@ -1,6 +1,6 @@
-<!-- One line for each client that has met an outage or lost its connection. -->
+<!-- One line for each client that has met an outage or lost its connection. Harms come first. -->
 <script lang="ts">
-  import type { Picture } from "../../../engine/model/picture/picture";
+  import { harmsOf, type Picture } from "../../../engine/model/picture/picture";
   import { differenceOf } from "../../../i18n/differences";
   import { fateText } from "../../../i18n/ending";
   import { t } from "../../../i18n/t.svelte";
@@ -9,11 +9,12 @@
   let { scene }: { scene: Picture } = $props();
 
   const fates = $derived(scene.situation?.client_fates ?? []);
+  const hasHarms = $derived(harmsOf(scene).length > 0);
 </script>
 
 {#if fates.length > 0}
-  <section aria-label={t("why.clients")}>
-    <h2>{t("why.clients")}</h2>
+  <details class="inspector-fold" open={!hasHarms}>
+    <summary>{t("why.clients")}</summary>
     <ul class="plain-list">
       {#each fates as { host, statements } (host)}
         <li data-fate={host}>
@@ -23,13 +24,12 @@
         </li>
       {/each}
     </ul>
-  </section>
+  </details>
 {/if}
 
 <style>
-  h2 {
-    margin-top: 0.75rem;
-    font-size: var(--t-14);
+  details {
+    margin-top: 0.5rem;
   }
 
   li {

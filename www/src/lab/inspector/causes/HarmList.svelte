@@ -1,4 +1,4 @@
-<!-- The harms of a run in the order of time. A click shows the causes of another one. -->
+<!-- The harms besides the explained one, in the order of time. A click shows the causes of one. -->
 <script lang="ts">
   import { harmsOf, type Picture } from "../../../engine/model/picture/picture";
   import type { EndingFrame } from "../../../engine/types";
@@ -13,34 +13,32 @@
   };
   let { scene, explained, onchoose }: Props = $props();
 
-  const harms = $derived([...harmsOf(scene)].sort((one, other) => one.from_us - other.from_us));
+  const harms = $derived(
+    harmsOf(scene)
+      .filter(({ id }) => id !== explained?.id)
+      .sort((one, other) => one.from_us - other.from_us),
+  );
 </script>
 
-{#if harms.some(({ id }) => id !== explained?.id)}
-  <section aria-label={t("why.harms.inOrder")}>
-    <h2>{t("why.harms.inOrder")}</h2>
+{#if harms.length > 0}
+  <section aria-label={t("why.harms")}>
+    <h2>{t("why.harms")}</h2>
     <ol class="plain-list">
       {#each harms as harm (harm.id)}
-        {@const text = endingText(scene, harm)}
-        {@const isExplained = harm.id === explained?.id}
-        <li data-harm-kind={harm.kind} aria-current={isExplained}>
-          <small class="muted">{periodText(harm)}</small>
-          {#if isExplained}
-            <small class="muted">{t("why.harms.above")}</small>
-          {:else}
-            <button
-              type="button"
-              class="button"
-              aria-label={t("why.harms.label", { harm: text?.harm ?? "" })}
-              onclick={() => onchoose(harm.id)}
-            >
-              {t("why.harms.explain")}
-            </button>
-          {/if}
-          <p>
-            <span class="harm" class:text-danger={harm.breaks_guarantee}>{text?.harm}</span>
-            {#if !isExplained}{text?.mechanism}{/if}
-          </p>
+        {@const text = endingText(scene, harm)?.harm ?? ""}
+        <li data-harm-kind={harm.kind}>
+          <div>
+            <small class="muted">{periodText(harm)}</small>
+            <p class:text-danger={harm.breaks_guarantee}>{text}</p>
+          </div>
+          <button
+            type="button"
+            class="button"
+            aria-label={t("why.harms.label", { harm: text })}
+            onclick={() => onchoose(harm.id)}
+          >
+            {t("why.harms.explain")}
+          </button>
         </li>
       {/each}
     </ol>
@@ -60,14 +58,6 @@
     column-gap: 0.5rem;
     padding-block: 0.25rem;
     overflow-wrap: anywhere;
-  }
-
-  p {
-    grid-column: 1 / -1;
-  }
-
-  .harm {
-    font-weight: 650;
   }
 
   .button {

@@ -44,6 +44,11 @@ export function periodText({ is_lasting_outage, from_us, to_us }: EndingFrame): 
   const start = formatSeconds(from_us);
   if (is_lasting_outage) return t("why.period.outage", { start });
   if (to_us === null) return t("why.period.since", { start });
+  return spanText(from_us, to_us);
+}
+
+export function spanText(from_us: number, to_us: number): string {
+  const start = formatSeconds(from_us);
   const end = formatSeconds(to_us);
   return end === start ? t("why.period.at", { start }) : t("why.period.between", { start, end });
 }
