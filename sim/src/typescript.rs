@@ -192,6 +192,8 @@ pub fn types() -> String {
     file.add::<editor::EditorReply>();
     file.add::<editor::Change>();
     file.add::<editor::Scenario>();
+    file.add::<editor::Reading>();
+    file.add::<editor::ProposalNumber>();
     file.add::<editor::Setup>();
     file.add::<editor::SetupKind>();
     file.add::<editor::ServerSetup>();

@@ -85,6 +85,41 @@ test("the form takes diverged logs and the state of acceptors", async ({ lab }) 
   await close();
 });
 
+test("the form adds no client, and asks what a number means", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await button(page, "Edit").click();
+  const zxid = page.getByLabel("S1 Last zxid");
+  await zxid.fill("500000003");
+  await button(page, "Run").click();
+  await button(page, "1:500000003").waitFor();
+  expect(await page.getByLabel("S1 Log").inputValue()).toBe("");
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, "5:3").click();
+  await expect.poll(() => zxid.inputValue()).toBe("5:3");
+
+  const size = page.getByLabel("Data size");
+  await size.fill("17262");
+  await size.press("Enter");
+  await button(page, "17262B").click();
+  await expect.poll(() => size.inputValue()).toBe("17262B");
+
+  expect(await page.getByRole("combobox", { name: "Clients" }).inputValue()).toBe("0");
+  await page.getByRole("combobox", { name: "Clients" }).selectOption("1");
+  await button(page, "Start without clients").click();
+  await page.getByText("A new session is a transaction").waitFor({ state: "detached" });
+
+  await button(page, "Templates").click();
+  await page.getByRole("menuitem", { name: "acceptors with promises" }).click();
+  await page.getByLabel("A1 Accepted number").fill("[2, 7]");
+  await page.keyboard.press("Enter");
+  await button(page, "Number 2, value 7").click();
+  await expect.poll(() => page.getByLabel("A1 Accepted value").inputValue()).toBe("7");
+  await page.getByRole("switch", { name: /^Peers/ }).click();
+  await expect.poll(() => page.getByLabel("A2 Promised number").inputValue()).toBe("3·A2");
+  await close();
+});
+
 test("replacing highlighted text does not violate the content security policy", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true });
   await opened(page);

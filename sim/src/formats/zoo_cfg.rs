@@ -3,6 +3,7 @@
 
 mod environment;
 mod image;
+mod nesting;
 mod variable;
 
 use zablab_core::config::Config;
@@ -51,6 +52,8 @@ pub(crate) struct PastedConfig {
     pub(crate) remarks: Vec<Remark>,
     /// The environment variables, and the keys in them, that the simulator has no use for.
     pub(crate) ignored: Vec<String>,
+    /// Whether the lines were picked from a file of another format, such as a chart's values.
+    pub(crate) is_foreign: bool,
 }
 
 /// A difference between the pasted text and a file that ZooKeeper reads.
@@ -104,7 +107,8 @@ impl PastedConfig {
     }
 
     fn read_file(written: &[&str], code: &[&str]) -> PastedConfig {
-        let mut file = PastedConfig::default();
+        let is_foreign = nesting::has_sections(written);
+        let mut file = PastedConfig { is_foreign, ..PastedConfig::default() };
         for (number, (written, line)) in (1..).zip(written.iter().zip(code)) {
             let is_command = shell_command(written).is_some() && !is_setting(line);
             file.add_line(number, if is_command { "" } else { line });
@@ -115,6 +119,14 @@ impl PastedConfig {
     /// Returns true if the text sets a variable of a ZooKeeper image that yields no line.
     pub(crate) fn has_unapplied_variables(&self) -> bool {
         !self.ignored.is_empty() || self.remarks.iter().any(|it| matches!(it, Remark::NoValue(_)))
+    }
+
+    /// Returns true for a whole `zoo.cfg`, which is recognized by its `dataDir`. In another format,
+    /// that key may be another program's, so the servers must be there too.
+    pub(crate) fn is_whole_file(&self) -> bool {
+        let has_data_dir = self.properties().any(|(key, _)| key == "dataDir");
+        let has_servers = self.properties().any(|(key, _)| key.starts_with("server."));
+        has_data_dir && (has_servers || !self.is_foreign)
     }
 
     fn is_empty(&self) -> bool {

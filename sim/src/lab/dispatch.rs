@@ -107,6 +107,7 @@ impl Lab {
                 Payload::Nothing
             }
             Request::Rewrite { script, edit } => Payload::Data(editor::rewrite(script, &edit)),
+            Request::Number { text } => Payload::Data(editor::read_proposal_number(&text)),
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,
             Request::Variables { branch, position } => self.list_variables(branch, position)?,

@@ -160,3 +160,72 @@ fn a_proposer_adopts_the_value_that_the_form_gave_an_acceptor() {
     assert_holds(&smaller, "expect accepted(A1) == (3,\"blue\")");
     assert_eq!(enter(&scenario.script, &[("accepted.1", ""), ("promised.3", "⊥")]).script, PAXOS);
 }
+
+/// Returns the readings of a field's text, each as its text and the value that it sets.
+fn readings(script: &str, field: Field) -> Vec<String> {
+    let scenario = serde_json::to_value(edit(script, change(field))).expect("JSON");
+    let describe = |reading: &serde_json::Value| {
+        let parts = [reading["text"].as_str(), reading["value"].as_str()];
+        parts.into_iter().flatten().collect::<Vec<_>>().join(" = ")
+    };
+    scenario["readings"].as_array().expect("a list").iter().map(describe).collect()
+}
+
+#[test]
+fn an_ambiguous_number_has_each_of_its_readings() {
+    let cases: [(&str, Field, &[&str]); 12] = [
+        (ENSEMBLE, ("dataSize", "17262"), &["17262MB", "17262B"]),
+        (ENSEMBLE, ("dataSize", "5000000000"), &["5000000000B"]),
+        (ENSEMBLE, ("linkSpeed", "10"), &["10Mbit/s", "10Gbit/s", "10MB/s"]),
+        (ENSEMBLE, ("diskSpeed", "2"), &["2MB/s", "2GB/s"]),
+        (ENSEMBLE, ("last.1", "500000002"), &["5:2", "1:500000002"]),
+        (ENSEMBLE, ("last.1", "21474836483"), &["532:1954768003", "5:3"]),
+        (ENSEMBLE, ("last.1", "70000001c"), &["7:28"]),
+        (ENSEMBLE, ("log.1", "500000001..500000003, 600000001"), &["5:1..5:3, 6:1"]),
+        (PAXOS, ("accepted.1", "[5, 7]"), &["5·P7", "5 = 7"]),
+        (PAXOS, ("accepted.1", "(5, v1)"), &["5·P1", "5 = v1"]),
+        (PAXOS, ("accepted.1", "<2,a>"), &["2·P1", "2 = a"]),
+        (PAXOS, ("accepted.1", "(3.1, Blue)"), &["3.1 = Blue"]),
+    ];
+    for (script, field, expected) in cases {
+        assert_eq!(readings(script, field), expected, "{field:?}");
+    }
+}
+
+#[test]
+fn a_number_with_one_meaning_has_no_readings() {
+    for field in [
+        ("dataSize", "500MB"),
+        ("dataSize", "0"),
+        ("dataSize", ""),
+        ("tickTime", "2000"),
+        ("last.1", "8"),
+        ("last.1", "0x500000002"),
+        ("last.1", "1:500000002"),
+        ("last.1", "(1, 500000002)"),
+    ] {
+        assert_eq!(readings(ENSEMBLE, field), [""; 0], "{field:?}");
+    }
+    for field in [("accepted.1", "3.1"), ("accepted.1", "(3, P1)"), ("promised.1", "[1,a]")] {
+        assert_eq!(readings(PAXOS, field), [""; 0], "{field:?}");
+    }
+}
+
+#[test]
+fn acceptors_become_peers_and_keep_their_state() {
+    let state = [("promised.1", "4.2"), ("accepted.2", "3.1"), ("value.2", "x")];
+    let separate = enter(&format!("{PAXOS}given paxos learners 1\nP1: propose \"y\"\n"), &state);
+
+    let peers = enter(&separate.script, &[("allRoles", "on")]);
+    assert_eq!(shown(&peers, "/settings/peers"), "3");
+    assert_eq!(shown(&peers, "/paxos/acceptors/0/promised/proposer"), 2);
+    assert_eq!(shown(&peers, "/paxos/acceptors/1/accepted/ballot/proposer"), 1);
+    assert_holds(&peers, "A3: prepare 5 \"z\"\n");
+
+    let again = enter(&peers.script, &[("allRoles", "")]);
+    assert_eq!(shown(&again, "/paxos/acceptors"), shown(&separate, "/paxos/acceptors"));
+
+    let crowded = enter(PAXOS, &[("promised.1", "4.5")]);
+    let refused = edit(&crowded.script, change(("allRoles", "on")));
+    assert_eq!(refused.rejected.as_ref().map(case).as_deref(), Some("NoServer"));
+}

@@ -294,3 +294,28 @@ fn the_form_takes_sizes_and_speeds_with_or_without_their_units() {
         assert_eq!((scenario.rejected.is_some(), &*scenario.script), (true, SCRIPT), "{text}");
     }
 }
+
+#[test]
+fn another_format_gives_its_settings_and_no_conclusion() {
+    let (excerpt, _) = apply("initLimit=7\nsyncLimit=3\n");
+    for text in [
+        "worker:\n  dataDir: /app\nzookeeper:\n  replicaCount: 5\n  initLimit: 7\n  syncLimit: 3\n",
+        "kind: ConfigMap\ndata:\n  zoo.cfg: |-\n    dataDir=/d\n    initLimit=7\n    syncLimit=3\n  \
+         start.sh: |\n    echo server.$i=zk-$i:2888:3888\n",
+        "[worker]\ndataDir = \"/app\"\n[zookeeper]\nnodes = 5\ninitLimit = 7\nsyncLimit = 3\n",
+        "zookeeper {\n  dataDir = /d\n  initLimit = 7\n  syncLimit = 3\n}\n",
+    ] {
+        assert_eq!(apply(text), (excerpt.clone(), "zoo-cfg-foreign".to_owned()), "{text}");
+    }
+}
+
+#[test]
+fn a_whole_file_inside_another_format_is_applied_whole() {
+    let file = format!("{CLEAN}dataDir=/d\n");
+    let indented: String = file.lines().map(|line| format!("    {line}\n")).collect();
+    let (script, _) = apply(&format!("data:\n  zoo.cfg: |\n{indented}"));
+    assert_eq!(script, apply(&file).0);
+
+    let (_, notes) = apply("tickTime=500\ndataDir=/d\n");
+    assert_eq!(notes, "ZooCfgNoServers");
+}

@@ -2712,7 +2712,37 @@ rejected: Issue | null,
 /**
  * What was taken from a `zoo.cfg`.
  */
-zoo_cfg: ZooCfgReport | null, };
+zoo_cfg: ZooCfgReport | null, 
+/**
+ * What the change's text may mean, if it is ambiguous or lacks its unit.
+ */
+readings: Array<Reading>, };
+
+/**
+ * One meaning of a field's text.
+ */
+export type Reading = { 
+/**
+ * The field's value, in a notation that has only this meaning.
+ */
+text: string, 
+/**
+ * The value of an accepted proposal, if the text has that too.
+ */
+value: string | null, 
+/**
+ * The changes that apply the reading.
+ */
+changes: Array<Change>, };
+
+/**
+ * A proposal number that the user has typed.
+ */
+export type ProposalNumber = { round: number, 
+/**
+ * The digit in the proposer's name, if the text names one.
+ */
+proposer: number | null, };
 
 /**
  * The initial state of a scenario.
@@ -3184,7 +3214,7 @@ script: string,
  * A script that is not a story, and from which this one was made. Its comments alone do
  * not make one.
  */
-base?: string | null, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+base?: string | null, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "number", text: string, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
 
+import { Lab } from "../../src/engine/model/lab.svelte";
 import {
   PAXOS_DEFAULT,
   paxosActions,
@@ -7,8 +8,9 @@ import {
   supportsPreset,
 } from "../../src/engine/model/setups/paxos-presets";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { parseProposalNumber } from "../../src/lab/actions/paxos/proposal-number";
+import type { ProposalNumber } from "../../src/engine/types";
 import { familyOf, proposalOf } from "../../src/stage/pieces/paxos-messages";
+import { loadCore, realPort } from "../support/real";
 
 describe("Paxos messages", () => {
   it("belong to the family of their phase", () => {
@@ -28,19 +30,32 @@ describe("Paxos messages", () => {
 });
 
 describe("a proposal number", () => {
+  async function read(text: string): Promise<ProposalNumber | null> {
+    await loadCore();
+    const lab = new Lab(realPort());
+    const number = await lab.queries.proposalNumber(text);
+    lab.dispose();
+    return number;
+  }
+
   it.each([
     [" 4 ", 4, null],
     ["3.1", 3, 1],
     ["3·P2", 3, 2],
     ["(12, p2)", 12, 2],
     ["（４，５）", 4, 5],
-  ])("is read from %s", (text, round, proposer) => {
-    expect(parseProposalNumber(text)).toEqual({ round, proposer });
+    ["4。1", 4, 1],
+    ["[1,a]", 1, 1],
+  ])("is read from %s", async (text, round, proposer) => {
+    expect(await read(text)).toEqual({ round, proposer });
   });
 
-  it.each(["", "0", "-1", "1 2", "1e3", "3.", "3.1.2", "n", "4294967296"])("is not %j", (text) => {
-    expect(parseProposalNumber(text)).toBeNull();
-  });
+  it.each(["", "0", "-1", "1 2", "1e3", "3.", "3.1.2", "n", "4294967296"])(
+    "is not %j",
+    async (text) => {
+      expect(await read(text)).toBeNull();
+    },
+  );
 });
 
 describe("a new Paxos run", () => {

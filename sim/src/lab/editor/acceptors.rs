@@ -94,6 +94,44 @@ pub(super) fn set(
     write(document, &acceptors)
 }
 
+/// Makes the acceptors peers, which have all three roles, or gives each role its own processes.
+/// The acceptors keep their state, in which the n-th proposer stays the n-th.
+pub(super) fn set_all_roles(
+    document: &mut Document,
+    old: &PaxosSetup,
+    has_all_roles: bool,
+) -> Result<(), Issue> {
+    if has_peers(old) == has_all_roles {
+        return Ok(());
+    }
+
+    let count = old.acceptors.len();
+    let roles: &[&str] = if has_all_roles { &["peers"] } else { &["acceptors", "proposers"] };
+    let lines: Vec<String> = roles.iter().map(|role| format!("paxos {role} {count}")).collect();
+    document.set_any_givens(&["promised", "accepted"], &[]);
+    document.set_givens("paxos", lines);
+    // They name processes that no longer exist, or that have lost their role.
+    document.comment_out_later_commands();
+
+    let renamed = |ballot: &mut Ballot| -> Result<(), Issue> {
+        let index = old.proposers.iter().position(|it| it.sid == ballot.proposer).unwrap_or(0);
+        let name = format!("{}{}", if has_all_roles { 'A' } else { 'P' }, index + 1);
+        let proposer = parse_process_name(&name).filter(|_| index < count);
+        ballot.proposer = proposer.ok_or(IssueCode::NoServer.with(&[("sid", &name)]))?;
+        Ok(())
+    };
+    let mut acceptors = old.acceptors.clone();
+    for acceptor in &mut acceptors {
+        let accepted = acceptor.accepted.as_mut().map(|it| &mut it.ballot);
+        acceptor.written_promise.iter_mut().chain(accepted).try_for_each(renamed)?;
+    }
+    write(document, &acceptors)
+}
+
+fn has_peers(setup: &PaxosSetup) -> bool {
+    setup.proposers.iter().any(|it| setup.acceptors.iter().any(|other| other.sid == it.sid))
+}
+
 /// Removes the state of the acceptors that a change of their number has removed.
 pub(super) fn remove_missing(
     document: &mut Document,
@@ -125,7 +163,7 @@ fn parse_ballot(
     }
 
     // One more peer would change the majority.
-    if setup.proposers.iter().any(|it| setup.acceptors.iter().any(|other| other.sid == it.sid)) {
+    if has_peers(setup) {
         return Err(IssueCode::NoServer.with(&[("sid", &format!("A{index}"))]));
     }
     settings::write(document, "proposers", &index.to_string())?;

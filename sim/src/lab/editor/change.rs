@@ -40,6 +40,10 @@ pub(super) fn apply(
                 log_fields::set(&old.servers, histories, key, text)
             });
         }
+        Change::Setting { key, text } if key == "allRoles" => {
+            let old = old.paxos.as_ref().ok_or(IssueCode::UnknownWord.with(&[("found", key)]))?;
+            acceptors::set_all_roles(document, old, !text.is_empty())?;
+        }
         Change::Setting { key, text } if acceptors::has_key(key) => {
             acceptors::set(document, old.paxos.as_ref(), key, text)?;
         }

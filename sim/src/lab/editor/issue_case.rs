@@ -38,6 +38,7 @@ pub(crate) enum IssueCase {
     ZooCfgUnread,
     ZooCfgConflict,
     ZooCfgNoValue,
+    ZooCfgForeign,
     NoWeight,
 }
 
@@ -73,6 +74,7 @@ impl IssueCase {
             Self::ZooCfgUnread => (IssueCode::ZooCfgUnknownKey, "zoo-cfg-unread"),
             Self::ZooCfgConflict => (IssueCode::ZooCfgUnknownKey, "zoo-cfg-conflict"),
             Self::ZooCfgNoValue => (IssueCode::ZooCfgUnknownKey, "zoo-cfg-no-value"),
+            Self::ZooCfgForeign => (IssueCode::ZooCfgUnknownKey, "zoo-cfg-foreign"),
             Self::NoWeight => (IssueCode::NoVoter, "no-weight"),
         };
         code.with(&[args, &[("case", &case)]].concat())

@@ -82,9 +82,9 @@ pub enum Change {
     Established { on: bool },
     /// Sets the number of clients that connect at the start.
     Clients { count: u32 },
-    /// Sets one of [`Setup::settings`], `hierarchy` or `diverge`, or a field of one server:
-    /// `group.SID`, `weight.SID`, `log.SID`, `promised.SID`, `accepted.SID` or `value.SID`. An
-    /// empty text selects the default.
+    /// Sets one of [`Setup::settings`], `hierarchy`, `diverge` or `allRoles`, or a field of one
+    /// server: `group.SID`, `weight.SID`, `log.SID`, `promised.SID`, `accepted.SID` or `value.SID`.
+    /// An empty text selects the default.
     Setting { key: String, text: String },
     /// Renames a site.
     SiteName { name: String, text: String },
@@ -116,6 +116,29 @@ pub struct Scenario {
     pub rejected: Option<Issue>,
     /// What was taken from a `zoo.cfg`.
     pub zoo_cfg: Option<ZooCfgReport>,
+    /// What the change's text may mean, if it is ambiguous or lacks its unit.
+    pub(crate) readings: Vec<Reading>,
+}
+
+/// One meaning of a field's text.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct Reading {
+    /// The field's value, in a notation that has only this meaning.
+    pub(super) text: String,
+    /// The value of an accepted proposal, if the text has that too.
+    pub(super) value: Option<String>,
+    /// The changes that apply the reading.
+    pub(super) changes: Vec<Change>,
+}
+
+/// A proposal number that the user has typed.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct ProposalNumber {
+    pub(super) round: u32,
+    /// The digit in the proposer's name, if the text names one.
+    pub(super) proposer: Option<u32>,
 }
 
 /// The initial state of a scenario.

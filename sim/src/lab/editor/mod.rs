@@ -14,6 +14,7 @@ mod log_warning;
 mod logs;
 pub mod messages;
 mod notation;
+mod readings;
 mod run_script;
 mod settings;
 mod setup;
@@ -27,10 +28,11 @@ use super::messages::Problem;
 use super::run_error;
 use crate::formats::input::identify;
 use crate::script::completion::words;
+use crate::trace_json::to_text;
 use diagnostics::check_size;
 use document::Document;
 use exercise::ExerciseEdit;
-use messages::{Change, EditorReply, EditorTask, Scenario};
+use messages::{Change, EditorReply, EditorTask, ProposalNumber, Scenario};
 
 /// Executes a task. Only [`EditorTask::Export`] needs an open run.
 pub(super) fn execute(
@@ -61,8 +63,18 @@ pub(super) fn rewrite(script: String, edit: &ExerciseEdit) -> String {
     document.to_string()
 }
 
+/// Reads a proposal number as the acceptors' table does. Returns it as JSON, or `null`.
+pub(super) fn read_proposal_number(text: &str) -> String {
+    let number = notation::parse_proposal_number(text);
+    to_text(&number.map(|(round, proposer)| ProposalNumber { round, proposer }))
+}
+
 /// Applies a change and analyzes the result. A rejected change leaves the script as it is.
 fn edit(script: String, change: Option<&Change>) -> Scenario {
+    let readings = match change {
+        Some(change) if check_size(&script).is_ok() => readings::find(&script, change),
+        _ => Vec::new(),
+    };
     let changed = change.map(|change| {
         check_size(&script)?;
         let mut document = Document::parse(&script);
@@ -81,5 +93,5 @@ fn edit(script: String, change: Option<&Change>) -> Scenario {
         .extend(changed_sync.and_then(|it| log_warning::shortened_logs(&document, &setup, it)));
     zablab_core::sorted::sort_by(&mut diagnostics, |a, b| a.line < b.line);
     let exercise = exercise::read(&document);
-    Scenario { script, setup, exercise, diagnostics, rejected, zoo_cfg }
+    Scenario { script, setup, exercise, diagnostics, rejected, zoo_cfg, readings }
 }

@@ -42,9 +42,12 @@ const OTHERS: [(&str, &str, &str); 15] = [
     ("peers", "paxos peers", ""),
 ];
 
-/// The unit of a size or a speed that is typed without one.
-const UNITS: [(&str, &str); 3] =
-    [("dataSize", "MB"), ("linkSpeed", "Mbit/s"), ("diskSpeed", "MB/s")];
+/// The units that a size or a speed without one could have. The first is applied.
+const UNITS: [(&str, &[&str]); 3] = [
+    ("dataSize", &["MB", "GB", "B"]),
+    ("linkSpeed", &["Mbit/s", "Gbit/s", "MB/s"]),
+    ("diskSpeed", &["MB/s", "GB/s"]),
+];
 
 /// Returns the effective value of each setting.
 pub(super) fn read(document: &Document, config: &SimConfig) -> BTreeMap<&'static str, String> {
@@ -69,12 +72,7 @@ pub(super) fn read(document: &Document, config: &SimConfig) -> BTreeMap<&'static
 
 /// Sets a setting from the text of its field. An empty text removes the line.
 pub(super) fn write(document: &mut Document, key: &str, text: &str) -> Result<(), Issue> {
-    let mut text = plain(text);
-    if let Some((_, unit)) = UNITS.iter().find(|(known, _)| *known == key)
-        && text.ends_with(|c: char| c.is_ascii_digit())
-    {
-        text += unit;
-    }
+    let text = with_each_unit(key, text).into_iter().next().unwrap_or_else(|| plain(text));
 
     let duration = DURATIONS.iter().find(|(known, _)| *known == key).map(|(_, words)| *words);
     let other = OTHERS.iter().find(|(known, ..)| *known == key).map(|(_, words, _)| *words);
@@ -100,6 +98,17 @@ pub(super) fn write(document: &mut Document, key: &str, text: &str) -> Result<()
         document.set_givens("skip-acl", vec!["skip-acl on".to_owned()]);
     }
     Ok(())
+}
+
+/// Returns a size or a speed that lacks its unit with each that it could have, or else nothing.
+pub(super) fn with_each_unit(key: &str, text: &str) -> Vec<String> {
+    let number = plain(text);
+    match UNITS.iter().find(|(known, _)| *known == key) {
+        Some((_, units)) if number.ends_with(|c: char| c.is_ascii_digit()) => {
+            units.iter().map(|unit| format!("{number}{unit}")).collect()
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Returns the text of a field with ASCII digits and punctuation, and without spaces.

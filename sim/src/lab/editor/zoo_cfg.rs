@@ -13,13 +13,17 @@ use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::Given;
 use crate::script::{DURATION_MAX_US, SERVERS_MAX, Version};
 
-/// Applies the servers and settings of a file. A whole `zoo.cfg`, recognized by its `dataDir`, also
-/// resets the settings that it omits. An excerpt changes only the keys that it has.
+/// Applies the servers and settings of a file. A whole `zoo.cfg` also resets the settings that it
+/// omits. An excerpt changes only the keys that it has.
 pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport, Issue> {
     check_size(text)?;
 
     let mut pasted = PastedConfig::read(text);
     let mut notes: Vec<Issue> = pasted.remarks.iter().map(describe_remark).collect();
+    if pasted.is_foreign {
+        notes.push(IssueCase::ZooCfgForeign.with(&[]));
+    }
+    let is_whole = pasted.is_whole_file();
     notes.extend(add_grouped_servers(&mut pasted));
     let inherited = add_inherited_timing(&mut pasted, document);
 
@@ -48,13 +52,13 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
         notes.extend(apply_ensemble(document, &file.ensemble)?);
     } else if has(dynamic::DYNAMIC_KEY) {
         notes.push(IssueCode::ZooCfgDynamic.with(&[]));
-    } else if has("dataDir") {
+    } else if is_whole {
         notes.push(IssueCode::ZooCfgNoServers.with(&[]));
     } else if file.ensemble.hierarchy.is_some() {
         notes.push(IssueCase::ZooCfgNoGroups.with(&[]));
     }
 
-    if has("dataDir") && !is_read("tickTime") {
+    if is_whole && !is_read("tickTime") {
         notes.push(IssueCode::ZooCfgDefaultTick.with(&[("ms", &file.core.tick_time_ms)]));
     }
 
@@ -76,7 +80,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
         let line = setting.to_string();
         let keyword = line.split(' ').next().unwrap_or_default().to_owned();
         // The server's default tick differs from the simulator's.
-        if is_read(key) || (key == "tickTime" && has("dataDir")) {
+        if is_read(key) || (key == "tickTime" && is_whole) {
             parse_line(&format!("given {line}")).map_err(|error| {
                 IssueCode::ZooCfgInvalid.because(&format!("{key}: expected {}", error.expected))
             })?;
@@ -84,7 +88,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
             if is_read(key) {
                 applied.push(key.to_owned());
             }
-        } else if has("dataDir") {
+        } else if is_whole {
             document.set_givens(&keyword, Vec::new());
         }
     }
@@ -92,7 +96,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     document.set_givens("revision", vec![Given::Revision(Revision::LATEST).to_string()]);
     table::lengthen_logs(document);
 
-    let unknown = file.keys.iter().filter(|it| !it.is_known);
+    let unknown = file.keys.iter().filter(|it| !it.is_known && !pasted.is_foreign);
     notes.extend(unknown.map(|it| match it.similar {
         Some(similar) => {
             IssueCode::ZooCfgMisspelledKey.with(&[("key", &it.key), ("similar", &similar)])
@@ -141,7 +145,7 @@ fn add_inherited_timing(pasted: &mut PastedConfig, document: &Document) -> Vec<&
         ("maxSessionTimeout", timing.max_session_ms),
     ];
 
-    let missing = values.into_iter().filter(|(key, _)| !has(key) && !has("dataDir"));
+    let missing = values.into_iter().filter(|(key, _)| !has(key) && !pasted.is_whole_file());
     let (keys, lines): (Vec<_>, Vec<_>) =
         missing.filter_map(|(key, ms)| Some((key, (0, format!("{key}={}", ms?.max(1)))))).unzip();
     pasted.lines.splice(0..0, lines);

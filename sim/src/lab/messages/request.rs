@@ -142,6 +142,10 @@ pub(crate) enum Request {
         script: String,
         edit: ExerciseEdit,
     },
+    /// Reads a Paxos proposal number as books write it. No run needs to be open.
+    Number {
+        text: String,
+    },
     Why(WhyRequest),
     Without(WithoutRequest),
     /// Lists the faults and numbers that `vary` can change in the run up to a position.

@@ -35,7 +35,7 @@
           label="{name} {t(`setup.acceptor.${column}`)}"
           value={values[column]}
           placeholder={(column === "promised" && numberText(promised)) || t("setup.nothing")}
-          onchange={(text) => draft.apply({ set: "setting", key: `${column}.${sid}`, text })}
+          onchange={(text) => draft.enter({ set: "setting", key: `${column}.${sid}`, text })}
         />
       {/each}
     </div>

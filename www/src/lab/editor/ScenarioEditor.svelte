@@ -5,7 +5,7 @@
   import ExerciseFields from "./ExerciseFields.svelte";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
-  import { freePlaySizeOf } from "../../engine/model/setups/free-play";
+  import { FREE_PLAY, freePlaySizeOf } from "../../engine/model/setups/free-play";
   import { ensembleSetup } from "../../engine/model/setups/presets";
   import Header from "../../ui/Header.svelte";
   import Icon from "../../ui/Icon.svelte";
@@ -93,7 +93,9 @@
   function untouchedScript(): string | null {
     const size = freePlaySizeOf(lab.source);
     if (!size || lab.canUndo || lab.canRedo) return null;
-    const { script, actions } = ensembleSetup(size);
+    // The user has not asked for the first client, whose session would change a typed problem.
+    const clients = size.clients === FREE_PLAY.clients ? 0 : size.clients;
+    const { script, actions } = ensembleSetup({ ...size, clients });
     return `${script}\n${actions.join("\n")}\n`;
   }
 

@@ -100,7 +100,7 @@
           value={last_zxid ? formatZxid(last_zxid) : ""}
           placeholder={t("stage.log.empty")}
           readonly={!setup.logs_editable}
-          onchange={(text) => draft.apply({ set: "last-zxid", sid, text })}
+          onchange={(text) => draft.enter({ set: "last-zxid", sid, text })}
         />
         <code class="muted">{last_zxid ? formatZxidHex(last_zxid) : ""}</code>
       </div>
@@ -111,7 +111,7 @@
           value={setup.logs_editable ? (setup.logs[index]?.text ?? "") : ""}
           placeholder={setup.logs_editable ? t("stage.log.empty") : ""}
           readonly={!setup.logs_editable}
-          onchange={(text) => draft.apply({ set: "setting", key: `log.${sid}`, text })}
+          onchange={(text) => draft.enter({ set: "setting", key: `log.${sid}`, text })}
         />
       </div>
       {#if sid === count && count > 1}
@@ -166,6 +166,20 @@
         </button>
       </p>
     {/each}
+    {#if setup.clients > 0 && setup.servers.some(({ last_zxid }) => last_zxid)}
+      <p class="assumption flex-row" {@attach markUnseen}>
+        <span>{t("setup.sessions", { count: setup.clients })}</span>
+        <button
+          class="button"
+          onclick={() => {
+            addButton?.focus();
+            void apply({ set: "clients", count: 0 });
+          }}
+        >
+          {t("setup.noClients")}
+        </button>
+      </p>
+    {/if}
     <StateRemarks {draft} />
   </div>
   {#if issue}<p class="text-danger" role="alert">{issueText(issue)}</p>{/if}

@@ -1,10 +1,11 @@
 <!-- The initial state of a scenario as a form. -->
 <script lang="ts">
-  import type { Setup, SiteLatency } from "../../engine/types";
+  import type { Issue, Setup, SiteLatency } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import { ELECTIONS } from "../../engine/model/setups/presets";
   import AcceptorTable from "./AcceptorTable.svelte";
   import type { Draft } from "./draft.svelte";
+  import { issueText } from "./error-messages";
   import QuorumFields from "./QuorumFields.svelte";
   import ServerTable from "./ServerTable.svelte";
   import Switch from "./Switch.svelte";
@@ -18,10 +19,11 @@
   const LISTED_ACTIONS = 3;
   const CLIENT_COUNTS = [0, 1, 2, 3, 4, 5];
 
+  let rolesIssue = $state.raw<Issue | null>(null);
+
+  const hasPeers = $derived(Boolean(setup.settings["peers"]));
   const paxosRoles = $derived(
-    setup.settings["peers"]
-      ? (["peers"] as const)
-      : (["acceptors", "proposers", "learners"] as const),
+    hasPeers ? (["peers"] as const) : (["acceptors", "proposers", "learners"] as const),
   );
   const clientCounts = $derived(
     CLIENT_COUNTS.includes(setup.clients) ? CLIENT_COUNTS : [...CLIENT_COUNTS, setup.clients],
@@ -31,7 +33,10 @@
     setup.later_actions.map((action, index) => (index < LISTED_ACTIONS ? action : "…")).join("; "),
   );
 
-  const set = (key: string, text: string) => draft.apply({ set: "setting", key, text });
+  const set = (key: string, text: string) => draft.enter({ set: "setting", key, text });
+  const setAllRoles = async (on: boolean): Promise<void> => {
+    rolesIssue = await draft.apply({ set: "setting", key: "allRoles", text: on ? "on" : "" });
+  };
   const latencyLabel = ({ from, to }: SiteLatency): string =>
     from === to ? t("setup.within", { name: from }) : t("setup.between", { from, to });
 </script>
@@ -64,6 +69,11 @@
   {#if setup.kind === "paxos"}
     <section>
       <h3>Paxos</h3>
+      <label class="row">
+        <span>{t("setup.allRoles")}</span>
+        <Switch label={t("setup.allRoles")} on={hasPeers} onchange={setAllRoles} />
+      </label>
+      {#if rolesIssue}<p class="text-danger" role="alert">{issueText(rolesIssue)}</p>{/if}
       {#each paxosRoles as key (key)}{@render setting(key, t(`setup.${key}`))}{/each}
       {@render setting("seed", t("setup.seed"))}
     </section>

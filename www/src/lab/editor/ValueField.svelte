@@ -2,7 +2,8 @@
 <script lang="ts">
   import { untrack } from "svelte";
 
-  import type { Issue } from "../../engine/types";
+  import { t } from "../../i18n/t.svelte";
+  import type { Objection, Offer } from "./draft.svelte";
   import { issueText } from "./error-messages";
   import { isComposing } from "../../ui/input-method";
 
@@ -10,8 +11,8 @@
     value: string;
     /** The accessible name. */
     label: string;
-    /** Returns the reason if the text is rejected. */
-    onchange: (text: string) => Promise<Issue | null>;
+    /** Returns the reason if the text is not applied. */
+    onchange: (text: string) => Promise<Objection | null>;
     unit?: string;
     placeholder?: string;
     numeric?: boolean;
@@ -22,7 +23,7 @@
   const errorId = $props.id();
   /** Text that has not been accepted yet. */
   let typed = $state<string | null>(null);
-  let issue = $state.raw<Issue | null>(null);
+  let objection = $state.raw<Objection | null>(null);
 
   let input = $state<HTMLInputElement>();
 
@@ -35,13 +36,25 @@
   async function commit(): Promise<void> {
     const text = typed;
     if (text === null) return;
-    issue = await onchange(text);
-    if (!issue && typed === text) typed = null;
+    const reply = await onchange(text);
+    // The user has typed on, or has chosen a reading.
+    if (typed !== text) return;
+    objection = reply;
+    if (!reply) typed = null;
   }
+
+  async function choose(offer: Offer): Promise<void> {
+    [typed, objection] = [null, null];
+    input?.focus();
+    await offer.choose();
+  }
+
+  const labelOf = ({ text, value }: Offer): string =>
+    value === null ? text : t("setup.reading.withValue", { number: text, value });
 
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === "Enter" && !isComposing(event)) void commit();
-    if (event.key === "Escape") [typed, issue] = [null, null];
+    if (event.key === "Escape") [typed, objection] = [null, null];
   }
 </script>
 
@@ -53,9 +66,9 @@
     {placeholder}
     {readonly}
     aria-label={unit ? `${label} (${unit})` : label}
-    aria-invalid={issue !== null}
+    aria-invalid={objection !== null}
     data-unapplied={typed !== null || undefined}
-    aria-describedby={issue ? errorId : undefined}
+    aria-describedby={objection ? errorId : undefined}
     inputmode={numeric ? "decimal" : undefined}
     autocomplete="off"
     autocapitalize="off"
@@ -66,7 +79,16 @@
     {onkeydown}
   />
   {#if unit}<small class="muted" aria-hidden="true">{unit}</small>{/if}
-  {#if issue}<span id={errorId} role="alert">{issueText(issue)}</span>{/if}
+  {#if Array.isArray(objection)}
+    <span id={errorId} class="readings" role="alert">
+      {t("setup.readings", { count: objection.length })}
+      {#each objection as offer (labelOf(offer))}
+        <button type="button" class="button" onclick={() => choose(offer)}>{labelOf(offer)}</button>
+      {/each}
+    </span>
+  {:else if objection}
+    <span id={errorId} role="alert">{issueText(objection)}</span>
+  {/if}
 </span>
 
 <style>
@@ -103,5 +125,19 @@
     color: var(--danger);
     font-size: var(--t-12);
     line-height: 1.3;
+  }
+
+  .readings[role] {
+    display: grid;
+    gap: 0.375rem;
+    padding-bottom: 0.25rem;
+  }
+
+  button {
+    min-width: 0;
+    padding-inline: 0.375rem;
+    font-size: var(--t-13);
+    white-space: normal;
+    overflow-wrap: anywhere;
   }
 </style>

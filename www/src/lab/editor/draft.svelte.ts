@@ -4,6 +4,7 @@ import type {
   Diagnostic,
   ExerciseEdit,
   Issue,
+  Reading,
   Scenario,
   ZooCfgReport,
 } from "../../engine/types";
@@ -13,6 +14,11 @@ import { editScript } from "./simulator-requests";
 
 /** Typed text is checked after a pause of this length. */
 const CHECK_DELAY_MS = 400;
+
+export type Offer = Reading & { choose: () => Promise<void> };
+
+/** Why a field's text is not applied: an error, or the readings among which to choose. */
+export type Objection = Issue | Offer[];
 
 export class Draft {
   script = $state("");
@@ -106,6 +112,17 @@ export class Draft {
     this.zooCfgResult = text.trim() === "" ? null : (result?.rejected ?? result?.zoo_cfg ?? null);
   }
 
+  /** Applies the text of a field, unless it is rejected or the user has to choose its reading. */
+  async enter(change: Change): Promise<Objection | null> {
+    const { readings = [], rejected = null } = (await this.#request(change)) ?? {};
+    if (readings.length === 0) return rejected;
+    return readings.map((reading) => ({ ...reading, choose: () => this.#choose(reading) }));
+  }
+
+  async #choose({ changes }: Reading): Promise<void> {
+    await Promise.all(changes.map((change) => this.#request(change)));
+  }
+
   /** Returns the reason if the change is rejected. */
   async apply(change: Change): Promise<Issue | null> {
     return (await this.#request(change))?.rejected ?? null;
@@ -147,7 +164,9 @@ export class Draft {
       const scenario = await editScript(this.#lab, script, change);
       // The user has typed in the meantime.
       if (script !== this.script) return change && send();
-      if (scenario) [this.script, this.scenario] = [scenario.script, scenario];
+      // An ambiguous text has been applied with a guess, which the draft does not adopt.
+      if (scenario?.readings.length === 0)
+        [this.script, this.scenario] = [scenario.script, scenario];
       return scenario;
     };
     return this.#enqueue(send);

@@ -6,7 +6,8 @@ import {
 } from "../../engine/model/setups/paxos-presets";
 import { SCRIPT_HEADER } from "../../engine/model/setups/presets";
 
-export const NEW_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n\nstart all\nc1: connect 1,2,3\n`;
+/** A client's session would be a transaction that a typed problem does not have. */
+export const NEW_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\n\nstart all\n`;
 export const ESTABLISHED_SCRIPT = `${SCRIPT_HEADER}\ngiven servers 3\ngiven established\n\nc1: connect 1,2,3\n`;
 
 const SNAP_SCRIPT = `${SCRIPT_HEADER}

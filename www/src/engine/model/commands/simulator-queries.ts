@@ -14,6 +14,7 @@ import type {
   SweepProgress,
   TaskRange,
   Variables,
+  ProposalNumber,
 } from "../../types";
 import type { BranchRecord } from "../record/branch-record";
 import type { OtherRunRequest, SweepChoice } from "../record/branching-run";
@@ -164,5 +165,10 @@ export class SimulatorQueries {
   /** Returns a script with a changed exercise. */
   rewrite(script: string, edit: ExerciseEdit): Promise<string | null> {
     return this.#session.query((run) => run.rewrite(script, edit), null);
+  }
+
+  /** Reads a Paxos proposal number with the editor's parser. Returns null if the text is not one. */
+  proposalNumber(text: string): Promise<ProposalNumber | null> {
+    return this.#session.query((run) => run.proposalNumber(text), null);
   }
 }

@@ -21,6 +21,7 @@ import type {
   StoryView,
   TaskRange,
   Variables,
+  ProposalNumber,
 } from "../../types";
 import { type Steps, stepsOf, UNABRIDGED_STEPS } from "./abridged-steps";
 import { Branches, type BranchLabel } from "./branches";
@@ -337,6 +338,14 @@ export class BranchingRun {
     return this.serialize(
       async () => (await this.#client.ask({ do: "rewrite", script, edit })).data ?? null,
     );
+  }
+
+  /** Reads a proposal number as books write it. Returns null if the text is not one. */
+  proposalNumber(text: string): Promise<ProposalNumber | null> {
+    return this.serialize(async () => {
+      const { data } = await this.#client.ask({ do: "number", text });
+      return JSON.parse(data ?? "null") as ProposalNumber | null;
+    });
   }
 
   /** Creates an exercise from a branch, with its question at a position. */

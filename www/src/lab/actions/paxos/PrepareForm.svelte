@@ -5,14 +5,14 @@
   import type { LabWith } from "../../../engine/model/api";
   import { ballotsAt } from "../../../engine/model/record/paxos-ballots";
   import { quoted } from "../../../engine/model/setups/script-text";
-  import type { PaxosState, ServerFrame } from "../../../engine/types";
+  import type { PaxosState, ProposalNumber, ServerFrame } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";
   import AcceptorChoice from "./AcceptorChoice.svelte";
-  import { nextRound, parseProposalNumber, type ProposalNumber } from "./proposal-number";
+  import { nextRound } from "./proposal-number";
   import { sendPhase } from "./send-phase";
 
   type Props = {
-    lab: LabWith<"player" | "edits" | "dismiss">;
+    lab: LabWith<"player" | "edits" | "queries" | "dismiss">;
     servers: readonly ServerFrame[];
     name: string;
     proposer: PaxosState;
@@ -39,7 +39,19 @@
   let chosen = $state(untrack(() => acceptors.map(({ sid }) => sid)));
   let error = $state<{ message: string; field?: "number" | "value" } | null>(null);
 
-  const number = $derived(parseProposalNumber(numberText));
+  /** The simulator's reading of `numberText`, which lags behind while the user types. */
+  let number = $state.raw<ProposalNumber | null>(null);
+
+  async function readNumber(text: string): Promise<void> {
+    const reading = await lab.queries.proposalNumber(text);
+    if (text === numberText) number = reading;
+  }
+
+  $effect(() => {
+    const text = numberText;
+    untrack(() => void readNumber(text));
+  });
+
   const repeats = $derived(number !== null && number.round === openRound);
   const value = $derived(repeats ? (wanted ?? ownValue) : ownValue);
   const note = $derived.by(() => {
@@ -61,6 +73,7 @@
   }
 
   async function send(): Promise<typeof error> {
+    await readNumber(numberText);
     if (!number) return { message: t("actions.form.error.number"), field: "number" };
     const refusal = whyNotAllowed(number);
     if (refusal !== null) return { message: refusal, field: "number" };
