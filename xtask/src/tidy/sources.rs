@@ -15,6 +15,7 @@ const UNLIMITED: &[&str] = &[
     "core/src/injected_bugs/table.rs",
     "www/src/engine/bug-definitions.ts",
     "www/src/engine/types.ts",
+    "www/src/i18n/placeholders.d.ts",
 ];
 /// Generated Rust code with one item per line, to which no rule applies.
 const RELEASED_API: &str = "tests/api/src/released.rs";
