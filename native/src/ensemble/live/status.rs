@@ -1,6 +1,6 @@
 //! `GET /live/status`: the state of the ensemble, collected only while a client asks for it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -9,7 +9,7 @@ use futures_util::{Stream, stream};
 use serde::Serialize;
 use tokio::sync::Mutex;
 use tokio::time::{Instant, sleep_until};
-use zablab_core::types::SessionId;
+use zablab_core::types::{SessionId, Zxid};
 
 use super::effects::Effect;
 use super::partition::BlockedLinks;
@@ -37,6 +37,9 @@ pub struct Status {
     quorum: usize,
     leader: Option<u16>,
     servers: Vec<ServerStatus>,
+    /// The zxids in the `recent` lists that are not stale, in rising order. Null stands for any
+    /// number of transactions that none of them lists.
+    zxids: Vec<Option<Hex>>,
     blocked: BlockedLinks,
     connections: List<OnServer<ConnectionEntry>>,
     sessions: List<SessionStatus>,
@@ -113,6 +116,7 @@ pub async fn current(live: &Live) -> Status {
         quorum: live.quorum(),
         leader: leader.map(|leader| leader.id),
         servers: live.servers().iter().zip(&servers).map(server_status).collect(),
+        zxids: ordered_zxids(&servers),
         blocked: live.supervisor.blocked(),
         recording: live.recording().status(),
         connections: merge(&reports, |it| (it.state.connections, &it.connections)),
@@ -203,6 +207,22 @@ fn server_status((spec, server): (&ServerSpec, &Observation)) -> ServerStatus {
         stale: server.report.is_some() && !server.is_fresh,
         state: server.report.as_ref().map(|report| report.state.clone()),
     }
+}
+
+fn ordered_zxids(servers: &[Observation]) -> Vec<Option<Hex>> {
+    let recent = servers.iter().filter_map(Observation::state).flat_map(|state| &state.recent);
+    let listed: BTreeSet<Hex> = recent.map(|transaction| transaction.zxid).collect();
+
+    let mut zxids = Vec::new();
+    let mut previous = Zxid::ZERO;
+    for zxid in listed {
+        if !Zxid(zxid.0).follows(previous) {
+            zxids.push(None);
+        }
+        zxids.push(Some(zxid));
+        previous = Zxid(zxid.0);
+    }
+    zxids
 }
 
 /// Combines the lists of all servers. If they do not fit, each server gets an equal share.

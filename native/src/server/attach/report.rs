@@ -111,6 +111,7 @@ pub struct TransactionEntry {
     pub op: String,
     pub path: Option<String>,
     pub durable: bool,
+    /// Whether the server is in a role, and knows that the transaction is committed.
     pub committed: bool,
 }
 
@@ -208,7 +209,12 @@ fn server_state(
     connections: u64,
 ) -> ServerState {
     let history = endpoint.history();
-    let committed = endpoint.committed().unwrap_or(view.last_applied);
+    // A server without a leader has applied its whole log, committed or not.
+    let learns_commits = view.serving && !view.read_only;
+    let committed = match endpoint.committed() {
+        _ if !learns_commits => Zxid::ZERO,
+        committed => committed.unwrap_or(view.last_applied),
+    };
     let records = history.applied().iter().chain(history.pending()).rev();
     let entry = |record: &LogRecord| transaction_entry(record, view.last_durable, committed);
     let mut recent: Vec<_> = records.take(RECENT_TRANSACTIONS).map(entry).collect();
