@@ -8,7 +8,7 @@ use ts_rs::{Config, TS};
 use zablab_core::config::Revision;
 use zablab_core::paxos::{Ballot, Proposal, Stage};
 use zablab_core::trace::{Phase, Role};
-use zablab_core::types::{Epoch, Epochs, MonoTime, ServerId, SessionId, Zxid};
+use zablab_core::types::{Epoch, Epochs, MonoTime, ServerId, SessionId};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::ErrorCode;
 use zablab_core::wire::election::{PeerState, Vote};
@@ -92,7 +92,7 @@ pub fn types() -> String {
     file.add::<Micros>();
     file.add::<SessionId>();
     file.add::<Epoch>();
-    file.add::<Zxid>();
+    file.add::<OpaqueZxid>();
     file.add::<Epochs>();
     file.add::<Role>();
     file.add::<Phase>();
@@ -101,6 +101,7 @@ pub fn types() -> String {
 
     file.add::<Frame>();
     add_actions(&mut file);
+    add_facts(&mut file);
     file.add::<SituationFrame>();
     file.add::<crate::frames::OutageFrame>();
     file.add::<crate::frames::Severity>();
@@ -201,6 +202,7 @@ pub fn types() -> String {
     file.add::<crate::lab::editor::messages::HierarchySetup>();
     file.add::<crate::lab::editor::messages::VoterSetup>();
     file.add::<editor::LogSetup>();
+    file.add::<editor::LogRange>();
     file.add::<editor::SharedZxid>();
     file.add::<editor::PaxosSetup>();
     file.add::<editor::AcceptorSetup>();
@@ -323,7 +325,33 @@ fn add_script_analyses(file: &mut TypeScriptFile) {
 }
 
 /// Adds the types of the sweeps, and of the runs that they and the search for causes return.
+fn add_facts(file: &mut TypeScriptFile) {
+    use crate::frames;
+
+    file.add::<frames::Facts>();
+    file.add::<frames::LogColumns>();
+    file.add::<frames::Overlaps>();
+    file.add::<frames::ZabOverlap>();
+    file.add::<frames::Holding>();
+    file.add::<frames::PaxosOverlap>();
+    file.add::<frames::AcceptorValue>();
+    file.add::<frames::SessionStatus>();
+    file.add::<frames::SessionState>();
+    file.add::<frames::WrongEntry>();
+    file.add::<frames::WriteCounts>();
+    file.add::<frames::LogStart>();
+    file.add::<frames::SyncProgress>();
+    file.add::<frames::DiscardFrame>();
+    file.add::<frames::BallotFrame>();
+    file.add::<frames::BallotResponses>();
+    file.add::<frames::OldVote>();
+    file.add::<frames::FiredWatch>();
+}
+
 fn add_reruns(file: &mut TypeScriptFile) {
+    file.add::<request::RepeatRequest>();
+    file.add::<request::SettingChange>();
+    file.add::<crate::lab::RepeatedRun>();
     file.add::<request::VaryRequest>();
     file.add::<request::VariantRequest>();
     file.add::<request::RerunForm>();
@@ -350,6 +378,12 @@ fn add_reruns(file: &mut TypeScriptFile) {
 
 /// Simulated time.
 type Micros = MonoTime;
+
+/// A transaction id. The page can print it, and compare it for equality. The type of its counter
+/// is withheld, so that code which orders or computes zxids does not compile.
+#[derive(TS)]
+#[ts(rename = "Zxid", type = "{ readonly epoch: number; readonly counter: unknown }")]
+struct OpaqueZxid;
 
 struct TypeScriptFile {
     text: String,

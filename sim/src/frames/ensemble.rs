@@ -33,7 +33,6 @@ pub(super) fn ensemble_frame(
         true => faults.voters.len() / 2 + 1,
         false => world.checker().quorums().quorum_size(&InjectedBugs::CORRECT, &[]),
     };
-    let last_zxid = world.committed().database.last_zxid;
     EnsembleFrame {
         phase,
         leader,
@@ -42,11 +41,23 @@ pub(super) fn ensemble_frame(
         up: faults.voters.iter().filter(is_up).count() as u32,
         voters: faults.voters.len() as u32,
         quorum: quorum as u32,
-        last_committed: Some(last_zxid).filter(|zxid| *zxid != Zxid::ZERO),
+        last_committed: last_committed(world),
         sync_forecasts: Vec::new(),
         quorum_counts: quorum_counts(world, servers),
         links: if is_paxos { paxos_links(world, servers) } else { Vec::new() },
     }
+}
+
+/// Returns the end of the committed transactions. They have none while the latest leader lacks a
+/// commit with a higher zxid than its own.
+fn last_committed(world: &World) -> Option<Zxid> {
+    let applied = world.checker().last_transaction(world.committed().database.last_zxid);
+    let highest = world.history().logs.highest_committed;
+    if applied < highest && !world.has_single_history() {
+        return None;
+    }
+    // A leader with a slow disk applies a transaction some time after its commit.
+    Some(applied.max(highest)).filter(|zxid| *zxid != Zxid::ZERO)
 }
 
 fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSummary {

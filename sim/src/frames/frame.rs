@@ -10,8 +10,14 @@ use zablab_core::view::TimerKind;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use super::action_details::ActionDetails;
+use super::ballots::BallotFrame;
 use super::console::ConsoleFrame;
+use super::fact_frames::FactChanges;
 use super::faults::FaultsFrame;
+use super::fired_watches::FiredWatch;
+use super::log_entry::LogStart;
+pub use super::log_entry::{LogEntry, LogEntryState};
+use super::message_frame::OldVote;
 pub use super::message_frame::{
     MessageCategory, MessageEnd, MessageFrame, MessageOutcome, PacketField,
 };
@@ -22,6 +28,8 @@ use super::overview::{
 };
 use super::sentence::{Statement, serialize_narration};
 use super::snapshot_work::SnapshotFrame;
+pub use super::sync_frame::SyncFrame;
+use super::sync_frame::{DiscardFrame, SyncProgress};
 use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
 use crate::compat::released::narration::{self as released_narration, Narration};
@@ -125,6 +133,26 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub situation: Option<SituationFrame>,
+    /// The facts about the whole ensemble that changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Partial<Facts>"))]
+    pub facts: Option<Box<FactChanges>>,
+    /// The transactions that TRUNC or SNAP removed in this step.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<DiscardFrame>>", optional))]
+    pub discards: Vec<DiscardFrame>,
+    /// The Paxos ballots that began or changed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<BallotFrame>>", optional))]
+    pub(crate) ballots: Vec<BallotFrame>,
+    /// The votes in flight that their senders ceased to hold in this step.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<OldVote>>", optional))]
+    pub(crate) old_votes: Vec<OldVote>,
+    /// The watch notifications that reached clients in this step.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<FiredWatch>>", optional))]
+    pub(crate) fired_watches: Vec<FiredWatch>,
 }
 
 /// A key moment, in the frame of its step.
@@ -215,35 +243,6 @@ pub struct ViolationMessage {
     pub zxid: Option<Zxid>,
 }
 
-/// A leader's choice of DIFF, TRUNC or SNAP.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct SyncFrame {
-    /// The leader that chose the mode.
-    pub leader: ServerId,
-    /// The learner being synchronized.
-    pub learner: ServerId,
-    /// The packet that starts the synchronization.
-    #[cfg_attr(feature = "ts", ts(type = "\"DIFF\" | \"TRUNC\" | \"SNAP\""))]
-    pub mode: &'static str,
-    /// The synchronization mode and the reason for it.
-    #[cfg_attr(
-        feature = "ts",
-        ts(type = "`diff.${'same' | 'window' | 'log'}` | `trunc.${'ahead' | 'other'}` \
-                   | `snap.${'empty' | 'requested' | 'idle' | 'unknown' | 'uncut' \
-                   | 'old' | 'other'}`")
-    )]
-    pub why: &'static str,
-    /// The learner's last zxid.
-    pub last: Zxid,
-    /// The oldest zxid in the leader's `committedLog`.
-    pub oldest: Zxid,
-    /// The last zxid to send (DIFF, SNAP), or the last zxid to keep (TRUNC).
-    pub to: Zxid,
-    /// The number of transactions sent immediately.
-    pub entries: u32,
-}
-
 /// The state of a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
@@ -261,6 +260,14 @@ pub struct ServerFrame {
     pub log: Vec<LogEntry>,
     /// The number of older entries omitted from `log`.
     pub earlier: u64,
+    /// What precedes the transactions in `log`, if that is a snapshot or fits into the frame.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub start: Option<LogStart>,
+    /// The synchronization of a learner with its leader.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub sync: Option<Box<SyncProgress>>,
     /// The first durable record that can no longer be read from the disk.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
@@ -531,47 +538,6 @@ pub struct TimerFrame {
     pub since_us: MonoTime,
     /// The time at which the timer fires, in microseconds.
     pub due_us: MonoTime,
-}
-
-/// An entry in a server's transaction log.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct LogEntry {
-    /// The transaction's zxid.
-    pub zxid: Zxid,
-    /// The operation, such as `create`, `set`, `delete`, `session`, `close` or `multi`.
-    pub op: String,
-    /// The znode path, or null unless the transaction affects exactly one znode.
-    pub path: Option<String>,
-    /// The entry's state on this server.
-    pub state: LogEntryState,
-    /// The start of the data that the transaction writes, as text.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[cfg_attr(feature = "ts", ts(optional))]
-    pub value: Option<String>,
-}
-
-/// The progress of a log entry from write to apply.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum LogEntryState {
-    /// Submitted to the disk, but not yet durable.
-    Memory,
-    /// Durable on this server.
-    Disk,
-    /// Durable on this server and committed, but this server has not learned of the commit.
-    Acked,
-    /// Known by this server to be committed.
-    Committed,
-    /// Committed and applied to the data tree.
-    Applied,
-    /// Truncated from the log.
-    Truncated,
-    /// Only partly on disk because of a torn write.
-    Torn,
-    /// A snapshot that covers all transactions up to this zxid.
-    Snapshot,
 }
 
 /// The state of a client.

@@ -7,24 +7,32 @@ use zablab_core::tree::DataTree;
 use zablab_core::types::ServerId;
 
 use super::action_details::ActionDetails;
+use super::ballots::ballot_frames;
 use super::beliefs::Beliefs;
 use super::console::Consoles;
 use super::ensemble::ensemble_frame;
+use super::fact_frames::{FactChanges, Facts};
+use super::facts::Sources;
 use super::faults::{self, FaultsFrame};
+use super::fired_watches::fired_watches;
 use super::frame::{ClientFrame, ClientState, Frame, LogEntry, MessageId};
 use super::frame::{LogEntryState, MessageFrame, QuorumReached, ServerFrame, ViolationFrame};
+use super::log_entries::{StoredLog, transactions};
 use super::messages::{held_messages, in_flight_messages, message_changes};
+use super::old_votes::VotesInFlight;
 use super::overview::{ClientFateFrame, EndingFrame, EnsembleFrame, LinkDirection, SituationFrame};
+use super::positions::Positions;
 use super::sentence::Statement;
 use super::situation::{paxos_situation, situation};
 use super::step_context::{PreviousState, StepContext};
 use super::step_syntax::step_text;
 use super::sync_forecast::SyncForecaster;
+use super::sync_progress::new_discards;
 use super::tally_frame::TallyFrame;
 use super::znodes::{self, Trees};
 use super::{
-    client, ending, learner_sync, log_entries, narration, phases, server, step_context, tallies,
-    timeline_marks, violations, votes,
+    client, ending, learner_sync, narration, phases, server, step_context, tallies, timeline_marks,
+    violations, votes,
 };
 use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
@@ -38,8 +46,13 @@ pub struct FrameBuilder {
     names: ClientNames,
     position: u64,
     servers: SortedMap<ServerId, ServerFrame>,
-    /// The log entries read from the disks of stopped servers.
-    disks: SortedMap<ServerId, Vec<LogEntry>>,
+    positions: Positions,
+    /// What the stopped servers have on their disks.
+    disks: SortedMap<ServerId, StoredLog>,
+    facts: Facts,
+    /// True if a server's log or synchronization has changed since `facts` were updated.
+    has_new_entries: bool,
+    votes: VotesInFlight,
     clients: SortedMap<ClientId, ClientFrame>,
     consoles: Consoles,
     forecaster: SyncForecaster,
@@ -66,7 +79,11 @@ impl FrameBuilder {
             names: names.clone(),
             position,
             servers: SortedMap::new(),
+            positions: Positions::new(world, position),
             disks: SortedMap::new(),
+            facts: Facts::default(),
+            has_new_entries: true,
+            votes: VotesInFlight::default(),
             clients: SortedMap::new(),
             consoles: Consoles::new(world),
             forecaster: SyncForecaster::default(),
@@ -85,7 +102,7 @@ impl FrameBuilder {
         };
         for (sid, node) in world.nodes() {
             if !node.is_up() {
-                builder.disks.insert(sid, log_entries::read_disk(node.disk()));
+                builder.disks.insert(sid, StoredLog::read(world, sid, node));
             }
         }
         for (sid, _) in world.nodes() {
@@ -100,6 +117,8 @@ impl FrameBuilder {
             builder.clients.insert(id, client::client_frame(world, id, names));
         }
         builder.situation = builder.current_situation(world);
+        builder.votes.update(world, &builder.servers, &in_flight_messages(world), &[]);
+        builder.update_facts(world);
         builder
     }
 
@@ -108,7 +127,9 @@ impl FrameBuilder {
     pub fn frame_of_state(&self, world: &World, events: &[TraceEvent]) -> Frame {
         let (narration, noise) =
             narration::narrate_step(&self.step_context(world, events, &SortedMap::new()));
+        let sent = in_flight_messages(world);
         Frame {
+            old_votes: VotesInFlight::default().update(world, &self.servers, &sent, &[]),
             position: self.position,
             at_us: world.now(),
             step: None,
@@ -123,7 +144,7 @@ impl FrameBuilder {
             tallies: self.tallies.clone(),
             faults: Some(self.faults.clone()),
             cuts: Some(self.blocked_links.clone()),
-            sent: in_flight_messages(world),
+            sent,
             ended: Vec::new(),
             held: Some(self.held_messages.clone()),
             broken: new_violation_frames(world, 0),
@@ -140,6 +161,10 @@ impl FrameBuilder {
             summary: None,
             key_moment: None,
             situation: self.situation.clone(),
+            facts: Some(Box::new(self.facts.all())),
+            discards: Vec::new(),
+            ballots: ballot_frames(world, 0, self.positions),
+            fired_watches: Vec::new(),
         }
     }
 
@@ -162,6 +187,7 @@ impl FrameBuilder {
     /// Returns the frame for the next step, given that step's trace events.
     pub fn frame_of_step(&mut self, world: &World, step: &Step, events: &[TraceEvent]) -> Frame {
         self.position += 1;
+        self.positions = Positions::new(world, self.position);
         let cuts = update_if_changed(&mut self.blocked_links, blocked_links(world));
         let held = update_if_changed(&mut self.held_messages, held_messages(world));
         let committed = world.checker().committed_count();
@@ -210,6 +236,7 @@ impl FrameBuilder {
             _ => None,
         };
         let situation = self.current_situation(world);
+        let situation = update_if_changed(&mut self.situation, situation).flatten();
 
         let text = step_text(step, &self.names);
         let (action, action_details) = if is_action(step) {
@@ -234,11 +261,12 @@ impl FrameBuilder {
             tallies,
             faults,
             cuts,
+            old_votes: self.votes.update(world, &self.servers, &sent, &ended),
             sent,
             ended,
             held,
             broken,
-            syncs: learner_sync::sync_frames(world, events, &self.servers),
+            syncs: learner_sync::sync_frames(world, events),
             chosen,
             chosen_values,
             ensemble,
@@ -248,7 +276,11 @@ impl FrameBuilder {
             consoles: self.consoles.changed_frames(world),
             summary,
             key_moment: None,
-            situation: update_if_changed(&mut self.situation, situation).flatten(),
+            situation,
+            facts: self.update_facts(world),
+            discards: new_discards(world, self.positions),
+            ballots: ballot_frames(world, world.history().step, self.positions),
+            fired_watches: fired_watches(events),
         }
     }
 
@@ -285,6 +317,7 @@ impl FrameBuilder {
             || !frame.broken.is_empty()
             || frame.ensemble.is_some()
             || frame.situation.is_some()
+            || frame.facts.is_some()
             || frame.faults.is_some()
             || frame.cuts.is_some()
             || Consoles::new(world) != self.consoles;
@@ -292,6 +325,19 @@ impl FrameBuilder {
             return None;
         }
         Some(Frame { servers: changed, ..frame })
+    }
+
+    /// Returns the facts that have changed, once everything else is up to date.
+    fn update_facts(&mut self, world: &World) -> Option<Box<FactChanges>> {
+        let sources = Sources {
+            world,
+            positions: self.positions,
+            servers: &self.servers,
+            disks: &self.disks,
+            clients: &self.clients,
+            ending: self.situation.as_ref().and_then(|situation| situation.ending.as_ref()),
+        };
+        self.facts.update(&sources, std::mem::take(&mut self.has_new_entries))
     }
 
     fn current_ensemble(&mut self, world: &World) -> EnsembleFrame {
@@ -412,7 +458,7 @@ impl FrameBuilder {
             if node.is_up() {
                 self.disks.remove(&sid);
             } else {
-                self.disks.insert(sid, log_entries::read_disk(node.disk()));
+                self.disks.insert(sid, StoredLog::read(world, sid, node));
             }
             let before = self.role(sid);
             if self.refresh_server(world, sid) {
@@ -420,13 +466,17 @@ impl FrameBuilder {
             }
             moved |= before != self.role(sid);
         }
-        // Quorum progress depends on other servers' roles and links, and log states on their
-        // commits.
+        // Quorum progress depends on other servers' roles and links, log states on their commits,
+        // and a synchronization on the leader.
         let waits = |frame: &ServerFrame| frame.up.as_ref().is_some_and(|up| up.tray.is_some());
         let lags =
             |entry: &LogEntry| matches!(entry.state, LogEntryState::Disk | LogEntryState::Memory);
-        let depends =
-            |frame: &ServerFrame| (moved && waits(frame)) || (grew && frame.log.iter().any(lags));
+        let depends = |frame: &ServerFrame| {
+            let log = world.history().logs.servers.get(&frame.sid);
+            (moved && waits(frame))
+                || (grew && transactions(frame).any(lags))
+                || log.is_some_and(|log| log.sync_changed == world.history().step)
+        };
         let others: Vec<ServerId> =
             self.servers.values().filter(|frame| depends(frame)).map(|frame| frame.sid).collect();
         for sid in others {
@@ -516,13 +566,20 @@ impl FrameBuilder {
     /// Rebuilds a server's frame. Returns true if it changed.
     fn refresh_server(&mut self, world: &World, sid: ServerId) -> bool {
         let Some(node) = world.node(sid) else { return false };
-        let read = self.disks.get(&sid).map_or(&[][..], Vec::as_slice);
+        let stored = self.disks.get(&sid);
         let Some(before) = self.servers.get_mut(&sid) else {
-            self.servers.insert(sid, server::server_frame(world, sid, node, read, None).0);
+            let (frame, _) = server::server_frame(world, sid, node, stored, self.positions, None);
+            self.servers.insert(sid, frame);
             return true;
         };
 
-        let (mut now, is_same_log) = server::server_frame(world, sid, node, read, Some(before));
+        let bounds = server::committed_log_bounds(before);
+        let (mut now, is_same_log) =
+            server::server_frame(world, sid, node, stored, self.positions, Some(before));
+        self.has_new_entries |= !is_same_log
+            || now.up.is_none()
+            || (&now.start, &now.sync) != (&before.start, &before.sync)
+            || server::committed_log_bounds(&now) != bounds;
         Beliefs::from_frame(before).write_to(&mut now);
 
         // `before` has given up its log, so only the other fields remain to be compared.

@@ -1,46 +1,41 @@
 //! Explains a leader's choice of DIFF, TRUNC or SNAP for a learner.
 
-use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::quorum::QuorumPacket;
 
-use super::frame::{ServerFrame, SyncFrame};
+use super::frame::SyncFrame;
 use super::sentence::{Sentence, SyncRange};
 use crate::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::world::World;
+use crate::world::history::logs::SyncChoice;
 
 /// Returns the synchronization choices made in a step, or `None` if there were none.
-pub(super) fn sync_frames(
-    world: &World,
-    events: &[TraceEvent],
-    servers: &SortedMap<ServerId, ServerFrame>,
-) -> Option<Vec<SyncFrame>> {
+pub(super) fn sync_frames(world: &World, events: &[TraceEvent]) -> Option<Vec<SyncFrame>> {
     let mut all = Vec::new();
     for event in events {
-        if let EventKind::Core(Event::SyncChosen { learner, peer_last, mode, to, entries }) =
-            event.what
+        if let EventKind::Core(chosen @ Event::SyncChosen { learner, .. }) = &event.what
             && let Some(Host::Server(leader)) = event.host
-            && let Some(up) = servers.get(&leader).and_then(|frame| frame.up.as_ref())
+            && let Some(choice) = world.sync_choice(leader, chosen)
         {
-            let last = peer_last;
-            let oldest = up.min_committed_log;
-            let why = match mode {
-                SyncMode::Diff if last == to => "diff.same",
-                SyncMode::Diff if last < oldest => "diff.log",
-                SyncMode::Diff => "diff.window",
-                SyncMode::Trunc if entries == 0 => "trunc.ahead",
-                SyncMode::Trunc => "trunc.other",
-                SyncMode::Snap => {
-                    snap_reason(learner, last, committed_log(world, leader), to).key()
-                }
-            };
-            let mode = mode_name(mode);
-            all.push(SyncFrame { leader, learner, mode, why, last, oldest, to, entries });
+            all.push(sync_frame(leader, *learner, choice));
         }
     }
     if all.is_empty() { None } else { Some(all) }
+}
+
+pub(super) fn sync_frame(leader: ServerId, learner: ServerId, choice: SyncChoice) -> SyncFrame {
+    let SyncChoice { mode, last, to, entries, oldest, committed_log } = choice;
+    let why = match mode {
+        SyncMode::Diff if last == to => "diff.same",
+        SyncMode::Diff if last < oldest => "diff.log",
+        SyncMode::Diff => "diff.window",
+        SyncMode::Trunc if entries == 0 => "trunc.ahead",
+        SyncMode::Trunc => "trunc.other",
+        SyncMode::Snap => snap_reason(learner, last, committed_log, to).key(),
+    };
+    SyncFrame { leader, learner, mode: mode_name(mode), why, last, oldest, to, entries }
 }
 
 /// Returns the name of the packet that starts a synchronization.

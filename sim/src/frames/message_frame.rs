@@ -1,7 +1,7 @@
 //! The messages that a frame has. [`super::messages`] computes them.
 
 use serde::Serialize;
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::{MonoTime, ServerId, Zxid};
 use zablab_core::wire::election::{PeerState, Vote};
 
 use super::message_id::MessageId;
@@ -116,4 +116,14 @@ pub struct MessageEnd {
 pub enum MessageOutcome {
     Delivered,
     Lost,
+}
+
+/// A vote in flight that its sender no longer holds.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct OldVote {
+    /// The message.
+    pub(super) id: MessageId,
+    /// The time at which the vote was cast.
+    pub(super) cast_us: MonoTime,
 }

@@ -11,6 +11,7 @@
 
 pub(crate) mod action_details;
 mod api_calls;
+mod ballots;
 mod beliefs;
 mod claims;
 mod client;
@@ -18,21 +19,28 @@ mod compound_actions;
 mod console;
 pub(crate) mod ending;
 mod ensemble;
+mod fact_frames;
+mod facts;
 mod faults;
+mod fired_watches;
 mod frame;
 mod frame_builder;
 pub(crate) mod key_moments;
 mod learner_sync;
 mod log_entries;
+mod log_entry;
+mod log_start;
 mod message_decoder;
 mod message_frame;
 mod message_id;
 mod messages;
 mod narration;
 mod occurrence;
+mod old_votes;
 pub(crate) mod overview;
 mod paxos_message;
 mod phases;
+mod positions;
 mod quorum_counts;
 mod quorum_progress;
 mod reconfig;
@@ -43,6 +51,8 @@ pub(crate) mod snapshot_work;
 mod step_context;
 pub(crate) mod step_syntax;
 mod sync_forecast;
+mod sync_frame;
+mod sync_progress;
 mod tallies;
 mod tally_frame;
 mod timeline_marks;
@@ -54,6 +64,10 @@ pub use action_details::ActionDetails;
 pub use compound_actions::merge_compound_actions;
 pub use console::ConsoleFrame;
 pub(crate) use ending::HarmKind;
+pub use fact_frames::{
+    AcceptorValue, FactChanges, Holding, LogColumns, Overlaps, PaxosOverlap, SessionState,
+    SessionStatus, WriteCounts, WrongEntry, ZabOverlap,
+};
 #[cfg(feature = "ts")]
 pub(crate) use faults::RepairFrame;
 pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
@@ -68,6 +82,7 @@ pub use frame::{
     WatchFrame, WatchType,
 };
 pub use frame_builder::FrameBuilder;
+pub use log_entry::LogStart;
 pub(crate) use message_decoder::error_name;
 pub(crate) use messages::has_messages_in_flight;
 pub use overview::{
@@ -76,9 +91,17 @@ pub use overview::{
     VoteComparison, VoteDecision, VoteField, WaitFrame,
 };
 pub use paxos_message::{NamedBallot, PaxosContent};
+pub use sync_frame::{DiscardFrame, SyncProgress};
 pub use tally_frame::{ChosenValue, TallyFrame, TallyId};
 pub use znodes::{
     AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
+};
+#[cfg(feature = "ts")]
+pub(crate) use {
+    ballots::{BallotFrame, BallotResponses},
+    fact_frames::Facts,
+    fired_watches::FiredWatch,
+    message_frame::OldVote,
 };
 
 pub use crate::compat::released::narration::{Narration, NarrationArg, NarrationItem};

@@ -29,7 +29,7 @@ pub struct EnsembleFrame {
     pub voters: u32,
     /// The size of the smallest quorum.
     pub quorum: u32,
-    /// The last transaction in the committed tree.
+    /// The last committed transaction. Null while a commit with a higher zxid is lost.
     pub last_committed: Option<Zxid>,
     /// How the leader would synchronize the servers that have not joined it and differ from it.
     #[serde(skip_serializing_if = "Vec::is_empty")]

@@ -3,7 +3,7 @@
 use zablab_core::config::PeerRole;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::storage::epoch::{self, CURRENT_EPOCH};
-use zablab_core::trace::Phase;
+use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 use zablab_core::view::{ServerView, TallyView};
 
@@ -11,7 +11,11 @@ use super::frame::{
     DiskFrame, LearnerFrame, LogEntry, LogEntryState, MembersFrame, PaxosFrame, PaxosState,
     ServerFrame, ServerState, SessionFrame, TallyVote, TimerFrame,
 };
+use super::log_entries::StoredLog;
+use super::log_start::log_start;
 use super::overview::ProcessFrame;
+use super::positions::Positions;
+use super::sync_progress::sync_progress;
 use super::{log_entries, quorum_progress, snapshot_work};
 use crate::disk::Disk;
 use crate::ids::Host;
@@ -20,7 +24,7 @@ use crate::paxos::{RecordIo, process_name};
 use crate::world::World;
 
 /// Builds a server's frame, except for its [`super::beliefs::Beliefs`]. For a stopped server,
-/// `read` is the result of [`log_entries::read_disk`].
+/// `stored` has the contents of its disk.
 ///
 /// Takes the log out of `before`, the server's previous frame, to reuse its entries. The second
 /// result is true if the log has not changed.
@@ -28,7 +32,8 @@ pub(super) fn server_frame(
     world: &World,
     sid: ServerId,
     node: &Node,
-    read: &[LogEntry],
+    stored: Option<&StoredLog>,
+    positions: Positions,
     before: Option<&mut ServerFrame>,
 ) -> (ServerFrame, bool) {
     let view = world.view(sid);
@@ -40,10 +45,14 @@ pub(super) fn server_frame(
     }
 
     let reusable = if only_appends { old_log.as_mut_slice() } else { &mut [] };
-    let (mut log, earlier) = match &view {
-        Some(view) => log_entries::running_entries(world, sid, node, view.last_durable, reusable),
-        None => log_entries::stopped_entries(world, sid, node, read),
+    let (mut log, earlier) = match (&view, stored) {
+        (Some(view), _) => {
+            log_entries::running_entries(world, sid, node, view.last_durable, reusable)
+        }
+        (None, Some(stored)) => log_entries::stopped_entries(world, sid, node, stored),
+        (None, None) => (Vec::new(), 0),
     };
+    let lineage = world.lineage(sid).or(stored.map(|stored| &stored.lineage));
     let damaged = log_entries::first_corrupt_record(world, sid, node.disk());
     if damaged.is_some() {
         // A corrupt record scans like a torn write, but must not be shown as one.
@@ -56,12 +65,6 @@ pub(super) fn server_frame(
         log == old_log
     };
 
-    let disk = match node.disk_activity() {
-        DiskActivity::Nothing => DiskFrame::Idle,
-        DiskActivity::UnderWay => DiskFrame::Writing,
-        DiskActivity::Waiting => DiskFrame::Unsynced,
-        DiskActivity::Failing => DiskFrame::Failed,
-    };
     let observer = world.config().servers[&sid].role == PeerRole::Observer;
     let up = view.map(|view| server_state(world, node, view));
     let paxos = paxos_frame(world, sid, node);
@@ -75,8 +78,10 @@ pub(super) fn server_frame(
         sid,
         observer,
         up,
-        disk,
-        log_index: log_entries::first_index(world, sid, &log),
+        disk: disk_frame(node),
+        log_index: log_entries::first_index(world, sid, lineage, &log),
+        start: lineage.and_then(|lineage| log_start(world, sid, node.disk(), lineage, &log)),
+        sync: sync_progress(world, sid, positions).map(Box::new),
         log,
         earlier,
         damaged,
@@ -91,6 +96,22 @@ pub(super) fn server_frame(
         snapshot: snapshot_work::snapshot_frame(world, sid),
     };
     (frame, is_same_log)
+}
+
+fn disk_frame(node: &Node) -> DiskFrame {
+    match node.disk_activity() {
+        DiskActivity::Nothing => DiskFrame::Idle,
+        DiskActivity::UnderWay => DiskFrame::Writing,
+        DiskActivity::Waiting => DiskFrame::Unsynced,
+        DiskActivity::Failing => DiskFrame::Failed,
+    }
+}
+
+/// Returns the ends of a leader's `committedLog`, unless it has nothing but a snapshot.
+pub(super) fn committed_log_bounds(server: &ServerFrame) -> Option<[Zxid; 2]> {
+    let up = server.up.as_ref().filter(|up| up.role == Role::Leading)?;
+    server.log.iter().find(|entry| entry.state != LogEntryState::Snapshot)?;
+    Some([up.min_committed_log, up.max_committed_log])
 }
 
 fn real_process(world: &World, sid: ServerId, node: &Node) -> Option<ProcessFrame> {
@@ -108,7 +129,14 @@ fn stays_in_broadcast(before: &ServerFrame, view: Option<&ServerView>) -> bool {
 }
 
 pub(super) fn without_log(frame: &ServerFrame) -> ServerFrame {
-    ServerFrame { up: frame.up.clone(), log: Vec::new(), paxos: frame.paxos.clone(), ..*frame }
+    ServerFrame {
+        up: frame.up.clone(),
+        log: Vec::new(),
+        start: frame.start.clone(),
+        sync: frame.sync.clone(),
+        paxos: frame.paxos.clone(),
+        ..*frame
+    }
 }
 
 /// Returns the part of a frame that is compared to see that heartbeats have only renewed timers.

@@ -8,7 +8,7 @@ use super::frame::ServerFrame;
 use super::learner_sync::mode_name;
 use super::overview::{EnsembleFrame, SyncForecast};
 use crate::ids::Host;
-use crate::simulation::io::{read_log, recoverable_zxid};
+use crate::simulation::io::{read_log, recoverable_database};
 use crate::world::World;
 
 /// A forecast may read the leader's whole log after every commit, so longer runs have none.
@@ -95,7 +95,7 @@ impl SyncForecaster {
             None => {
                 let known = self.recoverable.iter().find(|(sid, _)| *sid == learner).copied();
                 known.map(|(_, zxid)| zxid).unwrap_or_else(|| {
-                    let zxid = recoverable_zxid(own.disk(), revision);
+                    let zxid = recoverable_database(own.disk(), revision).map(|it| it.last_zxid);
                     self.recoverable.push((learner, zxid));
                     zxid
                 })?

@@ -111,6 +111,7 @@ impl Lab {
             Request::Why(request) => self.search_causes(&request)?,
             Request::Without(request) => self.repeat_without(&request)?,
             Request::Variables { branch, position } => self.list_variables(branch, position)?,
+            Request::Repeat(request) => self.repeat(&request)?,
             Request::Vary(request) => self.vary(&request)?,
         };
         Ok(Output::without_frames(payload))

@@ -26,6 +26,7 @@ mod live;
 pub mod messages;
 mod open;
 mod outline;
+mod repeat;
 mod reruns;
 mod restore;
 mod schedule;
@@ -65,6 +66,7 @@ pub(crate) use {
     idle_periods::{Contact, IdlePeriod},
     messages::story::MomentView,
     outline::{MarkLine, ScriptOutline},
+    repeat::RepeatedRun,
     reruns::OtherRun,
     schedule::{Schedule, Settings},
     sweeps::SweepProgress,
@@ -87,6 +89,8 @@ pub struct Lab {
     search: Option<Box<Search>>,
     /// The last sweep of `vary`, and the branch that it repeats.
     sweep: Option<(BranchId, Box<Sweep>)>,
+    /// The last run of `repeat`.
+    repeat: Option<Box<repeat::Repeat>>,
     /// Reads the real time, by which `why` and `vary` divide their work.
     clock: Option<fn() -> Duration>,
     /// Where the last abridged frames ended.

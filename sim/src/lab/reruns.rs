@@ -29,21 +29,25 @@ impl Lab {
         branch: u64,
         position: u64,
     ) -> Result<(BranchId, Source), Problem> {
+        self.check_repeatable()?;
+        let run = self.open_run()?;
+        let (branch, position) = resolve_position(run, branch, position)?;
+        let given = export::given_lines(run).into_iter().map(|given| (None, given)).collect();
+        Ok((branch, Source { given, moves: moves_between(run, branch, 0, position)? }))
+    }
+
+    pub(super) fn check_repeatable(&mut self) -> Result<(), Problem> {
         if self.hidden_exercise.is_some() {
             return Err(run_error("cannot repeat the run before its exercise is answered"));
         }
-        let run = self.open_run()?;
-        export::check_simulated(run)?;
-
-        let (branch, position) = resolve_position(run, branch, position)?;
-        let given = export::given_lines(run).into_iter().map(|given| (None, given)).collect();
-        Ok((branch, Source { given, moves: moves_up_to(run, branch, position)? }))
+        export::check_simulated(self.open_run()?)
     }
 
     /// Discards the reruns of a run that is being replaced.
     pub(super) fn forget_reruns(&mut self) {
         self.search = None;
         self.sweep = None;
+        self.repeat = None;
     }
 }
 
@@ -113,12 +117,16 @@ pub(super) fn deliver(
         return Ok(OtherRun::new(run, fork, None));
     }
 
-    let given = rerun.given.unwrap_or_else(|| export::given_lines(run));
-    let line = |it: &Given| Line { number: 1, command: Command::Given(it.clone()), expected: None };
-    let script = Script { lines: given.iter().map(line).collect() };
-    let mut other = restore::new_run(&script, given)?;
+    let mut other = run_with(rerun.given.unwrap_or_else(|| export::given_lines(run)))?;
     other.append(&rerun.steps);
     Ok(OtherRun::new(&other, fork, Some(export::share_link(&other)?)))
+}
+
+/// Creates a run with these settings, and without steps.
+pub(super) fn run_with(given: Vec<Given>) -> Result<InteractiveRun, Problem> {
+    let line = |it: &Given| Line { number: 1, command: Command::Given(it.clone()), expected: None };
+    let script = Script { lines: given.iter().map(line).collect() };
+    restore::new_run(&script, given)
 }
 
 impl OtherRun {
@@ -138,20 +146,24 @@ impl OtherRun {
     }
 }
 
-/// Returns the moves of a branch. Unlike a link, they include the rules for holding and dropping
-/// messages, which apply to other messages in a rerun.
-fn moves_up_to(
+/// Returns the moves between two positions. Unlike a link, they include the rules for holding and
+/// dropping messages, which apply to other messages in a rerun.
+pub(super) fn moves_between(
     run: &InteractiveRun,
     branch: BranchId,
+    from: usize,
     position: usize,
 ) -> Result<Vec<Numbered<Move>>, Problem> {
     let names = run.client_names();
     let mut moves = Vec::new();
-    let mut rules = run.rules_at(branch, 0);
-    moves.extend(rules.actions_since(&MessageRules::default(), &names).into_iter().map(Move::from));
+    let mut rules = run.rules_at(branch, from);
+    if from == 0 {
+        let initial = rules.actions_since(&MessageRules::default(), &names);
+        moves.extend(initial.into_iter().map(Move::from));
+    }
 
     let steps = run.timeline.steps(branch).zip(run.scheduled_flags(branch));
-    for (after, (step, is_scheduled)) in (1..=position).zip(steps) {
+    for (after, (step, is_scheduled)) in (1..=position).zip(steps).skip(from) {
         let now = run.rules_at(branch, after);
         let changes: Vec<Action> = now.actions_since(rules, &names);
         rules = now;

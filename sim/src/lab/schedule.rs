@@ -1,4 +1,4 @@
-//! Exports what the page needs to repeat a branch with different settings.
+//! Exports the settings of a run, and the manual steps of its current branch.
 
 use serde::Serialize;
 use zablab_core::config::Revision;

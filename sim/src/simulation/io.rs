@@ -610,10 +610,10 @@ pub(crate) fn read_log(disk: &Disk, wanted: &LogRequest, revision: Revision) -> 
     read_log_for_diff(&names, wanted, LOG_PREALLOCATE, &mut read)
 }
 
-/// Returns the last zxid of a server that starts from this disk, unless its recovery would fail.
-pub(crate) fn recoverable_zxid(disk: &Disk, revision: Revision) -> Option<Zxid> {
+/// Returns the state of a server that starts from this disk, unless its recovery would fail.
+pub(crate) fn recoverable_database(disk: &Disk, revision: Revision) -> Option<Database> {
     let (_, recovered, _) = recover_and_repair(&mut disk.clone(), true, revision).ok()?;
-    Some(recovered.database.last_zxid)
+    Some(recovered.database)
 }
 
 fn recover_and_repair(

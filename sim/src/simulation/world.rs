@@ -4,6 +4,7 @@
 //! rewinding and search. A [`crate::scheduler::Scheduler`] chooses the next step, not the world.
 
 pub(crate) mod availability;
+mod ballots;
 pub(crate) mod claims;
 mod clients;
 mod committed;
@@ -21,6 +22,7 @@ mod lasting_faults;
 mod observations;
 mod offline_clients;
 mod paxos;
+mod quorums;
 pub(crate) mod recorded;
 mod server_disks;
 mod server_processes;
@@ -30,6 +32,7 @@ mod snapshot_times;
 mod stalls;
 mod temporary_faults;
 mod timeliness;
+mod transaction_logs;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

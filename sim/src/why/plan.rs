@@ -138,6 +138,7 @@ pub(super) struct Planner {
     last_steps: Vec<Step>,
     /// The candidate that each operation would be on its own.
     singles: Vec<Candidate>,
+    keeps_checkpoints: bool,
 }
 
 impl Planner {
@@ -166,17 +167,36 @@ impl Planner {
             simultaneous_steps: 0,
             last_steps: Vec::new(),
             singles: Vec::new(),
+            keeps_checkpoints: true,
         })
+    }
+
+    /// A rerun with other settings cannot start from a checkpoint.
+    pub(super) fn without_checkpoints(self) -> Planner {
+        Planner { keeps_checkpoints: false, ..self }
+    }
+
+    /// Continues the run with further moves.
+    pub(super) fn extend(&mut self, moves: Vec<Numbered<Move>>) {
+        self.moves.splice(..0, moves.into_iter().rev());
     }
 
     /// Replays moves while `budget` has steps left. Returns true when the plan is complete.
     pub(super) fn advance(&mut self, budget: &mut u64) -> Result<bool, Failure> {
+        let is_complete = self.replay(budget)?;
+        if is_complete {
+            self.merge_picks();
+            self.add_parts();
+        }
+        Ok(is_complete)
+    }
+
+    /// Like [`Planner::advance`], but leaves the plan open for further moves.
+    pub(super) fn replay(&mut self, budget: &mut u64) -> Result<bool, Failure> {
         while *budget > 0 {
             let Some((line, next)) = self.moves.pop() else {
                 self.plan.end = self.moment();
                 self.plan.length = self.simulation.position;
-                self.merge_picks();
-                self.add_parts();
                 return Ok(true);
             };
             *budget -= 1;
@@ -308,6 +328,9 @@ impl Planner {
 
     /// Spreads the checkpoints over the run, however many operations it has.
     fn needs_checkpoint(&mut self) -> bool {
+        if !self.keeps_checkpoints {
+            return false;
+        }
         let checkpoints = &mut self.plan.checkpoints;
         if checkpoints.len() < CHECKPOINTS_MAX {
             return true;

@@ -1,8 +1,9 @@
-//! Repeats a plan with changes. The search for causes and the sweeps make all their runs with this.
+//! Repeats a plan with changes. The search for causes, the sweeps and the comparison of settings
+//! make all their runs with this.
 
 use std::collections::VecDeque;
 
-use zablab_core::types::Epoch;
+use zablab_core::types::{Epoch, MonoTime};
 
 use super::plan::{Moment, Operation, Plan, What};
 use super::readiness::Readiness;
@@ -74,6 +75,8 @@ pub(super) struct Rerun {
     uses_similar_actions: bool,
     /// True if a hand-picked step was not possible.
     pub(super) has_missed_pick: bool,
+    /// The times of the operations that were not possible.
+    pub(super) missed: Vec<MonoTime>,
     pub(super) role_changes: Vec<RoleChange>,
     /// All steps, if they were asked for.
     pub(super) taken: Option<Vec<TakenStep>>,
@@ -148,14 +151,21 @@ impl Rerun {
         Rerun {
             simulation,
             agenda: operations.into(),
-            position_max: plan.length * STEPS_FACTOR_MAX + EXTRA_STEPS_MAX,
+            position_max: plan.rerun_steps_max(),
             steps: 0,
             simultaneous_steps: 0,
             uses_similar_actions: false,
             has_missed_pick: false,
+            missed: Vec::new(),
             role_changes: Vec::new(),
             taken: None,
         }
+    }
+
+    /// Adds the new operations of a plan that has grown.
+    pub(super) fn extend(&mut self, plan: &Plan, operations: &[Operation]) {
+        self.agenda.extend(operations.iter().cloned());
+        self.position_max = plan.rerun_steps_max();
     }
 
     /// Abandons the rerun after at most this many further steps.
@@ -165,6 +175,15 @@ impl Rerun {
 
     /// Runs the operations and steps up to `until`. Each of them uses one unit of `budget`.
     pub(super) fn advance(&mut self, plan: &Plan, until: Moment, budget: &mut u64) -> Progress {
+        let progress = self.approach(plan, until, budget);
+        if progress == Progress::Arrived {
+            self.wait_for(until);
+        }
+        progress
+    }
+
+    /// Like [`Rerun::advance`], but stops at the last step instead of waiting for `until`.
+    pub(super) fn approach(&mut self, plan: &Plan, until: Moment, budget: &mut u64) -> Progress {
         loop {
             let next = self.agenda.front().map(|it| it.moment).filter(|it| it.at_us <= until.at_us);
             let moment = next.unwrap_or(until);
@@ -182,12 +201,14 @@ impl Rerun {
                 self.take_scheduled_step(moment);
                 continue;
             }
-            self.wait_for(moment);
             if next.is_none() {
                 return Progress::Arrived;
             }
-            if let Some(operation) = self.agenda.pop_front() {
-                self.execute(plan, &operation);
+            self.wait_for(moment);
+            if let Some(operation) = self.agenda.pop_front()
+                && !self.execute(plan, &operation)
+            {
+                self.missed.push(self.simulation.world().now());
             }
             self.restart_step_count();
         }
@@ -301,6 +322,10 @@ impl Rerun {
 }
 
 impl Plan {
+    fn rerun_steps_max(&self) -> u64 {
+        self.length * STEPS_FACTOR_MAX + EXTRA_STEPS_MAX
+    }
+
     /// An omitted operation keeps its place, because the next one counts its steps from there.
     pub(super) fn operations_without(&self, omitted: &[usize]) -> Vec<Operation> {
         let mut operations = self.operations.clone();

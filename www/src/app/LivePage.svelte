@@ -89,7 +89,7 @@
     panels={{
       ...(live.atPresent && { details, znodes }),
       ...(!live.replaying && { checks: null }),
-      ...(!lab.backend.hasSteps && { events: null }),
+      ...((!live.replaying || !lab.backend.hasSteps) && { events: null }),
     }}
   >
     {#snippet banner()}<LiveBanner {live} compact={workspace.presenting} />{/snippet}

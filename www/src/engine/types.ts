@@ -28,13 +28,10 @@ export type Hex = string;
 export type Epoch = number;
 
 /**
- * A transaction id: the epoch in the high 32 bits, a counter in the low 32 bits.
- *
- * Zxids are compared as unsigned pairs. `(e, 0)` is not a transaction but the id of the NEWLEADER
- * proposal of epoch `e`. The exception is a standalone server, which starts in epoch 0 and uses
- * `(e, 0)` when the counter overflows.
+ * A transaction id. The page can print it, and compare it for equality. The type of its counter
+ * is withheld, so that code which orders or computes zxids does not compile.
  */
-export type Zxid = { epoch: number; counter: number };
+export type Zxid = { readonly epoch: number; readonly counter: unknown };
 
 /**
  * A server's two durable epochs (f.p and f.a in the Zab paper).
@@ -209,7 +206,27 @@ key_moment?: KeyMomentFrame,
 /**
  * The situation, if it changed. A Paxos run has one only to carry its ending.
  */
-situation?: SituationFrame, };
+situation?: SituationFrame, 
+/**
+ * The facts about the whole ensemble that changed.
+ */
+facts?: Partial<Facts>, 
+/**
+ * The transactions that TRUNC or SNAP removed in this step.
+ */
+discards?: Array<DiscardFrame>, 
+/**
+ * The Paxos ballots that began or changed.
+ */
+ballots?: Array<BallotFrame>, 
+/**
+ * The votes in flight that their senders ceased to hold in this step.
+ */
+old_votes?: Array<OldVote>, 
+/**
+ * The watch notifications that reached clients in this step.
+ */
+fired_watches?: Array<FiredWatch>, };
 
 /**
  * An action or a step as data.
@@ -285,6 +302,364 @@ election: 0 | 1 | 2 | 3 | null, bugs: Array<string>,
  * All lines except those for the election algorithm and the bugs. One names the revision.
  */
 other_lines: Array<string>, is_paxos: boolean, has_random_scheduler: boolean, };
+
+/**
+ * The facts about the whole ensemble after a step.
+ */
+export type Facts = { 
+/**
+ * The order of the zxids in the servers' logs.
+ */
+columns: LogColumns, 
+/**
+ * The quorums that stored a value, and the later ones that must not miss it.
+ */
+overlaps: Overlaps, 
+/**
+ * The sessions that a running server has, and the last session of each client.
+ */
+sessions: Array<SessionStatus>, 
+/**
+ * The log entries that a broken guarantee is about.
+ */
+wrong_entries: Array<WrongEntry>, 
+/**
+ * The half-connections whose messages a blocked port stops.
+ */
+blocked_lanes: Array<string>, writes: WriteCounts, };
+
+/**
+ * The columns of a table of all logs.
+ */
+export type LogColumns = { 
+/**
+ * The zxids in rising order. Null stands for any number of transactions that no frame lists.
+ */
+zxids: Array<Zxid | null>, 
+/**
+ * Each zxid `(e,0)` that a server refers to, with the last column before it, if there is one.
+ */
+epoch_starts: Array<[Zxid, number]>, 
+/**
+ * The columns before a server's listed entries that its history is known to lack.
+ */
+holes: Array<[Sid, number]>, };
+
+/**
+ * The pairs of quorums that a run has, each about its latest election or ballot.
+ */
+export type Overlaps = { 
+/**
+ * The ACKs of the last write that was committed before the election. The holdings are current.
+ */
+committed: ZabOverlap | null, 
+/**
+ * The servers that had the winner's last transaction. The holdings are those at the election.
+ */
+inherited: ZabOverlap | null, 
+/**
+ * The acceptors of the chosen value, and the promises of the latest ballot that has found it.
+ */
+paxos: PaxosOverlap | null, };
+
+/**
+ * The servers that stored a write, and those that then elected a leader.
+ */
+export type ZabOverlap = { 
+/**
+ * The zxid of the write.
+ */
+write: Zxid, 
+/**
+ * The servers that stored it.
+ */
+first: Array<Sid>, 
+/**
+ * The voters that elected the leader.
+ */
+second: Array<Sid>, 
+/**
+ * The winner of the election.
+ */
+leader: Sid, 
+/**
+ * The position of the election.
+ */
+position: number, 
+/**
+ * Whether the winner had the write then. Null if the contents of its snapshot are unknown.
+ */
+leader_had_it: boolean | null, 
+/**
+ * Whether each server has the write.
+ */
+holdings: Array<[Sid, Holding]>, };
+
+/**
+ * Whether a server has a write.
+ */
+export type Holding = "stored" | "arriving" | "none" | "unknown";
+
+/**
+ * The acceptors that chose a value, and those that then promised a higher ballot.
+ */
+export type PaxosOverlap = { 
+/**
+ * The first proposal that a majority accepted.
+ */
+chosen: Proposal, 
+/**
+ * That majority.
+ */
+first: Array<Sid>, 
+/**
+ * The higher ballot.
+ */
+ballot: Ballot, 
+/**
+ * The acceptors that promised it.
+ */
+second: Array<Sid>, 
+/**
+ * The acceptors that have an accepted value on their disks now.
+ */
+accepted: Array<AcceptorValue>, };
+
+/**
+ * The value that an acceptor last accepted.
+ */
+export type AcceptorValue = { 
+/**
+ * The acceptor.
+ */
+sid: Sid, 
+/**
+ * The value.
+ */
+value: string, 
+/**
+ * True if it is the chosen one.
+ */
+is_chosen: boolean, };
+
+/**
+ * A session, as an observer of all servers sees it.
+ */
+export type SessionStatus = { 
+/**
+ * The session id.
+ */
+id: Hex, 
+/**
+ * The client that opened the session, if it is known.
+ */
+host: Host | null, 
+/**
+ * The state in the ensemble.
+ */
+state: SessionState, 
+/**
+ * The server that the client was connected to before its last one.
+ */
+previous_server: Sid | null, 
+/**
+ * The position at which a server timed the session out.
+ */
+timed_out: number | null, 
+/**
+ * The timeout in ms. Null if no running server has the session.
+ */
+timeout_ms: number | null, 
+/**
+ * The servers that can expire an active session. There is none without a leader.
+ */
+trackers: Array<Sid>, 
+/**
+ * The server whose tree has the ephemeral znodes of an open session, if it owns any.
+ */
+ephemerals_on: Sid | null, };
+
+/**
+ * The state of a session. Neither a timeout nor the client's belief ends one. Only a commit does.
+ */
+export type SessionState = "active" | "expiring" | "expired" | "closed";
+
+/**
+ * A server's copy of a transaction.
+ */
+export type WrongEntry = { sid: Sid, zxid: Zxid, };
+
+/**
+ * The number of writes that clients have submitted, and of those that were answered with OK.
+ */
+export type WriteCounts = { submitted: number, acknowledged: number, };
+
+/**
+ * What precedes the transactions in a server's `log`.
+ */
+export type LogStart = { 
+/**
+ * The snapshot that has everything before the first entry without `in_snapshot`.
+ */
+snapshot: Zxid | null, 
+/**
+ * The transactions before those in `log`, oldest first, as far as they are known.
+ */
+older: Array<LogEntry>, 
+/**
+ * The position in the history of the first transaction in `older` and `log`.
+ */
+index: number, 
+/**
+ * True if the server has, or may have, transactions before that one.
+ */
+has_earlier: boolean, };
+
+/**
+ * A learner's synchronization, from its ACKEPOCH to the first broadcast write after it.
+ */
+export type SyncProgress = { 
+/**
+ * The learner's leader.
+ */
+leader: Sid, 
+/**
+ * The last zxid that the learner has reported.
+ */
+last: Zxid, 
+/**
+ * The leader's choice, once it has made one.
+ */
+choice: SyncFrame | null, 
+/**
+ * The position of the report or, later, of that choice.
+ */
+position: number, 
+/**
+ * True once the DIFF, TRUNC or SNAP packet has arrived.
+ */
+is_announced: boolean, 
+/**
+ * The next proposals that will arrive.
+ */
+expected: Array<Zxid>, 
+/**
+ * The last proposals that have arrived. They can stay outside the log until NEWLEADER.
+ */
+buffered: Array<Zxid>, 
+/**
+ * True from the arrival of a snapshot until the learner has stored it.
+ */
+holds_snapshot: boolean, 
+/**
+ * For SNAP, the learner's entries that the leader lacks, before and after their removal.
+ */
+excluded: Array<Zxid>, 
+/**
+ * What TRUNC or SNAP has removed.
+ */
+discard: DiscardFrame | null, 
+/**
+ * True once the learner has entered the broadcast phase.
+ */
+is_done: boolean, };
+
+/**
+ * The transactions that TRUNC or SNAP has removed from a server.
+ */
+export type DiscardFrame = { 
+/**
+ * The server.
+ */
+sid: Sid, 
+/**
+ * The packet that has caused it.
+ */
+mode: "TRUNC" | "SNAP", 
+/**
+ * The position of the step that removed them.
+ */
+position: number, 
+/**
+ * The transaction that preceded them, if it is known.
+ */
+after: Zxid | null, 
+/**
+ * The transactions, oldest first. Of very many, only the newest.
+ */
+entries: Array<LogEntry>, };
+
+/**
+ * What has become of a ballot.
+ */
+export type BallotFrame = { ballot: Ballot, 
+/**
+ * The position at which the ballot first appeared.
+ */
+position: number, 
+/**
+ * The value that the proposer was asked to propose.
+ */
+wanted: string | null, 
+/**
+ * The proposed value, from phase 2 on.
+ */
+value: string | null, 
+/**
+ * True if the proposer had to adopt that value from a promise.
+ */
+adopted: boolean, 
+/**
+ * The acceptors that have answered.
+ */
+responses: Array<BallotResponses>, 
+/**
+ * The acceptors whose promises have reached the proposer.
+ */
+promised_by: Array<Sid>, 
+/**
+ * True if the proposer has counted a majority of them.
+ */
+has_promises: boolean, 
+/**
+ * The position at which a majority had accepted the ballot.
+ */
+chosen: number | null, };
+
+/**
+ * What one acceptor has answered to a ballot.
+ */
+export type BallotResponses = { sid: Sid, promised: boolean, 
+/**
+ * The proposal that the acceptor reported with its promise.
+ */
+reported: Proposal | null, accepted: boolean, rejected: boolean, };
+
+/**
+ * A vote in flight that its sender no longer holds.
+ */
+export type OldVote = { 
+/**
+ * The message.
+ */
+id: MessageId, 
+/**
+ * The time at which the vote was cast.
+ */
+cast_us: Micros, };
+
+/**
+ * A watch notification that has reached its client.
+ */
+export type FiredWatch = { host: Host, 
+/**
+ * The event type, such as `NodeDataChanged`.
+ */
+event: string, path: string, 
+/**
+ * The change. Null for one that the client missed while it was disconnected.
+ */
+zxid: Zxid | null, };
 
 /**
  * The state of the service, and the reasons for everything that does not work.
@@ -521,7 +896,7 @@ voters: number,
  */
 quorum: number, 
 /**
- * The last transaction in the committed tree.
+ * The last committed transaction. Null while a commit with a higher zxid is lost.
  */
 last_committed: Zxid | null, 
 /**
@@ -1021,6 +1396,14 @@ log: Array<LogEntry>,
  */
 earlier: number, 
 /**
+ * What precedes the transactions in `log`, if that is a snapshot or fits into the frame.
+ */
+start?: LogStart, 
+/**
+ * The synchronization of a learner with its leader.
+ */
+sync?: SyncProgress, 
+/**
  * The first durable record that can no longer be read from the disk.
  */
 damaged?: Zxid, 
@@ -1388,7 +1771,15 @@ state: LogEntryState,
 /**
  * The start of the data that the transaction writes, as text.
  */
-value?: string, };
+value?: string, 
+/**
+ * True if the server has the transaction in the snapshot that its `start` names.
+ */
+in_snapshot?: boolean, 
+/**
+ * True if the server has applied it without a commit, as one without a leader does.
+ */
+is_uncommitted_in_tree?: boolean, };
 
 /**
  * The progress of a log entry from write to apply.
@@ -2773,6 +3164,10 @@ logs: Array<LogSetup>,
  */
 log_ends: Array<Zxid>, 
 /**
+ * The transactions up to each of those zxids, since the one before it.
+ */
+log_ranges: Array<LogRange>, 
+/**
  * The last zxids that servers in a later epoch have too.
  */
 shared_zxids: Array<SharedZxid>, 
@@ -2906,6 +3301,15 @@ text: string,
  * The last zxid of each epoch.
  */
 ends: Array<Zxid>, };
+
+/**
+ * Consecutive transactions of one epoch, of which each server has either all or none.
+ */
+export type LogRange = { first: Zxid, last: Zxid, 
+/**
+ * The servers that have them.
+ */
+servers: Array<Sid>, };
 
 /**
  * The last zxid of some servers, which other servers have before a later epoch.
@@ -3214,7 +3618,7 @@ script: string,
  * A script that is not a story, and from which this one was made. Its comments alone do
  * not make one.
  */
-base?: string | null, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "number", text: string, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest;
+base?: string | null, } | { "do": "rewrite", script: string, edit: ExerciseEdit, } | { "do": "number", text: string, } | { "do": "why" } & WhyRequest | { "do": "without" } & WithoutRequest | { "do": "variables", branch: number, position: number, } | { "do": "vary" } & VaryRequest | { "do": "variant" } & VariantRequest | { "do": "repeat" } & RepeatRequest;
 
 /**
  * Returns the frames of a range of a branch without changing the current position.
@@ -3274,6 +3678,58 @@ harm?: string, omit: Array<number>,
  * Without this, the rerun becomes a branch if it can, and the answer is only its link if not.
  */
 as?: RerunForm, };
+
+/**
+ * Repeats the actions of a branch up to a position, at the same times, with another setting. It
+ * continues the previous such run if the branch has only grown since.
+ */
+export type RepeatRequest = { branch: number, position: number, change: SettingChange, 
+/**
+ * The first position of the repeated run whose frame is returned.
+ */
+from: number, 
+/**
+ * The work pauses after about this many steps.
+ */
+max_steps: number, 
+/**
+ * How long the repeated run continues after the time of `position`.
+ */
+extra_us?: number, 
+/**
+ * The position of the repeated run at which a link to it opens.
+ */
+link_at?: number, };
+
+/**
+ * The setting in which a repeated run differs.
+ */
+export type SettingChange = { "election": number } | { "bugs": Array<string> };
+
+/**
+ * The answer to `repeat`, as JSON in `data`.
+ */
+export type RepeatedRun = { 
+/**
+ * The frames from the requested position on.
+ */
+frames: Array<Frame>, 
+/**
+ * False if the request must be sent again for further frames.
+ */
+is_complete: boolean, 
+/**
+ * True if no further step is scheduled.
+ */
+has_ended: boolean, 
+/**
+ * The times of the actions that could not be repeated.
+ */
+missed_us: Array<Micros>, 
+/**
+ * The link that `link_at` asks for, once the run is complete.
+ */
+link: string | null, };
 
 /**
  * Repeats the run up to a position with a fault at every moment, or a number at every value. It

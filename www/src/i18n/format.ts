@@ -13,12 +13,17 @@ const SMALL_INTEGER = /^\d{1,3}$/;
 
 /** Formats a zxid as `epoch:counter` in decimal, such as `2:26`. */
 export function formatZxid({ epoch, counter }: Zxid): string {
-  return `${epoch}:${counter}`;
+  return `${epoch}:${String(counter)}`;
 }
+
+/** Formats a zxid as scripts write it, such as `(2,26)`. */
+export const formatZxidPair = (zxid: Zxid): string => `(${formatZxid(zxid).replace(":", ",")})`;
 
 /** Formats a zxid as ZooKeeper prints it, such as `0x20000001a`. */
 export function formatZxidHex({ epoch, counter }: Zxid): string {
-  const digits = [epoch, counter].map((half) => half.toString(16).padStart(8, "0")).join("");
+  const digits = [epoch, counter]
+    .map((half) => Number(half).toString(16).padStart(8, "0"))
+    .join("");
   return `0x${digits.replace(/^0+(?=.)/, "")}`;
 }
 

@@ -20,7 +20,6 @@ import {
   replyOf,
 } from "../../src/course/lesson/parse-text";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { parseAttempts, SOLVED, withoutPlayback } from "../../tools/check-attempts";
 import { defined } from "../support/defined";
 import { thinned } from "../support/part";
@@ -52,7 +51,7 @@ async function open(id: string): Promise<{
 }> {
   const onsolved = vi.fn();
   const content = await loadChallenge(id);
-  const challenge = new Challenge(lab, content, onsolved, () => spareCore(realPort()));
+  const challenge = new Challenge(lab, content, onsolved);
   const finish = async (command: Promise<unknown> | undefined): Promise<void> => {
     await withoutPlayback(challenge.player, Promise.resolve(command));
     await withoutPlayback(challenge.player, challenge.sync());

@@ -21,7 +21,6 @@ import { parseLesson, replyOf, type Section, sectionOf } from "../../src/course/
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { shownComparison, shownCounts } from "../../src/stage/ensemble/evidence";
 import { NO_SUBJECT } from "../../src/stage/subject";
-import { inheritedAt } from "../../src/stage/quorum/find-overlapping-quorums";
 import { checkAttempts } from "../../tools/check-attempts";
 import { missingFeedback, variantDefects } from "../../tools/check-feedback";
 import { uncaptioned, undrawn } from "../../tools/check-playback";
@@ -429,7 +428,7 @@ describe("the player", () => {
 
   test("takes the figures of both quorums and of Zab's phases from the run", async () => {
     const { lab: elected } = await openAt("newest-wins/overlap");
-    const { first, second } = inheritedAt(elected, elected.position)?.pair ?? {};
+    const { first, second } = elected.stepPicture?.facts.overlaps.inherited ?? {};
     expect([first?.join(), second?.join()]).toEqual(["1,3", "1,2"]);
     const { recording, position } = (await openAt("epochs/established")).lab;
     const phases = recording ? [...messagesByPhase(recording.record, position, 2, 3).values()] : [];

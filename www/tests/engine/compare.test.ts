@@ -7,7 +7,7 @@ import type { Lane } from "../../src/engine/model/api";
 import { Comparison, onlyIn } from "../../src/engine/model/reruns/comparison";
 import { Continuation } from "../../src/engine/model/reruns/continuation";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { outcomeOf, pairZnodes, writesOf } from "../../src/engine/model/record/run-outcome";
+import { outcomeOf, pairZnodes } from "../../src/engine/model/record/run-outcome";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { nearestSending } from "../../src/engine/model/diagram/diagram-span";
@@ -102,7 +102,7 @@ test("the outcomes name the leader, the surviving writes and the outage", async 
   const comparison = new Comparison([record, other.record], fork);
   const { positions, at_us } = comparison.momentAt(lab.cursor);
   const outcomes = comparison.records.map((run, side) =>
-    outcomeOf(run, writesOf(run), defined(positions[side]), at_us),
+    outcomeOf(run, defined(positions[side]), at_us),
   );
   const znodes = pairZnodes(defined(outcomes[0]).tree, defined(outcomes[1]).tree);
   expect(outcomeRows(outcomes, znodes, { isPaxos: false, hasBug: false })).toMatchObject([

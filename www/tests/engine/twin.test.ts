@@ -1,4 +1,4 @@
-// The second simulator: repeating a run with other settings, and rebuilding a failed run.
+// Repeating a run with other settings, and rebuilding a failed run in a second simulator.
 import { beforeAll, expect, test } from "vitest";
 
 import { BUG_DEFINITIONS } from "../../src/engine/bug-definitions";
@@ -6,11 +6,10 @@ import { ALL_BUGS, type Bug } from "../../src/engine/model/setups/bugs";
 import { scriptOfBug } from "../../src/lab/bugs/scripts";
 import { onlyIn } from "../../src/engine/model/reruns/comparison";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { isOmitted } from "../../src/engine/model/record/abridged-steps";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
-import { parseSchedule, varied, type Variant } from "../../src/engine/model/reruns/run-schedule";
+import { changeOf, settingsIn, type Variant } from "../../src/engine/model/reruns/run-settings";
 import { rescue, spareCore } from "../../src/engine/model/reruns/spare-simulator";
-import { TwinRun } from "../../src/engine/model/reruns/twin-run";
+import { RepeatedRun } from "../../src/engine/model/reruns/repeated-run";
 import { actionsOf, DEFAULT, scriptOf } from "../../src/engine/model/setups/presets";
 import { defined } from "../support/defined";
 import { sweepOf, thinned } from "../support/part";
@@ -18,12 +17,10 @@ import { loadCore, realPort } from "../support/real";
 
 beforeAll(loadCore);
 
-const twinOf = async (lab: Lab, variant?: Variant): Promise<TwinRun> => {
-  const { settings, chosen } = parseSchedule(defined(await lab.queries.exportAs("schedule")).text);
-  const twin = await TwinRun.open(spareCore(realPort()), {
-    settings: variant === undefined ? settings : varied(settings, variant),
-    chosen,
-  });
+const twinOf = async (lab: Lab, variant?: Variant): Promise<RepeatedRun> => {
+  const settings = settingsIn(defined(await lab.queries.exportAs("schedule")).text);
+  const change = variant === undefined ? { bugs: settings.bugs } : changeOf(settings, variant);
+  const twin = new RepeatedRun(lab, change);
   await twin.follow(defined(lab.recording).record);
   return twin;
 };
@@ -89,7 +86,8 @@ test("another election algorithm crashes at the same time, and counts missing me
     stepsOf(record).filter((step) => step.includes("crash 3"));
   expect(crashes(twin.record)).toEqual([crashes(defined(lab.recording).record)[0]]);
   expect(twin.record.lives.some(({ flight }) => flight.kind === "POLL")).toBe(true);
-  expect(twin.missed).toHaveLength(3);
+  // Holding and releasing a notification become rules, but none can be delivered.
+  expect(twin.missed).toHaveLength(1);
 });
 
 // Two scripts simulate minutes of waiting, and would take as long as twenty others.
@@ -103,11 +101,13 @@ test.each(thinned(WATCHED, 5))(
     const { record } = defined(lab.recording);
     const { undetected } = BUG_DEFINITIONS[bug];
     expect(brokenIn(record).length === 0).toBe(undetected !== null);
-    // A long run has no frames for its idle periods.
-    const hasFrame = (_: string, position: number): boolean =>
-      position < record.length && !isOmitted(defined(record.frame(position)));
-    const repeated = stepsOf((await twinOf(lab)).record);
-    expect(repeated.filter(hasFrame)).toEqual(stepsOf(record).filter(hasFrame));
+    // A repeated run waits only before an action, and a long run has no frames for idle periods.
+    const withoutWaits = (steps: string[]) => steps.filter((step) => !step.includes(" wait "));
+    const original = withoutWaits(stepsOf(record));
+    const hasFrame = (_: string, index: number): boolean =>
+      index < original.length && (index === 0 || !original[index]?.endsWith(" null"));
+    const repeated = withoutWaits(stepsOf((await twinOf(lab)).record));
+    expect(repeated.filter(hasFrame)).toEqual(original.filter(hasFrame));
     const correct = (await twinOf(lab, "correct")).record;
     expect(brokenIn(correct)).toEqual([]);
     if (undetected !== "afterwards")

@@ -1,10 +1,10 @@
 // The simulator says what a call or a message means, whatever its path and its data look like.
-import { expect, test } from "vitest";
+import { expect, expectTypeOf, test } from "vitest";
 
 import { factsOf } from "../../src/engine/model/diagram/diagram-facts";
-import { writesOf } from "../../src/engine/model/record/run-outcome";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import type { Frame } from "../../src/engine/types";
+import { isSameZxid } from "../../src/engine/model/zxid";
+import type { Frame, Zxid } from "../../src/engine/types";
 import { methodOf } from "../../src/stage/pieces/message";
 import { proposalOf } from "../../src/stage/pieces/paxos-messages";
 import { writtenValue } from "../../src/stage/pieces/plain-message";
@@ -37,7 +37,12 @@ test("a call has its method, and says whether it writes or sets a watch", async 
     ["getData", undefined, undefined],
     ["getData", undefined, true],
   ]);
-  expect(writesOf(recordOf(frames))).toHaveLength(1);
+  expect(recordOf(frames).facts(Infinity).writes).toEqual({ submitted: 1, acknowledged: 1 });
+});
+
+test("the page can tell zxids apart, but cannot order them", () => {
+  expectTypeOf<Zxid["counter"]>().toBeUnknown();
+  expect(isSameZxid({ epoch: 1, counter: 2 }, { epoch: 1, counter: 3 })).toBe(false);
 });
 
 test("a forwarded request has the value that it writes", async () => {

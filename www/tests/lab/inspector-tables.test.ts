@@ -1,8 +1,7 @@
 // The log entries and the vote tallies of the Details tab.
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
-import type { LogEntry, ServerFrame, ServerState, Zxid } from "../../src/engine/types";
+import type { LogEntry, ServerFrame, Zxid } from "../../src/engine/types";
 import { formatZxid } from "../../src/i18n/format";
 import { uncommittedInTree } from "../../src/engine/model/picture/uncommitted-writes";
 import { listEntries } from "../../src/lab/inspector/details/logs";
@@ -10,7 +9,9 @@ import { truncatedAt } from "../../src/lab/inspector/details/truncated";
 import { tallyRows } from "../../src/lab/inspector/details/votes";
 import { BranchRecord } from "../../src/engine/model/record/branch-record";
 import election from "../fixtures/election.txt?raw";
-import { frame, server } from "../support/frames";
+import { defined } from "../support/defined";
+import { frame, server, truncation } from "../support/frames";
+import { playedFile } from "../support/played";
 import { playedFrames } from "../support/real";
 
 const ELECTION = await playedFrames(election);
@@ -33,32 +34,10 @@ const serversAt = (position: number): ServerFrame[] =>
   record.sids.flatMap((sid) => record.server(sid, position) ?? []);
 
 describe("a server's entries", () => {
-  test("are listed once each, in zxid order", () => {
-    const u32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
-    const byZxid = (x: Zxid, y: Zxid): number => x.epoch - y.epoch || x.counter - y.counter;
-    fc.assert(
-      fc.property(fc.array(fc.record({ epoch: u32, counter: u32 }), { maxLength: 8 }), (zxids) => {
-        const listed = listEntries(
-          server(
-            1,
-            zxids.map((zxid) => entry(zxid)),
-          ),
-        );
-        expect(listed.map(({ zxid }) => formatZxid(zxid))).toEqual([
-          ...new Set(zxids.toSorted(byZxid).map(formatZxid)),
-        ]);
-      }),
-    );
-  });
-
   test("include the truncated ones", () => {
     const last = server(1, [entry(a), entry(c)]);
-    const frames = [
-      server(1, [entry(a), entry(b, "disk")]),
-      server(2, [entry(a)]),
-      server(1, [entry(a)]),
-      last,
-    ].map((changed, position) => frame(position, 0, { servers: [changed] }));
+    const discards = [truncation(1, [entry(b, "truncated")], { after: a })];
+    const frames = [0, 1, 2, 3].map((at) => frame(at, 0, at === 2 ? { discards } : {}));
     const lab = {
       marks: [{ story: 0, position: 2, mark: "truncated" as const, frame: null }],
       frameAt: (position: number) => frames[position],
@@ -72,15 +51,13 @@ describe("a server's entries", () => {
   });
 });
 
-test("finds an applied entry that is not known to be committed", () => {
-  const down = server(1, [entry(a), entry(b, "disk")]);
-  const applied = (last_applied: Zxid): ServerFrame => ({
-    ...down,
-    up: { last_applied } as ServerState,
-  });
-  expect(uncommittedInTree(applied(b))).toEqual([entry(b, "disk")]);
-  expect(uncommittedInTree(applied(a))).toEqual([]);
-  expect(uncommittedInTree(down)).toEqual([]);
+test("a server without a leader has an uncommitted write in its tree", async () => {
+  const { pictures } = await playedFile("scenarios/sync/sync-trunc-diff");
+  const lists = pictures.map(({ servers }) =>
+    uncommittedInTree(defined(servers[2])).map(({ zxid }) => formatZxid(zxid)),
+  );
+  expect([lists[0], lists.at(-1)]).toEqual([[], []]);
+  expect(lists).toContainEqual(["5:3"]);
 });
 
 describe("votes", () => {

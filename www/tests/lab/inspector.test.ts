@@ -5,7 +5,7 @@ import { assert, beforeAll, expect, test } from "vitest";
 import { INVARIANTS } from "../../src/engine/types";
 import { invariantGroups } from "../../src/lab/inspector/checks/invariants";
 import { violationsOf } from "../../src/lab/inspector/checks/violations";
-import { ballotsAt } from "../../src/engine/model/record/paxos-ballots";
+import { ballotsAt } from "../../src/engine/model/record/ballots";
 import { foldFrames } from "../../src/engine/model/record/fold-frames";
 import { corruptAction, listEntries, syncsAt } from "../../src/lab/inspector/details/logs";
 import { isDamaged } from "../../src/stage/logs/entries";
@@ -30,8 +30,7 @@ function pictureOf({ picture }: Lab): Picture {
   return picture;
 }
 
-const sessionsOf = (lab: Lab): SessionRow[] =>
-  sessionRows(lab, lab.cursor.position, pictureOf(lab));
+const sessionsOf = (lab: Lab): SessionRow[] => sessionRows(pictureOf(lab));
 
 /** Opens a script and steps forward until the condition holds. */
 async function play(script: string, condition: (lab: Lab) => unknown): Promise<Lab> {
@@ -172,19 +171,18 @@ test("a session outlives its client, its expiry fires watches, and another sessi
 
   const server = sessionsOf(lab)[1]?.client?.server;
   await lab.edits.act(`crash ${server}`);
-  await stepUntil(lab, () => sessionsOf(lab)[1]?.previousServer);
-  expect(sessionsOf(lab)[1]).toMatchObject({ state: "active", previousServer: server });
+  await stepUntil(lab, () => sessionsOf(lab)[1]?.previous_server);
+  expect(sessionsOf(lab)[1]).toMatchObject({ state: "active", previous_server: server });
 });
 
 test("a paused client believes that it is connected after its session has expired", async () => {
   const script = (await read("../fixtures/sessions.txt")).replace("ann: crash", "ann: pause");
   const lab = await play(script, (lab) => sessionsOf(lab)[0]?.state === "expired");
   expect(sessionsOf(lab)[0]).toMatchObject({
-    unaware: true,
-    client: { state: "Connected", paused: true },
+    client: { expired_unaware: true, state: "Connected", paused: true },
   });
   await lab.edits.act("ann: resume");
-  await stepUntil(lab, () => !sessionsOf(lab)[0]?.unaware);
+  await stepUntil(lab, () => !sessionsOf(lab)[0]?.client?.expired_unaware);
   expect(sessionsOf(lab)[0]?.state).toBe("expired");
 });
 
@@ -195,15 +193,15 @@ test("of three ballots, one is rejected, one is chosen, and one adopts the chose
     (lab) => rows(lab)[2]?.value,
   );
   expect(rows(lab)).toMatchObject([
-    { value: "v1", responses: { s1: { accepted: true }, s2: { promised: true, rejected: true } } },
+    { value: "v1", responses: [{ accepted: true }, { promised: true, rejected: true }] },
     { value: "v2", adopted: false },
     {
       value: "v2",
       adopted: true,
-      responses: { s1: { reported: { value: "v1" } }, s2: { reported: { value: "v2" } } },
+      responses: [{ reported: { value: "v1" } }, { reported: { value: "v2" } }],
     },
   ]);
-  expect(rows(lab).map(({ chosen }) => chosen !== undefined)).toEqual([false, true, false]);
+  expect(rows(lab).map(({ chosen }) => chosen !== null)).toEqual([false, true, false]);
   expect(rows(lab).map(({ wanted }) => wanted)).toEqual(["v1", "v2", "v1"]);
   expect([openTarget(lab, "votes"), sections.requested]).toEqual(["details", "ballots"]);
 });
@@ -218,7 +216,7 @@ test("a ballot keeps its proposer's value if a later command is ignored", async 
     "run for 1s",
   ];
   const rows = (lab: Lab) => ballotsAt(lab, lab.cursor.position);
-  const lab = await play(`${script.join("\n")}\n`, (lab) => rows(lab)[0]?.promises?.areEnough);
+  const lab = await play(`${script.join("\n")}\n`, (lab) => rows(lab)[0]?.has_promises);
   expect(rows(lab).map(({ wanted }) => wanted)).toEqual(["first"]);
 });
 

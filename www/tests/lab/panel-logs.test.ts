@@ -3,9 +3,8 @@ import { beforeAll, expect, test } from "vitest";
 
 import { drawLogs } from "../../src/lab/band/log-rows";
 import { drawUprightLogs, UPRIGHT_HEIGHT } from "../../src/lab/band/upright-logs";
-import { shownLogs } from "../../src/stage/ensemble/log-positions";
+import { withWholeLog } from "../../src/stage/ensemble/log-positions";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
-import { repairsOf } from "../../src/stage/logs/diff-trunc-snap";
 import { loadCore } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
 
@@ -15,7 +14,7 @@ test("a wide panel shows the last 12 entries, and more if a text names an entry"
   const writes = ["c1: create /n sequential times 15", "run for 1s"];
   const lab = await labAfter("start all", "run for 1s", "c1: connect 3", "run for 1s", ...writes);
   const picture = pictureOf(lab);
-  const table = logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture));
+  const table = logsTable(picture);
   const tilesOf = (zxids: string[]): string[] => {
     const [, row] = drawLogs(table, { width: 1400, height: 120 }, [], zxids);
     return JSON.stringify(row).match(/(?<=tile )\d+:\d+/g) ?? [];
@@ -36,16 +35,18 @@ test.each([
   const picture = pictureOf(lab);
   expect(picture.servers.some(({ log }) => log[0]?.state === "snapshot")).toBe(true);
 
-  const [first, ...others] = shownLogs(picture).map(({ log, log_index }) =>
-    log.map(({ zxid, value, state }, index) => [log_index + index, zxid, value, state]),
-  );
+  const [first, ...others] = picture.servers
+    .map(withWholeLog)
+    .map(({ log, log_index }) =>
+      log.map(({ zxid, value, state }, index) => [log_index + index, zxid, value, state]),
+    );
   expect(first?.length).toBeGreaterThanOrEqual(3);
   for (const other of others) expect(other).toEqual(first);
 
   const [, ...columns] = drawUprightLogs(picture, { width: 330, height: UPRIGHT_HEIGHT.full }, []);
   for (const column of columns) expect(JSON.stringify(column)).toContain(String.raw`1:3 \"y\"`);
 
-  const table = logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture));
+  const table = logsTable(picture);
   for (const { cells, inSnapshot } of table.rows) {
     const states = [...inSnapshot.values(), ...cells.values()].map(({ state }) => state);
     expect(states).toEqual(first?.map(() => "applied"));

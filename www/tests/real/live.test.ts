@@ -11,8 +11,8 @@ import { parseZxid, type ServerStatus, type Status } from "../../src/real/live/s
 import { splitToken } from "../../src/real/live/access-token";
 import type { Picture, Selection } from "../../src/engine/model/picture/picture";
 import { hostName } from "../../src/stage/ensemble/accessible-names";
+import { votersLine } from "../../src/stage/ensemble/counts";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
-import { repairsOf } from "../../src/stage/logs/diff-trunc-snap";
 import { describeBlankRows, describeEnd } from "../../src/stage/logs/labels";
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -55,6 +55,7 @@ const STATUS: Status = {
   voters: 3,
   quorum: 2,
   servers: [server(1, "running"), server(2, "paused"), server(3, "down")],
+  zxids: [null, "0x20000001a"],
   blocked: [],
   connections: { total: 0, items: [] },
   sessions: {
@@ -104,6 +105,19 @@ test("the picture of a status shows a bounded number of clients, and the selecte
   expect(hostName("s3", picture, null)).toContain("DOWN");
 });
 
+test("a status calls no side of a partition a quorum, and neither does it deny one", () => {
+  const servers = [1, 2, 3].map((id) => server(id, "running"));
+  const blocked = [2, 3].flatMap((id) => [
+    { from: 1, to: id },
+    { from: id, to: 1 },
+  ]);
+  const picture = statusPicture({ ...STATUS, servers, blocked }, new Map(), null);
+  for (const side of [["s1"], ["s2", "s3"]]) {
+    const { text, isEnough } = votersLine(side, picture, true, 13);
+    expect([text.includes("quorum"), isEnough]).toEqual([false, null]);
+  }
+});
+
 test("the past shows the page's own client only if it is selected, or if the step names it", () => {
   const picture = pictureOf(null);
   const { host = "", session = null } = picture.clients[0] ?? {};
@@ -121,26 +135,23 @@ test("the past shows the page's own client only if it is selected, or if the ste
   expect(pastPicture(picture, null, null)).toBe(picture);
 });
 
-/** The logs of a status, while the replay is still at a frame with empty logs. */
 function logsOf(servers: ServerStatus[]) {
-  const picture = statusPicture({ ...STATUS, servers }, new Map(), null);
-  const first = { ...picture.frame, servers: picture.servers.map((one) => ({ ...one, log: [] })) };
-  const repairs = repairsOf({ frameAt: () => first }, picture);
-  const table = logsTable(picture.servers, picture.ensemble, repairs);
+  const table = logsTable(statusPicture({ ...STATUS, servers }, new Map(), null));
   const band = JSON.stringify(drawLogs(table, { width: 600, height: 120 }, []));
   return { table, band };
 }
 
-test("a replay that is behind does not replace the logs of a status", () => {
+test("the logs of a status show what the running servers have reported", () => {
   const { table, band } = logsOf(STATUS.servers);
   expect(band).toContain("tile 2:26 applied");
   expect(band).not.toContain("empty log");
-  expect(table.rows.map(({ base }) => base?.kind)).toEqual(["earlier", "earlier", undefined]);
+  expect(table.rows.map(({ base }) => base?.kind)).toEqual(["earlier", undefined, undefined]);
 });
 
 test.each([
   ["is down", server(1, "down")],
   ["is down and has reported no state", { ...server(1, "down"), state: null }],
+  ["is paused", server(1, "paused")],
   ["is starting", { ...server(1, "running"), state: null }],
 ])("the log of a server that %s is unknown", (_, status) => {
   const { table, band } = logsOf([status]);

@@ -4,34 +4,30 @@ import { describe, expect, test } from "vitest";
 import { formatZxid } from "../../src/i18n/format";
 import { endOf, layoutLogs } from "../../src/stage/logs/layout";
 import { drawMotion } from "../../src/stage/logs/entry-animation";
-import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { fitRows, FOLD_HEIGHT } from "../../src/stage/logs/fit-rows";
 import { legendOf } from "../../src/stage/logs/legend";
 import { drawScene } from "../../src/stage/logs/scene";
-import { baseSpans, logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
+import { baseSpans, logsTable } from "../../src/stage/logs/align-by-zxid";
 import { DIMMED } from "../../src/stage/dimming";
 import { NO_FOCUS } from "../../src/stage/focus";
 import { isGroup } from "../../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
-import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
+import type { FlightNow } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { played, type Played, playedFile } from "../support/played";
 
 const ROOM = { width: 1000, height: 500 };
 
-const tableAt = (run: Played, { servers, ensemble, frame }: Picture): Table =>
-  logsTable(servers, ensemble, repairsAt(run, frame.position));
-
 /** The distinct texts of a server's row during a run, in order. */
 function historyOf(run: Played, sid: number): string[] {
   const texts = run.pictures.map((picture) => {
-    const { rows } = tableAt(run, picture);
+    const { rows } = logsTable(picture);
     const { base, cells, repair } = rows.find(({ server }) => server.sid === sid) ?? {};
     const entries = [...(cells ?? [])].sort(([a], [b]) => a - b).slice(-3);
     return [
       repair && `pin ${formatZxid(repair.last)}`,
-      repair?.isAnnounced && repair.sync?.why,
+      repair?.is_announced && repair.choice?.why,
       base && `${base.kind} ${formatZxid(base.zxid)}`,
       ...entries.map(([, { entry, state }]) => `${formatZxid(entry.zxid)} ${state}`),
     ]
@@ -60,7 +56,7 @@ test("TRUNC removes an entry, and the entries of the DIFF stay in memory until N
 
 test("the key explains the pins and the states on screen, and nothing else", async () => {
   const run = await playedFile("scenarios/sync/sync-trunc-diff");
-  const keys = run.pictures.map((one) => legendOf(tableAt(run, one)).map(({ text }) => text));
+  const keys = run.pictures.map((one) => legendOf(logsTable(one)).map(({ text }) => text));
   const firstWith = (text: string): number => keys.findIndex((key) => key.includes(text));
   expect(firstWith("last entry, as reported")).toBeGreaterThan(0);
   expect(firstWith("the leader lacks it")).toBeGreaterThan(firstWith("last entry, as reported"));
@@ -74,7 +70,7 @@ test("a snapshot does not cover the folded entries after it", async () => {
     ({ servers: [first] }) => first?.up?.role === "Looking" && first.log[0]?.zxid.counter === 13,
   );
   if (!restarted) throw new Error("S1 does not restart from its snapshot");
-  const table = tableAt(run, restarted);
+  const table = logsTable(restarted);
   const layout = layoutLogs(table, ROOM);
   const fold = layout.slotOf(table.columnOf({ epoch: 1, counter: 14 }));
   const items = drawScene({ ...table, rows: table.rows.slice(0, 1) }, layout);
@@ -101,7 +97,7 @@ test("SNAP strikes out an entry that the leader lacks, and the snapshot does not
   expect(historyOf(run, 3).at(-1)).toBe("pin 1:5, snap.other, snapshot 2:1, 1:5 truncated");
 
   const last = run.pictures.at(-1);
-  const row = last && tableAt(run, last).rows[2];
+  const row = last && logsTable(last).rows[2];
   expect(row?.base && baseSpans(row, 0, row.base.end)).toEqual([
     { first: 0, last: 3 },
     { first: 5, last: 5 },
@@ -112,7 +108,7 @@ test("a row does not change when a commit happens that its server has not learne
   const run = await playedFile("scenarios/recovery/commit-messages-lost");
   let unlearned = 0;
   for (const picture of run.pictures) {
-    for (const { server, cells } of tableAt(run, picture).rows) {
+    for (const { server, cells } of logsTable(picture).rows) {
       for (const { entry, state } of cells.values()) {
         if (entry.state !== "acked") continue;
         unlearned += 1;
@@ -137,7 +133,7 @@ test.each([
     ),
   );
   const holes = run.pictures.flatMap((picture) => {
-    const { rows, columns } = tableAt(run, picture);
+    const { rows, columns } = logsTable(picture);
     return rows.flatMap((row) =>
       columns.slice(0, Math.max(0, endOf(row))).flatMap((zxid, column) => {
         const isCovered = row.cells.has(column) || column <= (row.base?.end ?? -1);
@@ -156,7 +152,7 @@ test("an entry keeps its column after it has left every server's memory", async 
   const run = await playedFile("course/catching-up/script");
   const picture = run.pictures.find(({ frame }) => frame.syncs?.[0]?.why === "snap.old");
   if (!picture) throw new Error("no snapshot is sent");
-  const { columns, leader } = tableAt(run, picture);
+  const { columns, leader } = logsTable(picture);
   expect(picture.servers[2]?.log).toHaveLength(3);
   expect(columns.map((zxid) => zxid && formatZxid(zxid)).join(" ")).toBe(
     "1:1 1:2 1:3 1:4 1:5 2:1 2:2 2:3 2:4",
@@ -174,7 +170,7 @@ test("an entry travels along its column with the progress of its message", async
   const picture = run.pictures.find(({ frame }) => frame.sent[0]?.kind === "PROPOSAL");
   const now = picture?.flights.find(({ flight }) => flight.kind === "PROPOSAL");
   if (!picture || !now) throw new Error("no proposal is sent");
-  const table = tableAt(run, picture);
+  const table = logsTable(picture);
   const layout = layoutLogs(table, ROOM);
   const ys = [0, 0.5, 1].flatMap((progress) =>
     drawMotion(table, layout, [{ ...now, progress }], () => 0).carried.map(({ y }) => y),
@@ -190,7 +186,7 @@ test("a mode's pill fades only while a message covers it", async () => {
   const isAck = ({ flight }: FlightNow) => flight.kind === "ACK" && flight.from === "s3";
   const picture = run.pictures.find(({ flights }) => flights.some(isAck));
   if (!picture) throw new Error("S3 sends no ACK");
-  const table = tableAt(run, picture);
+  const table = logsTable(picture);
   const pillOpacity = (height: number, flights: FlightNow[]) => {
     const layout = layoutLogs(table, { ...ROOM, height });
     const { marks } = drawMotion(table, layout, flights, () => 0);
@@ -212,7 +208,7 @@ given log all: (1,1)..(1,20)
 start all
 run until all(s in all: serving(s)) within 20s
 `);
-  const table = tableAt(run, defined(run.pictures.at(-1)));
+  const table = logsTable(defined(run.pictures.at(-1)));
   const subject = { ...NO_SUBJECT, hosts: new Set(["s2", "s6"]), zxids: ["1:9"] };
 
   test.each([
@@ -269,7 +265,7 @@ run until all(s in all: serving(s)) within 20s
       for (const picture of run.pictures.filter(
         (_, step, all) => step % 25 === 0 || step === all.length - 1,
       )) {
-        const table = tableAt(run, picture);
+        const table = logsTable(picture);
         const layout = layoutLogs(table, room);
         places.add(table.rows.map(({ server }) => layout.yOf(server.sid)).join());
         expect(Math.max(...layout.slots.map(({ x, width }) => x + width))).toBeLessThanOrEqual(
@@ -285,3 +281,23 @@ run until all(s in all: serving(s)) within 20s
     }
   },
 );
+
+test("a snapshot does not cover an entry that only a stopped server has", async () => {
+  const run = await played(`${SCRIPT_HEADER}
+given servers 5
+given log all: (1,1)
+given log 5: (1,2)
+start 1,2,3,4
+run for 2s
+crash 1
+wipe 1
+start 1
+run until serving(1) within 5s
+`);
+  const table = logsTable(defined(run.pictures.at(-1)));
+  const row = defined(table.rows[0]);
+  expect(table.columns.map((zxid) => zxid && formatZxid(zxid))).toEqual(["1:1", "1:2"]);
+  expect(row.base).toEqual({ kind: "snapshot", zxid: { epoch: 2, counter: 0 }, end: 1 });
+  expect(baseSpans(row, 0, 1)).toEqual([{ first: 0, last: 0 }]);
+  expect([...row.inSnapshot.keys()]).toEqual([0]);
+});

@@ -3,25 +3,17 @@ import { expect, test } from "vitest";
 
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { canSeparate, MAJORITIES, outcomeOf, resize } from "../../src/stage/quorum/exercise";
-import {
-  hasQuorumPair,
-  isPaxosRun,
-  pairAt,
-  paxosAt,
-} from "../../src/stage/quorum/find-overlapping-quorums";
+import { hasQuorumPair, overlapOf } from "../../src/stage/quorum/overlaps";
 import { runFigure } from "../../src/stage/quorum/run-figure";
+import LOST_BEFORE_SNAPSHOT from "../fixtures/lost-before-snapshot.txt?raw";
 import { played, type Played, playedFile } from "../support/played";
 
 /** The figure at a step, as text. By default that is the last step. */
 function describe(run: Played, position = run.pictures.length - 1): string[] {
   const stepPicture = run.pictures[position] ?? null;
-  const pair = pairAt(run, position, isPaxosRun({ stepPicture }));
+  const pair = overlapOf({ stepPicture });
   if (!pair || !stepPicture) return [];
-  const { figure, descriptions, verdict } = runFigure(
-    pair,
-    stepPicture.servers,
-    paxosAt(run, position).accepted,
-  );
+  const { figure, descriptions, verdict } = runFigure(pair, stepPicture.servers);
   return [
     ...figure.bands.map(
       ({ label, start }, index) => `${label}: ${descriptions[index]} from ${start}`,
@@ -33,9 +25,7 @@ function describe(run: Played, position = run.pictures.length - 1): string[] {
 
 test("the pair appears at the first election after a committed write", async () => {
   const run = await playedFile("scenarios/availability/five-servers-two-crash");
-  const first = run.pictures.findIndex((stepPicture, position) =>
-    hasQuorumPair({ ...run, stepPicture, position }),
-  );
+  const first = run.pictures.findIndex((stepPicture) => hasQuorumPair({ stepPicture }));
   expect(first).toBe(run.pictures.findLastIndex(({ frame }) => frame.mark === "elected"));
   expect(describe(run, first)).toMatchInlineSnapshot(`
     [
@@ -80,6 +70,16 @@ test("an overlap does not help if its server has lost its disk", async () => {
         "S1 is in both sets, yet S2 was elected without committed write 1:5.",
       ]
     `);
+});
+
+test("a snapshot does not have a write that was lost before it", async () => {
+  const run = await played(LOST_BEFORE_SNAPSHOT);
+  // The last copy went with a wiped disk, so no server has discarded it.
+  expect(run.pictures.at(-1)?.ending?.mechanism).toHaveLength(1);
+  expect(describe(run).slice(2)).toEqual([
+    "s1 none, s3 missing, s2 none",
+    "S1 and S3 are in both sets, yet S3 was elected without committed write 1:2.",
+  ]);
 });
 
 test("in Paxos, the sets accepted the chosen value and promised a later ballot", async () => {

@@ -21,7 +21,7 @@ import { centerOf, distanceToBox, overlaps } from "../../src/stage/ensemble/geom
 import { explainMessage } from "../../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
-import { withAlignedLogs } from "../../src/stage/ensemble/log-positions";
+import { withWholeLog } from "../../src/stage/ensemble/log-positions";
 import { placeMessages } from "../../src/stage/ensemble/message-positions";
 import { accessibleLinkName, hostName } from "../../src/stage/ensemble/accessible-names";
 import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
@@ -30,7 +30,7 @@ import { statusForms, statusOf } from "../../src/stage/ensemble/quorum-status";
 import { pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
-import { flight } from "../support/frames";
+import { flight, truncation } from "../support/frames";
 import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "../support/moments";
 import { sweepOf } from "../support/part";
 import { loadCore, realPort } from "../support/real";
@@ -457,7 +457,7 @@ describe("content", () => {
       const options = {
         ...DESKTOP,
         path: null,
-        truncated: new Map([[1, [entry]]]),
+        truncated: new Map([[1, truncation(1, [entry])]]),
       };
       const texts = textsOf(buildScene(picture, options)?.hosts[0]?.marks ?? []);
       return texts.findLast(({ text }) => text.includes(":"))?.text;
@@ -469,7 +469,7 @@ describe("content", () => {
     const { picture } = await moment(ensemble(3, "crash 1", "wipe 1"));
     const zxid = { epoch: 1, counter: 9 };
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
-    const truncated = new Map([[1, [entry]]]);
+    const truncated = new Map([[1, truncation(1, [entry])]]);
     const scene = buildScene(picture, { ...DESKTOP, path: null, truncated });
     expect(scene && textOf(scene, "s1")).toMatch(/empty log DOWN$/);
   });
@@ -542,9 +542,9 @@ describe("content", () => {
       const end = await moment(await scenario(`scenarios/${name}`), ({ servers }) =>
         servers.every(({ up }) => up?.serving && up.epochs.current === 2),
       );
-      const ends = withAlignedLogs(end.picture.servers).map(
-        (one) => one.log_index + one.log.length,
-      );
+      const ends = end.picture.servers
+        .map(withWholeLog)
+        .map((one) => one.log_index + one.log.length);
       expect(end.picture.servers.map(({ log }) => log[0]?.state)).toContain("snapshot");
       expect(new Set(ends).size).toBe(1);
     },

@@ -1,7 +1,7 @@
 // Which log entries the pictures mark in a run that breaks a guarantee.
 import { expect, test } from "vitest";
 
-import { wrongEntries } from "../../src/stage/ensemble/wrong-entries";
+import { wrongEntries } from "../../src/stage/ensemble/violation-marks";
 import { playedFile } from "../support/played";
 
 test.each([

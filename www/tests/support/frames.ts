@@ -1,5 +1,5 @@
 // Frame builders.
-import type { Narration, SentenceKey, MessageFrame, MessageEnd, Frame, ServerFrame } from "../../src/engine/types";
+import type { DiscardFrame, Narration, SentenceKey, MessageFrame, MessageEnd, Frame, ServerFrame } from "../../src/engine/types";
 
 export function frame(position: number, at_us: number, more: Partial<Frame> = {}): Frame {
   return {
@@ -25,3 +25,6 @@ export const lost = (id: string): MessageEnd => ({ id, how: "lost" });
 export const item = (key: SentenceKey, host = "s1", more: Partial<Narration> = {}): Narration =>
   ({ key, host, args: {}, subject: "Request", importance: 0, cue: { is: "Skipped" }, ...more });
 export const shown = { narration: [item("replied")] };
+
+export const truncation = (sid: number, entries: ServerFrame["log"], more: Partial<DiscardFrame> = {}): DiscardFrame =>
+  ({ sid, mode: "TRUNC", position: 0, after: null, entries, ...more });

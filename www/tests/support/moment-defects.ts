@@ -3,7 +3,6 @@ import { hostName, serverHost } from "../../src/engine/model/hosts";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import type { Frame } from "../../src/engine/types";
 import { formatZxid } from "../../src/i18n/format";
-import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { messageName } from "../../src/stage/pieces/message";
 import type { MomentText } from "../../src/course/stories/scenario-text";
@@ -43,18 +42,13 @@ export function momentDefects(
   frames: readonly Frame[],
 ): string[] {
   const record = recordOf(frames);
-  const source = { frameAt: (position: number) => record.frame(position) };
   const positions = moments.map(({ key }) => marks.get(key) ?? 0);
   return moments.flatMap((moment, index) => {
     const position = positions[index] ?? 0;
     if (position <= (positions[index - 1] ?? -1)) return `${moment.key} is not at a later step`;
 
     const { picture } = momentAt(record, position);
-    const { columns, rows } = logsTable(
-      picture.servers,
-      picture.ensemble,
-      repairsAt(source, position),
-    );
+    const { columns, rows } = logsTable(picture);
     const snapshots = rows.flatMap(({ base }) =>
       base && base.kind !== "earlier" ? base.zxid : [],
     );

@@ -76,7 +76,7 @@ const survives = (expected: boolean) =>
 const FIELDS = ["epoch", "zxid", "id"];
 const differences = ({ winner, loser }: { winner: Vote; loser: Vote }) => [
   winner.peer_epoch - loser.peer_epoch,
-  winner.zxid.epoch - loser.zxid.epoch || winner.zxid.counter - loser.zxid.counter,
+  winner.zxid.epoch - loser.zxid.epoch || Number(winner.zxid.counter) - Number(loser.zxid.counter),
   winner.leader - loser.leader,
 ];
 const decides = ({ comparison }: Claim) =>

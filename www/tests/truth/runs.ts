@@ -75,7 +75,7 @@ export async function playAtDoor(
       up ? [[`crash ${sid}`]] : [[`start ${sid}`], sid],
       down ? [[`start ${down}`], down] : [write],
       picture.cuts.length > 0 && dice.below(4) > 0
-        ? [["heal all from all"], picture.faults?.away[0] ?? sid]
+        ? [["heal all from all"], picture.faults?.away?.[0] ?? sid]
         : [[`isolate ${sid}`]],
     ]);
     for (const line of lines)

@@ -11,7 +11,7 @@ import type { LabApi } from "../../src/engine/model/api";
 import type { Picture, Selection } from "../../src/engine/model/picture/picture";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { t } from "../../src/i18n/t.svelte";
-import { ballotsAt } from "../../src/engine/model/record/paxos-ballots";
+import { ballotsAt } from "../../src/engine/model/record/ballots";
 import { corruptAction } from "../../src/lab/inspector/details/logs";
 import { truncatedAt } from "../../src/lab/inspector/details/truncated";
 import { roundsAt, tallyRows } from "../../src/lab/inspector/details/votes";
@@ -130,12 +130,12 @@ function showBallots(lab: LabApi, world: World, show: Show): void {
     -3,
   )) {
     show({ ballot }, () => {
-      if (value === undefined) t("inspector.ballots.preparing");
+      if (value === null) t("inspector.ballots.preparing");
       else t(`inspector.ballots.${adopted ? "adopts" : "proposes"}`, { value });
-      if (chosen !== undefined) t("inspector.ballots.chosen");
+      if (chosen !== null) t("inspector.ballots.chosen");
     });
     for (const server of world.servers.filter(({ paxos }) => paxos?.acceptor)) {
-      const response = responses[`s${server.sid}`];
+      const response = responses.find(({ sid }) => sid === server.sid);
       show({ ballot, server }, () => {
         if (!response) t("inspector.ballots.noResponse");
         for (const kind of ["promised", "reported", "accepted", "rejected"] as const)
@@ -190,7 +190,7 @@ export function showSidePanel(
     const space = { width: 300, height: 400 };
     if (comparison) show({ comparison }, () => comparisonPanel(comparison, space), [comparison]);
     const removed =
-      frame.mark === "truncated" ? (truncatedAt(lab, position).get(server.sid) ?? []) : [];
+      frame.mark === "truncated" ? (truncatedAt(lab, position).get(server.sid)?.entries ?? []) : [];
     for (const entry of [...removed, ...server.log.slice(-1)])
       show({ server, entry }, () => {
         const action = corruptAction(server, entry);
@@ -214,7 +214,7 @@ export function showSidePanel(
       client.pending.length > 0,
       client.claims.map(({ held, lost }) => [held, lost]),
     ]);
-  for (const session of sessionRows(lab, position, picture).slice(0, 3))
+  for (const session of sessionRows(picture).slice(0, 3))
     show({ session: session.id }, () => render(SessionState, { props: { lab, session } }).body, [
       session.id,
       session.state,

@@ -21,7 +21,7 @@ type Tree = ReadonlyMap<string, ZnodeFrame>;
 
 export const label = (zxid?: Zxid | null): string => (zxid ? `${zxid.epoch}:${zxid.counter}` : "");
 export const isAtLeast = (a: Zxid, b: Zxid): boolean =>
-  (a.epoch - b.epoch || a.counter - b.counter) >= 0;
+  (a.epoch - b.epoch || Number(a.counter) - Number(b.counter)) >= 0;
 export const fieldOf = ({ fields }: MessageFrame, field: string): string =>
   fields.find(({ name }) => name === field)?.value ?? "";
 

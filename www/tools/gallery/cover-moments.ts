@@ -12,7 +12,6 @@ import type { Look } from "../../src/course/stories/scenario-text";
 import { fileOf, findScenario } from "../../src/manual/scenarios";
 import { serversInSeatOrder } from "../../src/stage/ensemble/seat-order";
 import { logsTable, type Table } from "../../src/stage/logs/align-by-zxid";
-import { repairsAt } from "../../src/stage/logs/diff-trunc-snap";
 import { simulatorPort } from "../simulator-port";
 import type { WrittenScenario } from "../stories/parse-texts";
 import { readTopic } from "../stories/resolve-texts";
@@ -103,12 +102,12 @@ export function momentIn(
   if (!shown) throw new Error(`its run has no step ${position}`);
   const picture = { ...shown, servers: serversInSeatOrder(shown) };
 
-  const { servers, ensemble, data } = picture;
+  const { ensemble, data } = picture;
   const frames = { frameAt: (at: number) => record.frame(at) };
   const sid = look.server ?? ensemble?.leader;
   return {
     picture,
-    logs: logsTable(servers, ensemble, repairsAt(frames, position)),
+    logs: logsTable(picture),
     tree: sid ? data.on(sid) : data.committed,
     quorums: quorumsAt(frames, position),
     look,

@@ -62,10 +62,10 @@ function rightOf(row: Row, { first, pitch, tile }: Columns): number {
 }
 
 function modePiece({ repair }: Row, height: number): Piece | null {
-  const sync = repair?.sync;
+  const sync = repair?.choice;
   if (!sync || sync.why === "diff.same") return null;
   // The struck-out tiles already show a finished truncation.
-  if (repair.isDone && repair.removed) return null;
+  if (repair.is_done && repair.discard) return null;
   const { mode } = sync;
   const hasEntries = mode !== "SNAP" && sync.entries > 0;
   return packet(hasEntries ? `${mode} +${sync.entries}` : mode, "sync", height - 3);

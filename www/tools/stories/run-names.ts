@@ -19,7 +19,9 @@ export function resolverOf(states: readonly Frame[]): Resolve {
       case "zxid": {
         const [epoch = 0, counter = 0] = text.split(":").map(Number);
         // A frame lists only the end of a log, but the counters of an epoch have no gaps.
-        const exists = zxids.some((known) => known.epoch === epoch && known.counter >= counter);
+        const exists = zxids.some(
+          (known) => known.epoch === epoch && Number(known.counter) >= counter,
+        );
         return exists ? { is, text, zxid: { epoch, counter } } : null;
       }
       case "epoch":

@@ -342,7 +342,7 @@ impl<'a> Obstacles<'a> {
         let Some((seconds, up)) = self.scene.slow_fsync(sid).zip(self.scene.up(sid)) else {
             return;
         };
-        if Some(up.last_durable) < Some(up.last_logged).min(self.ensemble.last_committed) {
+        if up.last_durable < up.last_logged.min(self.scene.world.committed().database.last_zxid) {
             let host = Host::Server(sid);
             self.add_fault(FaultKind::SlowDisk, (host, host), Sentence::CauseOwnFsync { seconds });
         }

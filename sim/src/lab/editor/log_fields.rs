@@ -7,7 +7,7 @@ use zablab_core::types::{ServerId, Zxid};
 
 use super::document::Document;
 use super::history::History;
-use super::messages::{Issue, IssueCode, LogSetup, ServerSetup, SharedZxid};
+use super::messages::{Issue, IssueCode, LogRange, LogSetup, ServerSetup, SharedZxid};
 use super::notation::{parse_log, parse_zxid};
 use crate::script::initial_state::resolve_servers;
 use crate::script::syntax::ast::Given;
@@ -39,6 +39,24 @@ pub(super) fn describe(histories: &[History]) -> Vec<LogSetup> {
 /// Returns the histories that [`describe`] was given.
 pub(super) fn histories_of(logs: &[LogSetup]) -> Vec<History> {
     logs.iter().map(|log| History::covering(log.ends.iter().copied())).collect()
+}
+
+/// Divides the transactions wherever an epoch ends in one of the logs.
+pub(super) fn ranges(servers: &[ServerSetup], histories: &[History]) -> Vec<LogRange> {
+    let mut ranges: Vec<LogRange> = Vec::new();
+    for &last in &History::all_ends(histories) {
+        let before = ranges.last().map(|it| it.last).filter(|it| it.epoch() == last.epoch());
+        let first = Zxid::new(last.epoch(), before.map_or(1, |it| it.counter() + 1)).min(last);
+
+        // The counter 0 is a snapshot, which only its own server has.
+        let has_range = |history: &History| match history.end_of(last.epoch()) {
+            Some(end) if last.counter() > 0 => end >= last,
+            end => end == Some(last),
+        };
+        let holders = servers.iter().zip(histories).filter(|(_, history)| has_range(history));
+        ranges.push(LogRange { first, last, servers: holders.map(|(it, _)| it.sid).collect() });
+    }
+    ranges
 }
 
 /// Returns the last zxids with which an epoch also ends on servers that have gone on to a later

@@ -157,6 +157,8 @@ pub struct Setup {
     pub(crate) logs: Vec<LogSetup>,
     /// The zxids at which an epoch ends in any of the logs, in rising order.
     pub(crate) log_ends: Vec<Zxid>,
+    /// The transactions up to each of those zxids, since the one before it.
+    pub(crate) log_ranges: Vec<LogRange>,
     /// The last zxids that servers in a later epoch have too.
     pub(crate) shared_zxids: Vec<SharedZxid>,
     /// The state of the Paxos processes, if there are any.
@@ -226,6 +228,16 @@ pub(crate) struct LogSetup {
     pub(super) text: String,
     /// The last zxid of each epoch.
     pub(super) ends: Vec<Zxid>,
+}
+
+/// Consecutive transactions of one epoch, of which each server has either all or none.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct LogRange {
+    pub(super) first: Zxid,
+    pub(super) last: Zxid,
+    /// The servers that have them.
+    pub(super) servers: Vec<ServerId>,
 }
 
 /// The last zxid of some servers, which other servers have before a later epoch.

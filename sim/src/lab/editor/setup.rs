@@ -71,6 +71,7 @@ pub(super) fn read_with_warning(document: &Document) -> (Setup, Option<(ServerId
         logs_editable: logs.is_some(),
         logs: log_fields::describe(&histories),
         log_ends: History::all_ends(&histories).iter().copied().collect(),
+        log_ranges: log_fields::ranges(&servers, &histories),
         shared_zxids: log_fields::shared_zxids(&servers, &histories),
         paxos: acceptors::read(document, &config),
         clients: clients as u32,

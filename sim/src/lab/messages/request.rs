@@ -155,6 +155,7 @@ pub(crate) enum Request {
     },
     Vary(VaryRequest),
     Variant(VariantRequest),
+    Repeat(RepeatRequest),
 }
 
 /// Returns the frames of a range of a branch without changing the current position.
@@ -261,6 +262,37 @@ pub(crate) struct VaryRequest {
 pub(crate) struct VariantRequest {
     pub(crate) point: usize,
     pub(crate) r#as: RerunForm,
+}
+
+/// Repeats the actions of a branch up to a position, at the same times, with another setting. It
+/// continues the previous such run if the branch has only grown since.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct RepeatRequest {
+    pub(crate) branch: u64,
+    pub(crate) position: u64,
+    pub(crate) change: SettingChange,
+    /// The first position of the repeated run whose frame is returned.
+    pub(crate) from: u64,
+    /// The work pauses after about this many steps.
+    pub(crate) max_steps: u64,
+    /// How long the repeated run continues after the time of `position`.
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) extra_us: Option<u64>,
+    /// The position of the repeated run at which a link to it opens.
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) link_at: Option<u64>,
+}
+
+/// The setting in which a repeated run differs.
+#[derive(Debug, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub(crate) enum SettingChange {
+    /// The `electionAlg`.
+    Election(u32),
+    /// The ids of all injected bugs.
+    Bugs(Vec<String>),
 }
 
 /// The form in which a rerun is returned.

@@ -37,6 +37,20 @@ impl Net {
         self.blocked_ports.contains_key(&(server, port))
     }
 
+    /// Returns both directions of each connection that leads to a blocked port.
+    pub(crate) fn lanes_at_blocked_ports(&self) -> Vec<HalfConnectionId> {
+        let is_blocked = |link: &Link| {
+            !link.datagrams
+                && link.peer_port().is_some_and(|(server, port)| self.is_port_blocked(server, port))
+        };
+        if !self.has_blocks() {
+            return Vec::new();
+        }
+        let links = self.links().filter(|(_, link)| is_blocked(link));
+        let sides = [Side::Opener, Side::Acceptor];
+        links.flat_map(|(link, _)| sides.map(|to| HalfConnectionId { link, to })).collect()
+    }
+
     /// Returns where packets between servers are dropped, and since when. A partition of only one
     /// direction drops none: it stands for a proxy that stops forwarding.
     pub(crate) fn dropped_paths(&self) -> Vec<(DroppedPath, MonoTime)> {

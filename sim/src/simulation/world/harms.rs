@@ -20,6 +20,7 @@ impl World {
     pub(super) fn track_harms(&mut self, event: &TraceEvent) {
         if let Some(Host::Client(id)) = event.host {
             self.track_client(id, &event.what);
+            self.count_write(id, &event.what);
         }
         self.track_sessions(event);
         match (&event.what, event.host) {
@@ -30,8 +31,32 @@ impl World {
             }
             (EventKind::Started { .. }, Some(Host::Server(sid))) => {
                 self.history.losses.on_start(sid, &self.checker);
+                if self.is_paxos(sid) {
+                    self.track_stored_proposal(sid);
+                } else {
+                    self.track_recovered_log(sid);
+                }
+            }
+            (
+                EventKind::MessageDelivered { from: Host::Server(from), .. },
+                Some(Host::Server(to)),
+            ) => {
+                self.track_delivery(to, *from);
             }
             (EventKind::Core(event), Some(Host::Server(sid))) => self.track_server(sid, event),
+            _ => {}
+        }
+    }
+
+    fn count_write(&mut self, id: ClientId, event: &EventKind) {
+        let is_write = |op: OpCode| op.is_write() && op != OpCode::CloseSession;
+        let (submitted, acknowledged) = &mut self.history.write_counts;
+        match event {
+            EventKind::ClientCalled { op, .. } => *submitted += u64::from(is_write(*op)),
+            EventKind::ClientReturned { call, outcome } if outcome.code() == 0 => {
+                let call = self.clients.get(&id).and_then(|client| client.call(*call));
+                *acknowledged += u64::from(call.is_some_and(|it| is_write(it.request.op())));
+            }
             _ => {}
         }
     }
@@ -78,7 +103,12 @@ impl World {
                 self.track_serving(from);
             }
             Event::Truncated { .. } | Event::SnapshotInstalled { .. } => {
-                self.history.losses.on_resynchronized(sid);
+                // A server whose disk was wiped has nothing left to discard.
+                let log = self.history.logs.servers.get(&sid);
+                let discard = log.and_then(|log| log.discard.as_ref());
+                if discard.is_some_and(|discard| discard.step == self.history.step) {
+                    self.history.losses.on_resynchronized(sid);
+                }
             }
             _ => {}
         }

@@ -49,14 +49,18 @@ impl World {
     /// Sends a command to a Paxos process.
     pub(super) fn send_paxos_command(&mut self, sid: ServerId, ask: &PaxosCommand) {
         self.record_paxos_command(sid, ask);
+        let ballot = self.current_ballot(sid);
         self.paxos_input(sid, Input::Ask(ask.clone()));
+        self.track_command(sid, ask, ballot);
     }
 
     /// Has a proposer run one phase with the acceptors in `to`.
     pub(super) fn run_paxos_phase(&mut self, sid: ServerId, ask: &PaxosCommand, to: ServerSet) {
         self.record_paxos_command(sid, ask);
         let to: Vec<ServerId> = self.config.acceptors().filter(|it| to.contains(*it)).collect();
+        let ballot = self.current_ballot(sid);
         self.call_paxos(sid, |process, now, out| process.run_phase(now, ask.clone(), &to, out));
+        self.track_command(sid, ask, ballot);
     }
 
     fn record_paxos_command(&mut self, sid: ServerId, ask: &PaxosCommand) {
@@ -101,6 +105,7 @@ impl World {
         for effect in out.effects {
             self.run_paxos_effect(sid, effect);
         }
+        self.track_ballots(sid);
         self.mark_dirty(Host::Server(sid));
     }
 

@@ -174,6 +174,7 @@ impl World {
         let Some(copy) = node.backup.clone() else { return };
         node.disk = copy;
         self.checker.on_replaced(sid);
+        self.history.logs.servers.remove(&sid);
         self.mark_changed(Host::Server(sid));
     }
 

@@ -158,6 +158,7 @@ impl World {
         let Some(node) = self.nodes.get_mut(&sid).filter(|node| !node.is_up()) else { return };
         node.disk.wipe();
         self.checker.on_wiped(sid);
+        self.history.logs.servers.remove(&sid);
         self.mark_changed(Host::Server(sid));
     }
 

@@ -126,6 +126,11 @@ impl World {
         }
 
         let joiner_writes = running.joiner_writes.clone();
+        if self.committed.tracks_database {
+            self.track_log(sid, &out.events);
+            self.track_quorums(sid, &out.events);
+        }
+
         let mut moved = false;
         let mut is_elected = false;
         for (index, event) in out.events.drain(..).enumerate() {

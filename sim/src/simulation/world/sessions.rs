@@ -14,6 +14,7 @@ use super::history::sessions::{
 };
 use crate::client::Client;
 use crate::ids::{ClientId, Host, PeerPort};
+use crate::node::Node;
 use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
 use crate::simulation::trace::{EventKind, TraceEvent};
@@ -27,11 +28,16 @@ impl World {
             (EventKind::Core(event), Some(Host::Server(sid))) => match *event {
                 Event::Established { .. } | Event::RoleChanged { role: Role::Standalone, .. } => {
                     self.history.sessions.last_takeover = Some((self.now, sid));
+                    self.forget_inherited_timeouts(sid);
                 }
                 Event::SessionExpired { session } => {
+                    if !self.is_replaced_leader(sid) {
+                        self.history.sessions.timeouts.insert(session, self.history.step);
+                    }
                     self.track_timeout(session, sid, self.authority_of(sid));
                 }
                 Event::LocalSessionEnded { session, expired: true } => {
+                    self.history.sessions.timeouts.insert(session, self.history.step);
                     self.track_timeout(session, sid, Authority::Own);
                 }
                 _ => {}
@@ -41,6 +47,20 @@ impl World {
             }
             _ => {}
         }
+    }
+
+    /// A session survives a timeout whose closeSession the next leader does not have.
+    fn forget_inherited_timeouts(&mut self, leader: ServerId) {
+        let Some(process) = self.nodes.get(&leader).and_then(Node::process) else { return };
+        for (session, _) in process.database().sessions.iter() {
+            self.history.sessions.timeouts.remove(session);
+        }
+    }
+
+    /// Returns true if another leader tracks the sessions, so that this one's timeouts are void.
+    fn is_replaced_leader(&self, sid: ServerId) -> bool {
+        let successor = self.history.sessions.last_takeover.filter(|(_, last)| *last != sid);
+        successor.is_some() && self.authority_of(sid) == Authority::LeaderWithoutQuorum
     }
 
     /// Called at the end of a step, which may have committed an expiry or paused a host.

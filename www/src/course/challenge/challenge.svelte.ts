@@ -2,7 +2,6 @@
 //
 // "Break it" starts with an attempt at its task. "Choose the rule" starts with a question, and each
 // wrong answer has a task of the same name, whose script is the counterexample.
-import type { WorkerClient } from "../../engine/worker-client";
 import type { Allowance, ViolationFrame } from "../../engine/types";
 import { TaskAttempt, judge, type SavedAttempt } from "../lesson/task-attempt.svelte";
 import { type Pace, type Setting, settingAt } from "../lesson/layout";
@@ -10,7 +9,6 @@ import { ClipPlayer } from "../lesson/clip-player.svelte";
 import type { LessonContent, LessonRun, Step, Task } from "../lesson/steps";
 import { replyOf, type Section, sectionOf } from "../lesson/parse-text";
 import type { LabWith } from "../../engine/model/api";
-import { spareCore } from "../../engine/model/reruns/spare-simulator";
 import { repeatCorrectly } from "./replay-without-bug";
 
 /**
@@ -43,7 +41,6 @@ export class Challenge {
 
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">;
   readonly #onsolved: () => void;
-  readonly #startCore: () => WorkerClient;
   #phase = $state.raw<Phase>("attempt");
   #step = $state.raw<Step>();
   /** The position at which the result occurred. */
@@ -56,14 +53,12 @@ export class Challenge {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "dismiss">,
     content: LessonContent,
     onsolved: () => void,
-    startCore = spareCore,
   ) {
     this.content = content;
     this.question = content.steps.find(({ is }) => is === "mark");
     this.player = new ClipPlayer(lab, () => this.#onplay());
     this.#lab = lab;
     this.#onsolved = onsolved;
-    this.#startCore = startCore;
   }
 
   get phase(): Phase {
@@ -190,8 +185,7 @@ export class Challenge {
     this.solved = wasSolved;
     if (task.is !== "task" || lab.bugs.length === 0) return;
     const end = await this.#load(async () => {
-      const core = this.#startCore();
-      const run = await repeatCorrectly(lab, core, task.position).finally(() => core.close());
+      const run = await repeatCorrectly(lab, task.position);
       if (!run || !isCurrent() || !(await lab.opener.openPrepared(run.link, run.from))) return null;
       const verdict = await judge(lab, { ...task, position: run.from, conditions: [] }, run.to);
       if (isCurrent()) this.harmedAnyway = verdict?.outcome?.is === "solved";

@@ -37,8 +37,10 @@ export const isUp = ({ up, paxos }: ServerFrame): boolean =>
   up !== null || (paxos?.up ?? null) !== null;
 
 /** `observer` is only a server's initial role, which a reconfig can change. */
-export const isVoter = ({ sid, up, observer }: ServerFrame, faults?: FaultsFrame | null): boolean =>
-  (up?.members ?? faults)?.voters.includes(sid) ?? !observer;
+export const isVoter = (
+  { sid, up, observer }: ServerFrame,
+  faults?: Pick<FaultsFrame, "voters"> | null,
+): boolean => (up?.members ?? faults)?.voters.includes(sid) ?? !observer;
 
 /** Whether a server has run. A real one may have run before its recording began. */
 export const hasStarted = (

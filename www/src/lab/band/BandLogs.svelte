@@ -6,9 +6,8 @@
   import { formatZxid } from "../../i18n/format";
   import type { Subject } from "../../stage/subject";
   import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
-  import { wrongEntries } from "../../stage/ensemble/wrong-entries";
+  import { wrongEntries } from "../../stage/ensemble/violation-marks";
   import { logsTable } from "../../stage/logs/align-by-zxid";
-  import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeCell } from "../../stage/logs/labels";
   import { deduplicator } from "../../ui/cache";
   import Marks from "../../stage/pieces/Marks.svelte";
@@ -31,9 +30,7 @@
 
   let hint = $state("");
 
-  const table = $derived(
-    logsTable(serversInSeatOrder(picture), picture.ensemble, repairsOf(lab, picture)),
-  );
+  const table = $derived(logsTable({ ...picture, servers: serversInSeatOrder(picture) }));
   const hosts = $derived(table.rows.map(({ server }) => serverHost(server.sid)));
   const marked = $derived(lab.futureHidden ? [] : wrongEntries(picture));
 

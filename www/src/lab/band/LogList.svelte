@@ -4,12 +4,11 @@
   import type { Picture } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import { logsTable } from "../../stage/logs/align-by-zxid";
-  import { repairsOf } from "../../stage/logs/diff-trunc-snap";
   import { describeEnd } from "../../stage/logs/labels";
 
   let { lab, picture }: { lab: LabView; picture: Picture } = $props();
 
-  const table = $derived(logsTable(picture.servers, picture.ensemble, repairsOf(lab, picture)));
+  const table = $derived(logsTable(picture));
 </script>
 
 {#if !lab.playing}

@@ -54,7 +54,8 @@ export function followCards(source: () => BandSource): { readonly current: Card[
 
   const keep = deduplicator<Card[]>();
   const cards = $derived.by((): Card[] => {
-    if (!lab.stepPicture || futureHidden) return [];
+    // The cards explain steps, and the status of real servers has none.
+    if (!lab.stepPicture || lab.stepPicture.isFromStatus || futureHidden) return [];
     const picture = visiblePart(lab.stepPicture, viewpoint);
     const narrated = lab.moments(1)[0]?.position ?? 0;
     const context = { frames: lab, picture, narrated, selection, bugs, viewpoint };

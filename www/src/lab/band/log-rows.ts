@@ -3,7 +3,7 @@ import type { LogEntry, Zxid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { colorOf } from "../../engine/model/picture/value-colors";
-import type { WrongEntry } from "../../stage/ensemble/wrong-entries";
+import type { WrongEntry } from "../../stage/ensemble/violation-marks";
 import { DIMMED, dimmedIf, isOutside } from "../../stage/dimming";
 import { memoized } from "../../ui/cache";
 import { tileKey } from "../../stage/ensemble/legend-strip";

@@ -6,7 +6,7 @@ import { topicBoxes } from "../../stage/ensemble/hit-test";
 import { ROW_GAP } from "../../stage/ensemble/layout/line-up";
 import { METRICS } from "../../stage/ensemble/layout/sizes";
 import { tileKey } from "../../stage/ensemble/legend-strip";
-import { shownLogs } from "../../stage/ensemble/log-positions";
+import { withWholeLog } from "../../stage/ensemble/log-positions";
 import { drawLog, logRows, shownPositions } from "../../stage/ensemble/log-rows";
 import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
 import { at, type Mark, type Size } from "../../stage/pieces/marks";
@@ -60,7 +60,7 @@ export function drawUprightLogs(
   marked: Marked,
   subject: Subject | null = null,
 ): Mark[][] {
-  const servers = shownLogs({ ...picture, servers: serversInSeatOrder(picture) });
+  const servers = serversInSeatOrder(picture).map(withWholeLog);
   const width = space.width / servers.length;
 
   const isFull = space.height >= UPRIGHT_HEIGHT.full;

@@ -1,35 +1,32 @@
 <!-- The servers' logs in aligned columns, so that the transactions that only some have stand out. -->
 <script lang="ts">
-  import type { Setup, Zxid } from "../../engine/types";
+  import { isSameZxid } from "../../engine/model/zxid";
+  import type { Setup } from "../../engine/types";
   import { formatZxid } from "../../i18n/format";
   import { numberChip } from "../../stage/pieces/chip";
   import Piece from "../../stage/pieces/Piece.svelte";
 
   let { setup }: { setup: Setup } = $props();
 
-  /** A column ends wherever an epoch ends in one of the logs. */
   const columns = $derived(
-    setup.log_ends.map((end, index, ends) => {
-      const before = ends[index - 1];
-      const first = before?.epoch === end.epoch ? before.counter + 1 : 1;
-      const text = first < end.counter ? `${end.epoch}:${first}..${end.counter}` : formatZxid(end);
-      return { end, text };
-    }),
+    setup.log_ranges.map(({ first, last, servers }) => ({
+      epoch: last.epoch,
+      servers,
+      text: isSameZxid(first, last)
+        ? formatZxid(last)
+        : `${formatZxid(first)}..${String(last.counter)}`,
+    })),
   );
-
-  /** The counter 0 is a snapshot, which only its own server has. */
-  const reaches = (own: Zxid, { epoch, counter }: Zxid): boolean =>
-    own.epoch === epoch && (counter === 0 ? own.counter === 0 : own.counter >= counter);
 </script>
 
 {#if columns.length > 0}
   <div class="logs" aria-hidden="true" style:--columns={columns.length}>
-    {#each setup.servers as { sid }, index (sid)}
+    {#each setup.servers as { sid } (sid)}
       <b>S{sid}</b>
-      {#each columns as { end, text } (text)}
+      {#each columns as { epoch, servers, text } (text)}
         <span>
-          {#if setup.logs[index]?.ends.some((own) => reaches(own, end))}
-            <Piece piece={numberChip(text, end.epoch)} />
+          {#if servers.includes(sid)}
+            <Piece piece={numberChip(text, epoch)} />
           {/if}
         </span>
       {/each}

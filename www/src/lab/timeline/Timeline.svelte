@@ -43,8 +43,10 @@
   /** During playback, the clock waits this long for the next caption, to share its repaint. */
   const CLOCK_LAG_US = 50_000;
 
+  /** The stage then shows the servers' status, which is later than every step on the track. */
+  const isBehind = $derived(lab.stepPicture?.isFromStatus === true);
+
   const at_us = buffered(() => {
-    // The present may be drawn from the servers' status, which has no time.
     if (lab.replay?.atPresent) return lab.frameAt(lab.position)?.at_us ?? 0;
     const { at_us = 0, moment } = lab.picture ?? {};
     const caption_us = lab.playing && moment ? lab.frameAt(moment.position)?.at_us : undefined;
@@ -83,11 +85,15 @@
       <Icon name="forward" />
     </button>
   </div>
-  <div class="track"><SeekTrack {lab} slim={compact} {violationsFrom} /></div>
+  {#if isBehind}
+    <p class="behind muted">{t("timeline.behind")}</p>
+  {:else}
+    <div class="track"><SeekTrack {lab} slim={compact} {violationsFrom} /></div>
+  {/if}
   {#if !compact}
     <div class="status">
       <p class="clock">
-        <b>{formatSeconds(at_us.current)}</b>
+        <b>{isBehind ? "" : formatSeconds(at_us.current)}</b>
         <small role="status">{lab.working ? t("timeline.working") : ""}</small>
       </p>
       {#if whatIf.isOffered}<div class="what-if" class:reserved={isUntouched}>
@@ -139,6 +145,11 @@
     width: 3.375rem;
     height: 2.875rem;
     border-radius: 0.875rem;
+  }
+
+  .behind {
+    font-size: var(--t-13);
+    text-align: center;
   }
 
   /* Wide enough for 99.99 s, so that the track keeps its width. */

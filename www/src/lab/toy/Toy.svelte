@@ -120,7 +120,7 @@
     const lines = SERVERS.slice(1).map(
       (sid) => `heal ${sid} from ${SERVERS.slice(0, sid - 1).join()}`,
     );
-    void act(lines, lab.picture?.faults?.away[0]);
+    void act(lines, lab.picture?.faults?.away?.[0]);
   }
 
   function onselect(selection: Selection): void {

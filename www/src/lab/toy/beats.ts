@@ -14,7 +14,7 @@ const STOPS_AHEAD_MAX = 120;
 
 /** Whether a server that can reach a quorum has yet to serve. */
 export const isRecovering = ({ servers, faults }: Picture): boolean =>
-  servers.some(({ sid, up }) => up && !up.serving && !faults?.away.includes(sid));
+  servers.some(({ sid, up }) => up && !up.serving && !faults?.away?.includes(sid));
 
 /** Only the votes of an election and the messages of a write are shown. */
 export function shownFlights(picture: Picture): FlightNow[] {

@@ -37,7 +37,7 @@ export function doorCaption(picture: Picture, returned: number | null): string {
       return t("door.sync", args);
     default:
   }
-  const away = servers.find(({ sid }) => faults?.away.includes(sid));
+  const away = servers.find(({ sid }) => faults?.away?.includes(sid));
   const joining = servers.find((server) => server !== away && !server.up?.serving);
   const lacksColor = ({ sid }: ServerFrame): boolean =>
     data.on(sid).get(COLOR_PATH)?.data !== saved;

@@ -5,7 +5,7 @@
   import type { LabView } from "../../engine/model/api";
   import { hostName, serverHost } from "../../engine/model/hosts";
   import { LEVELS } from "../../stage/ensemble/detail-levels";
-  import { hasQuorumPair } from "../../stage/quorum/find-overlapping-quorums";
+  import { hasQuorumPair } from "../../stage/quorum/overlaps";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";

@@ -92,6 +92,8 @@ export type Status = {
   voters: number;
   quorum: number;
   servers: ServerStatus[];
+  /** The zxids in the servers' `recent` lists, in rising order. Null stands for unlisted ones. */
+  zxids: (Hex | null)[];
   blocked: { from: Sid; to: Sid }[];
   connections: Bounded<ConnectionStatus>;
   sessions: Bounded<SessionStatus>;

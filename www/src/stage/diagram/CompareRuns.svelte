@@ -7,15 +7,15 @@
 
   import type { LabWith, Lane } from "../../engine/model/api";
   import { Comparison } from "../../engine/model/reruns/comparison";
-  import { outcomeOf, pairZnodes, writesOf } from "../../engine/model/record/run-outcome";
+  import { outcomeOf, pairZnodes } from "../../engine/model/record/run-outcome";
   import type { Selection } from "../../engine/model/picture/picture";
   import {
     changesElection,
     CORRECT,
-    parseSchedule,
-    type Schedule,
+    changeOf,
+    settingsIn,
     varied,
-  } from "../../engine/model/reruns/run-schedule";
+  } from "../../engine/model/reruns/run-settings";
   import type { Arrow } from "../../engine/model/diagram/diagram-span";
   import type { RunSettings } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
@@ -63,19 +63,20 @@
       : null,
   );
 
-  let schedule = $state.raw<Schedule | null>(null);
   let settings = $state.raw<RunSettings | null>(null);
+  /** False while `settings` may be those of the previous run. */
+  let hasSettings = $state(false);
   // An action changes the future, which the other run may have passed, so that run starts over.
   $effect(() => {
     void [lab.editCount, branch];
     if (lab.replay) return;
     let isCancelled = false;
-    schedule = null;
+    hasSettings = false;
     void untrack(async () => {
       const file = await lab.queries.exportAs("schedule");
       if (isCancelled || !file) return;
-      schedule = parseSchedule(file.text);
-      settings = schedule.settings;
+      settings = settingsIn(file.text);
+      hasSettings = true;
     });
     return () => (isCancelled = true);
   });
@@ -88,8 +89,8 @@
   let other = $state.raw<OtherRun | null>(null);
   $effect(() => {
     void [lab.editCount, branch];
-    const rival =
-      otherBranch !== null ? { branch: otherBranch } : schedule && { schedule, variant };
+    const repetition = hasSettings && settings ? { change: changeOf(settings, variant) } : null;
+    const rival = otherBranch !== null ? { branch: otherBranch } : repetition;
     const run = rival && untrack(() => new OtherRun(lab, rival));
     other = run;
     return () => run?.close();
@@ -130,11 +131,8 @@
     ),
   );
   const at_us = $derived(lab.playing ? stepTime : (moment?.at_us ?? lab.picture?.at_us ?? 0));
-  const writes = $derived(comparison?.records.map(writesOf) ?? []);
   const outcomes = $derived(
-    comparison?.records.map((run, side) =>
-      outcomeOf(run, writes[side] ?? [], positions[side] ?? 0, at_us),
-    ) ?? [],
+    comparison?.records.map((run, side) => outcomeOf(run, positions[side] ?? 0, at_us)) ?? [],
   );
   const ownTree = $derived(outcomes[0]?.tree);
   const otherTree = $derived(outcomes[1]?.tree);

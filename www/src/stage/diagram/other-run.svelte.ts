@@ -2,12 +2,12 @@ import type { WorkerClient } from "../../engine/worker-client";
 import type { LabWith } from "../../engine/model/api";
 import { Continuation } from "../../engine/model/reruns/continuation";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
-import { type Schedule, type Variant, varied } from "../../engine/model/reruns/run-schedule";
+import { RepeatedRun } from "../../engine/model/reruns/repeated-run";
 import { spareCore } from "../../engine/model/reruns/spare-simulator";
-import { TwinRun } from "../../engine/model/reruns/twin-run";
+import type { SettingChange } from "../../engine/types";
 
 /** Another branch of the lab's run, or a replay of its actions with other settings. */
-export type Rival = { branch: number } | { schedule: Schedule; variant: Variant };
+export type Rival = { branch: number } | { change: SettingChange };
 
 export type Progress = {
   record: BranchRecord;
@@ -25,7 +25,7 @@ type Runner = {
   open: (position: number) => Promise<boolean>;
 };
 
-/** The run that the current branch is compared with. It keeps pace in a second simulator. */
+/** The run that the current branch is compared with. It keeps pace with that branch. */
 export class OtherRun {
   /** A new object after each advance. Null until the run has caught up once. */
   progress = $state.raw<Progress | null>(null);
@@ -34,6 +34,7 @@ export class OtherRun {
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries">;
   readonly #runner: Promise<Runner>;
   #core: WorkerClient | null = null;
+  #repeated: RepeatedRun | null = null;
   #isClosed = false;
   #queue: Promise<void> = Promise.resolve();
 
@@ -42,7 +43,7 @@ export class OtherRun {
     this.#runner =
       "branch" in rival
         ? this.#continue(rival.branch)
-        : this.#replay(rival.schedule, rival.variant);
+        : Promise.resolve(this.#repeat(rival.change));
     this.#runner.catch((error: unknown) => this.#fail(error));
   }
 
@@ -61,18 +62,18 @@ export class OtherRun {
   close(): void {
     this.#isClosed = true;
     this.#core?.close();
+    this.#repeated?.close();
   }
 
-  async #replay(schedule: Schedule, variant: Variant): Promise<Runner> {
-    const settings = varied(schedule.settings, variant);
-    const twin = await TwinRun.open(this.#startCore(), { ...schedule, settings });
+  #repeat(change: SettingChange): Runner {
+    const run = (this.#repeated = new RepeatedRun(this.#lab, change));
     return {
       follow: async (current) => {
-        await twin.follow(current);
         const until_us = current.closed ? Infinity : current.story(false).lastTime;
-        return { record: twin.record, fork: 0, until_us, skipped: [...twin.missed] };
+        await run.follow(current);
+        return { record: run.record, fork: 0, until_us, skipped: run.missed };
       },
-      open: async (position) => this.#lab.opener.openLink(await twin.link(position)),
+      open: async (position) => this.#lab.opener.openLink(await run.link(position)),
     };
   }
 

@@ -3,7 +3,7 @@ import { bugDescription } from "../../i18n/bugs";
 import { t } from "../../i18n/t.svelte";
 import { bugsFor } from "../../engine/model/setups/bugs";
 import { DEFAULT, type Election, ELECTIONS } from "../../engine/model/setups/presets";
-import { changesElection, CORRECT, type Variant } from "../../engine/model/reruns/run-schedule";
+import { changesElection, CORRECT, type Variant } from "../../engine/model/reruns/run-settings";
 import type { RunSettings } from "../../engine/types";
 
 const electionOf = ({ election }: RunSettings): Election => election ?? DEFAULT.election;

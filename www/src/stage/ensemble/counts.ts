@@ -98,9 +98,10 @@ export function votersLine(
   const own = voters.filter((one) => hosts.includes(serverHost(one.sid)));
   const have = own.filter((one) => isUp(one) && !one.paused).length;
   // The simulator says whether the voters that reach each other are a quorum, and who they are.
+  const { quorum, away } = faults ?? {};
   const isEnough =
-    hasVerdict && isAgreed && faults
-      ? faults.quorum && own.some(({ sid }) => !faults.away.includes(sid))
+    hasVerdict && isAgreed && quorum !== undefined && away
+      ? quorum && own.some(({ sid }) => !away.includes(sid))
       : null;
   const kind = servers[0]?.paxos
     ? "acceptors"

@@ -1,15 +1,15 @@
 // Fills the cell of each host: its piece, its status line, its column and its notes.
 import type {
+  BallotFrame,
   ClientFrame,
   Host,
-  LogEntry,
+  DiscardFrame,
   ServerFrame,
   Sid,
   VoteDecision,
 } from "../../engine/types";
 import { hasStarted, serverHost } from "../../engine/model/hosts";
 import type { Picture, Selection } from "../../engine/model/picture/picture";
-import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { DIMMED } from "../dimming";
@@ -20,7 +20,7 @@ import type { StagePart } from "./detail-levels";
 import type { Flag } from "./flag";
 import { faultFlags, serverFlags } from "./flags";
 import type { Cell, Layout } from "./layout";
-import { shownLogs } from "./log-positions";
+import { withWholeLog } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
 import { flagNote, type Note, type PlacedNote, placeNotes } from "./notes";
 import { acceptorColumn, paxosFigure } from "./paxos-figure";
@@ -29,7 +29,7 @@ import type { Item, SceneOptions } from "./scene-items";
 import { type Figure, figureContent, type FigureStyle, serverFigure } from "./server-figure";
 import { brokenReplyFlags } from "./violation-marks";
 import { voteNotes } from "./vote-notes";
-import { wrongEntries } from "./wrong-entries";
+import { wrongEntries } from "./violation-marks";
 
 /** What the cells show besides the state of their hosts. */
 export type CellContext = {
@@ -37,7 +37,7 @@ export type CellContext = {
   picture: Picture;
   options: SceneOptions;
   comparison: VoteDecision | undefined;
-  ballots: readonly BallotRow[];
+  ballots: readonly BallotFrame[];
   /** The faults of links that have no room for their labels. */
   linkNotes: ReadonlyMap<Host, Note[]>;
 };
@@ -135,9 +135,9 @@ function flagsOf(server: ServerFrame, { picture, options }: CellContext): Flag[]
 function truncationFlags(
   sid: Sid,
   { frame }: Picture,
-  truncated: ReadonlyMap<Sid, readonly LogEntry[]> | undefined,
+  truncated: ReadonlyMap<Sid, DiscardFrame> | undefined,
 ): Flag[] {
-  const [removed, ...more] = truncated?.get(sid) ?? [];
+  const [removed, ...more] = truncated?.get(sid)?.entries ?? [];
   if (!removed || frame.mark !== "truncated" || !frame.servers.some((one) => one.sid === sid))
     return [];
   const zxid = formatZxid(removed.zxid) + (more.length > 0 ? ` +${more.length}` : "");
@@ -174,8 +174,8 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const wrong = hidden.includes("reasons") ? [] : wrongEntries(picture).map(({ zxid }) => zxid);
   const named = [...(options.subject?.zxids ?? []), ...wrong];
   const focused = options.subject?.focus?.zxids ?? [];
-  const servers = shownLogs(picture).map((server) =>
-    picture.isFromStatus ? server : withTruncated(server, truncated?.get(server.sid)),
+  const servers = picture.servers.map((server) =>
+    picture.isFromStatus ? server : withTruncated(withWholeLog(server), truncated?.get(server.sid)),
   );
   const [slot] = [...layout.servers.values()]
     .flatMap(({ column }) => column ?? [])

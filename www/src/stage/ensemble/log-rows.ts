@@ -1,12 +1,11 @@
 // The ends of the logs in the servers' cells. A row is a position in the log, and all cells show the
 // same rows, so that a shorter log is seen to be shorter.
-import type { LogEntry, ServerFrame, Zxid } from "../../engine/types";
+import type { DiscardFrame, ServerFrame, Zxid } from "../../engine/types";
 import type { ShownServer } from "../../engine/model/picture/picture";
 import { isSameZxid } from "../../engine/model/zxid";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { DIMMED, dimmedIf } from "../dimming";
-import type { HistoryEntry } from "../../engine/model/record/snapshot-entries";
 import { at, explained, type Mark, type Piece, type Size, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
@@ -70,8 +69,8 @@ export function shownPositions(
 }
 
 /** Truncated entries stay in view until the log is empty or ends in another epoch. */
-export function withTruncated(server: ServerFrame, removed: readonly LogEntry[] = []): ServerFrame {
-  const [first] = removed;
+export function withTruncated(server: ServerFrame, discard: DiscardFrame | undefined): ServerFrame {
+  const first = discard?.entries[0];
   const last = server.log.at(-1);
   if (!first || last?.zxid.epoch !== first.zxid.epoch) return server;
   // Only the first one, so that the remaining log stays in view.
@@ -86,7 +85,7 @@ export function logRows(
   const { log, log_index, damaged } = server;
   const last = log.at(-1);
   const tileAt = (position: number, row: number): Tile => {
-    const entry: HistoryEntry | undefined = log[position - log_index];
+    const entry = log[position - log_index];
     if (last && position < log_index) {
       const name = log[0]?.state === "snapshot" ? "stage.key.snapshot" : "stage.log.earlier";
       return { is: "earlier", texts: [t(name), "…"] };
@@ -99,7 +98,7 @@ export function logRows(
         : [t("stage.log.empty"), t("stage.log.emptyShort")];
       return { is: "missing", texts: row === 0 ? texts : [] };
     }
-    const { zxid, value, inSnapshot = false } = entry;
+    const { zxid, value, in_snapshot: inSnapshot = false } = entry;
     return {
       is: "entry",
       zxid,

@@ -1,7 +1,6 @@
 // Outlines around two majorities, so that the servers which they share can be seen.
-import type { Ballot, Host, ServerFrame } from "../../engine/types";
+import type { BallotFrame, Ballot, Host, ServerFrame } from "../../engine/types";
 import { called, serverHost } from "../../engine/model/hosts";
-import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { epochLook } from "../pieces/epoch-colors";
@@ -40,28 +39,32 @@ function inksOf(
 
 /** The acceptors that chose the value, and those whose promises a later proposal has counted. */
 export function paxosMajorities(
-  ballots: readonly BallotRow[],
+  ballots: readonly BallotFrame[],
   servers: readonly ServerFrame[],
 ): Majority[] {
-  const first = ballots.find(({ chosen }) => chosen !== undefined);
+  const first = ballots.find(({ chosen }) => chosen !== null);
   const names = (members: Host[]): string[] => members.map((host) => called(host, servers));
 
-  const chosen = (first ? [first] : []).map(({ ballot, responses, value = "" }): Majority => {
-    const members = Object.keys(responses).filter((host) => responses[host]?.accepted);
-    const args = { value, acceptors: names(members.sort()), ballot: formatBallot(ballot, servers) };
+  const chosen = (first ? [first] : []).map(({ ballot, responses, value }): Majority => {
+    const members = responses.filter(({ accepted }) => accepted).map(({ sid }) => serverHost(sid));
+    const args = {
+      value: value ?? "",
+      acceptors: names(members.sort()),
+      ballot: formatBallot(ballot, servers),
+    };
     const [name, text] = [t("stage.majority.chosen", args), t("stage.majority.chosen.short", args)];
     return { members, name, text, ...inksOf(ballot, servers) };
   });
 
   const promised = ballots
     .slice(first ? ballots.indexOf(first) + 1 : 0)
-    .filter(({ promises }) => promises?.areEnough)
+    .filter(({ has_promises }) => has_promises)
     .filter(({ ballot }, index, all) =>
       all.slice(index + 1).every((later) => later.ballot.proposer !== ballot.proposer),
     )
     .slice(chosen.length - 2)
-    .map(({ ballot, promises }): Majority => {
-      const members = (promises?.from ?? []).map(serverHost).sort();
+    .map(({ ballot, promised_by }): Majority => {
+      const members = promised_by.map(serverHost).sort();
       const args = { acceptors: names(members), ballot: formatBallot(ballot, servers) };
       const [name, text] = [
         t("stage.majority.promised", args),

@@ -1,9 +1,8 @@
 // A Paxos process on the stage: its piece, an acceptor's promise and accepted proposal, and what has
 // been reported to a proposer.
-import type { Ballot, PaxosFrame, Proposal, ServerFrame } from "../../engine/types";
+import type { BallotFrame, Ballot, PaxosFrame, Proposal, ServerFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost } from "../../engine/model/hosts";
-import type { BallotRow } from "../../engine/model/record/paxos-ballots";
 import { at, type Mark, type Piece, type Size } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { ballotText, proposerChip, proposerLook } from "../pieces/proposer-colors";
@@ -152,9 +151,9 @@ function rowNote(row: PaxosRow, servers: readonly ServerFrame[], style: FigureSt
 }
 
 /** The proposer's own value until it proposes one, and struck out if it had to adopt another. */
-function wantedNote({ up }: PaxosFrame, row: BallotRow | undefined, room: number): Note[] {
-  const wanted = row?.wanted;
-  if (wanted === undefined || !up || up.proposal?.value === wanted) return [];
+function wantedNote({ up }: PaxosFrame, row: BallotFrame | undefined, room: number): Note[] {
+  const wanted = row?.wanted ?? null;
+  if (wanted === null || !up || up.proposal?.value === wanted) return [];
   if (!up.proposal) {
     const text = t("stage.paxos.wants", { value: quoted(wanted) });
     return up.stage === "Done" ? [] : [{ topic: "host", forms: [textLine(text, MUTED, room)] }];
@@ -179,10 +178,10 @@ function answersNote({ up }: PaxosFrame, servers: readonly ServerFrame[]): Note[
 }
 
 /** What the acceptors have reported with the promises that a proposer has counted. */
-function reportNotes(row: BallotRow | undefined, servers: readonly ServerFrame[]): Note[] {
-  const reports = (row?.promises?.from ?? []).map((sid) => ({
+function reportNotes(row: BallotFrame | undefined, servers: readonly ServerFrame[]): Note[] {
+  const reports = (row?.promised_by ?? []).map((sid) => ({
     acceptor: called(serverHost(sid), servers),
-    reported: row?.responses[serverHost(sid)]?.reported,
+    reported: row?.responses.find((one) => one.sid === sid)?.reported,
   }));
   return reports.flatMap(({ acceptor, reported }): Note[] => {
     if (!reported) return [];
@@ -197,7 +196,7 @@ function reportNotes(row: BallotRow | undefined, servers: readonly ServerFrame[]
 export function paxosFigure(
   { sid, paxos, paused }: ServerFrame & { paxos: PaxosFrame },
   servers: readonly ServerFrame[],
-  ballots: readonly BallotRow[],
+  ballots: readonly BallotFrame[],
   style: FigureStyle,
 ): Figure {
   const { metrics, width } = style;

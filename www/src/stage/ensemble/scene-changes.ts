@@ -1,6 +1,6 @@
 // Compares two scenes, and finds the parts that enter, change, move or leave. ChangeLayer.svelte
 // animates them.
-import type { LogEntry, Sid } from "../../engine/types";
+import type { DiscardFrame, LogEntry, Sid } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import { formatZxid } from "../../i18n/format";
 import { at, type Box, type GroupMark, isGroup, type Mark, type Point } from "../pieces/marks";
@@ -147,7 +147,7 @@ export function slidesBetween(before: Scene, after: Scene): Change[] {
 export function reactionsBetween(
   before: Scene,
   after: Scene,
-  truncated: ReadonlyMap<Sid, readonly LogEntry[]> = new Map(),
+  truncated: ReadonlyMap<Sid, DiscardFrame> = new Map(),
 ): Change[] {
   if (before.servers === after.servers) return [];
   // Other sizes or another level of detail change every part, although nothing has happened.
@@ -197,12 +197,12 @@ const isInLog = (tile: Result, scene: Scene): boolean => isAmong(tile, serverOf(
 function isDiscarded(
   tile: Result,
   after: Scene,
-  truncated: ReadonlyMap<Sid, readonly LogEntry[]>,
+  truncated: ReadonlyMap<Sid, DiscardFrame>,
 ): boolean {
   const server = serverOf(tile, after);
   if (!server || isInLog(tile, after)) return false;
   const isLostInCrash = server.up === null && tile.topic.endsWith(" memory");
-  return isLostInCrash || isAmong(tile, truncated.get(server.sid));
+  return isLostInCrash || isAmong(tile, truncated.get(server.sid)?.entries);
 }
 
 /** An arrow turns around its voter, from its old candidate to the new one. */

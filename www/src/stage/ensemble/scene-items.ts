@@ -1,5 +1,5 @@
 // What a scene is built from, and its parts.
-import type { Host, LogEntry, ServerFrame, Sid, VoteDecision } from "../../engine/types";
+import type { Host, DiscardFrame, ServerFrame, Sid, VoteDecision } from "../../engine/types";
 import type { Picture, Selection } from "../../engine/model/picture/picture";
 import type { Box, Mark, Point, Size } from "../pieces/marks";
 import type { Subject } from "../subject";
@@ -29,7 +29,7 @@ export type SceneOptions = Size &
     /** Shows the ensemble as this host believes it to be. */
     viewpoint?: Host | null | undefined;
     /** The entries that each server removed in its last truncation. */
-    truncated?: ReadonlyMap<Sid, readonly LogEntry[]> | undefined;
+    truncated?: ReadonlyMap<Sid, DiscardFrame> | undefined;
     /** The bugs that are injected into the run. */
     bugs?: readonly string[] | undefined;
     overlay?: Overlay | undefined;

@@ -1,7 +1,8 @@
 // Builds everything on the stage that stays in place during a step: the hosts in their cells, the
 // links, the vote arrows and the islands. A pure function of the picture and the options.
+import type { BallotFrame } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
-import { type BallotRow, ballotsAt } from "../../engine/model/record/paxos-ballots";
+import { ballotsAt } from "../../engine/model/record/ballots";
 import { drawCards } from "./acceptor-cards";
 import { shownComparison, shownCounts } from "./evidence";
 import { faultLabels } from "./fault-labels";
@@ -55,7 +56,7 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
   });
 }
 
-function ballotsOf({ servers, history, frame }: Picture): readonly BallotRow[] {
+function ballotsOf({ servers, history, frame }: Picture): readonly BallotFrame[] {
   if (!history || !servers[0]?.paxos) return [];
   return ballotsAt({ frameAt: (position) => history.frame(position) }, frame.position);
 }

@@ -4,7 +4,7 @@ import type { ClientFrame, Host, ServerState } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { called, serverHost, sidOf } from "../../engine/model/hosts";
-import type { Heard } from "../../engine/model/picture/host-knowledge";
+import type { Heard } from "../../engine/model/record/record-tracks";
 import type { Picture } from "../../engine/model/picture/picture";
 import { flag } from "../pieces/chip";
 import { client as pawn } from "../pieces/client";

@@ -1,6 +1,6 @@
 // Marks the evidence for an ending that breaks a guarantee: the values and log entries that conflict,
 // and the reply that a client should not have received.
-import type { ClientFrame, HarmKind } from "../../engine/types";
+import type { ClientFrame, HarmKind, Sid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
@@ -12,7 +12,6 @@ import { grown, outline } from "./geometry";
 import { topicBoxes } from "./hit-test";
 import type { Layout } from "./layout";
 import type { Item } from "./scene-items";
-import { wrongEntries } from "./wrong-entries";
 
 /** These only locate where two logs differ, so the write there may well deserve its OK. */
 const ABOUT_DIVERGENCE = ["Z3", "Z13", "Z15"];
@@ -29,6 +28,15 @@ const WRONG_PARTS: Partial<Record<HarmKind, string>> = {
   "unsafe-election": "vote",
 };
 const LINE = { stroke: "danger", width: 3 };
+
+/** `zxid` has the form of `formatZxid`. */
+export type WrongEntry = { sid: Sid; zxid: string };
+
+/** The entries that the picture's ending is about. A lesson can hide that ending. */
+export function wrongEntries({ ending, facts }: Pick<Picture, "ending" | "facts">): WrongEntry[] {
+  if (!ending?.breaks_guarantee) return [];
+  return facts.wrong_entries.map(({ sid, zxid }) => ({ sid, zxid: formatZxid(zxid) }));
+}
 
 export function violationMarks(items: readonly Item[], layout: Layout, picture: Picture): Mark[] {
   const { ending } = picture;

@@ -7,6 +7,7 @@
   import type { LabView } from "../../engine/model/api";
   import { serverHost } from "../../engine/model/hosts";
   import type { FlightNow, Selection } from "../../engine/model/picture/picture";
+  import { NO_FACTS } from "../../engine/model/record/facts";
   import { t } from "../../i18n/t.svelte";
   import { litHosts } from "../dimming";
   import { serversInSeatOrder } from "../ensemble/seat-order";
@@ -21,7 +22,6 @@
   import LogsNote from "./LogsNote.svelte";
   import LogsTargets, { type Picked } from "./LogsTargets.svelte";
   import { drawMotion, FALL_MS } from "./entry-animation";
-  import { repairsOf } from "./diff-trunc-snap";
   import { drawScene, serverName } from "./scene";
   import { logsTable } from "./align-by-zxid";
 
@@ -63,7 +63,7 @@
   const servers = $derived(lab.stepPicture ? serversInSeatOrder(lab.stepPicture) : []);
   const isPaxos = $derived(servers.some(({ paxos }) => paxos));
   const whole = $derived(
-    logsTable(servers, lab.stepPicture?.ensemble ?? null, repairsOf(lab, lab.stepPicture)),
+    logsTable({ ensemble: null, facts: NO_FACTS, ...lab.stepPicture, servers }),
   );
   const { table, folded, hasNote } = $derived(
     fitRows(whole, { width: size.width, height }, subject),
@@ -99,13 +99,13 @@
       .sort((a, b) => b.repair.position - a.repair.position);
     const shown =
       repairs.find(({ sid }) => sid === selected) ??
-      repairs.find(({ sid, repair }) => !repair.isDone && focus?.has(serverHost(sid))) ??
+      repairs.find(({ sid, repair }) => !repair.is_done && focus?.has(serverHost(sid))) ??
       repairs[0];
     return shown ? describeRepair(shown.sid, shown.repair) : null;
   });
 
   const lastRemoval = $derived(
-    Math.max(-1, ...table.rows.map(({ repair }) => repair?.removed?.position ?? -1)),
+    Math.max(-1, ...table.rows.map(({ repair }) => repair?.discard?.position ?? -1)),
   );
   /** The time since playback truncated a log, in ms. It follows the clock, also at a paused step. */
   const sinceRemoval = new Tween(FALL_MS);

@@ -1,4 +1,5 @@
 // Draws everything that moves with the cursor: messages, pins and truncated entries.
+import type { SyncProgress } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { sidOf } from "../../engine/model/hosts";
@@ -10,7 +11,7 @@ import { box, disc } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { drawLanes, type Lane } from "./lanes";
 import type { Layout } from "./layout";
-import { carriesEntry, isModePacket, type Repair } from "./diff-trunc-snap";
+import { carriesEntry, isModePacket } from "./entries";
 import { matchOf, serverName } from "./scene";
 import { bar, carriedTile, entryTile, packet, pin } from "./shapes";
 import type { Row, Table } from "./align-by-zxid";
@@ -129,16 +130,16 @@ function loadOf(
     marks: [at(x, top, marks)],
     box: { x, y: top, width, height: tile.height },
   });
-  if (flight.kind === "SNAPSHOT" && repair?.sync) {
-    const end = layout.slotOf(table.columnOf(repair.sync.to));
+  if (flight.kind === "SNAPSHOT" && repair?.choice) {
+    const end = layout.slotOf(table.columnOf(repair.choice.to));
     const width = end ? end.x + end.width - left : tile.width;
-    const zxid = formatZxid(repair.sync.to);
+    const zxid = formatZxid(repair.choice.to);
     const texts = [t("logs.tree", { zxid }), t("logs.snapshot", { zxid }), `≤ ${zxid}`];
     const named = isNarrow ? texts.map((text) => `SNAP · ${text}`) : [];
-    const marks = bar("carried", repair.sync.to.epoch, { ...tile, width }, [...named, ...texts]);
+    const marks = bar("carried", repair.choice.to.epoch, { ...tile, width }, [...named, ...texts]);
     return { piece: block(left, width, marks), ink: "m-sync", landsAt };
   }
-  if (isModePacket(flight) && repair?.sync) {
+  if (isModePacket(flight) && repair?.choice) {
     const { piece, y } = modePill(repair, to, table, layout);
     return { piece, landsAt: y };
   }
@@ -153,7 +154,7 @@ function loadOf(
   const slot = layout.slotOf(table.columnOf(flight.zxid));
   if (!slot || !flight.zxid) return null;
   if (carriesEntry(flight)) {
-    const isSync = repair && !repair.isDone;
+    const isSync = repair && !repair.is_done;
     const ink = isSync ? "m-sync" : "m-broadcast";
     const behind = isSync ? slot.first - table.columnOf(repair.last) - 1 : 0;
     const lag = 1 + 0.8 * Math.max(0, Math.min(4, behind));
@@ -181,7 +182,7 @@ const moved = ({ marks, box }: Piece, dx: number): Piece => ({
 
 /** The pill of a repair's mode, at its place: beside the row, or in a narrow view beside the pin. */
 function modePill(
-  { sync, last }: Repair,
+  { choice: sync, last }: SyncProgress,
   sid: number,
   table: Table,
   layout: Layout,
@@ -229,7 +230,7 @@ export function pinOf(
   table: Table,
 ): { column: number; match: ReturnType<typeof matchOf> } | null {
   if (!repair) return null;
-  const { sync, last } = repair;
+  const { choice: sync, last } = repair;
   const column = table.columnOf(last);
   const isEmptyLog = last.epoch === 0 && table.columns.length > 0;
   if (column < 0 && !isEmptyLog) return null;
@@ -246,7 +247,7 @@ function drawMode(
   layout: Layout,
   carried: readonly Carried[],
 ): Mark[] {
-  if (!repair?.isAnnounced || table.columns.length === 0) return [];
+  if (!repair?.is_announced || table.columns.length === 0) return [];
   const { piece, y } = modePill(repair, server.sid, table, layout);
   const messages = carried.map(({ box }) => box);
   const isCovered = !isClear(movedBox(piece.box, { x: 0, y }), messages, 0);
@@ -254,9 +255,9 @@ function drawMode(
 }
 
 function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: Elapsed): Mark[] {
-  if (!repair?.removed) return [];
+  if (!repair?.discard) return [];
   const { tile, pitch } = layout;
-  const fall = Math.min(1, elapsed(repair.removed.position) / FALL_MS) ** 2;
+  const fall = Math.min(1, elapsed(repair.discard.position) / FALL_MS) ** 2;
   // Under the last row, a fallen tile would cover the texts of the footer.
   const isAboveText = layout.yOf(server.sid) + pitch > layout.bottom;
   const depth = isAboveText ? 0 : Math.min(tile.height * 0.85, (pitch - tile.height) * 0.45);

@@ -1,9 +1,8 @@
 // The Logs view in words, for its note and for screen readers.
-import type { SyncFrame } from "../../engine/types";
+import type { SyncFrame, SyncProgress } from "../../engine/types";
 import { formatZxid, formatZxidHex } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { formatOperation } from "./entries";
-import type { Repair } from "./diff-trunc-snap";
 import { roleName, serverName } from "./scene";
 import type { Cell, Row, Table } from "./align-by-zxid";
 
@@ -36,13 +35,13 @@ export function describeBlankRows({ rows, columns }: Table): string | null {
   return columns.length === 0 ? t("logs.empty") : null;
 }
 
-export function describeRepair(learner: number, { leader, last, sync }: Repair): string {
+export function describeRepair(learner: number, { leader, last, choice }: SyncProgress): string {
   const names = {
     leader: serverName(leader),
     learner: serverName(learner),
     last: formatZxid(last),
   };
-  return sync ? describeSync(sync, names) : t("logs.reported", names);
+  return choice ? describeSync(choice, names) : t("logs.reported", names);
 }
 
 const describeSync = (

@@ -147,7 +147,7 @@ function byImportance({ columns, columnOf, rows, leader, committed }: Table): nu
   const [first = -1, last = -1] = [leader?.bracket?.first, leader?.bracket?.last];
   return [
     columns.length - 1,
-    ...repairs.flatMap(({ last, sync }) => [columnOf(last), columnOf(sync?.to)]),
+    ...repairs.flatMap(({ last, choice }) => [columnOf(last), columnOf(choice?.to)]),
     ...rows.map(endOf),
     ...faulty,
     last,

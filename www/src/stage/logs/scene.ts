@@ -161,6 +161,13 @@ function baseEndOf(row: Row, { slotOf }: Layout): Slot | undefined {
   return hidesEntries ? slotOf(slot.first - 1) : slot;
 }
 
+/** The parts of a row's base. Only a column that is not folded interrupts it. */
+function unfoldedSpans(row: Row, end: Slot, { slotOf }: Layout): ReturnType<typeof baseSpans> {
+  const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
+  const holes = new Set([...row.holes].filter((column) => slotOf(column)?.zxid));
+  return baseSpans({ ...row, cells, holes }, 0, end.last);
+}
+
 function drawBase(row: Row, below: Row | undefined, layout: Layout): Mark[] {
   const { server, base } = row;
   const { slotOf, tile, yOf } = layout;
@@ -177,9 +184,7 @@ function drawBase(row: Row, below: Row | undefined, layout: Layout): Mark[] {
     const room = layout.pitch - tile.height - (below?.repair ? PIN_HEIGHT : 0);
     return drawOpenSnapshot(row, end, !below || room < SNAPSHOT_NAME_HEIGHT ? [] : texts, layout);
   }
-  // Only an entry with a tile of its own interrupts the block.
-  const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
-  return baseSpans({ ...row, cells }, 0, end.last).flatMap((span) => {
+  return unfoldedSpans(row, end, layout).flatMap((span) => {
     const first = slotOf(span.first);
     const last = slotOf(span.last);
     if (!first || !last) return [];
@@ -198,9 +203,7 @@ function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout):
   const width = end.x + end.width - left;
   const pad = Math.min(gap / 2, 4);
   const height = tile.height + 2 * pad + 2;
-  // A discarded entry with a tile of its own stays outside.
-  const cells = new Map([...row.cells].filter(([column]) => slotOf(column)?.zxid));
-  const marks = baseSpans({ ...row, cells }, 0, end.last).flatMap((span): Mark[] => {
+  const marks = unfoldedSpans(row, end, layout).flatMap((span): Mark[] => {
     const [first, last] = [slotOf(span.first), slotOf(span.last)];
     if (!first || !last) return [];
     const spanWidth = last.x + last.width - first.x + 2 * pad;
@@ -209,9 +212,11 @@ function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout):
   });
 
   const unknown = slots.findLast(({ last }) => last <= barEnd(row));
-  if (unknown) {
-    const size = { ...tile, width: unknown.x + unknown.width - left };
-    marks.push(at(left, top, bar("earlier", row.base?.zxid.epoch ?? 0, size, [])));
+  for (const span of unknown ? unfoldedSpans(row, unknown, layout) : []) {
+    const [first, last] = [slotOf(span.first), slotOf(span.last)];
+    if (!first || !last) continue;
+    const size = { ...tile, width: last.x + last.width - first.x };
+    marks.push(at(first.x, top, bar("earlier", row.base?.zxid.epoch ?? 0, size, [])));
   }
   if (texts.length === 0) return marks;
   const style = { ...NOTE, size: 12 };
@@ -316,8 +321,8 @@ function drawBracket(row: Row, layout: Layout): Mark[] {
 /** Compares a learner's pin with the leader's log: a line to it, the gap before it, or the cut. */
 function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
   const { repair, server } = row;
-  if (!repair?.sync || repair.isDone) return [];
-  const { sync } = repair;
+  if (!repair?.choice || repair.is_done) return [];
+  const { choice: sync } = repair;
   const { tile, yOf, slotOf, gap } = layout;
   const column = table.columnOf(sync.last);
   const slot = slotOf(column);
@@ -367,7 +372,7 @@ function drawReason(row: Row, table: Table, layout: Layout): Mark[] {
       ),
     );
   }
-  if (sync.mode === "TRUNC" && repair.isAnnounced) {
+  if (sync.mode === "TRUNC" && repair.is_announced) {
     const kept = slotOf(table.columnOf(sync.to));
     const x = (kept ? kept.x + kept.width + gap : layout.left) - gap / 2;
     const reach = Math.min(layout.pitch / 2, tile.height / 2 + 16);

@@ -3,7 +3,7 @@
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
-  import { inheritedAt, isPaxosRun, pairAt, paxosAt } from "./find-overlapping-quorums";
+  import { isPaxosRun, overlapOf } from "./overlaps";
   import QuorumFigure from "./QuorumFigure.svelte";
   import { runFigure } from "./run-figure";
 
@@ -22,13 +22,18 @@
 
   const isPaxos = $derived(isPaxosRun(lab));
   const shown = $derived.by(() => {
-    if (inherited) {
-      const found = inheritedAt(lab, lab.position);
-      return found && runFigure(found.pair, found.servers, new Map(), "quorum.zab.logged");
+    const { stepPicture, recording } = lab;
+    if (!stepPicture) return null;
+    if (!inherited) {
+      const pair = overlapOf(lab);
+      return pair && runFigure(pair, stepPicture.servers);
     }
-    const pair = pairAt(lab, lab.position, isPaxos);
-    const accepted = isPaxos ? paxosAt(lab, lab.position).accepted : new Map();
-    return pair && runFigure(pair, lab.stepPicture?.servers ?? [], accepted);
+    const pair = stepPicture.facts.overlaps.inherited;
+    if (!pair) return null;
+    const atElection = stepPicture.servers.map(
+      (server) => recording?.record.server(server.sid, pair.position) ?? server,
+    );
+    return runFigure(pair, atElection, true);
   });
 </script>
 

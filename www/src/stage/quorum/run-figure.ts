@@ -1,12 +1,10 @@
 // Turns a run's pair of quorums into a figure and its caption.
-import type { Proposal, ServerFrame, Sid } from "../../engine/types";
+import type { PaxosOverlap, ServerFrame, Sid, ZabOverlap } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { isOutOfView } from "../logs/entries";
 import { called, serverHost } from "../../engine/model/hosts";
 import { pieceOf } from "../pieces/server";
 import type { Figure, Member } from "./figure-layout";
-import { copyOf, type Pair, type PaxosPair, type ZabPair } from "./find-overlapping-quorums";
 
 export type RunFigure = {
   figure: Figure;
@@ -16,12 +14,14 @@ export type RunFigure = {
   isLost: boolean;
 };
 
+/** `isInherited` is true if the first set had logged the write, and need not have acknowledged it. */
 export function runFigure(
-  pair: Pair,
+  pair: ZabOverlap | PaxosOverlap,
   servers: readonly ServerFrame[],
-  accepted: ReadonlyMap<Sid, Proposal | null>,
-  firstLabel: `quorum.${"zab.logged" | `${Pair["kind"]}.first`}` = `quorum.${pair.kind}.first`,
+  isInherited = false,
 ): RunFigure {
+  const isZab = "write" in pair;
+  const kind = isZab ? "zab" : "paxos";
   const { first, second } = pair;
   // The servers are grouped so that each set is contiguous: first only, both, second only, neither.
   const groupOf = ({ sid }: ServerFrame): number =>
@@ -36,37 +36,40 @@ export function runFigure(
   const inFirst = namesIn(0, 1);
   const inBoth = namesIn(1);
   const inSecond = namesIn(1, 2);
-  const value =
-    pair.kind === "zab"
-      ? { text: formatZxid(pair.write.zxid), epoch: pair.write.zxid.epoch }
-      : { text: pair.chosen.value, epoch: pair.chosen.ballot.round };
+  const value = isZab
+    ? { text: formatZxid(pair.write), epoch: pair.write.epoch }
+    : { text: pair.chosen.value, epoch: pair.chosen.ballot.round };
   const args = {
     value: value.text,
     servers: inBoth,
     count: inBoth.length,
-    leader: pair.kind === "zab" ? called(serverHost(pair.leader), servers) : "",
-    number: pair.kind === "paxos" ? String(pair.ballot.round) : "",
+    leader: isZab ? called(serverHost(pair.leader), servers) : "",
+    number: isZab ? "" : String(pair.ballot.round),
   };
   const members = ordered.map((server): Member => ({
     key: serverHost(server.sid),
     draw: (size) => pieceOf(server, size),
-    ...(pair.kind === "zab"
-      ? zabHolding(pair, server)
-      : paxosHolding(pair, accepted.get(server.sid))),
+    ...(isZab ? zabHolding(pair, server.sid) : paxosHolding(pair, server.sid)),
   }));
-  const isLost = pair.kind === "zab" && !pair.leaderHadIt;
-  const outcome =
-    `${inBoth.length > 0 ? "overlap" : "disjoint"}.${isLost ? "lost" : "kept"}` as const;
+  const isLost = isZab && pair.leader_had_it === false;
+  const isUnknown = isZab && pair.leader_had_it === null;
+  const outcome = isUnknown
+    ? "unknown"
+    : (`${inBoth.length > 0 ? "overlap" : "disjoint"}.${isLost ? "lost" : "kept"}` as const);
   return {
     figure: {
       members,
       value,
       bands: [
-        { start: 0, count: inFirst.length, label: t(firstLabel, args) },
+        {
+          start: 0,
+          count: inFirst.length,
+          label: t(isInherited ? "quorum.zab.logged" : `quorum.${kind}.first`, args),
+        },
         {
           start: namesIn(0).length,
           count: inSecond.length,
-          label: t(`quorum.${pair.kind}.second`, args),
+          label: t(`quorum.${kind}.second`, args),
         },
       ],
     },
@@ -74,22 +77,21 @@ export function runFigure(
       t("quorum.members", { servers: inFirst }),
       t("quorum.members", { servers: inSecond }),
     ],
-    verdict: t(pair.kind === "zab" ? `quorum.zab.${outcome}` : "quorum.paxos.overlap", args),
+    verdict: t(isZab ? `quorum.zab.${outcome}` : "quorum.paxos.overlap", args),
     isLost,
   };
 }
 
 type Held = Pick<Member, "holding" | "text">;
 
-function zabHolding({ write, leader, leaderHadIt }: ZabPair, server: ServerFrame): Held {
-  const copy = copyOf(server, write);
-  if (copy) return { holding: copy.state === "memory" ? "arriving" : "stored" };
-  if (server.sid === leader && !leaderHadIt) return { holding: "missing" };
-  if (isOutOfView(server, write.zxid)) return { holding: leaderHadIt ? "stored" : "unknown" };
-  return { holding: "none" };
+function zabHolding({ holdings, leader, leader_had_it }: ZabOverlap, sid: Sid): Held {
+  const holding = holdings.find(([holder]) => holder === sid)?.[1] ?? "unknown";
+  const isMissing = holding === "none" && sid === leader && leader_had_it === false;
+  return { holding: isMissing ? "missing" : holding };
 }
 
-function paxosHolding({ chosen }: PaxosPair, proposal: Proposal | null | undefined): Held {
-  if (!proposal) return { holding: "none" };
-  return { holding: proposal.value === chosen.value ? "stored" : "other", text: proposal.value };
+function paxosHolding({ accepted }: PaxosOverlap, sid: Sid): Held {
+  const own = accepted.find((one) => one.sid === sid);
+  if (!own) return { holding: "none" };
+  return { holding: own.is_chosen ? "stored" : "other", text: own.value };
 }

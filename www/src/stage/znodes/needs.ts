@@ -1,6 +1,7 @@
 // Which znodes the data view must draw for a text, and which it keeps if it has room.
 import type { Tree } from "../../engine/model/record/data-history";
 import type { ClientFrame, Host, LogEntry, ServerFrame, Zxid } from "../../engine/types";
+import { isTransaction } from "../../engine/model/zxid";
 import { formatZxid } from "../../i18n/format";
 import type { Subject } from "../subject";
 import { childrenOf, ROOT, SYSTEM_PATH } from "./paths-and-search";
@@ -44,7 +45,7 @@ export function needsOf(
 
   const unwritten: LogEntry[] = [];
   for (const named of zxids) {
-    const isNamed = (zxid: Zxid): boolean => zxid.counter > 0 && formatZxid(zxid) === named;
+    const isNamed = (zxid: Zxid): boolean => isTransaction(zxid) && formatZxid(zxid) === named;
     const znode = tree.all().findLast(({ czxid, mzxid }) => isNamed(czxid) || isNamed(mzxid));
     const entry = servers.flatMap(({ log }) => log).find(({ zxid }) => isNamed(zxid));
     if (znode) required.add(znode.path);

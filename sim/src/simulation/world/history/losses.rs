@@ -90,7 +90,7 @@ impl Losses {
         });
     }
 
-    /// Called when a server truncates its log or installs a snapshot.
+    /// Called when TRUNC or SNAP has removed transactions from a server.
     pub(crate) fn on_resynchronized(&mut self, server: ServerId) {
         let in_elections = self.elections.iter_mut().map(|it| &mut it.resynchronized);
         let in_loss = self.current.iter_mut().map(|it| &mut it.resynchronized);

@@ -4,6 +4,7 @@
 //! the same way. It never affects a run.
 
 mod answers;
+pub(crate) mod ballot_records;
 mod ballots;
 mod delays;
 mod denials;
@@ -11,15 +12,19 @@ mod departures;
 mod event_codes;
 mod failed_writes;
 mod faults;
+pub(crate) mod lineage;
+pub(crate) mod logs;
 mod losses;
 mod offline;
 mod outage;
+pub(crate) mod quorums;
 mod reads;
 mod repairs;
 mod retries;
 mod service;
 pub(crate) mod sessions;
 mod stops;
+mod votes;
 mod watches;
 mod writes;
 
@@ -35,6 +40,7 @@ use crate::ids::{ClientId, Host};
 use crate::link::Net;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use answers::Answers;
+use ballot_records::BallotRecords;
 use ballots::Ballots;
 use delays::Delays;
 use denials::Denials;
@@ -42,10 +48,12 @@ use departures::Departures;
 use event_codes::EventCodes;
 pub(crate) use failed_writes::{FailedWrite, FailedWrites};
 pub(crate) use faults::{FaultKind, PastFaults};
+use logs::Logs;
 pub(crate) use losses::{AcknowledgedWrite, Loss, Losses};
 use offline::OfflinePeriods;
 pub(crate) use offline::{OfflinePeriod, ServerProblem, ServerProblems};
 pub(crate) use outage::{Instant, LeaderLoss, Outage, OutageCause, Stage};
+use quorums::QuorumHistory;
 use reads::Reads;
 use repairs::Repairs;
 pub(crate) use retries::{FailedAttempt, Retries, RoleFailure};
@@ -53,6 +61,7 @@ use service::Service;
 pub(crate) use service::{Leader, OutageState};
 use sessions::Sessions;
 pub(crate) use stops::{Stop, StopReason};
+use votes::CastVotes;
 pub(crate) use watches::{ExpectedWatch, Watches};
 pub(crate) use writes::{PendingWrite, PendingWrites, WriteProgress};
 
@@ -79,7 +88,13 @@ pub(crate) struct History {
     pub(crate) offline: OfflinePeriods,
     pub(crate) sessions: Sessions,
     pub(crate) ballots: Ballots,
+    pub(crate) ballot_records: BallotRecords,
     pub(crate) answers: Answers,
+    pub(crate) logs: Logs,
+    pub(crate) quorums: QuorumHistory,
+    pub(crate) cast_votes: CastVotes,
+    /// The number of writes that clients have submitted, and of those that were answered with OK.
+    pub(crate) write_counts: (u64, u64),
     /// The times that a lock had too many holders, oldest first.
     pub(crate) overlaps: Vec<Overlap>,
     /// The pending calls of recipes, which handle errors and stale results themselves.
@@ -229,7 +244,8 @@ impl History {
                 self.of_mut(host).set_stop(Stop { is_refusal: false, why }, event.at);
             }
             (EventKind::MessageDelivered { from, .. }, _) => self.sender = Some(*from),
-            (EventKind::ClientConnected { server, .. }, _) => {
+            (EventKind::ClientConnected { server, session }, Host::Client(id)) => {
+                self.sessions.on_connected(id, *session, *server);
                 let client = self.of_mut(host);
                 let epoch = committed.established.map(|it| it.0);
                 client.has_changed_epoch = client.epoch.is_some() && client.epoch != epoch;
@@ -275,7 +291,11 @@ impl History {
     fn on_server_event(&mut self, sid: ServerId, event: &Event, now: MonoTime) {
         let host = Host::Server(sid);
         let step = self.step;
+        self.ballot_records.on_event(sid, event, step);
         match *event {
+            Event::NotificationSent { state, vote, .. } => {
+                self.cast_votes.on_sent(sid, state, vote, now);
+            }
             Event::RoleChanged {
                 role: Role::Leading | Role::Following | Role::Observing,
                 leader,

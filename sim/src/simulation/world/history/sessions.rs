@@ -1,6 +1,7 @@
 //! Remembers the sessions that clients have lost, and those that a fault has interrupted.
 
 use zablab_core::sorted::SortedMap;
+use zablab_core::tree::PageMap;
 use zablab_core::types::{MonoTime, Path, ServerId, SessionId};
 
 use crate::ids::ClientId;
@@ -19,6 +20,29 @@ pub(crate) struct Sessions {
     pub(crate) has_new_pause: bool,
     /// The last server that began to track the sessions, and so restarted all their timeouts.
     pub(crate) last_takeover: Option<(MonoTime, ServerId)>,
+    /// The step in which each session was timed out, unless a later leader has taken it over.
+    pub(crate) timeouts: PageMap<SessionId, u64>,
+    /// The last session of each client that has connected.
+    pub(crate) attachments: SortedMap<ClientId, Attachment>,
+}
+
+/// The last two servers that a client has connected to in one session.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Attachment {
+    pub(crate) session: SessionId,
+    server: ServerId,
+    pub(crate) previous_server: Option<ServerId>,
+}
+
+impl Sessions {
+    pub(super) fn on_connected(&mut self, client: ClientId, session: SessionId, server: ServerId) {
+        let previous_server = match self.attachments.get(&client) {
+            Some(last) if last.session != session => None,
+            Some(last) if last.server == server => last.previous_server,
+            last => last.map(|last| last.server),
+        };
+        self.attachments.insert(client, Attachment { session, server, previous_server });
+    }
 }
 
 #[derive(Clone, Debug)]

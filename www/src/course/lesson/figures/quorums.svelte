@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { LabView } from "../../../engine/model/api";
   import { MAJORITIES } from "../../../stage/quorum/exercise";
-  import { isPaxosRun } from "../../../stage/quorum/find-overlapping-quorums";
+  import { isPaxosRun } from "../../../stage/quorum/overlaps";
   import QuorumExercise from "../../../stage/quorum/QuorumExercise.svelte";
 
   let { lab }: { lab: LabView } = $props();

@@ -11,6 +11,8 @@ import type {
   ExportFormat as AnyExportFormat,
   Frame,
   OtherRun,
+  RepeatedRun,
+  RepeatRequest,
   SweepProgress,
   TaskRange,
   Variables,
@@ -127,6 +129,11 @@ export class SimulatorQueries {
   /** Repeats the run with a change. The request must ask for a link. */
   otherRun(request: OtherRunRequest): Promise<OtherRun> {
     return this.#session.run.otherRun(request);
+  }
+
+  /** Takes one slice of a run that repeats a branch with another setting. It changes no record. */
+  repeat(request: RepeatRequest): Promise<RepeatedRun> {
+    return this.#session.run.repeat(request);
   }
 
   /** Lists what a sweep can vary in the run that ends at a position. */

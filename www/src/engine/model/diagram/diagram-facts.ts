@@ -15,6 +15,7 @@ import { isSentence } from "../../sentences";
 import type { BranchRecord } from "../record/branch-record";
 import { TallyIndex } from "./diagram-tallies";
 import { serverHost } from "../hosts";
+import { isTransaction } from "../zxid";
 import { lastNotAfterBy } from "../record/story";
 import { isSameZxid } from "../zxid";
 
@@ -169,8 +170,6 @@ function countIn({ args: { have, all } }: Narration): Decision["count"] {
   if (!have || !all || !("number" in have) || !("number" in all)) return null;
   return { have: have.number, all: all.number };
 }
-
-const isTransaction = ({ counter }: Zxid): boolean => counter > 0;
 
 const isSameBallot = (a: Ballot, b: Ballot): boolean =>
   a.round === b.round && a.proposer === b.proposer;

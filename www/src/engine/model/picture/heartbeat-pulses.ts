@@ -35,10 +35,7 @@ export function pulsesAt(
     for (const ping of record.frame(step)?.sent ?? []) {
       if (ping.family !== "heartbeat" || ping.reply) continue;
       const { id, from, to } = ping;
-      const blocked = isStopped(ping, {
-        cuts: record.cuts(position),
-        faults: record.faults(position),
-      });
+      const blocked = isStopped(ping, record.network(position));
       // The first heartbeat of each period replaces the later ones.
       const key = `${from} ${to} ${Math.floor(sent / PULSE_MS)}`;
       pulses.set(key, { id, from, to, progress: (now - sent) / PULSE_MS, blocked });

@@ -5,6 +5,7 @@ import type {
   MessageFrame,
   Frame,
   ServerFrame,
+  Facts,
   FaultsFrame,
   ViolationFrame,
   LinkDirection,
@@ -20,8 +21,7 @@ import type { Cursor } from "../record/cursor";
 import type { DataSnapshot } from "../record/data-history";
 import { type Deadline, sessionDeadlines } from "./timer-deadlines";
 import { isSameCaption, SETTLED_US } from "../record/key-moments";
-import { type Heard, withLearnedCommits } from "./host-knowledge";
-import { oldVoteAge } from "./old-votes";
+import type { Heard } from "../record/record-tracks";
 import { type Pulse, pulsesAt } from "./heartbeat-pulses";
 import type { BranchRecord, Hold, Life, Moment } from "../record/branch-record";
 import { gapMs, type Story } from "../record/story";
@@ -46,6 +46,13 @@ export type ShownServer = ServerFrame & {
   isUnknown?: boolean;
 };
 
+/** The fields `K` are absent while they are unknown. */
+type MayLack<T, K extends keyof T> = Omit<T, K> & Partial<Pick<T, K>>;
+
+// The status of real servers does not say who can reach a quorum.
+export type ShownFaults = MayLack<FaultsFrame, "quorum" | "away" | "tolerated">;
+export type ShownEnsemble = MayLack<EnsembleFrame, "phase" | "available">;
+
 export type Picture = {
   cursor: Cursor;
   at_us: number;
@@ -53,9 +60,11 @@ export type Picture = {
   clients: ClientFrame[];
   cuts: LinkDirection[];
   /** The active faults and the fault tolerance. */
-  faults: FaultsFrame | null;
+  faults: ShownFaults | null;
   /** The phase, the leader, the last commit, "n of m up, quorum q", and the working Paxos links. */
-  ensemble: EnsembleFrame | null;
+  ensemble: ShownEnsemble | null;
+  /** What the simulator knows about the logs, the quorums and the sessions. */
+  facts: Facts;
   /** The data trees. The object changes only when a tree changes. */
   data: DataSnapshot;
   /** The last vote switch of each LOOKING server in its current election, by server id. */
@@ -213,6 +222,7 @@ type State = Pick<
   | "cuts"
   | "faults"
   | "ensemble"
+  | "facts"
   | "data"
   | "voteSwitches"
   | "deliveredVoteAge_us"
@@ -234,7 +244,6 @@ function stateAt(record: BranchRecord, frame: Frame): Step {
   const { position } = frame;
   const servers = record.sids
     .flatMap((sid) => record.server(sid, position) ?? [])
-    .map((server) => withLearnedCommits(server, record.informed(server.sid, position)))
     .map((server) => withReachedQuorum(server, frame));
   const clients = record.clientHosts
     .flatMap((host) => record.client(host, position) ?? [])
@@ -246,7 +255,11 @@ function stateAt(record: BranchRecord, frame: Frame): Step {
     .filter(
       ({ flight, sent, end }) => flight.vote && sent <= position && (end ?? position) >= position,
     );
-  const voteAges = new Map(votes.map((life) => [life, oldVoteAge(record, life, position)]));
+  const ageOf = ({ flight }: Life): number | undefined => {
+    const cast_us = record.oldVoteTime(flight.id, position);
+    return cast_us === undefined ? undefined : frame.at_us - cast_us;
+  };
+  const voteAges = new Map(votes.map((life) => [life, ageOf(life)]));
   const state: State = {
     servers,
     clients,
@@ -257,6 +270,7 @@ function stateAt(record: BranchRecord, frame: Frame): Step {
     cuts: record.cuts(position),
     faults: record.faults(position),
     ensemble,
+    facts: record.facts(position),
     data: record.data(position),
     voteSwitches: record.voteSwitches(position),
     deliveredVoteAge_us: delivered && voteAges.get(delivered),

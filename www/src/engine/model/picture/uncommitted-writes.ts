@@ -3,10 +3,8 @@ import type { LogEntry, ServerFrame, Zxid } from "../../types";
 import { isSameZxid } from "../zxid";
 
 /** Returns the entries that are in a server's tree but not committed, oldest first. */
-export function uncommittedInTree({ up, log }: ServerFrame): LogEntry[] {
-  const last = up ? log.findLastIndex(({ zxid }) => isSameZxid(zxid, up.last_applied)) : -1;
-  return log.slice(0, last + 1).filter(({ state }) => state === "disk" || state === "memory");
-}
+export const uncommittedInTree = ({ log }: ServerFrame): LogEntry[] =>
+  log.filter((entry) => entry.is_uncommitted_in_tree);
 
 /** Returns true if a znode's last change on a server is not committed. */
 export const isUncommitted = (server: ServerFrame, { mzxid }: { mzxid: Zxid }): boolean =>

@@ -8,12 +8,14 @@ import type {
   ConsoleFrame,
   EndingFrame,
   EnsembleFrame,
+  Facts,
   FaultsFrame,
   Frame,
   Host,
   IdlePeriod,
   LinkDirection,
   MessageFrame,
+  MessageId,
   Narration,
   OutageFrame,
   ServerFrame,
@@ -28,7 +30,8 @@ import type { Deadline } from "../picture/timer-deadlines";
 import { endingAt, endingStart, type HarmPeriod, harmPeriods, isEndingOutdated } from "./endings";
 import type { HeartbeatWindow } from "./heartbeat-window";
 import { isSuperseded, type KeyMoment, keyMomentOf, quietMoment } from "./key-moments";
-import type { Heard } from "../picture/host-knowledge";
+import type { Network } from "../picture/blocked-ports";
+import { NO_FACTS } from "./facts";
 import { type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
 import { shareOnce } from "../../deduplicate-frames";
@@ -38,6 +41,7 @@ import {
   addState,
   type Arrival,
   createTracks,
+  type Heard,
   type Marker,
   type Moment,
   type Period,
@@ -208,9 +212,9 @@ export class BranchRecord {
     return this.#tracks.deadlines.get(sid)?.at(position) ?? null;
   }
 
-  /** A server's last state in which it learned of commits, unless it has stopped since. */
-  informed(sid: Sid, position: number): ServerFrame | null {
-    return this.#tracks.informed.get(sid)?.at(position) ?? null;
+  /** The time at which the vote in a message was cast, if its sender no longer holds it. */
+  oldVoteTime(id: MessageId, position: number): number | undefined {
+    return this.#tracks.oldVotes.get(id)?.at(position);
   }
 
   /** A host's last contact with a peer, unless the host has stopped since. */
@@ -256,6 +260,14 @@ export class BranchRecord {
 
   faults(position: number): FaultsFrame | null {
     return this.#tracks.faults.at(position) ?? null;
+  }
+
+  facts(position: number): Facts {
+    return this.#tracks.facts.at(position) ?? NO_FACTS;
+  }
+
+  network(position: number): Network {
+    return { cuts: this.cuts(position), blockedLanes: this.facts(position).blocked_lanes };
   }
 
   ensemble(position: number): EnsembleFrame | null {
@@ -603,8 +615,7 @@ export class BranchRecord {
     this.#frames.push(frame);
     addState(tracks, frame);
 
-    const network = { cuts: this.cuts(position), faults: this.faults(position) };
-    const messages = this.#messages.add(frame, network, held);
+    const messages = this.#messages.add(frame, this.network(position), held);
     if (frame.narration.length > 0 && messages.disturbed.length > 0) {
       // Equal narration is shared between steps, so the key must be a copy.
       frame.narration = [...frame.narration];

@@ -16,6 +16,8 @@ import type {
   Frame,
   OtherRun,
   RecordingWindow,
+  RepeatedRun,
+  RepeatRequest,
   Request,
   SweepProgress,
   StoryView,
@@ -414,6 +416,11 @@ export class BranchingRun {
   /** Lists the faults and values of the run up to a position. */
   variables({ branch, position }: Position): Promise<Variables> {
     return this.#askForJson({ do: "variables", branch, position });
+  }
+
+  /** Takes one slice of a run that repeats a branch with another setting. */
+  repeat(request: RepeatRequest): Promise<RepeatedRun> {
+    return this.#askForJson({ do: "repeat", ...request });
   }
 
   /** Starts or resumes a sweep of the run up to a position. */

@@ -1,5 +1,5 @@
 // Accumulates state over the frames of a branch on demand, so that a closed section costs nothing.
-import type { Frame, TraceLine } from "../../types";
+import type { Frame } from "../../types";
 import { isOmitted } from "./abridged-steps";
 import type { LabView } from "../api";
 
@@ -53,9 +53,4 @@ export function foldBlocks<T extends object>(
       cached ?? initialAt(frames, start),
     );
   };
-}
-
-/** Returns the trace events in a frame's narration. */
-export function traceEvents({ narration }: Frame): TraceLine[] {
-  return narration.flatMap(({ trace }) => trace ?? []);
 }

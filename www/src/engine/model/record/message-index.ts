@@ -57,7 +57,7 @@ export class MessageIndex {
     const changes: MessageChanges = { hasQuiet: false, delivered: [], disturbed: [] };
     // An idle period before the frame may span several blocks.
     while (this.#blocks.length * BLOCK <= position) this.#startBlock(this.#blocks.length * BLOCK);
-    if (frame.cuts || frame.faults) this.#updateCuts(network, position);
+    if (frame.cuts || frame.facts?.blocked_lanes) this.#updateCuts(network, position);
     for (const flight of frame.sent) {
       const life: MutableLife = {
         flight,

@@ -6,6 +6,7 @@ import type {
   Contact,
   EndingFrame,
   EnsembleFrame,
+  Facts,
   FaultsFrame,
   Frame,
   Host,
@@ -22,7 +23,7 @@ import type {
   VoteDecision,
 } from "../../types";
 import { type EndingChange, endingChangeOf } from "./endings";
-import { type Heard, learnsCommits } from "../picture/host-knowledge";
+import { NO_FACTS } from "./facts";
 import { serverHost, sidOf } from "../hosts";
 import type { KeyMoment } from "./key-moments";
 import { isSamePhase, type PhaseState, phaseStateOf } from "./phases-and-outages";
@@ -31,6 +32,9 @@ import { Track, TrackMap } from "./track";
 
 /** A step and its narration. */
 export type Moment = { position: number; at_us: number; narration: readonly Narration[] };
+
+/** The last contact with a peer: its time, and the last message that was not a heartbeat. */
+export type Heard = { at_us: number; message: MessageFrame | null };
 
 /** A step that delivered an election notification. */
 export type Arrival = Moment & { flight: MessageFrame };
@@ -56,8 +60,8 @@ export const createTracks = () => ({
   writes: new TrackMap<Sid, boolean>(),
   voteSwitches: new TrackMap<Sid, VoteDecision | null>(),
   deadlines: new TrackMap<Sid, Deadline | null>(),
-  /** Each server's last state in which it learned of commits, until it stops. */
-  informed: new TrackMap<Sid, ServerFrame | null>(),
+  /** The time at which each vote was cast, from the step in which its sender ceased to hold it. */
+  oldVotes: new TrackMap<MessageId, number>(),
   /** By receiver and sender, such as `s1 s2`. To save memory, a message stands for its delivery. */
   heard: new TrackMap<string, Heard | MessageFrame>(),
   /** Whether each host that has ever run is running. */
@@ -72,6 +76,7 @@ export const createTracks = () => ({
   held: new Track<readonly MessageId[]>(),
   faults: new Track<FaultsFrame>(),
   ensemble: new Track<EnsembleFrame>(),
+  facts: new Track<Facts>(),
   phases: new Track<PhaseState>(),
   subjects: new Track<string>(),
   /** Has one state, from the first request for a lock on. */
@@ -120,6 +125,12 @@ export function addState(tracks: Tracks, frame: Frame): void {
   if (frame.cuts) tracks.cuts.push(position, frame.cuts);
   if (frame.held) tracks.held.push(position, frame.held);
   if (frame.faults) tracks.faults.push(position, frame.faults);
+  if (frame.facts) {
+    tracks.facts.push(position, { ...(tracks.facts.at(position) ?? NO_FACTS), ...frame.facts });
+  }
+  for (const { id, cast_us } of frame.old_votes ?? []) {
+    tracks.oldVotes.of(id).push(position, cast_us);
+  }
 
   const ending = endingChangeOf(frame, tracks.endings.at(position));
   if (ending) tracks.endings.push(position, ending);
@@ -166,7 +177,6 @@ function addServer(tracks: Tracks, server: ServerFrame, frame: Frame): void {
   const role = roleOf(server);
   if (!before || roleOf(before) !== role) tracks.roles.of(sid).push(position, role);
   setRunning(tracks, serverHost(sid), role !== "down", position);
-  if (!up || learnsCommits(server)) tracks.informed.of(sid).push(position, up && server);
 
   const isWriting = server.disk === "writing";
   if (isWriting !== (before?.disk === "writing")) tracks.writes.of(sid).push(position, isWriting);

@@ -1,5 +1,5 @@
 // What has come of a run by some step: its leader, the data that survives, and its outages.
-import type { EnsembleFrame, Sid, ZnodeFrame } from "../../types";
+import type { EnsembleFrame, Sid, WriteCounts, ZnodeFrame } from "../../types";
 import type { Tree } from "./data-history";
 import { placeOutages, type Point } from "./phases-and-outages";
 import type { BranchRecord } from "./branch-record";
@@ -12,8 +12,7 @@ export type Outcome = {
   rivals: Sid[];
   /** The tree of the leader that can commit, or else the committed tree. */
   tree: Tree;
-  /** The number of writes that clients have submitted, and of those that were answered with OK. */
-  writes: { submitted: number; acknowledged: number };
+  writes: WriteCounts;
   /** The time at which writes could first be committed. */
   ready_us: number | null;
   outage: { total_us: number; count: number; open: boolean };
@@ -21,31 +20,8 @@ export type Outcome = {
   violated: string[];
 };
 
-/** A client's write, with the positions of its submission and of its OK. */
-export type Write = { submitted: number; acknowledged: number };
-
-export function writesOf(record: BranchRecord): Write[] {
-  const writes = new Map<string, Write>();
-  for (let position = 0; position < record.length; position += 1) {
-    for (const { pending, done } of record.frame(position)?.clients ?? []) {
-      for (const { call, is_write, result } of [...pending, ...done]) {
-        if (!is_write) continue;
-        const write = writes.get(call) ?? { submitted: position, acknowledged: Infinity };
-        if (result === "OK") write.acknowledged = Math.min(write.acknowledged, position);
-        writes.set(call, write);
-      }
-    }
-  }
-  return [...writes.values()];
-}
-
 /** `at_us` is the time of interest, which lies at or after the step at `position`. */
-export function outcomeOf(
-  record: BranchRecord,
-  writes: readonly Write[],
-  position: number,
-  at_us: number,
-): Outcome {
+export function outcomeOf(record: BranchRecord, position: number, at_us: number): Outcome {
   const ensemble = record.ensemble(position);
   const leader = ensemble?.leader ?? null;
   const isLeading = (sid: Sid): boolean => record.server(sid, position)?.up?.role === "Leading";
@@ -65,10 +41,7 @@ export function outcomeOf(
         : null,
     rivals: record.sids.filter((sid) => sid !== leader && isLeading(sid)),
     tree: ensemble?.available && leader !== null ? data.on(leader) : data.committed,
-    writes: {
-      submitted: writes.filter(({ submitted }) => submitted <= position).length,
-      acknowledged: writes.filter(({ acknowledged }) => acknowledged <= position).length,
-    },
+    writes: record.facts(position).writes,
     ready_us: ready ? pointAt(ready.position).at_us : null,
     outage: {
       total_us: outages.reduce((sum, { from, to }) => sum + to.at_us - from.at_us, 0),

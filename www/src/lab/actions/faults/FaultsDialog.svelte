@@ -62,8 +62,8 @@
   {#if chosen}
     <FaultForm fault={chosen} {picture} selection={lab.selection} {onapply} {onback} />
   {:else}
-    {#if picture.faults}
-      {@const { voters, away, tolerated, quorum } = picture.faults}
+    {#if picture.faults?.tolerated !== undefined}
+      {@const { voters, away = [], tolerated, quorum } = picture.faults}
       <p class="tolerance">
         {t("faults.tolerance", { voters: voters.length, count: tolerated })}
         {#if away.length > 0}

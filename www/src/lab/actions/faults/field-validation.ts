@@ -1,7 +1,7 @@
 // The form of a fault: one field per argument, their validation, and the resulting script line.
 import { FORMS } from "../../../engine/action-definitions";
 import type { ClientFrame, ServerFrame } from "../../../engine/types";
-import { formatZxid } from "../../../i18n/format";
+import { formatZxid, formatZxidPair } from "../../../i18n/format";
 import { blockedPorts } from "../../../engine/model/picture/blocked-ports";
 import { hostName, isUp, scriptHost, scriptName, serverHost } from "../../../engine/model/hosts";
 import type { Picture, Selection } from "../../../engine/model/picture/picture";
@@ -114,9 +114,7 @@ function selectedHosts(selection: Selection, picture: Picture): string[] {
 /** Returns the zxids in the servers' logs, newest first. */
 function loggedZxids({ servers }: Picture): Choice[] {
   const entries = servers.flatMap(({ log }) => log);
-  const labels = new Map(
-    entries.map(({ zxid }) => [`(${zxid.epoch},${zxid.counter})`, formatZxid(zxid)]),
-  );
+  const labels = new Map(entries.map(({ zxid }) => [formatZxidPair(zxid), formatZxid(zxid)]));
   return [...labels].map(([value, label]) => ({ value, label })).reverse();
 }
 

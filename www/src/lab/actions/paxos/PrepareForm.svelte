@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
 
   import type { LabWith } from "../../../engine/model/api";
-  import { ballotsAt } from "../../../engine/model/record/paxos-ballots";
+  import { ballotsAt } from "../../../engine/model/record/ballots";
   import { quoted } from "../../../engine/model/setups/script-text";
   import type { PaxosState, ProposalNumber, ServerFrame } from "../../../engine/types";
   import { t } from "../../../i18n/t.svelte";

@@ -9,11 +9,9 @@
 
   let { lab }: { lab: LabWith<"player" | "select"> } = $props();
 
-  const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);
   const clients = $derived(lab.picture?.clients ?? []);
-  const data = $derived(lab.picture?.data);
-  const sessions = $derived(data ? sessionRows(lab, position, { servers, clients, data }) : []);
+  const sessions = $derived(lab.stepPicture ? sessionRows(lab.stepPicture) : []);
   const sessionless = $derived(
     clients.filter((client) => !sessions.some(({ host }) => host === client.host)),
   );
@@ -27,7 +25,11 @@
 
 {#if sessions.length === 0}<p class="muted">{t("inspector.sessions.none")}</p>{/if}
 {#each sessions as session (session.id)}
-  <div class="inspector-card" class:stale={session.unaware} data-session={session.host}>
+  <div
+    class="inspector-card"
+    class:stale={session.client?.expired_unaware}
+    data-session={session.host}
+  >
     {#if session.host}
       <div class="inspector-line">
         {@render link(session.host)}

@@ -4,7 +4,7 @@
   import type { LabWith } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { formatBallot } from "../../../stage/ensemble/paxos-figure";
-  import { ballotsAt } from "../../../engine/model/record/paxos-ballots";
+  import { ballotsAt } from "../../../engine/model/record/ballots";
   import TimeLink from "./TimeLink.svelte";
 
   let { lab }: { lab: LabWith<"player" | "select"> } = $props();
@@ -17,7 +17,7 @@
   );
   /** More than one value is chosen only if an invariant is violated. */
   const chosenValues = $derived(
-    new Set(rows.filter(({ chosen }) => chosen !== undefined).map(({ value }) => value ?? "")),
+    new Set(rows.filter(({ chosen }) => chosen !== null).map(({ value }) => value ?? "")),
   );
 
   const learnersOf = (value: string): string[] =>
@@ -45,17 +45,18 @@
       <div class="inspector-line">
         <span>
           <b>{formatBallot(ballot, servers)}</b>
-          {value === undefined
+          {value === null
             ? t("inspector.ballots.preparing")
             : t(adopted ? "inspector.ballots.adopts" : "inspector.ballots.proposes", { value })}
-          {#if chosen !== undefined}<b class="text-ok">{t("inspector.ballots.chosen")}</b>{/if}
+          {#if chosen !== null}<b class="text-ok">{t("inspector.ballots.chosen")}</b>{/if}
         </span>
         <TimeLink {lab} {position} />
       </div>
       <ul class="plain-list">
         {#each acceptors as host (host)}
-          {@const { promised, reported, accepted, rejected } = responses[host] ?? {}}
-          <li class:silent={!responses[host]}>
+          {@const response = responses.find(({ sid }) => serverHost(sid) === host)}
+          {@const { promised, reported, accepted, rejected } = response ?? {}}
+          <li class:silent={!response}>
             <b>{called(host, servers)}</b>
             {#if promised}<span>{t("inspector.ballots.promised")}</span>{/if}
             {#if reported}
@@ -68,7 +69,7 @@
             {/if}
             {#if accepted}<b class="text-ok">{t("inspector.ballots.accepted")}</b>{/if}
             {#if rejected}<b class="text-danger">{t("inspector.ballots.rejected")}</b>{/if}
-            {#if !responses[host]}{t("inspector.ballots.noResponse")}{/if}
+            {#if !response}{t("inspector.ballots.noResponse")}{/if}
           </li>
         {/each}
       </ul>

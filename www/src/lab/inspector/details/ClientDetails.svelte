@@ -21,16 +21,11 @@
   let { lab, client }: { lab: LabWith<"player" | "select">; client: ClientFrame } = $props();
 
   const name = $derived(client.name.toUpperCase());
-  const position = $derived(lab.cursor.position);
   const servers = $derived(lab.picture?.servers ?? []);
   const clients = $derived(lab.picture?.clients ?? []);
-  const data = $derived(lab.picture?.data);
   const expiredAt = $derived(lab.picture?.expiredAt.get(client.host));
   const session = $derived(
-    data &&
-      sessionRows(lab, position, { servers, clients, data }).find(
-        ({ host }) => host === client.host,
-      ),
+    lab.stepPicture && sessionRows(lab.stepPicture).find(({ host }) => host === client.host),
   );
   const calls = $derived([...client.done, ...client.pending].reverse());
 

@@ -44,7 +44,7 @@
     facts={[
       cuts.length === 0
         ? t("inspector.partition.none")
-        : faults &&
+        : faults?.quorum !== undefined &&
           t(faults.quorum ? "inspector.partition.quorum" : "inspector.partition.noQuorum"),
     ]}
   />
@@ -61,7 +61,7 @@
           </dd>
         {/each}
       </dl>
-      {#if faults && faults.away.length > 0}
+      {#if faults?.away?.length}
         <p>
           {t("inspector.partition.unavailable", {
             names: faults.away.map((sid) => nameOf(serverHost(sid))),

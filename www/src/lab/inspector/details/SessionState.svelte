@@ -12,8 +12,9 @@
 
   const MAX_PATHS = 4;
 
-  const { id, host, client, state, unaware, timedOut, timeout_ms, deadlines, ephemerals } =
+  const { id, host, client, state, timed_out, timeout_ms, deadlines, ephemerals } =
     $derived(session);
+  const unaware = $derived(client?.expired_unaware === true);
 </script>
 
 <dl class="inspector-pairs">
@@ -24,15 +25,15 @@
   <dt>{t("inspector.session.belief")}</dt>
   <dd class:stale={unaware}>
     {#if client}
-      {describeBelief(client, session.previousServer)}{#if unaware}<br />{t(
+      {describeBelief(client, session.previous_server)}{#if unaware}<br />{t(
           "inspector.session.unaware",
         )}{/if}
     {:else}
       {t(host ? "inspector.session.abandoned" : "inspector.session.unclaimed")}
     {/if}
   </dd>
-  {#if timedOut !== null}<dt>{t("inspector.session.timedOut")}</dt>
-    <dd><TimeLink {lab} position={timedOut} /></dd>{/if}
+  {#if timed_out !== null}<dt>{t("inspector.session.timedOut")}</dt>
+    <dd><TimeLink {lab} position={timed_out} /></dd>{/if}
   <dt>{t("inspector.session.id")}</dt>
   <dd class="inspector-code">{id}</dd>
   {#if timeout_ms !== null}
@@ -49,9 +50,9 @@
     </dd>
   {/if}
 </dl>
-{#each deadlines as { sid, since_us, due_us } (sid)}
+{#each deadlines as { sid, due_us } (sid)}
   {@const left = due_us - (lab.picture?.at_us ?? 0)}
-  <Meter share={left / Math.max(1, due_us - since_us)} />
+  <Meter share={left / 1000 / (timeout_ms ?? Infinity)} />
   <p class="inspector-note">
     {t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
   </p>

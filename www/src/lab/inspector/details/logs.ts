@@ -1,15 +1,21 @@
 // What Details says about a server's log and its synchronization.
 import type { LogEntry, ServerFrame, SyncFrame } from "../../../engine/types";
-import { formatZxid } from "../../../i18n/format";
-import { byLabel, entriesOf } from "../../../stage/logs/entries";
+import { formatZxidPair } from "../../../i18n/format";
+import { isSameZxid, isTransaction } from "../../../engine/model/zxid";
+import { entriesOf } from "../../../stage/logs/entries";
 import { foldFrames } from "../../../engine/model/record/fold-frames";
 import type { Truncated } from "./truncated";
 
 /** Returns a server's entries, oldest first, including those that it last truncated. */
 export function listEntries(server: ServerFrame, truncated: Truncated = new Map()): LogEntry[] {
-  const entries = [...(truncated.get(server.sid) ?? []), ...entriesOf(server)];
-  const byZxid = new Map(entries.map((entry) => [formatZxid(entry.zxid), entry]));
-  return [...byZxid].sort(([a], [b]) => byLabel(a, b)).map(([, entry]) => entry);
+  const listed = entriesOf(server);
+  const { after = null, entries = [] } = truncated.get(server.sid) ?? {};
+  const removed = entries.filter((one) => !listed.some(({ zxid }) => isSameZxid(zxid, one.zxid)));
+  // Without their predecessor, the entries are older than all listed ones, except a snapshot.
+  const place = listed.findLastIndex(
+    ({ zxid, state }) => state === "snapshot" || isSameZxid(after, zxid),
+  );
+  return [...listed.slice(0, place + 1), ...removed, ...listed.slice(place + 1)];
 }
 
 /** Returns the script line that corrupts an entry on disk, or the reason why none applies. */
@@ -21,7 +27,7 @@ export function corruptAction(
     return { reason: "notOnDisk" };
   if (server.damaged && state !== "snapshot") return { reason: "alreadyDamaged" };
   return {
-    line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} (${zxid.epoch},${zxid.counter})`,
+    line: `flip-byte ${server.sid} ${state === "snapshot" ? "snapshot" : "record"} ${formatZxidPair(zxid)}`,
   };
 }
 
@@ -35,7 +41,7 @@ export type Sync = SyncFrame & { position: number };
 export const syncsAt = foldFrames<readonly Sync[]>([], (before, { syncs = [], position }) =>
   syncs.reduce((all, sync) => {
     const others = all.filter(({ learner }) => learner !== sync.learner);
-    return sync.why === "diff.same" && sync.last.counter === 0
+    return sync.why === "diff.same" && !isTransaction(sync.last)
       ? others
       : [{ ...sync, position }, ...others];
   }, before),

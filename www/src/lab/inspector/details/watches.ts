@@ -1,8 +1,7 @@
 // The watches that clients have set, and the notifications that they have received.
 import type { ClientFrame, Host, WatchType, Zxid } from "../../../engine/types";
-import { formatZxid } from "../../../i18n/format";
-import { isZxid } from "../names";
-import { foldFrames, traceEvents } from "../../../engine/model/record/fold-frames";
+import { isSameZxid } from "../../../engine/model/zxid";
+import { foldFrames } from "../../../engine/model/record/fold-frames";
 
 export type WatchRow = { path: string; kind: WatchType; hosts: Host[] };
 
@@ -19,38 +18,28 @@ export function watchRows(clients: readonly ClientFrame[]): WatchRow[] {
   return [...rows.values()].sort((a, b) => a.path.localeCompare(b.path));
 }
 
-const EVENT_TYPES = ["NodeCreated", "NodeDeleted", "NodeDataChanged", "NodeChildrenChanged"];
 const MAX_FIRED = 20;
 
 /** A change that fired watches. `position` is the step at which the first client was notified. */
 export type FiredWatch = {
   path: string;
   type: string;
-  zxid: string | null;
+  zxid: Zxid | null;
   position: number;
   hosts: Host[];
 };
 
 /** Returns the most recent changes that fired watches, newest first. */
 export const firedWatchesAt = foldFrames<readonly FiredWatch[]>([], (before, frame) =>
-  traceEvents(frame).reduce((fired, line) => {
-    const type = String(line["kind"]);
-    const { host } = line;
-    if (line.event !== "ClientNotified" || !EVENT_TYPES.includes(type) || !host) return fired;
-    const path = String(line["path"]);
-    // A change that a client missed while disconnected has no zxid, or the zxid -1.
-    const reported = line["zxid"] as Zxid | null | undefined;
-    const zxid = isZxid(reported) ? formatZxid(reported) : null;
+  (frame.fired_watches ?? []).reduce((fired, { host, event: type, path, zxid }) => {
     const same = fired.find(
-      (other) => zxid !== null && other.zxid === zxid && other.path === path && other.type === type,
+      (other) => zxid && isSameZxid(other.zxid, zxid) && other.path === path && other.type === type,
     );
     if (same) {
       const merged = { ...same, hosts: [...new Set([...same.hosts, host])] };
       return fired.map((other) => (other === same ? merged : other));
     }
-    return [{ path, type, zxid, position: frame.position, hosts: [host] }, ...fired].slice(
-      0,
-      MAX_FIRED,
-    );
+    const added = { path, type, zxid, position: frame.position, hosts: [host] };
+    return [added, ...fired].slice(0, MAX_FIRED);
   }, before),
 );

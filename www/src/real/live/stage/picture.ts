@@ -1,16 +1,23 @@
 // The pictures of a live ensemble: from the recording, or else from the status.
 import type {
   ClientFrame,
-  EnsembleFrame,
   Frame,
   Hex,
+  LogColumns,
   LogEntry,
   SentenceArg,
   ServerState,
 } from "../../../engine/types";
 import { DataHistory } from "../../../engine/model/record/data-history";
+import { NO_FACTS } from "../../../engine/model/record/facts";
+import { isSameZxid } from "../../../engine/model/zxid";
 import { serverHost } from "../../../engine/model/hosts";
-import type { Picture, Selection, ShownServer } from "../../../engine/model/picture/picture";
+import type {
+  Picture,
+  Selection,
+  ShownEnsemble,
+  ShownServer,
+} from "../../../engine/model/picture/picture";
 import { parseZxid, type ReportedState, type ServerStatus, type Status } from "../status-types";
 
 /** The stage has room for this many clients. The Details tab lists the others. */
@@ -88,18 +95,18 @@ export function pastPicture(
   return { ...replayed, clients: replayed.clients.filter((client) => client !== hidden) };
 }
 
-/** What the status says. It has no messages, no trees and no invariants. */
+/**
+ * What the status says. It has no messages, no trees and no invariants, and it does not say which
+ * servers can reach a quorum. All of that stays unknown.
+ */
 export function statusPicture(
   status: Status,
   names: ReadonlyMap<Hex, string>,
   selection: Selection,
   hiddenSession: Hex | null = null,
 ): Picture {
-  const logs = status.servers.map(knownState).map((state) => (state ? logOf(state) : []));
-  const longest = Math.max(0, ...logs.map((log) => log.length));
-  const servers = status.servers.map((server, index) =>
-    serverFrame(server, logs[index] ?? [], longest),
-  );
+  const zxids = status.zxids.map((zxid) => (zxid === null ? null : parseZxid(zxid)));
+  const servers = status.servers.map((server) => serverFrame(server, zxids));
   const clients = shownClients(clientFrames(status, names), selection, hiddenSession);
   const voters = status.servers.filter(({ observer }) => !observer);
   return {
@@ -114,10 +121,6 @@ export function statusPicture(
     cuts: status.blocked.map(({ from, to }) => ({ from: serverHost(from), to: serverHost(to) })),
     faults: {
       voters: voters.map(({ id }) => id),
-      away: [],
-      tolerated: 0,
-      // False would claim that no quorum can form, which the status does not say.
-      quorum: true,
       trouble: false,
       datagrams: false,
       lasting: status.servers
@@ -125,6 +128,7 @@ export function statusPicture(
         .map(({ id }) => ({ act: "Pause", host: serverHost(id), to: null, value: 0, usual: 0 })),
     },
     ensemble: ensembleFrame(status, voters),
+    facts: { ...NO_FACTS, columns: columnsOf(zxids, servers) },
     data: NO_DATA,
     voteSwitches: new Map(),
     expiredAt: new Map(),
@@ -140,24 +144,24 @@ export function statusPicture(
   };
 }
 
-function ensembleFrame(status: Status, voters: readonly ServerStatus[]): EnsembleFrame {
-  const state = status.servers.find(({ id }) => id === status.leader)?.state;
+function ensembleFrame(status: Status, voters: readonly ServerStatus[]): ShownEnsemble {
+  const leader = status.servers.find(({ id }) => id === status.leader);
+  // A leader that has not answered may have committed more since its last report.
+  const committed = leader && currentState(leader)?.recent.findLast((one) => one.committed);
   return {
-    phase: state ? "broadcast" : "idle",
     leader: status.leader,
-    epoch: state?.currentEpoch ?? null,
-    available: Boolean(state),
+    epoch: leader?.state?.currentEpoch ?? null,
     up: voters.filter(({ process }) => process !== "down").length,
     voters: status.voters,
     quorum: status.quorum,
-    last_committed: state && state.lastCommitted !== "0x0" ? parseZxid(state.lastCommitted) : null,
+    last_committed: committed ? parseZxid(committed.zxid) : null,
     links: [],
   };
 }
 
-/** A stopped server's last report does not say what is on its disk. */
-function knownState({ process, state }: ServerStatus): ReportedState | null {
-  return process === "down" ? null : state;
+/** The last report of a stopped, paused or silent server does not say where its log ends. */
+function currentState({ process, stale, state }: ServerStatus): ReportedState | null {
+  return process === "down" || stale ? null : state;
 }
 
 function logOf({ recent, lastLogged }: ReportedState): LogEntry[] {
@@ -172,26 +176,40 @@ function logOf({ recent, lastLogged }: ReportedState): LogEntry[] {
   }));
 }
 
-/** A lower bound, because the status says nothing about earlier epochs. */
-function countEarlier([first]: readonly LogEntry[]): number {
-  if (!first || first.state === "snapshot") return 0;
-  return Math.max(0, first.zxid.counter - 1);
+/** Of a server's earlier entries, only those in the epoch of its first listed one are certain. */
+function columnsOf(zxids: LogColumns["zxids"], servers: readonly ShownServer[]): LogColumns {
+  const holes = servers.flatMap(({ sid, log: [first] }) =>
+    zxids.flatMap((zxid, column): LogColumns["holes"] =>
+      zxid && zxid.epoch !== first?.zxid.epoch ? [[sid, column]] : [],
+    ),
+  );
+  const unplaced = servers.flatMap(({ start, log_index }): LogColumns["epoch_starts"] =>
+    start?.snapshot && zxids.length > 0 ? [[start.snapshot, log_index]] : [],
+  );
+  return { zxids, epoch_starts: unplaced, holes };
 }
 
-function serverFrame(server: ServerStatus, log: LogEntry[], longest: number): ShownServer {
+function serverFrame(server: ServerStatus, zxids: LogColumns["zxids"]): ShownServer {
   const { id, observer, process } = server;
-  const state = knownState(server);
+  const state = process === "down" ? null : server.state;
+  const current = currentState(server);
+  const log = current ? logOf(current) : [];
+  const [first] = log;
+  const snapshot = first?.state === "snapshot" ? first.zxid : null;
+  const column = first ? zxids.findIndex((zxid) => isSameZxid(zxid, first.zxid)) : -1;
+  // A snapshot from the start of an epoch has no column.
+  const index = column < 0 && snapshot ? zxids.length - 1 : column;
   return {
     sid: id,
     observer,
     up: state && serverState(state),
     disk: "idle",
     log,
-    earlier: countEarlier(log),
-    // The servers report at different moments, so each card ends with its own last entry.
-    log_index: longest - log.length,
+    earlier: Math.max(0, index),
+    log_index: Math.max(0, index),
+    ...(snapshot && { start: { snapshot, older: [], index: index + 1, has_earlier: true } }),
     paused: process === "paused",
-    isUnknown: state === null,
+    isUnknown: current === null,
     process: { port: server.port },
     ...(state && { current_epoch: state.currentEpoch }),
   };
