@@ -1,6 +1,7 @@
 //! Tests that frames match the state of the simulated world, regardless of how that state was
 //! reached.
 
+mod facts;
 mod sync_forecast;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -185,7 +186,7 @@ impl AccumulatedState {
 
     /// Asserts that the accumulated state equals a full frame of `world`.
     fn check(&self, world: &World, names: &SortedMap<ClientId, String>) {
-        let fresh = FrameBuilder::new(world, 0, names).frame_of_state(world, &[]);
+        let fresh = FrameBuilder::new(world, world.steps(), names).frame_of_state(world, &[]);
         let last = self.last.as_ref().expect("at least one frame");
         assert_eq!(last.servers, fresh.servers);
         assert_eq!(last.clients, fresh.clients);
