@@ -139,7 +139,8 @@ pub const OUTSTANDING_BYTES_MAX: u64 = 8 << 20;
 /// The size up to which a session's only outstanding write is exempt from the server-wide limits.
 ///
 /// Runtime limit (clients, bytes): Size of a write that a server at these limits takes at once from
-/// a connection with nothing outstanding. A larger write waits for its turn.
+/// a connection with nothing outstanding. A larger write waits while the server is at its
+/// limit on bytes.
 pub(crate) const SMALL_REQUEST_BYTES_MAX: usize = 4 << 10;
 /// The size of unread replies and watch events at which a connection is throttled.
 ///

@@ -165,7 +165,8 @@ impl Streams {
     /// Returns whether a client's next frame is complete, but must wait for other clients.
     fn waits_for_turn(&self, ctx: &mut Context, conn: ConnId) -> bool {
         let Some(Stream::Client { buffer, .. }) = self.connections.get(&conn) else { return false };
-        buffer.peek_frame().is_some_and(|frame| ctx.clients.waits_for_turn(conn, frame, ctx.out))
+        let Some(frame) = buffer.peek_frame() else { return false };
+        ctx.clients.waits_for_turn(ctx.now.mono, conn, frame, ctx.out)
     }
 
     /// See [`crate::endpoint::Endpoint::packets_len`].

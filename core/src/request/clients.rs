@@ -16,6 +16,7 @@ mod event_batch;
 mod handshake;
 mod inspect;
 mod intake;
+mod large_writes;
 mod local;
 mod old_revisions;
 mod refusals;
@@ -35,10 +36,11 @@ use self::abandoned::AbandonedRequests;
 use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
 use self::deferred::DeferredOutput;
+use self::large_writes::{Rank, RecentBytes};
 use self::refusals::RefusalReasons;
 pub use self::refusals::{Refusal, RefusalCause};
 pub(crate) use self::stall::Stall;
-use self::turns::Turns;
+use self::turns::{Load, Turns};
 use crate::config::{
     AuthConfig, Config, FeatureFlags, LoadLimits, Membership, Revision, SessionConfig,
 };
@@ -179,6 +181,9 @@ struct Connection {
     is_expired: bool,
     /// Whether the connection is in the queue of [`Turns`].
     awaits_turn: bool,
+    /// The rank of the connection's next request, while that is a large write that waits.
+    large_write: Option<Rank>,
+    recent_bytes: RecentBytes,
     received: u64,
     sent: u64,
     last_xid: Xid,
@@ -223,8 +228,8 @@ struct PendingRequest {
     received_at: MonoTime,
     /// The approximate memory used by the request, in bytes.
     size: u64,
-    /// Whether the request counts toward the server-wide limits; see [`turns`].
-    is_load: bool,
+    /// What the request counts toward the server-wide limits; see [`turns`].
+    load: Load,
     /// Whether the request has arrived during a [`Stall`] that still lasts.
     is_stalled: bool,
     /// The number of identities that the connection had when the request arrived.
@@ -373,6 +378,8 @@ impl Clients {
             backpressure: Backpressure::new(old_revisions::connection_limit(self.load_limits)),
             is_expired: false,
             awaits_turn: false,
+            large_write: None,
+            recent_bytes: RecentBytes::default(),
             received: 0,
             sent: 0,
             last_xid: Xid(0),
@@ -384,7 +391,8 @@ impl Clients {
 
     /// Removes a closed connection. Its session stays alive until it times out.
     pub fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
-        let Some(connection) = self.connections.remove(&conn) else { return };
+        let Some(mut connection) = self.connections.remove(&conn) else { return };
+        self.turns.forget_large_write(&mut connection);
         self.closing.remove(&conn);
         let address = remote_host(&connection.remote);
         match self.by_address.get_mut(address) {

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use zablab_core::config::LoadLimits;
 use zablab_core::limits::OUTSTANDING_BYTES_MAX;
+use zablab_core::wire::client::MultiOp;
 
 use super::*;
 
@@ -91,6 +92,65 @@ fn quiet_client_is_served_at_the_limit() {
     assert_eq!(crowd.answered(21), 2);
     crowd.send(21, &write(1), 1);
     assert_eq!(crowd.pending_writes(), pending + 1);
+}
+
+/// Returns the most commits that any of three writes of a quiet client waits for, beside `busy`
+/// connections that pipeline `load`.
+fn longest_quiet_wait(busy: u64, load: &Request, quiet_write: &Request) -> usize {
+    let quiet = busy + 1;
+    let mut crowd = Crowd::connect(quiet);
+    let times = (1 << 20) / encode_request(Xid(1), load).len().max(2000) + 3;
+    (1..=busy).for_each(|conn| crowd.send(conn, load, times));
+    // Until it has written, a busy connection cannot be told from a quiet one.
+    while (1..=busy).any(|conn| crowd.answered(conn) < 2) {
+        crowd.commit();
+    }
+
+    let mut longest = 0;
+    for written in 1..=3 {
+        crowd.send(quiet, quiet_write, 1);
+        let mut commits = 0;
+        while crowd.answered(quiet) < written {
+            assert!(crowd.commit());
+            commits += 1;
+        }
+        longest = longest.max(commits);
+    }
+    assert!(crowd.commit(), "the busy connections have finished too early");
+    longest
+}
+
+#[test]
+fn quiet_write_does_not_wait_for_the_number_of_requests() {
+    let Request::SetData(part) = write(3000) else { unreachable!() };
+    let multi = Request::Multi(vec![MultiOp::SetData(part); 2]);
+    for quiet_write in [write(5000), write(LARGE), multi] {
+        assert_eq!(longest_quiet_wait(100, &write(1), &quiet_write), 1);
+    }
+}
+
+#[test]
+fn quiet_write_does_not_wait_for_other_large_writes() {
+    for size in [5000, LARGE / 2] {
+        assert!(longest_quiet_wait(60, &write(LARGE), &write(size)) <= 2, "{size} bytes");
+    }
+}
+
+/// Connections that have written nothing keep arriving, and each outranks the one that has.
+#[test]
+fn new_connections_do_not_starve_a_busy_one() {
+    let mut crowd = Crowd::connect(100);
+    crowd.send(1, &write(LARGE), 1);
+    crowd.commit();
+
+    let mut newcomers = 2..=100;
+    newcomers.by_ref().take(20).for_each(|conn| crowd.send(conn, &write(LARGE), 1));
+    crowd.send(1, &write(LARGE), 1);
+    for _ in 0..6 {
+        newcomers.by_ref().take(10).for_each(|conn| crowd.send(conn, &write(LARGE), 1));
+        crowd.commit();
+    }
+    assert_eq!(crowd.answered(1), 2);
 }
 
 #[test]

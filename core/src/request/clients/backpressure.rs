@@ -199,9 +199,7 @@ impl Clients {
     pub(super) fn enqueue(&mut self, conn: ConnId, waiting: PendingRequest) {
         let Some(connection) = self.connections.get_mut(&conn) else { return };
         self.outstanding += 1;
-        if waiting.is_load {
-            self.turns.add(waiting.size);
-        }
+        self.turns.add(waiting.received_at, connection, waiting.load);
         connection.backpressure.pending_bytes += waiting.size;
         connection.waiting.push_back(waiting);
     }
@@ -225,9 +223,7 @@ impl Clients {
     /// Subtracts a request that is no longer pending from the global totals.
     pub(super) fn release(&mut self, request: &PendingRequest) {
         self.outstanding -= 1;
-        if request.is_load {
-            self.turns.remove(request.size);
-        }
+        self.turns.remove(request.load);
     }
 
     /// Resumes reading from the connection once its backlog is below half of its limits. One that

@@ -109,8 +109,8 @@ impl Clients {
         let is_malformed = decoded.is_err();
         let wait_reason = WaitReason::of(decoded, op, is_local);
 
-        let is_load = self.is_load(connection, body.len());
-        let mut size = body.len() as u64;
+        let body_len = body.len();
+        let mut size = body_len as u64;
         if old_revisions::estimates_queued_replies(self.revision) && !self.is_idle(connection) {
             size += old_revisions::queued_reply_size(&wait_reason, ctx.database);
         }
@@ -133,7 +133,7 @@ impl Clients {
             op,
             received_at: ctx.now.mono,
             size,
-            is_load,
+            load: self.load_of(connection, body_len, size),
             is_stalled: self.stall != Stall::None,
             identity_count: connection.auth.len(),
             wait_reason,

@@ -48,6 +48,11 @@ pub(super) fn connection_limit(limits: Option<LoadLimits>) -> u64 {
     if limits.is_none() { CLIENT_OUTSTANDING_MAX as u64 } else { u64::MAX }
 }
 
+/// A large write waited behind all busy connections, even if it was its session's only request.
+pub(super) fn queues_large_writes(limits: Option<LoadLimits>) -> bool {
+    limits.is_none()
+}
+
 /// A commit sent all its watch events, and each client that it unblocked got a whole work budget.
 pub(super) fn sends_all_at_commit(limits: Option<LoadLimits>) -> bool {
     limits.is_none()

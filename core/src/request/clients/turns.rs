@@ -6,19 +6,22 @@
 //! At these limits, connections wait in a FIFO queue. When a tenth of the load has completed, they
 //! take turns until it is at a limit again, and each turn gets an equal share.
 //!
-//! As in ZooKeeper's `ZooKeeperServer.shouldThrottle`, a session with nothing outstanding does not
-//! wait, so busy clients do not delay the pings and reads of a quiet one. Unlike there, a large
-//! write does wait, which bounds the backlog between the leader and its followers. A write that
-//! never waits does not count as load either. The load thus always falls while connections wait,
-//! and each of them gets its turn.
+//! As in ZooKeeper's `ZooKeeperServer.shouldThrottle`, the number of requests never holds back a
+//! session with nothing outstanding, so busy clients do not delay a quiet one. Such a request does
+//! not count toward that number either, which thus always falls while connections wait.
+//!
+//! Unlike in ZooKeeper, that session's write waits for the limit on bytes if it is large, which
+//! bounds the backlog between the leader and its followers. Every second turn then goes to the
+//! [quietest](super::large_writes) of these writers, however many connections are in the queue.
 
 use alloc::collections::VecDeque;
 
-use super::{Clients, Connection};
+use super::large_writes::LargeWrites;
+use super::{Clients, Connection, old_revisions};
 use crate::config::Membership;
 use crate::limits::{OUTSTANDING_BYTES_MAX, OUTSTANDING_MAX, SMALL_REQUEST_BYTES_MAX};
 use crate::process::{Effect, Output};
-use crate::types::ConnId;
+use crate::types::{ConnId, MonoTime};
 use crate::wire::client::OpCode;
 
 /// The length of a request's xid and opcode.
@@ -36,11 +39,25 @@ pub(super) struct Turns {
     queue: VecDeque<ConnId>,
     /// The connection whose requests are being admitted, and the load at which its turn ends.
     current: Option<(ConnId, Load)>,
+    /// The waiting connections that have nothing outstanding. They are in `queue` too.
+    large_writes: LargeWrites,
+    /// The kind of the last turn.
+    last: Turn,
+}
+
+/// Why a connection gets a turn.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
+enum Turn {
+    /// It has waited the longest, and gets a share of the limits.
+    #[default]
+    Queued,
+    /// It is the quietest with a large write, and sends only that.
+    LargeWrite,
 }
 
 /// A number of outstanding requests, and their total size.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Load {
+pub(super) struct Load {
     requests: u64,
     bytes: u64,
 }
@@ -72,16 +89,28 @@ impl Turns {
         *self = Turns { max: self.max, ..Turns::default() };
     }
 
-    /// Adds a request of `size` bytes to the load.
-    pub(super) fn add(&mut self, size: u64) {
-        self.load.requests += 1;
-        self.load.bytes += size;
+    /// Adds a request that `connection` has been allowed to send.
+    pub(super) fn add(&mut self, now: MonoTime, connection: &mut Connection, request: Load) {
+        self.load.requests += request.requests;
+        self.load.bytes += request.bytes;
+
+        if request.bytes > SMALL_REQUEST_BYTES_MAX as u64 {
+            connection.recent_bytes.add(now, request.bytes);
+            self.forget_large_write(connection);
+        }
     }
 
-    /// Removes a request of `size` bytes from the load.
-    pub(super) fn remove(&mut self, size: u64) {
-        self.load.requests -= 1;
-        self.load.bytes -= size;
+    /// Removes a request from the load.
+    pub(super) fn remove(&mut self, request: Load) {
+        self.load.requests -= request.requests;
+        self.load.bytes -= request.bytes;
+    }
+
+    /// Removes the connection from the large writes, if it is among them.
+    pub(super) fn forget_large_write(&mut self, connection: &mut Connection) {
+        if let Some(rank) = connection.large_write.take() {
+            self.large_writes.remove(rank);
+        }
     }
 
     /// Returns whether `conn` may add to the load now.
@@ -90,6 +119,33 @@ impl Turns {
             Some((current, end)) => current == conn && self.load.is_below(end),
             None => self.queue.is_empty() && self.load.is_below(self.max),
         }
+    }
+
+    /// Returns whether a session with nothing outstanding may add a large write now.
+    fn admits_large_write(&self) -> bool {
+        self.large_writes.is_empty() && self.load.bytes < self.max.bytes
+    }
+
+    /// Ends the current turn, and starts the next one if the load allows it.
+    fn start_next(&mut self) -> Option<(ConnId, Turn)> {
+        let limit = if self.current.take().is_some() { self.max } else { self.max.refill_level() };
+        let may_serve_queue = !self.queue.is_empty() && self.load.is_below(limit);
+
+        let (conn, end, turn) = if let Some(conn) = self.large_writes.quietest()
+            && self.load.bytes < limit.bytes
+            && (self.last == Turn::Queued || !may_serve_queue)
+        {
+            (conn, Load { requests: u64::MAX, bytes: self.load.bytes + 1 }, Turn::LargeWrite)
+        } else if may_serve_queue {
+            let end = self.load.plus_share(self.max, self.queue.len() as u64);
+            (self.queue.pop_front()?, end, Turn::Queued)
+        } else {
+            return None;
+        };
+
+        self.current = Some((conn, end));
+        self.last = turn;
+        Some((conn, turn))
     }
 }
 
@@ -107,6 +163,7 @@ impl Clients {
     /// connection is queued and paused.
     pub(crate) fn waits_for_turn(
         &mut self,
+        now: MonoTime,
         conn: ConnId,
         frame: &[u8],
         out: &mut Output<Effect>,
@@ -115,15 +172,25 @@ impl Clients {
             return false;
         }
         let Some(connection) = self.connections.get(&conn) else { return false };
-        if self.is_idle(connection) && !is_large_write(frame) {
+        let is_idle = self.is_idle(connection);
+        if is_idle && !is_large_write(frame) {
             return false;
         }
 
-        if let Some(connection) = self.connections.get_mut(&conn)
-            && !connection.awaits_turn
-        {
-            connection.awaits_turn = true;
-            self.turns.queue.push_back(conn);
+        let waits_for_bytes = is_idle && !old_revisions::queues_large_writes(self.load_limits);
+        if waits_for_bytes && self.turns.admits_large_write() {
+            return false;
+        }
+
+        if let Some(connection) = self.connections.get_mut(&conn) {
+            if !connection.awaits_turn {
+                connection.awaits_turn = true;
+                self.turns.queue.push_back(conn);
+            }
+            if waits_for_bytes && connection.large_write.is_none() {
+                let rank = self.turns.large_writes.insert(now, conn, connection.recent_bytes);
+                connection.large_write = Some(rank);
+            }
         }
         self.pause(conn, false, out);
         true
@@ -132,25 +199,29 @@ impl Clients {
     /// Ends the current turn, and resumes the next connection if the load allows it. Returns
     /// whether it did so; the caller must then process that connection's frames and call again.
     pub(crate) fn start_next_turn(&mut self, out: &mut Output<Effect>) -> bool {
-        let max = self.turns.max;
-        let limit = if self.turns.current.take().is_some() { max } else { max.refill_level() };
-        if !self.turns.load.is_below(limit) {
-            return false;
-        }
+        let Some((conn, turn)) = self.turns.start_next() else { return false };
+        let Some(connection) = self.connections.get_mut(&conn) else { return true };
 
-        let waiting = self.turns.queue.len() as u64;
-        let Some(conn) = self.turns.queue.pop_front() else { return false };
-        self.turns.current = Some((conn, self.turns.load.plus_share(max, waiting)));
-        if let Some(connection) = self.connections.get_mut(&conn) {
+        // A large write's turn is an extra one, so its connection keeps its place in the queue.
+        if turn == Turn::Queued {
             connection.awaits_turn = false;
-            self.resume(conn, out);
         }
+        self.turns.forget_large_write(connection);
+        self.resume(conn, out);
         true
     }
 
-    /// Returns whether a request with a body of `body_len` bytes counts as load.
-    pub(super) fn is_load(&self, connection: &Connection, body_len: usize) -> bool {
-        !self.is_idle(connection) || body_len > SMALL_REQUEST_BYTES_MAX
+    /// Returns what a request with a body of `body_len` bytes adds to the load. `size` includes the
+    /// memory that it needs besides.
+    pub(super) fn load_of(&self, connection: &Connection, body_len: usize, size: u64) -> Load {
+        if !self.is_idle(connection) {
+            Load { requests: 1, bytes: size }
+        } else if body_len > SMALL_REQUEST_BYTES_MAX {
+            let requests = u64::from(old_revisions::queues_large_writes(self.load_limits));
+            Load { requests, bytes: size }
+        } else {
+            Load::default()
+        }
     }
 
     /// Returns whether nothing is outstanding for the connection's session, if it has one.
