@@ -30,6 +30,18 @@ const SWEEP_BYTES: usize = 4 << 20;
 /// The size from which a request is large. The prepared tree itself limits the number of values.
 const LARGE_REQUEST_MIN: usize = 4 << 10;
 
+/// A request's outcome in the session tracker; see [`Pipeline::check_session`].
+pub(crate) type SessionCheck = Result<SessionKind, ErrorCode>;
+
+/// Who tracks the session of a request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub(crate) enum SessionKind {
+    /// The leader, which also stands for a request without a session.
+    Global,
+    /// Only the server that the client is connected to.
+    Local,
+}
+
 /// Converts write requests into transactions, in zxid order.
 #[derive(Clone, Debug, Hash)]
 pub struct Pipeline {
@@ -122,6 +134,13 @@ impl Pipeline {
         due.map(Request::delete_container)
     }
 
+    /// Returns whether the znode that a request of [`Pipeline::next_reap_request`] deletes is still
+    /// expired.
+    pub(crate) fn is_still_due(&mut self, now: Now, request: &Request, applied: &Database) -> bool {
+        let Ok(client::Request::DeleteContainer { path }) = decode(request) else { return false };
+        self.with_overlay(applied, |it| it.reaper.is_due(now, &it.prepared.tree, &path))
+    }
+
     /// Converts a request into a transaction. A failed request also consumes a zxid. Must not be
     /// called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
     pub fn prepare(
@@ -132,15 +151,47 @@ impl Pipeline {
         members: Option<EnsembleState<'_>>,
         out: &mut Output<Effect>,
     ) -> LogRecord {
-        self.prepare_via(now, request, None, applied, members, out)
+        let session = self.check_session(now, request, None);
+        self.prepare_checked(now, request, session, applied, members, out)
     }
 
-    /// Like [`Pipeline::prepare`], for a request that a learner may have forwarded on `via`.
-    pub(crate) fn prepare_via(
+    /// The first half of [`Pipeline::prepare`], which has every use of the session tracker: checks
+    /// the session of a request that a learner may have forwarded on `via`, or opens or closes it.
+    pub(crate) fn check_session(
         &mut self,
         now: Now,
         request: &Request,
         via: Option<ConnId>,
+    ) -> SessionCheck {
+        let op = request.op;
+        let kind = match request.origin {
+            Origin::Expiry | Origin::Reaper => SessionKind::Global,
+            Origin::ClientOf(_) if op == OpCode::CreateSession => SessionKind::Global,
+            // Clients may not send deleteContainer, even if their server forwarded it.
+            Origin::ClientOf(_) if op == OpCode::DeleteContainer => {
+                return Err(ErrorCode::Unimplemented);
+            }
+            Origin::ClientOf(server) => self.session_kind(request, SessionOwner { server, via })?,
+        };
+
+        if op == OpCode::CloseSession {
+            self.sessions.set_closing(request.session);
+        } else if op == OpCode::CreateSession
+            && let client::Request::CreateSession { timeout_ms } = decode(request)?
+        {
+            // Track the session now, not on apply: a follower may apply it first, and the client's
+            // next request may arrive before this server has persisted the session.
+            self.sessions.add(request.session, timeout_ms, now.mono);
+        }
+        Ok(kind)
+    }
+
+    /// The second half of [`Pipeline::prepare`], which uses only the prepared tree.
+    pub(crate) fn prepare_checked(
+        &mut self,
+        now: Now,
+        request: &Request,
+        session: SessionCheck,
         applied: &Database,
         members: Option<EnsembleState<'_>>,
         out: &mut Output<Effect>,
@@ -154,8 +205,10 @@ impl Pipeline {
             TxnHeader { session: request.session, cxid: request.cxid, zxid, time: now.wall };
         self.with_overlay(applied, |pipeline| {
             let mut quota_violations = Vec::new();
-            let txn = pipeline
-                .build_txn(now, request, via, &header, members, &mut quota_violations)
+            let txn = session
+                .and_then(|kind| {
+                    pipeline.build_txn(request, kind, &header, members, &mut quota_violations)
+                })
                 .unwrap_or_else(|code| Txn::Error(code.to_wire()));
             for exceeded in quota_violations {
                 out.milestone(Event::QuotaExceeded(exceeded));
@@ -209,39 +262,20 @@ impl Pipeline {
 
     fn build_txn(
         &mut self,
-        now: Now,
         request: &Request,
-        via: Option<ConnId>,
+        kind: SessionKind,
         header: &TxnHeader,
         members: Option<EnsembleState<'_>>,
         quota_violations: &mut Vec<QuotaViolation>,
     ) -> Result<Txn, ErrorCode> {
-        let op = request.op;
-        let mut is_local = false;
-        match request.origin {
-            Origin::Expiry | Origin::Reaper => {}
-            Origin::ClientOf(_) if op == OpCode::CreateSession => {}
-            // Clients may not send deleteContainer, even if their server forwarded it.
-            Origin::ClientOf(_) if op == OpCode::DeleteContainer => {
-                return Err(ErrorCode::Unimplemented);
-            }
-            Origin::ClientOf(server) => {
-                is_local = self.is_local(request, SessionOwner { server, via })?
-            }
-        }
-
-        let mut decoded = client::Request::decode(op.to_wire(), request.body.clone())
-            .map_err(|error| error.code())?;
+        let mut decoded = decode(request)?;
         self.inject_local_sequence_counter(&mut decoded);
-        if op == OpCode::CloseSession {
-            self.sessions.set_closing(request.session);
-        }
 
         let context = PrepContext {
             header: *header,
             auth: &request.auth,
             rules: self.features,
-            is_local,
+            is_local: kind == SessionKind::Local,
             members,
         };
         let mut txn = prep(&decoded, &context, &self.prepared, quota_violations);
@@ -262,30 +296,28 @@ impl Pipeline {
             let len = |paths: &Vec<Path>| paths.iter().map(|path| path.len()).sum::<usize>();
             paths.take_if(|paths| is_too_long || len(paths) > self.max_close_session_bytes);
         }
-
-        if let Txn::CreateSession { timeout_ms } = txn {
-            // Track the session now, not on apply: a follower may apply it first, and the client's
-            // next request may arrive before this server has persisted the session.
-            self.sessions.add(request.session, timeout_ms, now.mono);
-        }
         Ok(txn)
     }
 
-    /// Returns whether a request comes from a local session. An untracked session is assumed to be
-    /// local, unless this server created it and another server forwarded the request: then it is an
-    /// expired global session (ZOOKEEPER-1147).
+    /// Returns the kind of a request's session. An untracked session is assumed to be local, unless
+    /// this server created it and another server forwarded the request: then it is an expired
+    /// global session (ZOOKEEPER-1147).
     ///
     /// # Errors
     /// See [`SessionTracker::check`].
-    fn is_local(&mut self, request: &Request, owner: SessionOwner) -> Result<bool, ErrorCode> {
+    fn session_kind(&mut self, request: &Request, owner: SessionOwner) -> SessionCheck {
         let Request { session, op, .. } = request;
         let may_be =
             self.local_sessions.is_some_and(|me| owner.server == me || !session.is_created_by(me));
         if may_be && *op != OpCode::CloseSession && !self.sessions.contains(*session) {
-            return Ok(true);
+            return Ok(SessionKind::Local);
         }
-        self.sessions.check_for(*session, owner).map(|()| false)
+        self.sessions.check_for(*session, owner).map(|()| SessionKind::Global)
     }
+}
+
+fn decode(request: &Request) -> Result<client::Request, ErrorCode> {
+    client::Request::decode(request.op.to_wire(), request.body.clone()).map_err(|it| it.code())
 }
 
 #[cfg(test)]

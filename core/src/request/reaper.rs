@@ -74,6 +74,11 @@ impl Reaper {
         None
     }
 
+    /// Returns whether the znode at `path` exists, and is eligible for deletion.
+    pub(crate) fn is_due(&self, now: Now, tree: &DataTree, path: &str) -> bool {
+        tree.get(path).is_some_and(|znode| is_expired(znode, now.wall, self.config))
+    }
+
     /// Returns the minimum time between two deletions, in microseconds.
     fn pause_us(&self) -> u64 {
         (60_000_000 / u64::from(self.config.max_per_minute.max(1))).max(1)

@@ -12,7 +12,7 @@ use super::old_revisions;
 use super::reconfig::{LeadershipTransfer, commit_config, complete_reconfig};
 use crate::injected_bugs::{Bug, Safeguard};
 use crate::request::Request;
-use crate::request::pipeline::Pipeline;
+use crate::request::pipeline::{Pipeline, SessionCheck};
 use crate::request::reaper::Reaper;
 use crate::request::sessions::SessionTracker;
 use crate::request::syncs::PendingSyncs;
@@ -43,9 +43,22 @@ pub struct Broadcast {
     pub(super) transfer: Option<LeadershipTransfer>,
     /// The proposals that the leader's own disk has yet to sync.
     pub(super) log_backlog: LogBacklog,
-    /// The requests that wait for that backlog to shrink, or for a simulated stall to end, each
-    /// with its learner's connection. The servers' limits on outstanding requests bound this queue.
-    pub(super) waiting: VecDeque<(Request, Option<ConnId>)>,
+    /// The requests that wait for that backlog to shrink. The servers' limits on outstanding
+    /// requests bound this queue.
+    pub(super) waiting: VecDeque<WaitingRequest>,
+    /// The requests that wait for a simulated stall to end, each with its learner's connection. As
+    /// in ZooKeeper, their sessions have not been checked yet.
+    pub(super) stalled: VecDeque<(Request, Option<ConnId>)>,
+}
+
+/// A request that has not been proposed yet.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct WaitingRequest {
+    pub(super) request: Request,
+    /// The connection of the learner that has forwarded the request.
+    pub(super) from: Option<ConnId>,
+    /// The state of the request's session when the request arrived.
+    pub(super) session: SessionCheck,
 }
 
 impl Broadcast {
@@ -84,6 +97,7 @@ impl Broadcast {
             transfer,
             log_backlog: LogBacklog::default(),
             waiting: VecDeque::new(),
+            stalled: VecDeque::new(),
         }
     }
 

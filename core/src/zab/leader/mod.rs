@@ -31,6 +31,7 @@ mod sync_forecast;
 mod sync_plan;
 mod synchronization;
 mod timer;
+mod waiting;
 
 #[doc(hidden)]
 pub use timer::FollowerDeadlines;

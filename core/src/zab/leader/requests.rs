@@ -5,13 +5,13 @@
 use alloc::vec::Vec;
 
 use super::PacketError;
-use super::broadcast::Broadcast;
+use super::broadcast::{Broadcast, WaitingRequest};
 use super::learners::Learners;
 use super::old_revisions;
-use crate::departure::Departure;
 use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::request::clients::Stall;
+use crate::request::pipeline::{SessionCheck, SessionKind};
 use crate::request::reconfig::EnsembleState;
 use crate::request::sessions::SessionOwner;
 use crate::server::Context;
@@ -34,48 +34,33 @@ impl Broadcast {
         request: &Request,
         from: Option<ConnId>,
     ) -> Result<(), RoleExitReason> {
-        if self.waiting.is_empty() && self.may_process(ctx) {
-            return self.process(ctx, learners, request, from);
+        if ctx.clients.stall != Stall::None || !self.stalled.is_empty() {
+            self.stalled.push_back((request.clone(), from));
+            return Ok(());
         }
 
-        if self.log_backlog.is_full(ctx) {
-            ctx.record_departure(Departure::DurableApply);
+        // The session is checked before any wait, so that no later change of it can overtake.
+        let session = if request.op == OpCode::Sync {
+            Ok(SessionKind::Global)
+        } else {
+            self.pipeline.check_session(ctx.now, request, owning_connection(ctx, from))
+        };
+
+        if self.must_wait(ctx) {
+            self.wait(ctx, WaitingRequest { request: request.clone(), from, session });
+            return Ok(());
         }
-        self.waiting.push_back((request.clone(), from));
-        Ok(())
-    }
-
-    /// Processes the requests that have waited, as far as the leader's own disk allows.
-    pub(super) fn process_waiting(
-        &mut self,
-        ctx: &mut Context,
-        learners: &mut Learners,
-    ) -> Result<(), RoleExitReason> {
-        self.log_backlog.remove_durable(ctx);
-        while self.may_process(ctx)
-            && let Some((request, from)) = self.waiting.pop_front()
-        {
-            self.process(ctx, learners, &request, from)?;
-        }
-        Ok(())
-    }
-
-    /// Returns whether any request waits for the disk or for a simulated stall.
-    pub(crate) fn has_waiting_requests(&self) -> bool {
-        !self.waiting.is_empty()
-    }
-
-    fn may_process(&self, ctx: &Context) -> bool {
-        ctx.clients.stall == Stall::None && !self.log_backlog.is_full(ctx)
+        self.process(ctx, learners, request, from, session)
     }
 
     /// Proposes a write, or queues a sync behind the proposals so far.
-    fn process(
+    pub(super) fn process(
         &mut self,
         ctx: &mut Context,
         learners: &mut Learners,
         request: &Request,
         from: Option<ConnId>,
+        session: SessionCheck,
     ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
         let proposes = !is_sync || ctx.config.sync_quorum;
@@ -86,13 +71,13 @@ impl Broadcast {
         if is_sync {
             self.submit_sync(ctx, learners, request, from);
         } else {
-            let record = self.prepare(ctx, learners, request, from);
+            let record = self.prepare(ctx, learners, request, session);
             self.propose(ctx, learners, record);
         }
         Ok(())
     }
 
-    /// Processes the requests that have waited, if a simulated stall has just ended.
+    /// Submits the requests that a simulated stall has held, if it has just ended.
     pub(super) fn finish_stall(
         &mut self,
         ctx: &mut Context,
@@ -104,7 +89,10 @@ impl Broadcast {
 
         let (clients, mut client_ctx) = ctx.client_context();
         clients.end_stall(&mut client_ctx);
-        self.process_waiting(ctx, learners)
+        for (request, from) in core::mem::take(&mut self.stalled) {
+            self.submit(ctx, learners, &request, from)?;
+        }
+        Ok(())
     }
 
     /// Returns whether this epoch has no zxid left, so that only a new election can continue.
@@ -145,7 +133,7 @@ impl Broadcast {
         ctx: &mut Context,
         learners: &Learners,
         request: &Request,
-        from: Option<ConnId>,
+        session: SessionCheck,
     ) -> LogRecord {
         let synced: Vec<ServerId> = match request.op {
             OpCode::Reconfig => learners.connected().chain([ctx.members.me()]).collect(),
@@ -154,8 +142,8 @@ impl Broadcast {
         let current = ctx.members.ensemble();
         let members = Some(EnsembleState { current, next: ctx.members.next(), synced: &synced });
         let applied = ctx.store.database();
-        let via = owning_connection(ctx, from);
-        let record = self.pipeline.prepare_via(ctx.now, request, via, applied, members, ctx.out);
+        let record =
+            self.pipeline.prepare_checked(ctx.now, request, session, applied, members, ctx.out);
 
         let version = Zxid(current.version);
         if request.op == OpCode::Reconfig && ctx.config.rules.reconfig && record.zxid() <= version {
@@ -248,6 +236,7 @@ impl Broadcast {
         ctx: &mut Context,
         learners: &mut Learners,
     ) -> Result<(), RoleExitReason> {
+        self.touch_unproposed_sessions(ctx);
         for session in self.pipeline.sessions.expire(ctx.now.mono) {
             ctx.milestone(Event::SessionExpired { session });
             ctx.clients.on_expired(session);
