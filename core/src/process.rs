@@ -147,7 +147,8 @@ pub enum Input {
     },
     /// The deadline from [`Process::deadline`] has expired.
     Tick,
-    /// All writes up to a sequence number are durable.
+    /// All writes up to a sequence number are durable. If a batch needs several syncs, a driver may
+    /// repeat the last number after each extra one, which shows that the disk is not stuck.
     Persisted {
         /// The sequence number of the last durable write.
         through: WriteSeq,

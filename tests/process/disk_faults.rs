@@ -3,9 +3,11 @@
 use std::fs;
 use std::io::Read;
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
+use zablab_harness::requests::create;
 use zablab_harness::{
-    ChildProcess, Ensemble, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, finish,
+    ChildProcess, Ensemble, Fault, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, finish,
     signal, wait_for_line, wait_until, zablab,
 };
 
@@ -54,8 +56,7 @@ fn a_stalled_sync_is_logged_and_does_not_keep_sockets_open_at_shutdown() {
 fn a_log_whose_sync_failed_is_replaced_by_a_synced_copy_before_the_mark_covers_it() {
     let mut server = Ensemble::stopped(1, "preAllocSize=64\n");
     let path = server.data_dir(1).join("version-2/log.1").display().to_string();
-    // The first sync is that of the header.
-    let fail = ["-P", &path, "-etrace=fdatasync", "-einject=fdatasync:error=EIO:when=2+"];
+    let fail = ["-P", &path, "-etrace=fdatasync", "-einject=fdatasync:error=EIO"];
     let Some(strace) = traced(&fail) else { return };
     server.set_launcher(1, strace);
     server.start_all();
@@ -77,6 +78,24 @@ fn a_log_whose_sync_failed_is_replaced_by_a_synced_copy_before_the_mark_covers_i
     let trace = fs::read_to_string(trace).expect("the trace exists");
     let steps = ["tmp.log>)", "log.1\"", "version-2>)", "durableZxid>)"].map(|it| trace.find(it));
     assert!(steps[0].is_some() && steps.is_sorted(), "{trace}");
+}
+
+/// Three syncs in a row would exceed syncLimit, both on the leader and for the followers' ACKs.
+#[test]
+fn slow_disks_keep_their_roles_when_a_log_begins() {
+    if traced(&[]).is_none() {
+        return;
+    }
+    let mut ensemble = Ensemble::configured(3, "tickTime=1000\nsyncLimit=5\npreAllocSize=64\n");
+    let leader = ensemble.leader();
+    ensemble.inject(Fault::SlowDisk(Duration::from_secs(2)), &[1, 2, 3]);
+
+    // The new session is the first record of each server's first log.
+    ensemble.connect(leader).expect_success(&create("/a"));
+    for id in ensemble.ids() {
+        let log = ensemble.log(id);
+        assert!(!log.contains("no longer") && !log.contains("disconnected server"), "{log}");
+    }
 }
 
 #[test]

@@ -53,6 +53,16 @@ impl DiskWaits {
         }
     }
 
+    /// Records a sync that has completed no write, such as one of a configuration file. The limits
+    /// are made for one sync per batch, so its time does not count.
+    pub(super) fn on_extra_sync(&mut self, ctx: &Context) {
+        let took_ms = elapsed_ms(self.last_progress, ctx);
+        for (since, _) in &mut self.unapplied {
+            *since = since.plus_ms(took_ms).min(ctx.now.mono);
+        }
+        self.on_progress(ctx);
+    }
+
     fn stalled_since(&self) -> Option<MonoTime> {
         Some(self.oldest_commit()?.max(self.last_progress))
     }

@@ -88,6 +88,30 @@ fn a_leader_steps_down_when_a_commit_stays_unapplied_for_sync_limit() {
     assert_eq!(server.view().role, Role::Looking);
 }
 
+/// A reconfiguration syncs several files in one batch.
+#[test]
+fn extra_syncs_count_toward_neither_limit() {
+    let (mut server, two) = Server::established();
+    let one = server.sync_learner(1);
+    server.packet(one, PacketKind::Ack, BEGIN, None);
+    server.disk_stalled = true;
+    server.connect_client_for(40_000);
+    let durable = WriteSeq(server.written.expect("the session is written").0 - 1);
+
+    // Four syncs take 24 s, and then the disk hangs.
+    for second in 1..=34 {
+        assert!(server.view().serving, "after {second} s");
+        for conn in [one, two] {
+            server.packet(conn, PacketKind::Ack, FIRST, None);
+        }
+        server.wait_ms(1000);
+        if second % 6 == 0 && second <= 24 {
+            server.handle_input(Input::Persisted { through: durable });
+        }
+    }
+    assert_eq!(server.disk_timeouts(), [(Role::Leading, Phase::Broadcast, SYNC_LIMIT_MS)]);
+}
+
 /// Lets `commit` commit a transaction each second, while the disk completes one per `period`
 /// seconds. Returns the age in seconds of the oldest data that the server has served.
 fn commit_beside_slow_disk(
@@ -236,6 +260,8 @@ fn a_new_leader_does_not_blame_its_followers_for_its_own_disk() {
     server.disk_stalled = true;
     let conn = server.accept(PortKind::Quorum);
     server.packet(conn, PacketKind::FollowerInfo, Zxid::ZERO, learner_info(2));
-    server.wait_ms(INIT_LIMIT_MS);
+    for _ in 0..INIT_LIMIT_MS / 1000 {
+        server.wait_ms(1000);
+    }
     assert_eq!(server.disk_timeouts(), [(Role::Leading, Phase::Discovery, INIT_LIMIT_MS)]);
 }

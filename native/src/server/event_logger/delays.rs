@@ -19,6 +19,8 @@ const WARNING_INTERVAL_MAX_MS: u64 = 10_000;
 pub struct OwnDelays {
     log_dir: String,
     threshold_ms: u64,
+    /// A shorter pause is not named as the cause of a timeout.
+    harmful_pause_ms: u64,
     last_run: MonoTime,
     next_check: MonoTime,
     /// The end and the duration in milliseconds of the last pause.
@@ -42,6 +44,7 @@ impl OwnDelays {
         OwnDelays {
             log_dir,
             threshold_ms,
+            harmful_pause_ms: sync_limit_ms / 2,
             last_run: MonoTime(0),
             next_check: MonoTime(0),
             pause: None,
@@ -121,11 +124,9 @@ impl OwnDelays {
 
     /// Puts this server's own delay, if any, before the `reason` for leaving a role.
     pub fn explain_exit(&self, now: MonoTime, why: RoleExitReason, reason: String) -> String {
-        use RoleExitReason::{
-            LeaderLost, LeaderSilent, LeaderUnreachable, NoQuorumInTime, QuorumLost,
-        };
+        use RoleExitReason::{LeaderLost, LeaderSilent, NoQuorumInTime, QuorumLost};
         match why {
-            LeaderLost | LeaderSilent | LeaderUnreachable | NoQuorumInTime | QuorumLost => {
+            LeaderLost | LeaderSilent | NoQuorumInTime | QuorumLost => {
                 self.with_own_delay(now, reason)
             }
             _ => reason,
@@ -143,7 +144,9 @@ impl OwnDelays {
     }
 
     fn with_own_delay(&self, now: MonoTime, reason: String) -> String {
-        let pause = self.pause.filter(|(end, _)| elapsed_ms(*end, now) < self.threshold_ms);
+        let pause = self.pause.filter(|(end, ms)| {
+            elapsed_ms(*end, now) < self.threshold_ms && *ms >= self.harmful_pause_ms
+        });
         let pause = pause.map(|(_, ms)| format!("this server did not run for about {ms} ms"));
         match pause.or_else(|| self.describe_overdue_write(now)) {
             Some(delay) => format!("{delay}, which is the likely reason why {reason}"),

@@ -3,6 +3,7 @@
 pub(super) mod copy;
 pub(super) mod free_space;
 pub(super) mod hard_links;
+mod spare_log;
 
 use std::fs::{self, File, OpenOptions};
 use std::io;
@@ -18,6 +19,7 @@ use zablab_core::storage::txnlog::BATCH_MAX;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use self::hard_links::{has_other_links, unshare_before_cut, unshare_mark};
+use self::spare_log::{RenamedLog, SpareLog};
 use super::compression::Compressor;
 use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
@@ -57,6 +59,10 @@ pub struct Disk {
     appender: Option<(FileId, DirectAppender)>,
     /// A log, and the offset at which it ends for readers.
     hidden_tail: Option<(FileId, u64)>,
+    /// The file that becomes the next log. Only a running server has one.
+    spare_log: Option<SpareLog>,
+    /// The log that was the spare file, until its first sync.
+    renamed_log: Option<RenamedLog>,
 }
 
 impl Disk {
@@ -113,6 +119,8 @@ impl Disk {
             compressor: None,
             appender: None,
             hidden_tail: self.hidden_tail.clone(),
+            spare_log: None,
+            renamed_log: None,
         }
     }
 
@@ -180,6 +188,20 @@ impl Disk {
         ops.into_iter().try_for_each(|op| self.run_one(op))
     }
 
+    /// Starts preparing the file of the next log, unless there is one.
+    pub(super) fn prepare_next_log(&mut self) {
+        if self.spare_log.is_none() {
+            self.spare_log = SpareLog::create(&self.log);
+        }
+    }
+
+    /// Removes the file of [`Disk::prepare_next_log`].
+    pub(super) fn discard_next_log(&mut self) {
+        if let Some(spare) = self.spare_log.take() {
+            spare.discard();
+        }
+    }
+
     /// Creates a handle without checking that the directories exist.
     pub fn at(data_dir: &Path, data_log_dir: &Path) -> Disk {
         Disk {
@@ -191,6 +213,8 @@ impl Disk {
             compressor: None,
             appender: None,
             hidden_tail: None,
+            spare_log: None,
+            renamed_log: None,
         }
     }
 
@@ -217,7 +241,9 @@ impl Disk {
         // `recover_verified` relies on this sync to distinguish a zeroed log from an interrupted
         // creation.
         if offset == 0 && file.log_start().is_some() {
-            self.sync_data(file)?;
+            if self.renamed_log.is_none() {
+                self.sync_data(file)?;
+            }
             let appender = DirectAppender::open(&self.path(file), bytes);
             self.appender = appender.map(|appender| (file.clone(), appender));
         }
@@ -234,6 +260,10 @@ impl Disk {
     }
 
     fn run_one(&mut self, op: FileOp) -> Result<(), DiskError> {
+        if self.renamed_log.as_ref().is_some_and(|log| !log.overlaps(&op)) {
+            self.await_log_name()?;
+        }
+
         match op {
             FileOp::WriteAt(file, offset, bytes) => self.write(&file, offset, &bytes),
             FileOp::Create(file) => self.create(file),
@@ -247,7 +277,8 @@ impl Disk {
                     let written = compressor.finish().map_err(self.file_error("write", &file))?;
                     self.open = Some((file.clone(), written));
                 }
-                self.sync_data(&file)
+                self.sync_data(&file)?;
+                self.await_log_name()
             }
             FileOp::Rename(file, name) => {
                 self.open = None;
@@ -264,6 +295,8 @@ impl Disk {
                 self.compressor.take_if(|(id, _)| *id == file);
                 remove(&path).map_err(disk_error("remove", path))
             }
+            // This sync is already running.
+            FileOp::SyncFolder(_) if self.renamed_log.is_some() => Ok(()),
             FileOp::SyncFolder(folder) => {
                 let path = self.dir_path(folder).to_path_buf();
                 let synced = File::open(&path).and_then(|dir| sync_dir(&dir, &path));
@@ -272,9 +305,23 @@ impl Disk {
         }
     }
 
+    /// Waits until the name of a log that was the spare file is durable.
+    fn await_log_name(&mut self) -> Result<(), DiskError> {
+        let Some(log) = self.renamed_log.take() else { return Ok(()) };
+        log.finish().map_err(disk_error("sync", self.log.clone()))
+    }
+
     /// Creates a file, and keeps it open for the writes that follow.
     fn create(&mut self, file: FileId) -> Result<(), DiskError> {
         let path = self.path(&file);
+        if file.log_start().is_some()
+            && let Some(renamed) = self.spare_log.take().and_then(|spare| spare.rename(&path))
+        {
+            self.renamed_log = Some(RenamedLog::start(file.clone(), &self.log));
+            self.open = Some((file, renamed));
+            return Ok(());
+        }
+
         let created = match file.folder {
             StorageDir::Config => create_with_same_permissions(&path, &self.config),
             // Never overwrite an existing log file, which recovery may not have read.
@@ -446,6 +493,49 @@ mod tests {
         let data = dir.path().join("a/data");
         let log = dir.path().join("logs");
         Disk::new(&data, &log).expect("failed to create the directories")
+    }
+
+    /// Writes the first batch of a new log.
+    fn write_log(disk: &mut Disk, name: &str) -> Result<(), DiskError> {
+        let header = zablab_core::storage::txnlog::encode_header();
+        let end = header.len() as u64;
+        disk.run([
+            FileOp::Create(log(name)),
+            FileOp::WriteAt(log(name), 0, header),
+            FileOp::SyncFolder(StorageDir::Log),
+            FileOp::WriteAt(log(name), end, Bytes::from_static(b"record")),
+            FileOp::Sync(log(name)),
+        ])
+    }
+
+    #[test]
+    fn the_spare_file_becomes_the_next_log_but_replaces_none() {
+        let dir = TempDir::new();
+        let mut disk = disk(&dir);
+        write_log(&mut disk, "log.1").expect("the log is new");
+        disk.prepare_next_log();
+        write_log(&mut disk, "log.2").expect("the log is new");
+        assert_eq!(disk.list().expect("list failed"), [log("log.1"), log("log.2")]);
+        let content = |name| fs::read(disk.path(&log(name))).expect("the log exists");
+        assert_eq!(content("log.2"), content("log.1"));
+
+        disk.prepare_next_log();
+        let error = write_log(&mut disk, "log.1").expect_err("the log exists");
+        assert_eq!(error.source.kind(), io::ErrorKind::AlreadyExists);
+    }
+
+    #[test]
+    fn a_spare_file_in_a_backup_gains_no_record() {
+        let dir = TempDir::new();
+        let mut disk = disk(&dir);
+        disk.prepare_next_log();
+        let backup = dir.path().join("backup");
+        while fs::hard_link(disk.path(&log("tmp.next-log")), &backup).is_err() {
+            std::thread::yield_now();
+        }
+
+        write_log(&mut disk, "log.1").expect("the log is new");
+        assert!(!fs::read(backup).expect("the backup exists").ends_with(b"record"));
     }
 
     #[test]

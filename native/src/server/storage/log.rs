@@ -7,14 +7,14 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 use std::sync::mpsc::Receiver;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use tracing::warn;
 use zablab_core::config::FilesConfig;
 use zablab_core::process::Input;
 use zablab_core::storage::txnlog::BATCH_BYTES_MAX;
-use zablab_core::storage::{FileId, StorageWriter, Write, install_ops};
+use zablab_core::storage::{FileId, FileOp, StorageWriter, Write, install_ops};
 use zablab_core::types::{WriteSeq, Zxid};
 
 use super::commit_stats::CommitStats;
@@ -29,6 +29,8 @@ use crate::server::inbox::{Event, Inbox};
 /// Records are written once this many bytes have accumulated. Most batches need only one write,
 /// which matters because each direct write waits for the disk.
 const WRITE_LEN: usize = 1 << 20;
+/// An operation besides the writing and syncing of records is reported if it takes this long.
+const SLOW_OPERATION: Duration = Duration::from_millis(20);
 
 /// The log files and the queue of jobs to run on them.
 #[derive(Debug)]
@@ -37,6 +39,8 @@ pub struct Log {
     files: StorageWriter,
     config: FilesConfig,
     mark: MarkSchedule,
+    /// The last write that has been reported as durable.
+    persisted: WriteSeq,
     queue: Receiver<Vec<Job>>,
     /// Jobs that have been received but not yet processed.
     pending: VecDeque<Job>,
@@ -74,18 +78,20 @@ fn persist_error<E: ToString>(ticket: WriteSeq) -> impl FnOnce(E) -> PersistErro
 impl Log {
     /// Creates a log that takes its jobs from `queue`.
     pub fn new(
-        (disk, files, config): (Disk, StorageWriter, FilesConfig),
+        (mut disk, files, config): (Disk, StorageWriter, FilesConfig),
         queue: Receiver<Vec<Job>>,
         snapshots: SnapshotThread,
         inbox: Inbox,
         stats: Arc<CommitStats>,
         counters: Arc<Counters>,
     ) -> Log {
+        disk.prepare_next_log();
         Log {
             disk,
             files,
             config,
             mark: MarkSchedule::default(),
+            persisted: WriteSeq(0),
             queue,
             pending: VecDeque::new(),
             snapshots,
@@ -128,6 +134,7 @@ impl Log {
             Job::SnapshotEnded { zxid, result } => self.snapshot_ended(zxid, result),
             Job::Stop => {
                 self.mark.write_final(&mut self.files, &self.disk);
+                self.disk.discard_next_log();
                 return Ok(Step::Ended);
             }
         }
@@ -194,8 +201,23 @@ impl Log {
 
         // Only now may the core release the messages that depend on these writes.
         self.inbox.send(Event::Input(Input::Persisted { through }));
+        self.persisted = through;
         self.mark.on_synced(began);
         self.mark.write_if_due(&mut self.files, &self.disk);
+        self.disk.prepare_next_log();
+        Ok(())
+    }
+
+    /// Runs operations that a batch needs besides the write and the sync of its records. The core
+    /// expects one sync per batch, so it is told of each slow one that the disk is still working.
+    fn run_extra(&mut self, ops: Vec<FileOp>) -> Result<(), DiskError> {
+        for op in ops {
+            let began = Instant::now();
+            self.disk.run([op])?;
+            if began.elapsed() >= SLOW_OPERATION {
+                self.inbox.send(Event::Input(Input::Persisted { through: self.persisted }));
+            }
+        }
         Ok(())
     }
 
@@ -216,7 +238,11 @@ impl Log {
         let mut ops = Vec::new();
         self.files.append(records, &mut ops).map_err(persist_error(ticket))?;
         records.clear();
-        self.disk.run(ops).map_err(persist_error(ticket))
+
+        // The other operations create the log or extend it.
+        let write = ops.pop();
+        self.run_extra(ops).map_err(persist_error(ticket))?;
+        self.disk.run(write).map_err(persist_error(ticket))
     }
 
     fn write(&mut self, ticket: WriteSeq, write: &Write) -> Result<(), PersistError> {
@@ -243,7 +269,7 @@ impl Log {
         let mut ops = Vec::new();
         self.files.plan(write, &mut read, &mut ops).map_err(persist_error(ticket))?;
         drop(reader);
-        self.disk.run(ops).map_err(persist_error(ticket))?;
+        self.run_extra(ops).map_err(persist_error(ticket))?;
 
         if let Write::InstallSnapshot { state } = write
             && let Err(error) = purge_replaced_files(&mut self.disk, state.last_zxid)
@@ -272,6 +298,7 @@ impl Log {
         self.counters.db_init.add(began.elapsed());
         self.files = recovery.files;
 
+        self.persisted = ticket;
         let recovered = Box::new(recovery.recovered);
         self.inbox.send(Event::Input(Input::Reloaded { ticket, recovered }));
         Ok(())
@@ -344,9 +371,13 @@ mod tests {
     }
 
     async fn next_input(events: &mut EventReceiver) -> Input {
-        match events.recv().await {
-            Some(Event::Input(input)) => input,
-            other => panic!("expected an input, found {other:?}"),
+        loop {
+            match events.recv().await {
+                // A busy machine makes the creation of the first log slow.
+                Some(Event::Input(Input::Persisted { through: WriteSeq(0) })) => {}
+                Some(Event::Input(input)) => return input,
+                other => panic!("expected an input, found {other:?}"),
+            }
         }
     }
 
@@ -510,7 +541,7 @@ mod tests {
     async fn stops_after_first_failure() {
         let dir = TempDir::new();
         let (log, mut events, _) = start(&dir);
-        std::fs::remove_dir_all(dir.path().join("version-2")).expect("remove failed");
+        std::fs::rename(dir.path().join("version-2"), dir.path().join("gone")).expect("renames");
         log.queue(vec![append(1), append(2)]);
         log.queue(vec![append(3)]);
         match next_input(&mut events).await {
