@@ -328,6 +328,7 @@ impl Endpoint {
         let resumed = handler(peer, streams, ctx).unwrap_or(seen);
 
         // Any input may have changed the configuration, closed connections or requested writes.
+        peer.stop_serving_if_leaving(ctx);
         peer.update_election_connections(ctx);
         streams.forget_disconnected(seen, ctx.out);
         streams.resume_paused(peer, ctx, resumed);

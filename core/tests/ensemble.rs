@@ -393,6 +393,8 @@ fn paused_leader_steps_down_before_replying() {
     server.now.mono = server.now.mono.plus_ms(10_000);
     let alive = PingData { touched: Vec::new() }.encode();
     server.packet(follower, PacketKind::Ping, BEGIN, Some(alive));
+    assert_eq!((server.view().role, server.view().serving), (Role::Leading, false));
+    server.wait_ms(50);
     assert_eq!(server.view().role, Role::Looking);
     let pause = Event::PauseDetected { role: Role::Leading, paused_ms: 10_000, limit_ms: 10_000 };
     assert!(server.events.contains(&pause), "{:?}", server.events);

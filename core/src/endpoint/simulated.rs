@@ -41,6 +41,11 @@ impl Endpoint {
             || broadcast.is_some_and(|it| it.has_waiting_requests())
     }
 
+    /// Returns whether this server has resumed, and keeps its role only to read the waiting input.
+    pub fn is_leaving_role(&self) -> bool {
+        self.peer.is_leaving_role()
+    }
+
     /// Makes a leader wait for `Input::SnapshotSent` after every SNAP, as it does for a large tree.
     pub fn assume_large_snapshots(&mut self) {
         self.server.handover.has_large_snapshots = true;

@@ -700,7 +700,7 @@ bugs! {
         zh: "服务器从暂停中恢复后，不检查是否超时就继续响应请求。",
         subject: Subject::Client,
         origin: Origin::Apache,
-        first_effect: Some("PauseDetected"),
+        first_effect: Some("Requested"),
         search_faults: "boundaries",
         likely_seed: Some(36),
         scenario_mark: Some("pause"),

@@ -88,6 +88,10 @@ impl Peer {
         conn: ConnId,
         initial: &InitialMessage,
     ) {
+        // After a pause, ZooKeeper's role has usually ended before a new connection is set up. A
+        // restarted leader would otherwise hear that this server still follows it.
+        self.finish_leaving_role(ctx);
+
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
             let allow_unknown = ctx.members.accepts_unknown_peers();
             connections.on_initial_message(conn, initial, allow_unknown, ctx.opened, ctx.out);

@@ -102,10 +102,12 @@ impl Peer {
         }
     }
 
-    /// Returns whether the next timer advances the server's state, by ending an election or
-    /// reconnecting to the leader. All other timers only retransmit or time out.
+    /// Returns whether the next timer advances the server's state, by ending an election,
+    /// reconnecting to the leader or ending a role after a pause. All other timers only retransmit
+    /// or time out.
     pub fn advances_on_timer(&self) -> bool {
         match &self.role {
+            _ if self.is_leaving_role() => true,
             RoleState::Looking(election) => election.is_deciding(),
             RoleState::Learning(learner) => learner.is_reconnecting(),
             RoleState::Settling { .. }
@@ -120,6 +122,9 @@ impl Peer {
         let mut timers = Vec::new();
         let mut set = |kind, due: Option<MonoTime>| timers.extend(due.map(|due| (kind, due)));
         match &self.role {
+            _ if let Some(exit) = self.resumption.exit_deadline() => {
+                set(TimerKind::Silence, Some(exit));
+            }
             RoleState::Looking(election) => {
                 let kind =
                     if election.is_deciding() { TimerKind::Decide } else { TimerKind::Canvass };

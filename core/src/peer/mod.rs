@@ -28,6 +28,7 @@ use core::fmt::Display;
 use self::disk_timeout::DiskWaits;
 use self::election_port::ElectionTransport;
 use self::old_revisions::DroppedVotes;
+use self::pause::Resumption;
 use crate::config::Config;
 use crate::election::{Election, PeerVote};
 use crate::injected_bugs::Bug;
@@ -57,6 +58,8 @@ pub struct Peer {
     queued_votes: VecDeque<(ServerId, PeerVote)>,
     /// The time of the most recent input.
     last_input_at: MonoTime,
+    /// The end of the last pause.
+    resumption: Resumption,
     /// How long this server has been waiting for its disk.
     disk_waits: DiskWaits,
     /// Why this server has halted, if the reason has a code.
@@ -97,6 +100,7 @@ impl Peer {
             read_only_at: None,
             queued_votes: VecDeque::new(),
             last_input_at: MonoTime(0),
+            resumption: Resumption::default(),
             disk_waits: DiskWaits::default(),
             halt_reason: None,
         }
@@ -124,6 +128,7 @@ impl Peer {
     /// Stops the server permanently, because its memory may differ from its disk (ZOOKEEPER-4882).
     pub fn halt(&mut self, ctx: &mut Context, why: String) {
         self.read_only_at = None;
+        self.resumption = Resumption::default();
         ctx.clients.stop_serving(ctx.out);
         ctx.milestone(Event::Halted { why: why.clone() });
         self.role = RoleState::Halted;
@@ -145,18 +150,34 @@ impl Peer {
 
     /// Leaves the current role. If this server's own disk caused the timeout `why`, reports that.
     fn leave_role(&mut self, ctx: &mut Context, why: RoleExitReason) {
-        if let RoleState::Learning(learner) = &self.role {
+        use RoleExitReason::{
+            LeaderLost, LeaderSilent, LeaderUnreachable, NoQuorumInTime, QuorumLost,
+        };
+
+        if let RoleState::Learning(learner) = &self.role
+            && !self.is_leaving_role()
+        {
             learner.record_unreached_leader(ctx, why);
         }
 
         let role_left = Event::RoleLeft { role: self.role(), why };
         let reason = self.blame_own_disk(ctx, why).unwrap_or(role_left);
-        self.end_role(ctx, reason);
+
+        // A role that has only lost its peers can safely handle further input.
+        if matches!(
+            why,
+            LeaderLost | LeaderSilent | LeaderUnreachable | NoQuorumInTime | QuorumLost
+        ) {
+            self.end_role_after_waiting_input(ctx, reason);
+        } else {
+            self.end_role(ctx, reason);
+        }
     }
 
     /// Ends the current role, reporting `reason`, and starts an election once the disk is idle.
     fn end_role(&mut self, ctx: &mut Context, reason: Event) {
         ctx.milestone(reason);
+        self.resumption = Resumption::default();
         match &mut self.role {
             RoleState::Leading(leader) => leader.stop(ctx),
             RoleState::Learning(learner) => learner.stop(ctx),
@@ -204,13 +225,12 @@ impl Peer {
 impl Peer {
     /// Returns the earliest timer deadline.
     pub fn deadline(&self, server: &Server) -> Option<MonoTime> {
-        let deadlines = [
-            self.role_deadline(&server.config),
-            self.transport.deadline(),
-            self.read_only_at,
-            server.clients.deadline(),
-            self.disk_waits.apply_deadline(&server.config),
-        ];
+        let config = &server.config;
+        let in_role = self.resumption.exit_deadline().or_else(|| {
+            earlier(self.role_deadline(config), self.disk_waits.apply_deadline(config))
+        });
+        let deadlines =
+            [in_role, self.transport.deadline(), self.read_only_at, server.clients.deadline()];
         deadlines.into_iter().fold(None, earlier)
     }
 
@@ -244,6 +264,9 @@ impl Peer {
         self.expire_local_sessions(ctx);
 
         // The timers above run in every role. Those below belong to a role that may end here.
+        if self.is_leaving_role() {
+            return;
+        }
         if let Some(timeout) = self.apply_timeout(ctx) {
             return self.end_role(ctx, timeout);
         }
@@ -262,6 +285,9 @@ impl Peer {
 
     /// Handles the completion of all writes up to `through`.
     pub fn on_persisted(&mut self, ctx: &mut Context, through: WriteSeq) {
+        if ctx.store.is_durable(through) {
+            return self.disk_waits.on_extra_sync(ctx);
+        }
         ctx.store.on_persisted(through);
         self.disk_waits.on_progress(ctx);
         let last_logged = ctx.store.last_durable();

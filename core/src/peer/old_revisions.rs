@@ -48,6 +48,11 @@ pub(super) fn reports_pause_as_timeout(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
+/// A role could end with the first input after a pause, so the votes that had waited were counted.
+pub(super) fn leaves_role_before_waiting_input(ctx: &Context) -> bool {
+    is_before_revision_4(ctx)
+}
+
 /// A connection that the leader closed was never attributed to the learner's own disk.
 pub(super) fn blames_leader_for_disconnect(ctx: &Context) -> bool {
     is_before_revision_4(ctx)

@@ -22,7 +22,7 @@ impl World {
             None => {}
         }
         if self.is_stuck(sid) {
-            self.checker.set_stalled(sid, true);
+            self.checker.on_pipeline_stalled(sid);
         }
     }
 
