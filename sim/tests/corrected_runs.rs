@@ -22,7 +22,7 @@ fn released(name: &str) -> PathBuf {
 /// Returns a release's stored runs, and whether each meets a corrected fault.
 fn runs(release: &str) -> Vec<(String, RecordedRun, bool)> {
     let runs = links(repository("tests/released").join(release).join("corrections.txt"));
-    assert_eq!(runs.len(), if release == "ba346efe" { 4 } else { 7 });
+    assert_eq!(runs.len(), if ["ba346efe", "4fcefbd7"].contains(&release) { 4 } else { 7 });
     let classify = |(name, run): (String, _)| {
         let is_affected = !name.starts_with("unaffected");
         (name, run, is_affected)
@@ -40,7 +40,8 @@ fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
 
 #[test]
 fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
-    for (name, stored, is_affected) in ["1ab33d82", "56064f86", "ba346efe"].map(runs).concat() {
+    let releases = ["1ab33d82", "56064f86", "ba346efe", "4fcefbd7"];
+    for (name, stored, is_affected) in releases.map(runs).concat() {
         assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
@@ -84,18 +85,21 @@ fn a_script_is_rerun_only_if_a_line_fails_after_a_corrected_fault() {
 }
 
 #[test]
-fn a_stall_that_zookeeper_shares_replays_and_violates_nothing() {
-    let replay = script::open(&schedule(released("new-voter-in-later-round.zlab")));
-    let replay = replay.expect("the run opens");
+fn a_schedule_with_a_power_failure_is_rerun_and_violates_nothing() {
+    let stored = schedule(released("new-voter-in-later-round.zlab"));
+    let converted = rerun::convert_run(&stored).expect("a server without power has sent");
+    let replay = script::open(&converted).expect("the run opens");
     assert!(replay.same);
     assert_eq!(replay.played.timeline.world().clone().finish(), []);
 }
 
 #[test]
 fn a_recording_is_replayed_up_to_a_corrected_fault() {
-    let file = fs::read(released("resumed-session.zrec")).expect("the file exists");
-    let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
-    assert_eq!(replay.stop.reason, StopReason::Outdated);
+    for name in ["1ab33d82/resumed-session.zrec", "4fcefbd7/resumed-leader.zrec"] {
+        let file = fs::read(repository("tests/released").join(name)).expect("the file exists");
+        let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
+        assert_eq!(replay.stop.reason, StopReason::Outdated, "{name}");
+    }
 }
 
 #[test]

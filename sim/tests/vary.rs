@@ -144,7 +144,7 @@ fn a_pause_stops_writes_until_it_ends_or_sync_limit_passes() {
         assert_eq!(by_limit[9]["measure_ms"], 5000);
         assert_eq!(by_limit[9]["text"], "The leader stays.");
 
-        let by_length = &vary_json(&parts, "--setting duration --fault 1")["values"];
+        let by_length = &vary_json(&parts, "--setting duration --fault 1 --about leader")["values"];
         for row in &by_length.as_array().expect("a list")[..4] {
             assert_eq!(row["measure_ms"], row["value"], "{pause}");
         }

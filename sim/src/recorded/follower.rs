@@ -5,7 +5,8 @@ use zablab_core::types::ServerId;
 use super::markers::Markers;
 use super::stop::Stop;
 use crate::runs::rerun::corrections::CorrectionDetector;
-use crate::runs::rerun::corrections_since_0_3;
+use crate::runs::rerun::deleted_rules::Evidence;
+use crate::runs::rerun::{corrections_since_0_3, corrections_since_0_5};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
@@ -35,6 +36,7 @@ pub(super) struct Head {
     /// Explains a divergence of a recording that an earlier release has made.
     pub(super) corrections: CorrectionDetector,
     pub(super) corrections_since_0_3: corrections_since_0_3::Detector,
+    pub(super) corrected_since_0_5: Evidence,
 }
 
 impl Head {
@@ -46,6 +48,7 @@ impl Head {
             stored: 0,
             corrections: CorrectionDetector::default(),
             corrections_since_0_3: corrections_since_0_3::Detector::default(),
+            corrected_since_0_5: Evidence::None,
         }
     }
 
@@ -73,8 +76,15 @@ impl Follower<'_> {
 
     /// Runs an operation. If it emits trace events, it ends a step.
     pub(super) fn run(&mut self, operation: Operation) -> Result<(), Stop> {
-        let Head { world, silent, operations, stored, corrections, corrections_since_0_3 } =
-            &mut *self.head;
+        let Head {
+            world,
+            silent,
+            operations,
+            stored,
+            corrections,
+            corrections_since_0_3,
+            corrected_since_0_5,
+        } = &mut *self.head;
 
         // The timeline forgets steps only between records, so the last one may overfill it.
         if self.timeline.len(BranchId::ROOT) as u64 >= 2 * STEPS_MAX {
@@ -88,7 +98,10 @@ impl Follower<'_> {
         }
 
         *operations += 1;
-        let step = world.run_operation(&operation).map_err(|it| Stop::diverged(self.server, it))?;
+        let step = world.run_operation(&operation);
+        // A correction may be the reason why this very operation fails.
+        *corrected_since_0_5 = corrections_since_0_5::observe(world).max(*corrected_since_0_5);
+        let step = step.map_err(|it| Stop::diverged(self.server, it))?;
         silent.push(operation);
 
         if !world.new_events().is_empty() {

@@ -13,6 +13,7 @@ use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
 use crate::ids::Host;
+use crate::runs::rerun::deleted_rules::Evidence;
 use crate::runs::rerun::{corrections, corrections_since_0_3};
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::{BranchId, Timeline};
@@ -193,6 +194,7 @@ impl Replayer {
                 let has_changed = self.announcements.has_deleted_rule
                     || head.corrections.has_found()
                     || head.corrections_since_0_3.has_found()
+                    || head.corrected_since_0_5 > Evidence::None
                     || self.is_uncorrected;
                 let stop = match stop.reason {
                     StopReason::Diverged if has_changed => {

@@ -57,6 +57,8 @@ pub(crate) struct IoQueue {
     /// Whether truncations and reloaded logs are synced. Only bug M47 disables this.
     syncs_truncations: bool,
     revision: Revision,
+    /// `maxBatchSize`, if the run sets it. It then applies to a fast disk too.
+    pub(crate) max_batch_size: Option<u32>,
     /// The number of completed batches that `durableZxid` does not cover.
     unmarked_batches: u32,
     /// The findings of the recovery at startup.
@@ -175,6 +177,7 @@ impl IoQueue {
             queued_snapshot: None,
             syncs_truncations: !bugs.has_bug(Bug::TruncateWithoutFsync),
             revision,
+            max_batch_size: None,
             unmarked_batches: 0,
             summary,
         };
@@ -242,6 +245,10 @@ impl IoQueue {
             Some(IoJob::ReadLog(part)) => {
                 self.found = read_log(disk, &part.wanted, self.revision);
                 ActiveIo::ReadLog(*part)
+            }
+            Some(IoJob::Write(first, _)) if let Some(size) = self.max_batch_size => {
+                let last = WriteSeq(first.0 + u64::from(size) - 1);
+                return self.begin_writes(disk, last);
             }
             Some(IoJob::Write(first, _))
                 if sync_us > SLOW_SYNC_US

@@ -9,6 +9,7 @@
 //! * A crash or [`crate::Fault::Reset`] closes connections. The peer is notified by a segment that
 //!   travels like a message. A closed end receives nothing more.
 //! * A power failure closes no connections (see `power`).
+//! * A segment that only its sender has is lost with that sender (see `lost_senders`).
 //! * A firewall rule blocks one direction, and soon stalls the other (see `firewall`).
 //! * A message takes no time to transmit, except for a large snapshot (see `transfers`).
 //! * A paused host receives nothing until it resumes.
@@ -20,6 +21,7 @@
 mod connection_faults;
 mod datagrams;
 mod firewall;
+mod lost_senders;
 mod partitions;
 mod power;
 mod quality;
@@ -102,6 +104,8 @@ pub struct HalfConnection {
     next_seq: u64,
     last_due: MonoTime,
     sent: u64,
+    /// The bytes that were dropped because the receiver had closed its end. `sent` lacks them.
+    sent_after_close: u64,
     in_flight: u64,
     pub(super) taken: u64,
     held: Option<u64>,
@@ -111,6 +115,10 @@ pub struct HalfConnection {
     unacknowledged_since: Option<MonoTime>,
     /// The sequence number of the message that the sender is still transmitting.
     transfer: Option<u64>,
+    /// The segments in flight whose packet was lost, each with when it is sent for the last time.
+    retransmissions: Vec<(u64, MonoTime)>,
+    /// True if the sender has lost power with segments in flight, and will not send them again.
+    has_lost_sender: bool,
     /// The event queue slot of each in-flight datagram.
     datagram_slots: SortedMap<u64, DatagramSlot>,
 }
@@ -218,6 +226,10 @@ pub struct Net {
     send_timeout_us: u64,
     /// The timeout of a blocked attempt to connect to an election port (`cnxTimeout`).
     election_connect_us: u64,
+    /// True only in old revisions.
+    keeps_segments_of_lost_senders: bool,
+    /// When a segment was last dropped because its sender is gone.
+    last_drop_for_lost_sender: Option<MonoTime>,
     prng: Prng,
     drained: VecDeque<Drained>,
     lost: Vec<(HalfConnectionId, u64)>,
@@ -253,6 +265,10 @@ impl Net {
             site_latencies: Arc::default(),
             send_timeout_us: timing.give_up_ms * 1000,
             election_connect_us: election_connect_ms * 1000,
+            keeps_segments_of_lost_senders: old_revisions::keeps_segments_of_lost_senders(
+                timing.revision,
+            ),
+            last_drop_for_lost_sender: None,
             prng: Prng::new(seed),
             drained: VecDeque::new(),
             lost: Vec::new(),
@@ -375,8 +391,10 @@ impl Net {
     pub fn arrive(&mut self, lane: HalfConnectionId) -> Option<(u64, Option<Arrival>)> {
         self.dirty.push(lane);
         let link = self.links.get_mut(&lane.link).filter(|link| !link.datagrams)?;
-        let item = link.half_connection_mut(lane.to).items.pop_front()?;
-        link.half_connection_mut(lane.to).transfer.take_if(|transfer| *transfer == item.seq);
+        let half = link.half_connection_mut(lane.to);
+        let item = half.items.pop_front()?;
+        half.transfer.take_if(|transfer| *transfer == item.seq);
+        half.retransmissions.retain(|(seq, _)| *seq > item.seq);
         let port = link.port;
         let end = link.end(lane.to);
         let from = link.end(lane.to.other()).host;
@@ -417,6 +435,7 @@ impl Net {
 
     /// Closes all connections of a host. Its peers are notified after one network delay.
     pub fn crash(&mut self, now: MonoTime, host: Host) {
+        self.drop_unsent_messages(now, host);
         for conn in self.conns_of(host) {
             self.close(now, host, conn);
         }
@@ -582,9 +601,13 @@ impl Net {
         cargo: Segment,
     ) -> Option<(u64, Host)> {
         let quality = self.quality(lane);
-        let delay_us = self.sample_delay(quality) + self.sample_retransmission_delay(quality);
+        let travel_us = self.sample_delay(quality);
+        let retransmission_us = self.sample_retransmission_delay(quality);
         let link = self.links.get_mut(&lane.link)?;
         if link.is_closed(lane.to) {
+            if let Segment::Message(parts) = &cargo {
+                link.half_connection_mut(lane.to).sent_after_close += size(parts);
+            }
             return None;
         }
 
@@ -596,10 +619,15 @@ impl Net {
             target.unacknowledged_since.get_or_insert(now);
         }
 
-        let due = MonoTime(now.0 + delay_us).max(target.last_due);
+        let due = MonoTime(now.0 + retransmission_us + travel_us).max(target.last_due);
         let seq = target.next_seq;
         target.next_seq += 1;
         target.last_due = due;
+        if retransmission_us > 0 {
+            target.retransmissions.push((seq, MonoTime(now.0 + retransmission_us)));
+        }
+        // A host that sends has power again. Its reset follows whatever has survived.
+        target.has_lost_sender = false;
 
         let message = match &cargo {
             Segment::Message(parts) => Some(size(parts)),
@@ -636,6 +664,7 @@ impl Net {
         self.dirty.push(lane);
         let Some(link) = self.links.get_mut(&lane.link) else { return };
         let target = link.half_connection_mut(lane.to);
+        target.retransmissions.retain(|(resent, _)| *resent < seq);
         let kept = target.items.iter().take_while(|item| item.seq < seq).count();
         for item in target.items.drain(kept..) {
             if let Segment::Message(parts) = item.cargo {

@@ -23,6 +23,7 @@ pub mod paxos;
 pub(crate) mod port_hosts;
 pub(crate) mod reconnect_traits;
 pub mod scheduler;
+pub(crate) mod server_limits;
 pub mod sim_config;
 pub mod sites;
 pub mod step;

@@ -24,6 +24,11 @@ pub(crate) fn lacks_election_connect_timeout(revision: Revision) -> bool {
     !revision.matches_zookeeper()
 }
 
+/// Before revision 4, a segment arrived even if only its crashed or powerless sender had it.
+pub(crate) fn keeps_segments_of_lost_senders(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}
+
 /// Before revision 4, no timer went ahead of a message that was due at the same time.
 pub(crate) fn delivers_before_every_timer(revision: Revision) -> bool {
     !revision.matches_zookeeper()

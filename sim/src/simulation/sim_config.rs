@@ -19,6 +19,7 @@ use crate::ids::{ClientId, Host};
 use crate::old_revisions;
 use crate::paxos::InitialPaxosProcess;
 use crate::simulation::data_size::DataSize;
+use crate::simulation::server_limits::ServerLimits;
 use crate::sites::Sites;
 use zablab_core::paxos::{PaxosConfig, Roles};
 
@@ -295,6 +296,7 @@ impl SimConfig {
                 ..FeatureFlags::default()
             },
             sessions: timing.sessions,
+            reaping: self.limits().reaping(),
             ..Config::default()
         }
     }
@@ -332,6 +334,14 @@ impl SimConfig {
 
     pub(crate) fn data_size_mut(&mut self) -> &mut DataSize {
         &mut self.sites.data_size
+    }
+
+    pub(crate) fn limits(&self) -> ServerLimits {
+        self.sites.limits
+    }
+
+    pub(crate) fn limits_mut(&mut self) -> &mut ServerLimits {
+        &mut self.sites.limits
     }
 
     /// Returns the quorum system of the voters.

@@ -5,6 +5,7 @@
 use zablab_core::sorted::SortedMap;
 
 use crate::simulation::data_size::DataSize;
+use crate::simulation::server_limits::ServerLimits;
 
 /// The default latency inside a site in µs, unless the run's message delay is shorter.
 const LOCAL_LATENCY_US: u64 = 1000;
@@ -15,8 +16,9 @@ pub struct Sites {
     names: Vec<String>,
     /// The configured one-way latencies in µs, with an entry for each direction.
     latencies: SortedMap<(String, String), u64>,
-    /// It is kept here, because the other parts of a released `SimConfig` cannot gain a field.
+    // These are kept here, because the other parts of a released `SimConfig` cannot gain a field.
     pub(super) data_size: DataSize,
+    pub(super) limits: ServerLimits,
 }
 
 impl Sites {

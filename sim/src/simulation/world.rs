@@ -725,6 +725,8 @@ impl World {
     /// Finishes a step: delivers drain notifications, starts queued disk IO, and reschedules timers
     /// and messages.
     fn finish_step(&mut self) {
+        self.net.drop_blocked_segments(self.now);
+
         // This terminates because a host sends only already queued data after `Drained`.
         loop {
             if let Some(drained) = self.net.next_drained() {

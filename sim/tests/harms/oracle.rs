@@ -32,6 +32,8 @@ pub struct Oracle {
     voters: usize,
     has_served: bool,
     paused: BTreeSet<Host>,
+    /// When each host last resumed, in µs.
+    resumed_at: BTreeMap<Host, u64>,
     cuts: BTreeSet<(Host, Host)>,
     established: BTreeSet<Host>,
     leader_of: BTreeMap<Host, Host>,
@@ -67,6 +69,9 @@ impl Oracle {
     pub fn read_step(&mut self, events: &[TraceEvent]) {
         for event in events {
             match (&event.what, event.host) {
+                (EventKind::FaultInjected(Fault::Resume { host }), _) => {
+                    self.resume(*host, event.at.0);
+                }
                 (EventKind::FaultInjected(fault), _) => self.read_fault(*fault),
                 (EventKind::Core(core), Some(host)) => self.read_server(host, core),
                 (EventKind::Started { .. } | EventKind::Crashed { .. }, Some(host)) => {
@@ -82,10 +87,25 @@ impl Oracle {
         }
     }
 
+    fn resume(&mut self, host: Host, now: u64) {
+        if self.paused.remove(&host) {
+            self.resumed_at.insert(host, now);
+        }
+    }
+
+    /// A leader that leaves its role because of a pause has served nobody since it resumed.
+    fn reopen_outage(&mut self, leader: Host) {
+        if self.established.iter().all(|it| *it == leader)
+            && let Some((_, end)) = self.outages.last_mut()
+            && *end >= Some(self.resumed_at[&leader])
+        {
+            *end = None;
+        }
+    }
+
     fn read_fault(&mut self, fault: Fault) {
         match fault {
             Fault::Pause { host } => _ = self.paused.insert(host),
-            Fault::Resume { host } => _ = self.paused.remove(&host),
             Fault::Cut { a, b } => self.cuts.extend([(a, b), (b, a)]),
             Fault::HealAll => self.cuts.clear(),
             Fault::DropClient { client } => {
@@ -123,6 +143,7 @@ impl Oracle {
                 }
             }
             Event::Committed { zxid } => self.commit(zxid),
+            Event::PauseDetected { role: Role::Leading, .. } => self.reopen_outage(host),
             Event::SessionExpired { session } => _ = self.timed_out.insert(session),
             _ => {}
         }

@@ -20,7 +20,7 @@ const LAYERS: [(&str, &str); 3] = [
         "sim/src",
         // The world owns the checker of the invariants, which therefore divides `simulation`.
         "simulation::{old_revisions,fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue} \
-         simulation::{disk,data_size,port_hosts,reconnect_traits,step_cache} \
+         simulation::{disk,data_size,port_hosts,reconnect_traits,server_limits,step_cache} \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
          invariants simulation::{io,node,world,timeline} simulation \
          legacy trace_json script formats runs recorded frames fuzz check why lab \

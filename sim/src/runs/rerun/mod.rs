@@ -9,6 +9,7 @@
 pub(crate) mod corrections;
 pub(crate) mod corrections_since_0_3;
 mod corrections_since_0_4;
+pub(crate) mod corrections_since_0_5;
 pub(crate) mod deleted_rules;
 mod joiners;
 mod player;
@@ -66,7 +67,9 @@ pub fn convert_run(run: &RecordedRun) -> Option<RecordedRun> {
 /// Returns whether [`convert_run`] may convert a run although it replays with its stored hash. For
 /// any other run, a caller saves time by trying the replay first.
 pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
-    let is_older = is_uncorrected(&run.core) || corrections_since_0_3::is_uncorrected(&run.core);
+    let is_older = is_uncorrected(&run.core)
+        || corrections_since_0_3::is_uncorrected(&run.core)
+        || corrections_since_0_5::is_uncorrected(&run.core);
     may_depend_on_deleted_rule(&run.given, actions(run))
         || has_current_rules(&run.given) && is_older && has_unhashed_moves(run)
 }
@@ -96,6 +99,9 @@ fn depends_on_correction(run: &RecordedRun, found: &Findings) -> bool {
     }
     if found.has_altered_action {
         return up_to_cursor.max(elsewhere) > Evidence::None;
+    }
+    if corrections_since_0_5::is_uncorrected(&run.core) {
+        return found.corrected_since_0_5.elsewhere == Evidence::Certain;
     }
     if corrections_since_0_3::is_uncorrected(&run.core) {
         return found.corrected_since_0_3.elsewhere == Evidence::Certain;
@@ -191,11 +197,13 @@ pub(crate) fn has_affected_branches(run: &RecordedRun, timeline: &Timeline) -> b
     let meets_correction = |branch: BranchId| {
         let mut detector = CorrectionDetector::default();
         let mut since_0_3 = corrections_since_0_3::Detector::default();
+        let mut since_0_5 = Evidence::None;
         timeline.replay(branch, 0, usize::MAX, |world, _, events| {
+            since_0_5 = since_0_5.max(corrections_since_0_5::observe(world));
             detector.observe(events);
             since_0_3.observe(world, events);
         });
-        detector.has_found() || since_0_3.has_found()
+        detector.has_found() || since_0_3.has_found() || since_0_5 > Evidence::None
     };
     revision.matches_zookeeper() && meets_correction(BranchId(run.cursor.branch))
 }
@@ -246,6 +254,8 @@ struct Findings {
     corrected: Places,
     /// The part of `corrected` that release 0.3.0 had too.
     corrected_since_0_3: Places,
+    /// The part of that which release 0.5.0 had too.
+    corrected_since_0_5: Places,
 }
 
 /// The strongest evidence in each part of a run.
@@ -301,6 +311,8 @@ fn examine(run: &RecordedRun) -> Result<Findings, Failure> {
                 found.corrected.add(std::mem::take(&mut player.observer.corrected), left > 0);
                 let since_0_3 = std::mem::take(&mut player.observer.corrected_since_0_3);
                 found.corrected_since_0_3.add(since_0_3, left > 0);
+                let since_0_5 = std::mem::take(&mut player.observer.corrected_since_0_5);
+                found.corrected_since_0_5.add(since_0_5, left > 0);
                 found.has_altered_action |= player.observer.has_altered_action;
                 left = left.saturating_sub(1);
             }

@@ -5,7 +5,7 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use super::corrections::CorrectionDetector;
 use super::deleted_rules::{Detector, Evidence, has_proposal_in_election};
 use super::joiners::JoinerDetector;
-use super::{corrections_since_0_3, corrections_since_0_4};
+use super::{corrections_since_0_3, corrections_since_0_4, corrections_since_0_5};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
@@ -38,6 +38,8 @@ pub(super) struct Replay {
     pub(super) corrected: Evidence,
     /// The part of `corrected` that release 0.3.0 had too.
     pub(super) corrected_since_0_3: Evidence,
+    /// The part of that which release 0.5.0 had too.
+    pub(super) corrected_since_0_5: Evidence,
     /// Whether an action could not be executed as it was stored.
     pub(super) has_altered_action: bool,
     pub(super) hash: TraceHash,
@@ -63,6 +65,7 @@ impl Player {
             evidence: Evidence::None,
             corrected: Evidence::None,
             corrected_since_0_3: Evidence::None,
+            corrected_since_0_5: Evidence::None,
             has_altered_action: false,
             scheduler,
         };
@@ -98,7 +101,9 @@ impl StepObserver for Replay {
             if has_proposal_in_election(world) {
                 self.evidence = self.evidence.max(Evidence::Possible);
             }
-            let since_0_3 = self.corrections_since_0_3.observe(world, events);
+            let since_0_5 = corrections_since_0_5::observe(world);
+            self.corrected_since_0_5 = self.corrected_since_0_5.max(since_0_5);
+            let since_0_3 = self.corrections_since_0_3.observe(world, events).max(since_0_5);
             self.corrected_since_0_3 = self.corrected_since_0_3.max(since_0_3);
             self.corrected = self.corrected.max(since_0_3).max(self.corrections.observe(events));
             self.corrected = self.corrected.max(corrections_since_0_4::observe(world));

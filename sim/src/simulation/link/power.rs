@@ -34,6 +34,7 @@ impl Net {
                 self.close_end(HalfConnectionId { link: own.link, to: other });
             }
         }
+        self.drop_unacknowledged_segments(now, host);
         self.mark_links_dirty(host);
     }
 

@@ -281,3 +281,111 @@ fn blocked_election_connect_fails_after_cnx_timeout() {
         assert_eq!(network.now, MonoTime(0).plus_ms(ms));
     }
 }
+
+impl TestNetwork {
+    /// Like `next`, but first drops what a world drops at the end of each step.
+    fn next_after_faults(&mut self) -> Option<Arrival> {
+        self.net.drop_blocked_segments(self.now);
+        self.next()
+    }
+
+    /// Powers A off, and heals all links.
+    fn power_off_and_heal(&mut self) {
+        self.net.power_off(self.now, A);
+        self.net.drop_blocked_segments(self.now);
+        self.inject(Fault::HealAll);
+    }
+}
+
+#[test]
+fn blocked_message_survives_a_crash_but_no_power_failure() {
+    for fault in [Fault::Cut { a: A, b: B }, Fault::Firewall { from: A, to: B }] {
+        let mut crashed = TestNetwork::connected();
+        crashed.inject(fault);
+        crashed.send(A, A_CONN, "blocked");
+        crashed.net.crash(crashed.now, A);
+        let mut powerless = TestNetwork::connected();
+        powerless.net = crashed.net.clone();
+
+        crashed.inject(Fault::HealAll);
+        crashed.expect_text("blocked");
+        powerless.power_off_and_heal();
+        assert_eq!(powerless.next_after_faults(), None);
+    }
+}
+
+#[test]
+fn message_on_the_wire_outlives_its_sender_unless_it_is_blocked_later() {
+    for is_blocked in [false, true] {
+        let mut bench = TestNetwork::connected();
+        bench.send(A, A_CONN, "sent");
+        bench.net.power_off(bench.now, A);
+        if is_blocked {
+            bench.inject(Fault::Cut { a: A, b: B });
+            bench.net.drop_blocked_segments(bench.now);
+            bench.inject(Fault::HealAll);
+        }
+        assert_eq!(bench.next_after_faults().is_none(), is_blocked);
+    }
+}
+
+#[test]
+fn lost_packet_is_not_retransmitted_without_power() {
+    let mut bench = TestNetwork::connected();
+    bench.inject(Fault::Lossy { from: A, to: B, percent: 100 });
+    bench.send(A, A_CONN, "lost");
+    bench.power_off_and_heal();
+    assert_eq!(bench.next_after_faults(), None);
+}
+
+#[test]
+fn paused_receiver_keeps_only_what_fits_in_the_sockets() {
+    for (loses_power, expected) in [(false, 2), (true, 1)] {
+        let mut bench = TestNetwork::connected();
+        bench.net.set_paused(B, true);
+        for _ in 0..4 {
+            bench.net.send(bench.now, A, A_CONN, vec![vec![0; 100_000].into()]);
+        }
+        if loses_power {
+            bench.net.power_off(bench.now, A);
+        }
+        bench.net.crash(bench.now, A);
+
+        bench.net.set_paused(B, false);
+        let arrivals = std::iter::from_fn(|| bench.next_after_faults());
+        assert_eq!(arrivals.filter(|it| matches!(it, Arrival::Message { .. })).count(), expected);
+    }
+}
+
+#[test]
+fn peer_that_missed_a_close_is_reset_after_the_reboot() {
+    let mut bench = TestNetwork::connected();
+    bench.inject(Fault::Cut { a: A, b: B });
+    bench.net.close(bench.now, A, A_CONN);
+    bench.power_off_and_heal();
+    bench.net.power_on(A);
+
+    bench.send(B, B_CONN, "hello");
+    assert_eq!(bench.next_after_faults(), None);
+    bench.net.reset_if_orphaned(bench.now, HalfConnectionId { link: LinkId(1), to: Side::Opener });
+    bench.expect_down(B);
+}
+
+#[test]
+fn half_done_handshake_does_not_complete_without_power() {
+    let mut bench = TestNetwork::new();
+    bench.inject(Fault::Cut { a: A, b: B });
+    bench.net.open(bench.now, A, A_CONN, B, PortKind::Election);
+    bench.power_off_and_heal();
+    assert_eq!(bench.next_after_faults(), None);
+    assert_eq!(bench.net.links().count(), 0);
+
+    // The opener repeats its request until it times out.
+    bench.net.power_on(A);
+    bench.net.open(bench.now, B, A_CONN, A, PortKind::Election);
+    assert!(matches!(bench.next(), Some(Arrival::Knock { .. })));
+    bench.net.accept(bench.now, LinkId(2), B_CONN);
+    bench.inject(Fault::Cut { a: A, b: B });
+    bench.power_off_and_heal();
+    bench.expect_down(B);
+}

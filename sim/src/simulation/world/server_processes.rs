@@ -55,7 +55,7 @@ impl World {
             })?;
             Ok((io, recovered, membership))
         });
-        let (io, mut recovered, membership) = match started {
+        let (mut io, mut recovered, membership) = match started {
             Ok(started) => started,
             Err((reason, why)) => {
                 self.record_with_reason(sid, EventKind::StartRefused { why }, disk_error);
@@ -88,6 +88,7 @@ impl World {
             recovered.recent.retain(|record| (first..=last).contains(&record.zxid()));
         }
 
+        io.max_batch_size = self.config.limits().batch_size;
         let joiner_writes = JoinerWrites::new(&membership);
         let mut process =
             Endpoint::with_bugs(membership, node.config.clone(), recovered, seed, self.bugs.into());
@@ -96,6 +97,8 @@ impl World {
         }
         if self.recording.is_some() {
             process.set_recorded_load_limits(node.recorded_limits);
+        } else if let Some(limits) = self.config.limits().load() {
+            process.set_load_limits(limits);
         }
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {

@@ -33,6 +33,8 @@ impl World {
         let host = Some(Host::Server(server));
         let (io, disk) = self.interrupt_io(server)?;
         match *input {
+            // A repetition only shows that the disk is still working.
+            Input::Persisted { through } if io.is_before_pending_writes(through) => {}
             Input::Persisted { through } => {
                 io.finish_writes_through(disk, through).ok_or(NOT_REQUESTED)?;
                 self.checker.on_durable(server, through);

@@ -43,6 +43,16 @@ impl IoQueue {
         }
     }
 
+    /// Returns true if a write is pending, and `ticket` comes before it.
+    pub(crate) fn is_before_pending_writes(&self, ticket: WriteSeq) -> bool {
+        match (self.busy, self.queue.front()) {
+            (Some(ActiveIo::Writes { first, .. }), _) | (None, Some(&IoJob::Write(first, _))) => {
+                ticket < first
+            }
+            _ => false,
+        }
+    }
+
     /// Makes all writes up to `last` durable.
     pub(crate) fn finish_writes_through(&mut self, disk: &mut Disk, last: WriteSeq) -> Option<()> {
         loop {
