@@ -410,3 +410,33 @@ fn joining_follower_reports_its_hung_disk() {
 fn observer_may_join_one_resend_interval_after_a_long_election() {
     play(include_str!("scripts/observer-asks-late.txt"));
 }
+
+#[test]
+fn resumed_server_does_not_count_waiting_votes() {
+    play(include_str!("scripts/waiting-votes.txt"));
+}
+
+#[test]
+fn resumed_server_logs_waiting_writes() {
+    play(include_str!("scripts/waiting-writes.txt"));
+}
+
+#[test]
+fn server_without_power_sends_nothing() {
+    play(include_str!("scripts/power-failure-behind-partition.txt"));
+}
+
+#[test]
+fn moving_session_does_not_overtake_its_waiting_writes() {
+    play(include_str!("scripts/queue-session-moves.txt"));
+}
+
+#[test]
+fn expiry_does_not_overtake_waiting_requests() {
+    play(include_str!("scripts/queue-session-ends.txt"));
+}
+
+#[test]
+fn reaper_does_not_overtake_waiting_writes() {
+    play(include_str!("scripts/queue-expiring-znodes.txt"));
+}

@@ -92,6 +92,9 @@ fn the_released_parsers_refuse_newer_lines() {
         "given data-size 1GB",
         "given link-speed 1Gbit/s",
         "given disk-speed 1GB/s",
+        "given global-outstanding-limit 1",
+        "given max-batch-size 1",
+        "given container-check-interval 1s",
     ] {
         let text = format!("zablab script 2\ngiven established\n{line}\n");
         let error = script::parse(&text).expect_err(line);

@@ -42,7 +42,7 @@ macro_rules! kinds {
                 let drawn = DRAWN.iter().map(|(name, _)| Kind::Drawn(name));
                 let optional = OPTIONAL.iter().map(|(name, _)| Kind::Drawn(name));
                 let faults = [$(Kind::$fault,)*].into_iter().chain(drawn).chain(INCIDENTS);
-                faults.chain(optional).chain([DATA_SIZE])
+                faults.chain(optional).chain([DATA_SIZE, BACKLOG])
             }
 
             /// Returns the display label. A fault's label contains no spaces.
@@ -105,8 +105,9 @@ impl FaultSet {
     pub const EVERYTHING: FaultSet = FaultSet(u64::MAX);
     /// The independent faults: all except [`Kind::Sites`], [`Kind::Durations`], the incidents,
     /// such as `hang-disk`, and the faults that would change the schedules of released seeds.
-    pub const ALL: FaultSet =
-        FaultSet(!(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS | OPTIONAL_BITS | DATA_SIZE_BIT));
+    pub const ALL: FaultSet = FaultSet(
+        !(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS | OPTIONAL_BITS | DATA_SIZE_BIT | BACKLOG_BIT),
+    );
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
 
@@ -170,7 +171,10 @@ pub(super) const INCIDENTS: [Kind; 9] = [
 
 /// Gives the data a size, so that snapshots take a good part of initLimit.
 pub(crate) const DATA_SIZE: Kind = Kind::Drawn("data-size");
+/// Lowers the limits on requests and batches, and lets requests wait for the leader's disk.
+pub(super) const BACKLOG: Kind = Kind::Drawn("backlog");
 
+const BACKLOG_BIT: u64 = DATA_SIZE_BIT >> 1;
 const DATA_SIZE_BIT: u64 = FIRST_OPTIONAL_BIT >> 1;
 const FIRST_OPTIONAL_BIT: u64 = FIRST_INCIDENT_BIT >> OPTIONAL.len();
 const OPTIONAL_BITS: u64 = FIRST_INCIDENT_BIT - FIRST_OPTIONAL_BIT;
@@ -191,6 +195,7 @@ fn bit(fault: Kind) -> u64 {
         Kind::Sites => SITES_BIT,
         Kind::Durations => DURATIONS_BIT,
         DATA_SIZE => DATA_SIZE_BIT,
+        BACKLOG => BACKLOG_BIT,
         _ => Kind::faults().position(|other| other == fault).map_or(0, |place| 1 << place),
     }
 }

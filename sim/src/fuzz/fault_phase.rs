@@ -3,6 +3,7 @@
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
+use super::backlogs::Backlogs;
 use super::coverage::Coverage;
 use super::execution::Execution;
 use super::healing::Healing;
@@ -80,6 +81,7 @@ struct FuzzRun {
     site_faults: SiteFaults,
     incidents: Incidents,
     reconnects: Reconnects,
+    backlogs: Backlogs,
     load: Workload,
 }
 
@@ -110,6 +112,9 @@ impl FuzzRun {
 
         let mut site_faults = SiteFaults::new(plan, swarm.requires_timely_delivery());
         given.extend(site_faults.initial_config(plan.servers));
+        let has_other_plan = incidents.is_planned() || swarm.requires_timely_delivery();
+        let mut backlogs = Backlogs::new(plan, has_other_plan);
+        given.extend(backlogs.initial_config());
         given.extend_from_slice(settings);
         given.push(Given::Clients(load.names()));
 
@@ -117,8 +122,17 @@ impl FuzzRun {
         let world = Schedule { given: given.clone(), steps: Vec::new() }.headless_world();
         let coverage = Coverage::new(world.config());
         let execution = Execution::new(world, coverage);
-        let run =
-            FuzzRun { execution, prng, scheduler, swarm, site_faults, incidents, reconnects, load };
+        let run = FuzzRun {
+            execution,
+            prng,
+            scheduler,
+            swarm,
+            site_faults,
+            incidents,
+            reconnects,
+            backlogs,
+            load,
+        };
         (run, given)
     }
 
@@ -180,6 +194,10 @@ impl FuzzRun {
         }
 
         if let Some(step) = self.reconnects.next_step(world, &mut self.load, !is_calm) {
+            return Some(step);
+        }
+
+        if let Some(step) = self.backlogs.next_step(world, &mut self.load, coverage) {
             return Some(step);
         }
 

@@ -222,6 +222,11 @@ impl Incidents {
         )
     }
 
+    /// Returns true if the run has incidents.
+    pub(super) fn is_planned(&self) -> bool {
+        self.incident.is_some()
+    }
+
     /// Returns true while an incident is unfinished.
     pub(super) fn is_active(&self) -> bool {
         !self.stages.is_empty()

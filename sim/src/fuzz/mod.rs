@@ -8,6 +8,7 @@
 //! [`shrink()`] minimizes a failing schedule. The method follows swarm testing (Groce et al., 2012)
 //! and TigerBeetle's simulator.
 
+mod backlogs;
 mod coverage;
 mod execution;
 mod fault_names;

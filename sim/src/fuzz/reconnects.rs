@@ -129,11 +129,7 @@ impl Reconnects {
                 Some(Step::from(Fault::SlowDisk { server, sync_us }))
             }
             Stage::Request(client) => Some(load.next_request(&mut self.prng, world, client)),
-            Stage::Reset(client) => {
-                let links = world.net().links();
-                let own = links.filter(|(_, link)| link.opener.host == Host::Client(client));
-                own.last().map(|(link, _)| Step::from(Fault::Reset { link }))
-            }
+            Stage::Reset(client) => reset_connection(world, client),
             Stage::AwaitConnection(_) | Stage::Run(_) => None,
         }
     }
@@ -170,8 +166,14 @@ fn generate_stall(prng: &mut Prng, world: &World) -> Option<VecDeque<Stage>> {
     Some(stages)
 }
 
+/// Returns the step that resets a client's latest connection, if it has one.
+pub(super) fn reset_connection(world: &World, client: ClientId) -> Option<Step> {
+    let own = world.net().links().filter(|(_, link)| link.opener.host == Host::Client(client));
+    own.last().map(|(link, _)| Step::from(Fault::Reset { link }))
+}
+
 /// Returns the read-write server that a client is connected to.
-fn server_of(world: &World, id: ClientId) -> Option<ServerId> {
+pub(super) fn server_of(world: &World, id: ClientId) -> Option<ServerId> {
     world.client(id)?.connected_server()
 }
 

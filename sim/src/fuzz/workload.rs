@@ -310,7 +310,7 @@ impl Workload {
         reconfig.request()
     }
 
-    fn create_permanent_znode(&mut self) -> Request {
+    pub(super) fn create_permanent_znode(&mut self) -> Request {
         let name = self.name();
         create(
             path(&format!("{PERMANENT_PREFIX}{name}")),
@@ -385,7 +385,7 @@ fn created_path(call: &Call) -> Option<&Path> {
     }
 }
 
-fn create(path: Path, data: Bytes, mode: CreateMode) -> Request {
+pub(super) fn create(path: Path, data: Bytes, mode: CreateMode) -> Request {
     let anyone = Id { scheme: "world".into(), id: "anyone".into() };
     let acl = vec![Acl { perms: 31, id: anyone }];
     Request::Create(CreateRequest { path, data: Some(data), acl, flags: mode.to_wire() })

@@ -8,8 +8,10 @@
 //!
 //! There is one module per family of invariants: `local` (L: each server against its own disk),
 //! `broadcast` and `streams` (Z: all servers together), `election` (E), `liveness` (time-based),
-//! `clients`, `replies`, `reads` and `acl` (K: client replies), `watches` (W: notifications) and
-//! `trees` (Z16: replica state). They share the state in `shadow` and `origins`, and keep any extra
+//! `clients`, `replies`, `prefixes`, `reads`, `reaping` and `acl` (K: what clients see), `watches`
+//! (W: notifications) and `trees` (Z16: replica state).
+//!
+//! They share the state in `shadow` and `origins`, and keep any extra
 //! state themselves. `paxos` (X) has its own state and hooks. `oracle` has independent
 //! implementations of the vote order, the quorum rule and the ACL check. `applying` and `pauses`
 //! limit how long a slow disk or a pause may leave a server with stale data, and `exclusion`
@@ -36,7 +38,9 @@ mod origins;
 mod pauses;
 mod paxos;
 mod pending_map;
+mod prefixes;
 mod reads;
+mod reaping;
 mod replies;
 mod shadow;
 mod streams;
@@ -71,6 +75,8 @@ use histories::History;
 use liveness::LivenessChecker;
 use origins::OriginTracker;
 pub(crate) use paxos::AcceptorFault;
+use prefixes::PrefixChecker;
+use reaping::ReapingChecker;
 use replies::ReplyChecker;
 use shadow::ShadowState;
 use streams::StreamChecker;
@@ -192,6 +198,11 @@ pub struct Checker {
     clients: ClientChecker,
     origins: OriginTracker,
     replies: ReplyChecker,
+    prefixes: PrefixChecker,
+    reaping: ReapingChecker,
+    /// True once a leader's request pipeline has stalled. As in ZooKeeper, a session's move or a
+    /// znode's expiry can then overtake the requests in it.
+    has_stalled_pipeline: bool,
     /// The writes that were answered with another write's result, within the limit that K7 exempts.
     misanswered: SortedSet<CallId>,
     elections: ElectionChecker,
@@ -218,6 +229,9 @@ impl Checker {
             clients: ClientChecker::default(),
             origins: OriginTracker::default(),
             replies: ReplyChecker::default(),
+            prefixes: PrefixChecker::default(),
+            reaping: ReapingChecker::default(),
+            has_stalled_pipeline: false,
             misanswered: SortedSet::new(),
             elections: ElectionChecker::default(),
             streams: StreamChecker::default(),
@@ -416,7 +430,13 @@ impl Checker {
         self.liveness.set_last_late_step(at);
     }
 
-    /// Records that a leader's request pipeline stalls, or has processed all waiting requests.
+    /// Called when a fault stalls a leader's request pipeline.
+    pub(crate) fn on_pipeline_stalled(&mut self, leader: ServerId) {
+        self.has_stalled_pipeline = true;
+        self.set_stalled(leader, true);
+    }
+
+    /// Records that a leader holds requests back, or has processed all waiting requests.
     pub(crate) fn set_stalled(&mut self, leader: ServerId, is_stalled: bool) {
         self.origins.set_stalled(leader, is_stalled);
     }
@@ -491,6 +511,10 @@ impl Checker {
         }
         self.shadow_state.register(server);
         self.broadcast.before_write(&self.shadow_state, server, write, &mut self.report);
+        // A real server may be configured to delete containers that were never used.
+        if !self.has_stalled_pipeline && !self.report.is_recording {
+            self.reaping.before_write(&self.shadow_state, server, write, &mut self.report);
+        }
         if let Some(conflict) = self.shadow_state.issue(server, ticket, write) {
             self.broadcast.report_log_conflict(
                 &self.shadow_state,
@@ -596,6 +620,9 @@ impl Checker {
                 self.replies.on_submitted(&self.origins, server, write);
             }
             self.replies.on_event(&self.origins, server, event, &mut self.report);
+            if !self.has_stalled_pipeline && !self.replies.allows_overtaking {
+                self.prefixes.on_event(&self.origins, server, event, &mut self.report);
+            }
         }
         let Checker { clients, shadow_state, origins, report, .. } = self;
         clients.before_event(shadow_state, origins, server, event, report);

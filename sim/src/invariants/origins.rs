@@ -57,6 +57,10 @@ pub(super) struct OriginTracker {
     origins: SortedMap<(Zxid, SessionId), RequestId>,
     /// The sessions that have sent requests to a server whose events are not checked.
     unobserved: SortedSet<SessionId>,
+    /// The sessions that are local.
+    local_sessions: SortedSet<SessionId>,
+    /// The writes in `stalled` that have been reported as passed on.
+    reported: SortedSet<RequestId>,
 }
 
 impl OriginTracker {
@@ -76,7 +80,20 @@ impl OriginTracker {
         self.unobserved.contains(&session)
     }
 
-    /// Records that a leader's request pipeline stalls, or has processed all waiting requests.
+    /// Returns true if a request is a write that its server cannot refuse by itself, as it does
+    /// with a local session's ephemeral znode.
+    pub(super) fn must_reach_leader(&self, session: SessionId, op: i32) -> bool {
+        use OpCode::{CloseSession, Create, Create2, Multi};
+
+        match OpCode::from_wire(op) {
+            Some(Create | Create2 | Multi | CloseSession) => {
+                !self.local_sessions.contains(&session)
+            }
+            op => op.is_some_and(OpCode::is_write),
+        }
+    }
+
+    /// Records that a leader holds requests back, or has processed all waiting requests.
     pub(super) fn set_stalled(&mut self, leader: ServerId, is_stalled: bool) {
         if is_stalled {
             self.stalled.entry(leader).or_default();
@@ -103,9 +120,18 @@ impl OriginTracker {
                 self.arrival = None;
                 if OpCode::from_wire(op).is_some_and(OpCode::is_write) {
                     let write = self.request(server, session, xid);
+                    // A write that waits for its proposal is already in its server's queue.
+                    let is_queued =
+                        self.must_reach_leader(session, op) && self.may_report(server, session);
                     self.on_arrival(server, Arrival::Write(write));
+                    if is_queued {
+                        self.reported.insert(write);
+                        return Some(write);
+                    }
                 }
             }
+            Event::LocalSessionBegun { session, .. } => _ = self.local_sessions.insert(session),
+            Event::LocalSessionUpgraded { session } => _ = self.local_sessions.remove(&session),
             Event::PacketSent { to, kind: PacketKind::Request, .. } => {
                 let Arrival::Write(write) = self.take_arrival(server)? else { return None };
                 self.forwarded.entry((server, to)).or_default().push_back(write);
@@ -159,7 +185,7 @@ impl OriginTracker {
         match self.take_stalled(leader, &is_match).or_else(|| self.take_arrival(leader)) {
             Some(Arrival::Write(write)) if is_match(&write) => {
                 self.origins.insert((zxid, session), write);
-                return Some(write);
+                return if self.reported.remove(&write) { None } else { Some(write) };
             }
             Some(Arrival::Forwarded(learner)) => {
                 if let Some(writes) = self.forwarded.get_mut(&(learner, leader))
@@ -180,6 +206,15 @@ impl OriginTracker {
                 .insert((zxid, session), earlier.unwrap_or(self.request(leader, session, xid)));
         }
         None
+    }
+
+    /// Returns true if a leader holds requests back, and all those of `session` have been reported.
+    fn may_report(&self, leader: ServerId, session: SessionId) -> bool {
+        let Some(waiting) = self.stalled.get(&leader) else { return false };
+        waiting.iter().all(|(arrival, _)| match arrival {
+            Arrival::Write(write) => write.session != session || self.reported.contains(write),
+            Arrival::Forwarded(_) => true,
+        })
     }
 
     fn on_arrival(&mut self, server: ServerId, arrival: Arrival) {

@@ -143,6 +143,7 @@ fn classify(
     let has_record = violation.record.is_some();
     let event = violation.shown_by.as_deref().map(|(_, event)| event);
     let is_reply = matches!(event, Some(Event::Replied { .. }));
+    let is_applied = matches!(event, Some(Event::Applied { .. }));
     let is_expiry = matches!(event, Some(Event::SessionExpired { .. }));
     let is_local_expiry = matches!(event, Some(Event::LocalSessionEnded { expired: true, .. }));
     match (violation.invariant, other_server(violation)) {
@@ -180,6 +181,7 @@ fn classify(
 
         (K1, _) => (Harm::WrongOrder, S::WriteOrderedEarlier),
         (K2, _) if is_reply => (Harm::WrongOrder, S::OvertookWrite),
+        (K2, _) if is_applied => (Harm::WrongOrder, S::SkippedWrite),
         (K2, _) => (Harm::WrongOrder, S::NotFifo),
         (K3, _) => (Harm::WrongAnswer, S::ReadContradictsZxid),
         (K4, _) => (Harm::StaleData, S::WentBackInTime),
@@ -190,6 +192,7 @@ fn classify(
         (K6, _) => (Harm::CommitLost, S::LeaderLackedAcknowledged { zxid }),
         (K7, _) if is_reply => (Harm::WrongAnswer, S::AnsweredWithOtherResult),
         (K7, _) => (Harm::WrongOrder, S::ExecutedAgain),
+        (K8, _) if has_record => (Harm::WrongRecovery, S::ReapedEarly),
         (K8, _) => (Harm::WrongRecovery, S::OrphanEphemeral),
         (K9, _) if is_expiry && !context.is_at_leader => {
             (Harm::WrongSessionEnd, S::ExpiredByFollower)

@@ -691,6 +691,7 @@ sentences! {
         WriteOrderedEarlier = "ending.K1", Major, Skipped;
         NotFifo = "ending.K2", Major, Skipped;
         OvertookWrite = "ending.K2.reconnect", Major, Skipped;
+        SkippedWrite = "ending.K2.gap", Major, Skipped;
         ReadContradictsZxid = "ending.K3", Major, Skipped;
         WentBackInTime = "ending.K4", Major, Skipped;
         SyncMissedWrite = "ending.K5", Major, Skipped;
@@ -699,6 +700,7 @@ sentences! {
         ExecutedAgain = "ending.K7", Major, Skipped;
         AnsweredWithOtherResult = "ending.K7.reply", Major, Skipped;
         OrphanEphemeral = "ending.K8", Major, Skipped;
+        ReapedEarly = "ending.K8.early", Major, Skipped;
         ExpiredEarly = "ending.K9", Major, Skipped;
         ExpiredByFollower = "ending.K9.follower", Major, Skipped;
         ServedEndedSession = "ending.K9.ended", Major, Skipped;

@@ -9,6 +9,7 @@ mod election;
 mod local;
 mod paxos;
 mod reads;
+mod reaping;
 mod replies;
 mod report;
 mod watches;

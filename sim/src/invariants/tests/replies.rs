@@ -1,10 +1,10 @@
-//! Tests for the parts of K2 and K7 that span a reconnect.
+//! Tests for the parts of K2 and K7 that span a reconnect, or concern pipelined writes.
 
 use expect_test::expect;
 use zablab_core::client::CallId;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ConnId, ServerId, Xid, Zxid};
-use zablab_core::wire::client::OpCode;
+use zablab_core::wire::client::{ErrorCode, OpCode};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, SESSION, TestRun, after_one_write, z};
@@ -233,4 +233,56 @@ fn a_deferred_reply_must_have_the_zxid_of_its_own_write() {
         run.reply(FOLLOWER, 1, OpCode::Create, zxid);
         assert_eq!(run.violated(), violated);
     }
+}
+
+/// Returns a run in which a follower has forwarded two writes of one connection.
+fn after_two_forwarded_writes() -> TestRun {
+    let mut run = after_one_write();
+    run.attach(FOLLOWER);
+    run.submit(FOLLOWER, 1, z(1, 2));
+    run.submit(FOLLOWER, 2, z(1, 3));
+    run
+}
+
+impl TestRun {
+    /// Commits a transaction, and lets the leader apply it with this outcome.
+    fn finish_with(&mut self, zxid: Zxid, outcome: ErrorCode) {
+        for id in [LEADER, FOLLOWER] {
+            self.append(id, zxid);
+            self.acked(LEADER, id, zxid);
+        }
+        self.commit(LEADER, zxid);
+        let error = outcome.to_wire();
+        self.event(LEADER, Event::Applied { zxid, op: CREATE, session: SESSION, error });
+    }
+}
+
+#[test]
+fn k2_allows_a_write_after_one_that_failed_by_its_own_fault() {
+    let mut run = after_two_forwarded_writes();
+    run.finish_with(z(1, 2), ErrorCode::NodeExists);
+    run.finish_with(z(1, 3), ErrorCode::Ok);
+    assert_eq!(run.violated(), [""; 0]);
+}
+
+#[test]
+fn k2_rejects_a_write_after_one_that_failed_because_of_its_session() {
+    let mut run = after_two_forwarded_writes();
+    run.finish_with(z(1, 2), ErrorCode::SessionMoved);
+    run.finish_with(z(1, 3), ErrorCode::Ok);
+    run.assert_violations(expect![[r#"
+        K2 violated at step 61: server 3 applied the write with xid 2 of session 0x5
+            without the write with xid 1 from the same connection
+            Sentences: ending.order ending.K2.gap
+    "#]]);
+}
+
+#[test]
+fn k2_rejects_a_write_after_one_that_was_dropped() {
+    let mut run = after_one_write();
+    run.attach(FOLLOWER);
+    run.request(FOLLOWER, 1, OpCode::Create);
+    run.submit(FOLLOWER, 2, z(1, 2));
+    run.finish_with(z(1, 2), ErrorCode::Ok);
+    assert_eq!(run.violated(), ["K2"]);
 }

@@ -360,6 +360,11 @@ impl Builder {
             Given::DataSize(bytes) => self.given.data_size_mut().bytes = *bytes,
             Given::LinkSpeed(speed) => self.given.data_size_mut().link_speed = *speed,
             Given::DiskSpeed(speed) => self.given.data_size_mut().disk_speed = *speed,
+            Given::OutstandingLimit(n) => self.given.limits_mut().outstanding = Some(*n),
+            Given::BatchSize(n) => self.given.limits_mut().batch_size = Some(*n),
+            Given::ContainerCheck(us) => {
+                self.given.limits_mut().container_check_ms = Some(us.div_ceil(1000).max(1));
+            }
             Given::SnapCount(n) => timing.snap_count = u64::from(*n),
             Given::Window(n) => timing.commit_log_count = *n as usize,
 

@@ -296,6 +296,12 @@ pub enum Given {
     LinkSpeed(u64),
     /// The speed at which a server writes or loads a snapshot, in bytes per second.
     DiskSpeed(u64),
+    /// `globalOutstandingLimit`
+    OutstandingLimit(u32),
+    /// `maxBatchSize`
+    BatchSize(u32),
+    /// The time between two searches for expired container and TTL znodes, in µs.
+    ContainerCheck(u64),
 }
 
 /// The transaction in a `given log` record.

@@ -97,6 +97,8 @@ pub(super) fn findings_behind(sentence: &S) -> Option<&'static [Finding]> {
 
         S::WriteOrderedEarlier => &[(K1, &["write order"])],
         S::NotFifo => &[(K2, &["after the reply to", "they were committed as"])],
+        S::SkippedWrite => &[(K2, &["from the same connection"])],
+        S::ReapedEarly => &[(K8, &["as expired"])],
         S::OvertookWrite => &[(K2, &["earlier connection"])],
         S::ReadContradictsZxid => {
             &[(K3, &["different values", "later than the reply", "stale read"])]

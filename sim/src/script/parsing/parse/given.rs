@@ -27,7 +27,8 @@ const SETTINGS: &str = "servers observers standalone clients seed scheduler tick
     sync-chunk-size cross-epoch read-only-mode local-sessions local-sessions-upgrading sync-quorum \
     election-alg reconfig skip-acl joining group weight clock-ppm accepted-epoch current-epoch log \
     snapshot round counter commit-log bug paxos promised accepted site latency title question \
-    answer hide-future extended-types enforce-quota data-size link-speed disk-speed";
+    answer hide-future extended-types enforce-quota data-size link-speed disk-speed \
+    global-outstanding-limit max-batch-size container-check-interval";
 
 pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let what = tokens.word("a setting name")?;
@@ -79,6 +80,11 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
         "data-size" => Ok(Given::DataSize(Size::read(tokens)?.0)),
         "link-speed" => Ok(Given::LinkSpeed(Speed::read(tokens)?.0)),
         "disk-speed" => Ok(Given::DiskSpeed(Speed::read(tokens)?.0)),
+        "global-outstanding-limit" => {
+            Ok(Given::OutstandingLimit(tokens.number_u32("requests", 1)?))
+        }
+        "max-batch-size" => Ok(Given::BatchSize(tokens.number_u32("transactions", 1)?)),
+        "container-check-interval" => Ok(Given::ContainerCheck(tokens.duration_us()?)),
         "snap-count" => Ok(Given::SnapCount(tokens.number_u32("transactions", 1)?)),
         "commit-log-count" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
         "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
