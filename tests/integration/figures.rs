@@ -12,19 +12,15 @@ struct Counts {
     departures: usize,
     /// The sequences on which ZooKeeper's runs differ, and Zablab equals one of them.
     matched: usize,
-    /// Those on which it equals none.
-    unmatched: usize,
 }
 
 impl Counts {
     fn of(files: &[&str]) -> Counts {
-        let mut counts = Counts { total: 0, equal: 0, departures: 0, matched: 0, unmatched: 0 };
+        let mut counts = Counts { total: 0, equal: 0, departures: 0, matched: 0 };
         for (name, text) in files.iter().flat_map(|it| stored::load(it).expect("it is readable")) {
             counts.total += 1;
             if stored::is_departure(&name) {
                 counts.departures += 1;
-            } else if stored::is_unmatched(&name) {
-                counts.unmatched += 1;
             } else {
                 counts.equal += 1;
                 counts.matched += usize::from(Record::parse(&text).expect("it is valid").varies);
@@ -44,17 +40,14 @@ fn assert_says(document: &str, phrases: &[String]) {
 #[test]
 fn the_readmes_quote_the_stored_figures_with_their_exclusions() {
     let [seeds, lessons, sessions] = [SEEDS, LESSONS, SESSIONS].map(|file| Counts::of(&[file]));
-    let Counts { departures, matched, unmatched, .. } = Counts::of(&[SEEDS, LESSONS, SESSIONS]);
-    let varying = matched + unmatched;
+    let Counts { departures, matched, .. } = Counts::of(&[SEEDS, LESSONS, SESSIONS]);
 
     let english = [
         format!("in {} of {} random fault sequences", seeds.equal, seeds.total),
         format!("in {} of the {} lesson and scenario scripts", lessons.equal, lessons.total),
         format!("in {} of {} further sequences", sessions.equal, sessions.total),
-        format!("own runs differ in {varying} of all these"),
-        format!("matches one of its outcomes in {matched},"),
-        format!("none in {unmatched}."),
-        format!("The other {departures} differences"),
+        format!("own runs differ in {matched} of all these"),
+        format!("The {departures} remaining differences"),
     ];
     assert_says("README.md", &english);
 
@@ -63,9 +56,7 @@ fn the_readmes_quote_the_stored_figures_with_their_exclusions() {
         format!("脚本有 {} 个，其中 {} 个一致", lessons.total, lessons.equal),
         format!("另有 {} 个序列", sessions.total),
         format!("其中 {} 个序列的结果一致", sessions.equal),
-        format!("有 {varying} 个序列，ZooKeeper 自己的多次运行"),
-        format!("在 {matched} 个中与其中一种结果相同"),
-        format!("在 {unmatched} 个中都不相同"),
+        format!("有 {matched} 个序列，ZooKeeper 自己的多次运行"),
         format!("其余 {departures} 处不同"),
     ];
     assert_says("README.zh-CN.md", &chinese);
@@ -79,9 +70,8 @@ fn the_verification_page_quotes_the_stored_figures() {
         ("From lessons and scenarios", LESSONS),
         ("Random, with sessions that can expire", SESSIONS),
     ] {
-        let Counts { total, equal, departures, matched, unmatched } = Counts::of(&[file]);
-        phrases
-            .push(format!("| {row} | {total} | {equal} | {matched} | {unmatched} | {departures}"));
+        let Counts { total, equal, departures, matched } = Counts::of(&[file]);
+        phrases.push(format!("| {row} | {total} | {equal} | {matched} | {departures}"));
     }
 
     let stories = stored::load(ANSWERS).expect("it is readable").len();

@@ -15,7 +15,7 @@ fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
             Some(record) => {
                 let actual = sequence.simulate().unwrap_or_else(|why| why);
                 equal += usize::from(record.transcripts().any(|expected| expected == actual));
-                judge(&sequence.name, &record, &actual)
+                stored::judge(&sequence.name, &record, &actual)
             }
         };
         failures.extend(difference.map(|text| format!("# {}\n{text}", sequence.name)));
@@ -30,18 +30,6 @@ fn assert_same_as_zookeeper(file: &str, sequences: &[Sequence]) -> usize {
         failures.len()
     );
     equal
-}
-
-/// Also fails if a sequence is listed as unmatched without reason.
-fn judge(name: &str, record: &Record, simulated: &str) -> Option<String> {
-    let difference = stored::judge(name, record, simulated);
-    if !stored::is_unmatched(name) {
-        difference
-    } else if record.varies && difference.is_some() {
-        None
-    } else {
-        Some("remove the sequence from UNMATCHED".to_owned())
-    }
 }
 
 #[test]

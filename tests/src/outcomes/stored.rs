@@ -30,10 +30,6 @@ const DEPARTURES: [(&str, &str); 3] = [
     ("scenarios/data-model/sequence-overflow.txt", "3 leader e2 (2,2) n8 #8b67"),
 ];
 
-/// The sequences on which ZooKeeper's runs differ, and none of the stored ones is Zablab's. They
-/// count as differences.
-const UNMATCHED: &[&str] = &["seed 53", "seed 161", "seed 239"];
-
 /// Pairs of a sequence's name and its transcript.
 pub type Transcripts = Vec<(String, String)>;
 
@@ -75,11 +71,6 @@ pub fn difference(zookeeper: &str, other: &str) -> Option<String> {
 /// Returns true if Zablab differs from ZooKeeper on purpose in the sequence `name`.
 pub fn is_departure(name: &str) -> bool {
     DEPARTURES.iter().any(|departure| departure.0 == name)
-}
-
-/// Returns true if Zablab is known to match none of ZooKeeper's differing runs of `name`.
-pub fn is_unmatched(name: &str) -> bool {
-    UNMATCHED.contains(&name)
 }
 
 /// Returns the [`difference`] from ZooKeeper's closest run, unless Zablab's transcript is that of

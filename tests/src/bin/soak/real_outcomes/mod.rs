@@ -51,7 +51,6 @@ pub fn run(options: &Options, report: &Report) -> io::Result<()> {
                 };
                 record(options, zookeeper, sequence, known, save, report)?;
             }
-            (None, Some(_)) if stored::is_unmatched(name) => report.count("sequences left out"),
             (None, Some(known)) => check(options, sequence, &known, report)?,
             (None, None) => {
                 return Err("no stored transcript; record it with --reference".to_owned());
