@@ -231,14 +231,22 @@ impl OriginTracker {
         is_match: &dyn Fn(&RequestId) -> bool,
     ) -> Option<Arrival> {
         let waiting = self.stalled.get_mut(&leader)?;
-        let position = waiting.iter().position(|(arrival, handshakes)| match arrival {
-            Arrival::Write(write) => is_match(write),
-            Arrival::Forwarded(learner) => {
-                // A packet cannot carry a write from a connection that was opened after it arrived.
-                let mut writes = self.forwarded.get(&(*learner, leader)).into_iter().flatten();
-                writes.any(|write| is_match(write) && write.connection <= *handshakes)
-            }
-        })?;
+        let find = |may_skip_writes: bool| {
+            let mut packets: SortedMap<ServerId, usize> = SortedMap::default();
+            waiting.iter().position(|&(arrival, handshakes)| match arrival {
+                Arrival::Write(write) => is_match(&write),
+                Arrival::Forwarded(learner) => {
+                    let count = packets.entry(learner).or_default();
+                    *count += 1;
+                    let writes = self.forwarded.get(&(learner, leader)).into_iter().flatten();
+                    let mut writes = writes.take(if may_skip_writes { usize::MAX } else { *count });
+                    // A packet has no write from a connection that was opened after it arrived.
+                    writes.any(|write| is_match(write) && write.connection <= handshakes)
+                }
+            })
+        };
+        // A learner's Nth packet has one of its first N writes, unless some have been lost.
+        let position = find(false).or_else(|| find(true))?;
         // The earlier ones, such as sync requests, have needed no proposal.
         waiting.drain(..=position).next_back().map(|(arrival, _)| arrival)
     }
