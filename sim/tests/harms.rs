@@ -347,6 +347,14 @@ fn a_departure_is_not_cited_for_a_client_that_has_recovered_from_it() {
 }
 
 #[test]
+fn a_harm_that_explains_another_is_stated_once() {
+    let text = script_of(&[START, "fail-disk 3; c1: create /a; advance 9s; crash 1; advance 5s"]);
+    let count = |flags: &[&str]| why_command(&text, flags).1.matches("S3 halted because").count();
+    assert_eq!(count(&[]), 1);
+    assert_eq!(count(&["--details"]), 2);
+}
+
+#[test]
 fn the_stages_of_an_outage_are_printed_only_on_request() {
     let text = script_of(&[START, "stall-requests 3; advance 5s; crash 1,3; advance 5s"]);
     let stage = "From 1.36 s to 6.36 s: The leader, S3, kept sending heartbeats";

@@ -135,6 +135,11 @@ impl Report<'_> {
     fn other_harms(&self, explained: &EndingFrame) -> Vec<String> {
         let mut harms: Vec<_> = (1..).zip(&self.explanation.harms).collect();
         harms.retain(|(_, harm)| *harm != explained);
+        if !self.has_details {
+            // A server that has halted is a harm, but may also be part of the explanation.
+            let stated = self.english.caption(&explained.mechanism);
+            harms.retain(|(_, harm)| !stated.contains(&self.english.statement(&harm.harm)));
+        }
         harms.sort_by_key(|(_, harm)| harm.from_us);
 
         let mut lines = Vec::new();
