@@ -11,7 +11,7 @@ use std::sync::Arc;
 
 use zablab_core::prng::Prng;
 use zablab_core::trace::{Event, Role};
-use zablab_core::types::{MonoTime, ServerId, Zxid};
+use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 use zablab_sim::current::{EventKind, Fault, Step, TraceEvent};
@@ -71,15 +71,21 @@ fn submit_write(mut world: World, leader: ServerId) -> Fate {
     let op = ClientOp::Connect { servers: vec![leader], timeout_ms: 40_000, read_only: false };
     world.execute(&Step::Act { client: PROBE, op: Arc::new(op) });
 
+    let mut has_arrived = false;
     let mut proposal = None;
     let mut fate_if_committed = Fate::Committed;
     let mut is_synchronizing = has_unsynchronized_learner(&world, leader);
     while let Some(step) = next_step(&world, until_us) {
         let events = world.execute(&step);
-        proposal = proposal.or_else(|| proposal_for_probe(&events));
         for event in &events {
             let is_at_leader = event.host == Some(Host::Server(leader));
             match event.what {
+                EventKind::MessageDelivered { from: Host::Client(PROBE), .. } => has_arrived = true,
+                EventKind::Core(Event::Proposed { zxid, op, .. })
+                    if is_at_leader && has_arrived && op == OpCode::CreateSession.to_wire() =>
+                {
+                    proposal.get_or_insert(zxid);
+                }
                 EventKind::Core(Event::Committed { zxid })
                     if is_at_leader && proposal == Some(zxid) =>
                 {
@@ -134,23 +140,6 @@ fn has_latent_fault(world: &World, faults: &[Fault]) -> bool {
 
 fn has_unsynchronized_learner(world: &World, leader: ServerId) -> bool {
     world.view(leader).is_some_and(|view| view.learners.iter().any(|it| !it.synced))
-}
-
-fn proposal_for_probe(events: &[TraceEvent]) -> Option<Zxid> {
-    let is_from_probe = |event: &TraceEvent| {
-        matches!(event.what, EventKind::MessageDelivered { from: Host::Client(PROBE), .. })
-    };
-    if !events.iter().any(is_from_probe) {
-        return None;
-    }
-    events.iter().find_map(|event| match event.what {
-        EventKind::Core(Event::Proposed { zxid, op, .. })
-            if op == OpCode::CreateSession.to_wire() =>
-        {
-            Some(zxid)
-        }
-        _ => None,
-    })
 }
 
 /// Returns true if the timeline changes its answer within the tolerance, without any write.
@@ -268,6 +257,7 @@ fn a_late_quorum_is_an_outage_and_a_slow_one_is_not() {
         ("crash 1; delay 3->2 10s", Verdict::BothUnavailable),
         ("crash 1; delay 3->2 6s; delay 2->3 6s", Verdict::BothUnavailable),
         ("slow-disk 3 30s; c1: create /b; advance 1s; crash 1", Verdict::BothUnavailable),
+        ("slow-disk 3 30s; c1: create /b; advance 3s; slow-disk 1,2 8s", Verdict::BothUnavailable),
         ("hold 3->1 PROPOSAL", Verdict::BothAvailable),
         ("slow-disk 1,2 4s", Verdict::BothAvailable),
         ("crash 1; slow-disk 3 60s", Verdict::BothAvailable),

@@ -14,8 +14,8 @@ use super::facts::Facts;
 use super::{Checker, bad_seeds};
 
 const DECISIONS: &str = "paxos.ready paxos.refused paxos.backsOff paxos.continues paxos.repeated \
-    paxos.outbid paxos.ignored.number value.own value.adopted value.chosen value.learned read.value \
-    read.undecided";
+    paxos.outbid paxos.ignored.number value.own value.adopted value.chosen value.learned \
+    read.value read.undecided";
 
 #[test]
 fn the_decisions_of_paxos_name_the_replies_that_they_counted() {

@@ -52,7 +52,7 @@ impl World {
         if self.is_following() {
             return true;
         }
-        if self.node(sid).and_then(misses_disk_deadline) == Some(true) {
+        if self.node(sid).and_then(disk_timeout).is_some() {
             return false;
         }
 
@@ -61,6 +61,7 @@ impl World {
         !connection.is_held()
             && !connection.is_round_trip_too_long()
             && connection.misses_deadline() != Some(true)
+            && connection.outlasts_leader() != Some(true)
     }
 
     /// Returns true if a link or a disk is slow, so that any step can make a follower late.
@@ -105,7 +106,21 @@ impl Connection<'_> {
     fn is_round_trip_too_long(&self) -> bool {
         let config = &self.leader.config;
         let limit_us = (config.sync_limit_ms() + config.half_tick_ms()) * 1000;
-        self.to_follower_us + self.follower.sync_us + self.to_leader_us > limit_us
+        self.round_trip_us() > limit_us
+    }
+
+    fn round_trip_us(&self) -> u64 {
+        self.to_follower_us + self.follower.sync_us + self.to_leader_us
+    }
+
+    /// Returns true if the leader's own disk makes it step down before the next ACK arrives.
+    fn outlasts_leader(&self) -> Option<bool> {
+        let steps_down = disk_timeout(self.leader)?;
+        let next_ack = match self.leader.process()?.follower_deadlines(self.follower_id)?.ack {
+            Some((zxid, _)) => self.earliest_ack(self.follower.process()?, zxid),
+            None => MonoTime(self.now.0 + self.round_trip_us()),
+        };
+        Some(next_ack > steps_down)
     }
 
     /// Returns true if a timer that is running already ends the connection.
@@ -154,10 +169,10 @@ impl Connection<'_> {
     }
 }
 
-/// Returns true if a server leaves its role because a commit waits too long for its own disk.
-fn misses_disk_deadline(node: &Node) -> Option<bool> {
+/// Returns when a server leaves its role, if a commit waits too long for its own disk.
+fn disk_timeout(node: &Node) -> Option<MonoTime> {
     let deadline = node.clock.to_global_time(node.process()?.disk_deadline()?);
-    Some(node.io_done?.due > deadline)
+    if node.io_done?.due > deadline { Some(deadline) } else { None }
 }
 
 fn is_packet(segment: &InFlightSegment, kind: PacketKind) -> bool {
