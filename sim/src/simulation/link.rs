@@ -119,6 +119,8 @@ pub struct HalfConnection {
     retransmissions: Vec<(u64, MonoTime)>,
     /// True if the sender has lost power with segments in flight, and will not send them again.
     has_lost_sender: bool,
+    /// The sequence number of the last reset that a fault has injected.
+    injected_reset: Option<u64>,
     /// The event queue slot of each in-flight datagram.
     datagram_slots: SortedMap<u64, DatagramSlot>,
 }

@@ -16,7 +16,15 @@ impl Net {
         for to in [Side::Opener, Side::Acceptor] {
             let lane = HalfConnectionId { link: id, to };
             self.drop_segments_from(lane, 0);
-            self.enqueue(now, lane, Segment::Closed);
+            self.inject_reset(now, lane);
+        }
+    }
+
+    /// Sends a reset that comes from the network, and so does not depend on the other end's host.
+    pub(super) fn inject_reset(&mut self, now: MonoTime, lane: HalfConnectionId) {
+        let Some((seq, _)) = self.enqueue(now, lane, Segment::Closed) else { return };
+        if let Some(link) = self.links.get_mut(&lane.link) {
+            link.half_connection_mut(lane.to).injected_reset = Some(seq);
         }
     }
 
@@ -26,12 +34,8 @@ impl Net {
             return self.drop_datagram(lane, seq);
         }
         self.drop_segments_from(lane, seq);
-        self.enqueue(now, lane, Segment::Closed);
-        self.enqueue(
-            now,
-            HalfConnectionId { link: lane.link, to: lane.to.other() },
-            Segment::Closed,
-        );
+        self.inject_reset(now, lane);
+        self.inject_reset(now, HalfConnectionId { link: lane.link, to: lane.to.other() });
     }
 
     /// Holds a message and all later ones. A datagram is held alone.

@@ -83,6 +83,11 @@ impl Net {
     /// Drops a segment and all later ones. The receiver does not learn of it.
     fn drop_for_lost_sender(&mut self, now: MonoTime, lane: HalfConnectionId, seq: u64) {
         let Some(link) = self.links.get(&lane.link) else { return };
+        let injected_reset = link.half_connection(lane.to).injected_reset;
+        if injected_reset.is_some_and(|reset| reset <= seq) {
+            return;
+        }
+
         let is_dropped = |cargo: Segment| {
             link.in_flight(lane.to).any(|item| item.seq >= seq && item.cargo == cargo)
         };
@@ -95,7 +100,9 @@ impl Net {
         self.last_drop_for_lost_sender = Some(now);
         self.drop_segments_from(lane, seq);
         let back = HalfConnectionId { link: lane.link, to: lane.to.other() };
-        if drops_request {
+        if injected_reset.is_some() {
+            self.inject_reset(now, lane);
+        } else if drops_request {
             self.close_end(lane);
             self.close_end(back);
         } else if drops_answer {

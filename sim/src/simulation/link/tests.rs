@@ -372,6 +372,15 @@ fn peer_that_missed_a_close_is_reset_after_the_reboot() {
 }
 
 #[test]
+fn injected_reset_arrives_although_the_other_end_has_lost_power() {
+    let mut bench = TestNetwork::connected();
+    bench.inject(Fault::Cut { a: A, b: B });
+    bench.net.reset(bench.now, LinkId(1));
+    bench.power_off_and_heal();
+    bench.expect_down(B);
+}
+
+#[test]
 fn half_done_handshake_does_not_complete_without_power() {
     let mut bench = TestNetwork::new();
     bench.inject(Fault::Cut { a: A, b: B });
