@@ -40,7 +40,6 @@ function overlayOf({ status, ownSession, replaying }: Context): Overlay {
     if (!client?.real || !client.session) return null;
     const own = client.session === ownSession;
     return {
-      own,
       kind: t(own ? "live.client.own" : "live.client.real"),
       session: client.session,
       detail: status ? presentDetail(client, status, own) : recordedDetail(client),

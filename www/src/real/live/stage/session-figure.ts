@@ -1,16 +1,15 @@
 // What the stage says about the session of a real client.
 import type { ClientFrame } from "../../../engine/types";
 import { t } from "../../../i18n/t.svelte";
-import { ellipsize, type TextStyle, textWidth } from "../../../stage/pieces/text";
+import { type TextStyle, textWidth } from "../../../stage/pieces/text";
 import { textLine } from "../../../stage/ensemble/figure-rows";
 import type { Note } from "../../../stage/ensemble/notes";
 import type { Status } from "../status-types";
 
-/** `own` is true for the page's own session. */
-export type SessionLabels = { kind: string; own: boolean; session: string; detail: string };
+/** The stage draws no session id. It is in the client's details, and in its accessible name. */
+export type SessionLabels = { kind: string; session: string; detail: string };
 
 const KIND: TextStyle = { size: 12.5, weight: 700, fill: "text" };
-const SESSION: TextStyle = { size: 12, weight: 500, fill: "text", mono: true };
 const DETAIL: TextStyle = { size: 12, weight: 500, fill: "muted" };
 /** A longer detail has a short form, which fits the cell of a client in most layouts. */
 const DETAIL_WIDTH = 144;
@@ -39,11 +38,8 @@ export function recordedDetail({ state, expired_unaware, pending, done }: Client
   return call ? [call.op, call.path].filter(Boolean).join(" ") : "";
 }
 
-export function sessionNotes({ kind, own, session, detail }: SessionLabels, width: number): Note[] {
-  const kindLine = textLine(kind, KIND, width);
-  // Session ids of one server differ only at the end.
-  const sessionLine = textLine(ellipsize(session, width - 4, SESSION, true), SESSION, width);
-  const lines = own ? [kindLine, sessionLine] : [sessionLine, kindLine];
+export function sessionNotes({ kind, detail }: SessionLabels, width: number): Note[] {
+  const lines = [textLine(kind, KIND, width)];
   if (detail) lines.push(textLine(detail, DETAIL, width));
   return lines.map((line) => ({ topic: "host", forms: [line] }));
 }
