@@ -46,12 +46,13 @@ fn correct_ensemble_survives_stalls_and_slow_snapshots() {
     }
 }
 
-/// In the last, two connections of one session have waiting writes with the same xid.
+/// In the last two, a waiting write shares its xid with one of another connection, and follows one
+/// that was lost with its learner.
 #[test]
 fn correct_ensemble_survives_backlogs() {
     let names = "crash,partition,reset,slow-disk,pause,power-off,backlog";
     let faults = names.parse().expect("the fault names are valid");
-    for seed in (1..20).chain([134_012_327]) {
+    for seed in (1..20).chain([134_012_327, 134_204_908]) {
         assert_eq!(fuzz::run(FuzzParams { faults, ..plan(3, seed) }).failure, None, "seed {seed}");
     }
 }

@@ -224,29 +224,26 @@ impl OriginTracker {
         }
     }
 
-    /// Takes the oldest request in a stalled pipeline that can be the matching write.
+    /// Takes the request in a stalled pipeline that is the matching write.
     fn take_stalled(
         &mut self,
         leader: ServerId,
         is_match: &dyn Fn(&RequestId) -> bool,
     ) -> Option<Arrival> {
         let waiting = self.stalled.get_mut(&leader)?;
-        let find = |may_skip_writes: bool| {
-            let mut packets: SortedMap<ServerId, usize> = SortedMap::default();
-            waiting.iter().position(|&(arrival, handshakes)| match arrival {
-                Arrival::Write(write) => is_match(&write),
-                Arrival::Forwarded(learner) => {
-                    let count = packets.entry(learner).or_default();
-                    *count += 1;
-                    let writes = self.forwarded.get(&(learner, leader)).into_iter().flatten();
-                    let mut writes = writes.take(if may_skip_writes { usize::MAX } else { *count });
-                    // A packet has no write from a connection that was opened after it arrived.
-                    writes.any(|write| is_match(write) && write.connection <= handshakes)
-                }
-            })
-        };
-        // A learner's Nth packet has one of its first N writes, unless some have been lost.
-        let position = find(false).or_else(|| find(true))?;
+        let forwarded = |learner| self.forwarded.get(&(learner, leader)).into_iter().flatten();
+        let candidates =
+            waiting.iter().enumerate().filter_map(|(position, (arrival, handshakes))| {
+                let earlier_writes = match *arrival {
+                    Arrival::Write(write) => is_match(&write).then_some(0),
+                    // A packet cannot carry a write from a connection that was opened after it arrived.
+                    Arrival::Forwarded(learner) => forwarded(learner)
+                        .position(|write| is_match(write) && write.connection <= *handshakes),
+                };
+                Some((earlier_writes?, position))
+            });
+        // If two connections use the same xid, it is the write that no other one has to precede.
+        let (_, position) = candidates.min()?;
         // The earlier ones, such as sync requests, have needed no proposal.
         waiting.drain(..=position).next_back().map(|(arrival, _)| arrival)
     }
