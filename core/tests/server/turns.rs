@@ -101,7 +101,7 @@ fn longest_quiet_wait(busy: u64, load: &Request, quiet_write: &Request) -> usize
     let mut crowd = Crowd::connect(quiet);
     let times = (1 << 20) / encode_request(Xid(1), load).len().max(2000) + 3;
     (1..=busy).for_each(|conn| crowd.send(conn, load, times));
-    // Until it has written, a busy connection cannot be told from a quiet one.
+    // Until it has written, a busy connection looks like a quiet one.
     while (1..=busy).any(|conn| crowd.answered(conn) < 2) {
         crowd.commit();
     }

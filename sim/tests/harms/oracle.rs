@@ -93,7 +93,7 @@ impl Oracle {
         }
     }
 
-    /// A leader that leaves its role because of a pause has served nobody since it resumed.
+    /// A leader that leaves its role because of a pause has served no client since it resumed.
     fn reopen_outage(&mut self, leader: Host) {
         if self.established.iter().all(|it| *it == leader)
             && let Some((_, end)) = self.outages.last_mut()

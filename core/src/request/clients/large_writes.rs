@@ -1,7 +1,7 @@
 //! Ranks the large writes that wait for the server-wide limit on bytes; see [`super::turns`].
 //!
 //! Each is the only request of its session, so a quiet client looks like a busy one between two
-//! writes. What tells them apart is how much each has written lately.
+//! writes. They differ only in how much each has written lately.
 
 use core::cmp::Reverse;
 

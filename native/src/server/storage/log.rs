@@ -209,7 +209,7 @@ impl Log {
     }
 
     /// Runs operations that a batch needs besides the write and the sync of its records. The core
-    /// expects one sync per batch, so it is told of each slow one that the disk is still working.
+    /// expects one sync per batch, so each slow one is reported to it as progress.
     fn run_extra(&mut self, ops: Vec<FileOp>) -> Result<(), DiskError> {
         for op in ops {
             let began = Instant::now();

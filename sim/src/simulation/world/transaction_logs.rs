@@ -27,7 +27,7 @@ impl World {
 
     /// Called when a message from `sender` is about to reach a server.
     pub(super) fn track_delivery(&mut self, sid: ServerId, sender: ServerId) {
-        // A snapshot is no packet, so it has no event. It directly follows SNAP.
+        // A snapshot is not a packet, so it has no event. It directly follows SNAP.
         if let Some(sync) = self.history.logs.sync_mut(sid)
             && sync.leader == sender
             && sync.offered.is_some()
@@ -198,7 +198,7 @@ impl World {
             let applied = process.database().last_zxid;
             log.learned_commit = process.committed().unwrap_or_default().max(applied);
             if decides_commits {
-                // At the start of an epoch, `learned_commit` is no transaction.
+                // At the start of an epoch, `learned_commit` is not a transaction.
                 let mut zxids = log.lineage.newest().map(|it| it.record.zxid());
                 let last = zxids.rfind(|zxid| *zxid <= log.learned_commit).unwrap_or_default();
                 logs.highest_committed = logs.highest_committed.max(last);
