@@ -231,19 +231,24 @@ impl OriginTracker {
         is_match: &dyn Fn(&RequestId) -> bool,
     ) -> Option<Arrival> {
         let waiting = self.stalled.get_mut(&leader)?;
-        let forwarded = |learner| self.forwarded.get(&(learner, leader)).into_iter().flatten();
-        let candidates =
-            waiting.iter().enumerate().filter_map(|(position, (arrival, handshakes))| {
-                let earlier_writes = match *arrival {
-                    Arrival::Write(write) => is_match(&write).then_some(0),
-                    // A packet cannot carry a write from a connection that was opened after it arrived.
-                    Arrival::Forwarded(learner) => forwarded(learner)
-                        .position(|write| is_match(write) && write.connection <= *handshakes),
-                };
-                Some((earlier_writes?, position))
-            });
+        let mut candidates = Vec::new();
+        for (position, &(arrival, handshakes)) in waiting.iter().enumerate() {
+            let earlier_writes = match arrival {
+                Arrival::Write(write) if is_match(&write) => Some(0),
+                Arrival::Write(_) => None,
+                Arrival::Forwarded(learner) => {
+                    // A packet cannot carry a write from a connection that was opened later.
+                    let mut writes = self.forwarded.get(&(learner, leader)).into_iter().flatten();
+                    writes.position(|write| is_match(write) && write.connection <= handshakes)
+                }
+            };
+            if let Some(earlier_writes) = earlier_writes {
+                candidates.push((earlier_writes, position));
+            }
+        }
+
         // If two connections use the same xid, it is the write that no other one has to precede.
-        let (_, position) = candidates.min()?;
+        let (_, position) = candidates.into_iter().min()?;
         // The earlier ones, such as sync requests, have needed no proposal.
         waiting.drain(..=position).next_back().map(|(arrival, _)| arrival)
     }
