@@ -67,7 +67,7 @@ const SCREENS: Record<string, Screen> = {
   mixed: route("#/learn/practice", "[data-topic]"),
   legend: route("#/pieces", "main h2:visible"),
   answers: route("#/learn/answers", "textarea"),
-  end: route("#/learn/map/hour/end", "a[href='#/live'] b"),
+  end: route("#/learn/map/hour/end", "main a[href*='crashes-and-partitions']"),
   course: route("#/learn/map/zab", "a[href^='#/lesson/leader-election']"),
 };
 
