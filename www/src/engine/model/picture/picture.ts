@@ -37,6 +37,8 @@ export type FlightNow = {
   cut: boolean;
   /** True if it was just lost. It remains visible briefly. */
   lost: boolean;
+  /** True if it is not a cause of the beat that is playing. */
+  isBackground?: boolean;
   /** The age of its vote, if the sender has left that election or role. */
   voteAge_us?: number | undefined;
 };
@@ -96,6 +98,8 @@ export type Picture = {
   ending?: EndingFrame | null;
   /** True if that harm is over, and a client has sent a request since. */
   isEndingOutdated?: boolean;
+  /** The server whose count the beat is about. */
+  counter?: number | undefined;
   /** The harms that the caption leaves out. */
   otherHarms?: readonly EndingFrame[] | undefined;
   /** False if the caption only states the situation, or narrates a step that is long past. */
