@@ -14,7 +14,7 @@
   import BandLogs from "./BandLogs.svelte";
   import { visiblePart } from "./evidence";
   import EvidenceCard from "./EvidenceCard.svelte";
-  import { arrangePanes, PADDING } from "./panes";
+  import { arrangePanes, CHOICES_WIDTH, PADDING } from "./panes";
   import { LOW_HEIGHT } from "./size";
   import { asksForCalls, type Spotlight } from "./spotlight";
   import StepRule from "./StepRule.svelte";
@@ -33,6 +33,8 @@
     /** The causes of the run's ending, which are its evidence. */
     causes?: Snippet | undefined;
     onentry?: (() => void) | undefined;
+    /** Returns from the evidence to the ends of the logs. */
+    onfold?: (() => void) | undefined;
   };
   let {
     lab,
@@ -44,6 +46,7 @@
     zoom = 1,
     causes,
     onentry,
+    onfold,
   }: Props = $props();
 
   const ICONS = { logs: "list", evidence: "check" } as const;
@@ -75,7 +78,10 @@
   const servers = $derived(lab.stepPicture?.servers.length ?? 0);
   const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
   const { shape, logs, evidence } = $derived.by(() => {
-    const space = { width: size.width / zoom, height: size.height / zoom };
+    const space = {
+      width: size.width / zoom - (onfold ? CHOICES_WIDTH : 0),
+      height: size.height / zoom,
+    };
     const isLow = space.height <= LOW_HEIGHT + 1;
     return arrangePanes(space, hasLogs && !isLow && !isPaxos ? servers : 0, showsRule);
   });
@@ -98,6 +104,7 @@
 
 <section
   class={shape}
+  class:foldable={onfold}
   aria-label={t("band.label")}
   data-band
   style:--unit="{zoom / 16}rem"
@@ -157,6 +164,13 @@
         </button>
       {/each}
     </div>
+  {:else if onfold}
+    {@const name = t("band.show.logs")}
+    <div class="choices">
+      <button class="button quiet icon" aria-label={name} title={name} onclick={onfold}>
+        <Icon name={ICONS.logs} size={16} />
+      </button>
+    </div>
   {/if}
 </section>
 
@@ -211,7 +225,8 @@
     min-width: 0;
   }
 
-  .either .evidence {
+  .either .evidence,
+  .foldable .evidence {
     margin-right: 2.75rem;
     padding-right: 0;
   }

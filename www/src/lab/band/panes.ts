@@ -11,7 +11,7 @@ export type Panes = {
 };
 
 export const PADDING = { x: 14, y: 6 };
-const CHOICES_WIDTH = 40;
+export const CHOICES_WIDTH = 40;
 const LEAST_PANE: Size = { width: 290, height: 140 };
 const CARD_WIDTH = 420;
 /** The share of a row's width that the logs get. */

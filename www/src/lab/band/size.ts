@@ -6,6 +6,8 @@ import type { Picture } from "../../engine/model/picture/picture";
 const LEAST_HEIGHT = 152;
 /** A low band has no logs, and only one piece of evidence. */
 export const LOW_HEIGHT = 84;
+/** A band of this height has only the last entry of each log. */
+export const LOG_ENDS_HEIGHT = 44;
 /** The most that a band takes while it shows a rule. */
 const RULE_HEIGHT = 260;
 const SMALL_RING = 5;

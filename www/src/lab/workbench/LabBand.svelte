@@ -4,6 +4,8 @@
   import type { LabWith } from "../../engine/model/api";
   import { causeSearchOf } from "../../engine/model/reruns/cause-search.svelte";
   import Band from "../band/Band.svelte";
+  import { visiblePart } from "../band/evidence";
+  import LogEnds from "../band/LogEnds.svelte";
   import { PRESENT_ZOOM } from "../band/size";
   import CauseSummary from "../inspector/causes/CauseSummary.svelte";
   import { followEnding } from "../inspector/causes/follow-ending.svelte";
@@ -15,9 +17,11 @@
     viewpoint: Host | null;
     hasLogs: boolean;
     hasRuleButton: boolean;
+    /** If the band is folded, it shows only the ends of the logs until the user opens it. */
+    fold: { isOpen: boolean; toggle: () => void } | undefined;
     onentry: () => void;
   };
-  let { lab, workspace, viewpoint, hasLogs, hasRuleButton, onentry }: Props = $props();
+  let { lab, workspace, viewpoint, hasLogs, hasRuleButton, fold, onentry }: Props = $props();
 
   const search = $derived(causeSearchOf(lab));
   const pending = followEnding(() => search);
@@ -40,14 +44,25 @@
   {/if}
 {/snippet}
 
-<Band
-  {lab}
-  {viewpoint}
-  spotlight={workspace.spotlight}
-  {hasLogs}
-  {hasRuleButton}
-  bind:isRuleOpen={workspace.ruleOpen}
-  zoom={workspace.presenting ? PRESENT_ZOOM : 1}
-  causes={explanation ? causes : undefined}
-  {onentry}
-/>
+{#if fold && !fold.isOpen && lab.stepPicture}
+  <LogEnds
+    {lab}
+    picture={visiblePart(lab.stepPicture, viewpoint)}
+    {onentry}
+    onevidence={fold.toggle}
+    onrule={() => (workspace.ruleOpen = true)}
+  />
+{:else}
+  <Band
+    {lab}
+    {viewpoint}
+    spotlight={workspace.spotlight}
+    {hasLogs}
+    {hasRuleButton}
+    bind:isRuleOpen={workspace.ruleOpen}
+    zoom={workspace.presenting ? PRESENT_ZOOM : 1}
+    causes={explanation ? causes : undefined}
+    {onentry}
+    onfold={fold?.toggle}
+  />
+{/if}

@@ -4,7 +4,14 @@
   import { type Snippet, tick } from "svelte";
 
   import type { ActionController } from "../actions/action-controller.svelte";
-  import { bandHeight, LOW_HEIGHT, needsTallStage, PRESENT_ZOOM } from "../band/size";
+  import {
+    bandHeight,
+    fullHeight,
+    LOG_ENDS_HEIGHT,
+    LOW_HEIGHT,
+    needsTallStage,
+    PRESENT_ZOOM,
+  } from "../band/size";
   import { captionOf } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
@@ -71,6 +78,8 @@
   const TITLE_WIDTH = 16;
   /** The stage and the caption need this much of the board, in sixteenths of a rem. */
   const HEIGHT_ABOVE_BAND = { wide: 284, phone: 350 };
+  /** On a phone, the ring of free play and the caption need this much. */
+  const HEIGHT_FOR_RING = 420;
   /** The room for the buttons that add hosts, in rem. They load later, and must not move the pieces. */
   const SIZE_WIDTH = { phone: 3.5, wide: 8.5 };
   /** On a phone, Why? appears in a corner of the stage. */
@@ -149,9 +158,23 @@
   });
 
   const zoom = $derived(workspace.presenting ? PRESENT_ZOOM : 1);
+  /** On a low phone, the ring of free play gets its height from the band. */
+  const isBandFolded = $derived.by(() => {
+    const picture = lab.stepPicture;
+    const isRing = workspace.view === "servers" && !isSelfContained;
+    if (!viewport.phone || !isPlayable || !isRing || !picture) return false;
+    if (needsTallStage(picture) || workspace.ruleOpen || workspace.spotlight) return false;
+    return board.height - fullHeight(picture.servers) < HEIGHT_FOR_RING;
+  });
+  /** Whether the user has opened the evidence in a folded band. */
+  let isEvidenceOpen = $state(false);
   /** The height of a band under the caption, or 0. */
   const band = $derived.by(() => {
     if (!hasBand || isBeside) return 0;
+    if (isBandFolded) {
+      if (board.height < HEIGHT_ABOVE_BAND.phone) return 0;
+      return isEvidenceOpen ? LOW_HEIGHT : LOG_ENDS_HEIGHT;
+    }
     const picture = lab.stepPicture;
     const room = (board.height - HEIGHT_ABOVE_BAND[viewport.phone ? "phone" : "wide"]) / zoom;
     const servers = picture?.servers ?? [];
@@ -160,7 +183,7 @@
     const isLow = isSelfContained || (viewport.phone && picture && needsTallStage(picture));
     return bandHeight(servers, isLow ? Math.min(room, LOW_HEIGHT) : room);
   });
-  const hasFullBand = $derived(isBeside ? hasBand : band > LOW_HEIGHT);
+  const bandHasLogs = $derived(isBeside ? hasBand : band > (isBandFolded ? 0 : LOW_HEIGHT));
 
   // During playback, captions change too quickly for the highlight to follow them.
   const focus = $derived.by(() => {
@@ -240,6 +263,9 @@
     {viewpoint}
     hasLogs={!viewHasLogs}
     hasRuleButton={!hasRuleButton}
+    fold={isBandFolded
+      ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
+      : undefined}
     onentry={onlogs}
   />
 {/snippet}
@@ -315,7 +341,7 @@
             {overlay}
             {corners}
             {arrangement}
-            omitsLogs={hasFullBand && !viewHasLogs}
+            omitsLogs={bandHasLogs && !viewHasLogs}
             onselect={select}
             onlog={onlogs}
           />
@@ -519,6 +545,10 @@
   }
 
   @media (width < 45em) {
+    .frame {
+      gap: 0.25rem;
+    }
+
     .corner {
       position: static;
       grid-auto-flow: column;

@@ -347,7 +347,7 @@
 
     .column {
       gap: 0.5rem;
-      padding: 0.5rem;
+      padding: 0.25rem;
     }
 
     .timeline {
