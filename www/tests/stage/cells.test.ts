@@ -18,7 +18,7 @@ import { trackBetween } from "../../src/stage/ensemble/link-routes";
 import { defined } from "../support/defined";
 import { hiddenLinks, possibleRouteDefects } from "../support/link-defects";
 import { sweepOf, thinned } from "../support/part";
-import { LAB_STAGES, STAGES } from "../support/stage-defects";
+import { LAB_STAGES, LOW_PHONE_STAGE, STAGES } from "../support/stage-defects";
 
 type Stage = Pick<LayoutInput, "width" | "height" | "corners" | "present" | "buttons">;
 
@@ -204,4 +204,49 @@ test.for([
     const actions = placeControls(zone, { width: 112, height: 128 }, { layout, links: [] });
     expect(zones.filter((other) => overlaps(other, actions))).toEqual([]);
   }
+});
+
+const TALL_PHONE_STAGE = { ...LOW_PHONE_STAGE, height: 406 };
+
+test.for([
+  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 1, least: 68 },
+  { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 2, least: 68 },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 3, clients: 1, least: 44 },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 4, clients: 1, least: 44 },
+  { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 5, clients: 1, least: 44 },
+  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 3, clients: 2, least: 44 },
+  { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 5, clients: 2, least: 44 },
+])(
+  "on $name, $servers servers with $clients clients are a ring of pieces of $least px",
+  ({ stage, servers, clients, least }) => {
+    const input = { seats: seatsFor([servers], clients), otherSeats: [], column: null };
+    const layout = defined(layOut({ ...stage, ...input, countLines: 0 }));
+    expect(layout.shape).toBe("ring");
+    expect(layout.metrics.piece * layout.zoom).toBeGreaterThanOrEqual(least);
+    expect(layout.metrics.font * layout.zoom).toBeGreaterThanOrEqual(12);
+    expect(layout.clients.get("c1")?.buttons).toMatchObject(stage.buttons);
+    expect([
+      ...cellDefects(layout),
+      ...possibleRouteDefects(layout),
+      ...hiddenLinks(layout),
+    ]).toEqual([]);
+  },
+);
+
+test("five servers on a laptop take most of the stage's height", () => {
+  const stage = LAB_STAGES["1366x768"];
+  const input = { seats: seatsFor([5], 2), otherSeats: [], column: null, countLines: 0 };
+  const { servers, height } = defined(layOut({ ...stage, ...input }));
+  const pieces = union([...servers.values()].map(({ zone }) => zone));
+  expect(pieces.height / height).toBeGreaterThan(0.85);
+});
+
+test("a wide line-up uses its spare width for larger text", () => {
+  const fontAt = (width: number): number => {
+    const stage = { ...STAGES["1280x720"], width, height: 460 };
+    const { metrics, zoom } = layoutOf(seatsFor([3], 1), stage, "line-up");
+    return metrics.font * zoom;
+  };
+  expect(fontAt(1340)).toBeGreaterThanOrEqual(16);
+  expect(fontAt(524)).toBeLessThan(16);
 });

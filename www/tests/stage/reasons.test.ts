@@ -51,9 +51,9 @@ test("a healthy ensemble has no notes and no deadlines", async () => {
 
 test("a leader that is cut off shows its ACKs, and its followers what they will do", async () => {
   const picture = await after("partition 3 from 1,2", "c1: create /a", "advance 5s");
-  expect(sceneOf(picture).notes.map(({ name }) => name)).toContain(
+  expect(sceneOf(picture).hosts.find(({ key }) => key === "s3")?.statements).toEqual([
     "S3 has 1 of 3 ACKs for 1:2: 2 are needed",
-  );
+  ]);
   for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
 });
 

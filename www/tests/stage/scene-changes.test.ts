@@ -46,7 +46,7 @@ test("each kind of result reacts, and is a part of the new scene", () => {
     const parts = partsOf(after);
     for (const { part, effect } of reactionsBetween(before, after)) {
       expect(parts.has(part.id), part.id).toBe(true);
-      const kind = /arrow|piece|tile|vote|tally/.exec(part.id)?.[0];
+      const kind = /arrow|piece|tile|vote|seat/.exec(part.id)?.[0];
       seen.add(`${kind} ${effect.is}`);
     }
   }
@@ -56,7 +56,8 @@ test("each kind of result reacts, and is a part of the new scene", () => {
     "tile pulse",
     "vote flip",
     "arrow swing",
-    "tally pulse",
+    "seat drop",
+    "seat pulse",
   ];
   expect([...seen]).toEqual(expect.arrayContaining(expected));
 });
@@ -64,7 +65,7 @@ test("each kind of result reacts, and is a part of the new scene", () => {
 test("a tile drops only into a log that has got a new entry", () => {
   for (const [before, after] of steps) {
     for (const { part, effect } of reactionsBetween(before, after)) {
-      if (effect.is !== "drop") continue;
+      if (effect.is !== "drop" || !part.id.includes("tile")) continue;
       const sid = Number(part.id.slice(1, 2));
       expect(logOf(after, sid).at(-1)?.zxid).not.toEqual(logOf(before, sid).at(-1)?.zxid);
     }

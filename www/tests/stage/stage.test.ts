@@ -92,6 +92,9 @@ function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP): Scen
 const countsOf = ({ notes }: Scene): unknown[] =>
   notes.filter(({ key }) => key.startsWith("count")).map(({ name }) => name);
 
+const talliesOf = ({ hosts }: Scene): string[] =>
+  hosts.flatMap(({ key, statements = [] }) => statements.map((text) => `${key}: ${text}`));
+
 const topicsAt = ({ hosts }: Scene, host: string): string[] =>
   hosts
     .filter(({ key }) => key === host)
@@ -334,11 +337,12 @@ describe("content", () => {
       await scenario("scenarios/elections/newest-zxid-wins"),
       ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
-    const scene = sceneOf(switched);
+    const scene = sceneOf(switched, naming({}));
     expect(textOf(scene, "s3")).toMatch(
       /epoch 1 zxid 1:122 for S3 epoch 1 zxid 1:123 for S1 adopted from S1/,
     );
-    expect(countsOf(scene)).toEqual(["S3 counts 2 of 3 votes for S1: a quorum"]);
+    const counting = { ...switched, picture: { ...switched.picture, counter: 3 } };
+    expect(talliesOf(sceneOf(counting))).toEqual(["s3: S3 counts 2 of 3 votes for S1: a quorum"]);
     for (const stage of [DESKTOP, RING, STAGES["390x844"]]) {
       const arrows = sceneOf(switched, stage).arrows.map(({ key, to }) => `${key} ${to}`);
       expect(arrows).toEqual(["vote s1 s1", "vote s3 s1"]);
@@ -515,8 +519,8 @@ describe("content", () => {
 
   test("says that the ACKs which completed a quorum are only the first", async () => {
     const subject = { zxids: ["1:3"], evidence: { kind: "tally", server: 3 } } as const;
-    expect(countsOf(sceneOf(await moment(ensemble(3)), naming(subject)))).toEqual([
-      "S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
+    expect(talliesOf(sceneOf(await moment(ensemble(3)), naming(subject)))).toEqual([
+      "s3: S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
     ]);
   });
 
@@ -676,14 +680,19 @@ describe("partitions", () => {
     ]);
   });
 
-  test("each island counts the ACKs of the entry that the text names", async () => {
+  test("each leader counts the ACKs of the entry that the text names, and each island its servers", async () => {
     const both = await moment(await scenario("scenarios/availability/split-brain"), ({ clients }) =>
       clients.some(({ host, done }) => host === "c2" && done.some(({ op }) => op === "set")),
     );
     const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
-    expect(countsOf(sceneOf(both, naming(subject)))).toEqual([
-      "S3 has 3 of 5 ACKs for 2:1: a quorum",
-      "S5 has 2 of 5 ACKs for 1:4: 3 are needed",
+    const scene = sceneOf(both, naming(subject));
+    expect(talliesOf(scene)).toEqual([
+      "s3: S3 has 3 of 5 ACKs for 2:1: a quorum",
+      "s5: S5 has 2 of 5 ACKs for 1:4: 3 are needed",
+    ]);
+    expect(countsOf(scene)).toEqual([
+      "3 of 5 servers here: a quorum",
+      "2 of 5 servers here: not a quorum",
     ]);
   });
 

@@ -53,7 +53,7 @@ export const STAGES = {
 
 const ABOVE_BAND = {
   omitsLogs: true,
-  hidden: ["count"],
+  hidden: ["count", "comparison"],
   arrangement: "ring",
   present: false,
 } as const;
@@ -76,6 +76,15 @@ export const LAB_STAGES = {
     present: true,
   },
 } satisfies Record<string, StageSize>;
+
+/** The stage of free play at 390 by 664, above the last entries of the logs. */
+export const LOW_PHONE_STAGE = {
+  ...ABOVE_BAND,
+  width: 380,
+  height: 334,
+  corners: [56, 88],
+  buttons: COLOR_BUTTONS.touch,
+} satisfies StageSize;
 
 /** The stages that show a run: the lab's, and two of a lesson. */
 const stagesFor = (picture: Picture): Record<string, StageSize> => ({

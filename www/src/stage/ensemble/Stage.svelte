@@ -358,7 +358,9 @@
 
   /** Describes all hosts, for screen readers. */
   export function describe(): string {
-    return (scene?.hosts ?? []).map(nameOf).join(". ");
+    return (scene?.hosts ?? [])
+      .flatMap((item) => [nameOf(item), ...(item.statements ?? [])])
+      .join(". ");
   }
 
   const selectionRing = $derived.by(() => {
@@ -450,6 +452,9 @@
       {:else if item.name}
         <p class="visually-hidden" data-export="skip">{item.name}</p>
       {/if}
+      {#each item.statements ?? [] as statement (statement)}
+        <p class="visually-hidden" data-export="skip">{statement}</p>
+      {/each}
     {/each}
     <MessageLayer {messages} flights={picture.flights} {scale} selected={selectedId} {reduced} />
     {#if status}<p class="visually-hidden" data-spoiler data-export="skip">

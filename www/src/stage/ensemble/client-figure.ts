@@ -6,12 +6,21 @@ import { methodOf } from "../pieces/message";
 import { ellipsize, textWidth, type TextStyle } from "../pieces/text";
 import type { Flag } from "./flag";
 import { inColumn, inRow, textLine } from "./figure-rows";
+import { noteFont } from "./layout/sizes";
 import { flagNote, type Note } from "./notes";
 import type { Figure, FigureStyle } from "./server-figure";
 
 const CODE: TextStyle = { size: 12.5, weight: 700, fill: "text", mono: true };
 const PLAIN: TextStyle = { size: 12.5, weight: 500, fill: "muted" };
 const FLAG_TEXT: TextStyle = { size: 12, weight: 700, fill: "text" };
+
+/** A call's text is enlarged only as far as this many of its characters still fit. */
+const CALL_LENGTH = 22;
+
+const callFont = ({ metrics, width }: FigureStyle): number => {
+  const fitting = width / textWidth("x".repeat(CALL_LENGTH), { ...CODE, size: 1 });
+  return Math.max(CODE.size, Math.min(noteFont(metrics), Math.floor(fitting)));
+};
 
 /** The claim to show: a lost one, else a held one, else the first. */
 export const mainClaim = ({ claims }: ClientFrame): ClaimFrame | undefined =>
@@ -93,19 +102,22 @@ const withPath = (verb: string, path: string, room: number, style: TextStyle): s
   `${verb} ${fitPath(path, room - 4 - textWidth(`${verb} `, style), style)}`;
 
 /** The value is shown only if the path leaves room for some of it. */
-function callText(frame: CallFrame, room: number): string {
+function callText(frame: CallFrame, room: number, style: TextStyle): string {
   const [op, { path, value }] = [methodOf(frame), frame];
-  const call = path ? withPath(op, path, room, CODE) : op;
-  const left = room - 4 - textWidth(`${call} ""`, CODE);
-  const fits = value && left >= Math.min(36, textWidth(value, CODE));
-  return fits ? `${call} "${ellipsize(value, left, CODE)}"` : call;
+  const call = path ? withPath(op, path, room, style) : op;
+  const left = room - 4 - textWidth(`${call} ""`, style);
+  const fits = value && left >= Math.min(36, textWidth(value, style));
+  return fits ? `${call} "${ellipsize(value, left, style)}"` : call;
 }
 
 /** The last call and its result. Without room for the call, the result names the operation. */
-function callNote(client: ClientFrame, { width, align }: FigureStyle): Note | null {
+function callNote(client: ClientFrame, figureStyle: FigureStyle): Note | null {
+  const { width, align } = figureStyle;
+  const size = callFont(figureStyle);
+  const code = { ...CODE, size };
   const claim = mainClaim(client);
   if (claim && client.state === "Connected" && !client.pending[0]) {
-    const style = { ...CODE, weight: 500, fill: "muted" };
+    const style = { ...code, weight: 500, fill: "muted" };
     return { topic: "claim", forms: [textLine(claim.path, style, width)] };
   }
 
@@ -115,11 +127,12 @@ function callNote(client: ClientFrame, { width, align }: FigureStyle): Note | nu
   const call = client.pending[0] ?? (hidesLast ? undefined : last);
   const said = outcome(client, call);
   if (!said) return null;
-  const result = textLine(...said, width);
+  const [words, style] = said;
+  const result = textLine(words, { ...style, size }, width);
   if (!call) return { topic: "call", forms: [result] };
 
-  const request = textLine(callText(call, width), CODE, width);
-  const brief = call.result === "OK" ? [inRow([textLine(methodOf(call), CODE), result], 2)] : [];
+  const request = textLine(callText(call, width, code), code, width);
+  const brief = call.result === "OK" ? [inRow([textLine(methodOf(call), code), result], 2)] : [];
   const forms = [inColumn([request, result], align), inRow([request, result], 4), ...brief, result];
   return { topic: "call", forms };
 }
@@ -162,6 +175,8 @@ export function clientFigure(
   return {
     piece: marks,
     status: isLong ? line(name, FLAG_TEXT) : null,
-    notes: [...flags.map((one) => one && flagNote(one)), ...activity].filter((one) => one !== null),
+    notes: [...flags.map((one) => one && flagNote(one, metrics)), ...activity].filter(
+      (one) => one !== null,
+    ),
   };
 }

@@ -1,62 +1,21 @@
-// The line under an island: the answers that one of its servers has counted, or else its voters.
+// The line under an island or the whole ensemble: how many of its voters are up.
 import type { Host, ServerFrame } from "../../engine/types";
 import { isUp, isVoter, serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
-import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import type { Piece } from "../pieces/marks";
-import { countDots, countedIn } from "../pieces/slot";
-import type { Count } from "./evidence";
-import { inRow, textLine } from "./figure-rows";
+import { textLine } from "./figure-rows";
 
 /** `text` is the longest form. `isEnough` is null if a number of servers does not decide. */
 export type CountLine = { topic: string; text: string; forms: Piece[]; isEnough: boolean | null };
 
-function lineOf(texts: string[], isEnough: boolean | null, size: number, dots?: Piece): Piece[] {
+function lineOf(texts: string[], isEnough: boolean | null, size: number): Piece[] {
   const style = { size, weight: 700, fill: isEnough ? "ok" : "text" };
-  const lines = texts.flatMap((text) =>
-    [style, { ...style, size: 12 }].map((one) => textLine(text, one)),
-  );
-  return dots ? [...lines.map((line) => inRow([dots, line], 5)), ...lines.slice(-1), dots] : lines;
+  return texts.flatMap((text) => [style, { ...style, size: 12 }].map((one) => textLine(text, one)));
 }
 
 const withVerdict = (count: string, isEnough: boolean | null): string =>
   isEnough === null ? count : t(isEnough ? "stage.count.enough" : "stage.count.tooFew", { count });
-
-export const countedServers = ({ tray }: Count): number[] =>
-  tray.slots.filter(({ state }) => state === "in").map(({ sid }) => sid);
-
-/** `isBySize` is false if weights or an injected bug decide what a quorum is. */
-export function tallyLine(count: Count, isBySize: boolean, size: number): CountLine {
-  const { sid, tray, isReached, isFirstFew } = count;
-  const { have, need, slots, candidate, zxid } = tray;
-  const isEnough = isReached || (isBySize ? false : null);
-  const judged = (text: string): string =>
-    isEnough === false
-      ? t("stage.count.needs", { count: text, need })
-      : withVerdict(text, isEnough);
-  const of = countedIn(tray);
-  const kind = of === "votes" && candidate === null ? "anyVotes" : of;
-  const numbers = { have, all: slots.length };
-  const long = t(isFirstFew ? "stage.count.acks.first" : `stage.count.${kind}`, {
-    ...numbers,
-    server: `S${sid}`,
-    candidate: `S${candidate}`,
-    zxid: zxid ? formatZxid(zxid) : "",
-  });
-  const short = isFirstFew
-    ? t("stage.count.acks.first.short", numbers)
-    : t(`stage.count.${kind === "anyVotes" ? "votes" : kind}.short`, numbers);
-  const texts = [judged(long), judged(short), short];
-  const names = countedServers(count).map(String);
-  const dots = countDots(names, isBySize ? need : have, isEnough === true);
-  return {
-    topic: "tally",
-    text: texts[0] ?? "",
-    forms: lineOf(texts, isEnough, size, dots),
-    isEnough,
-  };
-}
 
 /** The running voters of a whole ensemble, if they are fewer than its smallest quorum. */
 export function shortageLine(

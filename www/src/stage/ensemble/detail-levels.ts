@@ -3,7 +3,8 @@
 /**
  * `roles` are the shapes of the pieces and `words` their names. `beliefs` are the facts that only
  * the viewer knows, `names` those of messages, and `timers` heartbeats and ephemeral znodes.
- * `count` is the tally under an ensemble that is not partitioned.
+ * `tally` are the seats at a server that counts, and `count` is the line under an ensemble that is
+ * not partitioned. `comparison` are the two votes that a server has compared.
  * `reasons` are all notes that foretell the next event, and `forecasts` those that name a
  * synchronization. `long-key` is the longer wording of the key.
  */
@@ -15,6 +16,7 @@ export type StagePart =
   | "votes"
   | "tally"
   | "count"
+  | "comparison"
   | "reasons"
   | "forecasts"
   | "phases"
@@ -32,9 +34,11 @@ export const HIDDEN_AT: Record<Level, readonly StagePart[]> = {
   protocol: [],
 };
 
-/** While a question about the future is open, the reasons would give away its answer. A band has the tally. */
+const IN_BAND: readonly StagePart[] = ["count", "comparison"];
+
+/** While a question about the future is open, the reasons would give away its answer. */
 export const hiddenAt = (level: Level, isAsking: boolean, hasBand = false): StagePart[] => [
   ...HIDDEN_AT[level],
   ...(isAsking ? ["reasons" as const] : []),
-  ...(hasBand ? ["count" as const] : []),
+  ...(hasBand ? IN_BAND : []),
 ];

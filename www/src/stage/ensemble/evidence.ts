@@ -1,10 +1,13 @@
 // Finds the comparison of votes and the tallies that the stage shows. A server discards a tally once
 // it is decided, so a text beside the picture can ask for one from an earlier step.
 import type { Frame, QuorumProgress, Sid, VoteDecision } from "../../engine/types";
+import { serverHost } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import { isDeciding } from "../../engine/model/picture/timer-deadlines";
 import { formatZxid } from "../../i18n/format";
+import { isEqual } from "../../ui/cache";
 import type { Subject } from "../subject";
+import { sidesOf } from "./sides";
 
 export type Count = {
   sid: Sid;
@@ -18,6 +21,9 @@ export type Count = {
 /** Bound the searches: for what a text asks for, and for the latest change of a vote. */
 const EARLIER_STEPS_MAX = 2000;
 const RECENT_STEPS_MAX = 60;
+
+export const countedServers = ({ slots }: QuorumProgress): Sid[] =>
+  slots.filter(({ state }) => state === "in").map(({ sid }) => sid);
 
 function latest<T>(
   { history, frame }: Picture,
@@ -88,25 +94,35 @@ function lastElection(picture: Picture, sid: Sid | null): Count[] {
     : [];
 }
 
-/** The tallies that the servers wait for: first that of the step's actor, then those of leaders. */
-function openCounts({ servers, frame, moment }: Picture): Count[] {
-  const actor = moment?.narration[0]?.host;
-  const rankOf = ({ sid, tray }: Count): number =>
-    tray.of === "votes" ? Number(actor !== `s${sid}`) + 1 - tray.have / 100 : 0;
+/** The tallies that the servers wait for: those of leaders, then of candidates, and then the rest. */
+function openCounts({ servers, frame }: Picture): Count[] {
+  const rankOf = ({ sid, tray }: Count): number => {
+    if (tray.of !== "votes") return 0;
+    return tray.candidate === sid ? 1 : 2;
+  };
   return servers
     .flatMap((server) => {
       const { sid, up } = server;
       const isReached = isDeciding(server) || frame.filled.some((one) => one.sid === sid);
       return up?.tray ? { sid, tray: up.tray, isReached } : [];
     })
-    .sort((a, b) => rankOf(a) - rankOf(b));
+    .sort((a, b) => rankOf(a) - rankOf(b) || b.tray.have - a.tray.have || b.sid - a.sid);
+}
+
+/** The count that the beat is about, or else the most important one on each side of a partition. */
+function unaskedCounts(open: readonly Count[], { counter, servers, cuts }: Picture): Count[] {
+  if (counter !== undefined) return open.filter(({ sid }) => sid === counter);
+  const hosts = servers.map(({ sid }) => serverHost(sid));
+  return sidesOf(hosts, cuts).flatMap(
+    (side) => open.find(({ sid }) => side.includes(serverHost(sid))) ?? [],
+  );
 }
 
 /** In order of importance: what the text asks for, and the ACKs of entries that it names. */
 export function shownCounts(picture: Picture, subject: Subject | null): Count[] {
   const open = openCounts(picture);
   const asked = subject?.evidence;
-  if (!asked) return open;
+  if (!asked) return unaskedCounts(open, picture);
   if (asked.kind === "none") return [];
 
   const leads = (sid: Sid): boolean =>
@@ -116,7 +132,7 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
     open.some(accepts) ? open.filter(accepts).slice(0, 1) : reachedEarlier(picture, accepts);
 
   if (asked.kind === "comparison")
-    return open.filter((one) => isAsked(one) && one.tray.of === "votes");
+    return open.filter((one) => isAsked(one) && one.tray.of === "votes").slice(0, 1);
   if (asked.position !== undefined) return reachedEarlier(picture, isAsked, asked.position);
 
   const own =
@@ -131,4 +147,26 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
     find(({ sid, tray }) => tray.zxid !== null && formatZxid(tray.zxid) === zxid && isKnown(sid)),
   );
   return [...own, ...named];
+}
+
+const isSameTally = (a: QuorumProgress, b: QuorumProgress): boolean =>
+  a.of === b.of && a.candidate === b.candidate && a.epoch === b.epoch && isEqual(a.zxid, b.zxid);
+
+/** The counted servers in the order in which they were counted, so that each keeps its seat. */
+export function seatingOf(picture: Picture, { sid, tray }: Count): Sid[] {
+  const order = countedServers(tray);
+  let isFound = false;
+  latest(picture, EARLIER_STEPS_MAX, ({ servers }) => {
+    const server = servers.find((one) => one.sid === sid);
+    if (!server) return undefined;
+    const earlier = server.up?.tray;
+    // The search ends before the tally began.
+    if (!earlier || !isSameTally(earlier, tray)) return isFound ? true : undefined;
+
+    isFound = true;
+    const first = countedServers(earlier);
+    order.sort((a, b) => Number(first.includes(b)) - Number(first.includes(a)));
+    return undefined;
+  });
+  return order;
 }

@@ -14,7 +14,7 @@ const TOPICS: Record<FocusPart, readonly string[]> = {
   rounds: ["round"],
   votes: ["vote"],
   logs: ["log"],
-  tally: ["tally", "majority", "partition", "status"],
+  tally: ["seats", "tally", "majority", "partition", "status"],
   timer: ["ring"],
   calls: ["call", "claim", "expired"],
 };

@@ -16,10 +16,12 @@ import { DIMMED } from "../dimming";
 import { at, type Box, explained, type Mark } from "../pieces/marks";
 import { memoized } from "../../ui/cache";
 import { clientFigure } from "./client-figure";
+import { countNote, type SeatedCount } from "./count-notes";
 import type { StagePart } from "./detail-levels";
 import type { Flag } from "./flag";
 import { faultFlags, serverFlags } from "./flags";
 import type { Cell, Layout } from "./layout";
+import type { Aside } from "./layout/cell";
 import { withWholeLog } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
 import { flagNote, type Note, type PlacedNote, placeNotes } from "./notes";
@@ -28,7 +30,7 @@ import { ephemeralNotes, forecastNotes, sentNotes, timerNotes } from "./reason-n
 import type { Item, SceneOptions } from "./scene-items";
 import { type Figure, figureContent, type FigureStyle, serverFigure } from "./server-figure";
 import { brokenReplyFlags } from "./violation-marks";
-import { voteNotes } from "./vote-notes";
+import { showsVoteCards, type VoteForm, voteNotes } from "./vote-notes";
 import { wrongEntries } from "./violation-marks";
 
 /** What the cells show besides the state of their hosts. */
@@ -37,6 +39,8 @@ export type CellContext = {
   picture: Picture;
   options: SceneOptions;
   comparison: VoteDecision | undefined;
+  voteForm: VoteForm;
+  counts: readonly SeatedCount[];
   ballots: readonly BallotFrame[];
   /** The faults of links that have no room for their labels. */
   linkNotes: ReadonlyMap<Host, Note[]>;
@@ -52,7 +56,16 @@ export const styleOf = ({ metrics }: Layout, { notes, align }: Cell): FigureStyl
   align,
 });
 
+/** The count stands in the slot aside, where the notes that have no other room follow it. */
+function placeWithAside(notes: readonly Note[], cell: Cell, aside: Aside): PlacedNote[] {
+  const others = notes.filter(({ topic }) => topic !== "seats");
+  const placed = placeNotes(others, cell.notes, cell);
+  const rest = notes.filter((note) => !placed.some((one) => one.note === note));
+  return [...placed, ...placeNotes(rest, aside.box, aside)];
+}
+
 function placeInSlots(notes: readonly Note[], cell: Cell): PlacedNote[] {
+  if (cell.aside) return placeWithAside(notes, cell, cell.aside);
   if (!cell.spill) return placeNotes(notes, cell.notes, cell);
   const half = Math.ceil(notes.length / 2);
   return [
@@ -80,7 +93,7 @@ export function cellItem(
   const written = placed.map(({ note, piece: form, box }): Mark => ({
     ...explained(note.topic, box.x - anchor.x, box.y - anchor.y, form),
     spoiler: note.spoiler ?? false,
-    ...(isDimmed && !note.spoiler && { alpha: DIMMED.host }),
+    ...(isDimmed && !note.spoiler && note.topic !== "seats" && { alpha: DIMMED.host }),
   }));
   const slot = column.length > 0 ? cell.column : null;
   return {
@@ -92,6 +105,7 @@ export function cellItem(
       ...written,
     ],
     box: zone,
+    statements: placed.flatMap(({ note }) => note.name ?? []),
     // Messages must not stop behind the buttons.
     boxes: [zone, slot, cell.card ?? null, cell.buttons, ...placed.map(({ box }) => box)].filter(
       (box): box is Box => box !== null,
@@ -150,16 +164,21 @@ const hasForecasts = (hidden: readonly StagePart[]): boolean =>
 
 /** The notes of a server in order of importance. `own` are those of its figure. */
 function serverNotes(server: ServerFrame, own: Note[], context: CellContext): Note[] {
-  const { layout, picture, comparison, linkNotes } = context;
+  const { layout, picture, comparison, voteForm, counts, linkNotes } = context;
   const { hidden = [] } = context.options;
   const host = serverHost(server.sid);
   const hasNames = !hidden.includes("names");
   const hasReasons = !hidden.includes("reasons");
   const compared = comparison?.sid === server.sid ? comparison : undefined;
+  const count = counts.find(({ sid }) => sid === server.sid);
+  const cell = layout.servers.get(host);
+  const seats = count && cell && countNote(count, layout.metrics, cell);
   return [
-    ...voteNotes(server, compared, layout.metrics, hidden),
+    ...(showsVoteCards(hidden) ? voteNotes(server, compared, layout.metrics, voteForm) : []),
+    // Two compared votes need the room more.
+    ...(seats ? [{ ...seats, isOptional: compared !== undefined }] : []),
     ...own,
-    ...flagsOf(server, context).map(flagNote),
+    ...flagsOf(server, context).map((flag) => flagNote(flag, layout.metrics)),
     ...(layout.shape === "rows" && hasNames ? sentNotes(host, picture) : []),
     ...timerNotes(host, picture, hasReasons),
     ...(linkNotes.get(host) ?? []),
@@ -213,14 +232,16 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
 }
 
 function clientNotes(client: ClientFrame, own: Note[], context: CellContext): Note[] {
-  const { picture, linkNotes } = context;
+  const { layout, picture, linkNotes } = context;
   const { hidden = [], viewpoint } = context.options;
   const { host } = client;
   const hasReasons = !hidden.includes("reasons");
   // The ice says that a client is paused, but not for how long.
   const faults = faultFlags(host, picture).filter(({ shorter }) => shorter);
   return [
-    ...[...brokenReplyFlags(client, picture), ...faults].map(flagNote),
+    ...[...brokenReplyFlags(client, picture), ...faults].map((flag) =>
+      flagNote(flag, layout.metrics),
+    ),
     ...own,
     ...timerNotes(host, picture, hasReasons),
     ...(hasReasons && !hidden.includes("timers") && !viewpoint

@@ -1,21 +1,20 @@
-// Draws the sides of a partition as islands, and under each side, or the whole ensemble, its count.
-import { serverHost } from "../../engine/model/hosts";
+// Draws the sides of a partition as islands, and under each side, or the whole ensemble, its voters.
 import type { Picture } from "../../engine/model/picture/picture";
 import { type Box, explained, type Mark } from "../pieces/marks";
-import { crackMarks } from "../pieces/partition";
-import { type CountLine, shortageLine, tallyLine, votersLine } from "./counts";
+import { type CountLine, shortageLine, votersLine } from "./counts";
+import { crackIn } from "./crack";
 import type { StagePart } from "./detail-levels";
-import type { Count } from "./evidence";
-import { centerOf, outline } from "./geometry";
+import { outline } from "./geometry";
 import type { Layout } from "./layout";
 import type { Frame } from "./layout/types";
+import type { Link } from "./links";
 import { type Majority, majorityCaption, majorityMarks } from "./majorities";
 import { type Note, placeNotes } from "./notes";
 import type { Item } from "./scene-items";
 import type { Partition } from "./sides";
 
 export type IslandContent = {
-  counts: readonly Count[];
+  links: readonly Link[];
   majorities: readonly Majority[];
   hidden: readonly StagePart[];
   /** False if an injected bug decides what a quorum is. */
@@ -33,13 +32,6 @@ export function partitionOf({ islands, shape }: Layout): Partition | null {
   return { sides: islands.map(({ hosts }) => hosts), gaps };
 }
 
-function crackIn(gap: Box): Mark[] {
-  const { x, y } = centerOf(gap);
-  return gap.width < gap.height
-    ? crackMarks({ x, y: gap.y + 6 }, { x, y: gap.y + gap.height - 6 }, 7)
-    : crackMarks({ x: gap.x + 6, y }, { x: gap.x + gap.width - 6, y }, 3);
-}
-
 function captionItem({ caption, index }: Frame, notes: Note[], name: string): Item[] {
   const placed = placeNotes(notes, caption, { align: 0.5, flow: "middle" });
   if (placed.length === 0) return [];
@@ -54,18 +46,12 @@ function lineOf(
   picture: Picture,
   content: IslandContent,
 ): CountLine | null {
-  const { hosts, caption } = island;
-  const { counts, hidden, isBySize } = content;
-  if (caption.height === 0 && layout.islands.length < 2) return null;
-  const size = layout.metrics.font + 1;
-  const hasVerdict = isBySize && !picture.situation?.has_weights;
-  const count = counts.find(({ sid }) => hosts.includes(serverHost(sid)));
-  if (count && !hidden.includes("tally") && !hidden.includes("reasons"))
-    return tallyLine(count, hasVerdict, size);
+  const { hidden, isBySize } = content;
+  if (island.caption.height === 0 && layout.islands.length < 2) return null;
   if (layout.islands.length > 1) return islandVoters(island, layout, picture, content);
   // The status line would say the same.
   const isNew = hidden.includes("status") && statesQuorums(hidden);
-  return isBySize && isNew ? shortageLine(picture, size) : null;
+  return isBySize && isNew ? shortageLine(picture, layout.metrics.font + 1) : null;
 }
 
 /** A lesson introduces quorums with the tally or the status, and a question hides its reasons. */
@@ -88,18 +74,18 @@ export function drawIslands(
   picture: Picture,
   content: IslandContent,
 ): { marks: Mark[]; notes: Item[] } {
-  const { majorities } = content;
+  const { majorities, links } = content;
   const partition = partitionOf(layout);
   const lines = layout.islands.map((island) => lineOf(island, layout, picture, content));
 
-  // An island whose voters are no quorum is darker. A tally that is still filling says nothing of that.
+  // An island whose voters are no quorum is darker.
   const grounds = (partition ? layout.islands : []).map((island): Mark => {
     const { box } = island;
     const fill =
       islandVoters(island, layout, picture, content).isEnough === false ? "bg" : "surface";
     return { d: outline(box, layout.shape === "rows" ? 12 : 20), fill, stroke: "hair", width: 1.5 };
   });
-  const marks = [...grounds, ...(partition?.gaps.flatMap(crackIn) ?? [])];
+  const marks = [...grounds, ...(partition?.gaps.flatMap((gap) => crackIn(gap, links)) ?? [])];
 
   const [whole] = layout.islands;
   if (whole && !partition && whole.caption.height > 0 && majorities.length > 0) {

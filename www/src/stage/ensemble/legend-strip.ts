@@ -142,7 +142,8 @@ export function keyEntries(
   );
   const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
-  const hasVotes = topics.includes("vote");
+  const hasFields = scene.voteForm !== "short" || scene.comparison !== undefined;
+  const hasVotes = hasFields && topics.includes("vote");
   // A story may show votes and log entries without explaining their numbers.
   const explainsVotes = explainsNumbers && hasVotes && scene.hidden.includes("epochs");
   const zxid = explainsNumbers && topics.findLast((name) => /^tile \d/.test(name))?.split(" ")[1];

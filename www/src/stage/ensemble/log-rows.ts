@@ -27,7 +27,8 @@ type Tile = Entry | { is: "earlier" | "missing"; texts: string[] };
 export type LogRow = { tile: Tile; follows: boolean };
 
 const ROWS_MAX = 3;
-const STACKED_WIDTH = 128;
+/** The most that a stacked tile is wide, in multiples of the font size. */
+const STACKED_EMS = 10;
 /** Beside each other, tiles leave this much room for the sign of omitted entries. */
 const STRIP_GAP = 3;
 const OMITTED_WIDTH = 6;
@@ -154,7 +155,7 @@ export function drawLog(
 ): Mark[] {
   const pitch = (stacked ? slot.height : slot.width - OMITTED_WIDTH) / rows.length;
   const size = stacked
-    ? { width: Math.min(STACKED_WIDTH, slot.width - 8), height: metrics.tile }
+    ? { width: Math.min(STACKED_EMS * metrics.font, slot.width - 8), height: metrics.tile }
     : { width: pitch - STRIP_GAP, height: Math.min(metrics.tile, slot.height - 2) };
   const font = stacked ? metrics.font : 12;
 

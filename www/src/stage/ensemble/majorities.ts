@@ -7,8 +7,7 @@ import { epochLook } from "../pieces/epoch-colors";
 import { type Box, type Ink, type Mark, type Piece, sized } from "../pieces/marks";
 import { box } from "../pieces/outlines";
 import { proposerLook } from "../pieces/proposer-colors";
-import { countedServers } from "./counts";
-import type { Count } from "./evidence";
+import { type Count, countedServers } from "./evidence";
 import { inRow, textLine } from "./figure-rows";
 import { grown, outline, union } from "./geometry";
 import { hasCards, type Layout } from "./layout";
@@ -86,14 +85,14 @@ export function zabMajorities(counts: readonly Count[]): Majority[] {
   const elected = t("stage.majority.elected", { server: `S${votes.tray.candidate}` });
   return [
     {
-      members: countedServers(acks).map(serverHost),
+      members: countedServers(acks.tray).map(serverHost),
       text: acknowledged,
       name: acknowledged,
       fill: epochLook(zxid.epoch).fill,
       stroke: epochLook(zxid.epoch).lip,
     },
     {
-      members: countedServers(votes).map(serverHost),
+      members: countedServers(votes.tray).map(serverHost),
       text: elected,
       name: elected,
       fill: "m-election",

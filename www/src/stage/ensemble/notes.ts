@@ -4,16 +4,21 @@ import type { Box, Piece, Size } from "../pieces/marks";
 import { moved } from "./geometry";
 import type { Flag } from "./flag";
 import type { Cell } from "./layout";
+import { type Metrics, noteFont } from "./layout/sizes";
 
 export type Note = {
   /** Names the tooltip. */
   topic: string;
+  /** Its text for screen readers, which the name of its host leaves out. */
+  name?: string;
   /** From the fullest to the shortest that can still be read. */
   forms: Piece[];
   /** An icon for when no form fits. */
   sign?: Piece;
   /** True if it gets only the room that the other notes leave in their fullest forms. */
   isOptional?: boolean;
+  /** True if it is lengthened before the other notes, although some precede it. */
+  isLengthenedFirst?: boolean;
   /** True if it is hidden while a lesson waits for a prediction. */
   spoiler?: boolean;
 };
@@ -24,9 +29,15 @@ const GAP = { x: 4, y: 1 };
 /** Lines are spread up to this far apart if the slot has room. */
 const LINE_GAP_MAX = 4;
 
-export const flagNote = ({ topic, text, shorter = [], tone, icon }: Flag): Note => ({
+export const flagNote = (
+  { topic, text, shorter = [], tone, icon }: Flag,
+  metrics: Metrics,
+): Note => ({
   topic,
-  forms: [text, ...shorter].map((form) => flag(form, tone, icon)),
+  forms: [
+    flag(text, tone, icon, noteFont(metrics)),
+    ...[text, ...shorter].map((form) => flag(form, tone, icon)),
+  ],
   sign: flag("", tone, icon),
   spoiler: tone === "viewer" || tone === "violation",
 });
@@ -65,7 +76,9 @@ function admit(chosen: Chosen[], note: Note, slot: Size): void {
 }
 
 function lengthen(chosen: Chosen[], slot: Size): void {
-  for (const [index, { note }] of chosen.entries()) {
+  const rankOf = ({ note }: Chosen): number => (note.isLengthenedFirst ? 0 : 1);
+  const inOrder = [...chosen.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b));
+  for (const [index, { note }] of inOrder) {
     const replaced = (piece: Piece): Chosen[] =>
       chosen.map((one, at) => (at === index ? { note, piece } : one));
     const piece = note.forms.find((form) => linesOf(replaced(form), slot));

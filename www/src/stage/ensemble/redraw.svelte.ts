@@ -57,12 +57,12 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
   let lastExtras: unknown[] = [];
 
   function follow(next: Picture, currentExtra: unknown): void {
-    const { servers, flights, faults, moment, at_us, cursor } = next;
+    const { servers, flights, faults, moment, at_us, cursor, counter } = next;
     const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
     const imminent = imminentDeadlines(next).map(({ host }) => host);
     const urgent = next.deadlines.filter((one) => isRunningOut(one, at_us)).map(({ host }) => host);
     const snapshots = servers.map((server) => snapshotKey(server, at_us)).join();
-    const extras = [countdowns, snapshots, imminent.join(), urgent.join(), currentExtra];
+    const extras = [countdowns, snapshots, imminent.join(), urgent.join(), counter, currentExtra];
     if (cursor.fraction > 0 && cursor.fraction !== last.cursor.fraction) moving = true;
     // The parent can show other clients and messages at the same step.
     const isNewStep =

@@ -50,6 +50,7 @@ const EFFECTS: Readonly<Record<string, Reaction>> = {
   vote: { enters: "flip", changes: "flip" },
   epoch: { enters: null, changes: "pulse" },
   value: { enters: null, changes: "pulse" },
+  seat: { enters: "drop", changes: "pulse" },
   tally: PULSES,
   majority: PULSES,
   call: PULSES,

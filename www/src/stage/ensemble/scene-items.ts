@@ -11,6 +11,7 @@ import type { Link } from "./links";
 import type { Note } from "./notes";
 import type { FigureContent, FigureStyle } from "./server-figure";
 import type { VoteArrow } from "./vote-arrows";
+import type { VoteForm } from "./vote-notes";
 
 /** The size is in sixteenths of a rem. */
 export type SceneOptions = Size &
@@ -58,6 +59,8 @@ export type Item = {
   name?: string;
   /** Appended to the accessible name of `host`. */
   nameSuffix?: string;
+  /** Further sentences for screen readers, such as a count. */
+  statements?: string[];
   selects?: NonNullable<Selection>;
 };
 
@@ -69,6 +72,7 @@ export type Scene = {
   hosts: Item[];
   /** The two votes that a host's cell compares. */
   comparison: VoteDecision | undefined;
+  voteForm: VoteForm;
   /** The captions of islands and sites, and the labels of links. */
   notes: Item[];
   links: Link[];

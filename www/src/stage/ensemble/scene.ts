@@ -4,7 +4,8 @@ import type { BallotFrame } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 import { ballotsAt } from "../../engine/model/record/ballots";
 import { drawCards } from "./acceptor-cards";
-import { shownComparison, shownCounts } from "./evidence";
+import type { SeatedCount } from "./count-notes";
+import { type Count, seatingOf, shownComparison, shownCounts } from "./evidence";
 import { faultLabels } from "./fault-labels";
 import { withFocus } from "./focus-marks";
 import { type CellContext, clientItems, serverItems } from "./host-items";
@@ -20,7 +21,7 @@ import { beliefs, ownPicture } from "./see-as-host";
 import { drawSites } from "./sites";
 import { violationMarks } from "./violation-marks";
 import { voteArrows } from "./vote-arrows";
-import { showsVoteCards } from "./vote-notes";
+import { showsVoteCards, voteFormOf } from "./vote-notes";
 
 /** Returns null if there is nothing to draw, or no room for it. */
 export function layoutOf(picture: Picture, options: SceneOptions): Layout | null {
@@ -61,6 +62,12 @@ function ballotsOf({ servers, history, frame }: Picture): readonly BallotFrame[]
   return ballotsAt({ frameAt: (position) => history.frame(position) }, frame.position);
 }
 
+const seated = (count: Count, picture: Picture, isBySize: boolean): SeatedCount => ({
+  ...count,
+  seated: seatingOf(picture, count),
+  isBySize: isBySize && !picture.situation?.has_weights,
+});
+
 export function buildScene(
   whole: Picture,
   options: SceneOptions,
@@ -75,25 +82,33 @@ export function buildScene(
   const labels = faultLabels({ layout, links, arrows }, picture);
 
   const ballots = ballotsOf(picture);
-  const context: CellContext = {
-    layout,
-    picture,
-    options,
-    ballots,
-    comparison: shownComparison(picture, viewpoint ? null : subject),
-    linkNotes: labels.notes,
-  };
-  const hosts = [...serverItems(context, whole.servers), ...clientItems(context)];
-
-  const counts = shownCounts(picture, viewpoint ? null : subject);
+  const asked = viewpoint ? null : subject;
+  const counts = shownCounts(picture, asked);
   const majorities =
     viewpoint || hidden.includes("reasons")
       ? []
       : [...paxosMajorities(ballots, picture.servers), ...zabMajorities(counts)];
   const isBySize = !hasWrongQuorum(options.bugs);
+  // Two outlined majorities already show who was counted.
+  const hasOutlines = majorities.length > 0 && !partition;
+  const hasSeats = !hasOutlines && !hidden.includes("tally") && !hidden.includes("reasons");
+
+  const context: CellContext = {
+    layout,
+    picture,
+    options,
+    ballots,
+    comparison:
+      hidden.includes("comparison") && !asked ? undefined : shownComparison(picture, asked),
+    voteForm: voteFormOf(picture.servers, subject, hidden),
+    counts: hasSeats ? counts.map((count) => seated(count, picture, isBySize)) : [],
+    linkNotes: labels.notes,
+  };
+  const hosts = [...serverItems(context, whole.servers), ...clientItems(context)];
+
   const islands = hasCards(layout)
     ? drawCards(layout, majorities)
-    : drawIslands(layout, picture, { counts, majorities, hidden, isBySize });
+    : drawIslands(layout, picture, { links, majorities, hidden, isBySize });
   const sites = drawSites(layout, whole);
   const believed = viewpoint
     ? beliefs(layout, whole, viewpoint, subject?.hosts)
@@ -105,6 +120,7 @@ export function buildScene(
     servers: picture.servers,
     hosts: [...hosts, ...believed.items],
     comparison: context.comparison,
+    voteForm: context.voteForm,
     notes: [...islands.notes, ...sites.notes, ...labels.items],
     links,
     arrows,

@@ -12,7 +12,7 @@ import { ellipsize, textWidth } from "../pieces/text";
 import { fitsFace, writeToken } from "../pieces/value";
 import type { StagePart } from "./detail-levels";
 import { inColumn, inRow, textLine } from "./figure-rows";
-import { type Metrics, METRICS } from "./layout/sizes";
+import { type Metrics, METRICS, noteFont } from "./layout/sizes";
 import type { Note } from "./notes";
 
 /** All that a figure shows. Most steps leave it unchanged. */
@@ -104,10 +104,12 @@ function statusOf(content: FigureContent, { metrics, width, align }: FigureStyle
   if (hidden.includes("epochs") || (epoch === 0 && (role || look === "Off")))
     return role && { topic: "host", forms: [role] };
 
-  const plain = epochChip(epoch, Math.min(13, metrics.font));
+  const plain = epochChip(epoch, Math.max(Math.min(13, metrics.font), metrics.font - 1));
   const chip = { ...plain, marks: [explained("epoch", 0, 0, plain)] };
   const forms = role ? [inRow([role, chip], 3), inColumn([role, chip], align)] : [];
-  return { topic: "host", forms: [...forms, role && isStopped ? role : chip] };
+  // A vote states its epoch where that matters.
+  const prefersRole = isStopped || (look === "Looking" && !hidden.includes("votes"));
+  return { topic: "host", forms: [...forms, role && prefersRole ? role : chip] };
 }
 
 function roleWord({ look, hidden }: FigureContent): string {
@@ -135,7 +137,7 @@ function valueNote(
   if (read.refused && look === "Looking" && !hidden.includes("votes")) return null;
   if (read.refused) return note(textLine(t("stage.read.refused"), MUTED, width));
 
-  const pathStyle = { ...MUTED, weight: 500, mono: true };
+  const pathStyle = { ...MUTED, size: noteFont(metrics), weight: 500, mono: true };
   const pathIn = (room: number): Piece =>
     textLine(ellipsize(read.path, room - 4, pathStyle, true), pathStyle);
   // The colors of free play need no label.

@@ -47,10 +47,10 @@ const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
 export const FLAG_HEIGHT = 20;
 
 /** A status label. With an empty text, only the icon is drawn. */
-export function flag(text: string, tone: FlagTone, symbol?: IconName): Piece {
+export function flag(text: string, tone: FlagTone, symbol?: IconName, size = 12): Piece {
   const iconName = tone === "viewer" ? "eye" : symbol;
   const [fill, ink] = TONES[tone];
-  const style = { size: 12, weight: 700, fill: ink };
+  const style = { size, weight: 700, fill: ink };
   const start = iconName ? 21 : 8;
   const width = text ? Math.ceil(start + textWidth(text, style) + 8) : FLAG_HEIGHT;
   const middle = FLAG_HEIGHT / 2;

@@ -90,6 +90,20 @@ export function voteCard(vote: RankedVote, style: CardStyle): Piece {
   return sized(widthOf(edges), style.height, cardMarks(vote, edges, style));
 }
 
+/** A vote as its candidate and its zxid: "for S4 · 1:3". The origin is the top left corner. */
+export function shortVote(vote: RankedVote, style: CardStyle, hasEpoch: boolean): Piece {
+  const { height, size } = style;
+  const [epoch, , candidate] = fieldTexts(vote, style);
+  const text = [candidate, ...(hasEpoch ? [epoch] : []), formatZxid(vote.zxid)].join(" · ");
+  const ink = { size, weight: 800, fill: "text" };
+  const width = Math.ceil(textWidth(text, ink) + height / 2 + END_PADDING);
+  const d = box(1, 1, width - 2, height - 2, height);
+  return sized(width, height, [
+    { d, fill: "tint-m-election", stroke: "m-election", width: 1.8 },
+    label(text, width / 2, height / 2, ink, "middle"),
+  ]);
+}
+
 export type ComparedVotes = {
   own: RankedVote;
   received: RankedVote;

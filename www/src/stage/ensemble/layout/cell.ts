@@ -15,6 +15,7 @@ export type Cell = {
   notes: Box;
   /** A second slot, at the right of the piece, for the latter half of the notes. */
   spill?: Box | undefined;
+  aside?: Aside | undefined;
   /** The outline around an acceptor, where its links end instead. */
   card?: Box | undefined;
   /** A client's color buttons. */
@@ -27,20 +28,25 @@ export type Cell = {
   loopAngle: number;
 };
 
+/** A slot for a server's count, and for the notes that have no room in their own. */
+export type Aside = Pick<Cell, "align" | "flow"> & { box: Box };
+
 /** The side of a piece on which its slots are, and the direction in which they follow each other. */
 export type Facing = { side: "left" | "right" | "across"; flow: Cell["flow"] };
 
 /** The size of a cell's slots. A height of 0 means that there is no such slot. */
 export type SlotSizes = { width: number; column: number; notes: number; buttons?: Size | null };
 
-const TEXT_GAP = 4;
+export const TEXT_GAP = 4;
 
 export const zoneAt = (anchor: Point, { zone }: Metrics): Box =>
   centered(anchor, { width: zone, height: zone });
 
 /** The slots in which a cell has text. */
-export const slotsOf = ({ status, column, notes, spill, buttons }: Cell): Box[] =>
-  [status, column, notes, spill ?? null, buttons].filter((slot) => slot !== null);
+export const slotsOf = ({ status, column, notes, spill, aside, buttons }: Cell): Box[] =>
+  [status, column, notes, spill ?? null, aside?.box ?? null, buttons].filter(
+    (slot) => slot !== null,
+  );
 
 export const areasOf = (cell: Cell): Box[] =>
   cell.card ? [cell.card] : [cell.zone, ...slotsOf(cell)];
@@ -78,7 +84,7 @@ export function stackedCell(
 }
 
 export function movedCell(cell: Cell, by: Point): Cell {
-  const { anchor, zone, status, column, notes, spill, card, buttons } = cell;
+  const { anchor, zone, status, column, notes, spill, aside, card, buttons } = cell;
   return {
     ...cell,
     anchor: { x: anchor.x + by.x, y: anchor.y + by.y },
@@ -87,6 +93,7 @@ export function movedCell(cell: Cell, by: Point): Cell {
     column: column && moved(column, by),
     notes: moved(notes, by),
     spill: spill && moved(spill, by),
+    aside: aside && { ...aside, box: moved(aside.box, by) },
     card: card && moved(card, by),
     buttons: buttons && moved(buttons, by),
   };

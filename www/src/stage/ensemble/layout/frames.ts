@@ -30,6 +30,10 @@ export const WIDE_FRAMES: FrameStyle = {
 export const isPartitioned = (seats: readonly Seat[]): boolean =>
   seats.some(({ side }) => side !== null && side > 0);
 
+/** Whether a partition or sites divide the servers. */
+export const hasBorders = (seats: readonly Seat[]): boolean =>
+  isPartitioned(seats) || seats.some(({ site }) => site !== null);
+
 /** All that a cell can cover, including a crown. */
 export function extentOf({ seat, cell }: Seated, metrics: Metrics): Box {
   const crown = { ...cell.anchor, y: cell.anchor.y - crownTop(metrics), width: 0, height: 0 };
@@ -117,4 +121,10 @@ export function withFrames(
       all.flatMap(({ seat, cell }) => (seat.isClient === isClient ? [[seat.host, cell]] : [])),
     );
   return { servers: cellsOf(false), clients: cellsOf(true), islands, sites };
+}
+
+/** The frames of a ring, which all have its full height. */
+export function framedRing(all: readonly Seated[], plan: Plan): Placement {
+  const { y, height } = union(all.map((one) => extentOf(one, plan.metrics)));
+  return { ...withFrames(all, plan, WIDE_FRAMES, (box) => ({ ...box, y, height })), arcRoom: 0 };
 }

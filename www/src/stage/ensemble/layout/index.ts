@@ -7,9 +7,11 @@ import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
 import { lineUp, lowLineUp } from "./line-up";
 import { type CardForm, paxosColumn, paxosRow } from "./paxos";
+import { suitsPentagon, widePentagon } from "./pentagon";
+import { portraitRing, suitsPortraitRing } from "./portrait-ring";
 import { narrowRing, wideRing } from "./ring";
 import { rows } from "./rows";
-import { METRICS, type Metrics } from "./sizes";
+import { fontFor, METRICS, type Metrics, TOP_BAR } from "./sizes";
 import type { Arrange, Frame, Layout, LayoutInput, Placement, Plan, Seat, Shape } from "./types";
 
 export type { Cell, Layout };
@@ -17,6 +19,8 @@ export type { Cell, Layout };
 type Attempt = Pick<Plan, "metrics" | "lines" | "logRows" | "hasHighArcs"> & {
   shape: Shape;
   arrange: Arrange;
+  /** Whether the shape can place these hosts at all. */
+  suits: (seats: readonly Seat[], input: LayoutInput) => boolean;
   zoom: number;
   hasKey: boolean;
   /** The most lines for counts under an ensemble that is not partitioned. */
@@ -29,7 +33,6 @@ type Attempt = Pick<Plan, "metrics" | "lines" | "logRows" | "hasHighArcs"> & {
 const PRESENT_ZOOM = 1.05;
 /** A last resort for crowds and very small stages, because it makes text smaller than 12 px. */
 const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
-const TOP_BAR = 52;
 const BOTTOM_BAR = 88;
 const KEY_STRIP = 21;
 const MARGIN = 3;
@@ -43,11 +46,12 @@ const SPARE = Array.from({ length: 21 }, (_, index) => 1 - index / 20);
 const { huge, large, medium, row, small, tiny, least } = METRICS;
 
 const tries =
-  (shape: Shape, arrange: Arrange) =>
+  (shape: Shape, arrange: Arrange, suits: Attempt["suits"] = () => true) =>
   (metrics: Metrics, lines: number, zooms = [1], more: Partial<Attempt> = {}): Attempt[] =>
     zooms.map((zoom) => ({
       shape,
       arrange,
+      suits,
       metrics,
       lines,
       logRows: 3,
@@ -60,6 +64,8 @@ const tries =
 
 const wide = tries("ring", wideRing);
 const narrow = tries("ring", narrowRing);
+const pentagon = tries("ring", widePentagon, suitsPentagon);
+const portrait = tries("ring", portraitRing, suitsPortraitRing);
 const line = tries("line-up", lineUp);
 const low = tries("line-up", lowLineUp);
 const turned = tries("rows", rows);
@@ -72,23 +78,36 @@ const BARE = { hasKey: false, countLines: 1 };
 
 // Each list goes from the most generous to the most frugal.
 const RINGS = [
+  pentagon(huge, 3, [1.3, 1.15]),
   wide(huge, 3, [1.3, 1.15]),
   wide(huge, 2, [1.15]),
+  pentagon(huge, 3, [1.05]),
+  pentagon(large, 3, [1.15]),
   wide(large, 3, [1.15]),
   wide(huge, 2, [1.05]),
   wide(large, 2, [1.15]),
   wide(huge, 2),
+  pentagon(large, 3),
   wide(large, 2),
   wide(medium, 2, [1.1, 1]),
   narrow(large, 2),
+  pentagon(medium, 3, [1.2, 1.1, 1]),
   narrow(medium, 3),
   narrow(medium, 2),
+  portrait(medium, 3),
+  portrait(medium, 3, [1], NO_KEY),
+  portrait(row, 3),
+  portrait(row, 3, [1], NO_KEY),
   wide(small, 2),
   narrow(small, 2),
+  portrait(small, 3, [1], NO_KEY),
 ].flat();
 const LINE_UPS = [
   line(large, 3, [1.5, 1.3, 1.15], HIGH_ARCS),
-  line(large, 2, [1.15, 1], HIGH_ARCS),
+  line(large, 2, [1.15], HIGH_ARCS),
+  line(large, 3, [1], HIGH_ARCS),
+  line(large, 2, [1], HIGH_ARCS),
+  line(medium, 3, [1.1], HIGH_ARCS),
   line(medium, 2, [1.1], HIGH_ARCS),
   line(medium, 2),
   low(large, 2),
@@ -177,10 +196,30 @@ export function layOut(input: LayoutInput): Layout | null {
 
 function firstFit(input: LayoutInput, attempts: readonly Attempt[]): Layout | null {
   for (const attempt of attempts) {
-    const layout = fit(input, input.seats, attempt);
-    if (layout && input.otherSeats.every((seats) => fit(input, seats, attempt))) return layout;
+    const layouts = fitAll(input, attempt);
+    if (layouts?.[0]) return { ...layouts[0], metrics: withLargestFont(attempt.metrics, layouts) };
   }
   return null;
+}
+
+/** The layouts for now and for the other times of the run, or null unless all of them fit. */
+function fitAll(input: LayoutInput, attempt: Attempt): Layout[] | null {
+  const layouts: Layout[] = [];
+  for (const seats of [input.seats, ...input.otherSeats]) {
+    const layout = attempt.suits(seats, input) ? fit(input, seats, attempt) : null;
+    if (!layout) return null;
+    layouts.push(layout);
+  }
+  return layouts;
+}
+
+/** Spare width has made the slots wider, which leaves room for larger text. */
+function withLargestFont(metrics: Metrics, layouts: readonly Layout[]): Metrics {
+  const cells = layouts.flatMap(({ servers }) => [...servers.values()]);
+  // A row and an acceptor's card put more than a role and an epoch into one line.
+  if (layouts.some((layout) => layout.shape === "rows" || hasCards(layout))) return metrics;
+  const width = Math.min(...cells.map(({ notes }) => notes.width));
+  return { ...metrics, font: fontFor(metrics, width) };
 }
 
 function withKeptClients(input: LayoutInput): LayoutInput {
@@ -238,7 +277,8 @@ function fit(input: LayoutInput, seats: readonly Seat[], attempt: Attempt): Layo
   const { column, hasVoteCards = false } = input;
   const countLines = Math.min(input.countLines, attempt.countLines);
   const buttons = buttonsOf(input, seats, zoom);
-  const plan = { ...attempt, seats, column, hasVoteCards, countLines, buttons };
+  const upper = [input.corners[0] / zoom, input.corners[1] / zoom] as const;
+  const plan = { ...attempt, seats, column, hasVoteCards, countLines, buttons, corners: upper };
   const stage = { width: input.width / zoom, height: input.height / zoom };
   const corners = cornersOf(input, stage, zoom);
   const bottom = stage.height - (hasKey ? KEY_STRIP + 2 : MARGIN);

@@ -4,13 +4,13 @@ import type { Box } from "../../pieces/marks";
 import { moved, union } from "../geometry";
 import { type Cell, movedCell, stackedCell } from "./cell";
 import { borderBetween, extentOf, type Seated, WIDE_FRAMES, withFrames } from "./frames";
-import { crownTop, isSmall } from "./sizes";
+import { crownTop, isSmall, type Range, within } from "./sizes";
 import type { Arrange, Placement, Plan, Seat } from "./types";
 
-const CELL_WIDTH = { least: 132, most: 200 };
+const CELL_WIDTH = { least: 132, most: 232 };
 /** The greatest gap between two cells. A small ensemble gets a wider one. */
 const GAPS_MAX = 260;
-const CLIENT_TEXT_WIDTH = 168;
+const CLIENT_TEXT_WIDTH: Range = [168, 200];
 const CLIENT_TEXT_HEIGHT = 62;
 /** Text that faces a server must clear the flat link to the furthest server. */
 const CLIENT_TEXT_LIFT = { outward: 18, inward: 33 };
@@ -56,14 +56,20 @@ function withNotesFirst(cell: Cell): Cell {
   };
 }
 
-/** A client, where it would like to stand, and the side that its text is on. */
-type Wish = { seat: Seat; x: number; side: "left" | "right"; faces: "outward" | "inward" };
+/** A client, where it would like to stand, and the width and the side of its text. */
+type Wish = {
+  seat: Seat;
+  x: number;
+  width: number;
+  side: "left" | "right";
+  faces: "outward" | "inward";
+};
 
-function clientCell({ metrics }: Plan, { side, faces }: Wish): Cell {
+function clientCell({ metrics }: Plan, { width, side, faces }: Wish): Cell {
   const cell = stackedCell(
     metrics,
     { side, flow: "middle" },
-    { width: CLIENT_TEXT_WIDTH, column: 0, notes: CLIENT_TEXT_HEIGHT - metrics.line },
+    { width, column: 0, notes: CLIENT_TEXT_HEIGHT - metrics.line },
   );
   // The text leaves room for a link that passes under it.
   return { ...cell, notes: moved(cell.notes, { x: 0, y: -CLIENT_TEXT_LIFT[faces] }) };
@@ -93,7 +99,12 @@ function tierOf(wishes: readonly Wish[], plan: Plan, line: Box, bottom: number):
  * Each client stands above its first server, or as near to it as the others allow. It is on the
  * outer side of that server, so that its link crosses only the arcs that pass over the server.
  */
-function clientTier(plan: Plan, servers: readonly Seated[], bottom: number): Seated[] {
+function clientTier(
+  plan: Plan,
+  servers: readonly Seated[],
+  bottom: number,
+  width: number,
+): Seated[] {
   const { metrics } = plan;
   const seats = plan.seats.filter(({ isClient }) => isClient);
   if (seats.length === 0) return [];
@@ -109,6 +120,7 @@ function clientTier(plan: Plan, servers: readonly Seated[], bottom: number): Sea
     return {
       seat,
       x,
+      width,
       side: isLeft ? "left" : "right",
       faces: isInside && !isSmall(metrics) ? "inward" : "outward",
     };
@@ -152,7 +164,7 @@ export const lineUp: Arrange = (plan, spare) => {
   const framed = framedLine(servers, plan, spare.y);
 
   const top = Math.min(-framed.arcRoom - FRAMES.padding, ...framed.islands.map(({ box }) => box.y));
-  const clients = clientTier(plan, servers, top);
+  const clients = clientTier(plan, servers, top, within(CLIENT_TEXT_WIDTH, spare.x));
 
   // The island of a client that is cut off reaches up around it.
   const islands = framed.islands.map((island) => {

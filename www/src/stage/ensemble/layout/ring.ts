@@ -1,16 +1,15 @@
 // The ring: the hosts alternate between an upper and a lower lane, with their text facing outward.
 // The links run between the lanes, and a partition only has to open a gap.
-import { union } from "../geometry";
 import { type Cell, type Facing, movedCell, stackedCell } from "./cell";
 import {
   borderBetween,
   extentOf,
-  isPartitioned,
+  framedRing,
+  hasBorders,
   type Seated,
   WIDE_FRAMES,
-  withFrames,
 } from "./frames";
-import { crownTop, type Range, within } from "./sizes";
+import { crownTop, type Range, STATUS_EMS, within } from "./sizes";
 import type { Arrange, Plan, Seat } from "./types";
 
 type RingStyle = {
@@ -30,8 +29,6 @@ const LEAST_LINK = 56;
 const ROUNDING = 0.42;
 /** How far a client of the upper lane stands in the corridor, if its slots hang down. */
 const DROP = 10;
-/** The width of the longest role with its epoch, in multiples of the font size. */
-const STATUS_EMS = 12.5;
 /** A link of this length has room for two labeled messages. More would only flatten the ring. */
 const STEP_MAX = 280;
 
@@ -60,8 +57,7 @@ function ring(style: RingStyle): Arrange {
     const isFlat =
       servers.length === 1 ? first <= 1 && seats.length - first <= 2 : seats.length < 3;
     const isBeside = style.isBeside && !isFlat;
-    const hasBorders = isPartitioned(seats) || servers.some(({ site }) => site !== null);
-    const isRounded = isBeside && servers.length >= 5 && !hasBorders;
+    const isRounded = isBeside && servers.length >= 5 && !hasBorders(seats);
     const steps = scaled(style.step, metrics.zone * (isFlat ? 1.25 : 1));
     const step = isFlat
       ? Math.max(metrics.zone + LEAST_LINK, within(steps, spare.x))
@@ -107,9 +103,7 @@ function ring(style: RingStyle): Arrange {
       all.push({ seat, cell: movedCell(cell, { x, y: lane === 0 ? inward : corridor - inward }) });
     }
 
-    const { y, height } = union(all.map((one) => extentOf(one, metrics)));
-    const framed = withFrames(all, plan, WIDE_FRAMES, (box) => ({ ...box, y, height }));
-    return { ...framed, arcRoom: 0 };
+    return framedRing(all, plan);
   };
 }
 

@@ -1,4 +1,5 @@
 // The line-up turned for a portrait screen: each host is a row, and the links are arcs at the left.
+import type { Box } from "../../pieces/marks";
 import { union } from "../geometry";
 import { type Cell, movedCell, zoneAt } from "./cell";
 import { borderBetween, extentOf, type FrameStyle, type Seated, withFrames } from "./frames";
@@ -25,6 +26,13 @@ const FRAMES: FrameStyle = {
   isNamedAbove: true,
 };
 
+/** A log takes one line of its row, which leaves the rest of the row's height for a count. */
+function logAboveCount(log: Box, height: number): Pick<Cell, "column" | "aside"> {
+  const y = -Math.min(height / 2, log.height);
+  const box = { ...log, y: y + log.height, height: height / 2 - y - log.height };
+  return { column: { ...log, y }, aside: { box, align: 1, flow: "down" } };
+}
+
 function rowOf(seat: Seat, { metrics, column, lines, buttons }: Plan, width: number): Cell {
   const anchor = { x: 0, y: 0 };
   const left = metrics.zone / 2 + SLOT_GAP;
@@ -49,7 +57,9 @@ function rowOf(seat: Seat, { metrics, column, lines, buttons }: Plan, width: num
     anchor,
     zone: zoneAt(anchor, metrics),
     status: null,
-    column: columnBox,
+    ...(column === "log" && columnBox && lines > 0
+      ? logAboveCount(columnBox, height)
+      : { column: columnBox }),
     notes: {
       x: size ? left + taken + SLOT_GAP : left,
       y: -height / 2,

@@ -24,6 +24,9 @@ export const METRICS = {
   least: { piece: 23, zone: 28, pawn: 0.42, line: 21, tile: 20, font: 12 },
 } satisfies Record<string, Metrics>;
 
+/** The height of the controls in the upper corners of the stage. */
+export const TOP_BAR = 52;
+
 /** The least and the greatest value of a dimension. */
 export type Range = readonly [number, number];
 
@@ -34,6 +37,20 @@ export const isSmall = ({ piece }: Metrics): boolean => piece < METRICS.medium.p
 
 /** The distance from the center of a piece to the top of a leader's crown. */
 export const crownTop = ({ piece }: Metrics): number => Math.ceil(0.76 * piece);
+
+/** The width of the longest role with its epoch, in multiples of the font size. */
+export const STATUS_EMS = 12.5;
+/** A tile is at least this much higher than its text. */
+const TILE_PADDING = 6;
+const FONT_MAX = 16;
+
+/** The largest text that slots of this width have room for. */
+export function fontFor({ font, tile }: Metrics, width: number): number {
+  return Math.max(font, Math.min(FONT_MAX, tile - TILE_PADDING, Math.floor(width / STATUS_EMS)));
+}
+
+/** The size of the text of flags and other notes, which is smaller than that of a role. */
+export const noteFont = ({ font }: Metrics): number => Math.max(12, font - 2);
 
 /** The space for a client's color buttons. */
 export const COLOR_BUTTONS = {

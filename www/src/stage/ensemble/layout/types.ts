@@ -94,6 +94,8 @@ export type Plan = {
   hasHighArcs?: boolean;
   countLines: number;
   buttons: ReadonlyMap<Host, Size>;
+  /** The widths to keep free at the top left and the top right. */
+  corners: readonly [number, number];
 };
 
 /** Places the hosts around the origin. The two shares of spare room go from 0 to 1. */
