@@ -4,7 +4,9 @@ import { t } from "../i18n/t.svelte";
 import { epochChip, flag, syncChip, zxidChip } from "../stage/pieces/chip";
 import { client } from "../stage/pieces/client";
 import { sized, type Piece } from "../stage/pieces/marks";
-import { messagePill, type MessageOptions } from "../stage/pieces/message";
+import { withBadge, withTitle } from "../stage/ensemble/message-forms";
+import { messageToken } from "../stage/pieces/message";
+import { DOT } from "../stage/pieces/message-token";
 import { ringMarks } from "../stage/pieces/timer-ring";
 import { proposerChip, proposerLook } from "../stage/pieces/proposer-colors";
 import { serverPiece, type ServerLook } from "../stage/pieces/server";
@@ -47,11 +49,10 @@ const PREPARED = {
 };
 const WAIT = { host: "", kind: "leader", due_us: 4e6, span_us: 1e7, frozen: false } as const;
 
-function pill(
+function token(
   kind: string,
   family: MessageFrame["family"],
   more: Partial<MessageFrame> = {},
-  options: MessageOptions = {},
 ): Piece {
   const blank = {
     id: "",
@@ -63,10 +64,8 @@ function pill(
     fields: [],
     bytes: 0,
   };
-  return messagePill(
-    { ...blank, kind, family, letters: kind.charAt(0), reply: false, quiet: false, ...more },
-    options,
-  );
+  const message = { ...blank, kind, family, letters: kind.charAt(0), reply: false, quiet: false };
+  return withTitle(messageToken({ ...message, ...more }, undefined), 13);
 }
 
 /** Returns the entries by group, in the order in which they are shown. */
@@ -99,15 +98,15 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ["slot.open", quorumSlot("acks", false, "S1")],
     ],
     messages: [
-      ["message.election", pill("NOTIFICATION", "election")],
-      ["message.sync", pill("DIFF", "sync", { zxid: ZXID })],
-      ["message.broadcast", pill("ACK", "broadcast", { zxid: ZXID })],
-      ["message.request", pill("get", "client", { path: "/a" })],
-      ["message.reply", pill("reply", "client", { reply: true })],
-      ["message.heartbeat", pill("PING", "heartbeat")],
-      ["message.short", pill("PROPOSAL", "broadcast", {}, { form: "token" })],
-      ["message.held", pill("COMMIT", "broadcast", {}, { state: "held" })],
-      ["message.lost", pill("COMMIT", "broadcast", {}, { state: "dropped" })],
+      ["message.election", token("NOTIFICATION", "election", { ballot: 3 })],
+      ["message.sync", token("DIFF", "sync", { zxid: ZXID })],
+      ["message.broadcast", token("PROPOSAL", "broadcast", { zxid: ZXID })],
+      ["message.request", token("get", "client", { path: "/a" })],
+      ["message.reply", token("reply", "client", { reply: true })],
+      ["message.heartbeat", token("PING", "heartbeat")],
+      ["message.short", DOT],
+      ["message.held", withBadge(token("ACK", "sync"), false)],
+      ["message.lost", withBadge(token("ACK", "sync"), true)],
     ],
     clients: [
       ["client", client({ name: "C1" })],
@@ -130,8 +129,8 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ["acceptor", serverPiece({ id: "A1", look: "Plain" })],
       ["learner", serverPiece({ id: "L1", look: "Observing" })],
       ["ballot", proposerChip("1·P2", "P2", 16)],
-      ["message.paxos1", pill("PREPARE", "election", { paxos: PREPARED })],
-      ["message.paxos2", pill("ACCEPT", "broadcast", { paxos: { ...PREPARED, value: "X" } })],
+      ["message.paxos1", token("PREPARE", "election", { paxos: PREPARED })],
+      ["message.paxos2", token("ACCEPT", "broadcast", { paxos: { ...PREPARED, value: "X" } })],
     ],
   };
 }

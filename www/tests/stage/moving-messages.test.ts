@@ -1,30 +1,30 @@
-// During playback, a message travels from rim to rim, keeps its form, and never turns back.
+// A message travels from rim to rim, keeps its form, and covers no host while it stands.
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 
-import type { Picture } from "../../src/engine/model/picture/picture";
+import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
+import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { WorkerClient } from "../../src/engine/worker-client";
 import { distance, distanceToBox, fitsIn, overlaps } from "../../src/stage/ensemble/geometry";
+import { hitTest } from "../../src/stage/ensemble/hit-test";
 import type { Arrangement } from "../../src/stage/ensemble/layout/types";
 import {
   boxAt,
+  type Journey,
   placeAt,
-  planJourneys,
   progressIn,
-  type ShownMessage,
 } from "../../src/stage/ensemble/message-journeys";
-import { placeMessages } from "../../src/stage/ensemble/message-positions";
-import { messagePlacer } from "../../src/stage/ensemble/moving-messages";
+import { journeyPlanner, planJourneys } from "../../src/stage/ensemble/moving-messages";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { defined } from "../support/defined";
 import { momentAt, playFrames, recordOf } from "../support/moments";
 import { loadCore, realPort } from "../support/real";
-import { STAGES } from "../support/stage-defects";
+import { coveredServers, STAGES, textsOf } from "../support/stage-defects";
 
 type Step = { picture: Picture; scene: Scene };
 
-const OPTIONS = { selected: null };
+const MOVING = { isMoving: true };
 
 let client: WorkerClient;
 beforeAll(async () => {
@@ -39,7 +39,15 @@ async function stepsOf(
   stage: keyof typeof STAGES = "1280x720",
 ): Promise<Step[]> {
   const file = new URL(`../../../lessons/scenarios/${name}.txt`, import.meta.url);
-  const frames = await playFrames(client, await readFile(file, "utf8"));
+  return stepsOfScript(await readFile(file, "utf8"), arrangement, stage);
+}
+
+async function stepsOfScript(
+  script: string,
+  arrangement: Arrangement,
+  stage: keyof typeof STAGES,
+): Promise<Step[]> {
+  const frames = await playFrames(client, script);
   const record = recordOf(frames);
   return frames.map(({ position }) => {
     const { picture, path } = momentAt(record, position);
@@ -59,25 +67,32 @@ const RUNS = [
 ] as const;
 const PROGRESS = Array.from({ length: 21 }, (_, index) => index / 20);
 
+const withId = (journeys: readonly Journey[], id: string): Journey | undefined =>
+  journeys.find(({ message }) => message.id === id);
+
+const atProgress = (flights: readonly FlightNow[], progress: number): FlightNow[] =>
+  flights.map((now) => ({ ...now, progress }));
+
 test.for(RUNS)(
-  "messages go from rim to rim in %s, as a %s at %s",
+  "a message goes steadily from rim to rim in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     let count = 0;
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
       const { layout } = scene;
-      const flights = picture.flights.filter(({ cut }) => !cut);
-      for (const journey of planJourneys(scene, flights)) {
-        const { track, slot } = journey;
+      for (const now of picture.flights.filter(({ cut }) => !cut)) {
+        const journey = defined(planJourneys(scene, atProgress([now], 0), MOVING)[0]);
         const places = PROGRESS.map((progress) => placeAt(journey, progress));
-        const shares = places.map(({ share }) => share);
-        const end = placeAt(journey, 1);
+        const steps = places.slice(1).map((to, index) => distance(defined(places[index]), to));
+        const { track } = journey;
         const reach = layout.metrics.zone / 2;
-        expect(shares).toEqual([...shares].sort((a, b) => a - b));
-        expect(distance(end, track.to)).toBeLessThan(reach);
-        expect(end.scale).toBeLessThan(0.5);
+
+        expect(journey.form).toBe("token");
+        expect(Math.min(...steps)).toBeGreaterThan(0);
+        expect(Math.max(...steps)).toBeLessThan(0.2 * track.length);
+        expect(distanceToBox(track.from, boxAt(journey, 0))).toBeLessThan(2 * reach);
+        expect(distance(placeAt(journey, 1), track.to)).toBeLessThan(reach);
+        expect(placeAt(journey, 1).scale).toBeLessThan(0.5);
         expect(fitsIn(boxAt(journey, 0.5), layout, -0.01)).toBe(true);
-        if (slot === 0)
-          expect(distanceToBox(track.from, boxAt(journey, 0))).toBeLessThan(2 * reach);
         count += 1;
       }
     }
@@ -86,22 +101,19 @@ test.for(RUNS)(
 );
 
 test.for(RUNS)(
-  "a step changes no form or place in %s, as a %s at %s",
+  "a step moves no message in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
-    const place = messagePlacer();
-    let before: ShownMessage[] = [];
+    const plan = journeyPlanner();
+    let before: Journey[] = [];
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
-      const after = place(scene, { ...picture, isMoving: true }, OPTIONS);
-      for (const shown of after) {
-        const old = before.find(({ message }) => message.id === shown.message.id);
-        const now = picture.flights.find(({ flight }) => flight.id === shown.message.id);
-        if (!old || !now || now.cut || now.lost) continue;
-        expect(shown.form).toBe(old.form);
-        const moved = distance(placeAt(old, now.progress), placeAt(shown, now.progress));
-        // A vote grows when it gets the label of its age.
-        const isAlike =
-          old.track === shown.track && old.piece.box.height === shown.piece.box.height;
-        if (isAlike) expect(moved).toBeLessThan(6);
+      const after = plan(scene, picture, MOVING);
+      for (const { flight, progress, cut, lost, held } of picture.flights) {
+        const [old, journey] = [withId(before, flight.id), withId(after, flight.id)];
+        if (!old || !journey || cut || lost || held || old.track !== journey.track) continue;
+        // At the edge of the stage, a message with a wider text is pushed inwards.
+        const growth = Math.abs(journey.piece.box.width - old.piece.box.width);
+        const moved = distance(placeAt(old, progress), placeAt(journey, progress));
+        expect(moved).toBeLessThan(6 + growth);
       }
       before = after;
     }
@@ -109,24 +121,20 @@ test.for(RUNS)(
 );
 
 test.for(RUNS)(
-  "playback starts where messages rest in %s, as a %s at %s",
+  "messages stand clear at any progress, and go on from there, in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
-      const place = messagePlacer();
-      const resting = place(scene, { ...picture, isMoving: false }, OPTIONS);
-      const waiting = place(scene, { ...picture, isMoving: true }, OPTIONS);
-      for (const shown of waiting) {
-        const old = resting.find(({ message }) => message.id === shown.message.id);
-        if (old?.stacked.length === 0) expect(shown).toBe(old);
-      }
+      for (const progress of [0, 0.5, 1]) {
+        const plan = journeyPlanner();
+        const moment = { ...picture, flights: atProgress(picture.flights, progress) };
+        const resting = plan(scene, moment, {});
+        expect(resting.flatMap((one) => coveredServers(scene, boxAt(one, progress)))).toEqual([]);
 
-      const flights = picture.flights.map((now) => ({ ...now, progress: now.progress + 1e-9 }));
-      for (const shown of place(scene, { ...picture, flights, isMoving: true }, OPTIONS)) {
-        const old = resting.find(({ message }) => message.id === shown.message.id);
-        const progress = progressIn(picture.flights, shown);
-        // A message that is already landing slides there.
-        if (!old || progress > 0.85) continue;
-        expect(distance(placeAt(old, progress), placeAt(shown, progress))).toBeLessThan(0.01);
+        for (const journey of plan(scene, moment, MOVING)) {
+          const old = defined(withId(resting, journey.message.id));
+          if (old.form !== journey.form || old.title !== journey.title) continue;
+          expect(distance(placeAt(old, progress), placeAt(journey, progress))).toBeLessThan(0.01);
+        }
       }
     }
   },
@@ -135,55 +143,112 @@ test.for(RUNS)(
 test("opposite directions use opposite sides of a link", async () => {
   const steps = await stepsOf("sync/sync-diff", "line-up");
   const { scene, picture } = defined(steps.find(({ picture }) => picture.flights.length > 0));
-  const now = defined(picture.flights[0]);
+  const now = { ...defined(picture.flights[0]), progress: 0 };
   const flights = [
     { ...now, flight: { ...now.flight, id: "there", from: "s1", to: "s2" } },
     { ...now, flight: { ...now.flight, id: "back", from: "s2", to: "s1" } },
   ];
-  const [there, back] = planJourneys(scene, flights).map((journey) => boxAt(journey, 0.5));
+  const [there, back] = planJourneys(scene, flights, MOVING).map((one) => boxAt(one, 0.5));
   expect(overlaps(defined(there), defined(back), -3)).toBe(false);
 });
 
-test("a blocked message stops before the partition, wherever it had got to", async () => {
-  const steps = await stepsOf("availability/split-brain", "line-up");
-  const { scene, picture } = defined(
-    steps.find(({ picture }) => picture.flights.some(({ cut, flight }) => cut && !flight.vote)),
-  );
-  const blocked = defined(picture.flights.find(({ cut, flight }) => cut && !flight.vote));
-  const gap = defined(scene.partition?.gaps[0]);
-  for (const progress of [0.1, 0.8]) {
-    const place = messagePlacer();
-    const moment = { cursor: picture.cursor, isMoving: true };
-    place(scene, { ...moment, flights: [{ ...blocked, cut: false, progress }] }, OPTIONS);
-    const journey = defined(place(scene, { ...moment, flights: [blocked] }, OPTIONS)[0]);
-    const side = Math.sign(journey.track.from.x - gap.x);
-    expect(Math.sign(placeAt(journey, 1).x - gap.x)).toBe(side);
-    expect(placeAt(journey, 1).scale).toBe(1);
-  }
-});
+test.for(["1280x720", "390x844"] as const)(
+  "blocked messages wait on their side of the partition, apart from each other, at %s",
+  async (stage) => {
+    const isBlocked = ({ cut, flight }: FlightNow): boolean => cut && flight.kind === "PROPOSAL";
+    const steps = await stepsOf("availability/split-brain", "line-up", stage);
+    const { scene, picture } = defined(
+      steps.find(({ picture }) => picture.flights.filter(isBlocked).length === 3),
+    );
+    const blocked = picture.flights.filter(isBlocked);
+    const gap = defined(scene.partition?.gaps[0]);
+    const across = gap.width < gap.height ? "x" : "y";
 
-test("a pause shows as many names as a seek, and a seek forgets the playback", async () => {
-  const steps = await stepsOf("paxos/paxos-competing-proposals", "line-up");
-  const named = (messages: ShownMessage[]) => messages.filter(({ form }) => form !== "token");
-  for (const [index, { scene, picture }] of steps.entries()) {
-    const place = messagePlacer();
-    for (const step of steps.slice(Math.max(0, index - 3), index + 1)) {
-      place(step.scene, { ...step.picture, isMoving: true }, OPTIONS);
+    for (const progress of [0.1, 0.8]) {
+      const plan = journeyPlanner();
+      const flights = atProgress(blocked, progress).map((now) => ({ ...now, cut: false }));
+      plan(scene, { ...picture, flights }, MOVING);
+      const journeys = plan(scene, { ...picture, flights: blocked }, MOVING);
+      const boxes = journeys.map((journey) => boxAt(journey, 1));
+
+      for (const journey of journeys) {
+        const place = placeAt(journey, 1);
+        const side = Math.sign(journey.track.from[across] - gap[across]);
+        expect([Math.sign(place[across] - gap[across]), place.scale]).toEqual([side, 1]);
+      }
+      expect(boxes.flatMap((box) => coveredServers(scene, box))).toEqual([]);
+      expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
     }
-    const sought = placeMessages(scene, picture.flights, OPTIONS);
-    const paused = place(scene, { ...picture, isMoving: false }, OPTIONS);
-    expect(named(paused).length).toBeGreaterThanOrEqual(named(sought).length);
+  },
+);
 
-    const cursor = { ...picture.cursor };
-    expect(place(scene, { ...picture, cursor, isMoving: false }, OPTIONS)).toEqual(sought);
+test("a seek forgets the playback", async () => {
+  const steps = await stepsOf("paxos/paxos-competing-proposals", "line-up");
+  const plan = journeyPlanner();
+  for (const { scene, picture } of steps) {
+    plan(scene, picture, MOVING);
+    plan(scene, picture, {});
+    const sought = plan(scene, { ...picture, cursor: { ...picture.cursor } }, {});
+    expect(sought).toEqual(planJourneys(scene, picture.flights));
   }
 });
 
-test("on a phone, a message that travels alone has its name", async () => {
-  const steps = await stepsOf("availability/split-brain", "line-up", "390x844");
-  const forms = steps.flatMap(({ scene, picture }) =>
-    picture.flights.flatMap((now) => planJourneys(scene, [now]).map(({ form }) => form)),
-  );
-  expect(forms.length).toBeGreaterThan(100);
-  expect(forms).not.toContain("token");
+test("a background message is a dot that is easy to hit, and that grows where it is", async () => {
+  const steps = await stepsOf("elections/five-server-election", "ring");
+  const { scene, picture } = defined(steps.find(({ picture }) => picture.flights.length === 4));
+  const flights = atProgress(picture.flights, 0.5);
+  const background = flights.map((now) => ({ ...now, isBackground: true }));
+  const plan = journeyPlanner();
+
+  const dots = plan(scene, { ...picture, flights: background }, MOVING);
+  expect(dots.map(({ form }) => form)).toEqual(["dot", "dot", "dot", "dot"]);
+
+  const dot = defined(dots[0]);
+  const { id } = dot.message;
+  const { x, y } = placeAt(dot, 0.5);
+  const boxes = [{ id, box: boxAt(dot, 0.5), isDot: true }];
+  expect(hitTest({ x: x + 12, y }, scene, boxes)?.selects).toEqual({ kind: "flight", id });
+
+  const selected = planJourneys(scene, background, { ...MOVING, selected: id });
+  expect(selected.filter(({ form }) => form === "token")).toMatchObject([{ message: { id } }]);
+  expect(planJourneys(scene, background).filter(({ form }) => form === "dot")).toEqual([]);
+
+  for (const token of plan(scene, { ...picture, flights }, MOVING)) {
+    const old = defined(withId(dots, token.message.id));
+    expect(token.form).toBe("token");
+    expect(distance(placeAt(old, 0.5), placeAt(token, 0.5))).toBeLessThan(0.01);
+  }
+});
+
+test("in a crowd on a phone, tokens do not pile up, unless a story names them all", async () => {
+  const script = `${SCRIPT_HEADER}\ngiven servers 5\nstart all\nrun for 1s\n`;
+  const steps = await stepsOfScript(script, "line-up", "390x844");
+  const crowds = steps.filter(({ picture }) => picture.flights.length > 8);
+  expect(crowds.length).toBeGreaterThan(10);
+
+  const plan = journeyPlanner();
+  for (const { scene, picture } of crowds) {
+    const boxes = plan(scene, picture, MOVING)
+      .filter(({ form }) => form === "token")
+      .map((journey) => boxAt(journey, progressIn(picture.flights, journey)));
+    expect(boxes.filter((a) => boxes.some((b) => a !== b && overlaps(a, b, -5)))).toEqual([]);
+
+    const subject = { terms: ["NOTIFICATION"] };
+    const named = planJourneys(scene, picture.flights, { ...MOVING, subject });
+    expect(named.filter(({ form }) => form === "dot")).toEqual([]);
+  }
+});
+
+test("a refusal does not look like a request", async () => {
+  const steps = await stepsOf("paxos/paxos-competing-proposals", "line-up");
+  const drawn = (kind: string): Journey => {
+    const isWanted = ({ flight }: FlightNow): boolean => flight.kind === kind;
+    const { scene, picture } = defined(steps.find(({ picture }) => picture.flights.some(isWanted)));
+    return defined(planJourneys(scene, picture.flights.filter(isWanted))[0]);
+  };
+  const [refusal, request] = [drawn("NACK"), drawn("ACCEPT")];
+
+  expect(textsOf(refusal.piece.marks)[0]?.text).toBe("NACK");
+  expect(JSON.stringify(refusal.piece)).toContain('"fill":"m-heartbeat"');
+  expect(JSON.stringify(request.piece)).not.toContain('"fill":"m-heartbeat"');
 });

@@ -4,9 +4,9 @@ import { beforeAll, expect, test } from "vitest";
 import { disclose } from "../../src/course/lesson/introduced-parts";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { isGroup, type Mark } from "../../src/stage/pieces/marks";
-import { MESSAGE_FORMS, messageName, messagePill } from "../../src/stage/pieces/message";
+import { messageName, messageToken } from "../../src/stage/pieces/message";
 import { figureContent } from "../../src/stage/ensemble/server-figure";
-import { placeMessages } from "../../src/stage/ensemble/message-positions";
+import { planJourneys } from "../../src/stage/ensemble/moving-messages";
 import { hiddenAt } from "../../src/stage/ensemble/detail-levels";
 import { describeDeadlines } from "../../src/stage/ensemble/panels/content";
 import { buildScene } from "../../src/stage/ensemble/scene";
@@ -99,9 +99,7 @@ test("only the votes of a finished election have an age", async () => {
   const ages = [];
   while (!pictureOf(lab).servers[2]?.up?.leader && (await lab.player.stepForward())) {
     const picture = pictureOf(lab);
-    for (const { message, piece } of placeMessages(sceneOf(picture), picture.flights, {
-      selected: null,
-    })) {
+    for (const { message, piece } of planJourneys(sceneOf(picture), picture.flights)) {
       if (
         message.vote &&
         picture.servers[2]?.up?.role === "Looking" &&
@@ -115,15 +113,14 @@ test("only the votes of a finished election have an age", async () => {
   expect(Math.max(...ages)).toBeGreaterThanOrEqual(2e6);
 });
 
-test("no form of a message abbreviates its name", async () => {
+test("a token has the whole name of its message, unless it is a ballot or a reply", async () => {
   const lab = await labAfter(...STARTED, "c2: connect 1", "c2: create /a", "run for 1s");
   const sent = Array.from({ length: lab.position }, (_, at) => lab.frameAt(at)?.sent ?? []).flat();
   expect(sent.map(({ kind }) => kind)).toContain("REQUEST");
-  for (const message of sent) {
-    const texts = MESSAGE_FORMS.map(
-      (form) => textsOf(messagePill(message, { form }).marks)[0]?.text,
-    );
-    expect(new Set(texts)).toEqual(new Set([messageName(message), undefined]));
+  for (const message of sent.filter(({ ballot, kind }) => ballot === null && kind !== "reply")) {
+    const { body, title } = messageToken(message, undefined);
+    const words = textsOf(body.marks).flatMap(({ text }) => text.split(" "));
+    expect([title, ...words]).toContain(messageName(message));
   }
 });
 

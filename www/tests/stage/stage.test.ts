@@ -12,7 +12,7 @@ import type { FlightNow, Picture } from "../../src/engine/model/picture/picture"
 import { paxosSetup } from "../../src/engine/model/setups/paxos-presets";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { isGroup, type Mark } from "../../src/stage/pieces/marks";
-import { messagePill } from "../../src/stage/pieces/message";
+import { messageToken } from "../../src/stage/pieces/message";
 import { translatePath } from "../../src/stage/pieces/translate-path";
 import { logTile } from "../../src/stage/pieces/tile";
 import { tallyOf } from "../../src/stage/ensemble/panels/content";
@@ -22,7 +22,8 @@ import { explainMessage } from "../../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
 import { withWholeLog } from "../../src/stage/ensemble/log-positions";
-import { placeMessages } from "../../src/stage/ensemble/message-positions";
+import { boxAt, type Journey, placeAt } from "../../src/stage/ensemble/message-journeys";
+import { planJourneys } from "../../src/stage/ensemble/moving-messages";
 import { accessibleLinkName, hostName } from "../../src/stage/ensemble/accessible-names";
 import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
 import { buildScene } from "../../src/stage/ensemble/scene";
@@ -156,7 +157,7 @@ describe("layout", () => {
     [5, 1, "1280x720"],
     [7, 0, "1920x1080"],
   ] as const)(
-    "in a duel before %i acceptors and %i learner, every message has its name at %s",
+    "in a duel before %i acceptors and %i learner, every message is a token at %s",
     async (acceptors, learners, window) => {
       const setup = paxosSetup({ acceptors, learners, preset: "two" });
       const text = [setup.script, ...setup.actions, "run for 1s", ""].join("\n");
@@ -165,9 +166,9 @@ describe("layout", () => {
       const defects = frames.flatMap(({ position }) => {
         const shown = momentAt(record, position);
         const { flights } = shown.picture;
-        const placed = placeMessages(sceneOf(shown, STAGES[window]), flights, { selected: null });
-        const unnamed = flights.length - placed.filter(({ form }) => form !== "token").length;
-        return unnamed > 0 ? `step ${position}: ${unnamed} of ${flights.length} have no name` : [];
+        const placed = planJourneys(sceneOf(shown, STAGES[window]), flights);
+        const unnamed = flights.length - placed.filter(({ form }) => form === "token").length;
+        return unnamed > 0 ? `step ${position}: ${unnamed} of ${flights.length} are dots` : [];
       });
       expect(defects).toEqual([]);
     },
@@ -288,7 +289,7 @@ describe("content", () => {
 
   test("the key explains the symbols on screen, and nothing else", async () => {
     const keyOf = (shown: KeyMoment): string[] => {
-      const key = keyItem(sceneOf(shown), shown.picture, [], null, false);
+      const key = keyItem(sceneOf(shown), shown.picture, null, false);
       return textsOf(defined(key).marks).map(({ text }) => text);
     };
     expect(keyOf(await moment(ensemble(3)))).toEqual([t("stage.key.applied")]);
@@ -299,15 +300,12 @@ describe("content", () => {
     expect(keyOf(proposing)).toContain(t("stage.key.memory"));
   });
 
-  test("a story's key explains a zxid, and a message that has no room for its name", async () => {
+  test("a story's key explains a zxid", async () => {
     const shown = await moment(ensemble(3));
     const scene = sceneOf(shown);
-    const flights = [inFlight("1", { flight: flight("1", { from: "s1", to: "s3" }) })];
-    const placed = placeMessages(scene, flights, { selected: null, focus: new Set() });
-    const tokens = placed.map((one) => ({ ...one, form: "token" as const }));
-    const key = keyItem(scene, shown.picture, tokens, null, false, { explainsNumbers: true });
+    const key = keyItem(scene, shown.picture, null, false, { explainsNumbers: true });
     const texts = textsOf(defined(key).marks).map(({ text }) => text);
-    expect(texts.join(" ")).toMatch(/^a message (\d+):(\d+) = entry \2 of epoch \1 /);
+    expect(texts.join(" ")).toMatch(/^(\d+):(\d+) = entry \2 of epoch \1 /);
   });
 
   test("names the packet that an ACK of the synchronization answers", async () => {
@@ -315,12 +313,10 @@ describe("content", () => {
     const acks = recordOf(frames).lives.filter(
       ({ flight }) => flight.from === "s1" && flight.kind === "ACK" && flight.family === "sync",
     );
-    expect(acks.map(({ flight }) => textsOf(messagePill(flight).marks)[1]?.text)).toEqual([
+    expect(acks.map(({ flight }) => messageToken(flight, undefined).title)).toEqual([
       "for NEWLEADER",
       "for UPTODATE",
     ]);
-    const lost = acks.map(({ flight }) => messagePill(flight, { form: "name", state: "dropped" }));
-    expect(lost.map(({ marks }) => textsOf(marks)[1]?.text)).toEqual(["lost", "lost"]);
   });
 
   test("the servers show a stale znode when no client has read or set one", async () => {
@@ -569,27 +565,23 @@ describe("messages", () => {
     scene = sceneOf(await moment(ensemble(3)), { ...RING, width: 1800 });
   });
   const place = (flights: FlightNow[], selected: string | null = null) =>
-    placeMessages(scene, flights, { selected });
+    planJourneys(scene, flights, { selected });
+  const wordsOn = ({ piece }: Journey): string[] => textsOf(piece.marks).map(({ text }) => text);
 
-  test("have their name and zxid", () => {
-    const [placed] = place([inFlight("1a.1", { held: true })]);
-    if (!placed) throw new Error("not placed");
-    expect(textsOf(placed.piece.marks).map(({ text }) => text)).toEqual([
-      "PROPOSAL",
-      "1:4",
-      "held",
-    ]);
+  test("have their zxid, their name and their state", () => {
+    const words = (now: FlightNow): string[] => place([now]).flatMap(wordsOn);
+    expect(words(inFlight("1a.1", { held: true }))).toEqual(["1:4", "PROPOSAL · held"]);
+    expect(words(inFlight("1a.1", { lost: true }))).toEqual(["1:4", "PROPOSAL · lost"]);
   });
 
-  test("of a broadcast keep their names, and never cover each other or another link", async () => {
+  test("of a broadcast are tokens that are named once, and never cover each other", async () => {
     const proposals = ({ flights }: Picture): boolean =>
       flights.filter(({ flight }) => flight.kind === "PROPOSAL").length === 4;
     const broadcast = await moment(ensemble(5), proposals);
     const stage = LAB_STAGES["1366x768"];
-    const placed = placeMessages(sceneOf(broadcast, stage), broadcast.picture.flights, {
-      selected: null,
-    });
-    expect(placed.filter(({ form }) => form === "token")).toEqual([]);
+    const placed = planJourneys(sceneOf(broadcast, stage), broadcast.picture.flights);
+    expect(placed.filter(({ form }) => form === "dot")).toEqual([]);
+    expect(placed.flatMap(wordsOn).filter((text) => text === "PROPOSAL")).toHaveLength(1);
     expect(stageDefects(broadcast, stage)).toEqual([]);
   });
 
@@ -597,25 +589,26 @@ describe("messages", () => {
     const rows = sceneOf(await moment(ensemble(3)), STAGES["390x844"]);
     const flights = [inFlight("1", { flight: flight("1", { from: "s3", to: "s1" }) })];
     for (const selected of [null, "1"]) {
-      const [placed] = placeMessages(rows, flights, { selected });
+      const [placed] = planJourneys(rows, flights, { selected });
       expect(textsOf(defined(placed).piece.marks).map(({ text }) => text)).toContain("3→1");
     }
   });
 
-  test("shrink in a burst and keep their order, but the selected one stays whole", () => {
+  test("become dots in a burst, each at its own place, but the selected one is a token", () => {
     const burst = Array.from({ length: 25 }, (_, index) => inFlight(`1a.${index + 10}`));
-    const placed = place(burst, "1a.20").sort((a, b) => a.message.id.localeCompare(b.message.id));
-    expect(placed.filter(({ form }) => form === "full").map(({ message }) => message.id)).toEqual([
-      "1a.20",
-    ]);
-    expect(placed.flatMap(({ message, stacked }) => [message.id, ...stacked])).toHaveLength(25);
-    const shares = placed.map(({ share }) => share);
-    expect(shares).toEqual([...shares].sort((a, b) => b - a));
+    const placed = place(burst, "1a.20");
+    const places = placed.map((one) => JSON.stringify(placeAt(one, one.start.progress)));
+    expect(placed.at(-1)).toMatchObject({ message: { id: "1a.20" }, form: "token" });
+    expect(placed.filter(({ form }) => form === "dot").length).toBeGreaterThan(4);
+    expect(new Set(places).size).toBe(25);
   });
 
   test("can be hit, dragged to the receiver and dragged off the stage", () => {
     const now = inFlight("1a.1");
-    const boxes = place([now]).map(({ message, box }) => ({ id: message.id, box }));
+    const boxes = place([now]).map((one) => ({
+      id: one.message.id,
+      box: boxAt(one, now.progress),
+    }));
     const [receiver, message] = [scene.hosts[1], boxes[0]];
     if (!receiver || !message) throw new Error("not placed");
     expect(hitTest(centerOf(message.box), scene, boxes)?.selects).toEqual({

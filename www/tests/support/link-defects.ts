@@ -8,11 +8,10 @@ import {
   lengthInside,
   segmentsOf,
 } from "../../src/stage/ensemble/geometry";
-import { hasCards, type Layout } from "../../src/stage/ensemble/layout";
+import { type Layout } from "../../src/stage/ensemble/layout";
 import { slotsOf } from "../../src/stage/ensemble/layout/cell";
 import { linkName, pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { linkMarks, linkWidth } from "../../src/stage/ensemble/links";
-import type { PlacedMessage } from "../../src/stage/ensemble/message-positions";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { type Box, isGroup, isText, type Mark, type Point } from "../../src/stage/pieces/marks";
 
@@ -80,11 +79,7 @@ export function routeDefects({ layout, links, arrows }: Scene): string[] {
 const hasText = (marks: readonly Mark[]): boolean =>
   marks.some((mark) => (isGroup(mark) ? hasText(mark.marks) : isText(mark)));
 
-/** A token is a dot or a ballot on its link, so it can stand where links cross. */
-const isLabel = ({ form, piece }: PlacedMessage): boolean =>
-  form !== "token" && hasText(piece.marks);
-
-export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): string[] {
+export function labelDefects(scene: Scene): string[] {
   const defects: string[] = [];
   const width = linkWidth(scene);
   const drawn = scene.links.filter((link) => linkMarks(link, width).length > 0);
@@ -101,9 +96,5 @@ export function labelDefects(scene: Scene, messages: readonly PlacedMessage[]): 
       checkLinks(`the label ${key}`, box, linkName(selects.a, selects.b));
   }
 
-  // A Paxos message rather covers a link than loses its name.
-  for (const { message, box } of hasCards(scene.layout) ? [] : messages.filter(isLabel)) {
-    checkLinks(`${message.kind} ${message.id}`, box, linkName(message.from, message.to));
-  }
   return [...new Set(defects)];
 }

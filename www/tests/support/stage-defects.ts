@@ -10,11 +10,12 @@ import {
 } from "../../src/stage/pieces/marks";
 import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/ui/cache";
-import { fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
+import { distanceToBox, fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
 import { keyItem } from "../../src/stage/ensemble/legend-strip";
-import { placeMessages } from "../../src/stage/ensemble/message-positions";
-import { isStranded } from "../../src/stage/ensemble/message-requests";
-import type { Item, SceneOptions } from "../../src/stage/ensemble/scene-items";
+import { isStranded } from "../../src/stage/ensemble/message-forms";
+import { boxAt, placeAt, progressIn } from "../../src/stage/ensemble/message-journeys";
+import { planJourneys } from "../../src/stage/ensemble/moving-messages";
+import type { Item, Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { COLOR_BUTTONS } from "../../src/stage/ensemble/layout/sizes";
 import { statusOf } from "../../src/stage/ensemble/quorum-status";
@@ -153,35 +154,47 @@ function partDefects(
   return defects;
 }
 
+/** The servers whose pieces a box touches. */
+export const coveredServers = ({ layout }: Scene, box: Box): string[] =>
+  [...layout.servers]
+    .filter(([, { anchor }]) => distanceToBox(anchor, box) < layout.metrics.piece / 2)
+    .map(([host]) => host);
+
 export function stageDefects(moment: KeyMoment, stage: StageSize): string[] {
   const { picture, path } = moment;
   const scene = buildScene(picture, { ...stage, path });
   if (!scene) return ["no layout"];
   const { layout, hosts, notes } = scene;
-  const messages = placeMessages(scene, picture.flights, { selected: null });
+  const messages = planJourneys(scene, picture.flights);
+  const tokens = messages.filter(({ form }) => form === "token");
   const corners = layout.reserved.filter((box) => box !== layout.key);
-  const key = keyItem(scene, picture, messages, statusOf(picture, [], true), true);
+  const key = keyItem(scene, picture, statusOf(picture, [], true), true);
   const parts = [
     ...hosts,
     ...notes,
     { key: "a corner", origin: { x: 0, y: 0 }, marks: [], boxes: corners },
     ...(key ? [key] : []),
-    ...messages.map(({ message, piece, point, box }) => ({
-      key: `${message.kind} ${message.id}`,
-      origin: point,
-      marks: piece.marks,
-      boxes: [box],
+    ...tokens.map((journey) => ({
+      key: `${journey.message.kind} ${journey.message.id}`,
+      origin: placeAt(journey, progressIn(picture.flights, journey)),
+      marks: journey.piece.marks,
+      boxes: [boxAt(journey, progressIn(picture.flights, journey))],
     })),
   ];
   const defects = [
     ...partDefects(parts, layout, layout.zoom * (stage.present ? 1.6 : 1), stage.present ? 20 : 12),
     ...routeDefects(scene),
-    ...labelDefects(scene, messages),
+    ...labelDefects(scene),
   ];
 
-  const shown = messages.reduce((sum, { stacked }) => sum + 1 + stacked.length, 0);
+  // A dot is too small to hide a text.
+  for (const journey of messages.filter(({ form }) => form === "dot")) {
+    const box = boxAt(journey, progressIn(picture.flights, journey));
+    defects.push(...coveredServers(scene, box).map((host) => `a dot is on ${host}`));
+  }
+
   const expected = picture.flights.filter((now) => !isStranded(now, scene));
-  if (shown !== expected.length) defects.push("a message is missing");
+  if (messages.length !== expected.length) defects.push("a message is missing");
   return defects;
 }
 

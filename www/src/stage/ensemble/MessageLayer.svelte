@@ -8,19 +8,21 @@
   import { type Glide, glide } from "../../ui/glide";
   import { isEqual } from "../../ui/cache";
   import { grown, outline } from "./geometry";
-  import { isJourney, placeAt, progressIn, type ShownMessage } from "./message-journeys";
+  import { type Journey, placeAt, progressIn } from "./message-journeys";
 
   type Props = {
-    messages: readonly ShownMessage[];
+    messages: readonly Journey[];
     /** The current progress of the messages. */
     flights: readonly FlightNow[];
     /** Pixels per layout unit. */
     scale: number;
     selected: string | null;
+    /** True during playback. */
+    isMoving: boolean;
     /** Whether to avoid animation. */
     reduced: boolean;
   };
-  let { messages, flights, scale, selected, reduced }: Props = $props();
+  let { messages, flights, scale, selected, isMoving, reduced }: Props = $props();
 
   /** A slide adds to any earlier one. It leaves `transform` to the changing position. */
   const SLIDE = { easing: "ease-out", composite: "add" } as const;
@@ -33,41 +35,42 @@
   const PATH_PARTS = 20;
   const FALL = { translate: ["0 0", "0 0", "0 1.5rem"], opacity: [1, 1, 0] };
   const FALL_MS = 600;
+  const GROWTH = { scale: [0.2, 1] };
+  const GROWTH_MS = 200;
 
   /** Text on a layer between two pixels is blurred. */
   const snapped = (length: number): number =>
     Math.round(length * scale * devicePixelRatio) / devicePixelRatio;
 
-  /** A journey in pixels, at equal intervals of the progress. */
-  function pathOf(shown: ShownMessage): Point[] {
+  /** The part of a journey before or after its start, in pixels, at equal intervals of the progress. */
+  function pathOf(journey: Journey, [from, to]: Range): Point[] {
     return Array.from({ length: PATH_PARTS + 1 }, (_, index) => {
-      const place = placeAt(shown, index / PATH_PARTS);
+      const place = placeAt(journey, from + ((to - from) * index) / PATH_PARTS);
       return { x: snapped(place.x), y: snapped(place.y), scale: place.scale };
     });
   }
 
-  /** A message on a journey needs no position of its own. */
-  function transformOf(shown: ShownMessage): string | undefined {
-    if (isJourney(shown)) return undefined;
-    return `translate(${snapped(shown.point.x)}px, ${snapped(shown.point.y)}px)`;
+  function transformAt(journey: Journey, progress: number): string {
+    const { x, y } = placeAt(journey, progress);
+    return `translate(${snapped(x)}px, ${snapped(y)}px)`;
   }
 
   /** Moving an element in the document is expensive, so only `z-index` follows the order of drawing. */
   const ordered = $derived([...messages].sort((a, b) => (a.message.id < b.message.id ? -1 : 1)));
 
-  /** `progress` is that at which a message was last drawn. */
-  type Drawn = { shown: ShownMessage; progress: number; isLost: boolean; motion: Motion | null };
-  type Motion = Glide & { path: Point[] };
+  type Range = readonly [from: number, to: number];
+  type Motion = Glide & { path: Point[]; range: Range };
+  /** `progress` is that at which a message was last drawn. It has no motion at its journey's start. */
+  type Drawn = { journey: Journey; progress: number; isLost: boolean; motion: Motion | null };
   let drawn: ReadonlyMap<Element, Drawn> = new Map();
-  let drawnScale = 0;
   let remains: HTMLElement | undefined;
 
-  /** Eases a change of place, such as to where a message has room when playback stops. */
-  function slide(element: Element, before: Drawn, after: Drawn): void {
+  /** Eases a change of place, such as to where a message has room when it stops. */
+  function slide(element: Element, before: Drawn, { journey, progress }: Drawn): void {
     // A message that moves would have left its last position anyway.
-    const from = placeAt(before.shown, after.motion ? after.progress : before.progress);
-    const isDeparting = !before.motion && after.motion;
-    const to = placeAt(after.shown, isDeparting ? before.progress : after.progress);
+    const isPlacedAnew = progress === journey.start.progress || journey.isBlocked;
+    const from = placeAt(before.journey, isPlacedAnew ? before.progress : progress);
+    const to = placeAt(journey, progress);
     const [x, y] = [(from.x - to.x) * scale, (from.y - to.y) * scale];
     const translate = [`${x}px ${y}px`, "0 0"];
     const length = Math.hypot(x, y);
@@ -76,57 +79,79 @@
   }
 
   /** A lost message is in the picture too briefly to be seen, so a copy of it falls and fades. */
-  function fall(element: Element, { shown, progress }: Drawn): void {
+  function fall(element: Element, { journey, progress }: Drawn): void {
     const copy = element.cloneNode(true) as HTMLElement;
-    const { x, y } = placeAt(shown, progress);
     copy.removeAttribute("data-message");
-    copy.style.transform = `translate(${snapped(x)}px, ${snapped(y)}px)`;
+    copy.style.transform = transformAt(journey, progress);
     // eslint-disable-next-line svelte/no-dom-manipulating -- Svelte renders nothing into this layer.
     remains?.append(copy);
     copy.animate(FALL, FALL_MS).onfinish = () => copy.remove();
   }
 
-  function draw(element: Element, shown: ShownMessage, before: Drawn | undefined): Drawn {
-    const now = flights.find(({ flight }) => flight.id === shown.message.id);
-    const state = { shown, progress: now?.progress ?? 1, isLost: now?.lost ?? false };
-    if (!isJourney(shown)) return { ...state, motion: null };
+  /** An animation is kept for as long as its path stays the same. */
+  function move(element: Element, one: Drawn, isReplanned: boolean): void {
+    const { journey, progress, motion } = one;
+    const start = journey.start.progress;
+    if (progress === start) {
+      motion?.cancel();
+      one.motion = null;
+      return;
+    }
 
-    if (before?.shown === shown && drawnScale === scale) return { ...state, motion: before.motion };
-
-    const path = pathOf(shown);
-    const isKept = before?.motion && isEqual(before.motion.path, path);
-    return { ...state, motion: isKept ? before.motion : { path, ...glide(element, path) } };
+    const [from, to]: Range = progress < start ? [0, start] : [start, 1];
+    const hasRange = motion?.range[0] === from && motion.range[1] === to;
+    if (isReplanned || !hasRange) {
+      const path = pathOf(journey, [from, to]);
+      if (!hasRange || !isEqual(motion.path, path)) {
+        motion?.cancel();
+        one.motion = { path, range: [from, to], ...glide(element, path) };
+      }
+    }
+    one.motion?.seek((progress - from) / (to - from));
   }
 
-  function redraw(children: HTMLCollection, shown: readonly ShownMessage[]): void {
+  function draw(element: Element, journey: Journey, before: Drawn | undefined): Drawn {
+    const now = flights.find(({ flight }) => flight.id === journey.message.id);
+    const after = {
+      journey,
+      progress: now?.progress ?? 1,
+      isLost: now?.lost ?? false,
+      motion: before?.motion ?? null,
+    };
+    move(element, after, true);
+    if (!before || reduced) return after;
+
+    slide(element, before, after);
+    const hasGrown = before.journey.form === "dot" && journey.form === "token";
+    if (hasGrown) element.firstElementChild?.animate(GROWTH, GROWTH_MS);
+    return after;
+  }
+
+  function redraw(children: HTMLCollection, journeys: readonly Journey[]): void {
     const previous = drawn;
     drawn = new Map(
-      shown.map((one, index) => {
+      journeys.map((journey, index) => {
         const element = children[index] as Element;
-        const before = previous.get(element);
-        const after = draw(element, one, before);
-        if (before && before.shown !== one && !reduced) slide(element, before, after);
-        return [element, after];
+        return [element, draw(element, journey, previous.get(element))];
       }),
     );
-    drawnScale = scale;
     for (const [element, before] of previous) {
-      if (before.motion !== drawn.get(element)?.motion) before.motion?.cancel();
-      if (before.motion && before.isLost && !drawn.has(element)) fall(element, before);
+      if (drawn.has(element)) continue;
+      before.motion?.cancel();
+      if (isMoving && before.isLost && !reduced) fall(element, before);
     }
   }
 
   function follow({ children }: Element): void {
-    const shown = ordered;
+    const journeys = ordered;
     void scale;
-    untrack(() => redraw(children, shown));
+    untrack(() => redraw(children, journeys));
 
-    if (!shown.some(isJourney)) return;
     $effect(() => {
       const now = flights;
-      for (const one of drawn.values()) {
-        one.progress = progressIn(now, one.shown);
-        one.motion?.seek(one.progress);
+      for (const [element, one] of drawn) {
+        one.progress = progressIn(now, one.journey);
+        untrack(() => move(element, one, false));
       }
     });
   }
@@ -134,24 +159,25 @@
 
 <div class="layer remains" data-export="skip" bind:this={remains}></div>
 <div class="layer" {@attach follow}>
-  {#each ordered as shown (shown.message.id)}
-    {@const { message, piece, form, priority } = shown}
+  {#each ordered as journey (journey.message.id)}
+    {@const { message, piece, form, rank, start } = journey}
     {@const { x, y, width, height } = piece.box}
     <div
       class="message"
       data-message={message.id}
       data-kind={message.kind}
       data-form={form}
-      style:z-index={priority}
+      style:z-index={form === "dot" ? 0 : rank}
       style:left="{snapped(x)}px"
       style:top="{snapped(y)}px"
       style:width="{width * scale}px"
       style:height="{height * scale}px"
-      style:transform={transformOf(shown)}
+      style:transform={transformAt(journey, start.progress)}
+      style:transform-origin="{-x * scale}px {-y * scale}px"
     >
       <svg viewBox="{x} {y} {width} {height}" aria-hidden="true">
         {#if message.id === selected}
-          <path data-export="skip" d={outline(grown(piece.box, 5), height)} />
+          <path data-export="skip" d={outline(grown(piece.box, 4), 10)} />
         {/if}
         <Marks marks={piece.marks} />
       </svg>
@@ -175,11 +201,20 @@
     will-change: transform;
   }
 
+  /* The stage's hit test gives a dot this much more room. */
+  [data-form="dot"]::before {
+    content: "";
+    position: absolute;
+    inset: -0.625rem;
+  }
+
   .remains :global(.message) {
     pointer-events: none;
   }
 
   svg {
+    display: block;
+    transform-origin: inherit;
     width: 100%;
     height: 100%;
     overflow: visible;

@@ -27,13 +27,14 @@
   import type { Corners } from "./layout/types";
   import { loadTooltips } from "./load-tooltips";
   import MessageLayer from "./MessageLayer.svelte";
-  import { boxAt, hasDeparted, planJourneys, progressIn } from "./message-journeys";
+  import { boxAt, progressIn } from "./message-journeys";
   import { accessibleLinkName, hostName } from "./accessible-names";
-  import { messagePlacer } from "./moving-messages";
+  import { journeyPlanner } from "./moving-messages";
   import type { Item, SceneOptions, StageGeometry } from "./scene-items";
   import { buildScene } from "./scene";
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
+  import { followStanding } from "./standing-messages.svelte";
   import TimerLayer from "./TimerLayer.svelte";
   import { lightAround, ownPicture } from "./see-as-host";
 
@@ -191,21 +192,27 @@
   const scale = $derived(sceneScale.current);
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
 
-  const placeMessages = messagePlacer();
-  /** Counts the times that a message has left its place of rest. */
-  let departures = $state(0);
+  const planMessages = journeyPlanner();
+  const standing = followStanding(
+    () => visible.flights,
+    () => isTraveling,
+  );
   // Between steps, only the progress of the messages changes.
   const messages = $derived.by(() => {
-    void [step, departures, reduced && picture];
-    const { flights, cursor } = untrack(() => visible);
-    const moment = { flights, cursor, isMoving: isTraveling };
-    return scene ? placeMessages(scene, moment, { selected: selectedId, focus: highlighted }) : [];
-  });
-  $effect.pre(() => {
-    const { flights } = visible;
-    untrack(() => {
-      if (isTraveling && messages.some((shown) => hasDeparted(flights, shown))) departures += 1;
-    });
+    void [step, reduced && picture];
+    if (!scene) return [];
+    return planMessages(
+      scene,
+      untrack(() => visible),
+      {
+        selected: selectedId,
+        focus: highlighted,
+        subject: options.subject,
+        isMoving: isTraveling && !reduced,
+        isToy: toy,
+        standing: standing.current,
+      },
+    );
   });
   const status = $derived(
     viewpoint || hidden?.includes("status")
@@ -223,7 +230,7 @@
       untrack(() => options),
     );
     if (!drawn) return [];
-    return keyEntries(drawn, one, planJourneys(drawn, one.flights), showsRings(one), isPlain);
+    return keyEntries(drawn, one, showsRings(one), isPlain);
   }
 
   const clipEntries = $derived(
@@ -234,7 +241,7 @@
   const entries = $derived.by(() => {
     if (!scene || !hasKey) return [];
     if (clipEntries) return clipEntries;
-    const current = keyEntries(scene, step, messages, hasRings.current, isPlain);
+    const current = keyEntries(scene, step, hasRings.current, isPlain);
     lastEntries = unitedEntries(isPlaying ? lastEntries : [], current);
     return lastEntries;
   });
@@ -246,6 +253,7 @@
   const messageBoxes = $derived(
     messages.map((shown) => ({
       id: shown.message.id,
+      isDot: shown.form === "dot",
       box: boxAt(shown, progressIn(picture.flights, shown)),
     })),
   );
@@ -456,7 +464,14 @@
         <p class="visually-hidden" data-export="skip">{statement}</p>
       {/each}
     {/each}
-    <MessageLayer {messages} flights={picture.flights} {scale} selected={selectedId} {reduced} />
+    <MessageLayer
+      {messages}
+      flights={picture.flights}
+      {scale}
+      selected={selectedId}
+      isMoving={isTraveling}
+      {reduced}
+    />
     {#if status}<p class="visually-hidden" data-spoiler data-export="skip">
         {status.forms[0]}
       </p>{/if}

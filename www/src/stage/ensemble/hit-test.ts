@@ -7,13 +7,21 @@ import type { Item, Scene } from "./scene-items";
 import { pointAt, trackBetween } from "./link-routes";
 
 /** A message's current bounding box. */
-export type MessageBox = { id: string; box: Box };
+export type MessageBox = { id: string; box: Box; isDot?: boolean };
 
 /** `topic` names the tooltip, and `box` is the area that the tooltip must not cover. */
 export type Hit = { selects: Selection; topic: string; host: Host | null; box: Box };
 
 const LINE_REACH = 12;
+const DOT_REACH = 10;
 const SPOT = { width: 28, height: 28 };
+
+const messageHit = ({ id, box }: MessageBox): Hit => ({
+  selects: { kind: "flight", id },
+  topic: `message ${id}`,
+  host: null,
+  box,
+});
 
 function hitItem(point: Point, item: Item, slack: number): Hit | null {
   if (![item.box, ...item.boxes].some((box) => distanceToBox(point, box) <= slack)) return null;
@@ -40,15 +48,17 @@ export function hitTest(
 ): Hit | null {
   for (const reach of slack > 0 ? [0, slack] : [0]) {
     const message = messages.findLast(({ box }) => distanceToBox(point, box) <= reach);
-    if (message) {
-      const { id, box } = message;
-      return { selects: { kind: "flight", id }, topic: `message ${id}`, host: null, box };
-    }
+    if (message) return messageHit(message);
     for (const item of [...scene.notes, ...scene.hosts]) {
       const hit = hitItem(point, item, reach);
       if (hit) return hit;
     }
   }
+  const [dot] = messages
+    .filter(({ box, isDot }) => isDot && distanceToBox(point, box) <= DOT_REACH + slack)
+    .sort((a, b) => distanceToBox(point, a.box) - distanceToBox(point, b.box));
+  if (dot) return messageHit(dot);
+
   const box = centered(point, SPOT);
   if (scene.partition?.gaps.some((gap) => distanceToBox(point, gap) <= slack)) {
     return { selects: { kind: "partition" }, topic: "partition", host: null, box };

@@ -26,7 +26,7 @@ import { withWholeLog } from "./log-positions";
 import { drawLog, logRows, shownPositions, withTruncated } from "./log-rows";
 import { flagNote, type Note, type PlacedNote, placeNotes } from "./notes";
 import { acceptorColumn, paxosFigure } from "./paxos-figure";
-import { ephemeralNotes, forecastNotes, sentNotes, timerNotes } from "./reason-notes";
+import { ephemeralNotes, forecastNotes, timerNotes } from "./reason-notes";
 import type { Item, SceneOptions } from "./scene-items";
 import { type Figure, figureContent, type FigureStyle, serverFigure } from "./server-figure";
 import { brokenReplyFlags } from "./violation-marks";
@@ -167,7 +167,6 @@ function serverNotes(server: ServerFrame, own: Note[], context: CellContext): No
   const { layout, picture, comparison, voteForm, counts, linkNotes } = context;
   const { hidden = [] } = context.options;
   const host = serverHost(server.sid);
-  const hasNames = !hidden.includes("names");
   const hasReasons = !hidden.includes("reasons");
   const compared = comparison?.sid === server.sid ? comparison : undefined;
   const count = counts.find(({ sid }) => sid === server.sid);
@@ -179,7 +178,6 @@ function serverNotes(server: ServerFrame, own: Note[], context: CellContext): No
     ...(seats ? [{ ...seats, isOptional: compared !== undefined }] : []),
     ...own,
     ...flagsOf(server, context).map((flag) => flagNote(flag, layout.metrics)),
-    ...(layout.shape === "rows" && hasNames ? sentNotes(host, picture) : []),
     ...timerNotes(host, picture, hasReasons),
     ...(linkNotes.get(host) ?? []),
     ...(hasForecasts(hidden) ? forecastNotes(server.sid, picture) : []),

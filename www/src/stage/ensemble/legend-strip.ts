@@ -4,7 +4,6 @@ import type { Picture } from "../../engine/model/picture/picture";
 import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { at, type Box, explained, isGroup, type Mark, type Piece, sized } from "../pieces/marks";
-import { messagePill } from "../pieces/message";
 import { arc } from "../pieces/outlines";
 import { crackMarks } from "../pieces/partition";
 import { label, textWidth } from "../pieces/text";
@@ -12,7 +11,6 @@ import { logTile } from "../pieces/tile";
 import { VOTE_FIELDS } from "../pieces/vote";
 import { timeLeft, withTimeLeft } from "./flags";
 import { topicBoxes } from "./hit-test";
-import type { ShownMessage } from "./message-journeys";
 import type { Item, Scene } from "./scene-items";
 import type { Status } from "./quorum-status";
 import { arrowMarks } from "./vote-arrows";
@@ -56,23 +54,6 @@ function symbolEntries({ arrows, hosts, notes }: Scene, hasRings: boolean): Entr
   return entries.flatMap(([isShown, symbol, text]) =>
     isShown ? { id: text, symbol, texts: [text] } : [],
   );
-}
-
-/** The messages that have no room for their names. A vote's ballot explains itself. */
-function tokenEntries(messages: readonly ShownMessage[], { flights }: Picture): Entry[] {
-  const tokens = messages.filter(({ form, message }) => form === "token" && !message.vote);
-  const isHeld = ({ message }: ShownMessage): boolean =>
-    flights.some(({ flight, held }) => held && flight.id === message.id);
-  const samples = [
-    { placed: tokens.find(isHeld), state: "held" },
-    { placed: tokens.find((one) => !isHeld(one)), state: "flight" },
-  ] as const;
-  return samples.flatMap(({ placed, state }) => {
-    if (!placed) return [];
-    const { marks } = messagePill(placed.message, { form: "token", state });
-    const symbol = sized(16, 16, [at(8, 8, marks, { scale: 0.8 })]);
-    return { id: state, symbol, texts: [t(`stage.key.message.${state}`)] };
-  });
 }
 
 /** A client stands beside the islands, and can reach all of them. */
@@ -129,18 +110,16 @@ function entryRow(entries: readonly Entry[], room: number, isBrief: boolean): Pi
 export const tileKey = (topics: readonly string[], room: number): Piece =>
   entryRow(tileEntries(topics, [...UNSETTLED, "snapshot", "stored", "applied"]), room, false);
 
-/** The entries for the symbols that a scene and its messages show. */
+/** The entries for the symbols that a scene shows. */
 export function keyEntries(
   scene: Scene,
   picture: Picture,
-  messages: readonly ShownMessage[],
   hasRings: boolean,
   explainsNumbers: boolean,
 ): Entry[] {
   const topics = scene.hosts.flatMap(({ marks, origin }) =>
     topicBoxes(marks, origin).map(({ topic }) => topic),
   );
-  const hasCount = messages.some(({ stacked }) => stacked.length > 0);
   const fields = VOTE_FIELDS.map((name) => (name === "id" ? t("stage.compare.id") : name));
   const hasFields = scene.voteForm !== "short" || scene.comparison !== undefined;
   const hasVotes = hasFields && topics.includes("vote");
@@ -153,12 +132,10 @@ export function keyEntries(
       ? [spelled("epoch", t("stage.key.epoch")), spelled("zxid", t("stage.key.lastZxid"))]
       : []),
     ...(scene.partition ? [partitionEntry(picture)] : []),
-    ...(explainsNumbers ? tokenEntries(messages, picture) : []),
     ...tileEntries(topics, [...UNSETTLED, "snapshot", "stored"]),
     // In a story, a note says what a timer is for.
     ...symbolEntries(scene, hasRings && !explainsNumbers),
     ...(hasVotes ? [spelled(t("stage.vote"), fields.join(" | "))] : []),
-    ...(hasCount ? [spelled("+n", t("stage.key.more"))] : []),
     ...(zxid ? [zxidEntry(zxid)] : []),
     ...tileEntries(topics, ["applied"]),
   ];
@@ -175,12 +152,11 @@ export function unitedEntries(earlier: readonly Entry[], current: readonly Entry
 export function keyItem(
   scene: Scene,
   picture: Picture,
-  messages: readonly ShownMessage[],
   status: Status | null,
   hasRings: boolean,
   { isBrief = false, explainsNumbers = false } = {},
 ): Item | null {
-  const entries = keyEntries(scene, picture, messages, hasRings, explainsNumbers);
+  const entries = keyEntries(scene, picture, hasRings, explainsNumbers);
   return stripItem(scene.layout.key, entries, status, isBrief);
 }
 

@@ -1,103 +1,155 @@
-// Draws a message in one of its forms, as the scene's level of detail allows.
-import { t } from "../../i18n/t.svelte";
+// Decides which messages are tokens and which are dots, and draws them.
+import { called } from "../../engine/model/hosts";
 import type { FlightNow } from "../../engine/model/picture/picture";
+import type { Host, MessageFrame } from "../../engine/types";
+import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
-import { at, type Box, type Piece } from "../pieces/marks";
-import { messagePill, type MessageForm } from "../pieces/message";
-import { plainMessage } from "../pieces/plain-message";
-import { routeToken } from "../pieces/route-token";
-import { ballot } from "../pieces/vote";
-import { memoized } from "../../ui/cache";
+import { icon } from "../pieces/icons";
+import { at, type Box, type Piece, type Point } from "../pieces/marks";
+import { messageName, messageToken, type Token } from "../pieces/message";
+import { centeredPiece, word } from "../pieces/message-token";
+import { disc } from "../pieces/outlines";
+import { plainMessage, writtenValue } from "../pieces/plain-message";
+import type { Subject } from "../subject";
 import { formatAge } from "./flags";
-import { distance, moved, union } from "./geometry";
+import { grown, moved, outline, union } from "./geometry";
 import { isSmall } from "./layout/sizes";
-import type { Track } from "./link-routes";
+import { angleAt, type Track } from "./link-routes";
 import type { Scene } from "./scene-items";
 
-/** For each form, the number of messages above which only important ones are drawn in it. */
-export const FORM_LIMITS: Record<MessageForm, number> = {
-  full: 10,
-  name: 14,
-  slim: 20,
-  token: Infinity,
+export type MessageForm = "token" | "dot";
+
+export type MessageOptions = {
+  /** The id of the selected message. */
+  selected?: string | null;
+  /** The hosts that the caption is about. */
+  focus?: ReadonlySet<Host> | undefined;
+  /** What a text beside the stage names. */
+  subject?: Pick<Subject, "terms"> | null | undefined;
+  /** True during playback. */
+  isMoving?: boolean;
+  /** True on the front door, whose messages are plain shapes while their names are hidden. */
+  isToy?: boolean;
 };
-/** With more messages than this, each direction of a link shows only one. */
-export const FOLD_LIMIT = 30;
-/** The size of the arrowhead before a message that has no arrow of its own. */
+
+/** How much a message deserves to be a token. Below `required`, it is a dot if it has no room. */
+export const RANKS = { dot: 0, optional: 1, preferred: 2, required: 3, selected: 4 } as const;
+export type Rank = (typeof RANKS)[keyof typeof RANKS];
+
+/** Up to this many messages are all tokens. In rows, those that move share one narrow margin. */
+const FEW = 8;
+const FEW_IN_ROWS = 4;
 const HEAD = 7;
+const BADGE_RADIUS = 8;
 
-const cachedBallot = memoized(ballot);
+/** Votes pile up behind a partition, where they no longer matter. */
+export const isStranded = ({ cut, held, flight }: FlightNow, { partition }: Scene): boolean =>
+  cut && !held && flight.family === "election" && partition !== null;
 
-/** Centered on the origin. `angle` is the direction of travel in degrees. */
-export function drawMessage(now: FlightNow, form: MessageForm, angle: number, scene: Scene): Piece {
-  const pill = pillOf(now, form, angle, scene);
-  const aged = showsAge(scene) ? withAge(pill, now) : pill;
-  return scene.layout.shape === "rows" && form !== "token" ? withRoute(aged, now, scene) : aged;
-}
+/** Returns a function that ranks each of these messages. */
+export function ranking(
+  { layout }: Scene,
+  flights: readonly FlightNow[],
+  { selected, focus, subject, isMoving, isToy }: MessageOptions,
+): (now: FlightNow) => Rank {
+  const isFew = flights.length <= (isMoving && layout.shape === "rows" ? FEW_IN_ROWS : FEW);
+  const isMarked = flights.some(({ isBackground }) => isBackground !== undefined);
 
-/** In rows, a label can be beside hosts that have no part in it, so it names its own. */
-function withRoute(piece: Piece, { flight }: FlightNow, { servers }: Scene): Piece {
-  const route = routeToken(flight, servers, "flight");
-  const center = { x: 0, y: piece.box.y - route.box.height / 2 };
-  return {
-    marks: [at(center.x, center.y, route.marks), ...piece.marks],
-    box: union([piece.box, moved(route.box, center)]),
+  return ({ flight, held, isBackground, voteAge_us }) => {
+    if (flight.id === selected) return RANKS.selected;
+    if (isBackground) return isFew && !isMoving ? RANKS.preferred : RANKS.dot;
+
+    // A story draws only the messages that it names. A lesson's text may name any that rests.
+    const isNamed = subject && (subject.terms !== undefined || (!isMoving && !flight.vote));
+    if (isMarked || isNamed || isToy || (isFew && isMoving)) return RANKS.required;
+    if (isFew || held || voteAge_us !== undefined || focus?.has(flight.from))
+      return RANKS.preferred;
+    return flight.vote && !isMoving ? RANKS.dot : RANKS.optional;
   };
 }
 
-/** The length of track that a box occupies. */
-export function extentAlong({ width, height }: Box, { from, to }: Track): number {
-  const length = distance(from, to);
-  return Math.min(
-    (width * length) / Math.abs(to.x - from.x),
-    (height * length) / Math.abs(to.y - from.y),
-  );
+/** Whether one title can stand for both messages, as for those of a broadcast or its answers. */
+export const sharesTitle = (a: MessageFrame, b: MessageFrame): boolean =>
+  messageName(a) === messageName(b) &&
+  (a.from === b.from || a.to === b.to) &&
+  a.paxos?.ballot?.proposer === b.paxos?.ballot?.proposer;
+
+/** A message's token, with an arrowhead and the sign of its state. */
+export function tokenOf(now: FlightNow, track: Track, scene: Scene, isToy = false): Token {
+  const { flight, held, lost } = now;
+  const { layout, hidden, servers } = scene;
+  const hasNames = !hidden.includes("names") || flight.paxos !== undefined;
+  const size = isSmall(layout.metrics) ? 12 : layout.metrics.font;
+  const token = messageToken(flight, writtenValue(flight, servers), size);
+
+  const isPlain = isToy && !hasNames && flight.ballot === null;
+  const shape = isPlain ? plainMessage(flight, servers) : token.body;
+  const body = withHead(held || lost ? withBadge(shape, lost) : shape, angleAt(track, 0.5));
+
+  const state = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
+  const title = [hasNames ? token.title : "", state].filter(Boolean).join(" · ");
+  return { body, title };
 }
 
-/** A vote's age is shown unless the scene hides both the servers' beliefs and message names. */
-const showsAge = ({ hidden }: Scene): boolean =>
-  !hidden.includes("beliefs") || !hidden.includes("names");
+/** Adds the texts around a token's body: its title, its route and a vote's age. */
+export function withTexts(token: Token, now: FlightNow, scene: Scene, isStanding: boolean): Piece {
+  const { layout, hidden, servers } = scene;
+  const { flight, voteAge_us } = now;
+  const size = isSmall(layout.metrics) ? 12 : layout.metrics.font;
+  let piece = withTitle(token, size);
 
-/** Writes the age of an old vote under it. */
-function withAge(piece: Piece, { voteAge_us }: FlightNow): Piece {
-  if (voteAge_us === undefined) return piece;
-  const age = flag(t("stage.vote.age", { time: formatAge(voteAge_us) }), "viewer");
-  const corner = { x: -age.box.width / 2, y: piece.box.y + piece.box.height - 2 };
+  // In rows, all links share one margin, so only its motion shows where a message goes.
+  if (layout.shape === "rows" && isStanding && !now.cut) {
+    const ends = [flight.from, flight.to].map((host) => called(host, servers));
+    const route = ends.map((name) => name.replace(/^S(?=\d)/, "")).join("→");
+    piece = withPart(piece, tag(route, size), "below");
+  }
+
+  const showsAge = !hidden.includes("beliefs") || !hidden.includes("names");
+  if (voteAge_us !== undefined && showsAge) {
+    const age = flag(t("stage.vote.age", { time: formatAge(voteAge_us) }), "viewer");
+    piece = withPart(piece, centeredPiece(age), "below");
+  }
+  return piece;
+}
+
+export const withTitle = ({ body, title }: Token, size: number): Piece =>
+  title ? withPart(body, tag(title, size), "above") : body;
+
+/** A text that stays legible over a link. */
+function tag(text: string, size: number): Piece {
+  const { marks, box } = centeredPiece(word(text, size, "text"));
+  const area = { ...grown(box, 2), y: box.y, height: box.height + 1 };
+  return { marks: [{ d: outline(area, 5), fill: "veil" }, ...marks], box: area };
+}
+
+function withPart(piece: Piece, part: Piece, side: "above" | "below"): Piece {
+  const { y, height } = piece.box;
+  const top = side === "above" ? y - part.box.height : y + height;
+  const place = { x: 0, y: top - part.box.y };
   return {
-    marks: [...piece.marks, at(corner.x, corner.y, age.marks)],
-    box: union([piece.box, moved(age.box, corner)]),
+    marks: [...piece.marks, at(place.x, place.y, part.marks)],
+    box: union([piece.box, moved(part.box, place)]),
   };
+}
+
+/** Marks a held or a lost message at its corner. */
+export function withBadge({ marks, box }: Piece, isLost: boolean): Piece {
+  const center = { x: box.x + box.width + 2, y: box.y + 3 };
+  const badge = at(center.x, center.y, [
+    { d: disc(BADGE_RADIUS), fill: isLost ? "danger" : "ink-btn", stroke: "surface", width: 1 },
+    icon(isLost ? "cross" : "pause", 0, 0, "ink-btn-text"),
+  ]);
+  return { marks: [...marks, badge], box: union([box, grown(spot(center), BADGE_RADIUS)]) };
 }
 
 /** Adds an arrowhead where a line from the center of a piece leaves it in the direction of travel. */
-export function withHead(piece: Piece, angle: number): Piece {
+function withHead({ marks, box }: Piece, angle: number): Piece {
   const [dx, dy] = [Math.cos((angle * Math.PI) / 180), Math.sin((angle * Math.PI) / 180)];
-  const { width, height } = piece.box;
-  const edge = Math.min(width / 2 / Math.abs(dx), height / 2 / Math.abs(dy));
-  const tip = { x: dx * (edge + HEAD - 1), y: dy * (edge + HEAD - 1) };
+  const edge = Math.min(-box.x / Math.abs(dx), -box.y / Math.abs(dy));
+  const tip = { x: dx * (edge + HEAD), y: dy * (edge + HEAD) };
   const head = { d: `M0 0L${-HEAD} -4.5V4.5Z`, dx: tip.x, dy: tip.y, turn: angle, fill: "text" };
-  return {
-    marks: [head, ...piece.marks],
-    box: union([piece.box, { ...tip, width: 0, height: 0 }]),
-  };
+  return { marks: [head, ...marks], box: union([box, spot(tip)]) };
 }
 
-export function pillOf(
-  { flight, held, lost }: FlightNow,
-  form: MessageForm,
-  angle: number,
-  { layout, hidden, servers }: Scene,
-): Piece {
-  const state = lost ? "dropped" : held ? "held" : "flight";
-  // In rows, all links share one narrow margin, so a token has to name its hosts.
-  if (layout.shape === "rows" && form === "token") return routeToken(flight, servers, state);
-
-  const isPlain = hidden.includes("names") && !servers[0]?.paxos && state === "flight";
-  const isBrief = form === "slim" || form === "token";
-  if (state === "flight" && flight.ballot !== null && (isPlain || isBrief))
-    return withHead(cachedBallot(`S${flight.ballot}`), angle);
-  if (isPlain) return withHead(plainMessage(flight, servers, form === "token"), angle);
-
-  const pill = messagePill(flight, { form, angle, state, small: isSmall(layout.metrics) });
-  return isBrief ? withHead(pill, angle) : pill;
-}
+const spot = (point: Point): Box => ({ ...point, width: 0, height: 0 });

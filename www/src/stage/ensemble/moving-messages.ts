@@ -1,96 +1,307 @@
-// Shows the messages of one picture after another. During playback they are on their journeys, and at
-// rest they are placed so that nothing overlaps. Each continues from where it was last drawn.
+// Plans the journeys of a picture's messages. A message that stands still gets a free place, and one
+// that moves continues from where it was last drawn, and yields to nothing.
 import type { FlightNow, Picture } from "../../engine/model/picture/picture";
-import type { MessageForm } from "../pieces/message";
+import type { Box, Point } from "../pieces/marks";
+import type { Token } from "../pieces/message";
+import { DOT } from "../pieces/message-token";
+import { distance, grown, isClear, overlaps } from "./geometry";
+import { type Track, trackBetween } from "./link-routes";
 import {
-  type Earlier,
-  hasDeparted,
-  isJourney,
+  isStranded,
+  type MessageOptions,
+  type Rank,
+  ranking,
+  RANKS,
+  sharesTitle,
+  tokenOf,
+  withTexts,
+} from "./message-forms";
+import {
+  BLOCKED_END,
+  boxAt,
   type Journey,
+  LANDING,
+  NO_SHIFT,
   placeAt,
-  planJourneys,
-  type ShownMessage,
+  pointOnWay,
+  wayOf,
 } from "./message-journeys";
-import { type PlacedMessage, placeMessages } from "./message-positions";
-import type { MessageOptions } from "./message-requests";
+import { freePlace, hostBoxes, REACH, textBoxes } from "./message-places";
 import type { Scene } from "./scene-items";
 
-type Moment = Pick<Picture, "flights" | "cursor"> & { isMoving: boolean };
-type Placement = Moment &
-  Pick<MessageOptions, "selected" | "reached"> & { messages: ShownMessage[] };
-type Placer = (scene: Scene, moment: Moment, options: MessageOptions) => ShownMessage[];
+/** The progress of messages, by id. */
+export type Progress = ReadonlyMap<string, number>;
 
-/** How much a form shows: a message, its name too, or also its payload. */
-const DETAIL: Record<MessageForm, number> = { token: 1, slim: 2, name: 2, full: 3 };
+export type PlanOptions = MessageOptions & {
+  /** The messages that stand still during playback, and where. */
+  standing?: Progress;
+};
 
-const detailOf = (messages: readonly PlacedMessage[]): number =>
-  messages.reduce((sum, { form }) => sum + DETAIL[form], 0);
+/** How often to check which messages stand still. */
+export const STANDING_MS = 120;
+/** The most tokens in a crowd, unless more are required. */
+const TOKENS_MAX = { moving: 6, resting: 20 };
+/** Messages on one link travel together if their progress differs by less than this. */
+const TOGETHER = 0.2;
+/** The increases of progress at which the courses of two messages are compared. */
+const COURSE = [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8];
+/** Two tokens that pass each other may overlap by this much. */
+const GRAZE = 4;
 
-/** Returns a function that remembers its last placement. */
-export function messagePlacer(): Placer {
-  let last: Placement | undefined;
-  return (scene, moment, options) => {
-    const { flights, cursor, isMoving } = moment;
-    const earlier = earlierOf(last, flights);
-    const { selected } = options;
-    if (isMoving) {
-      const journeys = planJourneys(scene, flights, selected, earlier);
-      const before = last?.selected === selected ? last : undefined;
-      const messages = journeys.map((journey) => stillResting(journey, flights, before) ?? journey);
-      last = { ...moment, messages, selected };
-      return messages;
-    }
+/** A message, and its journey in the last picture. `token` is null for a dot. */
+type Request = {
+  now: FlightNow;
+  track: Track;
+  rank: Rank;
+  isStanding: boolean;
+  earlier: Journey | undefined;
+  token: Token | null;
+};
 
-    // Messages stay where playback has stopped, until a seek.
-    const kept = last?.cursor === cursor ? last.reached : undefined;
-    const reached = last?.isMoving ? sharesOf(earlier) : kept;
-    let messages = placeMessages(scene, flights, options);
-    if (reached?.size) {
-      // A picture at rest is read, so it must not show less than it does after a seek.
-      const continued = placeMessages(scene, flights, { ...options, reached });
-      if (detailOf(continued) >= detailOf(messages)) messages = continued;
-    }
-    last = { ...moment, messages, selected, reached };
-    return messages;
+type Planned = { request: Request; journey: Journey };
+
+/** The stage while its messages are placed. `taken` has the places where messages stand. */
+type Board = {
+  scene: Scene;
+  hosts: Box[];
+  texts: Box[];
+  taken: Box[];
+  planned: Planned[];
+  /** The tracks on which a token travels. */
+  busy: ReadonlySet<string>;
+};
+
+export const progressOf = (flights: readonly FlightNow[]): Progress =>
+  new Map(flights.map(({ flight, progress }) => [flight.id, progress]));
+
+/** The messages that have not moved since `before`. */
+export const standingSince = (before: Progress, flights: readonly FlightNow[]): Progress =>
+  progressOf(flights.filter(({ flight, progress }) => before.get(flight.id) === progress));
+
+type Moment = Pick<Picture, "flights" | "cursor">;
+type Planner = (scene: Scene, moment: Moment, options: PlanOptions) => Journey[];
+
+/** Returns a function that plans one picture after another. A seek forgets the earlier ones. */
+export function journeyPlanner(): Planner {
+  let last: { journeys: Journey[]; cursor: Moment["cursor"]; isMoving: boolean } | undefined;
+  return (scene, { flights, cursor }, options) => {
+    const { isMoving = false } = options;
+    const continues = isMoving || last?.isMoving || last?.cursor === cursor;
+    const journeys = planJourneys(scene, flights, options, continues ? last?.journeys : []);
+    last = { journeys, cursor, isMoving };
+    return journeys;
   };
 }
 
-/** A message keeps its form and place of rest until it moves, or until its state or its link changes. */
-function stillResting(
-  { message, track }: Journey,
+/** Important messages come last, so that a click finds them first. */
+export function planJourneys(
+  scene: Scene,
   flights: readonly FlightNow[],
-  last: Placement | undefined,
-): ShownMessage | undefined {
-  const shown = last?.messages.find((one) => one.message.id === message.id);
-  if (!last || !shown || isJourney(shown) || hasDeparted(flights, shown)) return undefined;
+  options: PlanOptions = {},
+  earlier: readonly Journey[] = [],
+): Journey[] {
+  const requests = requestsOf(scene, flights, options, earlier);
+  const tokens = requests.filter(({ token }) => token).map(({ now }) => now.flight);
+  const board: Board = {
+    scene,
+    hosts: hostBoxes(scene),
+    texts: textBoxes(scene),
+    taken: [],
+    planned: [],
+    busy: new Set(tokens.map(({ from, to }) => `${from} ${to}`)),
+  };
 
-  const [before, now] = [last.flights, flights].map((all) =>
-    all.find(({ flight }) => flight.id === message.id),
-  );
-  const isUnchanged =
-    before?.held === now?.held && before?.cut === now?.cut && before?.lost === now?.lost;
-  // The messages that it counts get journeys of their own.
-  return isUnchanged && shown.track === track && shown.stacked.length === 0 ? shown : undefined;
-}
-
-/** The messages that are still in flight, by id. Those on a journey have moved on with their progress. */
-function earlierOf(
-  last: Placement | undefined,
-  flights: readonly FlightNow[],
-): Map<string, Earlier> {
-  const earlier = new Map<string, Earlier>();
-  const current = new Map(flights.map((now) => [now.flight.id, now]));
-  for (const shown of last?.messages ?? []) {
-    const now = current.get(shown.message.id);
-    if (!now) continue;
-    const progress = isJourney(shown) ? now.progress : shown.progress;
-    earlier.set(shown.message.id, { shown, progress });
+  // Dots take the room that the tokens leave.
+  const dots: Request[] = [];
+  for (const request of requests) {
+    const journey = request.token && planToken(board, request, request.token);
+    if (journey) board.planned.push({ request, journey });
+    else dots.push({ ...request, token: null });
   }
-  return earlier;
+  keepTogether(board.planned);
+  const journeys = board.planned.map(({ journey }) => journey);
+  return [...dots.flatMap((request) => plan(board, request, true) ?? []), ...journeys.reverse()];
 }
 
-function sharesOf(earlier: ReadonlyMap<string, Earlier>): Map<string, number> {
-  return new Map(
-    [...earlier].map(([id, { shown, progress }]) => [id, placeAt(shown, progress).share]),
+/** Returns the messages in the order in which they choose their places. */
+function requestsOf(
+  scene: Scene,
+  all: readonly FlightNow[],
+  options: PlanOptions,
+  earlier: readonly Journey[],
+): Request[] {
+  const { selected, isMoving, standing, isToy } = options;
+  const flights = all.filter((now) => now.flight.id === selected || !isStranded(now, scene));
+  const rankOf = ranking(scene, flights, options);
+  const journeys = new Map(earlier.map((journey) => [journey.message.id, journey]));
+
+  const requests = flights.flatMap((now): Request[] => {
+    const { id, from, to } = now.flight;
+    const track = trackBetween(scene.layout, from, to);
+    if (!track) return [];
+    const isStanding = !isMoving || now.held || standing?.get(id) === now.progress;
+    return [{ now, track, rank: rankOf(now), isStanding, earlier: journeys.get(id), token: null }];
+  });
+
+  // A token keeps its place and its title. Of new ones on a link, the older are pushed ahead.
+  const turns = new Map(earlier.map((one, index) => [one, one.form === "token" ? index + 1 : 0]));
+  const turnOf = ({ earlier }: Request): number => (earlier && turns.get(earlier)) ?? 0;
+  requests.reverse().sort((a, b) => b.rank - a.rank || turnOf(b) - turnOf(a));
+
+  let room = isMoving ? TOKENS_MAX.moving : TOKENS_MAX.resting;
+  for (const request of requests) {
+    const { now, track, rank } = request;
+    // In a crowd that moves, forms would otherwise change at every step.
+    const mayGrow = !isMoving || request.earlier?.form !== "dot";
+    if (rank < RANKS.required && (rank === RANKS.dot || room <= 0 || !mayGrow)) continue;
+    request.token = tokenOf(now, track, scene, isToy);
+    room -= 1;
+  }
+  return requests;
+}
+
+/** A token without room gives up its title. Then it covers a text if it must, or returns null. */
+function planToken(board: Board, request: Request, token: Token): Journey | null {
+  const untitled = { ...request, token: { ...token, title: "" } };
+  const journey =
+    plan(board, request, false) ?? (token.title ? plan(board, untitled, false) : null);
+  if (journey || request.rank < RANKS.required) return journey;
+  return plan(board, request.rank === RANKS.selected ? request : untitled, true);
+}
+
+function plan(board: Board, request: Request, mayCoverText: boolean): Journey | null {
+  const { now, token, rank, isStanding, earlier } = request;
+  const hasArrived = now.cut && now.progress >= BLOCKED_END;
+  const stops = [
+    ...(now.cut ? [BLOCKED_END] : []),
+    ...(isStanding && !hasArrived ? [now.progress] : []),
+  ];
+
+  let journey = continued(journeyOf(board, request), request);
+  for (const progress of stops) {
+    const place = standingPlace(board, journey, progress, mayCoverText);
+    if (place) journey = through(journey, progress, place);
+    else if (!mayCoverText) return null;
+  }
+
+  if (token && !isStanding && !hasArrived) {
+    if (!earlier) journey = starting(board, journey, now.progress);
+    if (rank < RANKS.required && meetsAnother(board, journey, now.progress)) return null;
+  }
+  board.taken.push(...stops.map((progress) => boxAt(journey, progress)));
+  return journey;
+}
+
+function journeyOf({ scene, busy, planned }: Board, request: Request): Journey {
+  const { now, track, rank, token, isStanding, earlier } = request;
+  const { flight: message, progress } = now;
+
+  const isNamedElsewhere = ({ journey }: Planned): boolean =>
+    journey.title === token?.title && sharesTitle(journey.message, message);
+  const title = !token || planned.some(isNamedElsewhere) ? "" : token.title;
+  const piece = token ? withTexts({ ...token, title }, now, scene, isStanding) : DOT;
+
+  // A token leaves the middle of its link only for one that comes the other way.
+  const hasMovedAside = earlier?.form === "token" && earlier.aside > 0;
+  const keepsRight = !token || hasMovedAside || busy.has(`${message.to} ${message.from}`);
+  return {
+    ...wayOf(now, track, (token?.body ?? DOT).box, keepsRight, scene),
+    message,
+    form: token ? "token" : "dot",
+    piece,
+    title,
+    rank,
+    area: scene.layout,
+    start: { progress, shift: NO_SHIFT },
+    endShift: NO_SHIFT,
+  };
+}
+
+/** Lets a message go on from where it was drawn, even if its form or its way has changed. */
+function continued(journey: Journey, { now, earlier }: Request): Journey {
+  if (earlier?.track !== journey.track) return journey;
+
+  const parts = ["first", "last", "aside", "isBlocked"] as const;
+  if (parts.every((part) => earlier[part] === journey[part]))
+    return { ...journey, start: earlier.start, endShift: earlier.endShift };
+
+  // Whatever its progress is now, a message that a partition has released goes on from there.
+  const isReleased = earlier.isBlocked && !journey.isBlocked;
+  const place = placeAt(earlier, isReleased ? BLOCKED_END : now.progress);
+  return journey.isBlocked && !earlier.isBlocked ? journey : through(journey, now.progress, place);
+}
+
+/** Bends a journey so that it passes through a place. */
+function through(journey: Journey, progress: number, place: Point): Journey {
+  const { x, y } = pointOnWay(journey, progress);
+  const shift = { x: place.x - x, y: place.y - y };
+  const hasArrived = journey.isBlocked && progress >= BLOCKED_END;
+  return hasArrived ? { ...journey, endShift: shift } : { ...journey, start: { progress, shift } };
+}
+
+/** A place where a message covers no host and no other message. */
+function standingPlace(
+  { scene, hosts, texts, taken }: Board,
+  journey: Journey,
+  progress: number,
+  mayCoverText: boolean,
+): Point | null {
+  const gaps = scene.partition?.gaps ?? [];
+  const find = (boxes: readonly Box[], reach: number): Point | null =>
+    freePlace(journey, progress, { boxes, gaps }, reach);
+
+  // Only its link says whose a dot is.
+  const isDot = journey.form === "dot";
+  const place = find([...taken, ...texts], isDot ? REACH.near : REACH.far);
+  if (place || !mayCoverText) return place;
+  return (
+    find([...taken, ...hosts], isDot ? REACH.far : REACH.anywhere) ?? find(hosts, REACH.anywhere)
   );
+}
+
+/** The tokens that start together fan out, instead of lying on each other. */
+function starting({ hosts, texts, planned }: Board, journey: Journey, progress: number): Journey {
+  const tokens = planned.map((one) => boxAt(one.journey, one.request.now.progress));
+  const find = (boxes: readonly Box[], reach: number): Point | null =>
+    freePlace(journey, progress, { boxes: [...tokens, ...boxes], gaps: [] }, reach);
+
+  if (isClear(boxAt(journey, progress), tokens, 0)) return journey;
+  const place = find(texts, REACH.near) ?? find(hosts, REACH.near) ?? find([], REACH.far);
+  return place && progress < LANDING ? through(journey, progress, place) : journey;
+}
+
+/** Whether a token would run into one that is planned, if both go at the same speed. */
+function meetsAnother({ planned }: Board, journey: Journey, progress: number): boolean {
+  return planned.some(({ request: { now, isStanding }, journey: other }) =>
+    COURSE.some((step) => {
+      const theirs = now.progress + (isStanding ? 0 : step);
+      if (Math.max(progress + step, theirs) > 1) return false;
+      return overlaps(grown(boxAt(journey, progress + step), -GRAZE), boxAt(other, theirs));
+    }),
+  );
+}
+
+/** The tokens of a burst keep their distances from the first one until they land. */
+function keepTogether(planned: readonly Planned[]): void {
+  const unblocked = planned.filter(({ journey }) => !journey.isBlocked);
+  for (const one of unblocked) {
+    const { now, earlier, isStanding } = one.request;
+    if (earlier && !isStanding) continue;
+
+    const burst = unblocked.filter(
+      ({ journey, request }) =>
+        journey.track === one.journey.track &&
+        Math.abs(request.now.progress - now.progress) < TOGETHER,
+    );
+    const wayLeft = ({ journey }: Planned): number =>
+      distance(placeAt(journey, now.progress), journey.track.to);
+    const [leader] = burst.sort((a, b) => wayLeft(a) - wayLeft(b));
+    if (!leader || leader === one) continue;
+
+    const own = placeAt(one.journey, now.progress);
+    const ahead = placeAt(leader.journey, now.progress);
+    // On a short link, a message that stayed so far behind would hardly move.
+    if (wayLeft(one) > 2 * wayLeft(leader)) continue;
+    one.journey = { ...one.journey, endShift: { x: own.x - ahead.x, y: own.y - ahead.y } };
+  }
 }

@@ -1,5 +1,5 @@
 // The notes that explain the next events: what a timer is about to do, the ephemeral znodes that
-// depend on a session, the synchronization that a server needs, and what it has sent.
+// depend on a session, and the synchronization that a server needs.
 import type { ClientFrame, Host, ZnodeFrame } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import { imminentDeadlines, isRunningOut } from "../../engine/model/picture/timer-deadlines";
@@ -7,7 +7,6 @@ import type { Picture } from "../../engine/model/picture/picture";
 import type { Tree } from "../../engine/model/record/data-history";
 import { syncChip } from "../pieces/chip";
 import { at, type Piece, sized } from "../pieces/marks";
-import { messagePill } from "../pieces/message";
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { deadlineEffect, deadlineInk, TIME_SLOT } from "../pieces/timer-ring";
@@ -80,16 +79,4 @@ export function forecastNotes(sid: number, { ensemble }: Picture): Note[] {
   if (!forecast) return [];
   const forms = [t("stage.needs"), ""].map((word) => syncChip(word, forecast));
   return [{ topic: "forecast", forms, spoiler: true }];
-}
-
-/** Names a server's newest message, for links that have no room for labels. */
-export function sentNotes(host: Host, { flights }: Picture): Note[] {
-  const sent = flights.findLast(
-    ({ flight, lost, cut }) => flight.from === host && flight.ballot === null && !lost && !cut,
-  );
-  if (!sent) return [];
-  const { marks, box: bounds } = messagePill(sent.flight, { form: "slim" });
-  const pill = sized(bounds.width, bounds.height - 1, [at(-bounds.x, -bounds.y, marks)]);
-  const forms = [inRow([textLine(t("stage.sent"), MUTED), pill], 1), pill];
-  return [{ topic: `message ${sent.flight.id}`, forms }];
 }

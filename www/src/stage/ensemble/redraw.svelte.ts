@@ -25,6 +25,7 @@ const isSameFlight = (a: FlightNow, b: FlightNow): boolean =>
   a.held === b.held &&
   a.cut === b.cut &&
   a.lost === b.lost &&
+  a.isBackground === b.isBackground &&
   (a.cut || a.voteAge_us === b.voteAge_us);
 
 /** Heartbeats change only timers, which the rings follow by themselves. */

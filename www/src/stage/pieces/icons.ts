@@ -1,5 +1,5 @@
 // Icons for flags and tiles: stroked paths, about 10 units wide, centered on the origin.
-import type { Ink, Mark } from "./marks";
+import { type Ink, type Mark, type Piece, sized } from "./marks";
 
 const ICONS = {
   check: "M-3.6 .3L-1.1 2.8L3.7 -2.9",
@@ -17,6 +17,7 @@ const ICONS = {
   entries: "M-5 -2.5H-1.5V2.5H-5ZM1.5 -2.5H5V2.5H1.5Z",
   crown: "M-4.4 3.4L-5 -2.4L-2.2 0L0 -4L2.2 0L5 -2.4L4.4 3.4Z",
   barred: "M-4.8 0A4.8 4.8 0 1 1 4.8 0A4.8 4.8 0 1 1 -4.8 0M-3.4 3.4L3.4 -3.4",
+  bell: "M-4.6 2.8H4.6L3.3 1V-1.5A3.3 3.3 0 0 0 -3.3 -1.5V1ZM-1 5H1",
   arrow: "M-4.6 0H4.6M1 -3.6L4.6 0L1 3.6",
 };
 
@@ -32,3 +33,7 @@ export const icon = (name: IconName, x: number, y: number, ink: Ink, turn = 0): 
   cap: "round",
   join: "round",
 });
+
+/** An icon that stands in a line of text. The origin is the top left corner. */
+export const inlineIcon = (name: IconName, ink: Ink): Piece =>
+  sized(11, 14, [icon(name, 5.5, 7, ink)]);

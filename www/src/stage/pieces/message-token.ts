@@ -1,11 +1,11 @@
-// The smallest form of a message, centered on the origin: the shape and color of its category.
+// The colors of a message's category, and the shapes that all tokens share. They are centered on
+// the origin.
 import type { MessageFrame } from "../../engine/types";
-import { icon } from "./icons";
-import type { Mark, PathMark, Piece } from "./marks";
-import { disc, notched, square } from "./outlines";
+import { at, type Ink, type PathMark, type Piece, sized } from "./marks";
+import { box, disc } from "./outlines";
+import { label, textWidth } from "./text";
 
 export type Family = MessageFrame["family"] | "paxos1" | "paxos2" | "paxosNack";
-export type TokenState = "flight" | "held" | "dropped";
 
 const INKS: Record<Family, string> = {
   election: "election",
@@ -22,21 +22,34 @@ const INKS: Record<Family, string> = {
 /** The suffix of a family's color tokens: `m-…` (fill), `i-…` (text) and `lip-m-…`. */
 export const familyInk = (family: Family): string => INKS[family];
 
-const RADIUS = 8;
+const DOT_RADIUS = 4;
 
-function outlineOf(family: Family): Pick<PathMark, "d" | "turn"> {
-  if (family === "sync") return { d: square(1.9 * RADIUS, 3) };
-  if (family === "broadcast") return { d: square(1.7 * RADIUS, 3), turn: 45 };
-  return { d: family.startsWith("paxos") ? notched(RADIUS) : disc(RADIUS) };
+/** A message that does not matter now. */
+export const DOT: Piece = {
+  marks: [{ d: disc(DOT_RADIUS), fill: "line", fillAlpha: 0.7 }],
+  box: { x: -DOT_RADIUS, y: -DOT_RADIUS, width: 2 * DOT_RADIUS, height: 2 * DOT_RADIUS },
+};
+
+/** A line of a token's text. The origin is the top left corner. */
+export function word(text: string, size: number, fill: Ink): Piece {
+  const style = { size, weight: 700, fill };
+  const height = size + 2;
+  return sized(textWidth(text, style), height, [label(text, 0, height / 2, style)]);
 }
 
-/** Replies to clients are hollow. */
-export function token(family: Family, isHollow: boolean, state: TokenState): Piece {
-  const ink = state === "dropped" ? "lost" : INKS[family];
-  const fill = isHollow ? "surface" : `m-${ink}`;
-  const marks: Mark[] = [{ ...outlineOf(family), fill, stroke: `m-${ink}`, width: 2 }];
-  if (state !== "flight")
-    marks.push(icon(state === "held" ? "pause" : "cross", 0, 0, isHollow ? "text" : `i-${ink}`));
-  const reach = RADIUS + 3;
-  return { marks, box: { x: -reach, y: -reach, width: 2 * reach, height: 2 * reach } };
+/** Moves the origin from the top left corner to the center. */
+export function centeredPiece({ marks, box: { width, height } }: Piece): Piece {
+  const [x, y] = [-width / 2, -height / 2];
+  return { marks: [at(x, y, marks)], box: { x, y, width, height } };
+}
+
+const PADDING = { x: 6, y: 4.5 };
+
+/** Puts a token's content on its background. A refusal has sharp corners. */
+export function capsule(content: Piece, paint: Omit<PathMark, "d">, isRefusal = false): Piece {
+  const height = Math.ceil(content.box.height + 2 * PADDING.y);
+  const width = Math.max(height, Math.ceil(content.box.width + 2 * PADDING.x));
+  const d = box(0.5, 0.5, width - 1, height - 1, isRefusal ? 2 : 12);
+  const text = at((width - content.box.width) / 2, PADDING.y, content.marks);
+  return centeredPiece(sized(width, height, [{ d, ...paint }, text]));
 }

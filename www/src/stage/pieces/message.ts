@@ -1,26 +1,16 @@
-// A message as a pill with its name and payload, centered on the origin.
+// A message's name, and its token: a small piece that shows what the message carries.
 import type { CallFrame, MessageFrame } from "../../engine/types";
+import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
-import { flag, zxidChip } from "./chip";
-import { familyOf, paxosPill } from "./paxos-messages";
-import { icon } from "./icons";
-import { at, sized, type Ink, type Mark, type Piece } from "./marks";
-import { box } from "./outlines";
-import { ellipsize, label, textWidth, type TextStyle } from "./text";
-import { familyInk, token, type TokenState } from "./message-token";
-import { voteCard } from "./vote";
-
-/** From largest to smallest. A name is never abbreviated, so a `token` has no text. */
-export const MESSAGE_FORMS = ["full", "name", "slim", "token"] as const;
-export type MessageForm = (typeof MESSAGE_FORMS)[number];
-
-export type MessageOptions = {
-  form?: MessageForm;
-  /** The direction of travel in degrees. Without it, no arrow is drawn. */
-  angle?: number;
-  state?: TokenState;
-  small?: boolean;
-};
+import { type IconName, inlineIcon } from "./icons";
+import type { Ink, Piece } from "./marks";
+import { capsule, centeredPiece, familyInk, word } from "./message-token";
+import { paxosToken } from "./paxos-messages";
+import { inRow } from "./rows";
+import { ellipsize } from "./text";
+import { messageTile } from "./tile";
+import { swatch } from "./value";
+import { ballot } from "./vote";
 
 /** The methods of the client API whose names differ from the operations' in scripts. */
 const METHODS: { readonly [op: string]: string } = {
@@ -46,64 +36,78 @@ export const methodOf = ({ op }: CallFrame): string => METHODS[op] ?? op;
 export const fieldOf = ({ fields }: Pick<MessageFrame, "fields">, name: string): string =>
   fields.find((field) => field.name === name)?.value ?? "";
 
-const PAYLOAD_WIDTH = 116;
+/** `body` is centered on the origin. `title` is what the body has no room for, usually the name. */
+export type Token = { body: Piece; title: string };
 
-function textPiece(text: string, style: TextStyle): Piece {
-  return sized(textWidth(text, style), 0, [label(text, 0, 0, style)]);
-}
+const TEXT_WIDTH_MAX = 52;
+/** These packets have an epoch in the place of a zxid. */
+const EPOCH_PACKETS = ["FOLLOWERINFO", "OBSERVERINFO", "LEADERINFO", "NEWLEADER"];
+/** These names are short enough for a token. */
+const SHORT_NAMES = ["ACK", "DIFF", "TRUNC", "SNAP", "PING"];
+const ICONS: { readonly [kind: string]: IconName } = {
+  COMMIT: "check",
+  UPTODATE: "check",
+  SNAPSHOT: "tree",
+  "watch event": "bell",
+};
 
-function payloadOf(message: MessageFrame, fill: Ink, size: number): Piece[] {
-  const style = { size, weight: 700, fill, mono: true };
-  const code = (text: string, keepEnd = false): Piece[] =>
-    text ? [textPiece(ellipsize(text, PAYLOAD_WIDTH, style, keepEnd), style)] : [];
-  if (message.vote) return [voteCard(message.vote, { height: 20, size: 12, named: false })];
-  const word = (text: string): Piece[] => [textPiece(text, { size, weight: 600, fill })];
-  if (message.acknowledges) return word(t("stage.message.ackFor", { name: message.acknowledges }));
-  if (message.kind === "connectResponse" && message.letters === "ERR")
-    return word(t("stage.message.rejected"));
-  if (message.family !== "client") return message.zxid ? [zxidChip(message.zxid, size)] : [];
-  if (message.kind !== "reply") return code(message.path ?? "", true);
-  if (message.letters === "ERR") return code(fieldOf(message, "err"));
-  return code(message.value === undefined ? "OK" : `"${message.value}"`);
-}
-
-export function messagePill(message: MessageFrame, options: MessageOptions = {}): Piece {
-  if (message.paxos) return paxosPill(message, options);
-
-  const { form = "full", angle, state = "flight", small = false } = options;
-  const family = familyOf(message);
-  const hollow = message.reply && family === "client" && state !== "dropped";
-  if (form === "token") return token(family, hollow, state);
-
-  const ink = state === "dropped" ? "lost" : familyInk(family);
-  const fill = hollow ? "text" : `i-${ink}`;
-  const isSlim = form === "slim" && state === "flight";
-  const [height, size, gap] = isSlim ? [18, 12, 3] : small ? [26, 12, 5] : [31, 13, 6];
-  const parts = [textPiece(messageName(message), { size, weight: isSlim ? 700 : 800, fill })];
-  if (form === "full") parts.push(...payloadOf(message, fill, size));
-  if (state === "held")
-    parts.push(flag(form === "full" ? t("stage.message.held") : "", "fault", "pause"));
-  // A cross would read as the value X.
-  if (state === "dropped") parts.push(flag(t("stage.message.lost"), "fault"));
-  if (angle !== undefined && form !== "slim") {
-    const arrow = sized(11, 0, [icon("arrow", 5.5, 0, fill, angle)]);
-    if (Math.abs(angle) > 90) parts.unshift(arrow);
-    else parts.push(arrow);
+/** `value` is the one that the message writes, and `size` that of the text. */
+export function messageToken(message: MessageFrame, value: string | undefined, size = 13): Token {
+  const { kind, family, zxid } = message;
+  const name = messageName(message);
+  if (message.paxos) return { body: paxosToken(message, size), title: kind === "NACK" ? "" : name };
+  if (message.ballot !== null) return { body: ballot(`S${message.ballot}`), title: "" };
+  if (family === "client" && message.reply) return replyToken(message, size);
+  if (zxid && (kind === "PROPOSAL" || kind === "INFORM")) {
+    const tile = messageTile(zxid, kind === "INFORM" ? "committed" : "disk", value, size);
+    return { body: centeredPiece(tile), title: name };
   }
 
-  const padding = gap + 3;
-  const width = Math.ceil(
-    parts.reduce((sum, part) => sum + part.box.width + gap, 2 * padding - gap),
-  );
-  const d = box(-width / 2, -height / 2, width, height, height);
-  const marks: Mark[] = [
-    { d, fill: `lip-m-${ink}`, dy: 3 },
-    hollow ? { d, fill: "surface", stroke: `m-${ink}`, width: 2 } : { d, fill: `m-${ink}` },
+  const ink = familyInk(family);
+  const paint = { fill: `m-${ink}` };
+  if (SHORT_NAMES.includes(kind)) {
+    const text = zxid && family === "broadcast" ? `${name} ${formatZxid(zxid)}` : name;
+    return { body: capsule(word(text, size, `i-${ink}`), paint), title: detailOf(message) };
+  }
+  const sign = ICONS[kind];
+  const parts = [
+    ...payloadOf(message, size, `i-${ink}`),
+    ...(sign ? [inlineIcon(sign, `i-${ink}`)] : []),
   ];
-  let x = padding - width / 2;
-  for (const part of parts) {
-    marks.push(at(x, -part.box.height / 2, part.marks));
-    x += part.box.width + gap;
-  }
-  return { marks, box: { x: -width / 2, y: -height / 2, width, height: height + 3 } };
+  const content = parts.length > 0 ? inRow(parts, 2) : word("", size, "none");
+  return { body: capsule(content, paint), title: name };
 }
+
+function detailOf({ kind, zxid, acknowledges }: MessageFrame): string {
+  if (acknowledges) return t("stage.message.ackFor", { name: acknowledges });
+  return kind === "TRUNC" && zxid ? t("stage.message.truncTo", { zxid: formatZxid(zxid) }) : "";
+}
+
+function payloadOf({ kind, zxid, value, path }: MessageFrame, size: number, ink: Ink): Piece[] {
+  if (value !== undefined && value !== "") return [valuePiece(value, size, ink)];
+  if (path) return [word(shortened(path, size, true), size, ink)];
+  if (!zxid || kind === "UPTODATE") return [];
+  return [word(EPOCH_PACKETS.includes(kind) ? `epoch ${zxid.epoch}` : formatZxid(zxid), size, ink)];
+}
+
+/** A reply is hollow, and an error is red. */
+function replyToken(message: MessageFrame, size: number): Token {
+  const { kind, letters, value } = message;
+  if (letters === "ERR") {
+    const isReply = kind === "reply";
+    const text = t(isReply ? "stage.message.error" : "stage.message.rejected");
+    const content = inRow([inlineIcon("barred", "danger"), word(text, size, "danger")], 3);
+    const body = capsule(content, { fill: "danger-bg", stroke: "danger", width: 2 }, true);
+    return { body, title: isReply ? fieldOf(message, "err") : kind };
+  }
+
+  const content = value === undefined ? word("OK", size, "text") : valuePiece(value, size, "text");
+  const body = capsule(content, { fill: "surface", stroke: "m-client", width: 2 });
+  return { body, title: kind === "reply" ? "" : kind };
+}
+
+const valuePiece = (value: string, size: number, ink: Ink): Piece =>
+  swatch(value, size + 2) ?? word(`"${shortened(value, size)}"`, size, ink);
+
+const shortened = (text: string, size: number, keepsEnd = false): string =>
+  ellipsize(text, TEXT_WIDTH_MAX, { size, weight: 700, fill: "text" }, keepsEnd);

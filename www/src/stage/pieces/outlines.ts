@@ -60,14 +60,6 @@ export function arc(radius: number, share: number): string {
   return `M${p(0, -radius)}A${p(radius, radius)} 0 ${share > 0.5 ? 1 : 0} 1 ${end}`;
 }
 
-/** A disc with a notch at the top. */
-export function notched(radius: number): string {
-  const half = 0.34 * radius;
-  const edge = -Math.sqrt(radius ** 2 - half ** 2);
-  const notch = `M${p(-half, edge)}L${p(0, edge + 0.36 * radius)}L${p(half, edge)}`;
-  return `${notch}A${p(radius, radius)} 0 1 1 ${p(-half, edge)}Z`;
-}
-
 /** Diagonal lines across a disc, `step` apart. */
 export function hatchDisc(radius: number, step: number): string {
   let path = "";

@@ -1,4 +1,4 @@
-// A message without its name, centered on the origin: a write, its acknowledgment, or a mere dot.
+// A message on the front door, centered on the origin: a write, its acknowledgment, or a mere dot.
 import type { MessageFrame, ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
@@ -38,26 +38,18 @@ const round = (radius: number, marks: Mark[]): Piece => ({
   box: { x: -radius, y: -radius, width: 2 * radius, height: 2 * radius },
 });
 
-export function plainMessage(
-  message: MessageFrame,
-  servers: readonly ServerFrame[],
-  small: boolean,
-): Piece {
+export function plainMessage(message: MessageFrame, servers: readonly ServerFrame[]): Piece {
   const { kind, family, letters, value } = message;
   const state = Object.hasOwn(WRITES, kind) ? WRITES[kind] : undefined;
   if (state)
-    return writeToken(
-      writtenValue(message, servers),
-      state,
-      small || state === "committed" ? 11 : 15,
-    );
+    return writeToken(writtenValue(message, servers), state, state === "committed" ? 11 : 15);
   const ink = `m-${familyInk(family)}`;
   if (kind === "ACK" && family === "broadcast")
     return round(10, [
       { d: disc(9), fill: "surface", stroke: "text", width: 1.5 },
       icon("disk", 0, 0, "text"),
     ]);
-  if (kind !== "reply" || small) return round(7, [{ d: disc(6), fill: ink }]);
+  if (kind !== "reply") return round(7, [{ d: disc(6), fill: ink }]);
   const style = { size: 13, weight: 700, fill: "text" };
   const answer =
     letters === "ERR" ? t("stage.message.error") : value === undefined ? "OK" : `"${value}"`;

@@ -1,12 +1,17 @@
-// A log entry as a tile. The fill shows the epoch. It is solid, with a check mark, once the server
-// knows that the entry is committed, and has a broken border before. The origin is the top left.
+// A log entry as a tile. The fill shows the epoch. It has a check mark once the server knows that the
+// entry is committed, and a broken border before. An applied entry is pale, unless a text names it.
+// The origin is the top left.
 import type { LogEntryState, ServerFrame, Zxid } from "../../engine/types";
+import { colorOf } from "../../engine/model/picture/value-colors";
 import { formatZxid } from "../../i18n/format";
 import { epochLook } from "./epoch-colors";
-import { icon, type IconName } from "./icons";
-import { at, sized, type Mark, type Piece } from "./marks";
+import { icon, type IconName, inlineIcon } from "./icons";
+import { at, sized, type Ink, type Mark, type Piece } from "./marks";
+import { word } from "./message-token";
 import { box, disc } from "./outlines";
+import { inRow } from "./rows";
 import { fitZxid, label, textWidth } from "./text";
+import { swatch } from "./value";
 
 /** `damaged`: the record can no longer be read from the disk. `stored`: the server is down. */
 export type TileState = LogEntryState | "damaged" | "stored";
@@ -20,6 +25,8 @@ export type TileOptions = {
   value?: string | undefined;
   /** Adds the sign of a snapshot to a tile that otherwise looks like any other. */
   inSnapshot?: boolean;
+  /** True if a text is about the entry, which then has its full color. */
+  isNamed?: boolean;
 };
 
 /** A server cannot know that a quorum has an entry, and one that is down awaits no commit. */
@@ -45,34 +52,61 @@ const PADDING = 6;
 export const tileWidth = (zxid: Zxid, size = 14): number =>
   Math.ceil(textWidth(formatZxid(zxid), { size, weight: 700 }) + CHECK_WIDTH + PADDING);
 
+const VALUE_GAP = 3;
+/** The share of its epoch's color that a pale tile has. */
+export const PALE_ALPHA = 0.3;
+/** A longer value would make a message's tile larger than a server. */
+const MESSAGE_VALUE_MAX = 2;
+
+/** The ways to write a zxid with its value, the longest first. */
+function valueForms(zxid: Zxid, value: string | undefined, size: number, ink: Ink): Piece[] {
+  if (!value) return [];
+  const sample = swatch(value, size + 2);
+  if (!sample) return [word(`${formatZxid(zxid)} "${value}"`, size, ink)];
+
+  const short = [word(formatZxid(zxid), size, ink), sample];
+  // Only the three colors of the buttons have a symbol, which tells them apart without their name.
+  const forms = colorOf(value) ? [short] : [[...short, word(value, size, ink)], short];
+  return forms.map((parts) => inRow(parts, VALUE_GAP));
+}
+
+/** An entry that travels in a message. Its tile is as narrow as its content allows. */
+export function messageTile(
+  zxid: Zxid,
+  state: "disk" | "committed",
+  value: string | undefined,
+  size: number,
+): Piece {
+  const isShort = swatch(value, size) !== null || (value ?? "").length <= MESSAGE_VALUE_MAX;
+  const shown = isShort ? value : undefined;
+  const text = valueForms(zxid, shown, size, "text").at(-1) ?? word(formatZxid(zxid), size, "text");
+  const width = Math.ceil(text.box.width + (state === "committed" ? CHECK_WIDTH : 0) + 2 * PADDING);
+  return logTile(zxid, state, { width, height: size + 12, size, value: shown });
+}
+
 export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {}): Piece {
   const { height = 28, size = 14, width = Math.max(50, tileWidth(zxid, size)) } = options;
-  const { fill, lip } = epochLook(zxid.epoch);
+  const { fill } = epochLook(zxid.epoch);
   const corner = height / 4;
   const face = box(0, 0, width, height, corner);
   const border = { d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.9), width: 1.8 };
   const blank: Mark = { d: face, fill: "surface" };
-  const tinted: Mark[] = [blank, { d: face, fill, fillAlpha: 0.3 }];
+  const pale: Mark[] = [blank, { d: face, fill, fillAlpha: PALE_ALPHA }];
   const dotted = { ...border, dash: "0.1 3.6", cap: "round" as const };
 
-  const content = (ink: string, sign?: IconName): Mark[] => {
+  const content = (ink: Ink, sign?: IconName): Mark[] => {
     if (options.blank) return sign ? [icon(sign, width / 2, height / 2, ink)] : [];
-    const extra = sign ? CHECK_WIDTH : 0;
-    const style = { size, weight: 700, fill: ink };
-    const whole = `${formatZxid(zxid)} "${options.value}"`;
-    const hasValue = options.value && textWidth(whole, style) <= width - CHECK_WIDTH - PADDING;
-    const text = hasValue ? whole : fitZxid(formatZxid(zxid), width - extra - 3, style);
-    const fitted = textWidth(text, style);
-    const left = (width - fitted - extra) / 2;
-    return [
-      label(text, left + fitted / 2, height / 2, style, "middle"),
-      ...(sign ? [icon(sign, left + fitted + 6.5, height / 2, ink)] : []),
-    ];
+    const room = width - (sign ? CHECK_WIDTH : 0);
+    const text =
+      valueForms(zxid, options.value, size, ink).find(({ box }) => box.width <= room - PADDING) ??
+      word(fitZxid(formatZxid(zxid), room - 3, { size, weight: 700, fill: ink }), size, ink);
+    const row = inRow(sign ? [text, inlineIcon(sign, ink)] : [text], 1);
+    return [at((width - row.box.width) / 2, (height - row.box.height) / 2, row.marks)];
   };
 
   // A snapshot stands for every transaction up to its zxid.
-  const range = (): Mark[] => {
-    const style = { size, weight: 700, fill: "cell-ink" };
+  const range = (ink: Ink): Mark[] => {
+    const style = { size, weight: 700, fill: ink };
     if (options.blank) return [];
     const last = fitZxid(formatZxid(zxid), width - CHECK_WIDTH - 3, style);
     return [label(`≤${last}`, width / 2, height / 2, style, "middle")];
@@ -84,9 +118,13 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
         return [blank, { ...dotted, stroke: "line" }, ...content("text")];
       case "acked":
       case "disk":
-        return [...tinted, { ...border, stroke: "text", dash: "5 3" }, ...content("text")];
+        return [
+          { d: face, fill },
+          { ...border, stroke: "cell-ink", dash: "5 3" },
+          ...content("cell-ink"),
+        ];
       case "stored":
-        return [...tinted, { ...border, stroke: "line" }, ...content("text")];
+        return [...pale, { ...border, stroke: "line" }, ...content("text")];
       case "committed":
         return [
           { d: face, fill },
@@ -94,12 +132,14 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
           ...content("cell-ink", "check"),
         ];
       case "applied":
-      case "snapshot":
+      case "snapshot": {
+        const ink = options.isNamed ? "cell-ink" : "text";
         return [
-          { d: face, fill: lip, dy: 2 },
-          { d: face, fill, stroke: "cell-ink", width: 1 },
-          ...(state === "snapshot" ? range() : content("cell-ink", "check")),
+          ...(options.isNamed ? [{ d: face, fill }] : pale),
+          { d: face, stroke: options.isNamed ? "cell-ink" : "line", width: 1 },
+          ...(state === "snapshot" ? range(ink) : content(ink, "check")),
         ];
+      }
       case "damaged":
       case "torn": {
         const crack = `M${width - 5} 1l-4 ${height * 0.3}l4 ${height * 0.25}l-5 ${height * 0.38}`;

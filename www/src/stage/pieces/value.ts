@@ -1,7 +1,7 @@
 // A znode's value, centered on the origin: one of three colors with its symbol, or a short text.
 import { type Color, colorOf } from "../../engine/model/picture/value-colors";
 import { icon } from "./icons";
-import type { Mark, Piece } from "./marks";
+import { at, type Mark, type Piece, sized } from "./marks";
 import { disc, square, star, triangle } from "./outlines";
 import { label, textWidth } from "./text";
 
@@ -22,6 +22,16 @@ export function colorSymbol(color: Color, radius: number): Mark {
     lime: triangle(radius),
   };
   return { d: shapes[color], fill: "cell-ink" };
+}
+
+/** A sample of the color that a value names, or null. The origin is the top left corner. */
+export function swatch(value: string | undefined, side: number): Piece | null {
+  const color = colorOf(value);
+  if (!value || (!color && !COLOR_WORDS.includes(value))) return null;
+
+  const sample = { d: square(side - 1, side / 4), fill: value, stroke: "cell-ink", width: 1 };
+  const symbol = color ? [colorSymbol(color, side * 0.28)] : [];
+  return sized(side, side, [at(side / 2, side / 2, [sample, ...symbol])]);
 }
 
 const faceTextSize = (value: string, size: number): number =>

@@ -1,0 +1,33 @@
+// Notices the messages that stand still although the run plays, such as while a caption is read.
+import { untrack } from "svelte";
+
+import type { FlightNow } from "../../engine/model/picture/picture";
+import { type Progress, progressOf, STANDING_MS, standingSince } from "./moving-messages";
+
+/** `current` changes whenever another message has stopped. Call it while a component initializes. */
+export function followStanding(
+  flights: () => readonly FlightNow[],
+  isPlaying: () => boolean,
+): { readonly current: Progress } {
+  let standing = $state.raw<Progress>(new Map());
+
+  $effect(() => {
+    if (!isPlaying()) return;
+    let before = progressOf(untrack(flights));
+    const timer = setInterval(() => {
+      const found = standingSince(before, flights());
+      if ([...found].some(([id, progress]) => standing.get(id) !== progress)) standing = found;
+      before = progressOf(flights());
+    }, STANDING_MS);
+    return () => {
+      clearInterval(timer);
+      standing = new Map();
+    };
+  });
+
+  return {
+    get current() {
+      return standing;
+    },
+  };
+}

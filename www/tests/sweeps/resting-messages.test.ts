@@ -1,0 +1,137 @@
+// Plays every clip of every story on a virtual clock, and measures where its messages stand still.
+import { beforeAll, expect, test } from "vitest";
+
+import { instantAt } from "../../src/course/clips/timing";
+import type { Moment, ScenarioText } from "../../src/course/stories/scenario-text";
+import { STORIES } from "../../src/course/stories/stories";
+import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
+import { flightsAt } from "../../src/course/story-player/beats/trips";
+import { calmPicture, hiddenParts } from "../../src/course/story-player/calm-picture";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
+import { openScenario } from "../../src/manual/open-scenario";
+import { distance } from "../../src/stage/ensemble/geometry";
+import { boxAt, progressIn } from "../../src/stage/ensemble/message-journeys";
+import {
+  journeyPlanner,
+  type Progress,
+  progressOf,
+  STANDING_MS,
+  standingSince,
+} from "../../src/stage/ensemble/moving-messages";
+import { buildScene } from "../../src/stage/ensemble/scene";
+import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
+import type { Box } from "../../src/stage/pieces/marks";
+import { NO_SUBJECT } from "../../src/stage/subject";
+import { defined } from "../support/defined";
+import { casesOfPart } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+import { coveredServers } from "../support/stage-defects";
+
+/** The sizes of a story's stage in windows of 1366×768 and 390×664. */
+const SIZES = {
+  laptop: { width: 1340, height: 450 },
+  phone: { width: 372, height: 330 },
+};
+const DRAWN = { heartbeats: false, reducedMotion: false };
+
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  lab = new Lab(realPort());
+});
+
+/** A screen has no clip. `options` are those of the stage, apart from its size. */
+type Shot = {
+  name: string;
+  picture: Picture;
+  isMoving: boolean;
+  options: Omit<SceneOptions, "width" | "height">;
+};
+
+/** The frames of the clip that leads to a screen, and then that screen. */
+async function shotsOf(
+  record: BranchRecord,
+  story: ScenarioText,
+  moments: readonly Moment[],
+  index: number,
+): Promise<Shot[]> {
+  const { text, position: end } = defined(moments[index]);
+  const shotAt = (position: number, fraction: number, isMoving: boolean) => {
+    const whole = defined(pictureAt(record, { branch: 0, position, fraction }, DRAWN));
+    const hasEntries = whole.servers.some(({ log }) => log.length > 0);
+    const options = {
+      corners: [0, 0],
+      present: false,
+      path: null,
+      arrangement: text.look.arrangement,
+      hidden: hiddenParts(story, text, hasEntries, isMoving),
+      subject: { ...NO_SUBJECT, terms: text.terms },
+    } as const;
+    const picture = calmPicture(whole, story.moments, text);
+    return { name: text.key, picture, isMoving, options, flights: whole.flights };
+  };
+
+  const previous = moments[index - 1];
+  const clip = previous && (await planStoryClip(record, moments, index, previous.position));
+  const shots: Shot[] = [];
+  for (let ms = 0; clip; ms += STANDING_MS) {
+    const instant = instantAt(clip, record.story(false), ms);
+    if (!instant) break;
+    const shot = shotAt(instant.position, instant.fraction, true);
+    const flights = flightsAt(shot.flights, clip.trips, ms);
+    shots.push({ ...shot, picture: { ...shot.picture, flights } });
+  }
+  return [...shots, shotAt(end, 0, false)];
+}
+
+/** Finds the messages that are dots, and those that are on a server while they do not move. */
+function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<string> {
+  const plan = journeyPlanner();
+  const defects = new Set<string>();
+  let progress: Progress = new Map();
+  const boxes = new Map<string, Box[]>();
+  let built: { key: string; scene: Scene } | undefined;
+
+  for (const { name, picture, isMoving, options } of shots) {
+    const { flights, cursor } = picture;
+    const standing = standingSince(progress, flights);
+    progress = progressOf(flights);
+    if (flights.length === 0) continue;
+
+    const key = [name, isMoving, cursor.position, flights.length].join();
+    if (built?.key !== key)
+      built = { key, scene: defined(buildScene(picture, { ...options, ...size })) };
+
+    const { scene } = built;
+    for (const journey of plan(scene, picture, { isMoving, standing, subject: options.subject })) {
+      const { id, kind, from, to } = journey.message;
+      const message = `${name}: ${kind} ${from}->${to}`;
+      const box = boxAt(journey, progressIn(flights, journey));
+      const recent = [...(boxes.get(id) ?? []), box].slice(-3);
+      boxes.set(id, recent);
+      const isStuck = recent.length === 3 && recent.every((old) => distance(old, box) < 1);
+
+      if (journey.form === "dot") defects.add(`${message} is a dot`);
+      const rests = !isMoving || standing.has(id) || isStuck;
+      for (const host of rests ? coveredServers(scene, box) : [])
+        defects.add(`${message} rests on ${host}`);
+    }
+  }
+  return defects;
+}
+
+test.each(casesOfPart([...STORIES]))("no message of %s rests on a server", async (id) => {
+  const { player, text } = defined(await openScenario(lab, `#/scenario/${id}`));
+  const { moments } = player;
+  await lab.player.reach(defined(moments.at(-1)).position);
+  const { record } = defined(lab.recording);
+
+  const shots: Shot[] = [];
+  for (const index of moments.keys()) shots.push(...(await shotsOf(record, text, moments, index)));
+
+  expect(shots.length).toBeGreaterThan(moments.length);
+  for (const [name, size] of Object.entries(SIZES))
+    expect([...defectsOf(shots, size)], name).toEqual([]);
+});
