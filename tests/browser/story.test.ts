@@ -27,7 +27,7 @@ test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ l
   const { page, close } = await lab.open({ route: `${TOUR}/sessions`, size });
   await reached(page, "sessions");
   const box = await pictureBox(page);
-  await button(page, "C1 create /x").click();
+  await button(page, "Write “a”").click();
   await page.locator("[data-next-moment]:focus").waitFor();
   await button(page, "Pause").click();
   expect(await page.locator("[data-moment]").count()).toBe(0);
@@ -46,6 +46,16 @@ test("on a small phone, a clip can be paused, scrubbed and replayed", async ({ l
   await button(page, "Replay").click();
   await button(page, "Skip").click();
   await reached(page, "proposed");
+  await close();
+});
+
+test("a story remembers its speed", async ({ lab }) => {
+  const { page, close } = await lab.open({ route: `${TOUR}/sessions` });
+  await button(page, "Speed 1×").click();
+  await page.getByRole("menuitemradio", { name: "2×" }).click();
+  await page.reload();
+  await button(page, "Speed 2×").waitFor();
+  expect(await page.evaluate(() => window.zablab.lab.speed)).toBe(2);
   await close();
 });
 
@@ -91,6 +101,9 @@ test("a story plays by keyboard, and continues after a look at the lab", async (
   await button(page, "Present").click();
   await page.keyboard.press("PageDown");
   await caption(page).waitFor();
+  await button(page, "Pause").click();
+  await page.keyboard.press("PageDown");
+  expect(await caption(page).innerText()).toContain("S3 sends COMMIT");
   await page.keyboard.press("PageDown");
   await reached(page, "committed");
   await page.keyboard.press("PageUp");

@@ -144,6 +144,37 @@ describe("a story's player", () => {
     expect(player.shown?.text.key).toBe("proposed");
   });
 
+  test("goes from beat to beat, and keeps playing or stays paused", async () => {
+    const { lab, player, start } = await openAt("sessions");
+    await start();
+    await player.nextBeat();
+    expect([player.beatIndex, lab.playing]).toEqual([1, true]);
+    lab.player.pause();
+    await player.nextBeat();
+    expect([player.beatIndex, lab.playing]).toEqual([2, false]);
+    await player.nextBeat();
+    expect(player.shown?.text.key).toBe("proposed");
+  });
+
+  test("takes an offered action in the first frame, and then leaves time to read", async () => {
+    const { lab, player, caption, start } = await openAt("pending");
+    await start();
+    await pass(100);
+    expect(lab.stepPicture?.servers[2]?.up).toBeNull();
+    await pass(2_000);
+    expect(caption()).toBe("S3 crashes. The messages in flight are lost.");
+  });
+
+  test("has the result of a beat in its still, or else the message", async () => {
+    const { lab, player, start } = await openAt("sessions");
+    await start();
+    player.showBeat(0);
+    const [request] = defined(player.beat).passages;
+    expect(lab.position).toBeLessThan(defined(request).position);
+    player.showBeat(1);
+    expect(lab.stepPicture?.servers[2]?.log.at(-1)?.value).toBe("a");
+  });
+
   test("replays a clip, and pauses at any of its beats", async () => {
     const { lab, player, caption, start } = await openAt("sessions");
     await start();

@@ -131,7 +131,7 @@ test("the leader's session timers run out while a client's heartbeats continue",
   );
 
   const { text, moment, picture } = await screen("pause-expires-sessions", "paused");
-  const { deadlines } = calmPicture(picture, text.moments, moment);
+  const { deadlines } = calmPicture(picture, text, moment);
   expect(deadlines.map(({ kind }) => kind)).not.toContain("session");
 });
 
@@ -154,7 +154,7 @@ test("a file outside ZooKeeper is not in the Servers view", async () => {
   });
 
   const { text, moment, picture } = await screen("juliet-pause", "late");
-  const { clients } = calmPicture(picture, text.moments, moment);
+  const { clients } = calmPicture(picture, text, moment);
   const paths = clients.map(({ name, done }) => [name, done.flatMap(({ path }) => path ?? [])]);
   expect(paths).toEqual([
     ["c1", ["/server"]],

@@ -65,7 +65,7 @@ export async function storyScreens(
     const spotlight = spotlightOf(moment);
     const subject = { ...spotlight, terms };
     const hasEntries = picture.servers.some(({ log }) => log.length > 0);
-    const calm = calmPicture(picture, text.moments, moment);
+    const calm = calmPicture(picture, text, moment);
     return {
       name: `${text.key}/${key}`,
       focus: written.moments[index]?.focus ?? [],

@@ -14,6 +14,7 @@ import { parseScenarioTexts, type WrittenMoment, type WrittenScenario } from "./
 import { resolverOf } from "./run-names";
 import { type OutlinedScript, outlineOf } from "./script-outline";
 import { candidatesIn, type Resolve, richPartsOf, subjectsIn } from "./split-names";
+import { withSet } from "./story-set";
 
 /** The moments of a scenario that cannot be played have no names, and an entry in `errors`. */
 export type ResolvedTopic = { texts: ScenarioText[]; errors: string[] };
@@ -56,7 +57,10 @@ export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
     const sweepText = text.sweepText && resolveMoment(text.sweepText, resolve, report);
     const whole = { ...text, moments, sweepText, marks, setupSteps };
     const isConfirmed = confirmed.has(`${topic}/${text.key}`);
-    resolved.texts.push(moments.length > 1 ? withGlossaryLinks({ ...whole, isConfirmed }) : whole);
+    const atMoments = states.slice(-moments.length);
+    resolved.texts.push(
+      moments.length > 1 ? withSet(withGlossaryLinks({ ...whole, isConfirmed }), atMoments) : whole,
+    );
   }
   simulator.close();
   return resolved;
@@ -66,7 +70,7 @@ async function countSteps(simulator: WorkerClient, played: string): Promise<numb
   return (await simulator.ask({ do: "open", played })).view.length;
 }
 
-/** Returns a script's initial state, and its states at the moments if their texts need them. */
+/** Returns a script's initial state, and then its states at the moments if the texts need them. */
 async function statesAt(
   simulator: WorkerClient,
   { script, upTo }: OutlinedScript,
@@ -78,7 +82,7 @@ async function statesAt(
   // The initial state has all hosts, and some scripts take seconds to play.
   const contents = moments.flatMap((moment) => [moment.en, moment["zh-CN"]]);
   const words = contents.flatMap((content) => candidatesIn(wholeText(content)));
-  if (words.every(({ is }) => is === "host")) {
+  if (moments.length === 1 && words.every(({ is }) => is === "host")) {
     return (await simulator.ask({ do: "open", script })).frames;
   }
 

@@ -1,4 +1,5 @@
 // The text of a scenario, as the build provides it (tools/stories).
+import type { StageSet } from "../../engine/model/picture/stage-set";
 import type { DeclaredTopic } from "../../engine/model/reruns/parse-topic";
 import type { Host, Sid } from "../../engine/types";
 import type { Article } from "../../i18n/article";
@@ -49,6 +50,8 @@ export type MomentText = Article & {
   terms?: string[];
   /** The beats of the clip that leads here. Without any, the player chooses them. */
   beats?: DeclaredBeat[];
+  /** The log entries that keep their rows at this screen. */
+  entries?: StageSet["entries"];
   drawing?: Drawing | undefined;
   /** A host's last label replaces its earlier ones. */
   labels?: HostLabel[] | undefined;
@@ -62,6 +65,8 @@ export type ScenarioText = Article & {
   question: Record<Language, string> | null;
   look: Look;
   moments: MomentText[];
+  /** What the stage of a built-in story keeps room for. */
+  set?: Omit<StageSet, "entries">;
   /** The names of the script's marks. */
   marks: string[];
   /** The number of steps that start the servers and connect the clients. */

@@ -7,6 +7,7 @@
   import TickSlider from "../clips/TickSlider.svelte";
   import type { MomentPlayer } from "./moment-player.svelte";
   import { plainTextOf } from "./screens";
+  import StorySpeed from "./StorySpeed.svelte";
 
   let { lab, player }: { lab: LabWith<"player">; player: MomentPlayer } = $props();
 
@@ -51,6 +52,7 @@
     />
   </div>
 {/if}
+{#if !lab.reducedMotion}<StorySpeed {lab} />{/if}
 
 <style>
   button {

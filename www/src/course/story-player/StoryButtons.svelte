@@ -18,13 +18,16 @@
     /** The id of the current text for screen readers. */
     statusId: string;
     takesFocus: boolean;
+    /** True if the picture has a button of its own, which is then the dark one. */
+    hasOffer: boolean;
     /** Further buttons on every screen, and on the last one. */
     tools?: Snippet | undefined;
     ending?: Snippet | undefined;
     /** What the main button does on the last screen. By default, it starts over. */
     sequel?: { label: string; open: () => void } | undefined;
   };
-  let { lab, player, screens, statusId, takesFocus, tools, ending, sequel }: Props = $props();
+  let { lab, player, screens, statusId, takesFocus, hasOffer, tools, ending, sequel }: Props =
+    $props();
 
   let button: HTMLElement;
 
@@ -81,7 +84,7 @@
     <button
       bind:this={button}
       class="button large main"
-      class:primary={!player.offer}
+      class:primary={!hasOffer}
       aria-describedby={player.screen <= 0 ? statusId : undefined}
       data-next-moment
       onclick={main.open}

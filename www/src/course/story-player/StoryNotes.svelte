@@ -1,24 +1,37 @@
-<!-- The small print under a story's answer: its source, and whether ZooKeeper confirms it. -->
+<!-- The small print under a story's answer: its source, and whether ZooKeeper confirms it. It keeps
+  its space on every screen, so that the picture stays in place. -->
 <script lang="ts">
+  import { MediaQuery } from "svelte/reactivity";
+
   import { currentLanguage, t } from "../../i18n/t.svelte";
+  import Menu from "../../ui/Menu.svelte";
   import RichText from "../lesson/RichText.svelte";
   import type { ScenarioText } from "../stories/scenario-text";
 
-  let { text }: { text: ScenarioText } = $props();
+  let { text, isShown }: { text: ScenarioText; isShown: boolean } = $props();
 
   const METHOD = "#/learn/manual/tests/transcripts/README/stories";
+
+  /** In a small window, the source would take several lines from the picture. */
+  const small = new MediaQuery("(width < 45em), (height < 36em)");
+
+  const source = $derived(text.source?.[currentLanguage()]);
 </script>
 
-{#if text.source || text.isConfirmed}
-  <div class="notes muted" data-story-notes>
-    {#if text.source}<p><RichText text={text.source[currentLanguage()]} /></p>{/if}
+{#if source || text.isConfirmed}
+  <div class="notes muted" class:reserved={!isShown} data-story-notes>
+    {#if source && !small.current}<p><RichText text={source} /></p>{/if}
     {#if text.isConfirmed}
-      <p>
-        {t("story.confirmed")}
-        <a href="?lang={currentLanguage()}{METHOD}" target="_blank" rel="noopener">
-          {t("story.confirmed.method")}
-        </a>
-      </p>
+      {t("story.confirmed")}
+      <a href="?lang={currentLanguage()}{METHOD}" target="_blank" rel="noopener">
+        {t("story.confirmed.method")}
+      </a>
+    {/if}
+    {#if source && small.current}
+      <Menu label={t("story.source")} class="plain-button" align="end">
+        {#snippet trigger()}<u>{t("story.source")}</u>{/snippet}
+        {#snippet children()}<p class="source"><RichText text={source} /></p>{/snippet}
+      </Menu>
     {/if}
   </div>
 {/if}
@@ -29,5 +42,20 @@
     font-size: var(--t-12);
     line-height: 1.3;
     text-align: center;
+  }
+
+  .reserved {
+    visibility: hidden;
+  }
+
+  u {
+    margin-inline-start: 0.375rem;
+  }
+
+  .source {
+    max-width: 20rem;
+    padding: 0.375rem;
+    font-size: var(--t-14);
+    text-align: start;
   }
 </style>

@@ -8,22 +8,21 @@
   import type { Picture, Selection } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
   import LogList from "../../lab/band/LogList.svelte";
-  import { asksForCalls } from "../../lab/band/spotlight";
   import { truncatedAt } from "../../lab/inspector/details/truncated";
   import CurrentView from "../../lab/workbench/CurrentView.svelte";
   import { VIEW_LOADERS } from "../../lab/workbench/view-loaders";
   import { focusedHosts } from "../../stage/dimming";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import { NO_SUBJECT, type Subject } from "../../stage/subject";
+  import { NO_SUBJECT } from "../../stage/subject";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
-  import { calmPicture, hiddenParts, NO_EVIDENCE, pictureBetween } from "./calm-picture";
+  import { calmPicture, hiddenParts, pictureBetween } from "./calm-picture";
   import { beatLook, clipPicture, keyPictures } from "./clip-picture";
   import DrawingFrame from "./DrawingFrame.svelte";
   import { labelOverlay } from "./host-labels";
   import type { MomentPlayer } from "./moment-player.svelte";
-  import { spotlightOf } from "./moment-spotlight";
+  import { instrumentOf, spotlightOf, subjectAtRest } from "./moment-spotlight";
 
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
@@ -35,8 +34,10 @@
     variant?: Picture;
     /** Called if the reader takes the action that the picture offers. */
     onact?: () => void;
+    /** Called when the button of that action appears, and when it goes. */
+    onoffer?: (isShown: boolean) => void;
   };
-  let { lab, text, player, view, variant, onact }: Props = $props();
+  let { lab, text, player, view, variant, onact, onoffer }: Props = $props();
 
   const VIEW_FADE_MS = 300;
 
@@ -47,33 +48,29 @@
   const ownPath = $derived(look.path === NO_PATH ? null : look.path);
   /** What the text names. While the run plays to the moment, the picture does not match it yet. */
   const spotlight = $derived(moment ? spotlightOf(moment) : null);
-  const hasInstrument = $derived(asksForCalls(spotlight) || spotlight?.evidence?.kind === "rule");
-  /** An instrument takes the place of the tallies on the stage. */
-  const atRest = $derived.by((): Subject | null => {
-    if (!player.shown || !spotlight) return null;
-    const evidence = hasInstrument ? NO_EVIDENCE : spotlight.evidence;
-    return { ...spotlight, evidence, terms: moment?.terms };
-  });
+  const atRest = $derived(player.shown && moment ? subjectAtRest(moment) : null);
   const subject = $derived({
     ...(spotlight ?? NO_SUBJECT),
     focus: atRest?.focus,
     terms: moment?.terms,
   });
   const beat = $derived(player.isWatching ? beatLook(player, lab.position) : null);
-  const shownView = $derived(view ?? beat?.view ?? look.view);
+  const screenView = $derived(beat?.view ?? look.view);
+  const shownView = $derived(view ?? screenView);
+  const instrument = $derived(moment && instrumentOf(text.moments, moment, screenView));
   const focus = $derived(beat?.actors ?? focusedHosts(atRest));
+  const offer = $derived(onact && shownView === "servers" ? player.offer : undefined);
   const hasEntries = $derived(lab.stepPicture?.servers.some(({ log }) => log.length > 0) ?? false);
   const hidden = $derived(hiddenParts(text, moment, hasEntries, player.isWatching));
   const picture = $derived.by(() => {
     if (variant || !lab.picture) return variant;
-    if (player.isWatching) return clipPicture(lab.picture, text.moments, player);
-    return (player.shown ? calmPicture : pictureBetween)(lab.picture, text.moments, moment);
+    if (player.isWatching) return clipPicture(lab.picture, text, player);
+    if (!player.shown) return pictureBetween(lab.picture, text, moment);
+    return calmPicture(lab.picture, text, moment, offer?.actor);
   });
   const watched = $derived(player.isWatching ? player.clip : null);
   const record = $derived(lab.recording?.record);
-  const clip = $derived(
-    watched && record ? keyPictures(record, watched, text.moments, moment) : undefined,
-  );
+  const clip = $derived(watched && record ? keyPictures(record, watched, text, moment) : undefined);
   /** A screen's labels may tell the outcome of its clip. */
   const labelled = $derived(player.shown ? moment : player.moments[player.index - 1]?.text);
   const overlay = $derived(labelOverlay(variant ? undefined : labelled?.labels));
@@ -134,13 +131,14 @@
         </CurrentView>
       </div>
     {/key}
-    {#if onact && player.offer && picture}
+    {#if onact && offer && picture && stage}
       <LazyComponent
         load={() => import("./OfferButton.svelte")}
-        action={player.offer}
+        {offer}
         {picture}
-        geometry={shownView === "servers" ? stage?.geometry : undefined}
+        geometry={stage.geometry}
         onclick={onact}
+        onshow={onoffer}
       />
     {/if}
     {#if lab.status === "loading" && player.target !== null}
@@ -151,9 +149,9 @@
   </div>
 </DrawingFrame>
 {#if listsLogs && lab.stepPicture}<LogList {lab} picture={lab.stepPicture} />{/if}
-{#if spotlight && hasInstrument}
+{#if instrument}
   <div class="instrument flex-column">
-    <LazyComponent load={() => import("./Instrument.svelte")} {lab} {spotlight} />
+    <LazyComponent load={() => import("./Instrument.svelte")} {lab} spotlight={instrument} />
   </div>
 {/if}
 

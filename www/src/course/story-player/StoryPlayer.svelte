@@ -1,7 +1,7 @@
 <!-- Plays a story: one text, one picture, Back and Next. It fills a flex column. The parent calls
   `player.follow()`. -->
 <script lang="ts">
-  import type { ComponentProps } from "svelte";
+  import { type ComponentProps, onMount } from "svelte";
 
   import type { LabWith } from "../../engine/model/api";
   import { currentLanguage } from "../../i18n/t.svelte";
@@ -10,6 +10,7 @@
   import type { ScenarioText } from "../stories/scenario-text";
   import type { MomentPlayer } from "./moment-player.svelte";
   import { screensOf } from "./screens";
+  import { applyStorySpeed } from "./story-speed";
   import StoryButtons from "./StoryButtons.svelte";
   import StoryNotes from "./StoryNotes.svelte";
   import StoryPicture from "./StoryPicture.svelte";
@@ -48,22 +49,25 @@
   const KEY_OWNERS = "dialog, input, textarea, select, [role=menu], [role=dialog], [role=tab]";
 
   let row = $state.raw<StoryButtons>();
+  let hasOffer = $state(false);
 
   const statusId = $props.id();
   const screens = $derived(screensOf(text));
+  const isAnswered = $derived(screens[player.screen]?.isAnswer === true && player.target === null);
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, repeat } = event;
     if (!hasKeys || event.defaultPrevented || altKey || ctrlKey || metaKey || repeat) return;
     if (target instanceof Element && target.closest(KEY_OWNERS)) return;
 
-    if (key === "ArrowRight" || key === "PageDown") void player.next();
+    if (key === "ArrowRight" || key === "PageDown") void player.nextBeat();
     else if (key === "ArrowLeft" || key === "PageUp") void player.back();
     else if (key === "Escape") return lab.select(null);
     else return;
     event.preventDefault();
   }
 
+  onMount(() => applyStorySpeed(lab));
   $effect(() => lab.player.configure({ heartbeats: false }));
   $effect(() => player.prepareClips());
 </script>
@@ -81,12 +85,28 @@
     {:else if player.fix}
       <LazyComponent load={() => import("./FixScreen.svelte")} {lab} fix={player.fix} />
     {:else}
-      <StoryPicture {lab} {text} {player} {view} onact={() => row?.advance()} />
-      {#if screens[player.screen]?.isAnswer && player.target === null}<StoryNotes {text} />{/if}
+      <StoryPicture
+        {lab}
+        {text}
+        {player}
+        {view}
+        onact={() => row?.advance()}
+        onoffer={(isShown) => (hasOffer = isShown)}
+      />
+      <StoryNotes {text} isShown={isAnswered} />
     {/if}
   </div>
   <div class="bottom">
-    <StoryButtons bind:this={row} {lab} {player} {screens} {statusId} {takesFocus} {...buttons} />
+    <StoryButtons
+      bind:this={row}
+      {lab}
+      {player}
+      {screens}
+      {statusId}
+      {takesFocus}
+      {hasOffer}
+      {...buttons}
+    />
   </div>
 </section>
 

@@ -2,7 +2,7 @@
 import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
 import type { Host, MessageFrame } from "../../engine/types";
-import { namesIn } from "../../i18n/parts";
+import { type Name, namesIn } from "../../i18n/parts";
 import type { StagePart } from "../../stage/ensemble/detail-levels";
 import { messageName } from "../../stage/pieces/message";
 import { type ChosenEvidence, subjectOf, usesTerm } from "../../stage/subject";
@@ -20,40 +20,45 @@ function momentsSoFar(
   return index < 0 ? moments : moments.slice(0, index + 1);
 }
 
+/** What the texts and the captions of these moments name. */
+const namesOf = (moments: readonly MomentText[]): Name[] =>
+  moments.flatMap(({ names, beats = [] }) => [
+    ...names,
+    ...beats.flatMap(({ caption }) => namesIn(caption.en)),
+  ]);
+
 /** A clip also draws what its captions use, and what the screen before it has shown. */
 export function hiddenParts(
-  { moments, look }: ScenarioText,
+  { moments, look }: Pick<ScenarioText, "moments" | "look">,
   moment: MomentText | undefined,
   hasEntries: boolean,
   isClip = false,
 ): StagePart[] {
   const soFar = momentsSoFar(moments, moment);
-  const namesEntries = soFar.some(
-    ({ names, terms }) => !terms || names.some(({ is }) => is === "zxid"),
-  );
+  const namesEntries =
+    soFar.some(({ terms }) => !terms) || namesOf(soFar).some(({ is }) => is === "zxid");
+  const beatsSoFar = soFar.flatMap(({ beats = [] }) => beats);
   const texts = moment ? [moment] : [];
   const current = isClip ? [...soFar.slice(-2), ...(moment?.beats ?? [])] : texts;
   const isUnused = {
     logs: !namesEntries && (look.arrangement === "ring" || !hasEntries),
-    epochs: !soFar.some((one) => usesTerm(one, "epoch")),
+    epochs: ![...soFar, ...beatsSoFar].some((one) => usesTerm(one, "epoch")),
     votes: !current.some((one) => usesTerm(one, "vote")),
     phases: !current.some((one) => usesTerm(one, "discovery")),
+    // A face would otherwise change between its id and a value from screen to screen.
+    faces: moment !== undefined && moments.some((one) => one.look.path !== look.path),
   } satisfies Partial<Record<StagePart, boolean>>;
   const parts = Object.keys(isUnused) as (keyof typeof isUnused)[];
   return ["long-key", "status", "forecasts", ...parts.filter((part) => isUnused[part])];
 }
 
 /** Returns a test for the hosts that are drawn. A client appears with the first text that names it. */
-function introducedHosts(
+export function introducedHosts(
   moments: readonly MomentText[],
   moment: MomentText | undefined,
 ): (host: Host) => boolean {
   if (moment && !moment.terms) return () => true;
-  const named = momentsSoFar(moments, moment).flatMap(({ names, beats = [] }) => [
-    ...names,
-    ...beats.flatMap(({ caption }) => namesIn(caption.en)),
-  ]);
-  const { hosts } = subjectOf(named);
+  const { hosts } = subjectOf(namesOf(momentsSoFar(moments, moment)));
   return (host) => sidOf(host) !== null || hosts.has(host);
 }
 
@@ -97,11 +102,12 @@ export function withoutDrawn(picture: Picture, moment: MomentText | undefined): 
   return { ...picture, clients, flights };
 }
 
-/** The picture beside a moment's text. */
+/** The picture beside a moment's text. It also draws the `actor` of an action that it offers. */
 export function calmPicture(
   whole: Picture,
-  moments: readonly MomentText[],
+  { moments, set }: ScenarioText,
   moment: MomentText | undefined,
+  actor?: Host,
 ): Picture {
   const picture = withoutDrawn(whole, moment);
   const isIntroduced = introducedHosts(moments, moment);
@@ -110,7 +116,8 @@ export function calmPicture(
   );
   return {
     ...withChosenViolations(picture, moment?.look),
-    clients: picture.clients.filter(({ host }) => isIntroduced(host)),
+    set: set && { ...set, entries: moment?.entries ?? [] },
+    clients: picture.clients.filter(({ host }) => isIntroduced(host) || host === actor),
     flights: restingFlights(flights),
     deadlines: !moment || usesTerm(moment, "timer") ? picture.deadlines : [],
   };
@@ -119,12 +126,12 @@ export function calmPicture(
 /** The picture at a step that no text describes, to which a link or an embed's parent can lead. */
 export function pictureBetween(
   picture: Picture,
-  moments: readonly MomentText[],
+  story: ScenarioText,
   moment: MomentText | undefined,
 ): Picture {
-  const isIntroduced = introducedHosts(moments, moment);
+  const isIntroduced = introducedHosts(story.moments, moment);
   const flights = picture.flights.filter(({ flight }) =>
     [flight.from, flight.to].every(isIntroduced),
   );
-  return { ...calmPicture(picture, moments, moment), flights };
+  return { ...calmPicture(picture, story, moment), flights };
 }

@@ -6,8 +6,8 @@ import type { Host } from "../../engine/types";
 import { namesIn } from "../../i18n/parts";
 import { type ChosenEvidence, subjectOf } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
-import type { MomentText } from "../stories/scenario-text";
-import type { StoryClip } from "./beats/story-clip";
+import type { MomentText, ScenarioText } from "../stories/scenario-text";
+import type { StoryClip, TimedBeat } from "./beats/story-clip";
 import { flightsAt } from "./beats/trips";
 import { calmPicture, NO_EVIDENCE, withoutDrawn } from "./calm-picture";
 import type { MomentPlayer } from "./moment-player.svelte";
@@ -16,30 +16,41 @@ const NO_HOSTS: ReadonlySet<Host> = new Set();
 const NO_PULSES: Picture["pulses"] = () => [];
 const STILL = { heartbeats: false, reducedMotion: false };
 
+/** An instant of the clip that leads to the `current` moment. */
+export type Watching = Pick<MomentPlayer, "current" | "clip" | "beat" | "skip" | "now">;
+
 export type BeatLook = { view: StageView; evidence: ChosenEvidence; actors: ReadonlySet<Host> };
 
 /** A fast-forward keeps the view of the beat before it, or else has that of the first one. */
-export function beatLook({ clip, beat, skip }: MomentPlayer, position: number): BeatLook {
+export function beatLook({ clip, beat, skip }: Watching, position: number): BeatLook {
   const view = (beat ?? clip?.beats[0])?.view ?? "servers";
-  if (!beat || skip) return { view, evidence: NO_EVIDENCE, actors: NO_HOSTS };
+  if (!beat || skip)
+    return { view, evidence: beat?.evidence.kept ?? NO_EVIDENCE, actors: NO_HOSTS };
 
-  const [before, after] = beat.evidence;
-  const evidence = position >= beat.contact ? after : position >= beat.start ? before : NO_EVIDENCE;
   // An action has no actor, and concerns the whole picture.
   const named = beat.actors.size > 0 ? subjectOf(namesIn(beat.caption())).hosts : NO_HOSTS;
-  return { view, evidence, actors: new Set([...beat.actors, ...named]) };
+  const actors = new Set([...beat.actors, ...named]);
+  return { view, evidence: evidenceAt(beat, position), actors };
+}
+
+function evidenceAt({ start, contact, evidence }: TimedBeat, position: number): ChosenEvidence {
+  if (position >= contact) return evidence.result;
+  return position >= start ? evidence.cause : evidence.reading;
 }
 
 /** Only the beats' messages move. Timers and heartbeats are drawn while a beat shows a wait. */
 export function clipPicture(
   picture: Picture,
-  moments: readonly MomentText[],
-  { current, clip, beat, skip, now }: MomentPlayer,
+  story: ScenarioText,
+  { current, clip, beat, skip, now }: Watching,
 ): Picture {
-  const calm = calmPicture(picture, moments, current?.text);
+  const calm = calmPicture(picture, story, current?.text);
   const isWaiting = !!beat?.isWait && !skip;
+  const earlier = clip?.earlierRows;
+  const keepsRows = earlier && picture.cursor.position < earlier.until;
   return {
     ...calm,
+    set: calm.set && keepsRows ? { ...calm.set, entries: earlier.entries } : calm.set,
     flights: clip ? flightsAt(picture.flights, clip.trips, now) : [],
     deadlines: isWaiting ? withoutDrawn(picture, current?.text).deadlines : calm.deadlines,
     pulses: isWaiting ? picture.pulses : NO_PULSES,
@@ -50,12 +61,12 @@ export function clipPicture(
 export function keyPictures(
   record: BranchRecord,
   { from, to, beats }: StoryClip,
-  moments: readonly MomentText[],
+  story: ScenarioText,
   moment: MomentText | undefined,
 ): Picture[] {
   const positions = new Set([from, ...beats.flatMap(({ start, end }) => [start, end]), to]);
   return [...positions].flatMap((position) => {
     const picture = pictureAt(record, { ...START, position }, STILL);
-    return picture ? { ...calmPicture(picture, moments, moment), flights: [] } : [];
+    return picture ? { ...calmPicture(picture, story, moment), flights: [] } : [];
   });
 }

@@ -2,7 +2,6 @@
 import { untrack } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
-import type { ActionAt } from "../../engine/model/record/branch-record";
 import type { Topic } from "../../engine/model/reruns/what-if.svelte";
 import { readingMs } from "../../i18n/reading-time";
 import { currentLanguage } from "../../i18n/t.svelte";
@@ -11,7 +10,7 @@ import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
 import { ClipPlayback } from "../clips/clip-playback.svelte";
 import type { Look, Moment } from "../stories/scenario-text";
-import type { PlannedClip } from "./beats/plan-clip";
+import type { Offer } from "./beats/offer";
 import type { Skip, StoryClip, TimedBeat } from "./beats/story-clip";
 import type { FixLoader } from "./fix-comparison";
 import { spotlightOf } from "./moment-spotlight";
@@ -44,7 +43,7 @@ export class MomentPlayer {
   #target = $state<number | null>(null);
   #wantsTrial = $state(false);
   /** The clip that follows the moment at rest. */
-  #upcoming = $state.raw<PlannedClip | null>(null);
+  #upcoming = $state.raw<StoryClip | null>(null);
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
   readonly hasDiverged: boolean = $derived.by(() => {
@@ -76,10 +75,10 @@ export class MomentPlayer {
     return clip?.to === this.current?.position && !this.isTrying ? clip : null;
   });
 
-  /** The action with which the next clip begins. Taking it is the same as `next`. */
-  readonly offer: ActionAt | undefined = $derived.by(() => {
+  /** The action with which the next clip begins, beside its host. Taking it is the same as `next`. */
+  readonly offer: Offer | undefined = $derived.by(() => {
     const isNext = this.#upcoming?.from === this.shown?.position && this.#target === null;
-    return isNext ? this.#upcoming?.offer : undefined;
+    return isNext && this.look?.view === "servers" ? this.#upcoming?.offer : undefined;
   });
 
   /** The last beat that has begun in the clip that is being watched. */
@@ -231,6 +230,15 @@ export class MomentPlayer {
     return this.#watch(index);
   }
 
+  /** During a clip, goes to its next beat, and after the last one to its moment. Otherwise `next`. */
+  async nextBeat(): Promise<void> {
+    const beat = this.clip?.beats.find(({ start_ms }) => start_ms > this.now);
+    if (!this.isWatching || !beat) return this.next();
+    if (!this.#lab.playing) return this.#clips.pauseAt(beat.still_ms);
+    this.#clips.pauseAt(beat.start_ms);
+    this.#lab.player.play();
+  }
+
   /** The index of `beat`. At rest, it is the number of the clip's beats. */
   get beatIndex(): number {
     const beats = this.clip?.beats ?? [];
@@ -321,7 +329,7 @@ export class MomentPlayer {
   }
 
   /** A story still turns its pages if the planner cannot be downloaded. */
-  async #planClip(index: number, from: number): Promise<PlannedClip | null> {
+  async #planClip(index: number, from: number): Promise<StoryClip | null> {
     // Another run may open during the download.
     const record = this.#lab.recording?.record;
     try {

@@ -6,10 +6,12 @@
  * `tally` are the seats at a server that counts, and `count` is the line under an ensemble that is
  * not partitioned. `comparison` are the two votes that a server has compared.
  * `reasons` are all notes that foretell the next event, and `forecasts` those that name a
- * synchronization. `long-key` is the longer wording of the key.
+ * synchronization. `long-key` is the longer wording of the key. Without `faces`, a piece keeps its
+ * id, and its value is a note.
  */
 export type StagePart =
   | "roles"
+  | "faces"
   | "words"
   | "epochs"
   | "logs"

@@ -189,7 +189,7 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const { layout, picture, options, ballots } = context;
   const { path, truncated, overlay, hidden = [] } = options;
   const wrong = hidden.includes("reasons") ? [] : wrongEntries(picture).map(({ zxid }) => zxid);
-  const named = [...(options.subject?.zxids ?? []), ...wrong];
+  const named = [...(picture.set?.entries ?? options.subject?.zxids ?? []), ...wrong];
   const focused = options.subject?.focus?.zxids ?? [];
   const servers = picture.servers.map((server) =>
     picture.isFromStatus ? server : withTruncated(withWholeLog(server), truncated?.get(server.sid)),

@@ -31,7 +31,7 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
   if (options.overlay?.layOut) return options.overlay.layOut(options);
 
   const isPaxos = servers.some(({ paxos }) => paxos);
-  const hasLogs = !hidden.includes("logs") && !options.omitsLogs;
+  const hasLogs = picture.set?.hasLogs ?? (!hidden.includes("logs") && !options.omitsLogs);
   const comparesState = hasLogs && servers.length <= LINE_UP_MAX;
   const hasCount = !hidden.includes("count") && !hidden.includes("tally");
   // A host does not know of a partition.
@@ -47,13 +47,14 @@ export function layoutOf(picture: Picture, options: SceneOptions): Layout | null
     seats,
     otherSeats,
     column: isPaxos ? "acceptor" : hasLogs ? "log" : null,
-    hasVoteCards: showsVoteCards(hidden),
+    hasVoteCards: picture.set?.hasVotes ?? showsVoteCards(hidden),
     countLines: isPaxos ? 2 : Number(hasCount),
-    keptClients: subject
-      ? picture.clients
-          .map(({ host }) => host)
-          .filter((host) => subject.hosts.has(host) || host === viewpoint)
-      : undefined,
+    keptClients:
+      subject && !picture.set
+        ? picture.clients
+            .map(({ host }) => host)
+            .filter((host) => subject.hosts.has(host) || host === viewpoint)
+        : undefined,
   });
 }
 

@@ -73,7 +73,7 @@ export function serverFigure(content: FigureContent, style: FigureStyle): Figure
   const { sid, look, observer, paused, read, proposed } = content;
   const { metrics } = style;
   const data = read?.data;
-  const hasFace = metrics.piece >= METRICS.small.piece;
+  const hasFace = metrics.piece >= METRICS.small.piece && !content.hidden.includes("faces");
   const value =
     typeof data === "string" && hasFace && fitsFace(data, metrics.piece) ? data : undefined;
   const { marks } = serverPiece({

@@ -1,7 +1,7 @@
 // Finds the steps and the messages of a run that a screen's beats select.
 import type { Frame, Host } from "../../../engine/types";
 import { groupBy } from "../../../engine/model/group-by";
-import { hostName } from "../../../engine/model/hosts";
+import { hostName, sidOf } from "../../../engine/model/hosts";
 import type { BranchRecord, Life } from "../../../engine/model/record/branch-record";
 import { formatZxid } from "../../../i18n/format";
 import type { RichPart } from "../../../i18n/parts";
@@ -48,6 +48,15 @@ const REACTION_US = 2_500;
 /** A beat shows a wait of at least this length. */
 const WAIT_US = 1_000_000;
 
+const FORWARDED: MessageSelector = {
+  is: "messages",
+  name: "REQUEST",
+  from: [],
+  to: [],
+  isSent: false,
+  isAll: true,
+};
+
 /** Throws if a beat selects nothing, which the tests rule out for the built-in stories. */
 export function findBeats(whole: Stretch, declared: readonly DeclaredBeat[]): Beat[] {
   const beats: Beat[] = [];
@@ -58,8 +67,9 @@ export function findBeats(whole: Stretch, declared: readonly DeclaredBeat[]): Be
     if (!cause || effect?.length === 0) throw new Error(`beat ${index + 1} selects nothing`);
 
     const last = effect?.at(-1)?.position ?? cause.contact;
-    const end = endOfReaction({ ...whole, after: last }, cause.actors);
-    beats.push({ ...cause, end, view, terms, caption: () => caption[currentLanguage()] });
+    const complete = withForwarding({ ...whole, after: cause.contact, to: last }, cause);
+    const end = endOfReaction({ ...whole, after: last }, complete.actors);
+    beats.push({ ...complete, end, view, terms, caption: () => caption[currentLanguage()] });
   }
   return beats;
 }
@@ -75,6 +85,22 @@ function causeOf(stretch: Stretch, subject: DeclaredBeat["subject"]): Cause | nu
       return { start: after, passages: [], contact: to, isWait: true, actors: new Set() };
     }
   }
+}
+
+/** A client's request travels on to the leader, if its server forwards it before the effect. */
+function withForwarding(stretch: Stretch, cause: Cause): Cause {
+  const requests = cause.passages.filter(({ life }) => sidOf(life.flight.from) === null);
+  const forwarded = passagesOf(stretch, FORWARDED).filter(({ life }) =>
+    requests.some(({ position }) => position === life.sent),
+  );
+  const onward = travelOf(stretch, forwarded);
+  if (!onward) return cause;
+  return {
+    ...cause,
+    passages: [...cause.passages, ...forwarded],
+    contact: onward.contact,
+    actors: new Set([...cause.actors, ...onward.actors]),
+  };
 }
 
 /** The beat begins just before the first message arrives. */

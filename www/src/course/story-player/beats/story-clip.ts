@@ -1,24 +1,26 @@
 // Gives each beat its time on screen, and fast-forwards over what lies between the beats.
 import { groupBy } from "../../../engine/model/group-by";
 import type { BranchRecord, Hold, Life } from "../../../engine/model/record/branch-record";
-import type { MessageCategory, MessageId } from "../../../engine/types";
+import type { MessageCategory, MessageId, Sid } from "../../../engine/types";
 import { readingMs } from "../../../i18n/reading-time";
-import type { ChosenEvidence } from "../../../stage/subject";
+import { isEqual } from "../../../ui/cache";
 import type { StageView } from "../../../ui/views";
 import { durationOf, type Segment, timeAt, type Timing } from "../../clips/timing";
 import { plainTextOf } from "../screens";
-import { evidenceOf, viewOf } from "./beat-look";
 import type { BeatView } from "../../stories/beat-declaration";
+import { type BeatEvidence, evidenceOf } from "./beat-evidence";
+import { viewOf } from "./beat-view";
 import { type Beat, deliveredAt, isNotable, type Passage, type Stretch } from "./find-beats";
+import { type Offer, offerOf } from "./offer";
 import { restingProgress, type Trip } from "./trips";
+import { type Drawn, hasVisibleChange } from "./visible-change";
 
 export type TimedBeat = Beat & {
   view: BeatView;
   start_ms: number;
-  /** The time of the picture that stands for the whole beat. */
+  /** The time of the picture that stands for the beat: its result, or else its messages. */
   still_ms: number;
-  /** The evidence before and after the contact. */
-  evidence: [ChosenEvidence, ChosenEvidence];
+  evidence: BeatEvidence;
 };
 
 /** A fast-forward. */
@@ -31,10 +33,17 @@ export type Skip = {
   topic: MessageCategory | undefined;
 };
 
-export type StoryClip = Timing & {
+export type TimedClip = Timing & {
   beats: TimedBeat[];
   skips: Skip[];
   trips: ReadonlyMap<MessageId, readonly Trip[]>;
+  /** The action with which the clip begins. */
+  offer: Offer | undefined;
+};
+
+export type StoryClip = TimedClip & {
+  /** The entries that keep their rows before the step `until`, at which a log first changes. */
+  earlierRows: { entries: readonly string[]; until: number };
 };
 
 export type Surroundings = {
@@ -44,6 +53,11 @@ export type Surroundings = {
   resting: readonly Life[];
   /** Whether the next screen draws a message. */
   stays: (life: Life) => boolean;
+  /** The server whose count the next screen shows. */
+  counter: Sid | null;
+  drawn: Drawn;
+  /** True if a chart shows the passing of time. */
+  showsTime: boolean;
 };
 
 export const BEATS_MAX = 4;
@@ -75,14 +89,19 @@ const UNNOTICED = { messages: 2, span_us: 500_000 };
 /** Where a message is lost that no partition stops. */
 const LOST_AT = 0.6;
 
-export function timeBeats(whole: Stretch, beats: readonly Beat[], around: Surroundings): StoryClip {
+export function timeBeats(whole: Stretch, beats: readonly Beat[], around: Surroundings): TimedClip {
+  const offer = offerOf(whole, beats);
   const planner = new Planner(whole, around);
+  let view = viewOf(beats, 0, around.view);
   for (const [index, beat] of beats.entries()) {
-    planner.skipTo(beat.start, beat.passages);
-    planner.play(beat, viewOf(beats, index, around.view));
+    // The reader's own action takes effect on the click.
+    const isImmediate = index === 0 && offer !== undefined;
+    if (!isImmediate) planner.skipTo(beat.start, view, beat.passages);
+    view = viewOf(beats, index, around.view);
+    planner.play(beat, view, isImmediate);
   }
-  planner.skipTo(whole.to);
-  return planner.finish();
+  planner.skipTo(whole.to, view);
+  return { ...planner.finish(), offer };
 }
 
 const covers = (ranges: readonly Hold[], position: number): boolean =>
@@ -118,15 +137,17 @@ class Planner {
   }
 
   /** Does nothing for a stretch that would go unnoticed, which passes after the next caption is read. */
-  skipTo(position: number, next: readonly Passage[] = []): void {
+  skipTo(position: number, view: BeatView, next: readonly Passage[] = []): void {
     const record = this.#record;
     const delivered: Life[] = [];
     let hasNews = false;
+    let uncaptioned = position;
     for (let at = this.#position + 1; at <= position; at += 1) {
       delivered.push(...deliveredAt(record, at));
       // The next caption covers the action that sends its messages.
       const frame = record.frame(at);
       const sendsNext = frame?.action !== undefined && next.some(({ life }) => life.sent === at);
+      if (sendsNext) uncaptioned = Math.min(uncaptioned, at - 1);
       hasNews ||= isNotable(frame) && !sendsNext;
     }
     const from_us = record.timeAt(this.#position);
@@ -135,21 +156,33 @@ class Planner {
     const undrawn = delivered.filter((life) => !this.#trips.has(life));
     if (!hasNews && !isLong && undrawn.length <= UNNOTICED.messages) return;
 
+    const hasArrivals = undrawn.length < delivered.length;
+    const movesChart = isLong && this.#around.showsTime;
+    if (!hasArrivals && !movesChart && !this.#changes([this.#position, uncaptioned], view))
+      return this.#move(uncaptioned);
+
     const travel = Math.min(SKIP_MAX_MS, SKIP_MIN_MS + SKIP_MESSAGE_MS * delivered.length);
     const flights = delivered.map(({ flight }) => flight).filter(({ paxos }) => !paxos);
     const kinds = [...groupBy(flights, ({ family }) => family)];
     const [topic] = kinds.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
     this.#clip.skips.push({ start_ms: this.#now, end_ms: this.#now + travel, span_us, topic });
     // The messages that are already drawn need time to arrive.
-    const lead = undrawn.length < delivered.length ? travel / 2 : 0;
+    const lead = hasArrivals ? travel / 2 : 0;
     this.#move(this.#position, { travel: lead, skipsFrom_us: from_us });
     this.#move(position, { travel: travel - lead, skipsFrom_us: from_us, stride: SKIP_STRIDE_MS });
   }
 
-  play(beat: Beat, view: BeatView): void {
+  /** The caption is read before the cause, or after it if the beat `isImmediate`. */
+  play(beat: Beat, view: BeatView, isImmediate: boolean): void {
     const start_ms = this.#now;
-    const reading = READING_SHARE * readingMs(plainTextOf(beat.caption()));
-    this.#hold(Math.min(READING_MAX_MS, reading));
+    const evidence = evidenceOf(this.#record, beat, {
+      reading: this.#position,
+      kept: this.#clip.beats.at(-1)?.evidence.kept,
+      counter: this.#around.counter,
+    });
+    const text = plainTextOf(beat.caption());
+    const reading_ms = Math.min(READING_MAX_MS, READING_SHARE * readingMs(text));
+    if (!isImmediate) this.#hold(reading_ms);
     this.#move(beat.start);
 
     const departure_ms = this.#now;
@@ -160,15 +193,16 @@ class Planner {
     if (this.#record.timeAt(beat.end) - this.#record.timeAt(beat.contact) > DELAYED_US)
       this.#hold(LANDING_MS);
     this.#move(beat.end);
-    const still_ms = hasMessages ? departure_ms + HOP_MS / 2 : this.#now;
-    const evidence = evidenceOf(this.#record, beat);
+    const hasResult = !hasMessages || this.#hasResult(beat, view, evidence);
+    const still_ms = hasResult ? this.#now + LANDING_MS / 2 : departure_ms + HOP_MS / 2;
     const landing = hasMessages || beat.isWait ? LANDING_MS : EVENT_MS;
-    this.#hold(evidence[1].kind === "comparison" ? COMPARISON_MS : landing);
+    this.#hold(evidence.result.kind === "comparison" ? COMPARISON_MS : landing);
+    if (isImmediate) this.#hold(reading_ms);
 
     this.#clip.beats.push({ ...beat, view, start_ms, still_ms, evidence });
   }
 
-  finish(): StoryClip {
+  finish(): Omit<TimedClip, "offer"> {
     if (this.#now === 0) this.#hold(HOP_MS);
     this.#move(this.#clip.to);
 
@@ -179,6 +213,21 @@ class Planner {
       if (!isAbandoned || this.#around.stays(life)) trips.set(life.flight.id, all);
     }
     return { ...this.#clip, trips };
+  }
+
+  /** False if nothing would be seen of the beat's messages once they have arrived. */
+  #hasResult({ start, end, passages }: Beat, view: BeatView, { result }: BeatEvidence): boolean {
+    const countAt = (position: number): unknown =>
+      result.server !== null && this.#record.server(result.server, position)?.up?.tray;
+    return (
+      passages.some(({ life }) => progressAt(life, end) < 1) ||
+      !isEqual(countAt(start), countAt(end)) ||
+      this.#changes([start, end], view)
+    );
+  }
+
+  #changes(steps: readonly [number, number], view: BeatView): boolean {
+    return hasVisibleChange(this.#record, steps, view, this.#around.drawn);
   }
 
   /** The messages that have been sent before the first one arrives travel together. */

@@ -19,6 +19,7 @@ import type {
 import { isOmitted } from "../record/abridged-steps";
 import type { Cursor } from "../record/cursor";
 import type { DataSnapshot } from "../record/data-history";
+import type { StageSet } from "./stage-set";
 import { type Deadline, sessionDeadlines } from "./timer-deadlines";
 import { isSameCaption, SETTLED_US } from "../record/key-moments";
 import type { Heard } from "../record/record-tracks";
@@ -108,6 +109,8 @@ export type Picture = {
   history?: Pick<BranchRecord, "frame" | "cutsBetween">;
   /** The runs that are shown side by side, this one included. They share one order of hosts. */
   comparedRuns?: readonly Pick<BranchRecord, "cutsBetween">[];
+  /** What the stage keeps room for, although this picture may lack it. */
+  set?: StageSet | undefined;
   /** The frame at the cursor. */
   frame: Frame;
   /** All invariant violations so far. */

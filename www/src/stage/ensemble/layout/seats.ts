@@ -2,6 +2,7 @@
 import type { Host, LinkDirection, ServerFrame } from "../../../engine/types";
 import { serverHost } from "../../../engine/model/hosts";
 import type { Picture } from "../../../engine/model/picture/picture";
+import type { StageSet } from "../../../engine/model/picture/stage-set";
 import { memoized } from "../../../ui/cache";
 import { paxosRole } from "../paxos-figure";
 import { isCutOff, type Sides, sidesOf } from "../sides";
@@ -16,7 +17,8 @@ const STEPS_MAX = 20_000;
 function partitionsOf(picture: Picture, servers: readonly Host[]): LinkDirection[][] {
   const { history, comparedRuns = history ? [history] : [] } = picture;
   const distinct = new Map<string, LinkDirection[]>();
-  for (const { state: cuts } of comparedRuns.flatMap((run) => run.cutsBetween(0, STEPS_MAX))) {
+  const recorded = comparedRuns.flatMap((run) => run.cutsBetween(0, STEPS_MAX));
+  for (const cuts of picture.set?.partitions ?? recorded.map(({ state }) => state)) {
     const sides = sidesOf(servers, cuts);
     if (sides.length > 1) distinct.set(sides.join("|"), cuts);
     if (distinct.size === PARTITIONS_MAX) break;
@@ -73,6 +75,9 @@ const hostsOf = (servers: readonly ServerFrame[]): Host[] =>
 const sitesOf = ({ faults }: Picture): Host[][] =>
   (faults?.sites ?? []).map((site) => site.servers.map(serverHost));
 
+const clientsOf = ({ set, clients, firstServers }: Picture): StageSet["clients"] =>
+  set?.clients ?? clients.map(({ host }) => ({ host, home: firstServers.get(host) }));
+
 const cachedOrder = memoized(orderKeeping);
 
 /** The order of a run's servers. Only a partition that no order suits changes it for a while. */
@@ -108,8 +113,7 @@ export function seatsOf(picture: Picture, cuts: readonly LinkDirection[]): Seat[
         paxosRole: paxos && paxosRole(paxos),
       };
     });
-    const clients = picture.clients.map(({ host }): Seat => {
-      const first = picture.firstServers.get(host);
+    const clients = clientsOf(picture).map(({ host, home: first }): Seat => {
       const home = hosts.find((one) => first !== undefined && one === serverHost(first)) ?? null;
       const side = sides.findIndex((members) => isCutOff(host, members, hosts, blocked));
       return {

@@ -1,0 +1,235 @@
+// Films every clip of every story on a laptop and on a phone, and measures the scenes: what must
+// hold still, what a caption needs to be drawn, and where an offered action stands.
+import { beforeAll, expect, test } from "vitest";
+
+import { STORIES } from "../../src/course/stories/stories";
+import { freePlace } from "../../src/course/story-player/free-place";
+import { offerAnchor, offerLabel } from "../../src/course/story-player/offer-look";
+import { plainTextOf } from "../../src/course/story-player/screens";
+import { sidOf } from "../../src/engine/model/hosts";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import { formatZxid } from "../../src/i18n/format";
+import { namesIn } from "../../src/i18n/parts";
+import { topicBoxes } from "../../src/stage/ensemble/hit-test";
+import { logsTable } from "../../src/stage/logs/align-by-zxid";
+import { fitRows } from "../../src/stage/logs/fit-rows";
+import { layoutLogs } from "../../src/stage/logs/layout";
+import type { Box } from "../../src/stage/pieces/marks";
+import { messageName } from "../../src/stage/pieces/message";
+import { textWidth } from "../../src/stage/pieces/text";
+import { isEqual } from "../../src/ui/cache";
+import { defined } from "../support/defined";
+import { casesOfPart } from "../support/part";
+import { loadCore, realPort } from "../support/real";
+import { textsOf } from "../support/stage-defects";
+import { DEVICES, type Film, filmsOf, type Shot } from "../support/story-shots";
+
+let lab: Lab;
+beforeAll(async () => {
+  await loadCore();
+  lab = new Lab(realPort());
+});
+
+/** Each picture of a film with the one before it, from screen to screen. */
+function cutsOf({ before, frames, after }: Film): [Shot, Shot][] {
+  return [...frames, after].map((shot, index) => [frames[index - 1] ?? before, shot]);
+}
+
+const inPixels = ({ scene }: Shot, { x, y, width, height }: Box): string =>
+  [x, y, width, height].map((length) => Math.round(length * scene.layout.zoom)).join();
+
+const hostPlaces = (shot: Shot): Map<string, string> =>
+  new Map(shot.scene.hosts.map(({ key, box }) => [key, inPixels(shot, box)]));
+
+/** The tiles of the Servers view, by their server and zxid. */
+function tilePlaces(shot: Shot): Map<string, string> {
+  const tiles = shot.scene.hosts.flatMap(({ key, marks, origin }) =>
+    topicBoxes(marks, origin)
+      .filter(({ topic }) => /^tile \d/.test(topic))
+      .map(({ topic, box }) => [`${key} ${topic.split(" ")[1]}`, inPixels(shot, box)] as const),
+  );
+  return new Map(tiles);
+}
+
+/** The rows and the columns of the Logs view. */
+function tablePlaces({ picture, size, named }: Shot): unknown {
+  const { table } = fitRows(logsTable(picture), size, named);
+  const columns = named.zxids.map((zxid) =>
+    table.columns.findIndex((one) => one && formatZxid(one) === zxid),
+  );
+  const { slots, yOf } = layoutLogs(table, size, columns);
+  return [slots, table.rows.map(({ server }) => yOf(server.sid))];
+}
+
+/** The texts on the servers' pieces. */
+const facesOf = ({ scene }: Shot): string[][] =>
+  scene.hosts.map(({ marks }) => textsOf(marks.slice(0, 1)).map(({ text }) => text));
+
+const logsOf = ({ picture }: Shot): string[][] =>
+  picture.servers.map(({ log }) => log.map(({ zxid }) => formatZxid(zxid)));
+
+function* movementDefects(film: Film): Generator<string> {
+  for (const [a, b] of cutsOf(film)) {
+    if (a.view !== b.view || !isEqual(a.picture.cuts, b.picture.cuts)) continue;
+    const step = `at step ${b.picture.cursor.position}`;
+    const hasSameLogs = isEqual(logsOf(a), logsOf(b));
+    if (a.view === "logs" && hasSameLogs && !isEqual(tablePlaces(a), tablePlaces(b)))
+      yield `the Logs view moves ${step}`;
+    if (a.view !== "servers") continue;
+
+    const later = hostPlaces(b);
+    for (const [host, place] of hostPlaces(a)) {
+      if (later.get(host) !== place) yield `${host} moves or vanishes ${step}`;
+    }
+    // The logs appear once, with the first text that needs them.
+    const tiles = tilePlaces(a);
+    if (hasSameLogs && tiles.size > 0 && !isEqual(tiles, tilePlaces(b)))
+      yield `the logs move ${step}`;
+    const servers = a.picture.servers.length;
+    const isSameStep = a.picture.cursor.position === b.picture.cursor.position;
+    if (isSameStep && !isEqual(facesOf(a).slice(0, servers), facesOf(b).slice(0, servers)))
+      yield `a face changes ${step}`;
+  }
+}
+
+/** A button's height, and the padding around its text. */
+const BUTTON = { height: 44, padding: 28, text: { size: 14, weight: 700 } };
+
+function* offerDefects({ clip, before, frames }: Film): Generator<string> {
+  const { offer } = clip;
+  if (!offer || before.view !== "servers") return;
+  const { scene, picture } = before;
+  const label = offerLabel(offer, picture);
+  if (/^[CPA]\d/.test(label)) yield `"${label}" is script syntax`;
+
+  const anchor = offerAnchor(offer, scene);
+  const width = textWidth(label, BUTTON.text) + BUTTON.padding;
+  const size = { width: width / scene.layout.zoom, height: BUTTON.height / scene.layout.zoom };
+  if (!anchor) yield `"${label}" stands at nothing that is drawn`;
+  // A phone's stage can be full, and then leaves the action to Next.
+  const needsRoom = anchor && before.size.width > DEVICES["390x664"].picture.width;
+  if (needsRoom && !freePlace(anchor, size, scene, picture.flights)) yield `"${label}" has no room`;
+
+  if (defined(frames[1]).picture.cursor.position < offer.position) yield `"${label}" is late`;
+}
+
+const messagesOf = ({ picture }: Shot): string[] =>
+  picture.flights.map(({ flight }) => messageName(flight));
+
+/** What a viewer can tell apart in the Servers view. */
+const appearanceOf = (shot: Shot): unknown => [
+  [...shot.scene.hosts, ...shot.scene.notes].map(({ marks }) => marks),
+  shot.scene.links.map(({ track }) => track.points),
+  shot.scene.arrows.map(({ key }) => key),
+  shot.picture.flights.map(({ progress }) => progress),
+];
+
+function* skipDefects({ clip, frames, after, hasChart }: Film): Generator<string> {
+  for (const skip of hasChart ? [] : clip.skips) {
+    const first = frames.findIndex((frame) => frame.skip === skip);
+    const last = frames.findLastIndex((frame) => frame.skip === skip);
+    const shots = [...frames.slice(first, last + 1), frames[last + 1] ?? after];
+    const start = defined(shots[0]);
+    if (start.view !== "servers") continue;
+    if (shots.every((shot) => isEqual(appearanceOf(shot), appearanceOf(start))))
+      yield `nothing changes in the fast-forward at ${Math.round(skip.start_ms)} ms`;
+  }
+}
+
+/** The words of a caption that promise a message, and the names of such messages. */
+const PROMISES: [words: RegExp, names: RegExp][] = [
+  [/\bforwards\b/, /REQUEST/],
+  [/\bproposes\b/, /PROPOSAL|ACCEPT|LEADERINFO/],
+  [/\backnowledges\b/, /ACK/],
+  [/\bsends\b.*\bvote\b/, /NOTIFICATION/],
+  [/\bsend(s|ing)\b.*\bsnapshot/, /SNAP/],
+  [/\bnotif(ies|ication)/, /WatchedEvent/],
+  [/\bC\d (reconnects and )?writes\b/, /setData|create/],
+];
+
+/** The capitals in a caption that are errors, and not messages. */
+const RESULTS = ["CONNECTIONLOSS", "NODEEXISTS", "TCP"];
+
+function* captionDefects({ clip, frames, stills }: Film): Generator<string> {
+  for (const [index, beat] of clip.beats.entries()) {
+    const text = plainTextOf(beat.caption());
+    const shots = frames.filter((frame) => frame.beat === beat && !frame.skip);
+    const drawn = shots.flatMap(messagesOf);
+    const named = (text.match(/\b[A-Z]{3,}(?=s?\b)/g) ?? []).filter((it) => !RESULTS.includes(it));
+    for (const name of named.filter((one) => !drawn.includes(one)))
+      yield `"${text}" has no ${name}`;
+    for (const [words, names] of PROMISES) {
+      if (words.test(text) && !drawn.some((name) => names.test(name)))
+        yield `"${text}" has no ${names.source}`;
+    }
+    const hasLoss = shots.some(({ picture }) => picture.flights.some(({ lost }) => lost));
+    if (/\b(is|are) lost\b/.test(text) && !hasLoss) yield `"${text}" loses no message`;
+    if (beat.view !== "servers") continue;
+
+    yield* forwardingDefects(text, shots);
+    yield* stillDefects(text, beat.caption(), shots, defined(stills[index]));
+  }
+}
+
+/** A request that enters one server cannot appear in another's log without a message between them. */
+function* forwardingDefects(text: string, shots: readonly Shot[]): Generator<string> {
+  const flights = shots.flatMap(({ picture }) => picture.flights.map(({ flight }) => flight));
+  if (!flights.some(({ from }) => sidOf(from) === null)) return;
+  const [first, last] = [defined(shots[0]), defined(shots.at(-1))];
+  for (const [index, { sid }] of last.picture.servers.entries()) {
+    const hasLogged = logsOf(first)[index]?.at(-1) !== logsOf(last)[index]?.at(-1);
+    if (hasLogged && !flights.some(({ to }) => sidOf(to) === sid))
+      yield `"${text}" changes the log of S${sid}, which no message reaches`;
+  }
+}
+
+function* stillDefects(
+  text: string,
+  caption: Parameters<typeof namesIn>[0],
+  shots: readonly Shot[],
+  still: Shot,
+): Generator<string> {
+  const last = defined(shots.at(-1));
+  const wordsOf = ({ scene }: Shot): string[] =>
+    scene.hosts.flatMap(({ marks }) => textsOf(marks).map((one) => one.text));
+  if (!isEqual(tilePlaces(still), tilePlaces(last)) || !isEqual(facesOf(still), facesOf(last)))
+    yield `the still of "${text}" lacks its result`;
+
+  for (const name of namesIn(caption)) {
+    const isDrawn = (shot: Shot): boolean =>
+      wordsOf(shot).some((word) => word.includes(name.text)) ||
+      shot.picture.flights.some(
+        ({ flight }) => flight.zxid && formatZxid(flight.zxid) === name.text,
+      );
+    if (name.is === "zxid" && !shots.some(isDrawn)) yield `"${text}" does not draw ${name.text}`;
+  }
+}
+
+/** A row that holds still must not cost a screen the entries that its text names. */
+function* entryDefects({ after }: Film): Generator<string> {
+  if (after.view !== "servers") return;
+  const drawn = [...tilePlaces(after).keys()].map((key) => key.split(" ")[1]);
+  const logged = logsOf(after).flat();
+  for (const zxid of after.named.zxids) {
+    if (logged.includes(zxid) && !drawn.includes(zxid)) yield `${zxid} has no row`;
+  }
+}
+
+test.each(casesOfPart(STORIES))("%s keeps its set, and draws what it says", async (id) => {
+  const defects: string[] = [];
+  for (const [name, device] of Object.entries(DEVICES)) {
+    const films = await filmsOf(lab, id, device);
+    expect(films.length).toBeGreaterThan(1);
+    for (const film of films) {
+      const found = [
+        ...movementDefects(film),
+        ...entryDefects(film),
+        ...offerDefects(film),
+        ...skipDefects(film),
+        ...captionDefects(film),
+      ];
+      defects.push(...found.map((defect) => `${film.key} at ${name}: ${defect}`));
+    }
+  }
+  expect(defects).toEqual([]);
+});
