@@ -85,7 +85,7 @@ export function countNote(count: SeatedCount, metrics: Metrics, cell: Cell): Not
   return {
     topic: "seats",
     name: sentence,
-    isLengthenedFirst: true,
+    isProminent: true,
     forms: [
       ...usual.map(under(large)),
       ...usual.map(beside(large)),

@@ -123,7 +123,7 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
   const open = openCounts(picture);
   const asked = subject?.evidence;
   if (!asked) return unaskedCounts(open, picture);
-  if (asked.kind === "none") return [];
+  if (asked.kind === "none" || asked.kind === "comparison") return [];
 
   if (asked.omitsCount) return [];
 
@@ -133,8 +133,6 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
   const find = (accepts: (count: Count) => boolean): Count[] =>
     open.some(accepts) ? open.filter(accepts).slice(0, 1) : reachedEarlier(picture, accepts);
 
-  if (asked.kind === "comparison")
-    return open.filter((one) => isAsked(one) && one.tray.of === "votes").slice(0, 1);
   if (asked.position !== undefined) return reachedEarlier(picture, isAsked, asked.position);
 
   const own =

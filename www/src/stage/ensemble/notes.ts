@@ -18,7 +18,7 @@ export type Note = {
   /** True if it gets only the room that the other notes leave in their fullest forms. */
   isOptional?: boolean;
   /** True if it is lengthened before the other notes, although some precede it. */
-  isLengthenedFirst?: boolean;
+  isProminent?: boolean;
   /** True if it is hidden while a lesson waits for a prediction. */
   spoiler?: boolean;
 };
@@ -76,12 +76,17 @@ function admit(chosen: Chosen[], note: Note, slot: Size): void {
 }
 
 function lengthen(chosen: Chosen[], slot: Size): void {
-  const rankOf = ({ note }: Chosen): number => (note.isLengthenedFirst ? 0 : 1);
+  const rankOf = ({ note }: Chosen): number => (note.isProminent ? 0 : 1);
   const inOrder = [...chosen.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b));
   for (const [index, { note }] of inOrder) {
     const replaced = (piece: Piece): Chosen[] =>
       chosen.map((one, at) => (at === index ? { note, piece } : one));
-    const piece = note.forms.find((form) => linesOf(replaced(form), slot));
+    const keepsLine = (form: Piece): boolean =>
+      linesOf(replaced(form), slot)?.some(([first, next]) => first?.note === note && !next) ??
+      false;
+    // A prominent note rather gets shorter than shares its line, which would push it aside.
+    const alone = note.isProminent ? note.forms.slice(0, -1).find(keepsLine) : undefined;
+    const piece = alone ?? note.forms.find((form) => linesOf(replaced(form), slot));
     if (piece) chosen[index] = { note, piece };
   }
 }

@@ -97,5 +97,5 @@ export function voteNotes(
     form === "fields"
       ? cachedCards(vote, styles)
       : cachedShortVotes(vote, styles, form === "with-epoch");
-  return [{ topic: "vote", forms, isLengthenedFirst: true }];
+  return [{ topic: "vote", forms, isProminent: true }];
 }
