@@ -2,6 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
+import { freePlayScript } from "../../www/src/engine/model/setups/free-play";
 import { fastForward, runFor } from "./clock";
 import { acting, lastStep } from "./core";
 import { test } from "./fixtures";
@@ -109,3 +110,52 @@ test.for(["desktop", "phone"] as const)(
     await close();
   },
 );
+
+/** The width of a server's piece, without the timer ring that its button includes. */
+const pieceWidth = (page: Page, host: string): Promise<number> =>
+  page
+    .locator(`[data-item=${host}] > g > g:first-child`)
+    .evaluate((piece) => piece.getBoundingClientRect().width);
+
+test.for([
+  { width: 1366, height: 768, clients: 2, least: 68 },
+  { width: 390, height: 664, clients: 1, least: 44 },
+])(
+  "at $width by $height, five servers are a ring of pieces of $least px",
+  async ({ width, height, clients, least }, { lab }) => {
+    const { page, close } = await lab.open({ calm: true, route: "#/lab", size: { width, height } });
+    await opened(page);
+    const script = freePlayScript({ servers: 5, clients });
+    await page.evaluate((script) => window.zablab.lab.opener.openAtRest(script), script);
+    await expect.poll(() => page.locator("[data-row]").count()).toBe(5);
+
+    expect(await page.locator("[data-stage]").getAttribute("data-stage")).toBe("ring");
+    expect(await pieceWidth(page, "s1")).toBeGreaterThanOrEqual(least);
+    expect(await button(page, "Write pink").count()).toBe(clients);
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(height);
+    await close();
+  },
+);
+
+test("on a low phone, the evidence, the rule and the whole logs are one tap away", async ({
+  lab,
+}) => {
+  const size = { width: 390, height: 664 };
+  const { page, close } = await lab.open({ calm: true, route: "#/lab", size });
+  await opened(page);
+  await button(page, "Show the evidence").waitFor();
+  expect(await axeFindings(page, { within: "[data-band]" })).toEqual([]);
+
+  await button(page, "Show the evidence").click();
+  await page.getByText("Votes, ACKs and timeouts appear here").waitFor();
+  await button(page, "Show the logs").click();
+
+  await button(page, "Show the rule").click();
+  await page.locator("[data-pane=rule]").waitFor();
+  await button(page, "Hide the rule").click();
+
+  await button(page, "Show the evidence").waitFor();
+  await page.locator("[data-row=s1]").click();
+  await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
+  await close();
+});

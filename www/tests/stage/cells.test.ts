@@ -206,7 +206,8 @@ test.for([
   }
 });
 
-const TALL_PHONE_STAGE = { ...LOW_PHONE_STAGE, height: 406 };
+const TALL_PHONE_STAGE = { ...LOW_PHONE_STAGE, height: 410 };
+const ABOVE_EVIDENCE = { ...LOW_PHONE_STAGE, height: 298 };
 
 test.for([
   { name: "a laptop", stage: LAB_STAGES["1366x768"], servers: 5, clients: 1, least: 68 },
@@ -214,10 +215,11 @@ test.for([
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 3, clients: 1, least: 44 },
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 4, clients: 1, least: 44 },
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 5, clients: 1, least: 44 },
+  { name: "an open band", stage: ABOVE_EVIDENCE, servers: 5, clients: 1, least: 38 },
   { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 3, clients: 2, least: 44 },
   { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 5, clients: 2, least: 44 },
 ])(
-  "on $name, $servers servers with $clients clients are a ring of pieces of $least px",
+  "with $name, $servers servers with $clients clients are a ring of pieces of $least px",
   ({ stage, servers, clients, least }) => {
     const input = { seats: seatsFor([servers], clients), otherSeats: [], column: null };
     const layout = defined(layOut({ ...stage, ...input, countLines: 0 }));

@@ -191,6 +191,14 @@ describe("a vote at its server", () => {
   });
 });
 
+test("a client stands at the end of its server's side of a partition", async () => {
+  const pictures = await picturesAfter(freePlayScript({ servers: 3, clients: 3 }), "isolate 1");
+  const { layout, partition } = sceneOf(defined(pictures.at(-1)));
+  const gap = defined(partition?.gaps[0]);
+  const isLeft = [...layout.clients].map(([host, { anchor }]) => [host, anchor.x < gap.x]);
+  expect(Object.fromEntries(isLeft)).toEqual({ c1: true, c2: false, c3: false });
+});
+
 test("a partition's crack is open where a client's link works across it", async () => {
   const pictures = await freePlay(
     3,

@@ -82,7 +82,7 @@ export const LAB_STAGES = {
 export const LOW_PHONE_STAGE = {
   ...ABOVE_BAND,
   width: 380,
-  height: 334,
+  height: 338,
   corners: [56, 88],
   buttons: COLOR_BUTTONS.touch,
 } satisfies StageSize;

@@ -81,7 +81,8 @@ export function countNote(count: SeatedCount, metrics: Metrics, cell: Cell): Not
   const lines = (size: number): Piece[] => labels.map((text) => lineOf(text, size));
   const [usual, smallest] = [lines(noteFont(metrics)), lines(SMALLEST.font)];
   const under = (row: Piece) => (line: Piece) => inColumn([row, line], align, 1);
-  const beside = (row: Piece) => (line: Piece) => inRow([row, line], 3);
+  // The seats stay at the edge to which the slot aligns its lines.
+  const beside = (row: Piece) => (line: Piece) => inRow(align === 1 ? [line, row] : [row, line], 3);
   return {
     topic: "seats",
     name: sentence,

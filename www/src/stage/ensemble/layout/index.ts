@@ -98,9 +98,11 @@ const RINGS = [
   portrait(medium, 3, [1], NO_KEY),
   portrait(row, 3),
   portrait(row, 3, [1], NO_KEY),
+  portrait(row, 2, [1], NO_KEY),
   wide(small, 2),
   narrow(small, 2),
   portrait(small, 3, [1], NO_KEY),
+  portrait(small, 2, [1], NO_KEY),
 ].flat();
 const LINE_UPS = [
   line(large, 3, [1.5, 1.3, 1.15], HIGH_ARCS),

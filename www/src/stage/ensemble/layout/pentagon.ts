@@ -75,6 +75,7 @@ function clientCell(seat: Seat, plan: Plan, sign: number, width: number): Cell {
   return {
     ...cell,
     notes: moved(cell.notes, by),
+    flow: buttons ? "down" : "middle",
     buttons: cell.buttons && moved(cell.buttons, by),
   };
 }

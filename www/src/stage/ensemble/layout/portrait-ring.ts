@@ -20,8 +20,11 @@ const PLACES: Readonly<Record<number, readonly Place[]>> = {
 };
 const CLIENTS_MAX = 2;
 
-/** A slot has room for a role, a vote and a count with its label. In multiples of the font size. */
-const SLOT_EMS = { width: 7.4, height: 6.4 };
+/**
+ * In multiples of the font size. A slot has a line for the role, and one for each note. Three notes
+ * are a vote, the seats of a count and their label.
+ */
+const SLOT_EMS = { width: 7.4, role: 1.5, line: 1.65 };
 const HALF_WIDTH_MAX = 240;
 const SPARE_HEIGHT = 130;
 /** Half the least distance between two servers in one row, in multiples of a piece's zone. */
@@ -139,7 +142,7 @@ export const portraitRing: Arrange = (plan, spare) => {
 
   const slot = {
     width: Math.round(SLOT_EMS.width * font),
-    height: Math.round(SLOT_EMS.height * font),
+    height: Math.round((SLOT_EMS.role + plan.lines * SLOT_EMS.line) * font),
   };
   const hasTextBeside = places.some(([row]) => row === "lower");
   const least = Math.max(

@@ -50,11 +50,22 @@ function byRole(servers: readonly ServerFrame[]): ServerFrame[] {
   return [...servers].sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** The clients at the two ends, each at the end that is nearer to its first server. */
-function withClients(servers: readonly Seat[], clients: readonly Seat[]): Seat[] {
+/**
+ * The clients at the two ends, each at the end that is nearer to its first server. If the run has a
+ * partition, that is the end of the server's own side, so that the link need not cross the gap.
+ */
+function withClients(servers: readonly Seat[], clients: readonly Seat[], sides: Sides): Seat[] {
+  const hosts = servers.map(({ host }) => host);
   const middle = (servers.length - 1) / 2;
-  const placeOf = ({ home }: Seat): number =>
-    home === null ? middle : servers.findIndex(({ host }) => host === home);
+  const placeOf = ({ home }: Seat): number => {
+    if (home === null) return middle;
+    const own = sides.find((side) => side.includes(home)) ?? hosts;
+    const ends = [0, hosts.length - 1].filter((end) => own.includes(hosts[end] ?? ""));
+    const place = hosts.indexOf(home);
+    const [end] = ends;
+    // The clients of one side keep the order of their servers.
+    return end !== undefined && ends.length === 1 ? end + (place - end) / hosts.length : place;
+  };
   const free = clients.filter(({ side }) => side === null).sort((a, b) => placeOf(a) - placeOf(b));
   const half = Math.ceil(free.length / 2);
   const least = Math.min(half + 1, free.filter((one) => placeOf(one) < middle).length);
@@ -125,6 +136,6 @@ export function seatsOf(picture: Picture, cuts: readonly LinkDirection[]): Seat[
         hasColumn: false,
       };
     });
-    return withClients(seats, clients);
+    return withClients(seats, clients, sidesOf(hosts, partitions[0] ?? cuts));
   });
 }
