@@ -57,6 +57,7 @@ export type Shot = {
 export type Film = {
   /** The mark of the screen to which it leads. */
   key: string;
+  record: BranchRecord;
   clip: StoryClip;
   before: Shot;
   frames: Shot[];
@@ -86,6 +87,7 @@ export async function filmsOf(lab: Lab, id: string, device: Device): Promise<Fil
     const length = Math.ceil(durationOf(clip.segments) / FRAME_MS);
     films.push({
       key: moment.text.key,
+      record,
       clip,
       before: restShot(shooting, previous, clip),
       frames: Array.from({ length }, (_, frame) => shotAt(frame * FRAME_MS)),

@@ -1,13 +1,14 @@
 // Films every clip of every story on a laptop and on a phone, and measures the scenes: what must
-// hold still, what a caption needs to be drawn, and where an offered action stands.
+// hold still, the counts, what a caption needs to be drawn, and where an offered action stands.
 import { beforeAll, expect, test } from "vitest";
 
-import { STORIES } from "../../src/course/stories/stories";
+import { STORIES, TOUR } from "../../src/course/stories/stories";
 import { freePlace } from "../../src/course/story-player/free-place";
 import { offerAnchor, offerLabel } from "../../src/course/story-player/offer-look";
 import { plainTextOf } from "../../src/course/story-player/screens";
 import { sidOf } from "../../src/engine/model/hosts";
 import { Lab } from "../../src/engine/model/lab.svelte";
+import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { formatZxid } from "../../src/i18n/format";
 import { namesIn } from "../../src/i18n/parts";
 import { topicBoxes } from "../../src/stage/ensemble/hit-test";
@@ -90,6 +91,54 @@ function* movementDefects(film: Film): Generator<string> {
     if (isSameStep && !isEqual(facesOf(a).slice(0, servers), facesOf(b).slice(0, servers)))
       yield `a face changes ${step}`;
   }
+}
+
+/** A count as its server states it, such as "S3 counts 2 of 3 votes for S3: a quorum". */
+type DrawnCount = { owner: number; have: number; of: string; isQuorum: boolean; step: number };
+
+function countsOf({ view, scene, picture }: Shot): DrawnCount[] {
+  if (view !== "servers") return [];
+  return scene.hosts.flatMap(({ key, statements = [] }) =>
+    statements.flatMap((statement) => {
+      const [, have, of] = /(\d+) of \d+ (.+?)(?:: |$)/.exec(statement) ?? [];
+      if (!of) return [];
+      const isQuorum = statement.endsWith(": a quorum");
+      const step = picture.cursor.position;
+      return { owner: defined(sidOf(key)), have: Number(have), of, isQuorum, step };
+    }),
+  );
+}
+
+function* countDefects({ record, before, frames, after }: Film): Generator<string> {
+  function hasFallen(owner: number, from: number, to: number): boolean {
+    const haveAt = (step: number): number => record.server(owner, step)?.up?.tray?.have ?? 0;
+    for (let step = from; step < to; step += 1) {
+      if (haveAt(step + 1) < haveAt(step)) return true;
+    }
+    return false;
+  }
+
+  const last = new Map<string, DrawnCount>();
+  for (const count of [before, ...frames, after].flatMap(countsOf)) {
+    const { owner, have, of, step } = count;
+    const earlier = last.get(`${owner} ${of}`);
+    if (earlier && have < earlier.have && !hasFallen(owner, earlier.step, step))
+      yield `S${owner}'s ${of} fall from ${earlier.have} to ${have}`;
+    last.set(`${owner} ${of}`, count);
+
+    if (!of.startsWith("votes")) continue;
+    if (of !== `votes for S${owner}`) yield `S${owner} counts ${of}`;
+    if (count.isQuorum && !leadsLater(record, count))
+      yield `S${owner} has a quorum, and is not elected`;
+  }
+}
+
+/** Whether a server leads at the end of the election that it is in. */
+function leadsLater(record: BranchRecord, { owner, step }: DrawnCount): boolean {
+  const roleAt = (position: number) => record.server(owner, position)?.up?.role;
+  let end = step;
+  while (end < record.length - 1 && roleAt(end) === "Looking") end += 1;
+  return roleAt(end) === "Leading";
 }
 
 /** A button's height, and the padding around its text. */
@@ -224,6 +273,7 @@ test.each(casesOfPart(STORIES))("%s keeps its set, and draws what it says", asyn
       const found = [
         ...movementDefects(film),
         ...entryDefects(film),
+        ...countDefects(film),
         ...offerDefects(film),
         ...skipDefects(film),
         ...captionDefects(film),
@@ -231,5 +281,15 @@ test.each(casesOfPart(STORIES))("%s keeps its set, and draws what it says", asyn
       defects.push(...found.map((defect) => `${film.key} at ${name}: ${defect}`));
     }
   }
-  expect(defects).toEqual([]);
+  expect([...new Set(defects)]).toEqual([]);
+});
+
+test("the tour shows S3's votes rise to a quorum, and no other count of votes", async () => {
+  const films = await filmsOf(lab, TOUR, DEVICES["1366x768"]);
+  const counts = films
+    .slice(0, 2)
+    .flatMap(({ before, frames }) => [before, ...frames])
+    .flatMap(countsOf)
+    .map(({ owner, have, of }) => `S${owner}: ${have} ${of}`);
+  expect([...new Set(counts)]).toEqual([1, 2, 3].map((have) => `S3: ${have} votes for S3`));
 });

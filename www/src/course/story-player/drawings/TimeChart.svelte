@@ -58,6 +58,14 @@
       ? "left"
       : null;
   }
+
+  /** The text of the result at a band's end may stand in the band. */
+  function fitsBesideResult(lane: Lane, text: string, from_us: number, to_us: number): boolean {
+    const result = lane.results?.find(
+      ({ at_us }, index) => at_us === to_us && sideOf(lane, index) === "left",
+    );
+    return fits(result ? `${text} ${result.text}` : text, to_us - from_us);
+  }
 </script>
 
 <div class="chart" class:large={isLarge}>
@@ -86,7 +94,7 @@
           style:left="{percentAt(from_us)}%"
           style:width="{percentAt(to_us - from_us)}%"
         >
-          {#if !results || fits(text, to_us - from_us)}<b>{text}</b>{/if}
+          {#if !results || fitsBesideResult(lane, text, from_us, to_us)}<b>{text}</b>{/if}
         </span>
       {/each}
       {#each results ?? [] as { at_us, share, text, isHarm }, index (index)}
