@@ -11,13 +11,19 @@ export function followStanding(
 ): { readonly current: Progress } {
   let standing = $state.raw<Progress>(new Map());
 
+  // The timer also runs while the stage fades out, when its derived values must not be read.
+  let latest = untrack(flights);
+  $effect.pre(() => {
+    latest = flights();
+  });
+
   $effect(() => {
     if (!isPlaying()) return;
-    let before = progressOf(untrack(flights));
+    let before = progressOf(latest);
     const timer = setInterval(() => {
-      const found = standingSince(before, flights());
+      const found = standingSince(before, latest);
       if ([...found].some(([id, progress]) => standing.get(id) !== progress)) standing = found;
-      before = progressOf(flights());
+      before = progressOf(latest);
     }, STANDING_MS);
     return () => {
       clearInterval(timer);
