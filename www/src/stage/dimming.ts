@@ -1,22 +1,29 @@
-// How a view shows its focus: it is framed, and everything else is dimmed.
+// How a view shows its focus: it is marked, and everything else is dimmed. No mark is a closed
+// outline, which stands for the selection and for the focus of the keyboard.
 import type { Host } from "../engine/types";
-import { at, type Mark, type PathMark } from "./pieces/marks";
+import { at, type Box, fix, type Mark, type PathMark } from "./pieces/marks";
 import { disc } from "./pieces/outlines";
 import type { Subject } from "./subject";
 
 /** The opacities of what is dimmed. Its text keeps a contrast of 3:1 (tests/ui/tokens.test.ts). */
 export const DIMMED = { entry: 0.66, host: 0.75 };
 
-export const FRAME = { stroke: "ring", width: 2.5 };
-export const GLOW_ALPHA = 0.25;
+const BRACKET_LENGTH = 8;
 
 /** The mark behind a host of a text's `@focus`, around the origin. */
-export const halo = (radius: number): PathMark => ({
-  d: disc(radius),
-  fill: "ring",
-  fillAlpha: GLOW_ALPHA,
-  ...FRAME,
-});
+export const halo = (radius: number): PathMark => ({ d: disc(radius), fill: "glow" });
+
+/** Marks the four corners of a box. */
+export function brackets({ x, y, width, height }: Box): PathMark {
+  const arm = Math.min(BRACKET_LENGTH, width / 4, height / 4);
+  const corners = [1, -1].flatMap((dx) =>
+    [1, -1].map((dy) => {
+      const [left, top] = [dx > 0 ? x : x + width, dy > 0 ? y : y + height];
+      return `M${fix(left + dx * arm)} ${fix(top)}H${fix(left)}V${fix(top + dy * arm)}`;
+    }),
+  );
+  return { d: corners.join(""), stroke: "text", width: 2.5, cap: "round", join: "round" };
+}
 
 /** The hosts of a text's `@focus`, with the ends of its links. Links alone dim no host. */
 export function focusedHosts(subject: Pick<Subject, "focus"> | null | undefined): Set<Host> {

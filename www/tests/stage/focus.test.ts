@@ -29,7 +29,22 @@ test("the names in a text dim and frame nothing", () => {
   const scene = buildScene(picture, { ...STAGE, subject });
   expect(focusedHosts(subject).size).toBe(0);
   expect(scene?.highlights).toEqual([]);
-  expect(scene?.hosts).toEqual(buildScene(picture, { ...STAGE, subject: NO_SUBJECT })?.hosts);
+  expect(JSON.stringify(scene?.hosts)).not.toMatch(/"alpha":0/);
+});
+
+test("an applied entry is pale, unless a text names it", () => {
+  const fullTiles = (zxids: string[]): number => {
+    const scene = buildScene(picture, { ...STAGE, subject: { ...NO_SUBJECT, zxids } });
+    return JSON.stringify(scene?.hosts).split('"fill":"lip-e2"').length - 1;
+  };
+  expect([fullTiles([]), fullTiles(["2:1"])]).toEqual([0, 2]);
+});
+
+test("emphasis does not use the color of the keyboard's focus", () => {
+  const subject = withFocusInView(NO_SUBJECT, focusOf("S1 S1->S2 2:1"));
+  const { spots, highlights } = defined(buildScene(picture, { ...STAGE, subject }));
+  expect(JSON.stringify(spots)).toContain('"glow"');
+  expect(JSON.stringify([spots, highlights])).not.toContain('"ring"');
 });
 
 test.each([

@@ -9,7 +9,6 @@ import { partsOf, reactionsBetween, slidesBetween } from "../../src/stage/ensemb
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { isGroup, isText } from "../../src/stage/pieces/marks";
 import { defined } from "../support/defined";
-import { truncation } from "../support/frames";
 import { momentAt, playFrames, recordOf } from "../support/moments";
 import { loadCore, realPort } from "../support/real";
 import { STAGES } from "../support/stage-defects";
@@ -70,17 +69,6 @@ test("a tile drops only into a log that has got a new entry", () => {
       expect(logOf(after, sid).at(-1)?.zxid).not.toEqual(logOf(before, sid).at(-1)?.zxid);
     }
   }
-});
-
-test("only an entry that was truncated falls", () => {
-  const hasX = (scene: Scene): boolean => logOf(scene, 5).some(({ value }) => value === "x");
-  const [before, after] = defined(steps.find(([one, next]) => hasX(one) && !hasX(next)));
-  const fallen = (removed: LogEntry[]): string[] =>
-    reactionsBetween(before, after, new Map([[5, truncation(5, removed)]]))
-      .filter(({ effect }) => effect.is === "fall")
-      .map(({ part }) => part.id);
-  expect(fallen(logOf(before, 5).filter(({ value }) => value === "x"))).toEqual(["s5 tile 1:4"]);
-  expect(fallen([])).toEqual([]);
 });
 
 test("hosts slide only when their places change, and start at the old ones", () => {

@@ -69,7 +69,7 @@ async function shotsOf(
       hidden: hiddenParts(story, text, hasEntries, isMoving),
       subject: { ...NO_SUBJECT, terms: text.terms },
     } as const;
-    const picture = calmPicture(whole, story.moments, text);
+    const picture = calmPicture(whole, story, text);
     return { name: text.key, picture, isMoving, options, flights: whole.flights };
   };
 

@@ -8,6 +8,7 @@ import { DIMMED } from "../../src/stage/dimming";
 import { epochLook } from "../../src/stage/pieces/epoch-colors";
 import { familyInk } from "../../src/stage/pieces/message-token";
 import { familyOf } from "../../src/stage/pieces/paxos-messages";
+import { PALE_ALPHA } from "../../src/stage/pieces/tile";
 import { deadlineInk } from "../../src/stage/pieces/timer-ring";
 
 const file = new URL("../../src/ui/styles/tokens.css", import.meta.url);
@@ -327,5 +328,17 @@ describe.each(THEMES)("what is dimmed in the %s theme", (_, tokens) => {
         (own, index) => alpha * own + (1 - alpha) * (behind[index] ?? 0),
       ) as Rgb;
     expect(contrast(dimmed(ink), dimmed(fill))).toBeGreaterThanOrEqual(3);
+  });
+});
+
+describe.each(THEMES)("a pale tile in the %s theme", (_, tokens) => {
+  const mixed = (own: Rgb, behind: Rgb, alpha: number): Rgb =>
+    own.map((part, index) => alpha * part + (1 - alpha) * (behind[index] ?? 0)) as Rgb;
+
+  it.each(EPOCHS)("has legible text on %s, also if it is dimmed", (epoch) => {
+    const face = mixed(rgb(tokens, epoch), rgb(tokens, "surface"), PALE_ALPHA);
+    const dimmed = (own: Rgb): Rgb => mixed(own, rgb(tokens, "groove"), DIMMED.entry);
+    expect(contrast(rgb(tokens, "text"), face)).toBeGreaterThanOrEqual(4.5);
+    expect(contrast(dimmed(rgb(tokens, "text")), dimmed(face))).toBeGreaterThanOrEqual(3);
   });
 });

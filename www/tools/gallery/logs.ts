@@ -101,7 +101,11 @@ function logOf(row: Row, columns: Columns): Mark[] {
 
   for (const [column, { entry, state }] of [...inSnapshot, ...cells]) {
     if (column < first) continue;
-    const piece = logTile(entry.zxid, state, { ...tile, inSnapshot: inSnapshot.has(column) });
+    const piece = logTile(entry.zxid, state, {
+      ...tile,
+      inSnapshot: inSnapshot.has(column),
+      isNamed: true,
+    });
     marks.push(at(xOf(column), top, piece.marks));
   }
 

@@ -89,6 +89,13 @@
     if (losesFocus && opener instanceof HTMLElement) opener.focus();
   });
 
+  /** After Tab has led into the bar, the focus returns to the selected piece. */
+  function onfocusin({ relatedTarget }: FocusEvent): void {
+    opener ??=
+      document.querySelector('[data-stage] [aria-pressed="true"]') ??
+      (relatedTarget as Element | null);
+  }
+
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === "Escape" && (opener instanceof HTMLElement || opener instanceof SVGElement)) {
       event.preventDefault();
@@ -113,6 +120,7 @@
   tabindex="-1"
   aria-label={t("actions.for", { name })}
   {onkeydown}
+  {onfocusin}
 >
   {#if isNamed}<b class="name ellipsis"><bdi>{name}</bdi></b>{/if}
   <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->

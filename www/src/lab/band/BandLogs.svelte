@@ -5,6 +5,8 @@
   import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
   import type { Subject } from "../../stage/subject";
+  import FallingTiles from "../../stage/ensemble/FallingTiles.svelte";
+  import { tileFinder } from "../../stage/ensemble/tile-finder";
   import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
   import { wrongEntries } from "../../stage/ensemble/violation-marks";
   import { logsTable } from "../../stage/logs/align-by-zxid";
@@ -43,6 +45,12 @@
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 
+  const findTile = $derived(
+    tileFinder(
+      new Map(table.rows.map(({ server }, index) => [server.sid, groups[index + 1] ?? []])),
+    ),
+  );
+
   function describeTarget({ target }: Event): string {
     const tile = target instanceof Element ? target.closest("[data-topic^=tile]") : null;
     const zxid = tile?.getAttribute("data-topic")?.split(" ")[1];
@@ -66,6 +74,12 @@
     {#each groups as marks, index (index)}
       <g data-row={hosts[index - 1]}><Marks {marks} /></g>
     {/each}
+    <FallingTiles
+      servers={picture.servers}
+      {findTile}
+      isPlayed={lab.picture?.isPlayed === true}
+      reduced={lab.reducedMotion}
+    />
   </svg>
   <LogList {lab} {picture} />
 </div>

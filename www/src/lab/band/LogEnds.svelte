@@ -3,6 +3,8 @@
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
+  import FallingTiles from "../../stage/ensemble/FallingTiles.svelte";
+  import { tileFinder } from "../../stage/ensemble/tile-finder";
   import Marks from "../../stage/pieces/Marks.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
@@ -20,6 +22,9 @@
 
   let size = $state.raw(UNMEASURED);
 
+  const ends = $derived(drawLogEnds(picture, size));
+  const findTile = $derived(tileFinder(new Map(ends.map(({ sid, marks }) => [sid, marks]))));
+
   const buttons = $derived([
     { name: t("band.show.step"), icon: "check", onclick: onevidence },
     { name: t("band.rule.show"), icon: "book", onclick: onrule },
@@ -36,9 +41,15 @@
   >
     {#if size.width > 0}
       <svg viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
-        {#each drawLogEnds(picture, size) as { host, marks } (host)}
+        {#each ends as { host, marks } (host)}
           <g data-row={host}><Marks {marks} /></g>
         {/each}
+        <FallingTiles
+          servers={picture.servers}
+          {findTile}
+          isPlayed={lab.picture?.isPlayed === true}
+          reduced={lab.reducedMotion}
+        />
       </svg>
     {/if}
     <LogList {lab} {picture} />

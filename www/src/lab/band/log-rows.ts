@@ -30,8 +30,8 @@ const EARLIER_WIDTH = 48;
 const COLUMNS_MAX = 12;
 
 const cachedTile = memoized(
-  (zxid: Zxid, state: TileState, tile: Columns["tile"], inSnapshot: boolean) =>
-    logTile(zxid, state, { ...tile, inSnapshot }),
+  (zxid: Zxid, state: TileState, tile: Columns["tile"], inSnapshot: boolean, isNamed: boolean) =>
+    logTile(zxid, state, { ...tile, inSnapshot, isNamed }),
   256,
 );
 
@@ -98,6 +98,7 @@ function tiles(
   { cells, inSnapshot, server }: Row,
   columns: Columns,
   marked: Marked,
+  named: readonly string[],
   isDimmed: (zxid: string) => boolean,
 ): Mark[] {
   const { first, left, pitch, tile } = columns;
@@ -106,7 +107,7 @@ function tiles(
     const x = left + (column - first) * pitch;
     const y = -tile.height / 2;
     const zxid = formatZxid(entry.zxid);
-    const piece = cachedTile(entry.zxid, state, tile, inSnapshot.has(column));
+    const piece = cachedTile(entry.zxid, state, tile, inSnapshot.has(column), named.includes(zxid));
     const mark = explained(`tile ${zxid} ${state}`, x, y, piece);
     if (!marked.some((one) => one.zxid === zxid && one.sid === server.sid)) {
       return dimmedIf(isDimmed(zxid), [mark], DIMMED.entry);
@@ -164,7 +165,7 @@ export function drawLogs(
       rowHead(row.server, pitch),
       ...earlierPart(row, columns),
       ...basePart(row, columns),
-      ...tiles(row, columns, marked, isDimmed),
+      ...tiles(row, columns, marked, named, isDimmed),
     ]),
   ]);
   const spots = highlights(table, columns, focused, HEADING_HEIGHT + rows.length * pitch);

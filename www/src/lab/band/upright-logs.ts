@@ -74,7 +74,7 @@ export function drawUprightLogs(
   const slot = { width, height: positions.length * ROW_PITCH };
 
   const columns = servers.map((server, index): Mark[] => {
-    const rows = logRows(server, positions, subject?.focus?.zxids ?? []);
+    const rows = logRows(server, positions, subject);
     const log = drawLog(rows, slot, TILES, true);
     return [
       at(index * width, 0, [

@@ -8,7 +8,7 @@
   import Marks from "../pieces/Marks.svelte";
   import { CARD_TURN, CHANGE_MS, haloKeyframes, keyframesOf, originOf } from "./change-keyframes";
   import { type Change, partsOf, reactionsBetween, slidesBetween } from "./scene-changes";
-  import type { Scene, SceneOptions } from "./scene-items";
+  import type { Scene } from "./scene-items";
 
   type Props = {
     /** The stage's element. */
@@ -20,9 +20,8 @@
     isPlayed: boolean;
     /** True if playback does not pause at this step. */
     passing: boolean;
-    truncated: SceneOptions["truncated"];
   };
-  let { root, scene, scale, isPlayed, passing, truncated }: Props = $props();
+  let { root, scene, scale, isPlayed, passing }: Props = $props();
 
   /** More reactions than this to one step show nothing but a fast-forward. */
   const REACTIONS_MAX = 12;
@@ -42,7 +41,7 @@
     const parts = partsOf(scene);
     return running.flatMap((one) => {
       if (replaced.some(({ part }) => part.id === one.part.id)) return [];
-      const part = one.effect.is === "fall" ? one.part : parts.get(one.part.id);
+      const part = parts.get(one.part.id);
       return part && (isPlayed || one.effect.is === "slide") ? { ...one, part } : [];
     });
   }
@@ -57,7 +56,7 @@
     // Where playback passes over many steps, overlapping reactions could not be told apart.
     const isHurried = passing && running.length > 0;
     const reacts = isPlayed && !isSliding && !isHurried;
-    const reactions = reacts ? reactionsBetween(before, scene, truncated).filter(isShown) : [];
+    const reactions = reacts ? reactionsBetween(before, scene).filter(isShown) : [];
     const changes = [...slides, ...(reactions.length > REACTIONS_MAX ? [] : reactions)];
     if (changes.length + running.length === 0) return;
 
@@ -86,9 +85,9 @@
   });
 
   $effect(() => {
-    const originals = running
-      .filter(({ effect }) => effect.is !== "fall")
-      .flatMap(({ part }) => root.querySelector<SVGElement>(part.selector) ?? []);
+    const originals = running.flatMap(
+      ({ part }) => root.querySelector<SVGElement>(part.selector) ?? [],
+    );
     for (const { style } of originals) style.visibility = "hidden";
     return () => {
       for (const { style } of originals) style.visibility = "";
@@ -113,7 +112,7 @@
       style:width="{width * scale}px"
       style:height="{height * scale}px"
     >
-      {#if is !== "slide" && is !== "swing" && is !== "fall"}
+      {#if is !== "slide" && is !== "swing"}
         <div
           class="halo"
           {@attach (element) =>
@@ -149,8 +148,15 @@
 
   .halo {
     inset: -0.25rem;
-    border: 0.1875rem solid var(--ring);
     border-radius: 0.625rem;
+    background: var(--glow);
+    box-shadow: 0 0 0 0.1875rem var(--glow);
+  }
+
+  :global(.toy) .halo {
+    border: 0.1875rem solid var(--ring);
+    background: none;
+    box-shadow: none;
   }
 
   [data-change="flip"] .halo {

@@ -18,6 +18,7 @@
   import { revealInOrder } from "./comparison-steps";
   import type { Dragged } from "./drag-to-partition-or-delay";
   import type DragLayerComponent from "./DragLayer.svelte";
+  import FallingTiles from "./FallingTiles.svelte";
   import { grown, outline } from "./geometry";
   import { isPlainPicture, pieceElement } from "../plain-picture";
   import { boxOf, hitTest, isSame, type Hit } from "./hit-test";
@@ -35,6 +36,7 @@
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
   import { followStanding } from "./standing-messages.svelte";
+  import { sceneTileFinder } from "./tile-finder";
   import TimerLayer from "./TimerLayer.svelte";
   import { lightAround, ownPicture } from "./see-as-host";
 
@@ -172,6 +174,7 @@
   const options = $derived({ ...sceneOptions.current, overlay });
   const scene = $derived(options.width && options.height ? buildScene(step, options) : null);
 
+  const findTile = $derived(sceneTileFinder(scene));
   const comparison = $derived(scene?.comparison);
 
   function animateComparison(drawing: Element): (() => void) | undefined {
@@ -433,8 +436,16 @@
       <Marks marks={scene.highlights} />
     </svg>
     {#if !reduced}
-      <ChangeLayer {root} {scene} {scale} isPlayed={step.isPlayed === true} {passing} {truncated} />
+      <ChangeLayer {root} {scene} {scale} isPlayed={step.isPlayed === true} {passing} />
     {/if}
+    <svg class="cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
+      <FallingTiles
+        servers={scene.servers}
+        {findTile}
+        isPlayed={step.isPlayed === true}
+        {reduced}
+      />
+    </svg>
     {#each items as item (item.key)}
       {@const { host, selects, box } = item}
       {#if selects}

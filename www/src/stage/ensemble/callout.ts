@@ -31,7 +31,7 @@ function callout(lines: readonly string[], size: number): Piece {
   const pitch = size + 2;
   const height = lines.length * pitch + 6;
   return sized(width, height, [
-    { d: box(0, 0, width, height, 7), fill: "sel", stroke: "ring", width: 1.4 },
+    { d: box(0, 0, width, height, 7), fill: "spot", stroke: "line", width: 1 },
     ...lines.map((line, index) =>
       label(line, width / 2, 3 + (index + 0.5) * pitch, style, "middle"),
     ),

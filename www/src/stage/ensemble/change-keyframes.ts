@@ -10,14 +10,14 @@ const PULSE_GROWTH = 14;
 
 const largestScale = (width: number): number => 1 + Math.min(0.2, PULSE_GROWTH / width);
 
-/** The outline that spreads from a result, whose width is in layout units. */
+/** The glow that spreads from a result, whose width is in layout units. */
 export const haloKeyframes = (width: number): Keyframe[] => [
   { opacity: 0.9, transform: "scale(1)" },
   { opacity: 0.9, offset: 0.4 },
   { opacity: 0, transform: `scale(${largestScale(width)})` },
 ];
 
-/** For a card, the outline is its blank face, which turns towards the viewer before the text appears. */
+/** For a card, the glow is its blank face, which turns towards the viewer before the text appears. */
 export const CARD_TURN: Keyframe[] = [
   { opacity: 1, transform: "scaleY(0)", easing: "ease-out" },
   { opacity: 1, transform: "scaleY(1)", offset: 0.25 },
@@ -51,12 +51,6 @@ export function keyframesOf({ effect, part: { box } }: Change, scale: number): K
         { opacity: 0, offset: 0.1 },
         { opacity: 1, offset: 0.25 },
         { opacity: 1 },
-      ];
-    case "fall":
-      return [
-        { translate: "0 0", opacity: 1, easing: "ease-in" },
-        { opacity: 1, offset: 0.5 },
-        { translate: `${height / 2}px ${2 * height}px`, opacity: 0 },
       ];
     case "slide":
       return [

@@ -147,6 +147,17 @@ function watchNote({ watches, expired_unaware }: ClientFrame, width: number): No
   return { topic: "watch", forms: [textLine(text + count, style, width)] };
 }
 
+/** A watch that fires comes before all other notes, and replaces that of the watches. */
+export function withFiredWatch(notes: readonly Note[], metrics: FigureStyle["metrics"]): Note[] {
+  const fired: Flag = {
+    topic: "watch",
+    text: t("stage.client.watchFires"),
+    tone: "client",
+    icon: "bell",
+  };
+  return [flagNote(fired, metrics), ...notes.filter(({ topic }) => topic !== "watch")];
+}
+
 /** `running` is false once the client has crashed. */
 export function clientFigure(
   client: ClientFrame,

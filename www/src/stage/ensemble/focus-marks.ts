@@ -1,9 +1,9 @@
-// Draws a text's `@focus` on the stage: a halo behind each host, a band along each link, and a
-// frame around each entry, value and part.
-import { FRAME, GLOW_ALPHA, halo } from "../dimming";
+// Draws a text's `@focus` on the stage: a halo behind each host, a band along each link, and
+// brackets around each entry, value and part.
+import { brackets, halo } from "../dimming";
 import type { Focus, FocusPart } from "../focus";
 import type { Box, Mark } from "../pieces/marks";
-import { grown, outline } from "./geometry";
+import { grown } from "./geometry";
 import { topicBoxes } from "./hit-test";
 import { trackBetween, trackPath } from "./link-routes";
 import type { Item, Scene } from "./scene-items";
@@ -39,7 +39,7 @@ export function focusMarks(
 ): { spots: Mark[]; frames: Mark[] } {
   const named = scene.hosts.filter(({ key }) => focus.hosts.includes(key));
   const halos = named.map(({ box, origin }): Mark => ({
-    ...halo(box.width / 2 + 1),
+    ...halo(box.width / 2 + 4),
     dx: origin.x,
     dy: origin.y,
   }));
@@ -47,13 +47,13 @@ export function focusMarks(
   const width = scene.layout.shape === "ring" ? 24 : 14;
   const bands = focus.links
     .flatMap(([from, to]) => trackBetween(scene.layout, from, to) ?? [])
-    .map((track) => ({ d: trackPath(track), stroke: "ring", strokeAlpha: GLOW_ALPHA, width }));
+    .map((track) => ({ d: trackPath(track), stroke: "glow", width }));
 
   const frames = topicTests(focus, path).flatMap((isWanted) => {
     // Named hosts narrow a part down to themselves, if they have it.
     const own = boxesOf(named, isWanted);
     const boxes = own.length > 0 ? own : boxesOf([...scene.hosts, ...scene.notes], isWanted);
-    return boxes.map((box): Mark => ({ d: outline(grown(box, 2), 8), ...FRAME }));
+    return boxes.map((box) => brackets(grown(box, 2.5)));
   });
   return { spots: [...bands, ...halos], frames };
 }

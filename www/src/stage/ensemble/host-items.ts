@@ -10,12 +10,13 @@ import type {
 } from "../../engine/types";
 import { hasStarted, serverHost } from "../../engine/model/hosts";
 import type { Picture, Selection } from "../../engine/model/picture/picture";
+import { firingWatches } from "../../engine/model/picture/fired-watches";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { DIMMED } from "../dimming";
 import { at, type Box, explained, type Mark } from "../pieces/marks";
 import { memoized } from "../../ui/cache";
-import { clientFigure } from "./client-figure";
+import { clientFigure, withFiredWatch } from "./client-figure";
 import { countNote, type SeatedCount } from "./count-notes";
 import type { StagePart } from "./detail-levels";
 import type { Flag } from "./flag";
@@ -190,7 +191,6 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
   const { path, truncated, overlay, hidden = [] } = options;
   const wrong = hidden.includes("reasons") ? [] : wrongEntries(picture).map(({ zxid }) => zxid);
   const named = [...(picture.set?.entries ?? options.subject?.zxids ?? []), ...wrong];
-  const focused = options.subject?.focus?.zxids ?? [];
   const servers = picture.servers.map((server) =>
     picture.isFromStatus ? server : withTruncated(withWholeLog(server), truncated?.get(server.sid)),
   );
@@ -220,7 +220,9 @@ export function serverItems(context: CellContext, all: readonly ServerFrame[]): 
     const content = overlay?.content?.(plain, server) ?? plain;
     const own = cell.column && { width: cell.column.width, height: cell.column.height };
     const hasLog = own && !content.hidden.includes("logs");
-    const log = hasLog ? cachedLog(logRows(server, positions, focused), own, layout.metrics) : [];
+    const log = hasLog
+      ? cachedLog(logRows(server, positions, options.subject), own, layout.metrics)
+      : [];
     const forecast = picture.ensemble?.sync_forecasts?.find(({ learner }) => learner === sid);
     const drawn = item(cachedFigure(content, style), log);
     if (!forecast || !hasForecasts(hidden)) return [drawn];
@@ -251,6 +253,7 @@ function clientNotes(client: ClientFrame, own: Note[], context: CellContext): No
 
 export function clientItems(context: CellContext): Item[] {
   const { layout, picture } = context;
+  const firing = firingWatches(picture);
   return picture.clients.flatMap((client): Item[] => {
     const { host } = client;
     const cell = layout.clients.get(host);
@@ -263,7 +266,9 @@ export function clientItems(context: CellContext): Item[] {
       picture.running.get(host),
       styleOf(layout, cell),
     );
-    const notes = clientNotes(client, figure.notes, context);
+    const isFiring = firing.some((watch) => watch.host === host);
+    const own = isFiring ? withFiredWatch(figure.notes, layout.metrics) : figure.notes;
+    const notes = clientNotes(client, own, context);
     return [hostItem(context, { kind: "client", host }, [host, cell], { ...figure, notes })];
   });
 }

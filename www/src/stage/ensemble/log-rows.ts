@@ -10,6 +10,7 @@ import { at, explained, type Mark, type Piece, type Size, sized } from "../piece
 import { box } from "../pieces/outlines";
 import { label, textWidth } from "../pieces/text";
 import { logTile, shownState, type TileState, tileWidth } from "../pieces/tile";
+import type { Subject } from "../subject";
 import { ROW_GAP } from "./layout/line-up";
 import type { Metrics } from "./layout/sizes";
 
@@ -19,6 +20,7 @@ type Entry = {
   state: TileState;
   value?: string;
   inSnapshot: boolean;
+  isNamed: boolean;
   isDimmed: boolean;
 };
 /** `earlier` is an entry that the server has, but its frame does not list. */
@@ -78,11 +80,13 @@ export function withTruncated(server: ServerFrame, discard: DiscardFrame | undef
   return { ...server, log: [...server.log, first] };
 }
 
+/** The entries that a text names have their full color, and its focus dims the others. */
 export function logRows(
   server: ShownServer,
   positions: readonly number[],
-  named: readonly string[],
+  subject?: Pick<Subject, "zxids" | "focus"> | null,
 ): LogRow[] {
+  const focused = subject?.focus?.zxids ?? [];
   const { log, log_index, damaged } = server;
   const last = log.at(-1);
   const tileAt = (position: number, row: number): Tile => {
@@ -106,7 +110,8 @@ export function logRows(
       state: damaged && isSameZxid(damaged, zxid) ? "damaged" : shownState(server, entry.state),
       ...(value !== undefined && { value }),
       inSnapshot,
-      isDimmed: named.length > 0 && !named.includes(formatZxid(zxid)),
+      isNamed: subject?.zxids.includes(formatZxid(zxid)) ?? false,
+      isDimmed: focused.length > 0 && !focused.includes(formatZxid(zxid)),
     };
   };
   return positions.map((position, row) => {
@@ -118,8 +123,8 @@ export function logRows(
 
 function tilePiece(tile: Tile, { width, height }: Size, size: number): Piece {
   if (tile.is === "entry") {
-    const { zxid, state, value, inSnapshot } = tile;
-    const piece = logTile(zxid, state, { width, height, size, value, inSnapshot });
+    const { zxid, state, value, inSnapshot, isNamed } = tile;
+    const piece = logTile(zxid, state, { width, height, size, value, inSnapshot, isNamed });
     const topic = `tile ${formatZxid(zxid)} ${inSnapshot ? "snapshot" : state}`;
     return sized(
       width,

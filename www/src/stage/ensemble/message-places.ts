@@ -30,9 +30,11 @@ function stepsByCost(costs: { forward: number; backward: number; across: number 
 
 /** A message would rather stay on its link. A blocked one would rather stay at the partition. */
 const ALONG_LINK = stepsByCost({ forward: 1, backward: 1.5, across: 2.5 });
-const ALONG_PARTITION = stepsByCost({ forward: 1, backward: 5, across: 1.2 });
+const ALONG_PARTITION = stepsByCost({ forward: 2, backward: 5, across: 1.2 });
 /** A message that is pushed ahead keeps this part of its remaining way, so that it is seen to travel. */
 const WAY_KEPT = 0.45;
+/** A blocked message may reach this far into the partition, while its center stays on its own side. */
+const OVERHANG = 28;
 
 /** The pieces of the hosts, which no message may cover while it stands. */
 export const hostBoxes = ({ hosts }: Scene): Box[] =>
@@ -55,8 +57,7 @@ export function freePlace(
   const isFree = (point: Point): boolean => {
     const box = moved(piece.box, point);
     if (!isClear(box, boxes, GAP)) return false;
-    if (!isBlocked) return true;
-    return isClear(box, gaps, 0) && gaps.every((gap) => lengthInside(track.from, point, gap) === 0);
+    return !isBlocked || gaps.every((gap) => lengthInside(track.from, point, gap) === 0);
   };
 
   const current = placeAt(journey, progress);
@@ -64,7 +65,9 @@ export function freePlace(
   if (isFree(point)) return point;
 
   const share = shareAt(journey, progress);
-  const furthest = journey.last - WAY_KEPT * (journey.last - share);
+  const furthest = isBlocked
+    ? journey.last + OVERHANG / track.length
+    : journey.last - WAY_KEPT * (journey.last - share);
   // Only a message without any other place goes behind its sender.
   const nearest = reach === REACH.anywhere ? -Infinity : 0;
   for (const { along, across, cost } of isBlocked && gaps.length > 0

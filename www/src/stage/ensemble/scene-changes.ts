@@ -1,6 +1,6 @@
-// Compares two scenes, and finds the parts that enter, change, move or leave. ChangeLayer.svelte
+// Compares two scenes, and finds the parts that enter, change or move. ChangeLayer.svelte
 // animates them.
-import type { DiscardFrame, LogEntry, Sid } from "../../engine/types";
+import type { LogEntry } from "../../engine/types";
 import { serverHost } from "../../engine/model/hosts";
 import { formatZxid } from "../../i18n/format";
 import { at, type Box, type GroupMark, isGroup, type Mark, type Point } from "../pieces/marks";
@@ -22,7 +22,7 @@ export type Part = {
 };
 
 export type Effect =
-  | { is: "drop" | "pulse" | "land" | "flip" | "fall" }
+  | { is: "drop" | "pulse" | "land" | "flip" }
   /** Starts at a distance from its place. */
   | { is: "slide"; from: Point }
   /** Starts turned by `turn` degrees and scaled around `pivot`. */
@@ -55,6 +55,7 @@ const EFFECTS: Readonly<Record<string, Reaction>> = {
   majority: PULSES,
   call: PULSES,
   claim: PULSES,
+  watch: PULSES,
   card: { enters: null, changes: "pulse" },
 };
 
@@ -144,12 +145,8 @@ export function slidesBetween(before: Scene, after: Scene): Change[] {
   });
 }
 
-/** What a step has changed. `truncated` has the entries of each server's last truncation. */
-export function reactionsBetween(
-  before: Scene,
-  after: Scene,
-  truncated: ReadonlyMap<Sid, DiscardFrame> = new Map(),
-): Change[] {
+/** What a step has changed. */
+export function reactionsBetween(before: Scene, after: Scene): Change[] {
   if (before.servers === after.servers) return [];
   // Other sizes or another level of detail change every part, although nothing has happened.
   if (
@@ -164,11 +161,6 @@ export function reactionsBetween(
     // A reaction would draw the eye to a part that is dimmed because it does not matter now.
     const is = part.isDimmed ? null : reactionOf(part, old.get(part.id), before);
     if (is) changes.push({ part, effect: { is } });
-  }
-  for (const part of old.values()) {
-    const hasLeft = !current.has(part.id) && part.kind === "tile";
-    if (hasLeft && isDiscarded(part, after, truncated))
-      changes.push({ part, effect: { is: "fall" } });
   }
   return [...changes, ...swingsBetween(before, after)];
 }
@@ -193,18 +185,6 @@ const isAmong = ({ topic }: Result, entries: readonly LogEntry[] = []): boolean 
   entries.some(({ zxid }) => topic.startsWith(`tile ${formatZxid(zxid)} `));
 
 const isInLog = (tile: Result, scene: Scene): boolean => isAmong(tile, serverOf(tile, scene)?.log);
-
-/** An entry also leaves the log when a snapshot takes it over, which loses nothing. */
-function isDiscarded(
-  tile: Result,
-  after: Scene,
-  truncated: ReadonlyMap<Sid, DiscardFrame>,
-): boolean {
-  const server = serverOf(tile, after);
-  if (!server || isInLog(tile, after)) return false;
-  const isLostInCrash = server.up === null && tile.topic.endsWith(" memory");
-  return isLostInCrash || isAmong(tile, truncated.get(server.sid)?.entries);
-}
 
 /** An arrow turns around its voter, from its old candidate to the new one. */
 function swingsBetween(before: Scene, after: Scene): Change[] {

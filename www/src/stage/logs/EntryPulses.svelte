@@ -1,4 +1,4 @@
-<!-- Lets an outline spread from each log entry that playback has added, or whose state it has changed. -->
+<!-- Lets a glow spread from each log entry that playback has added, or whose state it has changed. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -67,8 +67,7 @@
   div {
     position: absolute;
     border-radius: 0.5rem;
-    outline: 0.1875rem solid var(--ring);
-    outline-offset: 0.125rem;
+    box-shadow: 0 0 0 0.4375rem var(--glow);
     opacity: 0;
     pointer-events: none;
   }

@@ -10,6 +10,7 @@
   import { NO_FACTS } from "../../engine/model/record/facts";
   import { t } from "../../i18n/t.svelte";
   import { litHosts } from "../dimming";
+  import FallingTiles from "../ensemble/FallingTiles.svelte";
   import { serversInSeatOrder } from "../ensemble/seat-order";
   import { namedFlights } from "../named-flights";
   import Marks from "../pieces/Marks.svelte";
@@ -22,7 +23,7 @@
   import LogsNote from "./LogsNote.svelte";
   import LogsTargets, { type Picked } from "./LogsTargets.svelte";
   import { drawMotion, FALL_MS } from "./entry-animation";
-  import { drawScene, serverName } from "./scene";
+  import { drawScene, logsTileFinder, serverName } from "./scene";
   import { logsTable } from "./align-by-zxid";
 
   type Props = {
@@ -78,6 +79,7 @@
   );
   const layout = $derived(layoutLogs(table, size, [pickedColumn, ...namedColumns]));
   const scene = $derived(drawScene(table, layout, subject, litHosts(focus, subject)));
+  const findTile = $derived(logsTileFinder(table, layout));
   const flights = $derived(
     supplied ?? namedFlights(lab.picture?.flights ?? [], lab.playing ? {} : subject),
   );
@@ -173,6 +175,13 @@
           {/if}
           <svg {viewBox} aria-hidden="true">
             <Marks marks={motion.marks} />
+            <FallingTiles
+              {servers}
+              {findTile}
+              isPlayed={lab.picture?.isPlayed === true}
+              reduced={lab.reducedMotion}
+              isLossOnly
+            />
             {#each motion.carried as { id, y, marks } (id)}
               <g data-flight={id} transform="translate(0 {y})"><Marks {marks} /></g>
             {/each}

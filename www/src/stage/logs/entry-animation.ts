@@ -26,8 +26,6 @@ export type Elapsed = (position: number) => number;
 export const FALL_MS = 450;
 /** The part of the ACKEPOCH's travel during which its pin drops. */
 const DROP = 0.4;
-/** The part of its travel for which a load waits before it covers the rows that it passes. */
-const DWELL = 0.25;
 /** The opacity of a mode's pill while a message passes over it. */
 const COVERED_ALPHA = 0.15;
 
@@ -65,20 +63,8 @@ export function drawMotion(
     taken.add(key);
     const from = layout.yOf(trip.from);
     const to = layout.yOf(trip.to);
-    const margin = Math.sign(to - from) * Math.min(layout.tile.height + 8, layout.pitch / 2);
-    const start = from + margin;
-    const end = load.landsAt ?? to - margin;
-    // A blocked message waits beside its sender, where it cannot be taken for another row's entry.
+    const y = heightOf(trip, load, layout, isMoving);
     const passesRows = Math.abs(to - from) > layout.pitch;
-    const dwell = passesRows ? DWELL : 0;
-    const share = Math.max(0, trip.progress - dwell) / (1 - dwell);
-    const progress = trip.cut ? 0 : share ** (load.lag ?? 1);
-    // At rest, a load stops short of its place, so that it never looks delivered too early.
-    const short =
-      isMoving || !load.ink ? 0 : Math.min(layout.tile.height * 0.6, layout.pitch * 0.25);
-    const length = Math.abs(end - start);
-    const y =
-      start + Math.sign(end - start) * Math.min(length * progress, Math.max(0, length - short));
     const { piece, ink } = load;
     if (ink && !trip.lost) lanes.push({ load: piece.box, from, y, to, ink });
     const isAddressed = !trip.cut && (load.landsAt !== undefined || trip.flight.kind === "COMMIT");
@@ -100,6 +86,23 @@ export function drawMotion(
   return { lanes: drawLanes(lanes), marks, carried };
 }
 
+/** A message travels from its sender's row to its receiver's. It waits only between the rows. */
+function heightOf(trip: Trip, load: Load, { yOf, tile, pitch }: Layout, isMoving: boolean): number {
+  const [from, to] = [yOf(trip.from), yOf(trip.to)];
+  const direction = Math.sign(to - from);
+  const margin = Math.min(tile.height + 8, pitch / 2);
+  const length = Math.abs((load.landsAt ?? to) - from);
+  const traveled = length * trip.progress ** (load.lag ?? 1);
+  // A blocked message waits beside its sender, where it cannot be taken for another row's entry.
+  if (trip.cut) return from + direction * (isMoving ? Math.min(traveled, margin) : margin);
+  if (isMoving && !trip.held) return from + direction * traveled;
+
+  // At rest, a load stops short of its place, so that it never looks delivered too early.
+  const gap = load.landsAt === undefined ? margin : 0;
+  const short = load.ink ? Math.min(tile.height * 0.6, pitch * 0.25) : gap;
+  return from + direction * Math.max(margin, Math.min(traveled, length - short));
+}
+
 function laneOf({ flight }: Trip, table: Table, layout: Layout): string | number | undefined {
   if (flight.family === "sync") return flight.kind === "SNAPSHOT" ? "tree" : "packets";
   return layout.slotOf(table.columnOf(flight.zxid))?.first;
@@ -110,7 +113,7 @@ type Load = {
   piece: Piece;
   /** The color of the lane, if it is drawn. */
   ink?: Ink;
-  /** The end of its way, if that is not the gap before the receiver's row. */
+  /** The end of its way, if it takes a place there. */
   landsAt?: number;
   /** Above 1, it falls behind the messages that were sent before it in the same step. */
   lag?: number;
@@ -265,7 +268,7 @@ function drawRemoved({ server, cells, repair }: Row, layout: Layout, elapsed: El
   return [...cells].flatMap(([column, { entry, state }]) => {
     const slot = layout.slotOf(column);
     if (state !== "truncated" || !slot?.zxid) return [];
-    const marks = [at(-tile.width / 2, -tile.height / 2, entryTile(entry.zxid, state, tile))];
+    const marks = [at(-tile.width / 2, -tile.height / 2, entryTile(entry, state, tile))];
     const y = layout.yOf(server.sid) + 2 + depth * fall;
     return [at(slot.x + slot.width / 2, y, marks, { turn })];
   });

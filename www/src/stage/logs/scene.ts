@@ -4,6 +4,7 @@ import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { serverHost } from "../../engine/model/hosts";
 import { DIMMED, dimmedIf, focusedHosts, halo, isOutside } from "../dimming";
+import type { TileFinder } from "../ensemble/tile-finder";
 import { epochChip, flag } from "../pieces/chip";
 import { at, type Mark } from "../pieces/marks";
 import { box, hatchBox } from "../pieces/outlines";
@@ -32,6 +33,14 @@ export const roleName = (server: ServerFrame): string =>
 /** A row's entries in a slot, oldest first. */
 export const cellsIn = ({ cells }: Row, { first, last }: Slot): [number, Cell][] =>
   [...cells].filter(([column]) => first <= column && column <= last).sort(([a], [b]) => a - b);
+
+export function logsTileFinder({ rows }: Table, { slots, tile, yOf }: Layout): TileFinder {
+  return (sid, zxid) => {
+    const slot = slots.find((one) => one.zxid && formatZxid(one.zxid) === zxid);
+    if (!slot || !rows.some(({ server }) => server.sid === sid)) return undefined;
+    return { x: slot.x, y: yOf(sid) - tile.height / 2, width: tile.width, height: tile.height };
+  };
+}
 
 /** `focus` are the hosts that stand out. */
 export function drawScene(
@@ -72,7 +81,9 @@ export function drawScene(
       key: zxidOf(slot) || `fold ${index}`,
       x: slot.x,
       marks: [
-        ...table.rows.flatMap((row) => inRow(row, zxidOf(slot), drawSlot(row, slot, layout))),
+        ...table.rows.flatMap((row) =>
+          inRow(row, zxidOf(slot), drawSlot(row, slot, layout, subject.zxids)),
+        ),
         ...(usesTerm(subject, "operations") ? drawOperation(table, slot, layout) : []),
       ],
     })),
@@ -120,7 +131,7 @@ function drawGroove({ server }: Row, { left, right, tile, yOf, isNarrow }: Layou
 export const coinX = ({ isNarrow, coin }: Layout): number => (isNarrow ? 27 : 18 + coin / 2);
 
 function drawHalo({ server }: Row, layout: Layout): Mark {
-  return at(coinX(layout), layout.yOf(server.sid), [halo(layout.coin * 0.65)]);
+  return at(coinX(layout), layout.yOf(server.sid), [halo(layout.coin * 0.72)]);
 }
 
 function drawHead(server: ServerFrame, layout: Layout, hasEpoch: boolean): Mark[] {
@@ -223,7 +234,7 @@ function drawOpenSnapshot(row: Row, end: Slot, texts: string[], layout: Layout):
   return [...marks, label(fitting(texts, width, style), left, top + tile.height + 16, style)];
 }
 
-function drawSlot(row: Row, slot: Slot, layout: Layout): Mark[] {
+function drawSlot(row: Row, slot: Slot, layout: Layout, named: readonly string[]): Mark[] {
   const { tile, yOf } = layout;
   const isOpen = row.inSnapshot.size > 0;
   const covered = isOpen ? barEnd(row) : (baseEndOf(row, layout)?.last ?? -1);
@@ -234,7 +245,10 @@ function drawSlot(row: Row, slot: Slot, layout: Layout): Mark[] {
   if (!cell) return [];
   const { zxid } = cell.entry;
   const marks = slot.zxid
-    ? entryTile(zxid, cell.state, tile, !logged)
+    ? entryTile(cell.entry, cell.state, tile, {
+        inSnapshot: !logged,
+        isNamed: named.includes(formatZxid(zxid)),
+      })
     : bar("earlier", zxid.epoch, { ...tile, width: slot.width }, []);
   return [at(0, yOf(row.server.sid) - tile.height / 2, marks)];
 }

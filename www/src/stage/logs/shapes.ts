@@ -1,6 +1,7 @@
 // The shapes of the Logs view that no other view has.
-import type { Zxid } from "../../engine/types";
-import { FRAME } from "../dimming";
+import { colorOf } from "../../engine/model/picture/value-colors";
+import type { LogEntry, Zxid } from "../../engine/types";
+import { brackets } from "../dimming";
 import { formatZxid } from "../../i18n/format";
 import { zxidChip } from "../pieces/chip";
 import { epochLook } from "../pieces/epoch-colors";
@@ -15,7 +16,7 @@ import {
 } from "../pieces/marks";
 import { box, disc } from "../pieces/outlines";
 import { fitZxid, label, textWidth, type TextStyle } from "../pieces/text";
-import { logTile, type TileState } from "../pieces/tile";
+import { logTile, type TileOptions, type TileState } from "../pieces/tile";
 
 export const NOTE = { size: 13, weight: 600, fill: "muted" };
 export const DOTTED = { dash: "0.1 4.5", cap: "round", width: 2 } as const;
@@ -68,16 +69,20 @@ export function packet(
 
 /** A log tile that is enlarged as a whole, with its border and check mark. */
 export function entryTile(
-  zxid: Zxid,
+  { zxid, value }: Pick<LogEntry, "zxid" | "value">,
   state: TileState,
   tile: Size & { size: number },
-  inSnapshot = false,
+  look: Pick<TileOptions, "inSnapshot" | "isNamed"> = {},
 ): Mark[] {
   const scale = Math.max(1, tile.size / 14);
   const width = tile.width / scale;
   const height = tile.height / scale;
   const size = tile.size / scale;
-  return [at(0, 0, logTile(zxid, state, { width, height, size, inSnapshot }).marks, { scale })];
+  // Other values stand under their columns.
+  const color = colorOf(value);
+  return [
+    at(0, 0, logTile(zxid, state, { width, height, size, value: color, ...look }).marks, { scale }),
+  ];
 }
 
 /** An entry in a message. The origin is the top left corner. */
@@ -151,6 +156,9 @@ const tree = (ink: Ink): Mark[] => [
 /** Frames the entries with a zxid that a text names. */
 export const columnHighlight = (zxid: Zxid, { x, y, width, height }: Box): Mark =>
   explained(`named ${formatZxid(zxid)}`, x, y, {
-    marks: [{ d: box(0, 0, width, height, 8), fill: "surface", ...FRAME }],
+    marks: [
+      { d: box(0, 0, width, height, 8), fill: "surface" },
+      brackets({ x: 0, y: 0, width, height }),
+    ],
     box: { x: 0, y: 0, width, height },
   });

@@ -15,7 +15,12 @@ const links = (d: string, stroke = "peg"): Mark => ({ d, stroke, width: 4, cap: 
 /** One tile for each of the epochs. */
 const log = (x: number, y: number, epochs: number[]): Mark[] =>
   epochs.map((epoch, index) => {
-    const tile = logTile({ epoch, counter: 1 }, "applied", { width: 22, height: 18, blank: true });
+    const tile = logTile({ epoch, counter: 1 }, "applied", {
+      width: 22,
+      height: 18,
+      blank: true,
+      isNamed: true,
+    });
     return at(x + 25 * index, y - 10, tile.marks);
   });
 

@@ -34,7 +34,7 @@ export const zxidChip = (zxid: Zxid, size = 13): Piece =>
   numberChip(formatZxid(zxid), zxid.epoch, size);
 
 /** `viewer` marks a fact that the host itself cannot know, and has an eye as its icon. */
-export type FlagTone = "viewer" | "violation" | "fault" | "neutral" | "ok";
+export type FlagTone = "viewer" | "violation" | "fault" | "neutral" | "ok" | "client";
 
 const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
   viewer: ["text", "surface"],
@@ -42,6 +42,7 @@ const TONES: Record<FlagTone, [fill: Ink, text: Ink]> = {
   fault: ["surface", "text"],
   neutral: ["groove", "text"],
   ok: ["ok", "surface"],
+  client: ["m-client", "i-client"],
 };
 
 export const FLAG_HEIGHT = 20;

@@ -85,6 +85,7 @@ function detailOf({ kind, zxid, acknowledges }: MessageFrame): string {
 
 function payloadOf({ kind, zxid, value, path }: MessageFrame, size: number, ink: Ink): Piece[] {
   if (value !== undefined && value !== "") return [valuePiece(value, size, ink)];
+  if (kind === "watch event") return [];
   if (path) return [word(shortened(path, size, true), size, ink)];
   if (!zxid || kind === "UPTODATE") return [];
   return [word(EPOCH_PACKETS.includes(kind) ? `epoch ${zxid.epoch}` : formatZxid(zxid), size, ink)];

@@ -86,7 +86,7 @@ export function messageTile(
 
 export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {}): Piece {
   const { height = 28, size = 14, width = Math.max(50, tileWidth(zxid, size)) } = options;
-  const { fill } = epochLook(zxid.epoch);
+  const { fill, lip } = epochLook(zxid.epoch);
   const corner = height / 4;
   const face = box(0, 0, width, height, corner);
   const border = { d: box(0.9, 0.9, width - 1.8, height - 1.8, corner - 0.9), width: 1.8 };
@@ -134,9 +134,12 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
       case "applied":
       case "snapshot": {
         const ink = options.isNamed ? "cell-ink" : "text";
+        const raised = [
+          { d: face, fill: lip, dy: 2 },
+          { d: face, fill, stroke: "cell-ink", width: 1 },
+        ];
         return [
-          ...(options.isNamed ? [{ d: face, fill }] : pale),
-          { d: face, stroke: options.isNamed ? "cell-ink" : "line", width: 1 },
+          ...(options.isNamed ? raised : [...pale, { d: face, stroke: "line", width: 1 }]),
           ...(state === "snapshot" ? range(ink) : content(ink, "check")),
         ];
       }
@@ -151,8 +154,8 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
         ];
       }
       case "truncated": {
-        const strike: Mark = { d: `M7 ${height / 2}H${width - 7}`, stroke: "m-sync", width: 1.2 };
-        const tile = [blank, { ...border, stroke: "m-sync" }, ...content("muted"), strike];
+        const strike: Mark = { d: `M7 ${height / 2}H${width - 7}`, stroke: "m-sync", width: 1.8 };
+        const tile = [blank, { ...border, stroke: "m-sync" }, strike, ...content("text")];
         return [at(width / 2, height / 2, [at(-width / 2, -height / 2, tile)], { turn: 5 })];
       }
     }

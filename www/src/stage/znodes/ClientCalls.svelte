@@ -216,8 +216,8 @@
   }
 
   .focus {
-    border-color: var(--ring);
-    box-shadow: inset 0 0 0 0.0625rem var(--ring);
+    border-color: var(--text);
+    box-shadow: inset 0.3125rem 0 var(--text);
   }
 
   .lines {

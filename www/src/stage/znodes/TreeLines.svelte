@@ -1,9 +1,10 @@
 <!-- The lines under the cards: tree edges, ownership and watches. -->
 <script lang="ts">
   import { rem } from "../../ui/measure";
-  import type { Scene, WatchArrow } from "./scene";
+  import type { Point, Scene, WatchArrow } from "./scene";
+  import type { TreeSource } from "./tree-source.svelte";
 
-  let { scene }: { scene: Scene } = $props();
+  let { scene, source }: { scene: Scene; source: TreeSource } = $props();
 
   /** The distance from the edge of an owner's box to its pawn. */
   const PAWN_MARGIN = 11;
@@ -21,7 +22,7 @@
     return `M${from.x} ${from.y}C${rest.map(({ x, y }) => `${x} ${y}`).join(" ")}`;
   }
 
-  function head({ curve: [, , control, to] }: WatchArrow): string {
+  function head(control: Point, to: Point): string {
     const degrees = (Math.atan2(to.y - control.y, to.x - control.x) * 180) / Math.PI;
     return `translate(${to.x} ${to.y}) rotate(${degrees})`;
   }
@@ -40,8 +41,15 @@
     <path class="edge" class:dashed {d} />
   {/each}
   {#each scene.arrows as arrow, index (index)}
-    <path class="watch" d={curve(arrow)} data-watch={arrow.target.path} />
-    <path class="head" d="M3 0l-11 6v-12z" transform={head(arrow)} />
+    {@const [client, start, end, znode] = arrow.curve}
+    {@const isFiring = source.isFiring(arrow.clients, arrow.target.path)}
+    <path class="watch" class:firing={isFiring} d={curve(arrow)} data-watch={arrow.target.path} />
+    <!-- The notification goes the other way. -->
+    <path
+      class="head"
+      d={isFiring ? "M5 0l-16 9v-18z" : "M3 0l-11 6v-12z"}
+      transform={isFiring ? head(start, client) : head(end, znode)}
+    />
   {/each}
 </svg>
 
@@ -73,6 +81,23 @@
     stroke: var(--m-client);
     stroke-width: 2.5;
     stroke-dasharray: 7 6;
+  }
+
+  .firing {
+    stroke-width: 5;
+    stroke-dasharray: 14 9;
+  }
+
+  @media (prefers-reduced-motion: no-preference) {
+    .firing {
+      animation: notify 400ms linear 4;
+    }
+  }
+
+  @keyframes notify {
+    to {
+      stroke-dashoffset: 23;
+    }
   }
 
   .head {

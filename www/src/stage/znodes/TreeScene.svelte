@@ -102,7 +102,7 @@
 {/snippet}
 
 <div class="scene" style:width={rem(scene.width)} style:height={rem(scene.height)}>
-  <TreeLines {scene} />
+  <TreeLines {scene} {source} />
   {#each scene.nodes as { item, box } (item.kind === "znode" ? item.path : item.kind + item.parent)}
     {#if item.kind === "znode"}
       {@const { path, folded } = item}
@@ -175,7 +175,11 @@
     </div>
   {/each}
   {#each scene.arrows as { label, target, clients }, index (index)}
-    <span class="label" style={at(label)}>{watchText(clients, target.path)}</span>
+    {#if source.isFiring(clients, target.path)}
+      <span class="label fired" style={at(label)}>{t("stage.client.watchFires")}</span>
+    {:else}
+      <span class="label" style={at(label)}>{watchText(clients, target.path)}</span>
+    {/if}
   {/each}
 </div>
 
@@ -208,8 +212,8 @@
   }
 
   .halo {
-    background: var(--sel);
-    box-shadow: 0 0 0 0.15625rem var(--ring);
+    background: var(--glow);
+    box-shadow: 0 0 0 0.25rem var(--glow);
   }
 
   .client[aria-pressed="true"] {
@@ -223,6 +227,13 @@
     line-height: 1.25rem;
     transform: translate(-50%, -50%);
     pointer-events: none;
+  }
+
+  .fired {
+    padding: 0 0.5rem;
+    border-radius: 0.625rem;
+    background: var(--m-client);
+    color: var(--i-client);
   }
 
   .owner {

@@ -102,8 +102,7 @@
   }
 
   .named {
-    outline: 0.15625rem solid var(--ring);
-    outline-offset: 0.125rem;
+    outline: 0.4375rem solid var(--glow);
   }
 
   .held {

@@ -1,9 +1,10 @@
 import type { ClientFrame, Frame, Host, ServerFrame, Sid } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
 import type { Tree } from "../../engine/model/record/data-history";
+import { type Firing, firingWatches } from "../../engine/model/picture/fired-watches";
 import { uncommittedInTree } from "../../engine/model/picture/uncommitted-writes";
 import { formatZxid } from "../../i18n/format";
-import { parentOf } from "./paths-and-search";
+import { isAncestor, parentOf } from "./paths-and-search";
 
 const EMPTY_TREE: Tree = { size: 0, get: () => undefined, children: () => [], all: () => [] };
 
@@ -30,6 +31,10 @@ export class TreeSource {
   readonly clients: ClientFrame[] = $derived.by(() => this.#lab.stepPicture?.clients ?? []);
   readonly expiredAt: ReadonlyMap<Host, number> | undefined = $derived.by(
     () => this.#lab.stepPicture?.expiredAt,
+  );
+
+  readonly #firing: Firing[] = $derived.by(() =>
+    this.#lab.stepPicture ? firingWatches(this.#lab.stepPicture) : [],
   );
 
   /** The servers that have a tree. */
@@ -75,6 +80,17 @@ export class TreeSource {
       deleted,
     };
   });
+
+  /** Whether a watch that one of these clients has on a znode is firing. */
+  isFiring(clients: readonly ClientFrame[], path: string): boolean {
+    return this.#firing.some((watch) =>
+      clients.some(({ host, watches }) => {
+        const isRecursive = watches.some((one) => one.kind === "recursive" && one.path === path);
+        const matches = watch.path === path || (isRecursive && isAncestor(path, watch.path));
+        return host === watch.host && matches;
+      }),
+    );
+  }
 
   pick(sid: Sid): void {
     pickServer(this.#lab, sid);
