@@ -95,11 +95,13 @@ impl Oracle {
 
     /// A leader that leaves its role because of a pause has served no client since it resumed.
     fn reopen_outage(&mut self, leader: Host) {
+        // A follower that has resumed with it can leave first, and so begin another outage.
+        let resumed_at = Some(self.resumed_at[&leader]);
         if self.established.iter().all(|it| *it == leader)
-            && let Some((_, end)) = self.outages.last_mut()
-            && *end >= Some(self.resumed_at[&leader])
+            && let Some(index) = self.outages.iter().position(|(_, end)| *end >= resumed_at)
         {
-            *end = None;
+            self.outages.truncate(index + 1);
+            self.outages[index].1 = None;
         }
     }
 

@@ -341,9 +341,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             leads && old.role == Role::Leading && epochs == (epoch, old_epoch)
         }
         S::LeaderUnreachable => has_left && was?.phase == Phase::Discovery,
-        S::LeaderDisconnected => {
-            has_left && it.closed_by().is_some() && now?.role != Role::Settling
-        }
+        S::LeaderDisconnected => has_left && it.has_lost_leader() && now?.role != Role::Settling,
         S::LeaderTimeout => has_left && it.closed_by().is_none() && now?.role != Role::Settling,
         S::LeftWhileWriting => has_left && now?.role == Role::Settling,
         S::LeftWithoutQuorum | S::LeftCannotListen => {

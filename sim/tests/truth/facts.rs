@@ -8,7 +8,7 @@ use zablab_core::client::{CallError, SessionState};
 use zablab_core::config::{ElectionAlg, PeerRole};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::Ballot;
-use zablab_core::process::Process;
+use zablab_core::process::{PortKind, Process};
 use zablab_core::storage::epoch;
 use zablab_core::trace::Role;
 use zablab_core::tree::{Database, Znode};
@@ -26,7 +26,7 @@ use zablab_sim::lab::frames::sentence::{
     Commit, Comparison, Decimal, Direction, Operation, Quorum, Sides, StaleRead, Statement,
 };
 use zablab_sim::lab::frames::{EndingFrame, Frame, MessageFrame, MessageId, MessageOutcome};
-use zablab_sim::link::{LinkQuality, Segment};
+use zablab_sim::link::{EndState, LinkQuality, Segment};
 pub use zablab_sim::world::World;
 
 use super::chronicle::Chronicle;
@@ -283,6 +283,17 @@ impl Facts<'_> {
         let is_closed = matches!(self.step, Step::GiveUp { .. })
             || matches!(link.in_flight(lane.to).next()?.cargo, Segment::Closed);
         [link.opener.host, link.acceptor.host].into_iter().find(|it| is_closed && *it != self.host)
+    }
+
+    /// Returns true if the host's connection to its leader ends in this step, or has ended before.
+    /// A server that has resumed reads all waiting input before it leaves its role.
+    pub fn has_lost_leader(&self) -> bool {
+        let was_open = self.before.net().links().any(|(_, link)| {
+            link.port == PortKind::Quorum
+                && link.opener.host == self.host
+                && link.opener.state == EndState::Open
+        });
+        self.closed_by().is_some() || !was_open
     }
 }
 

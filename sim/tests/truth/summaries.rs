@@ -48,7 +48,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::ElectionAfterClose { .. } | S::ElectionAfterTimeout { .. } if it.awaits_slow_disk() => {
             false
         }
-        S::ElectionAfterClose { leader } => was?.leader? == leader && it.closed_by().is_some(),
+        S::ElectionAfterClose { leader } => was?.leader? == leader && it.has_lost_leader(),
         S::ElectionAfterTimeout { leader } => was?.leader? == leader && it.closed_by().is_none(),
         S::WinsByEpoch { epoch } => {
             leads

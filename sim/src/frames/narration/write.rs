@@ -76,7 +76,9 @@ pub(super) fn synced(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> Choi
     };
     let to = scene.recipients(Host::Server(sid), PacketKind::Ack);
     let is_up = |host: &Host| matches!(host, Host::Server(sid) if scene.up(*sid).is_some());
-    if !to.iter().any(is_up) || scene.has_event(Host::Server(sid), &is_epoch_write) {
+    // A server that has resumed can acknowledge on a connection that is closed already.
+    let is_sent = scene.events.iter().any(|it| matches!(it.what, EventKind::MessageSent { .. }));
+    if !is_sent || !to.iter().any(is_up) || scene.has_event(Host::Server(sid), &is_epoch_write) {
         return Omitted;
     }
 
