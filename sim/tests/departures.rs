@@ -111,7 +111,7 @@ fn a_run_shows_the_departure_that_it_meets() {
             Departure::Backpressure,
             lines(&[
                 CONNECTED,
-                "c1: create /a bytes 500000; advance 1s; c1: get /a times 20; c1: pause",
+                "c1: create /a bytes 500000; advance 1s; c1: get /a times 20; c1: pause for 5s",
                 "advance 60s",
             ]),
         ),

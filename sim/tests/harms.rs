@@ -4,6 +4,7 @@ mod failed_writes;
 mod oracle;
 mod outages;
 mod probe;
+mod relevance;
 
 use serde_json::{Value, json};
 use zablab_core::prng::Prng;
@@ -231,10 +232,10 @@ const RUNS: &[Run] = &[
         ],
         &[("could not commit", &["slow-disk 1,2 15s"]), ("CONNECTIONLOSS", &["slow-disk 1,2 15s"])],
     ),
-    // An outage that lasts is about its present cause, and one that is over about all of them.
+    // An outage states one cause, but depends on all that have made it last.
     (
         &[START, "stall-requests 3; advance 40s; crash 1,3; advance 30s"],
-        &[("cannot commit any write. S1 and S3 are down.", &["crash 1,3"])],
+        &[("cannot commit any write. S1 and S3 are down.", &["stall-requests 3", "crash 1,3"])],
     ),
     (
         &[START, "crash 1,2; advance 5s; block-port all election for 9s; start 1,2; advance 30s"],
@@ -251,7 +252,7 @@ const RUNS: &[Run] = &[
         ],
         &[
             ("no quorum", &["crash 1", "crash 2"]),
-            ("for 9 s, while the ensemble was serving. Its server S1 was down", &["crash 1"]),
+            ("C1 cannot connect to any of its servers. S1 is down.", &["crash 1"]),
         ],
     ),
     // This setting changes who leads, but also how many votes there are.

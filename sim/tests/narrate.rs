@@ -137,6 +137,7 @@ fn a_failed_script_is_narrated_up_to_its_failing_line() {
     ] {
         let output = narrate("failed", &[CONNECTED, "crash 3", line, "crash 1; advance 1s"], 1);
         assert_in_order(&output, &["crashes", ending]);
+        assert_in_order(&output, &["At the end", "where line", "fails:"]);
         assert!(!output.contains("S1 crashes"), "{output}");
     }
     assert_eq!(narrate("invalid", &["no such command"], 1), "");

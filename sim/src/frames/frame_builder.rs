@@ -22,7 +22,7 @@ use super::messages::{held_messages, in_flight_messages, message_changes};
 use super::old_votes::VotesInFlight;
 use super::overview::{ClientFateFrame, EndingFrame, EnsembleFrame, LinkDirection, SituationFrame};
 use super::positions::Positions;
-use super::sentence::Statement;
+use super::sentence::{Decimal, Statement};
 use super::situation::{paxos_situation, situation};
 use super::step_context::{PreviousState, StepContext};
 use super::step_syntax::step_text;
@@ -386,26 +386,28 @@ impl FrameBuilder {
 
     /// Returns true if the last observed state has a harm of another run, even beside a worse one.
     pub(crate) fn has_harm(&self, world: &World, harm: &EndingFrame) -> bool {
-        let Some((ensemble, situation)) = self.ensemble.as_ref().zip(self.situation.as_ref())
-        else {
-            return false;
-        };
-        let before = SortedMap::new();
-        let scene = self.step_context(world, &[], &before);
-        let faults = &self.faults;
-        ending::State { scene: &scene, ensemble, faults, situation }.has_harm(harm)
+        self.examine(world, |state| state.has_harm(harm))
+    }
+
+    /// Returns the seconds by which a harm of another run is shorter in the last observed state.
+    pub(crate) fn shortening(&self, world: &World, harm: &EndingFrame) -> Option<Decimal> {
+        self.examine(world, |state| state.shortening(harm))
     }
 
     /// Returns each harm of the last observed state by itself, even if a worse one implies it.
     pub(crate) fn every_harm(&self, world: &World) -> Vec<EndingFrame> {
+        self.examine(world, |state| state.every_harm())
+    }
+
+    /// Asks about the last observed state. Returns the default if there is none.
+    fn examine<T: Default>(&self, world: &World, ask: impl FnOnce(&ending::State<'_>) -> T) -> T {
         let Some((ensemble, situation)) = self.ensemble.as_ref().zip(self.situation.as_ref())
         else {
-            return Vec::new();
+            return T::default();
         };
         let before = SortedMap::new();
         let scene = self.step_context(world, &[], &before);
-        let faults = &self.faults;
-        ending::State { scene: &scene, ensemble, faults, situation }.every_harm()
+        ask(&ending::State { scene: &scene, ensemble, faults: &self.faults, situation })
     }
 
     /// Returns the previous state of the servers that the step may have changed.

@@ -2,6 +2,9 @@
 
 use zablab_core::types::MonoTime;
 
+/// What makes a harm this much longer is one of its causes. So long a wait is a harm by itself.
+pub(super) const SHORTENING_MIN_US: u64 = 3_000_000;
+
 /// A range of simulated time in µs, including both ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct Period {
@@ -20,10 +23,13 @@ impl Period {
         self.from <= other.to && other.from <= self.to
     }
 
-    /// Returns true if a harm that is stated by its length is less than half of `original`. What
-    /// shortens a harm that much is one of its causes.
+    pub(super) fn length_us(self) -> u64 {
+        self.to - self.from
+    }
+
+    /// Returns true if a harm that is stated by its length is no longer the `original` one.
     pub(super) fn is_much_shorter_than(self, original: Period) -> bool {
-        self.to - self.from < (original.to - original.from) / 2
+        original.length_us().saturating_sub(self.length_us()) >= SHORTENING_MIN_US
     }
 }
 

@@ -127,6 +127,12 @@ impl BatchKind {
             Write::InstallSnapshot { .. } => BatchKind::InstallSnapshot,
         }
     }
+
+    /// Writes other than appends and epoch updates start a new batch, because planning them may
+    /// read files that earlier writes change.
+    fn starts_batch(self) -> bool {
+        self > BatchKind::Records
+    }
 }
 
 /// An invalid write, after which the server must stop.
@@ -218,6 +224,21 @@ impl IoQueue {
     /// Returns true if any job is waiting.
     pub(crate) fn has_queued_jobs(&self) -> bool {
         !self.queue.is_empty()
+    }
+
+    /// Returns the least number of syncs, after the one in progress, that a log record waits for.
+    pub(crate) fn syncs_ahead_of(&self, record: Zxid) -> u64 {
+        let mut syncs = 0;
+        for job in &self.queue {
+            let IoJob::Write(_, write) = job else { continue };
+            if syncs == 0 || BatchKind::from_write(write).starts_batch() {
+                syncs += 1;
+            }
+            if matches!(write, Write::Append { zxid, .. } if *zxid == record) {
+                return syncs;
+            }
+        }
+        0
     }
 
     /// Returns the zxid of the snapshot in progress.
@@ -364,9 +385,7 @@ impl IoQueue {
             };
 
             let change = BatchKind::from_write(write);
-            // Writes other than appends and epoch updates start a new batch, because planning
-            // them may read files that earlier writes change.
-            if change > BatchKind::Records && batch.is_some() {
+            if change.starts_batch() && batch.is_some() {
                 break;
             }
             // This write removes files, so no snapshot may be in progress.

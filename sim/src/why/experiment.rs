@@ -7,7 +7,7 @@ use zablab_core::wire::client::OpCode;
 
 use super::plan::{Moment, Plan};
 use super::rerun::{Progress, Rerun};
-use crate::frames::sentence::Statement;
+use crate::frames::sentence::{Decimal, Statement};
 use crate::frames::{EndingFrame, FrameBuilder};
 use crate::ids::ClientId;
 use crate::script::ActionTarget;
@@ -25,6 +25,8 @@ pub(super) enum Outcome {
     /// The harm does not occur. `instead` is another harm that does.
     Gone {
         instead: Option<Box<Statement>>,
+        /// The seconds by which the harm is shorter, if that is the only difference.
+        shorter_by: Option<Decimal>,
         has_missed_pick: bool,
         /// See [`rejected_requests`].
         rejected: Vec<(ClientId, OpCode)>,
@@ -83,6 +85,7 @@ impl Experiment {
                 let instead = frames.harms().next().map(|ending| Box::new(ending.harm.clone()));
                 return Some(Outcome::Gone {
                     instead,
+                    shorter_by: frames.shortening(&world, &question.harm),
                     has_missed_pick: self.rerun.has_missed_pick,
                     rejected: rejected_requests(&world),
                 });

@@ -67,7 +67,7 @@ pub struct Suspect {
     pub assumption: Option<Phrase>,
     /// The actions and settings that only made it possible.
     pub enablers: Vec<Phrase>,
-    /// What it did to a lost write.
+    /// What it did to a lost write, or to the length of the harm.
     pub effects: Vec<Phrase>,
     /// The harm that occurs without it, if that is another one.
     #[cfg_attr(feature = "ts", ts(type = "Narration | null"))]
@@ -182,6 +182,11 @@ impl Evidence<'_> {
         let mut suspect = self.suspect(&cause.parts, verdict);
         let assumption = Assumption::broken_by(&self.plan.candidates[cause.index]);
         suspect.assumption = assumption.map(|it| it.phrase(is_paxos));
+        if let Some(Outcome::Gone { shorter_by: Some(seconds), .. }) =
+            self.outcomes.get(&suspect.omit)
+        {
+            suspect.effects.push(Phrase::new("effect.shorter").value(&seconds.text()));
+        }
 
         let joined = self.joined(&cause.parts);
         match joined.fault().and_then(|fault| wording::after_stop(fault, &joined.targets)) {

@@ -248,6 +248,13 @@ fn a_duplicate_id_does_not_count_twice() {
     assert!(verdicts.iter().all(|(_, verdict)| *verdict != Verdict::Wrong), "{verdicts:?}");
 }
 
+/// In this run, a proposal waits behind the write of a configuration to a slow disk.
+#[test]
+fn a_queued_proposal_needs_a_sync_of_its_own() {
+    let verdicts = sample_run(&free_play::late_script(573), 1719);
+    assert!(verdicts.iter().all(|(_, verdict)| *verdict != Verdict::Wrong), "{verdicts:?}");
+}
+
 #[test]
 fn a_late_quorum_is_an_outage_and_a_slow_one_is_not() {
     for (faults, verdict) in [
@@ -261,6 +268,7 @@ fn a_late_quorum_is_an_outage_and_a_slow_one_is_not() {
         ("hold 3->1 PROPOSAL", Verdict::BothAvailable),
         ("slow-disk 1,2 4s", Verdict::BothAvailable),
         ("crash 1; slow-disk 3 60s", Verdict::BothAvailable),
+        ("crash 1,2; myid 1 is 2; start 1; advance 5s", Verdict::BothAvailable),
     ] {
         let start = "zablab script 2; given established; c1: connect 3; advance 1s";
         let text = script_of(&[start, faults, "c1: create /a; advance 3s"]);

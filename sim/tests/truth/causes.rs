@@ -31,6 +31,11 @@ const PERIOD_PREFIX: &str = "period.";
 /// This reports a failure of the search itself, so it counts as false wherever it occurs.
 const UNREPEATABLE: &str = "caveat.unrepeatable";
 
+/// A harm that is this much shorter is another harm.
+const LONG_US: u64 = 3_000_000;
+/// A sentence states tenths of a second.
+const ROUNDING_US: u64 = 50_000;
+
 /// A rerun can have the harm later than the run.
 const PATIENCE: &str = "advance 4s\n";
 
@@ -97,7 +102,11 @@ impl Checker {
                 check("enablers", case.has_action(enabler), enabler);
             }
             for effect in &suspect.effects {
-                check(effect.key, case.has_effect(suspect, effect) == Some(true), &(line, effect));
+                let is_true = match effect.key {
+                    "effect.shorter" => case.is_shorter(suspect, effect),
+                    _ => case.has_effect(suspect, effect),
+                };
+                check(effect.key, is_true == Some(true), &(line, effect));
             }
             if let Some(assumption) = &suspect.assumption {
                 check(assumption.key, case.breaks(assumption, line), &line);
@@ -171,13 +180,31 @@ impl Case<'_> {
         })
     }
 
-    /// Returns true if the harm, or one of its stages, is gone without a suspect.
+    /// Returns true if the harm, one of its stages or much of its length is gone without a suspect.
     fn is_needed(&self, suspect: &Suspect) -> bool {
         let has_stages = self.harm.has_passed && !self.harm.stages.is_empty();
         let (_, world) = replay(&self.without(&[suspect]));
         why::ending_of(&world).is_none_or(|other| {
-            other.id != self.harm.id || has_stages && other.stages != self.harm.stages
+            other.id != self.harm.id
+                || has_stages && other.stages != self.harm.stages
+                || self.saved_us(&other) >= LONG_US
         })
+    }
+
+    fn is_shorter(&self, suspect: &Suspect, effect: &Phrase) -> Option<bool> {
+        let (_, SentenceArg::Text(seconds)) = effect.args.0.first()? else { return None };
+        let stated_us = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
+        let (_, world) = replay(&self.without(&[suspect]));
+        let harms = why::harms_of(&world);
+        Some(harms.iter().any(|other| self.saved_us(other).abs_diff(stated_us) <= ROUNDING_US))
+    }
+
+    /// Returns how much shorter a harm of another run is.
+    fn saved_us(&self, other: &EndingFrame) -> u64 {
+        let length_us = |harm: &EndingFrame| {
+            harm.to_us.unwrap_or(self.end.now()).0.saturating_sub(harm.from_us.0)
+        };
+        length_us(self.harm).saturating_sub(length_us(other))
     }
 
     /// Returns true if the harm occurs with these of the causes that can replace each other.

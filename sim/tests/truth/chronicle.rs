@@ -262,19 +262,23 @@ impl State {
     fn server_in(&self, world: &World, sid: ServerId) -> Option<ServerState> {
         let own = process(world, sid)?;
         let mut supporters = vec![sid];
-        for learner in own.learners() {
-            let follows = process(world, learner.sid).is_some_and(|it| it.leader() == Some(sid));
-            if learner.synced
-                && follows
-                && !self.paused.contains(&Server(learner.sid))
-                && !self.is_cut_off(learner.sid, sid)
-            {
-                supporters.push(learner.sid);
+        let mut ids = vec![own.membership().me];
+        for learner in own.learners().into_iter().filter(|it| it.synced) {
+            // A server with a wrong `myid` answers under another one's id.
+            let answers = |other: &ServerId| {
+                process(world, *other)
+                    .is_some_and(|it| it.membership().me == learner.sid && it.leader() == Some(sid))
+                    && !self.paused.contains(&Server(*other))
+                    && !self.is_cut_off(*other, sid)
+            };
+            if let Some(other) = world.nodes().map(|(other, _)| other).find(answers) {
+                supporters.push(other);
+                ids.push(learner.sid);
             }
         }
 
         let has_quorum = match own.role() {
-            Role::Leading => own.is_quorum(&supporters),
+            Role::Leading => own.is_quorum(&ids),
             role => role == Role::Standalone,
         };
         let ensemble = own.membership().ensemble.as_ref();

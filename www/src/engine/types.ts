@@ -2837,9 +2837,11 @@ export const SENTENCES = {
   "ending.outage.loaded": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
   "ending.outage.wrote": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
   "ending.outage.received": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
+  "ending.outage.resent": ["Ending", {}],
   "ending.outage.initLimit": ["Ending", {count: "number"}],
   "ending.offline": ["Ending", {seconds: "text"}],
   "ending.offline.stopped": ["Ending", {servers: "hosts", count: "number"}],
+  "ending.offline.paused": ["Ending", {servers: "hosts", count: "number"}],
   "ending.offline.unreachable": ["Ending", {servers: "hosts", count: "number"}],
   "ending.offline.notServing": ["Ending", {servers: "hosts", count: "number"}],
   "ending.cannotJoin.quorum": ["Ending", {leader: "hosts"}],
@@ -2867,6 +2869,7 @@ export const SENTENCES = {
   "ending.tooLarge": ["Ending", {}],
   "ending.unknown": ["Ending", {}],
   "ending.failed": ["Ending", {op: "op", error: "error"}],
+  "ending.failed.noEffect": ["Ending", {}],
   "ending.failed.discarded": ["Ending", {}],
   "ending.failed.expired": ["Ending", {}],
   "ending.failed.readOnly": ["Ending", {}],
@@ -4739,7 +4742,7 @@ assumption: Phrase | null,
  */
 enablers: Array<Phrase>, 
 /**
- * What it did to a lost write.
+ * What it did to a lost write, or to the length of the harm.
  */
 effects: Array<Phrase>, 
 /**

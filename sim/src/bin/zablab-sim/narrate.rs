@@ -16,7 +16,8 @@ pub(crate) fn print_heading(path: &Path) {
 }
 
 /// Prints each sentence on a line of its own. The first line of a caption has the time.
-pub(crate) fn print(transcript: Transcript) {
+/// `failed_line` is set if the transcript ends there, and not with its script.
+pub(crate) fn print(transcript: Transcript, failed_line: Option<u32>) {
     let english = English::new(transcript.names);
     let end = seconds(transcript.end);
     let width = end.len();
@@ -35,7 +36,10 @@ pub(crate) fn print(transcript: Transcript) {
         }
     }
 
-    print_line!("\nAt the end ({end}):");
+    match failed_line {
+        Some(line) => print_line!("\nAt the end ({end}), where line {line} fails:"),
+        None => print_line!("\nAt the end ({end}):"),
+    }
     for sentence in outcome_sentences(&english, &transcript.outcome) {
         print_line!("  {}", printable(&sentence));
     }

@@ -147,7 +147,7 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
         }
     };
     print_trace(&played.events, options);
-    print_narration(path, options, || Transcript::from_script(&script));
+    print_narration(path, options, None, || Transcript::from_script(&script));
     if options.rewrite {
         rewrite(path, text, &script, &played)?;
     }
@@ -175,7 +175,7 @@ fn report_rerun(
 ) -> Result<String, String> {
     eprintln!("{}: {}", path.display(), rerun::NOTICE);
     print_trace(&rerun.played.events, options);
-    print_narration(path, options, || Transcript::from_script(&rerun.script));
+    print_narration(path, options, None, || Transcript::from_script(&rerun.script));
     print_link(options, || record_with_story(text, &rerun.script, &rerun.played))?;
 
     let failures = rerun.failures.iter().map(|(line, failure)| format!("line {line}: {failure}"));
@@ -195,7 +195,7 @@ fn run_recording(path: &Path, run: &RecordedRun, options: &Options) -> Result<St
     let run = converted.as_ref().unwrap_or(run);
     let opened = script::open(run).map_err(|failure| failure.to_string())?;
     print_trace(&opened.played.events, options);
-    print_narration(path, options, || Transcript::from_run(run));
+    print_narration(path, options, None, || Transcript::from_run(run));
     print_link(options, || run.clone())?;
     if opened.same {
         Ok(summary(&opened.played))
@@ -234,20 +234,21 @@ fn narrate_until_failure(path: &Path, mut script: Script, error: &RunError, opti
         return;
     }
     script.lines.retain(|line| line.number <= error.line);
-    print_narration(path, options, || Transcript::from_script(&script));
+    print_narration(path, options, Some(error.line), || Transcript::from_script(&script));
 }
 
 /// A failure is only a warning, so that the exit code does not depend on `--narrate`.
 fn print_narration(
     path: &Path,
     options: &Options,
+    failed_line: Option<u32>,
     transcript: impl FnOnce() -> Result<Transcript, Problem>,
 ) {
     if !options.narrate {
         return;
     }
     match transcript() {
-        Ok(transcript) => narrate::print(transcript),
+        Ok(transcript) => narrate::print(transcript, failed_line),
         Err(problem) => {
             eprintln!("{}: warning: cannot narrate: {}", path.display(), problem.message)
         }

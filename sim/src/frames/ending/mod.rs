@@ -22,12 +22,13 @@ mod violations;
 use zablab_core::types::MonoTime;
 
 use super::faults::FaultsFrame;
-use super::occurrence::Occurrence;
+use super::occurrence::{Occurrence, SHORTENING_MIN_US};
 use super::overview::{EndingFrame, EnsembleFrame, Severity, SituationFrame, WaitFrame};
 use super::sentence::{Decimal, Group, Sentence, Statement};
 use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::world::World;
+use crate::world::history::Relation;
 pub(crate) use kind::HarmKind;
 #[cfg(test)]
 pub(crate) use violations::sentences_of_violation;
@@ -82,7 +83,7 @@ const ZOOKEEPER_FINDERS: &[(Finder, Listing)] = &[
     (servers::retry_loops, Listing::UnlessOutage),
     (servers::no_leader, Listing::UnlessOutage),
     (servers::stopped, Listing::BeforeOutage),
-    (clients::refused_sessions, Listing::UnlessOutage),
+    (clients::refused_sessions, Listing::BeforeOutage),
     (clients::stalled_requests, Listing::UnlessOutage),
     (clients::stalled_commits, Listing::UnlessOutage),
     (blocked::blocked_recipes, Listing::Distinct),
@@ -95,7 +96,7 @@ const ZOOKEEPER_FINDERS: &[(Finder, Listing)] = &[
     (surprises::unanswered_writes, Listing::Each),
     (surprises::missing_notifications, Listing::Each),
     (surprises::skipped_versions, Listing::Each),
-    (clients::lost_connections, Listing::UnlessOutage),
+    (clients::lost_connections, Listing::BeforeOutage),
     (surprises::failed_writes, Listing::Each),
     (sessions::without_ephemerals, Listing::Each),
     (surprises::denied_requests, Listing::Each),
@@ -142,6 +143,10 @@ impl State<'_> {
         let mut has_headline = false;
         for (find, listing) in self.finders() {
             let mut found = find(self);
+            // A harm that the outage has caused must not be merged with an earlier one.
+            if *listing == Listing::BeforeOutage {
+                found.retain(|it| listing.admits(it, &listed));
+            }
             while listed.len() < HARMS_MAX
                 && let Some(ending) = groups::take_alike(&mut found)
             {
@@ -163,10 +168,7 @@ impl State<'_> {
         }
         harm.occurrences.iter().all(|wanted| {
             let is_wanted = |it: &EndingFrame| {
-                let found = &it.occurrences[0];
-                let is_shortened =
-                    it.states_length() && found.period.is_much_shorter_than(wanted.period);
-                wanted.recurs_as(found) && !is_shortened
+                wanted.recurs_as(&it.occurrences[0]) && it.saved_us(harm, wanted).is_none()
             };
             data::is_among_lost_writes(self.scene, &wanted.key)
                 || surprises::is_among_failed_writes(self, wanted)
@@ -174,6 +176,19 @@ impl State<'_> {
                 || offline::has_period(self, wanted)
                 || self.finders().iter().any(|(find, _)| find(self).iter().any(is_wanted))
         })
+    }
+
+    /// Returns how much shorter a harm of another run is in this one, if that is why it is gone.
+    pub(super) fn shortening(&self, harm: &EndingFrame) -> Option<Decimal> {
+        let [wanted] = &harm.occurrences[..] else { return None };
+        let mut same = self.every_harm();
+        same.retain(|it| {
+            wanted.recurs_as(&it.occurrences[0]) && wanted.period.overlaps(it.occurrences[0].period)
+        });
+
+        // A harm that has fallen into several parts has no single length.
+        let [found] = &same[..] else { return None };
+        found.saved_us(harm, wanted).map(seconds)
     }
 
     /// Returns each harm by itself, even if a worse one implies it.
@@ -195,6 +210,22 @@ impl EndingFrame {
     /// Returns true if a server has denied a request, as its ACLs, quotas or settings demand.
     pub(crate) fn is_denial(&self) -> bool {
         self.harm_kind == HarmKind::RequestDenied
+    }
+
+    /// Returns how much shorter this harm is than `wanted` of `original`, the same harm in another
+    /// run, if the difference makes it another harm.
+    fn saved_us(&self, original: &EndingFrame, wanted: &Occurrence) -> Option<u64> {
+        // A rerun goes on for longer, so only the start of a lasting outage can be compared.
+        if original.is_lasting_outage && !original.stages.is_empty() {
+            let saved_us = self.from_us.0.saturating_sub(original.from_us.0);
+            return Some(saved_us).filter(|us| *us >= SHORTENING_MIN_US);
+        }
+
+        let period = self.occurrences[0].period;
+        if self.states_length() && period.is_much_shorter_than(wanted.period) {
+            return Some(wanted.period.length_us() - period.length_us());
+        }
+        None
     }
 
     fn states_length(&self) -> bool {
@@ -268,16 +299,10 @@ impl EndingFrame {
             return self;
         }
 
-        let mut hosts = self.harm.hosts();
-        if !hosts.is_empty() {
-            hosts.extend(self.mechanism.iter().flat_map(Statement::hosts));
-        } else if matches!(self.harm_kind, HarmKind::NoQuorum | HarmKind::NoLeader) {
-            // What befalls an observer cannot cause an outage.
-            hosts.extend(world.checker().quorums().voters().map(Host::Server));
-        }
+        let relations = self.relations(world);
         let (began, ended) = self.time_span();
         let ended = if self.has_passed { Some(ended) } else { None };
-        self.departures = world.history().departures.behind_harm(&hosts, began, ended);
+        self.departures = world.history().departures.behind_harm(&relations, began, ended);
         for departure in self.mechanism.iter().filter_map(Statement::departure) {
             self.departures.retain(|other| *other != departure);
             self.departures.insert(0, departure);
@@ -285,11 +310,34 @@ impl EndingFrame {
         self.with_limit_of_network(world)
     }
 
+    fn relations(&self, world: &World) -> Vec<Relation> {
+        let stages = self.stages.iter().map(|stage| &stage.cause);
+        let statements = [&self.harm].into_iter().chain(&self.mechanism).chain(stages);
+        let named = statements.flat_map(Statement::hosts);
+        match self.harm_kind {
+            // The mechanism names the client's server if that is why its heartbeats were missing.
+            HarmKind::SessionExpired | HarmKind::TwoHolders | HarmKind::ClientBlocked => {
+                named.map(Relation::Names).collect()
+            }
+            // What befalls an observer cannot cause an outage.
+            _ if self.is_lasting_outage || self.is_past_outage() => {
+                let voters = world.checker().quorums().voters().map(Relation::HasVoter);
+                named.map(Relation::Names).chain(voters).collect()
+            }
+            _ => named.map(Relation::DependsOn).collect(),
+        }
+    }
+
+    fn is_past_outage(&self) -> bool {
+        matches!(self.harm.sentence, Sentence::WasUnavailable { .. })
+    }
+
     /// Qualifies the length of an outage that TCP's retransmission timer would have prolonged.
     fn with_limit_of_network(self, world: &World) -> EndingFrame {
         let mut ends = self.occurrences.iter().map(|it| MonoTime(it.period.to));
-        let states_length = matches!(self.harm.sentence, Sentence::WasUnavailable { .. });
-        if states_length && ends.any(|end| world.history().repairs.is_early(self.from_us, end)) {
+        if self.is_past_outage()
+            && ends.any(|end| world.history().repairs.is_early(self.from_us, end))
+        {
             return self.explained_by(vec![general(Sentence::RecoveredEarly)]);
         }
         self

@@ -1,4 +1,4 @@
-//! The endings in which a client has long been without a connection, although the ensemble served.
+//! The endings in which a client has long been without a connection, not only in an outage.
 
 use zablab_core::types::MonoTime;
 
@@ -38,7 +38,7 @@ pub(super) fn has_period(state: &State<'_>, wanted: &Occurrence) -> bool {
     })
 }
 
-/// Returns since when a client has lacked a connection although the ensemble serves, if it does.
+/// Returns since when a client has been trying to connect, if it is.
 pub(super) fn since(state: &State<'_>, host: Host) -> Option<MonoTime> {
     let Host::Client(id) = host else { return None };
     Some(state.scene.world.history().offline.current.get(&id)?.began)
@@ -47,11 +47,17 @@ pub(super) fn since(state: &State<'_>, host: Host) -> Option<MonoTime> {
 fn describe(state: &State<'_>, period: &OfflinePeriod) -> EndingFrame {
     let host = Host::Client(period.client);
     let mut mechanism = Vec::new();
-    for problem in [ServerProblem::Stopped, ServerProblem::Unreachable, ServerProblem::NotServing] {
+    for problem in [
+        ServerProblem::Down,
+        ServerProblem::Paused,
+        ServerProblem::Unreachable,
+        ServerProblem::NotServing,
+    ] {
         let group = state.scene.group(&|sid| period.problems.contains(&(sid, problem)));
         if group.count > 0 {
             mechanism.push(match problem {
-                ServerProblem::Stopped => general(Sentence::ServersWereStopped { group }),
+                ServerProblem::Down => general(Sentence::ServersWereDown { group }),
+                ServerProblem::Paused => general(Sentence::ServersWerePaused { group }),
                 ServerProblem::Unreachable => Sentence::ServersWereUnreachable { group }.at(host),
                 ServerProblem::NotServing => general(Sentence::ServersWereNotServing { group }),
             });

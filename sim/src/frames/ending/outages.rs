@@ -6,6 +6,7 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use super::clients::operation_of;
 use super::repetitions::separate_repetitions;
+use super::servers::standing_faults;
 use super::{HarmKind, State, general, lasting_obstacles, seconds};
 use crate::frames::occurrence::{Occurrence, Period};
 use crate::frames::overview::{EndingFrame, StageFrame};
@@ -61,14 +62,30 @@ pub(super) fn lasting(state: &State<'_>) -> Vec<EndingFrame> {
             obstacles_of(leader).unwrap_or_default()
         }
         OutageCause::Leader(leader, LeaderLoss::Held | LeaderLoss::Unanswered) => {
-            let mut mechanism = describe_cause(state, &stage.cause);
+            let mut mechanism = vec![state_cause(state, &stage.cause)];
             mechanism.extend(ack_delays(state.scene, state.ensemble, leader));
             mechanism
         }
-        OutageCause::Leader(..) => describe_cause(state, &stage.cause),
-        OutageCause::NoQuorum(_) | OutageCause::NoLeader => Vec::new(),
+        OutageCause::Leader(..) => {
+            let mut mechanism = vec![state_cause(state, &stage.cause)];
+            mechanism.extend(running_timers(state));
+            mechanism
+        }
+        OutageCause::NoQuorum(_) | OutageCause::NoLeader => {
+            let voters = state.faults.voters.iter().copied();
+            let mut mechanism: Vec<_> = voters.filter_map(obstacles_of).flatten().collect();
+            mechanism.extend(standing_faults(state));
+            mechanism
+        }
     };
     vec![state.present_outage(kind, "yet", general(sentence)).explained_by(mechanism)]
+}
+
+/// Names the followers that still wait for a leader that cannot reach them.
+fn running_timers(state: &State<'_>) -> Vec<Statement> {
+    let reasons = state.situation.waits.iter().flat_map(|wait| &wait.reasons);
+    let timers = reasons.filter(|it| matches!(it.item.sentence, Sentence::StillFollows { .. }));
+    timers.map(|it| it.item.clone()).collect()
 }
 
 /// Returns true if `wanted` is a past outage, and in this run that outage has not even ended.
@@ -156,9 +173,11 @@ fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
         long_stages = std::mem::take(&mut stages);
         stages.extend(long_stages.iter().max_by_key(|it| it.duration_us()).cloned());
     }
-    let mut mechanism = main_cause(state, &stages);
+    let mut mechanism = main_cause(state, outage, &stages);
     if stages.iter().any(|it| it.cause == OutageCause::NoLeader) {
         mechanism.extend(slow_synchronization(state, outage));
+        let late_voter = outage.late_voter().map(Host::Server);
+        mechanism.extend(late_voter.map(|host| Sentence::VoteWasResent.at(host)));
     }
     mechanism.extend(unserved_request(outage));
 
@@ -198,7 +217,7 @@ fn list_stages(state: &State<'_>, stages: &[Stage]) -> Vec<StageFrame> {
 }
 
 /// Describes stages whose cause no fault has replaced.
-fn main_cause(state: &State<'_>, stages: &[Stage]) -> Vec<Statement> {
+fn main_cause(state: &State<'_>, outage: &Outage, stages: &[Stage]) -> Vec<Statement> {
     let mut missing: Vec<ServerId> = Vec::new();
     for stage in stages {
         if let OutageCause::NoQuorum(servers) = &stage.cause {
@@ -206,28 +225,21 @@ fn main_cause(state: &State<'_>, stages: &[Stage]) -> Vec<Statement> {
         }
     }
 
+    let last_wait = stages.iter().rposition(|it| it.cause.is_unreachable_leader());
     let mut mechanism = Vec::new();
-    for stage in stages {
+    for (index, stage) in stages.iter().enumerate() {
         let cause = match &stage.cause {
             OutageCause::NoQuorum(_) => OutageCause::NoQuorum(missing.clone()),
             // The election after a lost leader or quorum is worth a sentence only if it was slow.
             OutageCause::NoLeader if !stage.is_long() && !mechanism.is_empty() => continue,
             cause => cause.clone(),
         };
-        mechanism.extend(describe_cause(state, &cause));
+        mechanism.push(state_cause(state, &cause));
+        if last_wait == Some(index) && outage.has_follower_timeout {
+            mechanism.push(general(Sentence::FollowersWaited));
+        }
     }
     mechanism
-}
-
-/// States a cause, and the timer that makes it last if the leader is silent.
-fn describe_cause(state: &State<'_>, cause: &OutageCause) -> Vec<Statement> {
-    let mut statements = vec![state_cause(state, cause)];
-    if let OutageCause::Leader(_, LeaderLoss::Down | LeaderLoss::Paused | LeaderLoss::CutOff) =
-        cause
-    {
-        statements.push(general(Sentence::FollowersWait));
-    }
-    statements
 }
 
 fn state_cause(state: &State<'_>, cause: &OutageCause) -> Statement {

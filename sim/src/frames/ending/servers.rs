@@ -141,7 +141,7 @@ fn oversized_snapshots(state: &State<'_>, servers: &[ServerId]) -> Vec<Statement
 
 /// Returns the voters that are down or paused, or whose disk hangs. Each attempt to elect a leader
 /// runs into only some of them, but it takes all to leave no quorum.
-fn standing_faults(state: &State<'_>) -> Vec<Statement> {
+pub(super) fn standing_faults(state: &State<'_>) -> Vec<Statement> {
     let mut obstacles = Obstacles::new(state.scene, state.ensemble);
     for &sid in &state.faults.voters {
         let hangs = state.scene.slow_fsync(sid).is_some_and(|us| us.0 >= STUCK_US);

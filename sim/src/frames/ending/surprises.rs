@@ -1,5 +1,6 @@
 //! The endings in which a client sees something that ZooKeeper allows, but that few users expect.
 
+use zablab_core::client::ReconnectTrait;
 use zablab_core::process::PortKind;
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::{ErrorCode, Request};
@@ -16,7 +17,8 @@ use crate::frames::sentence::{ErrorNumber, Sentence, Statement};
 use crate::frames::situation::Obstacles;
 use crate::ids::Host;
 use crate::invariants::Invariant;
-use crate::world::history::{ExpectedWatch, FailedWrite};
+use crate::world::World;
+use crate::world::history::{ExpectedWatch, FailedWrite, WriteProgress};
 
 pub(super) fn repeated_writes(state: &State<'_>) -> Vec<EndingFrame> {
     let mut endings = Vec::new();
@@ -103,8 +105,12 @@ fn write_errors(state: &State<'_>) -> Vec<EndingFrame> {
             op: operation_of(&write.request),
             error: ErrorNumber(write.error),
         };
+        let is_undecided = reason == Sentence::OutcomeUnknown;
         let is_read_only = reason == Sentence::ServerWasReadOnly;
         let mut ending = about_write(HarmKind::WriteFailed, write, harm, vec![reason]);
+        if is_undecided && has_no_effect_yet(world, write) {
+            ending.mechanism.push(Sentence::HasNoEffect.at(Host::Client(write.client)));
+        }
         if is_read_only {
             ending.mechanism.extend(only_server(state, Host::Client(write.client)));
         }
@@ -117,6 +123,22 @@ fn write_errors(state: &State<'_>) -> Vec<EndingFrame> {
         }
     }
     latest_first(endings)
+}
+
+/// Returns true if it is certain that a write without an outcome has not been committed so far.
+fn has_no_effect_yet(world: &World, write: &FailedWrite) -> bool {
+    // With a reused xid, a proposal could belong to another write.
+    let client = world.client(write.client);
+    if write.is_orphaned || client.is_none_or(|it| it.has_trait(ReconnectTrait::RestartXids)) {
+        return false;
+    }
+
+    // A new leader commits its history a moment before the outcome is recorded.
+    let pending = world.history().writes.iter().find(|it| it.call == write.call);
+    match (pending.map(|it| it.progress), world.committed().established) {
+        (Some(WriteProgress::Proposed { zxid, .. }), Some((epoch, _))) => zxid.epoch() >= epoch,
+        _ => true,
+    }
 }
 
 /// Keeps the harms to equal writes apart, unless they have failed together.

@@ -71,7 +71,7 @@ pub struct Possessions {
 pub struct Decimal(pub u64, pub u32);
 
 impl Decimal {
-    fn text(self) -> String {
+    pub(crate) fn text(self) -> String {
         let unit = 10_u64.pow(self.1);
         let width = self.1 as usize;
         let text = format!("{}.{:0width$}", self.0 / unit, self.0 % unit);

@@ -544,7 +544,7 @@ sentences! {
         LeaderWasRemoved = "ending.outage.removed", Major, Skipped;
         LeaderLackedJointQuorum = "ending.outage.joint", Major, Skipped;
         OnlyServerStopped = "ending.outage.standalone", Major, Skipped;
-        FollowersWait = "ending.outage.wait", Major, Skipped;
+        FollowersWaited = "ending.outage.wait", Major, Skipped;
         TwoSides { group: Group, others: Vec<Host> } = "ending.sides.two", Major, Skipped;
         ThreeSides { first: Vec<Host>, second: Vec<Host>, third: Vec<Host> } = "ending.sides.three", Major, Skipped;
         ManySides { count: u32, largest: u32 } = "ending.sides.many", Major, Skipped;
@@ -580,9 +580,11 @@ sentences! {
         WroteSnapshot { group: Group, time: SnapshotTime } = "ending.outage.wrote", Major, Skipped;
         ReceivedSnapshot { group: Group, time: SnapshotTime } =
             "ending.outage.received", Major, Skipped;
+        VoteWasResent = "ending.outage.resent", Major, Skipped;
         LeadersTimedOut { count: u32 } = "ending.outage.initLimit", Major, Skipped;
         WasOffline { seconds: Decimal } = "ending.offline", Major, Skipped;
-        ServersWereStopped { group: Group } = "ending.offline.stopped", Major, Skipped;
+        ServersWereDown { group: Group } = "ending.offline.stopped", Major, Skipped;
+        ServersWerePaused { group: Group } = "ending.offline.paused", Major, Skipped;
         ServersWereUnreachable { group: Group } = "ending.offline.unreachable", Major, Skipped;
         ServersWereNotServing { group: Group } = "ending.offline.notServing", Major, Skipped;
         JoiningNeedsQuorum { leader: ServerId } = "ending.cannotJoin.quorum", Major, Skipped;
@@ -611,6 +613,7 @@ sentences! {
         RequestTooLarge = "ending.tooLarge", Major, Skipped;
         OutcomeUnknown = "ending.unknown", Major, Skipped;
         WriteGotError { op: Operation, error: ErrorNumber } = "ending.failed", Major, Skipped;
+        HasNoEffect = "ending.failed.noEffect", Major, Skipped;
         NeverCommitted = "ending.failed.discarded", Major, Skipped;
         SessionHadExpired = "ending.failed.expired", Major, Skipped;
         ServerWasReadOnly = "ending.failed.readOnly", Major, Skipped;

@@ -10,7 +10,9 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::World;
-use super::history::{Instant, Leader, LeaderLoss, OutageCause, OutageState, WriteProgress};
+use super::history::{
+    Instant, Leader, LeaderLoss, Outage, OutageCause, OutageState, WriteProgress,
+};
 use crate::ids::Host;
 use crate::ids::PeerPort;
 use crate::node::Node;
@@ -47,14 +49,35 @@ impl World {
     pub(crate) fn supporters(&self, leader: ServerId) -> Vec<ServerId> {
         let mut supporters = Vec::new();
         for learner in self.process_of(leader).map_or(Vec::new(), |it| it.view().learners) {
-            let follows =
-                self.process_of(learner.sid).is_some_and(|it| it.leader() == Some(leader));
-            if learner.synced && follows && can_communicate(self, leader, learner.sid) {
-                supporters.push(learner.sid);
+            if learner.synced {
+                supporters.extend(self.server_behind(learner.sid, leader));
             }
         }
         supporters.push(leader);
         supporters
+    }
+
+    /// Returns the server that a leader can reach under a learner's id. With a wrong `myid`, that
+    /// is another one.
+    fn server_behind(&self, learner: ServerId, leader: ServerId) -> Option<ServerId> {
+        self.nodes.keys().copied().find(|sid| {
+            let Some(process) = self.process_of(*sid) else { return false };
+            process.membership().me == learner
+                && process.leader() == Some(leader)
+                && (*sid == learner || process.is_serving())
+                && can_communicate(self, leader, *sid)
+        })
+    }
+
+    /// Returns the id that a server uses, which a wrong `myid` makes another than its own.
+    pub(super) fn claimed_id(&self, sid: ServerId) -> ServerId {
+        self.process_of(sid).map_or(sid, |it| it.membership().me)
+    }
+
+    /// Returns true if a leader takes these servers for a quorum.
+    pub(super) fn is_quorum_for(&self, leader: &Endpoint, servers: &[ServerId]) -> bool {
+        let ids: Vec<ServerId> = servers.iter().map(|sid| self.claimed_id(*sid)).collect();
+        leader.is_quorum(&ids)
     }
 
     pub(super) fn track_availability(&mut self) {
@@ -90,7 +113,7 @@ impl World {
         let mut obstacle = None;
         if process.role() == Role::Leading {
             let supporters = self.supporters(sid);
-            if self.is_removed(sid) || !process.is_quorum(&supporters) {
+            if self.is_removed(sid) || !self.is_quorum_for(process, &supporters) {
                 return None;
             }
             obstacle = self.missing_acks(sid, supporters);
@@ -163,6 +186,13 @@ impl World {
     }
 
     fn loss_of(&self, leader: ServerId) -> Option<LeaderLoss> {
+        // The followers cannot notice what befalls their leader behind a partition.
+        let cause = self.history.service.outage.as_ref().and_then(Outage::cause);
+        let was_cut_off = cause == Some(&OutageCause::Leader(leader, LeaderLoss::CutOff));
+        if was_cut_off && self.is_cut_off(leader) {
+            return Some(LeaderLoss::CutOff);
+        }
+
         let Some(process) = self.process_of(leader) else { return Some(LeaderLoss::Down) };
         if !is_running(self, leader) {
             return Some(LeaderLoss::Paused);
@@ -182,6 +212,14 @@ impl World {
             }
         }
         self.voters_missing_at(leader).map(|_| LeaderLoss::CutOff)
+    }
+
+    /// Returns true if the network would keep a server from a quorum, even if it were running.
+    fn is_cut_off(&self, leader: ServerId) -> bool {
+        let quorums = self.checker.quorums();
+        let could_follow = |sid: &ServerId| is_running(self, *sid) && has_route(self, leader, *sid);
+        let reachable = quorums.voters().filter(|sid| *sid == leader || could_follow(sid));
+        !quorums.is_quorum(&InjectedBugs::CORRECT, reachable)
     }
 
     /// Notes the requests that are still waiting at the end of an outage.
@@ -207,11 +245,16 @@ impl World {
 
     /// Returns the voters that the best-connected one cannot reach, unless some voter has a quorum.
     fn voters_missing_for_quorum(&self) -> Option<Vec<ServerId>> {
-        let mut fewest: Vec<ServerId> = self.checker.quorums().voters().collect();
-        for sid in self.checker.quorums().voters() {
+        let voters = || self.checker.quorums().voters();
+        let mut fewest: Vec<ServerId> = voters().collect();
+        let mut fewest_blocked = usize::MAX;
+        for sid in voters() {
             let missing = self.voters_missing_at(sid)?;
-            if missing.len() <= fewest.len() {
+            // Of two servers that cannot reach each other, the more isolated one is missing.
+            let blocked = voters().filter(|other| !has_route(self, sid, *other)).count();
+            if (missing.len(), blocked) <= (fewest.len(), fewest_blocked) {
                 fewest = missing;
+                fewest_blocked = blocked;
             }
         }
         Some(fewest)
@@ -239,9 +282,11 @@ pub(crate) fn is_running(world: &World, sid: ServerId) -> bool {
 
 /// Returns true if both servers are running, and `other` could follow `one` over the network.
 pub(crate) fn can_communicate(world: &World, one: ServerId, other: ServerId) -> bool {
-    if !is_running(world, one) || !is_running(world, other) {
-        return false;
-    }
+    is_running(world, one) && is_running(world, other) && has_route(world, one, other)
+}
+
+/// Returns true if the network lets `other` follow `one`.
+fn has_route(world: &World, one: ServerId, other: ServerId) -> bool {
     let net = world.net();
     if !net.has_blocks() {
         return true;

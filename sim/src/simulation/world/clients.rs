@@ -80,6 +80,7 @@ impl World {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.kill();
         self.history.writes.forget(id, |_| true);
+        self.history.failed_writes.on_killed(id);
         self.net.crash(self.now, Host::Client(id));
         self.net.set_paused(Host::Client(id), false);
         self.mark_dirty(Host::Client(id));

@@ -37,12 +37,12 @@ impl World {
         let process = self.node(leader)?.process()?;
         supporters
             .retain(|it| !self.connection_between(leader, *it).is_some_and(|it| it.is_held()));
-        if !process.is_quorum(&supporters) {
+        if !self.is_quorum_for(process, &supporters) {
             return Some(LeaderLoss::Held);
         }
 
         supporters.retain(|it| self.acknowledges_in_time(leader, *it));
-        if process.is_quorum(&supporters) { None } else { Some(LeaderLoss::Unanswered) }
+        if self.is_quorum_for(process, &supporters) { None } else { Some(LeaderLoss::Unanswered) }
     }
 
     /// Returns false if a server's ACK for a proposal that its leader made now would be held, or
@@ -86,7 +86,7 @@ impl World {
             link: self.net.links().map(|(_, link)| link).filter(is_theirs).last()?,
             leader: self.node(leader)?,
             follower: self.node(follower)?,
-            follower_id: follower,
+            follower_id: self.claimed_id(follower),
             to_leader_us: self.net.current_quality(follower_host, leader_host).delay_us,
             to_follower_us: self.net.current_quality(leader_host, follower_host).delay_us,
         })
@@ -150,7 +150,9 @@ impl Connection<'_> {
 
         let disk_is_free = self.follower.io_done.map_or(self.now, |io| io.due);
         let durable = if view.last_logged >= zxid {
-            disk_is_free
+            let io = self.follower.running.server().map(|it| &it.io);
+            let syncs = io.map_or(0, |io| io.syncs_ahead_of(zxid));
+            MonoTime(disk_is_free.0 + syncs * self.follower.sync_us)
         } else {
             let received = self.next_arrival(Self::FOLLOWER, Some(PacketKind::Proposal));
             MonoTime(received.max(disk_is_free).0 + self.follower.sync_us)

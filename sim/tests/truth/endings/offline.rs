@@ -32,7 +32,12 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     };
     Some(match sentence {
         S::WasOffline { .. } => !periods(it.host, micros(*seconds), it).is_empty(),
-        S::ServersWereStopped { group } => was_true(group, &|state, _, sid| !state.is_running(sid)),
+        S::ServersWereDown { group } => {
+            was_true(group, &|state, _, sid| !state.servers.contains_key(&sid))
+        }
+        S::ServersWerePaused { group } => {
+            was_true(group, &|state, _, sid| state.paused.contains(&Server(sid)))
+        }
         S::ServersWereUnreachable { group } => {
             was_true(group, &|state, client, sid| state.is_blocked(client, Server(sid)))
         }
@@ -43,11 +48,12 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     })
 }
 
-/// Returns the periods of at least this length in which a client was connecting without an outage.
+/// Returns the periods of at least this length in which a client was connecting, and which an
+/// outage does not cover.
 fn periods<'a>(client: Host, length_us: u64, it: &'a Facts<'_>) -> Vec<&'a [Moment]> {
     let is_offline = |moment: &Moment| {
         let own = moment.state.clients.get(&client);
-        own.is_some_and(|it| it.state == SessionState::Connecting) && !moment.state.is_outage()
+        own.is_some_and(|it| it.state == SessionState::Connecting)
     };
     let moments = &it.past.chronicle.moments;
     let mut periods = Vec::new();
@@ -55,7 +61,11 @@ fn periods<'a>(client: Host, length_us: u64, it: &'a Facts<'_>) -> Vec<&'a [Mome
     for period in moments.chunk_by(|one, other| is_offline(one) == is_offline(other)) {
         next += period.len();
         let end = moments.get(next).map_or(it.after.now(), |it| it.at);
-        if is_offline(&period[0]) && end.0 - period[0].at.0 + ROUNDING_US >= length_us {
+        let has_service = period.iter().any(|moment| !moment.state.is_outage());
+        if is_offline(&period[0])
+            && has_service
+            && end.0 - period[0].at.0 + ROUNDING_US >= length_us
+        {
             periods.push(period);
         }
     }

@@ -16,6 +16,8 @@ use crate::truth::summaries::all;
 
 /// The sentences state tenths of a second.
 const ROUNDING_US: u64 = 50_000;
+/// An undisturbed election and synchronization take less than this.
+const ELECTION_US: u64 = 1_000_000;
 
 /// A period in which no server could commit.
 struct Outage<'a> {
@@ -101,22 +103,13 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
 
         S::LeaderWentDown => was_leader()? && states().any(|it| !it.servers.contains_key(&sid)),
         S::LeaderWasPaused => was_leader()? && states().any(|it| it.paused.contains(&host)),
-        S::LeaderWasCutOff => {
-            was_leader()?
-                && states().any(|state| {
-                    let reachable = state.reachable_from(sid);
-                    state.is_running(sid)
-                        && reachable != state.running()
-                        && !state.is_quorum(&reachable)
-                })
-        }
+        S::LeaderWasCutOff => was_leader()? && states().any(|state| is_partitioned(sid, state)),
         S::LeaderWasStuck => states().any(|it| it.is_running(sid) && it.servers[&sid].is_stalled),
         S::LeaderWasHeldUp
         | S::LeaderWasUnanswered
         | S::LeaderWasRemoved
         | S::LeaderLackedJointQuorum => states().any(|state| is_cause_in(sentence, state, it)),
-        S::FollowersWait => states()
-            .any(|state| state.servers.iter().any(|(sid, it)| it.serves && !state.leads(*sid))),
+        S::FollowersWaited => after.nodes().any(|(sid, _)| has_timed_out(sid, outage, it)),
 
         S::LoadedSnapshot { ref group, ref time } => {
             it.takes(time, it.past.sizes.disk) && has_done(group, &[SnapshotWork::Load])
@@ -138,6 +131,16 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
                     .count()
             };
             count > 0 && after.nodes().map(timeouts_of).sum::<usize>() >= count as usize
+        }
+        S::VoteWasResent => {
+            let end = outage.ended?.0;
+            let received =
+                after.nodes().flat_map(|(other, _)| it.past.deliveries_to(Server(other)));
+            let votes = received.filter(|(_, it)| it.from == host && it.kind == "NOTIFICATION");
+            let ages: Vec<u64> = votes.filter_map(|(at, _)| end.checked_sub(at.0)).collect();
+            // It had been silent before the votes that ended the outage.
+            ages.iter().any(|us| *us <= ELECTION_US)
+                && !ages.iter().any(|us| (ELECTION_US..2 * ELECTION_US).contains(us))
         }
         S::RecoveredEarly => it.past.chronicle.moments.windows(2).any(|pair| {
             let blocks = |it: &State| {
@@ -173,9 +176,7 @@ fn is_cause_in(cause: &S, state: &State, it: &Facts<'_>) -> bool {
     match cause {
         S::LeaderWentDown => has_led() && !state.servers.contains_key(&sid),
         S::LeaderWasPaused => has_led() && state.paused.contains(&host),
-        S::LeaderWasCutOff => {
-            has_led() && state.is_running(sid) && !state.is_quorum(&state.reachable_from(sid))
-        }
+        S::LeaderWasCutOff => has_led() && is_partitioned(sid, state),
         S::LeaderWasStuck => state.is_running(sid) && state.servers[&sid].is_stalled,
         S::LeaderWasHeldUp => leader.is_some_and(|it| it.has_quorum) && state.has_held_messages,
         S::LeaderWasUnanswered => leader.is_some_and(|it| it.has_quorum) && it.has_had_slowdown(),
@@ -190,6 +191,30 @@ fn is_cause_in(cause: &S, state: &State, it: &Facts<'_>) -> bool {
         S::OnlyServerStopped => it.after.config().standalone && state.running().is_empty(),
         _ => false,
     }
+}
+
+/// Returns true if the network separates a server from running ones that it needs for a quorum.
+fn is_partitioned(leader: ServerId, state: &State) -> bool {
+    let (lost, mut side): (Vec<_>, Vec<_>) =
+        state.running().into_iter().partition(|sid| state.is_cut_off(*sid, leader));
+    if !side.contains(&leader) {
+        side.push(leader);
+    }
+    !lost.is_empty() && !state.is_quorum(&side)
+}
+
+/// Returns true if a follower stopped serving during an outage, after syncLimit without a PING.
+fn has_timed_out(sid: ServerId, outage: &Outage<'_>, it: &Facts<'_>) -> bool {
+    let timing = &it.after.config().timing;
+    // A clock can be fast by a tenth.
+    let limit_us = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms) * 900;
+    outage.moments.windows(2).any(|pair| {
+        let mut pings = it.past.deliveries_to(Server(sid)).filter(|it| it.1.kind == "PING");
+        let silence = pair[1].at.0.saturating_sub(limit_us)..pair[1].at.0;
+        pair[0].state.serves(sid)
+            && !pair[1].state.serves(sid)
+            && !pings.any(|(at, _)| silence.contains(&at.0))
+    })
 }
 
 fn is_away(sid: ServerId, state: &State) -> bool {

@@ -36,6 +36,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             error.0 != 0 && unanswered().any(|call| is_retried(call, error.0, it))
         }
         S::OutcomeUnknown => has_got(ErrorCode::ConnectionLoss),
+        S::HasNoEffect => {
+            unanswered().any(|call| effects_of(call, it) < possible_effects_of(call, it))
+        }
         S::NeverCommitted => unanswered().any(|call| {
             let mut later = chronicle.elections.iter().skip(1);
             let has_new_leader = later.any(|it| is_serving_after(it, call.called, chronicle));

@@ -28,6 +28,17 @@ pub(crate) struct Departures {
     pub(in crate::simulation::world) reconfigured: Vec<ServerId>,
 }
 
+/// How a harm is related to a host, and so to the departures that have affected that host.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Relation {
+    /// The harm names this server. The departures of other servers do not count.
+    Names(Host),
+    /// The harm needs this host's server and its leader too.
+    DependsOn(Host),
+    /// The harm is an outage, and this voter's departures count if they took effect during it.
+    HasVoter(ServerId),
+}
+
 #[derive(Clone, Debug)]
 struct Effect {
     departure: Departure,
@@ -36,8 +47,9 @@ struct Effect {
     hosts: Option<Vec<Host>>,
     /// The other hosts that have served or connected since, and when each first did.
     recovered: Vec<(Host, MonoTime)>,
-    /// When the departure first took effect.
+    /// When the departure first took effect, and when it last did.
     since: MonoTime,
+    latest: MonoTime,
     age: Age,
 }
 
@@ -52,6 +64,14 @@ enum Age {
 }
 
 impl Effect {
+    fn is_related(&self, relation: Relation, began: MonoTime) -> bool {
+        match relation {
+            Relation::Names(host) => host == Host::Server(self.server),
+            Relation::DependsOn(host) => self.affects(host, began),
+            Relation::HasVoter(sid) => sid == self.server && self.latest >= began,
+        }
+    }
+
     /// Returns true if a host still suffered from the departure at some time, or did so later.
     fn affects(&self, host: Host, at: MonoTime) -> bool {
         let has_recovered = self.recovered.iter().any(|it| it.0 == host && it.1 < at);
@@ -85,17 +105,18 @@ impl Departures {
         selected
     }
 
-    /// Returns the departures that a harm to `hosts` can depend on, latest first. Without any host,
+    /// Returns the departures that a harm can depend on, latest first. Without any relation,
     /// the harm concerns the whole ensemble. `ended` is set if the harm is over.
     pub(crate) fn behind_harm(
         &self,
-        hosts: &[Host],
+        relations: &[Relation],
         began: MonoTime,
         ended: Option<MonoTime>,
     ) -> Vec<Departure> {
         let mut selected = Vec::new();
         for effect in self.effects.iter().rev() {
-            let is_related = hosts.is_empty() || hosts.iter().any(|it| effect.affects(*it, began));
+            let is_related =
+                relations.is_empty() || relations.iter().any(|it| effect.is_related(*it, began));
             let is_in_time = match (effect.age, ended) {
                 (_, Some(end)) if end < effect.since => false,
                 (Age::Superseded(at), ended) => ended.is_some() && began < at,
@@ -129,7 +150,8 @@ impl Departures {
     ) {
         let is_same = |effect: &Effect| effect.server == server && effect.departure == departure;
         let recovered = Vec::new();
-        let mut effect = Effect { departure, server, hosts, recovered, since: now, age: Age::Open };
+        let mut effect =
+            Effect { departure, server, hosts, recovered, since: now, latest: now, age: Age::Open };
         if is_serving {
             effect.age = Age::Recovered;
         }

@@ -9,7 +9,9 @@ use crate::client::Call;
 use crate::ids::ClientId;
 
 /// A long pipeline fails as a whole, and only its first writes can become the ending.
-const KEPT_MAX: usize = 32;
+const PER_FAILURE_MAX: usize = 32;
+/// Beyond this many writes, the oldest is forgotten.
+const KEPT_MAX: usize = 8 * PER_FAILURE_MAX;
 
 #[derive(Clone, Debug)]
 pub(crate) struct FailedWrite {
@@ -22,6 +24,8 @@ pub(crate) struct FailedWrite {
     pub(crate) is_oversized: bool,
     /// `None` while the outcome is unknown.
     pub(crate) is_applied: Option<bool>,
+    /// True if its client has been killed, after which the write is no longer followed.
+    pub(crate) is_orphaned: bool,
     /// When the write took effect, if that was after the error.
     pub(crate) applied_at: Option<MonoTime>,
     /// The result code of the client's next identical request that the ensemble has answered.
@@ -57,20 +61,32 @@ impl FailedWrites {
             Some(ErrorCode::SessionExpired | ErrorCode::NotReadOnly) => Some(false),
             _ => return self.on_answered(client, call, code, now),
         };
-        if self.all.len() < KEPT_MAX {
-            self.all.push(FailedWrite {
-                client,
-                call: call.id,
-                request: call.request.clone(),
-                error: code,
-                failed_at: now,
-                is_oversized: is_oversized(&call.request),
-                is_applied,
-                applied_at: None,
-                retry: None,
-                retried_at: None,
-                is_superseded: false,
-            });
+        let together = self.all.iter().filter(|it| it.client == client && it.failed_at == now);
+        if together.count() == PER_FAILURE_MAX {
+            return;
+        }
+        if self.all.len() == KEPT_MAX {
+            self.all.remove(0);
+        }
+        self.all.push(FailedWrite {
+            client,
+            call: call.id,
+            request: call.request.clone(),
+            error: code,
+            failed_at: now,
+            is_oversized: is_oversized(&call.request),
+            is_applied,
+            is_orphaned: false,
+            applied_at: None,
+            retry: None,
+            retried_at: None,
+            is_superseded: false,
+        });
+    }
+
+    pub(crate) fn on_killed(&mut self, client: ClientId) {
+        for write in self.all.iter_mut().filter(|it| it.client == client) {
+            write.is_orphaned = true;
         }
     }
 

@@ -30,8 +30,9 @@ mod writes;
 
 use zablab_core::client::CallId;
 use zablab_core::reason::Reason;
-use zablab_core::trace::{Event, LearnerRejection, Phase, Role, SyncMode};
+use zablab_core::trace::{Event, LearnerRejection, Phase, Role, RoleExitReason, SyncMode};
 use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
+use zablab_core::wire::election::PeerState;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::claims::Overlap;
@@ -45,6 +46,7 @@ use ballots::Ballots;
 use delays::Delays;
 use denials::Denials;
 use departures::Departures;
+pub(crate) use departures::Relation;
 use event_codes::EventCodes;
 pub(crate) use failed_writes::{FailedWrite, FailedWrites};
 pub(crate) use faults::{FaultKind, PastFaults};
@@ -292,9 +294,18 @@ impl History {
         let host = Host::Server(sid);
         let step = self.step;
         self.ballot_records.on_event(sid, event, step);
+        if let Event::RoleLeft { role: Role::Following, why: RoleExitReason::LeaderSilent } = event
+            && self.of(host).is_active
+        {
+            self.service.on_follower_timeout();
+        }
+
         match *event {
             Event::NotificationSent { state, vote, .. } => {
                 self.cast_votes.on_sent(sid, state, vote, now);
+                if state == PeerState::Looking && self.sender.is_none() {
+                    self.service.on_unprompted_vote(sid, now);
+                }
             }
             Event::RoleChanged {
                 role: Role::Leading | Role::Following | Role::Observing,

@@ -1,4 +1,4 @@
-//! Remembers the periods in which a client tried in vain to connect to an ensemble that served.
+//! Remembers when a client tried in vain to connect, unless an outage explains all of that time.
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::{MonoTime, ServerId};
@@ -12,8 +12,8 @@ const OFFLINE_MIN_US: u64 = 3_000_000;
 /// What keeps a client from using one of its servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ServerProblem {
-    /// It is down or paused.
-    Stopped,
+    Down,
+    Paused,
     Unreachable,
     NotServing,
 }
@@ -29,8 +29,10 @@ pub(crate) struct OfflinePeriod {
     /// The problems that lasted longest without a change, and for how long.
     pub(crate) problems: ServerProblems,
     problems_us: u64,
-    /// The latest problems, and when they began.
-    latest: (ServerProblems, MonoTime),
+    /// The latest problems, which are `None` during an outage, and when they began.
+    latest: (Option<ServerProblems>, MonoTime),
+    /// For how long the ensemble has served, up to `until`.
+    served_us: u64,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -41,14 +43,21 @@ pub(crate) struct OfflinePeriods {
 }
 
 impl OfflinePeriods {
-    pub(crate) fn on_offline(&mut self, client: ClientId, problems: ServerProblems, now: MonoTime) {
+    /// `problems` is `None` during an outage.
+    pub(crate) fn on_offline(
+        &mut self,
+        client: ClientId,
+        problems: Option<ServerProblems>,
+        now: MonoTime,
+    ) {
         let period = self.current.entry(client).or_insert_with(|| OfflinePeriod {
             client,
             began: now,
             until: now,
             problems: Vec::new(),
             problems_us: 0,
-            latest: (Vec::new(), now),
+            latest: (None, now),
+            served_us: 0,
         });
         period.extend_to(now);
         if period.latest.0 != problems {
@@ -56,7 +65,7 @@ impl OfflinePeriods {
         }
     }
 
-    /// Called when a client is connected or has stopped trying, or when the ensemble has an outage.
+    /// Called when a client is connected or has stopped trying.
     pub(crate) fn end(&mut self, client: ClientId, now: MonoTime) {
         let Some(mut period) = self.current.remove(&client) else { return };
         period.extend_to(now);
@@ -69,13 +78,20 @@ impl OfflinePeriods {
 impl OfflinePeriod {
     /// Returns true if the period is a harm, provided that it lasts until `end`.
     pub(crate) fn is_long(&self, end: MonoTime) -> bool {
-        end.0 - self.began.0 >= OFFLINE_MIN_US
+        self.served_us_until(end) >= OFFLINE_MIN_US
+    }
+
+    fn served_us_until(&self, end: MonoTime) -> u64 {
+        let is_serving = self.latest.0.is_some();
+        self.served_us + if is_serving { end.0 - self.until.0 } else { 0 }
     }
 
     fn extend_to(&mut self, now: MonoTime) {
+        self.served_us = self.served_us_until(now);
         self.until = now;
-        let (problems, since) = &self.latest;
-        if now.0 - since.0 > self.problems_us {
+        if let (Some(problems), since) = &self.latest
+            && now.0 - since.0 > self.problems_us
+        {
             self.problems_us = now.0 - since.0;
             self.problems.clone_from(problems);
         }

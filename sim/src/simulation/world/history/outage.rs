@@ -7,7 +7,9 @@ use crate::ids::ClientId;
 use crate::simulation::data_size::SnapshotWork;
 
 /// A shorter outage is an ordinary failover or restart, and a shorter start is no outage at all.
-const OUTAGE_MIN_US: u64 = 3_000_000;
+pub(super) const OUTAGE_MIN_US: u64 = 3_000_000;
+/// An undisturbed election and synchronization take less than this.
+const ELECTION_MAX_US: u64 = 1_000_000;
 
 /// The time from a fault, or from the start of the first server, until a leader can commit.
 #[derive(Clone, Debug)]
@@ -25,6 +27,10 @@ pub(crate) struct Outage {
     pub(super) causes: Vec<CauseChange>,
     /// The work on large snapshots that servers had to do before they could serve.
     pub(crate) snapshot_work: Vec<(ServerId, SnapshotWork)>,
+    /// True if a follower served until it timed out the lost leader.
+    pub(crate) has_follower_timeout: bool,
+    /// The last vote that a timer has resent in a stalled election, by its sender and its time.
+    pub(super) resent_vote: Option<(ServerId, MonoTime)>,
     /// The number of times that a new leader gave up because `initLimit` had passed.
     pub(crate) init_timeouts: u32,
     /// The first request that failed after `noticed_at`, or was still waiting at the end.
@@ -72,6 +78,14 @@ pub(crate) enum LeaderLoss {
     JointQuorum,
 }
 
+impl OutageCause {
+    /// Returns true if the followers only wait for a timeout, whatever has befallen their leader.
+    pub(crate) fn is_unreachable_leader(&self) -> bool {
+        use LeaderLoss::{CutOff, Down, Paused};
+        matches!(self, OutageCause::Leader(_, Down | Paused | CutOff))
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct CauseChange {
     at: MonoTime,
@@ -100,6 +114,8 @@ impl Outage {
             noticed_at: None,
             causes: Vec::new(),
             snapshot_work: Vec::new(),
+            has_follower_timeout: false,
+            resent_vote: None,
             init_timeouts: 0,
             unserved: None,
         }
@@ -128,6 +144,17 @@ impl Outage {
     pub(crate) fn has_hit_request(&self) -> bool {
         let Some((noticed_at, ended)) = self.noticed_at.zip(self.ended) else { return false };
         ended.at.0 - noticed_at.0 >= OUTAGE_MIN_US && self.unserved.is_some()
+    }
+
+    /// Returns the server whose resent vote has revived the election that ended this outage.
+    pub(crate) fn late_voter(&self) -> Option<ServerId> {
+        let (sid, at) = self.resent_vote?;
+        if self.ended?.at.0 - at.0 <= ELECTION_MAX_US { Some(sid) } else { None }
+    }
+
+    /// Returns the latest cause.
+    pub(crate) fn cause(&self) -> Option<&OutageCause> {
+        self.causes.last().map(|it| &it.cause)
     }
 
     /// Returns the stages in the order of time. There is at least one.
@@ -164,13 +191,15 @@ impl Stage {
     }
 
     /// Returns true if a fault or repair has replaced the cause of an earlier stage. It has not if
-    /// the same servers are still missing, or if only a timeout lies between the two.
+    /// the same servers are still missing, if the followers still wait for their leader, or if only
+    /// a timeout lies between the two.
     pub(crate) fn replaces(&self, earlier: &Stage) -> bool {
         let includes = |all: &[ServerId], some: &[ServerId]| some.iter().all(|it| all.contains(it));
         let is_same_cause = match (&self.cause, &earlier.cause) {
             (OutageCause::NoQuorum(one), OutageCause::NoQuorum(other)) => {
                 includes(one, other) || includes(other, one)
             }
+            (one, other) if one.is_unreachable_leader() => other.is_unreachable_leader(),
             (one, other) => one == other,
         };
         !is_same_cause && self.follows_fault_since(earlier)
@@ -185,6 +214,7 @@ impl Stage {
     /// may have another leader.
     pub(crate) fn recurs_as(&self, other: &Stage) -> bool {
         let is_same_kind = match (&self.cause, &other.cause) {
+            (one, other) if one.is_unreachable_leader() => other.is_unreachable_leader(),
             (OutageCause::Leader(_, one), OutageCause::Leader(_, other)) => one == other,
             (OutageCause::NoQuorum(_), OutageCause::NoQuorum(_))
             | (OutageCause::NoLeader, OutageCause::NoLeader) => true,

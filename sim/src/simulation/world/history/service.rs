@@ -8,7 +8,7 @@ use zablab_core::types::{Epoch, MonoTime, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
-use super::outage::{Instant, LeaderLoss, Outage, OutageCause, UnservedRequest};
+use super::outage::{Instant, LeaderLoss, OUTAGE_MIN_US, Outage, OutageCause, UnservedRequest};
 use super::push_recent;
 use crate::client::Call;
 use crate::ids::{ClientId, Host};
@@ -67,6 +67,8 @@ pub(crate) struct Service {
     /// The start and the end of every outage that has ended.
     past_periods: Vec<(MonoTime, MonoTime)>,
     last_fault: Option<MonoTime>,
+    /// The time of the last fault, repair or change of a role.
+    last_change: MonoTime,
     pub(crate) split: Option<Split>,
     pub(crate) past_split: Option<Split>,
 }
@@ -94,10 +96,17 @@ impl Service {
         if let EventKind::FaultInjected(_) = event.what {
             self.last_fault = Some(event.at);
         }
+        if let EventKind::FaultInjected(_) | EventKind::Core(Event::RoleChanged { .. }) = event.what
+        {
+            self.last_change = event.at;
+        }
 
-        let (Some(outage), Some(Host::Server(sid))) = (&mut self.outage, event.host) else {
-            return;
-        };
+        let Some(outage) = &mut self.outage else { return };
+        if let EventKind::FaultInjected(_) | EventKind::Core(Event::RoleLeft { .. }) = event.what {
+            outage.resent_vote = None;
+        }
+
+        let Some(Host::Server(sid)) = event.host else { return };
         match event.what {
             // A transfer that `initLimit` cuts short never ends.
             EventKind::SnapshotWorkBegan { work: work @ SnapshotWork::Receive, .. }
@@ -110,6 +119,25 @@ impl Service {
                 outage.init_timeouts += 1;
             }
             _ => {}
+        }
+    }
+
+    /// Called when a LOOKING server sends its vote without having received a message.
+    pub(super) fn on_unprompted_vote(&mut self, sid: ServerId, now: MonoTime) {
+        if let Some(outage) = &mut self.outage
+            && outage.cause() == Some(&OutageCause::NoLeader)
+            && now.0 - self.last_change.0 >= OUTAGE_MIN_US
+        {
+            outage.resent_vote = Some((sid, now));
+        }
+    }
+
+    /// Called when a serving follower gives up on a silent leader.
+    pub(super) fn on_follower_timeout(&mut self) {
+        if let Some(outage) = &mut self.outage
+            && outage.cause().is_some_and(OutageCause::is_unreachable_leader)
+        {
+            outage.has_follower_timeout = true;
         }
     }
 

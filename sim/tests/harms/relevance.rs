@@ -1,0 +1,119 @@
+//! Tests that a harm names what has brought it about, and nothing that only happened beside it.
+
+use serde_json::{Value, json};
+
+use super::{START, ending_text, explain_harm, harm_of};
+use crate::why::{lines_in, script_of, why_json};
+
+fn text_of(harm: &Value) -> &str {
+    harm["text"].as_str().expect("a text")
+}
+
+#[test]
+fn what_befalls_a_leader_behind_a_partition_is_no_cause_of_the_outage() {
+    for fault in ["crash 3", "power-off 3", "pause 3"] {
+        let outage = harm_of(&[START, "isolate 3; advance 3s", fault, "advance 20s"], "no-leader");
+        assert!(text_of(&outage).contains("S3, was cut off from its quorum"), "{outage:#}");
+        assert_eq!(outage["stages"], json!([]), "{fault}");
+    }
+}
+
+#[test]
+fn followers_have_waited_for_a_silent_leader_only_if_they_timed_it_out() {
+    for (faults, is_silent) in
+        [("partition 3->1; partition 3->2", true), ("partition 1->3; partition 2->3", false)]
+    {
+        let outage = harm_of(&[START, faults, "advance 12s; heal; advance 30s"], "no-leader");
+        assert_eq!(text_of(&outage).contains("silent leader"), is_silent, "{outage:#}");
+    }
+}
+
+#[test]
+fn an_outage_does_not_cut_short_the_time_without_a_connection() {
+    let run = [
+        "zablab script 2; given established; crash 1; c1: connect 1; advance 8s",
+        "crash 2; advance 30s; start 1; advance 5s",
+    ];
+    let harm = harm_of(&run, "cannot-connect");
+    assert!(harm["to_ms"].as_u64() > Some(38_000), "{harm:#}");
+    assert!(text_of(&harm).ends_with("Its server S1 was down."), "{harm:#}");
+}
+
+#[test]
+fn a_server_that_halts_beside_a_harm_lends_it_no_departure() {
+    let lock = "c1: lock /l; advance 1s; c2: lock /l; advance 1s; c1: pause";
+    for fault in ["fill-disk 1", "fill-disk 3"] {
+        let run = [START, lock, fault, "c2: create /x; advance 20s"];
+        assert_ne!(harm_of(&run, "halted")["departures"], json!([]));
+        assert_eq!(harm_of(&run, "two-holders")["departures"], json!([]), "{fault}");
+        assert_eq!(harm_of(&run, "session-expired")["departures"], json!([]), "{fault}");
+    }
+
+    let run = [
+        "zablab script 2; given servers 5; given established; c1: connect 2; advance 1s",
+        "fill-disk 1; c1: create /x; advance 2s; power-off 5; advance 20s",
+    ];
+    assert_eq!(harm_of(&run, "no-leader")["departures"], json!([]));
+}
+
+#[test]
+fn a_fault_that_prolongs_an_outage_is_a_cause_and_says_by_how_much() {
+    let text = script_of(&[START, "slow-disk 1 2s; power-off 3; advance 40s"]);
+    let result = why_json(&text);
+    assert!(ending_text(&result).contains("for 14.3 s"), "{result:#}");
+    assert_eq!(lines_in(&text, &result["causes"]), ["slow-disk 1 2s", "power-off 3"]);
+    assert_eq!(result["causes"][0]["details"], json!(["Without it, this harm is 4 s shorter."]));
+}
+
+#[test]
+fn a_failed_pipeline_does_not_hide_a_later_failure() {
+    let text = script_of(&[
+        START,
+        "pause 1; c1: create /a sequential times 40; advance 12s",
+        "isolate c2; c2: create /b; advance 7s; heal; advance 5s",
+    ]);
+    let harms = why_json(&text)["harms"].to_string();
+    assert!(harms.contains("C2's create /b took effect, although"), "{harms}");
+}
+
+#[test]
+fn of_two_separated_servers_the_isolated_one_is_missing_from_the_quorum() {
+    for (isolated, missing) in [("2", "S1 and S2"), ("3", "S1 and S3")] {
+        let faults = format!("crash 1; isolate {isolated}; advance 5s; heal; advance 5s");
+        let outage = harm_of(&[START, &faults], "no-quorum");
+        assert!(text_of(&outage).contains(&format!("{missing} could not take")), "{outage:#}");
+    }
+}
+
+#[test]
+fn an_election_has_awaited_a_resent_vote_only_if_no_repair_ended_it() {
+    for (faults, is_resent) in [
+        ("crash 1; advance 2s; pause 2 for 30s", true),
+        ("hold 1->2 *; hold 2->1 *; crash 3; advance 13s; release", false),
+    ] {
+        let harms = why_json(&script_of(&[START, faults, "advance 90s"]))["harms"].to_string();
+        assert!(harms.contains("they had no working leader"), "{harms}");
+        assert_eq!(harms.contains("resent its vote"), is_resent, "{harms}");
+    }
+}
+
+#[test]
+fn a_setting_that_changes_the_leader_is_no_cause_of_a_harm_that_it_only_prolongs() {
+    let text = script_of(&[
+        "zablab script 2; given servers 5; given observers 4,5; given established",
+        "c1: connect 4 timeout 40s; advance 1s; partition 4 from 3; advance 10s; crash 2",
+        "advance 8s; crash 1; advance 8s; start 1; heal; advance 20s",
+    ]);
+    let result = explain_harm(&text, 2);
+    assert!(ending_text(&result).contains("could not connect for 26.3 s"), "{result:#}");
+    assert_eq!(lines_in(&text, &result["causes"]), ["partition 4 from 3"]);
+}
+
+#[test]
+fn a_client_that_an_outage_has_disconnected_does_not_share_an_earlier_harm() {
+    let run =
+        [START, "c3: connect 1 timeout 40s; advance 1s; crash 1; advance 5s; crash 2; advance 10s"];
+    let harm = harm_of(&run, "cannot-connect");
+    assert!(text_of(&harm).starts_with("C3 has lost its connection"), "{harm:#}");
+    assert!(!text_of(&harm).contains("C1"), "{harm:#}");
+}
