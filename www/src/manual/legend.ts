@@ -9,6 +9,7 @@ import { messageToken } from "../stage/pieces/message";
 import { DOT } from "../stage/pieces/message-token";
 import { ringMarks } from "../stage/pieces/timer-ring";
 import { proposerChip, proposerLook } from "../stage/pieces/proposer-colors";
+import { seatRow } from "../stage/pieces/seats";
 import { serverPiece, type ServerLook } from "../stage/pieces/server";
 import { quorumSlot } from "../stage/pieces/slot";
 import { logTile } from "../stage/pieces/tile";
@@ -94,6 +95,7 @@ export function legendEntries(): Record<string, LegendEntry[]> {
       ["vote", ballot("S3")],
       ["voteCard", voteCard({ peer_epoch: 2, zxid: ZXID, leader: 3 }, CARD)],
       ["oldVote", flag(t("stage.vote.age", { time: "2 s" }), "viewer")],
+      ["seats", seatRow({ counted: [3, 1], need: 3, isEnough: false }, 26)],
       ["slot.in", quorumSlot("acks", true, "S1")],
       ["slot.open", quorumSlot("acks", false, "S1")],
     ],

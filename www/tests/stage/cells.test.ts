@@ -16,7 +16,7 @@ import {
 } from "../../src/stage/ensemble/layout/types";
 import { trackBetween } from "../../src/stage/ensemble/link-routes";
 import { defined } from "../support/defined";
-import { hiddenLinks, possibleRouteDefects } from "../support/link-defects";
+import { hiddenLinks, linksBehindCaptions, possibleRouteDefects } from "../support/link-defects";
 import { sweepOf, thinned } from "../support/part";
 import { LAB_STAGES, LOW_PHONE_STAGE, STAGES } from "../support/stage-defects";
 
@@ -113,6 +113,23 @@ test.each([[[2, 1]], [[1, 1, 1]], [[2, 2, 1]], [[3, 2]], [[3, 3, 3]], [[1, 1, 1,
   (groups) => {
     expect(defectsOf(seatsFor(groups, 2), false)).toEqual([]);
     expect(defectsOf(seatsFor(groups, 2, "site"), false)).toEqual([]);
+  },
+);
+
+test.each([[[2, 1]], [[1, 2]], [[1, 1, 1]], [[3, 2]], [[4, 1]], [[2, 2, 1]]])(
+  "with islands of sizes %j, no link of a client passes behind text",
+  (groups) => {
+    const defects = [...SIZES, LOW_PHONE_STAGE].flatMap((stage) =>
+      ARRANGEMENTS.flatMap((arrangement) => {
+        const layout = layoutOf(seatsFor(groups, 2), stage, arrangement);
+        const links = [...layout.clients.keys()].flatMap((client) =>
+          [...layout.servers.keys()].map((server): [Host, Host] => [client, server]),
+        );
+        const defects = [...hiddenLinks(layout, links), ...linksBehindCaptions(layout, links)];
+        return defects.map((defect) => `${stage.width}x${stage.height} ${layout.shape}: ${defect}`);
+      }),
+    );
+    expect(defects).toEqual([]);
   },
 );
 

@@ -71,8 +71,10 @@ function clientCell({ metrics }: Plan, { width, side, faces }: Wish): Cell {
     { side, flow: "middle" },
     { width, column: 0, notes: CLIENT_TEXT_HEIGHT - metrics.line },
   );
-  // The text leaves room for a link that passes under it.
-  return { ...cell, notes: moved(cell.notes, { x: 0, y: -CLIENT_TEXT_LIFT[faces] }) };
+  // The text leaves room for a link that passes under it. A low stage has no height to lift it.
+  const lift = CLIENT_TEXT_LIFT[isSmall(metrics) ? "outward" : faces];
+  const notes = moved(cell.notes, { x: 0, y: -lift });
+  return { ...cell, notes: { ...notes, height: notes.height + lift - CLIENT_TEXT_LIFT[faces] } };
 }
 
 /** The clients stay within the line of the servers if they can, and are otherwise centered over it. */
@@ -117,12 +119,14 @@ function clientTier(
     // A link from straight above would pass through the crown.
     const x = (home ?? right / 2) + (isLeft ? -1 : 1) * metrics.zone * 0.7;
     const isInside = x > 0 && x < right;
+    // Between small pieces, only a link across most of the line is flat enough to reach the text.
+    const facesMost = isLeft ? x > right / 2 : x < right / 2;
     return {
       seat,
       x,
       width,
       side: isLeft ? "left" : "right",
-      faces: isInside && !isSmall(metrics) ? "inward" : "outward",
+      faces: isInside && (facesMost || !isSmall(metrics)) ? "inward" : "outward",
     };
   });
   const outward = tierOf(wishes, plan, line, bottom);
