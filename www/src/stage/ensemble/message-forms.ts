@@ -82,7 +82,7 @@ export function tokenOf(now: FlightNow, track: Track, scene: Scene, isToy = fals
   const size = isSmall(layout.metrics) ? 12 : layout.metrics.font;
   const token = messageToken(flight, writtenValue(flight, servers), size);
 
-  const isPlain = isToy && !hasNames && flight.ballot === null;
+  const isPlain = isToy && !hasNames;
   const shape = isPlain ? plainMessage(flight, servers) : token.body;
   const body = withHead(held || lost ? withBadge(shape, lost) : shape, angleAt(track, 0.5));
 

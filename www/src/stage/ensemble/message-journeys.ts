@@ -38,7 +38,7 @@ export const NO_SHIFT: Point = { x: 0, y: 0 };
 /** The progress at which a blocked message reaches the partition. */
 export const BLOCKED_END = 0.8;
 /** The progress from which a message shrinks into its receiver. */
-export const LANDING = 0.85;
+export const LANDING = 0.8;
 const LANDED_SCALE = 0.3;
 /** How far a message goes past its receiver's rim, as a part of the way to its center. */
 const DEPTH = 0.2;

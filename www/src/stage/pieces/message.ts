@@ -1,9 +1,9 @@
 // A message's name, and its token: a small piece that shows what the message carries.
-import type { CallFrame, MessageFrame } from "../../engine/types";
+import type { CallFrame, MessageFrame, Sid } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
 import { type IconName, inlineIcon } from "./icons";
-import type { Ink, Piece } from "./marks";
+import { at, type Ink, type Piece } from "./marks";
 import { capsule, centeredPiece, familyInk, word } from "./message-token";
 import { paxosToken } from "./paxos-messages";
 import { inRow } from "./rows";
@@ -40,6 +40,7 @@ export const fieldOf = ({ fields }: Pick<MessageFrame, "fields">, name: string):
 export type Token = { body: Piece; title: string };
 
 const TEXT_WIDTH_MAX = 52;
+const BALLOT_SCALE_MAX = 1.35;
 /** These packets have an epoch in the place of a zxid. */
 const EPOCH_PACKETS = ["FOLLOWERINFO", "OBSERVERINFO", "LEADERINFO", "NEWLEADER"];
 /** These names are short enough for a token. */
@@ -56,12 +57,15 @@ export function messageToken(message: MessageFrame, value: string | undefined, s
   const { kind, family, zxid } = message;
   const name = messageName(message);
   if (message.paxos) return { body: paxosToken(message, size), title: kind === "NACK" ? "" : name };
-  if (message.ballot !== null) return { body: ballot(`S${message.ballot}`), title: "" };
+  if (message.ballot !== null) return { body: ballotToken(message.ballot, size), title: "" };
   if (family === "client" && message.reply) return replyToken(message, size);
   if (zxid && (kind === "PROPOSAL" || kind === "INFORM")) {
     const tile = messageTile(zxid, kind === "INFORM" ? "committed" : "disk", value, size);
     return { body: centeredPiece(tile), title: name };
   }
+
+  const color = swatch(message.value, size + 12);
+  if (color) return { body: centeredPiece(color), title: name };
 
   const ink = familyInk(family);
   const paint = { fill: `m-${ink}` };
@@ -76,6 +80,17 @@ export function messageToken(message: MessageFrame, value: string | undefined, s
   ];
   const content = parts.length > 0 ? inRow(parts, 2) : word("", size, "none");
   return { body: capsule(content, paint), title: name };
+}
+
+/** A ballot is drawn for the smallest text, and grows with the other tokens. */
+function ballotToken(candidate: Sid, size: number): Piece {
+  const { marks, box } = ballot(`S${candidate}`);
+  const scale = Math.min(BALLOT_SCALE_MAX, 1 + (size - 12) / 8);
+  const [width, height] = [box.width * scale, box.height * scale];
+  return {
+    marks: [at(0, 0, marks, { scale })],
+    box: { x: box.x * scale, y: box.y * scale, width, height },
+  };
 }
 
 function detailOf({ kind, zxid, acknowledges }: MessageFrame): string {

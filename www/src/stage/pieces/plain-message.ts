@@ -1,4 +1,4 @@
-// A message on the front door, centered on the origin: a write, its acknowledgment, or a mere dot.
+// A message on the front door, centered on the origin: a vote, a write, its acknowledgment, or a mere dot.
 import type { MessageFrame, ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 import { t } from "../../i18n/t.svelte";
@@ -9,6 +9,7 @@ import { box, disc } from "./outlines";
 import { ellipsize, label, textWidth } from "./text";
 import { familyInk } from "./message-token";
 import { writeToken } from "./value";
+import { ballot } from "./vote";
 
 const WRITES: Readonly<Record<string, Parameters<typeof writeToken>[1]>> = {
   set: "solid",
@@ -40,6 +41,7 @@ const round = (radius: number, marks: Mark[]): Piece => ({
 
 export function plainMessage(message: MessageFrame, servers: readonly ServerFrame[]): Piece {
   const { kind, family, letters, value } = message;
+  if (message.ballot !== null) return ballot(`S${message.ballot}`);
   const state = Object.hasOwn(WRITES, kind) ? WRITES[kind] : undefined;
   if (state)
     return writeToken(writtenValue(message, servers), state, state === "committed" ? 11 : 15);

@@ -53,6 +53,7 @@ export const tileWidth = (zxid: Zxid, size = 14): number =>
   Math.ceil(textWidth(formatZxid(zxid), { size, weight: 700 }) + CHECK_WIDTH + PADDING);
 
 const VALUE_GAP = 3;
+const SWATCH_MIN = 11;
 /** The share of its epoch's color that a pale tile has. */
 export const PALE_ALPHA = 0.3;
 /** A longer value would make a message's tile larger than a server. */
@@ -64,10 +65,12 @@ function valueForms(zxid: Zxid, value: string | undefined, size: number, ink: In
   const sample = swatch(value, size + 2);
   if (!sample) return [word(`${formatZxid(zxid)} "${value}"`, size, ink)];
 
-  const short = [word(formatZxid(zxid), size, ink), sample];
+  const number = word(formatZxid(zxid), size, ink);
+  const short = [number, sample];
   // Only the three colors of the buttons have a symbol, which tells them apart without their name.
   const forms = colorOf(value) ? [short] : [[...short, word(value, size, ink)], short];
-  return forms.map((parts) => inRow(parts, VALUE_GAP));
+  const tight = inRow([number, swatch(value, SWATCH_MIN) ?? sample], 1);
+  return [...forms.map((parts) => inRow(parts, VALUE_GAP)), tight];
 }
 
 /** An entry that travels in a message. Its tile is as narrow as its content allows. */
@@ -79,7 +82,9 @@ export function messageTile(
 ): Piece {
   const isShort = swatch(value, size) !== null || (value ?? "").length <= MESSAGE_VALUE_MAX;
   const shown = isShort ? value : undefined;
-  const text = valueForms(zxid, shown, size, "text").at(-1) ?? word(formatZxid(zxid), size, "text");
+  const forms = valueForms(zxid, shown, size, "text");
+  // Of the forms of a color, the last but one has its sample at full size, and no name.
+  const text = forms.at(-2) ?? forms[0] ?? word(formatZxid(zxid), size, "text");
   const width = Math.ceil(text.box.width + (state === "committed" ? CHECK_WIDTH : 0) + 2 * PADDING);
   return logTile(zxid, state, { width, height: size + 12, size, value: shown });
 }
@@ -98,7 +103,7 @@ export function logTile(zxid: Zxid, state: TileState, options: TileOptions = {})
     if (options.blank) return sign ? [icon(sign, width / 2, height / 2, ink)] : [];
     const room = width - (sign ? CHECK_WIDTH : 0);
     const text =
-      valueForms(zxid, options.value, size, ink).find(({ box }) => box.width <= room - PADDING) ??
+      valueForms(zxid, options.value, size, ink).find(({ box }) => box.width <= room - 4) ??
       word(fitZxid(formatZxid(zxid), room - 3, { size, weight: 700, fill: ink }), size, ink);
     const row = inRow(sign ? [text, inlineIcon(sign, ink)] : [text], 1);
     return [at((width - row.box.width) / 2, (height - row.box.height) / 2, row.marks)];
