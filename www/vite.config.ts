@@ -35,7 +35,7 @@ const LONG_TESTS = [
   "engine/long-runs",
   "engine/same-moment",
   "engine/twin",
-  "i18n/phases",
+  "i18n/beats",
   "lab/actions",
   "manual/reference",
   "manual/released-scenarios",

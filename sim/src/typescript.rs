@@ -15,16 +15,16 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use crate::formats::input::TextKind;
-use crate::frames::key_moments::SETTLED_MS;
+use crate::frames::beats::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
 use crate::frames::snapshot_work::SnapshotFrame;
 use crate::frames::{
     AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, ConsoleFrame,
     DeposedFrame, DiskFrame, EnsembleFrame, EnsemblePhase, FaultEndFrame, FaultsFrame, Frame,
-    KeyMomentFrame, LearnerFrame, LinkDirection, LogEntry, LogEntryState, MembersFrame,
-    MessageCategory, MessageEnd, MessageFrame, MessageId, MessageOutcome, NotificationFrame,
-    PacketField, PaxosFrame, PaxosState, ProcessFrame, QuorumKind, QuorumProgress, QuorumReached,
-    QuorumSlot, QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
+    LearnerFrame, LinkDirection, LogEntry, LogEntryState, MembersFrame, MessageCategory,
+    MessageEnd, MessageFrame, MessageId, MessageOutcome, NotificationFrame, PacketField,
+    PaxosFrame, PaxosState, ProcessFrame, QuorumKind, QuorumProgress, QuorumReached, QuorumSlot,
+    QuorumSlotState, ReasonFrame, ServerFrame, ServerState, SessionFrame, SiteFrame,
     SituationFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, TreeFrame, ViolationFrame,
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
     ZnodeFrame, ZnodeKind, action_details, error_name,
@@ -187,7 +187,8 @@ pub fn types() -> String {
     file.text += &sentences();
     file.add::<QuorumReached>();
     file.add::<MessageOutcome>();
-    file.add::<KeyMomentFrame>();
+    file.add::<BeatFrame>();
+    file.add::<BeatKind>();
 
     file.add::<editor::EditorTask>();
     file.add::<editor::EditorReply>();
@@ -269,6 +270,7 @@ fn constants() -> String {
         |code: &ErrorCode| format!("  [{}, {:?}],\n", code.to_wire(), error_name(code.to_wire()));
     let errors: String = ErrorCode::ALL.iter().map(error).collect();
     let settled_us = SETTLED_MS * 1000;
+    let together_us = TOGETHER_MS * 1000;
     format!(
         "\n/** The protocol revision of the real server. */\n\
          export const REVISION = {revision};\n\
@@ -276,8 +278,10 @@ fn constants() -> String {
          export const INVARIANTS = {{\n{rows}}} as const;\n\
          \n/** ZooKeeper's error names, by code. */\n\
          export const ERROR_NAMES: readonly (readonly [number, string])[] = [\n{errors}];\n\
-         \n/** The time without a key moment after which a quiet period begins. */\n\
-         export const SETTLED_US = {settled_us};\n"
+         \n/** The time without a new decision after which a wait begins. */\n\
+         export const SETTLED_US = {settled_us};\n\
+         \n/** The time within which equal decisions are one beat. */\n\
+         export const TOGETHER_US = {together_us};\n"
     )
 }
 

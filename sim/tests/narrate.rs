@@ -41,7 +41,7 @@ fn assert_in_order(output: &str, parts: &[&str]) {
 }
 
 #[test]
-fn a_failover_has_its_phases_and_ends_with_the_situation() {
+fn a_failover_has_its_beats_and_ends_with_the_situation() {
     let output =
         narrate("failover", &["given servers 3; start all; advance 1s; crash 3; advance 1s"], 0);
     assert!(
@@ -55,12 +55,12 @@ fn a_failover_has_its_phases_and_ends_with_the_situation() {
     );
 }
 
-/// `www/tests/engine/key-moments.test.ts` checks the page against the same times.
+/// `www/tests/engine/beats.test.ts` checks the page against the same times.
 #[test]
-fn key_moments_are_those_of_the_page() {
-    let script = include_str!("key-moments.txt");
-    save("key-moments", script);
-    let (_, output) = run(&["key-moments"]);
+fn beats_are_those_of_the_page() {
+    let script = include_str!("beats.txt");
+    save("beats", script);
+    let (_, output) = run(&["beats"]);
     let times: Vec<&str> =
         output.lines().filter_map(|line| Some(line.split_once(" s  ")?.0.trim())).collect();
     let expected = script.lines().filter_map(|line| line.strip_prefix("# At: "));
@@ -97,10 +97,7 @@ fn errors_recipes_sessions_and_messages_have_names() {
 #[test]
 fn paxos_ends_with_the_chosen_value() {
     let output = narrate("chosen", &[PAXOS, r#"P1: propose "a"; advance 1s"#], 0);
-    assert_in_order(
-        &output,
-        &["promise for 1·P1", "The same goes for A2 and A3.", "At the end", "“a” is chosen."],
-    );
+    assert_in_order(&output, &["A1, A2 and A3 promise 1·P1", "At the end", "“a” is chosen."]);
 
     let output = narrate("undecided", &[PAXOS, r#"P1: prepare 1 "a"; advance 1s"#], 0);
     assert_in_order(&output, &["At the end", "No value has been chosen"]);

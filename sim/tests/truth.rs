@@ -177,7 +177,6 @@ const ASSUME_ONE_ENSEMBLE: &[&str] = &[
     "master.lost",
     "members.differ",
     "phase.epoch",
-    "phase.sync.same",
     "phase.win.tie",
     "state.unavailable",
     "wait.quorum",

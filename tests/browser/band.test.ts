@@ -84,14 +84,14 @@ test("on random runs, the stage, the caption and the band agree in every frame",
     const run = {
       script: freePlayScript({ servers, clients: 1 }),
       actions: [`crash ${servers}`, ...actions],
-      byPhase: seed !== 2,
+      byBeat: seed !== 2,
       frames: FRAMES_PER_ACTION,
     };
-    const { found, panes } = await page.evaluate(async ({ script, actions, byPhase, frames }) => {
+    const { found, panes } = await page.evaluate(async ({ script, actions, byBeat, frames }) => {
       const { lab } = window.zablab;
       const check = Reflect.get(window, "disagreements") as () => string[];
-      lab.player.configure({ byPhase, readingTime: () => 0 });
-      lab.player.setSpeed(byPhase ? 1 : 4);
+      lab.player.configure({ byBeat, readingTime: () => 0 });
+      lab.player.setSpeed(byBeat ? 1 : 4);
       await lab.opener.openAtRest(script);
       window.clock.isManual = true;
       const found: string[] = [];

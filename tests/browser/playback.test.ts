@@ -170,7 +170,7 @@ test("two votes are compared in order only where playback pauses", async ({ lab 
 
     lab.player.seekPosition(0);
     await new Promise<void>(queueMicrotask);
-    lab.player.configure({ readingTime: () => 0, byPhase: false });
+    lab.player.configure({ readingTime: () => 0, byBeat: false });
     lab.player.play();
     while (parts().length === 0) await new Promise(requestAnimationFrame);
     return { stepped, played: hidden(), compared: parts().length };

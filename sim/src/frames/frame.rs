@@ -11,6 +11,7 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use super::action_details::ActionDetails;
 use super::ballots::BallotFrame;
+use super::beats::{Arrival, BeatFrame, Decision};
 use super::console::ConsoleFrame;
 use super::fact_frames::FactChanges;
 use super::faults::FaultsFrame;
@@ -121,14 +122,22 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub consoles: Option<Vec<ConsoleFrame>>,
-    /// Present at a key moment: the caption of its phase, or nothing if `narration` serves as that.
+    /// Present if the step decides something: its caption, or nothing if `narration` serves as that.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
     pub summary: Option<Vec<Statement>>,
-    /// Set if the step is a key moment. Only the web UI's responses have it.
+    /// What the step decides, if it has a `summary`.
+    #[serde(skip)]
+    #[cfg_attr(feature = "ts", ts(skip))]
+    pub(super) decision: Option<Decision>,
+    /// The delivered message, if a later decision can depend on it.
+    #[serde(skip)]
+    #[cfg_attr(feature = "ts", ts(skip))]
+    pub(super) arrival: Option<Arrival>,
+    /// Set if the step belongs to a beat. Only the web UI's responses have it.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
-    pub(crate) key_moment: Option<KeyMomentFrame>,
+    pub(crate) beat: Option<BeatFrame>,
     /// The situation, if it changed. A Paxos run has one only to carry its ending.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
@@ -153,24 +162,6 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", ts(as = "Option<Vec<FiredWatch>>", optional))]
     pub(crate) fired_watches: Vec<FiredWatch>,
-}
-
-/// A key moment, in the frame of its step.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct KeyMomentFrame {
-    /// True if a quiet period begins, whose caption states the situation.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
-    pub(crate) is_quiet: bool,
-    /// True if it replaces the previous key moment, which has the same time.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
-    pub(crate) replaces: bool,
-    /// The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
-    pub(crate) sentences: Vec<Statement>,
 }
 
 impl Frame {

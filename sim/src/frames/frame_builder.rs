@@ -31,7 +31,7 @@ use super::sync_progress::new_discards;
 use super::tally_frame::TallyFrame;
 use super::znodes::{self, Trees};
 use super::{
-    client, ending, learner_sync, narration, phases, server, step_context, tallies, timeline_marks,
+    beats, client, ending, learner_sync, narration, server, step_context, tallies, timeline_marks,
     violations, votes,
 };
 use crate::ids::{ClientId, Host};
@@ -159,7 +159,9 @@ impl FrameBuilder {
             action_details: None,
             consoles: Consoles::full_frames(world),
             summary: None,
-            key_moment: None,
+            decision: None,
+            arrival: None,
+            beat: None,
             situation: self.situation.clone(),
             facts: Some(Box::new(self.facts.all())),
             discards: Vec::new(),
@@ -231,10 +233,11 @@ impl FrameBuilder {
         }
         narration.extend(beliefs);
 
-        let summary = match &self.ensemble {
-            Some(it) if !is_paxos(world) => phases::summarize(&context, step, &narration, it),
-            _ => None,
-        };
+        let discards = new_discards(world, self.positions);
+        let decisive = if noise { &[][..] } else { &narration };
+        let decide = |ensemble| beats::decide(&context, step, decisive, ensemble, &discards);
+        let (decision, summary) = self.ensemble.as_ref().and_then(decide).unzip();
+        let arrival = beats::arrival(&context);
         let situation = self.current_situation(world);
         let situation = update_if_changed(&mut self.situation, situation).flatten();
 
@@ -275,10 +278,12 @@ impl FrameBuilder {
             subject: client::accessed_znode(world, step, events),
             consoles: self.consoles.changed_frames(world),
             summary,
-            key_moment: None,
+            decision,
+            arrival,
+            beat: None,
             situation,
             facts: self.update_facts(world),
-            discards: new_discards(world, self.positions),
+            discards,
             ballots: ballot_frames(world, world.history().step, self.positions),
             fired_watches: fired_watches(events),
         }

@@ -5,13 +5,14 @@
 //! always produce the same frame. Everything that requires protocol knowledge is computed here or
 //! in the core: quorum progress, message decoding, log entry states and narration.
 //!
-//! Only the key moments depend on earlier frames. The lab adds them to the finished frames.
+//! Only the beats depend on earlier frames. The lab adds them to the finished frames.
 //!
 //! Rendering and the translated sentences belong to the web UI.
 
 pub(crate) mod action_details;
 mod api_calls;
 mod ballots;
+pub(crate) mod beats;
 mod beliefs;
 mod claims;
 mod client;
@@ -25,7 +26,6 @@ mod faults;
 mod fired_watches;
 mod frame;
 mod frame_builder;
-pub(crate) mod key_moments;
 mod learner_sync;
 mod log_entries;
 mod log_entry;
@@ -39,7 +39,6 @@ mod occurrence;
 mod old_votes;
 pub(crate) mod overview;
 mod paxos_message;
-mod phases;
 mod positions;
 mod quorum_counts;
 mod quorum_progress;
@@ -71,8 +70,6 @@ pub use fact_frames::{
 #[cfg(feature = "ts")]
 pub(crate) use faults::RepairFrame;
 pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
-#[cfg(feature = "ts")]
-pub(crate) use frame::KeyMomentFrame;
 pub use frame::{
     CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
     LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,

@@ -51,6 +51,8 @@ pub(super) struct PreviousState {
     pub(super) is_leader: bool,
     pub(super) vote: Option<Vote>,
     pub(super) quorum: Option<QuorumProgress>,
+    /// True if it had a quorum of votes, and waited for a better one.
+    pub(super) is_deciding: bool,
     pub(super) last_logged: Zxid,
     pub(super) last_applied: Zxid,
     /// The proposer stage, for a Paxos process.
@@ -76,6 +78,7 @@ impl PreviousState {
             is_leader: up.role == Role::Leading && frame.deposed.is_none(),
             vote: up.vote,
             quorum: up.tray.clone(),
+            is_deciding: is_deciding(up),
             last_logged: up.last_logged,
             last_applied: up.last_applied,
             ..PreviousState::default()
@@ -147,7 +150,7 @@ impl StepContext<'_> {
 
     /// Returns whether a server has a quorum of votes and waits for a better one.
     pub(super) fn is_deciding(&self, sid: ServerId) -> bool {
-        self.up(sid).is_some_and(|up| up.timers.iter().any(|(kind, _)| *kind == TimerKind::Decide))
+        self.up(sid).is_some_and(is_deciding)
     }
 
     /// Returns the duration of a server's fsync in seconds, if it is slow.
@@ -223,6 +226,10 @@ impl StepContext<'_> {
     pub(super) fn majority(&self, sid: ServerId, of: QuorumKind) -> Option<Quorum> {
         self.quorum_progress(sid, of).filter(|it| it.is_majority()).map(QuorumProgress::count)
     }
+}
+
+fn is_deciding(up: &ServerState) -> bool {
+    up.timers.iter().any(|(kind, _)| *kind == TimerKind::Decide)
 }
 
 impl QuorumProgress {

@@ -6,11 +6,8 @@ use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
 use zablab_core::types::ServerId;
 use zablab_core::wire::election::Vote;
 
-use super::ensemble::is_quorum;
-use super::faults::can_communicate;
 use super::frame::{ServerFrame, ServerState};
 use super::overview::{VoteComparison, VoteDecision, VoteField};
-use super::sentence::Group;
 use super::step_context::StepContext;
 use crate::ids::Host;
 use crate::old_revisions;
@@ -116,43 +113,6 @@ fn build_vote_decision(
     };
     let (winner, loser) = if switched { (received, own) } else { (own, received) };
     Some(VoteDecision { sid, from, switched, winner, loser, field })
-}
-
-/// Returns the servers that have switched to a candidate, if the switch of `sid` to `vote` decides
-/// the election: it completes a quorum, and no server within reach has a better vote.
-pub(super) fn deciding_voters(
-    scene: &StepContext<'_>,
-    sid: ServerId,
-    vote: &Vote,
-) -> Option<Group> {
-    let world = scene.world;
-    let previous = scene.before.get(&sid)?.vote;
-    let has_switched = previous.is_none_or(|it| it.leader != vote.leader);
-    if vote.leader == sid || !has_switched || scene.vote(sid) != Some(*vote) {
-        return None;
-    }
-
-    let mut supporters = Vec::new();
-    for &other in scene.servers.keys() {
-        let is_electing = scene.role(other) == Some(Role::Looking)
-            && world.checker().quorums().is_voter(other)
-            && (other == sid || can_communicate(world, sid, other));
-        if !is_electing {
-            continue;
-        }
-        let Some(own) = scene.vote(other) else { continue };
-        if vote_sort_key(&own) == vote_sort_key(vote) {
-            supporters.push(other);
-        } else if vote_sort_key(&own) > vote_sort_key(vote) && !world.bugs().reorders_votes() {
-            return None;
-        }
-    }
-
-    let earlier: Vec<ServerId> = supporters.iter().copied().filter(|it| *it != sid).collect();
-    if !is_quorum(world, &supporters) || is_quorum(world, &earlier) {
-        return None;
-    }
-    Some(scene.group(&|it| it != vote.leader && supporters.contains(&it)))
 }
 
 /// Returns the vote that a server would cast for itself in the round of `rival`.

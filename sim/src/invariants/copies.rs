@@ -46,12 +46,6 @@ impl Checker {
         Some(is_logged)
     }
 
-    /// Returns the last committed transaction in the history that ends with a server's `zxid`.
-    pub(crate) fn last_committed_up_to(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
-        let TransactionId(history) = self.transaction(server, self.last_transaction(zxid))?;
-        Some(self.shadow_state.histories.last(self.shadow_state.committed_prefix(history)))
-    }
-
     /// Returns false once a leader may have committed outside the one committed order.
     pub(crate) fn has_single_order(&self) -> bool {
         use Invariant::{Z1, Z3, Z11, Z13, Z14};

@@ -7,11 +7,11 @@
 use serde::Serialize;
 use zablab_core::types::MonoTime;
 
+use super::beats::{LONG_RUN_SPACING, Steps};
 use super::deltas::{DeltaEncoder, Deltas};
 use super::frames::{Frame, FrameBuilder, has_messages_in_flight};
 use super::idle_periods::{Heartbeats, IdlePeriod};
 use super::interactive_run::InteractiveRun;
-use super::key_moments::{LONG_RUN_SPACING, Steps};
 use super::messages::{FramesRequest, Payload, Problem};
 use super::{Lab, Output, resolve_position, run_error};
 use crate::simulation::timeline::BranchId;
@@ -98,7 +98,7 @@ impl Lab {
 
     fn abridged_output(&mut self, branch: BranchId, steps: Collected, spacing: usize) -> Output {
         let Collected { mut frames, mut periods, mut encoder } = steps;
-        // Key moments depend on the situations, so those are encoded last.
+        // Beats depend on the situations, so those are encoded last.
         self.link_frames(Steps { branch, frames: &mut frames, periods: &mut periods, spacing });
         encoder.encode_situations(&mut frames);
 

@@ -2,8 +2,8 @@
 
 use zablab_core::types::{MonoTime, ServerId};
 
+use super::beats::Steps;
 use super::interactive_run::InteractiveRun;
-use super::key_moments::Steps;
 use super::live::{Feed, saved_branches};
 use super::messages::request::Request;
 use super::messages::{

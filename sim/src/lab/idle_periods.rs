@@ -22,7 +22,7 @@ pub(crate) struct IdlePeriod {
     silent: Vec<u64>,
     /// The last delivery between each pair of hosts, including that of the following step.
     contacts: Vec<Contact>,
-    /// The position of the step that is the key moment of a quiet period, if there is one.
+    /// The position of the step at which a wait begins, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub(super) quiet_from: Option<u64>,

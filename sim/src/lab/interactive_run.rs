@@ -11,7 +11,7 @@ use zablab_core::types::MonoTime;
 use super::{CLIENTS_MAX, Output, run_error};
 use crate::formats::zlab::story::Story;
 use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
-use crate::frames::key_moments::KeyMomentFinder;
+use crate::frames::beats::BeatFinder;
 use crate::frames::{Frame, FrameBuilder};
 use crate::ids::ClientId;
 use crate::lab::messages::{Payload, Problem, ProblemKind};
@@ -47,8 +47,8 @@ pub(super) struct InteractiveRun {
     pub(super) timeline: Timeline,
     /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
     pub(super) step_infos: Vec<Vec<StepInfo>>,
-    /// The search for key moments after some of the steps, by their place in `step_infos`.
-    pub(super) finders: SortedMap<(BranchId, usize), KeyMomentFinder>,
+    /// The search for beats after some of the steps, by their place in `step_infos`.
+    pub(super) finders: SortedMap<(BranchId, usize), BeatFinder>,
     clients: SortedMap<String, ClientId>,
     /// The number of clients that exist from the start.
     initial_client_count: usize,

@@ -17,9 +17,9 @@ mod export;
 pub mod frames {
     pub use crate::frames::*;
 }
+mod beats;
 mod idle_periods;
 mod interactive_run;
-mod key_moments;
 mod legacy_responses;
 mod lesson_answers;
 mod live;
@@ -54,8 +54,8 @@ use crate::simulation::timeline::BranchId;
 use crate::why::Search;
 use crate::why::sweep::Sweep;
 use abridged::Bookmark;
+use beats::Steps;
 use interactive_run::InteractiveRun;
-use key_moments::Steps;
 use live::Feed;
 pub(crate) use messages::StoryView;
 #[cfg(feature = "ts")]
@@ -97,7 +97,7 @@ pub struct Lab {
     bookmark: Option<Box<Bookmark>>,
     /// Whether [`Lab::respond`] keeps today's script keywords.
     has_current_keywords: bool,
-    /// Whether frames have key moments, and lack the released form of the narration.
+    /// Whether frames have beats, and lack the released form of the narration.
     is_for_page: bool,
 }
 
@@ -179,7 +179,7 @@ impl Lab {
         let Some(run) = &mut self.run else { return };
         frames::merge_compound_actions(steps.frames, run.timeline.world().config());
         if self.is_for_page {
-            run.mark_key_moments(steps);
+            run.mark_beats(steps);
         }
     }
 

@@ -4,9 +4,9 @@ use serde::Serialize;
 use zablab_core::config::ElectionAlg;
 use zablab_core::types::MonoTime;
 
+use super::beats::Steps;
 use super::frames::Frame;
 use super::interactive_run::InteractiveRun;
-use super::key_moments::Steps;
 use super::messages::request::{RepeatRequest, SettingChange};
 use super::messages::{Payload, Problem};
 use super::{Lab, export, reruns, resolve_position, run_error};

@@ -41,9 +41,9 @@ macro_rules! summaries {
     () => {
         any_of! {
             ServersStart, ServersCrash, LeaderCrashes, LeaderCrashesWriting, ElectionAfterClose,
-            ElectionAfterTimeout, VotesSwitched, WinsByEpoch, WinsByZxid, WinsById, WinsTie,
-            NewEpoch,
-            AlignedByTrunc, AlignedBySnap, AlignedByDiff, AlreadyAligned, WriteKept, WriteLost,
+            ElectionAfterTimeout, QuorumWaits, QuorumAbandoned, ZxidStartsEpoch, EpochBeatsZxid,
+            WinsByEpoch, WinsByZxid, WinsById, WinsTie, NewEpoch, Discards, Persisted, IsChosen,
+            WriteKept, WriteLost,
             PendingWriteKept, PendingWriteLost, WriteNeverProposed, WriteUnanswered, SessionEnded,
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,
             DisksFailing, Unavailable, VotesMissing, AwaitsVotes, AwaitsBetterVote,

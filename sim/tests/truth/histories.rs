@@ -1,12 +1,12 @@
-//! The conditions of the narration's sentences about errors, truncations and reconfigs.
+//! The conditions of the narration's sentences about errors and reconfigs.
 
 use zablab_core::trace::Role;
 use zablab_core::txn::Txn;
 use zablab_sim::ids::Host::Server;
-use zablab_sim::lab::frames::sentence::{Group, Sentence as S};
+use zablab_sim::lab::frames::sentence::Sentence as S;
 
 use super::facts::*;
-use super::summaries::{all, sync_of};
+use super::summaries::all;
 
 pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     let Facts { before, after, sid, .. } = *it;
@@ -21,8 +21,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             };
             records_it && (matches!(sentence, S::ProposedError { .. }) || it.is_committed(zxid))
         }
-        S::CommitTruncated { ref group, zxid } => it.is_committed(zxid) && is_truncated(group, it),
-        S::DivergenceTruncated { ref group } => is_truncated(group, it),
 
         S::AddsVoters { ref group } => {
             let (old, new) = (active()?, next()?);
@@ -45,8 +43,4 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::LeavesForSuccessor => before.role(sid)? == Role::Following,
         _ => return None,
     })
-}
-
-fn is_truncated(group: &Group, it: &Facts<'_>) -> bool {
-    all(group, |sid| sync_of(it, sid).is_some_and(|(kind, _)| kind == "TRUNC"))
 }

@@ -58,13 +58,20 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::WinsByZxid { zxid, other, second } => {
             is_newest(it, zxid)? && zxid > second && last_zxid(&after.view(other)?) == second
         }
-        S::VotesSwitched { ref group, leader } => {
-            let votes_for_leader = |voter| {
-                let vote = after.view(voter).and_then(|view| view.vote);
-                voter != leader && vote.is_some_and(|vote| vote.leader == leader)
-            };
-            let has_switched = was?.vote.is_none_or(|vote| vote.leader != leader);
-            has_switched && group.count > 1 && all(group, votes_for_leader)
+        S::QuorumWaits { leader, ms } => {
+            let due = timer(after, sid, TimerKind::Decide)?;
+            it.votes_for(leader) && due <= after.now().plus_ms(2 * u64::from(ms))
+        }
+        S::QuorumAbandoned { leader, .. } => {
+            let had_quorum = timer(before, sid, TimerKind::Decide).is_some();
+            had_quorum && was?.vote?.leader == leader && !it.votes_for(leader)
+        }
+        S::ZxidStartsEpoch { zxid } => {
+            zxid.counter() == 0 && after.nodes().all(|(sid, _)| record(after, sid, zxid).is_none())
+        }
+        S::EpochBeatsZxid { other, zxid } => {
+            let adopted = it.received().find_map(|message| message.vote)?;
+            adopted.zxid < zxid && adopted.leader != other
         }
         S::WinsById => {
             let zxid = now?.vote?.zxid;
@@ -79,18 +86,20 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
                 && last_zxid(&after.view(other)?) == zxid
         }
         S::NewEpoch { epoch } => leads && epoch > was?.epochs.accepted,
-        S::AlignedByTrunc { ref group } => {
-            let is_truncated = |sid| sync_of(it, sid).is_some_and(|it| it.0 == "TRUNC");
-            all(group, |sid| is_truncated(sid) && !discards_commit(it, sid))
+        S::Discards { zxid, .. } => {
+            let is_replacement = |sent: &&&MessageFrame| matches!(&*sent.kind, "TRUNC" | "SNAP");
+            it.past.order.iter().filter(is_replacement).any(|sent| sent.to == host)
+                && record(after, sid, zxid).is_none()
         }
-        S::AlignedBySnap { ref group } => {
-            all(group, |sid| sync_of(it, sid).is_some_and(|it| it.0 == "SNAP"))
-        }
-        S::AlignedByDiff { ref group } => {
-            all(group, |sid| sync_of(it, sid) == Some(("DIFF", true)))
-        }
-        S::AlreadyAligned { ref group } => {
-            all(group, |sid| sync_of(it, sid) == Some(("DIFF", false)))
+        S::Persisted { zxid } => is_durable(after, sid, zxid),
+        S::IsChosen { ref value } => {
+            let holds_value = |sid: &ServerId| {
+                let accepted = after.paxos(*sid).and_then(|view| view.accepted);
+                accepted.is_some_and(|it| *it.value == **value)
+            };
+            // An acceptor can be down, or have accepted another proposal since.
+            after.checker().chosen().is_some()
+                && after.config().acceptors().any(|it| holds_value(&it))
         }
         S::WriteKept { ref op, zxid, leader } => is_unanswered(op) && is_kept(leader, zxid),
         S::WriteLost { ref op, zxid, leader } => is_unanswered(op) && is_lost(leader, zxid),
@@ -281,32 +290,6 @@ fn voters<'a>(it: &'a Facts<'_>) -> Option<impl Iterator<Item = View> + 'a> {
 
 fn is_newest(it: &Facts<'_>, zxid: Zxid) -> Option<bool> {
     Some(it.now.as_ref()?.vote?.zxid == zxid && voters(it)?.all(|it| last_zxid(&it) <= zxid))
-}
-
-/// Returns how the host has last synchronized a learner, and whether it sent any transactions.
-pub fn sync_of<'a>(it: &'a Facts<'_>, learner: ServerId) -> Option<(&'a str, bool)> {
-    let packets = it.past.order.iter().rev();
-    let mut has_commits = false;
-    for packet in packets.filter(|sent| (sent.from, sent.to) == (it.host, Server(learner))) {
-        match &*packet.kind {
-            "NEWLEADER" => has_commits = false,
-            "COMMIT" | "INFORM" => has_commits = true,
-            kind @ ("DIFF" | "TRUNC" | "SNAP") => return Some((kind, has_commits)),
-            _ => {}
-        }
-    }
-    None
-}
-
-/// Returns true if the host's last TRUNC to a learner removes a transaction that was committed.
-fn discards_commit(it: &Facts<'_>, learner: ServerId) -> bool {
-    let is_trunc = |sent: &&&MessageFrame| sent.to == Server(learner) && sent.kind == "TRUNC";
-    let Some(kept) = it.past.order.iter().rev().find(is_trunc).map(|it| it.zxid) else {
-        return false;
-    };
-    let Some(history) = process(it.after, learner).map(|it| it.history()) else { return false };
-    let mut records = history.applied().iter().chain(history.pending());
-    records.any(|record| Some(record.zxid()) > kept && it.past.has_committed(record))
 }
 
 /// Returns true if neither a server's disk nor its link to the host delays a write.

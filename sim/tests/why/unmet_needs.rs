@@ -122,7 +122,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[START, "slow-disk 1,2 60s; a: create /y; advance 16s"],
         "no-leader",
-        "S1's disk takes 60 s per fsync. The same goes for S2.",
+        "The disks of S1 and S2 take 60 s per fsync.",
         &["slow-disk 1,2 60s"],
     ),
     (

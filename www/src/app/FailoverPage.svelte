@@ -33,7 +33,7 @@
     status = start === null ? "failed" : "open";
     if (start === null) return;
     const { reduced, heartbeats, everyMessage } = settings;
-    lab.player.configure({ reducedMotion: reduced, byPhase: !everyMessage, heartbeats });
+    lab.player.configure({ reducedMotion: reduced, byBeat: !everyMessage, heartbeats });
     lab.player.playFrom(start);
   }
 

@@ -196,13 +196,13 @@ action_details?: ActionDetails,
  */
 consoles?: Array<ConsoleFrame>, 
 /**
- * Present at a key moment: the caption of its phase, or nothing if `narration` serves as that.
+ * Present if the step decides something: its caption, or nothing if `narration` serves as that.
  */
 summary?: Array<Narration>, 
 /**
- * Set if the step is a key moment. Only the web UI's responses have it.
+ * Set if the step belongs to a beat. Only the web UI's responses have it.
  */
-key_moment?: KeyMomentFrame, 
+beat?: BeatFrame, 
 /**
  * The situation, if it changed. A Paxos run has one only to carry its ending.
  */
@@ -2656,18 +2656,18 @@ export const SENTENCES = {
   "phase.crash.writing": ["Phase", {client: "hosts", op: "op"}],
   "phase.election.closed": ["Phase", {leader: "hosts"}],
   "phase.election.timeout": ["Phase", {leader: "hosts"}],
-  "phase.votes": ["Phase", {servers: "hosts", count: "number", leader: "hosts"}],
+  "phase.quorum": ["Phase", {leader: "hosts", ms: "number"}],
+  "phase.quorum.abandoned": ["Phase", {leader: "hosts", ms: "number"}],
+  "phase.zxid.start": ["Phase", {zxid: "zxid"}],
+  "phase.zxid.beaten": ["Phase", {other: "hosts", zxid: "zxid"}],
   "phase.win.epoch": ["Phase", {epoch: "epoch"}],
   "phase.win.zxid": ["Phase", {zxid: "zxid", other: "hosts", second: "zxid"}],
   "phase.win.id": ["Phase", {}],
   "phase.win.tie": ["Phase", {zxid: "zxid", other: "hosts"}],
   "phase.epoch": ["Phase", {epoch: "epoch"}],
-  "phase.sync.trunc": ["Phase", {servers: "hosts", count: "number"}],
-  "phase.sync.trunc.committed": ["Phase", {servers: "hosts", count: "number", zxid: "zxid"}],
-  "phase.sync.trunc.diverged": ["Phase", {servers: "hosts", count: "number"}],
-  "phase.sync.snap": ["Phase", {servers: "hosts", count: "number"}],
-  "phase.sync.diff": ["Phase", {servers: "hosts", count: "number"}],
-  "phase.sync.same": ["Phase", {servers: "hosts", count: "number"}],
+  "phase.discards": ["Phase", {zxid: "zxid", count: "number"}],
+  "phase.persisted": ["Phase", {zxid: "zxid"}],
+  "phase.chosen": ["Phase", {value: "text"}],
   "phase.write.kept": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
   "phase.write.lost": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
   "phase.pending.kept": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
@@ -3026,21 +3026,34 @@ tray: QuorumProgress, };
 export type MessageOutcome = "delivered" | "lost";
 
 /**
- * A key moment, in the frame of its step.
+ * A beat as far as it is known at one of its steps.
  */
-export type KeyMomentFrame = { 
+export type BeatFrame = { kind: BeatKind, 
 /**
- * True if a quiet period begins, whose caption states the situation.
- */
-is_quiet?: boolean, 
-/**
- * True if it replaces the previous key moment, which has the same time.
+ * True if it continues the previous beat, and so replaces it.
  */
 replaces?: boolean, 
 /**
- * The caption, if it includes sentences of the replaced moment. Otherwise it is `summary`.
+ * True if the same hosts have already decided the same since the last action.
+ */
+is_repeated?: boolean, 
+/**
+ * The messages that have caused it, apart from those that arrived before the previous beat.
+ */
+causes?: Array<MessageId>, 
+/**
+ * The server whose count it is about.
+ */
+counter?: Sid, 
+/**
+ * The caption, if it includes sentences of earlier steps. Otherwise it is the step's `summary`.
  */
 sentences?: Array<Narration>, };
+
+/**
+ * What a beat is about. If a step decides several things, the first of these counts.
+ */
+export type BeatKind = "fault" | "call" | "role" | "election" | "established" | "expiry" | "history" | "commit" | "proposal" | "syncMode" | "epochQuorum" | "newEpoch" | "epochAccepted" | "vote" | "voteQuorum" | "result" | "apply" | "log" | "ballot" | "answer" | "other" | "wait";
 
 /**
  * A request of the editor.
@@ -4683,7 +4696,7 @@ silent: Array<number>,
  */
 contacts: Array<Contact>, 
 /**
- * The position of the step that is the key moment of a quiet period, if there is one.
+ * The position of the step at which a wait begins, if there is one.
  */
 quiet_from?: number, };
 
@@ -4901,5 +4914,8 @@ export const ERROR_NAMES: readonly (readonly [number, string])[] = [
   [-127, "THROTTLEDOP"],
 ];
 
-/** The time without a key moment after which a quiet period begins. */
+/** The time without a new decision after which a wait begins. */
 export const SETTLED_US = 1000000;
+
+/** The time within which equal decisions are one beat. */
+export const TOGETHER_US = 50000;

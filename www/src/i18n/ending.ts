@@ -5,6 +5,9 @@ import { captionFor, captionOf, foldedSentences, joinSentences, type Scene } fro
 import { joinSentenceParts, type Part, textOf } from "./parts";
 import { isKey, requestMessages } from "./t.svelte";
 
+/** The headline has this much of a mechanism. Why? has all of it. */
+const HEADLINE_SENTENCES_MAX = 2;
+
 export type EndingText = {
   parts: { harm: readonly Part[]; mechanism: readonly Part[] };
   /** The same as strings. */
@@ -27,10 +30,14 @@ export function fateText(scene: Scene, statements: readonly Narration[]): string
 }
 
 /** Returns null until the messages have been loaded. */
-export function endingText(scene: Scene, ending: EndingFrame): EndingText | null {
+export function endingText(
+  scene: Scene,
+  ending: EndingFrame,
+  sentencesMax = Infinity,
+): EndingText | null {
   if (!hasMessages()) return null;
-  const harm = captionFor(scene, [ending.harm]).parts;
-  const sentences = foldedSentences(scene, ending.mechanism);
+  const { harm, rest } = harmOfAll(scene, ending);
+  const sentences = foldedSentences(scene, rest).slice(0, sentencesMax);
   const mechanism = joinSentenceParts(sentences.map(({ parts }) => parts));
   return {
     parts: { harm, mechanism },
@@ -40,25 +47,40 @@ export function endingText(scene: Scene, ending: EndingFrame): EndingText | null
   };
 }
 
-/**
- * Returns the ending that the caption states. A broken guarantee always stays in view, and so does a
- * lasting harm in Paxos, which has no situation to settle on. Any other ending gives way to news,
- * and a past one also to later requests.
- */
-export function statedEnding(picture: Picture): EndingText | null {
-  const { ending, hasNews, situation } = picture;
-  if (!ending || picture.isEndingOutdated) return null;
-  const staysInView = ending.breaks_guarantee || (!situation && !ending.has_passed);
-  return hasNews && !staysInView ? null : endingText(picture, ending);
+/** Names all who have the same harm in its one sentence, if that has a form for a group. */
+function harmOfAll(
+  scene: Scene,
+  { harm, mechanism }: EndingFrame,
+): { harm: readonly Part[]; rest: readonly Narration[] } {
+  const [same, ...rest] = mechanism;
+  const others = same?.key === "ending.same" ? same.args.servers.hosts : [];
+  const [folded, ...unfolded] = foldedSentences(scene, [
+    harm,
+    ...others.map((host) => ({ ...harm, host })),
+  ]);
+  if (folded && others.length > 0 && unfolded.length === 0) return { harm: folded.parts, rest };
+  return { harm: captionFor(scene, [harm]).parts, rest: mechanism };
 }
 
-/** Whether the ordinary caption follows a stated ending. A past harm says nothing about the present. */
-export const keepsCaption = ({ ending, hasNews }: Picture): boolean =>
-  hasNews === true || ending?.has_passed === true;
+/**
+ * Returns the ending that the caption states. A broken guarantee always stays in view. Any other harm
+ * is stated only while it lasts, and gives way to a beat and to what a later action has done.
+ */
+export function statedEnding(picture: Picture): EndingText | null {
+  const { ending } = picture;
+  if (!ending) return null;
+  if (ending.breaks_guarantee) return endingText(picture, ending);
+  const isPresentState = !ending.has_passed && !picture.isEndingOld && !hasNews(picture);
+  return isPresentState ? endingText(picture, ending, HEADLINE_SENTENCES_MAX) : null;
+}
+
+/** Whether the caption is about a beat or a step, which then also follows a stated ending. */
+export const hasNews = (picture: Picture): boolean =>
+  picture.hasNews === true || picture.beat !== undefined;
 
 /** Returns everything that the caption says, as one text. */
 export function fullCaptionOf(picture: Picture): string {
   const ending = statedEnding(picture);
-  const news = !ending || keepsCaption(picture) ? captionOf(picture).text : "";
+  const news = !ending || hasNews(picture) ? captionOf(picture).text : "";
   return joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", news]);
 }

@@ -46,8 +46,16 @@ const EPOCHS: Record<PlaceholderOf<"epoch">, true> = {
   promised: true,
 };
 
-/** `wording` replaces the sentence's own message, and may use any of its arguments. */
-export function narrate(item: Narration, context: Context, wording?: Key): Sentence {
+/**
+ * `wording` replaces the sentence's own message, and may use any of its arguments. `names` fill
+ * placeholders with a group.
+ */
+export function narrate(
+  item: Narration,
+  context: Context,
+  wording?: Key,
+  names?: PartArgs,
+): Sentence {
   const args: Record<string, PartArgs[string]> = {};
   if (item.host) args["host"] = [hostPart(item.host, context)];
   let message = null;
@@ -64,6 +72,7 @@ export function narrate(item: Narration, context: Context, wording?: Key): Sente
     args["candidate"] = isItself ? [t("word.itself")] : leader;
   }
 
+  Object.assign(args, names);
   const parts = tPartsUntyped(wording ?? (`step.${item.key}` satisfies ChineseKey), args);
   return { parts, text: textOf(parts), hosts: [...hosts], message };
 }

@@ -1,5 +1,6 @@
 // Estimates reading times.
 import { Importance } from "./caption-priority";
+import type { Part } from "./parts";
 
 const START_MS = 400;
 const LETTER_MS = 40;
@@ -26,10 +27,14 @@ export function captionPauseMs(text: string, importance: Importance): number {
   return Math.round(readingMs(text) * PAUSE_SHARE[importance]);
 }
 
-/** Host names and zxids are read faster than words. */
-const PHASE_SHARE = 0.85;
-const PHASE_MIN_MS = 1_500;
+/** A name is recognized at a glance, like a word of this length, and so is a list of names. */
+const NAME = "abc";
+const BEAT_SHARE = 0.85;
+const BEAT_MIN_MS = 1_050;
 
-/** Returns how long the caption of a phase stays at 1×, including the travel of its messages. */
-export const phaseMs = (text: string): number =>
-  Math.max(PHASE_MIN_MS, readingMs(text) * PHASE_SHARE);
+/** Returns how long the caption of a beat stays at 1×, including the travel of its causes. */
+export function beatMs(parts: readonly Part[]): number {
+  const text = parts.map((part) => (typeof part === "string" ? part : NAME)).join("");
+  const withoutLists = text.replaceAll(new RegExp(`(${NAME}(, |、))+`, "g"), "");
+  return Math.max(BEAT_MIN_MS, readingMs(withoutLists) * BEAT_SHARE);
+}

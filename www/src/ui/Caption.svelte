@@ -1,21 +1,14 @@
 <script lang="ts">
-  // The current step's caption, or the ending of a run that has gone wrong, with a note on skipped
+  // The caption of the current beat or step, or else the present state, with a note on skipped
   // idle time or stopped playback. The parent sets the font size and the alignment.
   import { untrack } from "svelte";
 
   import { captionItems, captionOf, joinSentences } from "../i18n/caption";
   import { type Difference, differenceOf } from "../i18n/differences";
-  import {
-    type EndingText,
-    endingText,
-    fateText,
-    keepsCaption,
-    statedEnding,
-  } from "../i18n/ending";
+  import { type EndingText, fateText, hasNews, statedEnding } from "../i18n/ending";
   import { isEmphasized, type Part, textOf } from "../i18n/parts";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabWith } from "../engine/model/api";
-  import { viewport } from "./breakpoints.svelte";
   import { buffered } from "./buffered.svelte";
   import DifferenceLink from "./DifferenceLink.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
@@ -37,10 +30,8 @@
 
   type Content = {
     ending: EndingText | null;
-    /** The caption of the step or phase. An ending replaces one that has nothing new to say. */
+    /** The caption of the step or beat. An ending replaces one that has nothing new to say. */
     news: readonly Part[];
-    /** A past harm, while it gives way to news. */
-    reminder: string;
     text: string;
     difference: Difference | null;
     at: number | undefined;
@@ -49,34 +40,25 @@
   const frame = $derived(lab.stepPicture?.frame);
   const moment = $derived(lab.stepPicture?.moment);
   const summary = $derived(lab.stepPicture?.summary);
-  /** In a story, a past surprise would give the answer away, or read as the current moment's. */
-  const endingFrame = $derived.by(() => {
-    const { ending, cursor, isEndingOutdated } = lab.stepPicture ?? {};
-    if (isEndingOutdated) return null;
-    const moments = lab.outline?.moments ?? [];
-    const isInStory =
-      moments.length > 1 && cursor?.branch === 0 && lab.position <= Math.max(...moments);
-    return isInStory && ending?.has_passed && ending.severity === "surprise" ? null : ending;
-  });
+  const beat = $derived(lab.stepPicture?.beat);
+  const endingFrame = $derived(lab.stepPicture?.ending);
   const content = $derived.by((): Content => {
-    void [frame, moment, summary, endingFrame];
+    void [frame, moment, summary, beat, endingFrame];
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && endingFrame ? statedEnding(picture) : null;
-    const hasNews = picture && (!ending || keepsCaption(picture));
-    const news = hasNews ? captionOf(picture).parts : [];
-    const items = hasNews ? captionItems(picture) : [];
+    const hasCaption = picture && (!ending || hasNews(picture));
+    const news = hasCaption ? captionOf(picture).parts : [];
+    const items = hasCaption ? captionItems(picture) : [];
     const stated = ending && endingFrame ? [endingFrame.harm, ...endingFrame.mechanism] : [];
-    const past = picture && endingFrame?.has_passed ? endingText(picture, endingFrame) : null;
     return {
       ending,
       news,
-      reminder: past && !ending ? past.harm : "",
       text: joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", textOf(news)]),
       difference: differenceOf([...stated, ...items], ending ? endingFrame?.departures : []),
       at: moment?.position,
     };
   });
-  const { ending, news, reminder, text, difference, at } = $derived(content);
+  const { ending, news, text, difference, at } = $derived(content);
   const skipNotice = createSkipNotice();
   const skipped = buffered(() => skipNotice(lab));
   /** True if playback has stopped at a warning, and the run is not over. */
@@ -89,7 +71,7 @@
     const picture = lab.stepPicture;
     const notable = picture?.situation?.client_fates?.find(({ is_notable }) => is_notable);
     const record = lab.recording?.record;
-    if (!hints || !picture || !notable || !record || picture.hasNews || ending) return "";
+    if (!hints || !picture || !notable || !record || hasNews(picture) || ending) return "";
     const isRecent =
       record.lastChange("phases", lab.position) > record.lastChange("actions", lab.position);
     return isRecent ? fateText(picture, notable.statements) : "";
@@ -102,13 +84,10 @@
     if (ending) return "";
     if (hints && lab.idle) return summary ? "" : t("caption.idle");
     if (hints && lab.acted) return t("caption.paused");
-    if (reminder) return reminder;
     const count = skipped.current;
     return count === null || summary ? "" : t("caption.skipped", { count });
   });
   const isSuggesting = $derived(note !== "" && note === suggestion);
-  /** A past harm shares its room with the present. Why? has its mechanism too. */
-  const hasMechanism = $derived(!endingFrame?.has_passed || !(isSuggesting || viewport.phone));
 
   let announced = $state("");
   let announcedAt = 0;
@@ -167,20 +146,14 @@
     <strong class:text-danger={ending.breaksGuarantee} data-ending={endingFrame?.kind}>
       {ending.harm}
     </strong>
-    {#if hasMechanism}<span class="mechanism">
-        {@render emphasized(ending.parts.mechanism)}
-      </span>{/if}
+    <span class="mechanism">{@render emphasized(ending.parts.mechanism)}</span>
     <DifferenceLink {difference} />
     {#if news.length > 0}<span class="news muted">{@render emphasized(news)}</span>{/if}
   {:else}
     <span class="text">{@render emphasized(news)}</span>
     <DifferenceLink {difference} />
   {/if}
-  {#if note}<small
-      class="muted"
-      class:suggestion={isSuggesting}
-      class:reminder={note === reminder || note === fate}
-    >
+  {#if note}<small class="muted" class:suggestion={isSuggesting} class:fate={note === fate}>
       {note}
     </small>{/if}
 </p>
@@ -240,7 +213,7 @@
   }
 
   .suggestion,
-  .reminder {
+  .fate {
     display: block;
     font-size: max(0.8125rem, 0.78em);
   }

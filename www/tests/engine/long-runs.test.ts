@@ -25,7 +25,7 @@ afterEach(() => vi.unstubAllGlobals());
 /** Opens an established ensemble that has been idle for long enough to have abridged steps. */
 async function idleLab(servers: number, given = "", port = realPort()): Promise<Lab> {
   const lab = new Lab(port);
-  lab.player.configure({ byPhase: true });
+  lab.player.configure({ byBeat: true });
   lab.player.configure({ readingTime });
   await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\n${given}`, [
     "c1: connect 1,2,3",
@@ -70,7 +70,7 @@ function timelineOf(record: BranchRecord, until: number) {
   return {
     times: Array.from({ length: until }, (_, position) => record.timeAt(position)),
     stops: [stopsOf(false), stopsOf(true)],
-    keyMoments: record.keyMoments(until - 1),
+    keyMoments: record.beats(until - 1),
     marks: record.marks(until),
     phases: record.phases(until),
   };

@@ -10,7 +10,7 @@ import {
   SENTENCES,
 } from "../../src/engine/types";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
-import { captionFor, type Scene, sentencesFor } from "../../src/i18n/caption";
+import { captionFor, foldedSentences, type Scene, sentencesFor } from "../../src/i18n/caption";
 import { captionItem } from "../../src/i18n/caption-priority";
 import { LANGUAGES } from "../../src/i18n/language";
 import messages from "../../../messages/en/narration.json";
@@ -38,12 +38,13 @@ const EXAMPLES = {
 };
 
 test("every message of the narration belongs to a sentence", () => {
-  const keys = Object.keys(messages).flatMap((key) => /^step\.(.+)/.exec(key)?.[1] ?? []);
+  const form = /^(?:step|plural|several)\.(.+)/;
+  const keys = Object.keys(messages).flatMap((key) => form.exec(key)?.[1] ?? []);
   expect(keys.filter((key) => !(key in SENTENCES))).toEqual([]);
 });
 
 /** These sentences state a harm, a rule or a limit, and so need no actor. */
-const STATES_A_RULE = /^(ending|quorum)\.|^cause\.(init|sync)Limit$/;
+const STATES_A_RULE = /^(ending|quorum|phase\.zxid)\.|^phase\.chosen$|^cause\.(init|sync)Limit$/;
 
 describe.each(LANGUAGES)("in %s", (language) => {
   test("every sentence is short, begins with the actor, and uses only its arguments", async () => {
@@ -59,7 +60,24 @@ describe.each(LANGUAGES)("in %s", (language) => {
         return STATES_A_RULE.test(key) ? found.filter((it) => !it.startsWith("no actor")) : found;
       });
     });
-    expect([...new Set(defects)]).toEqual([]);
+    expect([...new Set(defects)].join("\n")).toBe("");
+  });
+
+  test("every form for a group has its arguments, and names the group once", async () => {
+    await setLanguage(language);
+    const forms = Object.keys(messages).map((key) => /^(plural|several)\.(.+)/.exec(key));
+    for (const [, form, key = ""] of forms.filter((match) => match !== null)) {
+      const [, kinds] = SENTENCES[key as SentenceKey];
+      const entries = Object.entries<keyof typeof EXAMPLES | "number">(kinds);
+      const items = ["s7", "s8"].map((host) => {
+        const examples = { ...EXAMPLES, number: { number: 2 } };
+        if (form === "several") examples.hosts = { hosts: [host] };
+        const args = Object.fromEntries(entries.map(([name, kind]) => [name, examples[kind]]));
+        return item(key as SentenceKey, form === "several" ? "s1" : host, { args });
+      });
+      const texts = foldedSentences(EMPTY, items).map(({ text }) => text);
+      expect(texts, key).toEqual([expect.stringMatching(/^[^{]*S7( and |和)S8[^{]*$/)]);
+    }
   });
 
   test.each(["leader-election", "write-path"])("the captions of %s are as recorded", async (id) => {
@@ -97,12 +115,12 @@ describe("a step", () => {
   test("has the marked item as the caption, and lists each sentence once", async () => {
     await setLanguage("en");
     expect(captionFor(EMPTY, [switched, quorum])).toMatchObject({
-      text: "S1 switches its vote to S2: same epoch and zxid as S1, higher id.",
+      text: "S1 switches its vote to S2: equal epoch and zxid, higher id.",
       hosts: ["s1", "s2"],
       message: null,
     });
     expect(sentencesFor(EMPTY, [switched, quorum, quorum]).map(({ text }) => text)).toEqual([
-      "S1 switches its vote to S2: same epoch and zxid as S1, higher id.",
+      "S1 switches its vote to S2: equal epoch and zxid, higher id.",
       "S1 sees a quorum for S2 (2 of 3 votes).",
     ]);
     expect(captionFor(EMPTY, []).text).toBe("");

@@ -18,7 +18,7 @@ import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { selectedWait } from "../../src/engine/model/picture/why-waiting";
 import { captionOf } from "../../src/i18n/caption";
 import { differenceOf } from "../../src/i18n/differences";
-import { fullCaptionOf, statedEnding } from "../../src/i18n/ending";
+import { endingText, fullCaptionOf, statedEnding } from "../../src/i18n/ending";
 import { LANGUAGES } from "../../src/i18n/language";
 import { phraseText } from "../../src/i18n/phrase";
 import { setLanguage } from "../../src/i18n/t.svelte";
@@ -66,7 +66,7 @@ async function explain(script: string) {
 async function keyCaptions(lines: string) {
   const { record } = await played(scriptOf(lines));
   const drawn = { heartbeats: false, reducedMotion: false, narrates: "phase" } as const;
-  return record.keyMoments(record.length).map(({ position }) => {
+  return record.beats(record.length).map(({ position }) => {
     const picture = defined(pictureAt(record, { branch: 0, position, fraction: 0 }, drawn));
     return captionOf(picture).text;
   });
@@ -234,10 +234,11 @@ test("a past harm stays the ending, but does not return to the caption after an 
 test.each([
   ["is lost", "drop 3->1 PROPOSAL; drop 3->2 PROPOSAL; c1: create /a; advance 25ms"],
   ["takes effect", "c1: create /a; advance 25ms"],
-])("a write that %s stays out of the captions of the next one", async (_, write) => {
+])("a write that %s is a past harm, and stays out of later captions", async (_, write) => {
   const start = "given established; c1: connect 1,2; advance 1s";
   const { lab, scene } = await explain(scriptOf(`${start}; ${write}; crash 3; advance 5s`));
-  expect(fullCaptionOf(scene)).toContain("CONNECTIONLOSS");
+  expect(endingText(scene, defined(scene.ending))?.harm).toContain("create /a");
+  expect(fullCaptionOf(scene)).not.toContain("CONNECTIONLOSS");
 
   const from = lab.position;
   await lab.edits.act("c1: create /b");
@@ -310,10 +311,7 @@ test("a retry loop keeps its wording", async () => {
 });
 
 test.each([
-  [
-    `${SERVING}; fill-disk 1,2; c1: create /a; advance 1s`,
-    "S1 halts: its disk is full. The same goes for S2.",
-  ],
+  [`${SERVING}; fill-disk 1,2; c1: create /a; advance 1s`, "S1 and S2 halt: their disks are full."],
   [`${SERVING}; partition 1->2; partition 3->1; advance 1s`, /S1.*S2.*\. .*S3.*S1/],
   [
     `${SERVING}; crash 1,2; flip-byte 1 current-epoch at 0; wipe 2; advance 1s; start 1,2`,

@@ -2,48 +2,17 @@
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
 import { freePlayScript, freePlaySizeOf } from "../../src/engine/model/setups/free-play";
-import { Lab } from "../../src/engine/model/lab.svelte";
 import { SERVERS_MAX } from "../../src/engine/model/setups/presets";
-import { fullCaptionOf } from "../../src/i18n/ending";
+import { PAXOS_DEFAULT, paxosScript } from "../../src/engine/model/setups/paxos-presets";
 import { suggestionFor } from "../../src/lab/actions/suggestion";
-import { WORKBENCH_PLAYBACK } from "../../src/lab/workbench/playback-options";
 import { defined } from "../support/defined";
-import { loadCore, realPort } from "../support/real";
-
-const FRAME_MS = 50;
+import { loadCore } from "../support/real";
+import { captionsOf, durationOf, type Shown, virtualLab } from "../support/virtual-lab";
 
 beforeAll(loadCore);
 afterEach(() => vi.unstubAllGlobals());
 
-async function freePlay(servers: number) {
-  const frames: FrameRequestCallback[] = [];
-  vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
-  vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
-  const lab = new Lab(realPort(), { ...WORKBENCH_PLAYBACK, byPhase: true });
-  expect(await lab.opener.openAtRest(freePlayScript({ servers, clients: 1 }))).toBe(true);
-  let now = 0;
-
-  async function nextFrame() {
-    for (const frame of frames.splice(0)) frame(now);
-    now += FRAME_MS;
-    await new Promise((resolve) => setImmediate(resolve));
-  }
-
-  /** Acts, and plays until the lab rests. Returns each caption and how long it stayed. */
-  async function act(line: string) {
-    const captions: { text: string; ms: number }[] = [];
-    expect(await lab.edits.act(line), line).toBe(true);
-    for (const end = now + 300_000; lab.playing && now < end;) {
-      const text = fullCaptionOf(defined(lab.picture));
-      if (captions.at(-1)?.text !== text) captions.push({ text, ms: 0 });
-      defined(captions.at(-1)).ms += FRAME_MS;
-      await nextFrame();
-    }
-    expect(lab.resting, line).toBe(true);
-    return captions;
-  }
-  return { lab, act, nextFrame, seconds: () => defined(lab.picture).at_us / 1e6 };
-}
+const freePlay = (servers: number) => virtualLab(freePlayScript({ servers, clients: 1 }));
 
 test("every size opens with all servers serving the first color", async () => {
   for (let servers = 1; servers <= SERVERS_MAX; servers += 1) {
@@ -85,10 +54,10 @@ test("each suggestion leads to the next, and the clock stops after each", async 
     ["partition", "partition 3 from 1,2"],
     ["heal", "heal"],
   ] as const) {
-    expect(suggestionFor(lab)).toBe(suggestion);
+    expect(suggestionFor(lab, true)).toBe(suggestion);
     await act(line);
   }
-  expect(suggestionFor(lab)).toBe("dare");
+  expect(suggestionFor(lab, true)).toBe("dare");
   expect(seconds()).toBeLessThan(40);
 });
 
@@ -109,4 +78,115 @@ test.each([
     brief.push(...captions.slice(0, -1).filter(({ ms }) => ms < 1000));
   }
   expect(brief).toEqual([]);
+});
+
+const textOf = (captions: readonly Shown[]): string => captions.map(({ text }) => text).join("\n");
+
+test("the tip suggests a color only while there are colors to pick", async () => {
+  const { lab } = await freePlay(3);
+  expect(suggestionFor(lab, false)).toBe("crash");
+});
+
+test("a write takes about 12 s, and a failover about 30 s with any number of servers", async () => {
+  for (const servers of [3, 5, 9]) {
+    const { act } = await freePlay(servers);
+    expect(durationOf(await act('c1: set /color "pink"'))).toBeLessThan(13_500);
+    const failover = durationOf(await act(`crash ${servers}`));
+    expect(Math.abs(failover - 29_500)).toBeLessThan(1_500);
+  }
+});
+
+test("at twice the speed, the same captions take half the time", async () => {
+  const slow = await (await freePlay(5)).act("crash 5");
+  const { lab, act } = await freePlay(5);
+  lab.player.setSpeed(2);
+  const fast = await act("crash 5");
+  expect(textOf(fast)).toBe(textOf(slow));
+  expect(durationOf(fast) / durationOf(slow)).toBeCloseTo(0.5, 1);
+});
+
+test("a cause is named in flight, and its decision is added when it lands", async () => {
+  const { lab, play } = await freePlay(5);
+  await lab.edits.act("crash 5");
+  const pictures = await play();
+  const inFlight = defined(pictures.find(({ beat }) => beat?.causes?.length));
+  const tokens = inFlight.flights.filter(({ isBackground }) => !isBackground);
+  expect(captionsOf([inFlight])).toMatchObject([{ text: "S4 sends its vote." }]);
+  expect(tokens.map(({ flight }) => `${flight.from} ${flight.to}`)).toEqual([
+    "s4 s1",
+    "s4 s2",
+    "s4 s3",
+  ]);
+  expect(inFlight.flights.length).toBe(12);
+  expect(textOf(captionsOf(pictures))).toContain(
+    "S4 sends its vote. S1, S2, and S3 switch their votes to S4: equal epoch and zxid, higher id.",
+  );
+});
+
+test("a pause keeps the caption and the messages, and Play continues from there", async () => {
+  const { lab, play } = await freePlay(3);
+  await lab.edits.act('c1: set /color "pink"');
+  const before = defined((await play(500)).at(-1));
+  lab.player.pause();
+  const paused = defined(lab.picture);
+  expect(paused.beat).toBe(before.beat);
+  expect(paused.flights.map(({ progress }) => progress)).toEqual([before.flights[0]?.progress]);
+  lab.player.play();
+  expect(textOf(captionsOf(await play()))).toContain("C1 receives OK");
+});
+
+test("a zxid that is in no log is explained once, where it first decides", async () => {
+  const { act } = await freePlay(3);
+  for (const line of ["crash 3", "crash 1"]) await act(line);
+  const text = textOf(await act("start 1"));
+  expect(text.match(/2:0 is in no log/g)).toHaveLength(1);
+  expect(text.indexOf("2:0")).toBeGreaterThan(text.lastIndexOf("\n", text.indexOf("is in no log")));
+});
+
+test("a quorum that loses and an epoch that beats a longer log are explained", async () => {
+  const start = "zablab script 2\ngiven servers 3\n";
+  const together = await virtualLab(start);
+  expect(textOf(await together.act("start all"))).toMatch(
+    /S1 counts a quorum for S2, and waits 200 ms[^]*S1 gives up its quorum for S2/,
+  );
+
+  const logs =
+    "given log all: (1,1)\ngiven log 1: (1,2)\ngiven accepted-epoch 2: 2\ngiven current-epoch 2: 2\n";
+  const behind = await virtualLab(start + logs);
+  expect(textOf(await behind.act("start 1,2"))).toContain("S1's higher zxid, 1:2, does not count");
+});
+
+test("a workload is played once, and then counted", async () => {
+  const { act } = await freePlay(3);
+  const captions = await act("c1: create /s sequential times 40");
+  expect(textOf(captions).match(/ commits \d/g)).toHaveLength(1);
+  expect(textOf(captions)).toContain("Further commits: 39");
+  expect(durationOf(captions)).toBeLessThan(30_000);
+});
+
+test("a message that a partition stops is a token, and the caption says so", async () => {
+  const { lab, play } = await freePlay(3);
+  for (const line of ["partition 2 from 3", 'c1: set /color "pink"']) await lab.edits.act(line);
+  const blocked = (await play()).findLast(({ beat }) => beat?.sentences[0]?.key === "proposed");
+  expect(textOf(captionsOf([defined(blocked)]))).toContain("PROPOSAL to S2 is blocked.");
+  expect(blocked?.flights.find(({ cut }) => cut)).toMatchObject({ isBackground: false });
+});
+
+test("at rest, the headline is about the present, and not about an earlier harm", async () => {
+  const { lab, act, play } = await freePlay(3);
+  await lab.edits.act('c1: set /color "pink"');
+  await play(4_500);
+  const interrupted = await act("crash 3");
+  expect(textOf(interrupted)).toContain("CONNECTIONLOSS");
+  expect(interrupted.at(-1)?.text).toBe("S1 and S2 serve writes. S3 is down.");
+
+  await act("c1: create /e ephemeral");
+  expect((await act("c1: pause")).at(-1)?.text).toMatch(/\/e/);
+  expect((await act("start 3")).at(-1)?.text).toMatch(/^S2 leads epoch 2/);
+});
+
+test("Paxos by hand plays in beats", async () => {
+  const { act } = await virtualLab(paxosScript(PAXOS_DEFAULT));
+  expect(textOf(await act('P1: prepare 1 "a"'))).toContain("A1, A2, and A3 promise 1·P1");
+  expect(textOf(await act("P1: accept"))).toMatch(/accept “a”.*so “a” is chosen/);
 });

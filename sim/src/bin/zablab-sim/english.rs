@@ -1,5 +1,7 @@
 //! Words captions, endings and causes with the page's English messages, so that both say the same.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 use zablab_core::departure::Departure;
 use zablab_core::injected_bugs::Bug;
@@ -108,31 +110,65 @@ impl English {
         self.caption(&fate.statements).join(" ")
     }
 
-    /// Words a caption. Statements that differ only in their host share one entry.
+    /// Words a caption. Statements that differ only in one host are one sentence.
     pub(crate) fn caption(&self, statements: &[Statement]) -> Vec<String> {
-        let mut groups: Vec<(&Statement, Vec<Host>)> = Vec::new();
+        let mut groups: Vec<(String, &Statement, BTreeSet<Host>)> = Vec::new();
         for statement in statements {
-            match groups.iter_mut().find(|(first, _)| first.sentence == statement.sentence) {
-                None => groups.push((statement, Vec::new())),
-                Some((first, _)) if self.statement(first) == self.statement(statement) => {}
-                Some((_, others)) => {
-                    others.extend(statement.host.filter(|it| !others.contains(it)))
-                }
+            let predicate =
+                self.about_group(statement, "").unwrap_or_else(|| self.statement(statement));
+            let member = self.member(statement);
+            match groups.iter_mut().find(|(known, ..)| *known == predicate) {
+                Some((.., hosts)) => hosts.extend(member),
+                None => groups.push((predicate, statement, BTreeSet::from_iter(member))),
             }
         }
 
-        let mut texts = Vec::new();
-        for (first, others) in groups {
-            let mut text = self.statement(first);
-            if !others.is_empty() {
-                let hosts = self.arg(&SentenceArg::Hosts(others));
-                text = format!("{text} {}", self.wrap("caption.likewise", &[("hosts", &hosts)]));
+        let word = |(_, first, hosts): (String, &Statement, BTreeSet<Host>)| {
+            if hosts.len() < 2 {
+                return self.statement(first);
             }
-            if !texts.contains(&text) {
-                texts.push(text);
-            }
+            let names = self.arg(&SentenceArg::Hosts(Vec::from_iter(hosts)));
+            self.about_group(first, &names).unwrap_or_else(|| self.statement(first))
+        };
+        groups.into_iter().map(word).collect()
+    }
+
+    fn has_form(&self, form: &str, statement: &Statement) -> bool {
+        self.messages.contains_key(&format!("{form}.{}", statement.sentence.key()))
+    }
+
+    /// Returns the host in which the statements of a group differ: their subject, or their object.
+    fn member(&self, statement: &Statement) -> Option<Host> {
+        if !self.has_form("several", statement) {
+            return statement.host;
         }
-        texts
+        statement.sentence.args().0.into_iter().find_map(|(_, arg)| match arg {
+            SentenceArg::Hosts(hosts) => hosts.first().copied(),
+            _ => None,
+        })
+    }
+
+    /// Words a statement for a group: with its form for that, or else with "each of". That needs a
+    /// sentence that names its host only at its start.
+    fn about_group(&self, statement: &Statement, names: &str) -> Option<String> {
+        const ANY_HOST: &str = "\u{0}";
+        let word = |form: &str, group: &str| {
+            let mut args = statement.sentence.args();
+            let group = SentenceArg::Text(group.to_owned());
+            args.0.insert(0, (if form == "several" { "group" } else { "host" }, group));
+            args.0.extend(statement.host.map(|host| ("host", SentenceArg::Hosts(vec![host]))));
+            self.format(&format!("{form}.{}", statement.sentence.key()), &args)
+        };
+        if let Some(form) = ["several", "plural"].iter().find(|it| self.has_form(it, statement)) {
+            return Some(word(form, names));
+        }
+
+        let text = word("step", ANY_HOST);
+        let predicate = text.strip_prefix(ANY_HOST).filter(|it| it.starts_with(' '))?;
+        if predicate.contains(ANY_HOST) {
+            return None;
+        }
+        Some(self.wrap("caption.each", &[("hosts", names)]) + predicate)
     }
 
     pub(crate) fn statement(&self, statement: &Statement) -> String {

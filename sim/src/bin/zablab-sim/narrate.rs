@@ -1,4 +1,4 @@
-//! `zablab-sim run --narrate`: prints a run's key captions with their times, and its ending.
+//! `zablab-sim run --narrate`: prints a run's beats with their times, and its ending.
 
 use std::path::Path;
 
@@ -9,6 +9,9 @@ use zablab_sim::lab::frames::sentence::Statement;
 use zablab_sim::lab::transcript::{Outcome, Transcript};
 
 use crate::english::English;
+
+/// Fewer repeated beats in a row are printed, and not counted.
+const REPETITIONS_MIN: usize = 3;
 
 /// Prints the name of one of several files.
 pub(crate) fn print_heading(path: &Path) {
@@ -22,16 +25,24 @@ pub(crate) fn print(transcript: Transcript, failed_line: Option<u32>) {
     let end = seconds(transcript.end);
     let width = end.len();
     let mut named = Vec::new();
-    for moment in &transcript.moments {
-        let mut time = seconds(moment.at);
-        for sentence in english.caption(&moment.statements) {
-            print_line!("{time:>width$}  {}", printable(&sentence));
-            time.clear();
+    for beats in transcript.moments.chunk_by(|a, b| a.is_repeated && b.is_repeated) {
+        if beats.len() >= REPETITIONS_MIN {
+            let count = beats.len().to_string();
+            let text = english.wrap("caption.repeated", &[("count", &count)]);
+            print_line!("{:>width$}  {text}", seconds(beats[0].at));
+            continue;
         }
-        for departure in moment.statements.iter().filter_map(Statement::departure) {
-            if !named.contains(&departure) {
-                named.push(departure);
-                print_line!("{time:>width$}  {}", english.departure(departure));
+        for beat in beats {
+            let mut time = seconds(beat.at);
+            for sentence in english.caption(&beat.statements) {
+                print_line!("{time:>width$}  {}", printable(&sentence));
+                time.clear();
+            }
+            for departure in beat.statements.iter().filter_map(Statement::departure) {
+                if !named.contains(&departure) {
+                    named.push(departure);
+                    print_line!("{time:>width$}  {}", english.departure(departure));
+                }
             }
         }
     }

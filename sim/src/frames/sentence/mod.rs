@@ -196,6 +196,11 @@ impl Sentence {
         Statement { host: Some(host), sentence: self, event: None, departure: None }
     }
 
+    /// Returns a statement about no host in particular.
+    pub(crate) fn in_general(self) -> Statement {
+        Statement { host: None, sentence: self, event: None, departure: None }
+    }
+
     /// Returns the code of the message that the sentence quotes.
     fn reason(&self) -> Option<Reason> {
         match self {

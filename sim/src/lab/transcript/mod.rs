@@ -1,9 +1,9 @@
-//! The key captions and the ending of a whole run, for `zablab-sim run --narrate`.
+//! The beats and the ending of a whole run, for `zablab-sim run --narrate`.
 //!
 //! The sentences come from the lab's frames, and the caller words them. This module is public only
 //! for that program, and may change in any release.
 
-mod key_moments;
+mod beats;
 mod names;
 
 use zablab_core::types::MonoTime;
@@ -19,15 +19,15 @@ use crate::runs::runner::play_unchecked;
 use crate::runs::saved_run::{build_recording, moves_to_cursor};
 use crate::script::syntax::ast::Script;
 use crate::why::observe;
-pub use key_moments::KeyMoment;
-use key_moments::KeyMoments;
+use beats::Beats;
+pub use beats::KeyMoment;
 pub use names::Names;
 
 /// What the lab says about a run.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Transcript {
-    /// The key moments, in order.
+    /// The beats, in order.
     pub moments: Vec<KeyMoment>,
     /// The time after the last step.
     pub end: MonoTime,
@@ -74,7 +74,7 @@ impl Transcript {
         let world = run.timeline.world();
         let is_paxos = world.config().acceptors().next().is_some();
         let mut names = Names::new(run.client_names(), is_paxos);
-        let mut moments = KeyMoments::new(is_paxos);
+        let mut moments = Beats::default();
         for_each_frame(&run, |frame| {
             names.observe(frame);
             moments.observe(frame);

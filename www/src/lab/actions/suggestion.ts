@@ -1,4 +1,4 @@
-// The one thing that free play suggests: the first of these that the user has not tried.
+// The one thing that free play suggests: the first of these that is possible, and not yet tried.
 import type { LabView } from "../../engine/model/api";
 import { isUp } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
@@ -14,7 +14,9 @@ export type Suggestion =
   | "prepare"
   | "accept";
 
-export function suggestionFor({ actions, preparedSteps, stepPicture }: LabView): Suggestion | null {
+/** `hasColors` is true if the stage has the buttons that write a color. */
+export function suggestionFor(lab: LabView, hasColors: boolean): Suggestion | null {
+  const { actions, preparedSteps, stepPicture } = lab;
   if (!stepPicture) return null;
   if (stepPicture.servers.some(({ paxos }) => paxos)) return paxosSuggestion(stepPicture);
   const tried = actions
@@ -24,8 +26,10 @@ export function suggestionFor({ actions, preparedSteps, stepPicture }: LabView):
     tried.some((action) => action.keyword === keyword && action.target.is !== "caller");
   if (!stepPicture.servers.every(isUp)) return "start";
   if (stepPicture.cuts.length > 0) return "heal";
-  if (!tried.some(isWrite)) return "write";
-  if (!hasTried("crash")) return "crash";
+  const canWrite = hasColors && stepPicture.clients.some(({ host }) => host === "c1");
+  if (canWrite && !tried.some(isWrite)) return "write";
+  const hasLeader = stepPicture.servers.some(({ up }) => up?.role === "Leading");
+  if (hasLeader && !hasTried("crash")) return "crash";
   if (!hasTried("partition") && stepPicture.servers.length > 1) return "partition";
   return "dare";
 }

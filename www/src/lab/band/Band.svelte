@@ -1,11 +1,8 @@
 <!-- The evidence beside or under the stage: the logs, one card for the step, and its rule on request.
   It fills its parent. -->
 <script lang="ts">
-  import type { Snippet } from "svelte";
-
   import type { Host } from "../../engine/types";
   import type { LabView } from "../../engine/model/api";
-  import { statedEnding } from "../../i18n/ending";
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
@@ -30,8 +27,6 @@
     hasRuleButton?: boolean;
     /** Enlarges the band, for a projector. */
     zoom?: number;
-    /** The causes of the run's ending, which are its evidence. */
-    causes?: Snippet | undefined;
     onentry?: (() => void) | undefined;
     /** Returns from the evidence to the ends of the logs. */
     onfold?: (() => void) | undefined;
@@ -44,7 +39,6 @@
     isRuleOpen = $bindable(false),
     hasRuleButton = true,
     zoom = 1,
-    causes,
     onentry,
     onfold,
   }: Props = $props();
@@ -67,13 +61,7 @@
   }));
   const card = $derived(cards.current.find(({ kind }) => kind !== "rule"));
   const rule = $derived(cards.current[0]?.rule ?? null);
-  const kind = $derived.by(() => {
-    if (asksForCalls(spotlight) && !viewpoint) return "calls";
-    // During an outage, the steps of an election keep their own evidence.
-    const picture = lab.stepPicture;
-    const isStepFirst = card && picture?.hasNews && !statedEnding(picture);
-    return causes && !isStepFirst ? "causes" : card?.kind;
-  });
+  const kind = $derived(asksForCalls(spotlight) && !viewpoint ? "calls" : card?.kind);
 
   const servers = $derived(lab.stepPicture?.servers.length ?? 0);
   const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
@@ -135,8 +123,6 @@
           <div class="flex-column" style:height={units(evidence.height)}>
             <BandCalls {lab} {spotlight} />
           </div>
-        {:else if kind === "causes"}
-          {@render causes?.()}
         {:else if card}
           <EvidenceCard {lab} {card} {viewpoint} space={evidence} />
         {:else if !lab.futureHidden && !showsRule}

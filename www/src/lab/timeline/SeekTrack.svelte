@@ -43,8 +43,8 @@
   /** The phases are painted ahead in steps of this size, under a cover that moves without a repaint. */
   const PAINT_PX = 64;
 
-  /** Only the latest key moments of a long run are marked. */
-  const KEY_MOMENTS_MAX = 200;
+  /** Only the latest beats of a long run are marked. */
+  const BEAT_STEPS_MAX = 500;
 
   type Point = { story: number; at_us: number };
   type Step = { story: number; position: number };
@@ -74,15 +74,15 @@
   const causes = $derived(momentCount > 1 && isFirstBranch.current ? [] : search.causes);
   const annotations = $derived(annotationsOf(lab, names, violationsFrom, causes));
   /** A scenario marks only its own moments. */
-  const lastKeyMoment = $derived(outline ? undefined : lab.recording?.record.keyMoment(end));
-  const keyMoments = $derived.by(() => {
+  const lastBeat = $derived(outline ? undefined : lab.recording?.record.beat(end));
+  const beats = $derived.by(() => {
     const { record, story } = lab.recording ?? {};
-    if (!record || !story || !lastKeyMoment) return [];
-    const moments = record.keyMoments(lastKeyMoment.position, KEY_MOMENTS_MAX);
-    return moments.map((moment) => ({ ...moment, story: story.at(moment.position) }));
+    if (!record || !story || !lastBeat) return [];
+    const latest = record.beats(lastBeat.position, BEAT_STEPS_MAX);
+    return latest.map(({ position }) => ({ position, story: story.at(position) }));
   });
   const dots = $derived(
-    spacedDots(keyMoments.map(({ position, story }) => ({ position, x: scale.xOf(story) }))),
+    spacedDots(beats.map(({ position, story }) => ({ position, x: scale.xOf(story) }))),
   );
   const moments = $derived(
     (outline?.moments ?? []).map((position) => ({ position, story: storyOf(position) })),
@@ -137,8 +137,8 @@
         .filter((step) => distance(step) <= SNAP_PX)
         .sort((a, b) => distance(a) - distance(b))[0];
     const boundaries = lab.track.phases.map(({ from }) => from);
-    const nearest = nearestOf(moments) ?? nearestOf([...keyMoments, ...annotations, ...boundaries]);
-    if (nearest) lab.player.seekKeyMoment(nearest.position);
+    const nearest = nearestOf(moments) ?? nearestOf([...beats, ...annotations, ...boundaries]);
+    if (nearest) lab.player.seekBeat(nearest.position);
     else lab.player.seekStory(scale.storyAt(x));
     return cursorPoint();
   }
@@ -152,7 +152,7 @@
     const moment =
       event.target instanceof HTMLElement ? event.target.dataset["seeksTo"] : undefined;
     if (moment !== undefined) {
-      lab.player.seekKeyMoment(Number(moment));
+      lab.player.seekBeat(Number(moment));
       return;
     }
 

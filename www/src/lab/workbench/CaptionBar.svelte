@@ -16,6 +16,8 @@
     /** Whether the caption says what the user can do, and whether it suggests what to try next. */
     hints: boolean;
     suggests: boolean;
+    /** Whether the stage has the buttons that write a color. */
+    hasColors: boolean;
     /** Replaces the narration. */
     customCaption: Snippet | undefined;
     why: Snippet | undefined;
@@ -28,6 +30,7 @@
     presenting,
     hints,
     suggests,
+    hasColors,
     customCaption,
     why,
     holder = $bindable(),
@@ -40,12 +43,12 @@
   let textHeight = $state(0);
 
   const violated = $derived(lab.stepPicture?.ending?.breaks_guarantee === true);
-  const ended = $derived(Boolean(lab.stepPicture?.ending));
+  const ended = $derived(violated || lab.stepPicture?.ending?.has_passed === false);
   const suggestion = $derived.by(() => {
     if (actions?.hasRestarted)
       return t("size.restarted", { count: lab.stepPicture?.servers.length ?? 0 });
     const isStill = lab.idle || (!lab.playing && lab.position === lab.preparedSteps);
-    const next = suggests && isStill ? suggestionFor(lab) : null;
+    const next = suggests && isStill ? suggestionFor(lab, hasColors) : null;
     return next ? t(`suggestion.${next}`) : "";
   });
 
@@ -53,7 +56,7 @@
   // stage would change its size with every step.
   $effect(() => {
     const needed = textHeight + PADDING_PX;
-    const keepsRoom = lab.playing && ended;
+    const keepsRoom = lab.playing;
     // Resizing a view while sizes are being reported would be a ResizeObserver error.
     const request = requestAnimationFrame(() => {
       room = keepsRoom ? Math.max(room, needed) : needed;

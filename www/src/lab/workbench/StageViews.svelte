@@ -195,6 +195,7 @@
   });
 
   const hasLocks = $derived(lab.stepPicture !== null && lab.recording?.record.hasLocks === true);
+  const hasColorButtons = $derived(isPlayable && !hasLocks && !workspace.sheetOpen);
 
   /** Returns false if a pending action consumed the selection. */
   function select(selection: Selection): boolean {
@@ -332,7 +333,7 @@
             bind:holder={stageSlot}
             picture={lab.picture ?? lab.stepPicture}
             hasPhaseButtons={isPaxos && !guided && !lab.futureHidden}
-            hasColorButtons={isPlayable && !hasLocks && !workspace.sheetOpen}
+            {hasColorButtons}
             {lab}
             {workspace}
             {actions}
@@ -409,7 +410,8 @@
       why={actions && !isWhyOnStage ? why : undefined}
       {lab}
       actions={isCaptionCramped ? null : actions}
-      {suggests}
+      suggests={suggests && workspace.view === "servers"}
+      hasColors={hasColorButtons}
       {customCaption}
     />
     {#if band > 0}

@@ -160,7 +160,7 @@
 
   $effect(() => {
     const { reduced, heartbeats, everyMessage } = settings;
-    lab.player.configure({ reducedMotion: reduced, byPhase: !everyMessage, heartbeats });
+    lab.player.configure({ reducedMotion: reduced, byBeat: !everyMessage, heartbeats });
   });
 
   $effect(() => {

@@ -66,7 +66,7 @@
   });
 
   function setMoments(moments: number[]): void {
-    lab.player.configure({ byPhase: true });
+    lab.player.configure({ byBeat: true });
     script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
@@ -104,7 +104,7 @@
     if (lab.ownStory) return;
     if (guess !== undefined) await reveal(guess);
     const moments = untrack(() => script)?.moments ?? [];
-    lab.player.seekKeyMoment(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);
+    lab.player.seekBeat(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);
     isOpening = false;
   }
 
@@ -174,7 +174,7 @@
 
   function jump(position: number): void {
     clips.detach();
-    lab.player.seekKeyMoment(position);
+    lab.player.seekBeat(position);
   }
 
   async function playTo(position: number): Promise<void> {

@@ -1,9 +1,9 @@
-// Finds the key moments of a run that has no written ones.
+// Finds the stops of a run that has no written moments.
 import type { BranchRecord } from "../../engine/model/record/branch-record";
 
-/** Returns the positions `from` and `to`, and the phases between them, or the markers in Paxos. */
+/** Returns the positions `from` and `to`, and those of the beats between them that repeat nothing. */
 export function keyMoments(record: BranchRecord | undefined, from: number, to: number): number[] {
-  const moments = (record?.situation(0) ? record.keyMoments(to) : record?.marks(to)) ?? [];
-  const between = moments.map(({ position }) => position).filter((at) => at > from && at < to);
+  const beats = record?.beats(to).filter(({ isRepeated }) => !isRepeated) ?? [];
+  const between = beats.map(({ position }) => position).filter((at) => at > from && at < to);
   return [from, ...between, ...(to > from ? [to] : [])];
 }

@@ -30,10 +30,9 @@ mod writes;
 
 use zablab_core::client::CallId;
 use zablab_core::reason::Reason;
-use zablab_core::trace::{Event, LearnerRejection, Phase, Role, RoleExitReason, SyncMode};
-use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
+use zablab_core::trace::{Event, LearnerRejection, Phase, Role, RoleExitReason};
+use zablab_core::types::{Epoch, MonoTime, ServerId};
 use zablab_core::wire::election::PeerState;
-use zablab_core::wire::quorum::PacketKind;
 
 use super::claims::Overlap;
 use super::committed::CommittedState;
@@ -152,7 +151,6 @@ pub(crate) struct HostHistory {
     pub(crate) started_or_crashed: Option<MonoTime>,
     /// The time at which a server last left a role.
     pub(crate) left_role: Option<MonoTime>,
-    pub(crate) sync: Option<LearnerSync>,
     /// The time at which the host started or last stopped being active.
     pub(crate) inactive_since: MonoTime,
     pub(crate) retries: Option<Retries>,
@@ -181,18 +179,6 @@ impl HostHistory {
             self.stopped_at = now;
         }
     }
-}
-
-/// How a learner is synchronized by its current leader.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LearnerSync {
-    pub(crate) mode: SyncMode,
-    pub(crate) entries: u32,
-    /// The learner's last zxid, and the one that it is synchronized or truncated to.
-    pub(crate) last: Zxid,
-    pub(crate) to: Zxid,
-    /// The first step after the choice in which any learner of that leader began to synchronize.
-    pub(crate) begun: Option<u64>,
 }
 
 impl History {
@@ -314,7 +300,6 @@ impl History {
                 let server = self.of_mut(host);
                 server.upstream = leader.or(Some(sid));
                 server.joined = step;
-                server.sync = None;
                 server.rejection = None;
             }
             Event::PhaseEntered { phase: Phase::Broadcast } => {
@@ -331,7 +316,6 @@ impl History {
             | Event::ListenFailed => {
                 self.count_retry(sid, event, now);
                 let server = self.of_mut(host);
-                server.sync = None;
                 server.left_role = Some(now);
                 if server.is_active {
                     return self.interrupt(host, now);
@@ -346,20 +330,6 @@ impl History {
                     _ => Host::Server(learner),
                 };
                 self.of_mut(learner).rejection = Some(RoleFailure::from_rejection(why));
-            }
-            Event::SyncChosen { learner, peer_last: last, mode, to, entries } => {
-                let sync = LearnerSync { mode, entries, last, to, begun: None };
-                self.of_mut(Host::Server(learner)).sync = Some(sync);
-            }
-            Event::PacketReceived {
-                from,
-                kind: PacketKind::Diff | PacketKind::Trunc | PacketKind::Snap,
-                ..
-            } => {
-                let learners = self.hosts.iter_mut().filter(|(_, it)| it.upstream == Some(from));
-                for sync in learners.filter_map(|(_, learner)| learner.sync.as_mut()) {
-                    sync.begun.get_or_insert(step);
-                }
             }
             _ => {}
         }

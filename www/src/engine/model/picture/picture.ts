@@ -21,10 +21,17 @@ import type { Cursor } from "../record/cursor";
 import type { DataSnapshot } from "../record/data-history";
 import type { StageSet } from "./stage-set";
 import { type Deadline, sessionDeadlines } from "./timer-deadlines";
-import { isSameCaption, SETTLED_US } from "../record/key-moments";
+import { isSameCaption, SETTLED_US } from "../record/beats";
 import type { Heard } from "../record/record-tracks";
 import { type Pulse, pulsesAt } from "./heartbeat-pulses";
-import type { BranchRecord, Hold, Life, Moment } from "../record/branch-record";
+import {
+  type BranchRecord,
+  covers,
+  type Hold,
+  type Life,
+  type Moment,
+} from "../record/branch-record";
+import type { BeatCaption, BeatMotion } from "./beat-view";
 import { gapMs, type Story } from "../record/story";
 
 export type { Cursor };
@@ -89,16 +96,18 @@ export type Picture = {
   pulses: () => Pulse[];
   /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
   flights: FlightNow[];
-  /** The last narrated step, or the last key moment while phases are narrated. */
+  /** The last narrated step, or the last step of a beat while beats are narrated. */
   moment: Moment | null;
   /** The state of the service, and what the hosts are waiting for. */
   situation?: SituationFrame | null;
-  /** While phases are narrated, the caption's sentences. Without any, `moment` is the caption. */
+  /** While beats are narrated, the caption's sentences. Otherwise `moment` is the caption. */
   summary?: readonly Narration[];
   /** How the run has gone wrong. */
   ending?: EndingFrame | null;
-  /** True if that harm is over, and a client has sent a request since. */
-  isEndingOutdated?: boolean;
+  /** True if that harm is not an outage, and has begun before the last action. */
+  isEndingOld?: boolean;
+  /** The whole caption, while a beat plays or is paused. `summary` has its sentences. */
+  beat?: BeatCaption;
   /** The server whose count the beat is about. */
   counter?: number | undefined;
   /** The harms that the caption leaves out. */
@@ -148,7 +157,7 @@ const HELD_MIN = 0.12;
 /** The progress from which a blocked message continues when the partition heals. */
 const AT_PARTITION = 0.5;
 
-/** What a caption describes. */
+/** What a caption describes. `phase` is the last beat. */
 export type Narrates = "step" | "phase" | "situation";
 
 /** The options for drawing a picture. */
@@ -159,6 +168,9 @@ export type Drawn = {
   narrates?: Narrates;
   /** True while idle time plays in real time instead of story time. */
   isRealTime?: boolean;
+  /** The beat that playback has brought the cursor into. */
+  caption?: BeatCaption | null;
+  motion?: BeatMotion | null;
 };
 
 /** Returns the picture at a cursor, or null if that position is not recorded. */
@@ -184,12 +196,16 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
     frame,
     broken: record.broken(position),
     ending: record.ending(position),
-    isEndingOutdated: record.isEndingOutdated(position),
+    isEndingOld: isEndingOld(record, position),
     otherHarms: record.otherHarms(position),
   };
   // With a spread, V8 can give each picture its own hidden class, which slows every reader.
   return Object.assign(atCursor, state, narrationAt(record, position, drawn));
 }
+
+const isEndingOld = (record: BranchRecord, position: number): boolean =>
+  record.ending(position)?.is_lasting_outage !== true &&
+  record.endingStart(position) < record.lastChange("actions", position);
 
 /** Returns all harms at the cursor, worst first. */
 export function harmsOf({ ending, otherHarms = [] }: Picture): readonly EndingFrame[] {
@@ -200,20 +216,25 @@ export function harmsOf({ ending, otherHarms = [] }: Picture): readonly EndingFr
 function narrationAt(
   record: BranchRecord,
   position: number,
-  { narrates = "step", heartbeats }: Drawn,
-): Pick<Picture, "moment" | "situation" | "summary" | "hasNews"> {
+  { narrates = "step", heartbeats, caption }: Drawn,
+): Pick<Picture, "moment" | "situation" | "summary" | "hasNews" | "beat" | "counter"> {
   const situation = record.situation(position);
-  const key = narrates === "step" ? undefined : record.keyMoment(position);
-  const { action, summary, at_us = 0 } = record.frame(position) ?? {};
-  // Part of a compound action is not a key moment, but it can contradict the previous one.
-  if (narrates === "phase" && action && summary && key?.position !== position)
-    return { moment: record.lastMoment(position, heartbeats), situation, summary, hasNews: true };
-  const moment = record.lastMoment(key?.position ?? position, heartbeats);
+  const at_us = record.timeAt(position);
+  const beat = narrates === "step" ? undefined : record.beatSoFar(position);
+  const moment = record.lastMoment(beat?.position ?? position, heartbeats);
+  if (caption && narrates === "phase") {
+    const { sentences: summary, counter } = caption;
+    const hasNews = beat?.position === position;
+    return { moment, situation, summary, hasNews, beat: caption, counter };
+  }
   if (situation && narrates === "situation")
     return { moment, situation, summary: situation.outcome };
-  if (!key || !situation)
+  if (!beat)
     return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
-  if (!key.isQuiet) return { moment, situation, summary: key.sentences, hasNews: true };
+  if (beat.kind !== "wait" || !situation) {
+    const { sentences: summary, counter } = beat;
+    return { moment, situation, summary, counter, hasNews: narrates === "phase" };
+  }
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {
     const then = record.situation(record.story(false).positionAt(at_us + offset));
@@ -323,23 +344,30 @@ function flightsAt(
   const flights: FlightNow[] = [];
   for (const life of record.around(position)) {
     if (life.sent > position || (life.flight.quiet && !drawn.heartbeats)) continue;
+    const moved = drawn.motion?.progress.get(life.flight.id);
+    const isBackground = drawn.motion?.tokens?.has(life.flight.id) === false;
     if (life.end === null || life.end > position) {
+      const progress = moved ?? progressOf(life, story, position, now);
+      // A token that leads a queue on its link arrives before the step that delivers them all.
+      if (moved === 1) continue;
       flights.push({
         flight: life.flight,
-        progress: snap(progressOf(life, story, position, now), drawn),
-        held: isIn(life.holds, position),
-        cut: isIn(life.cuts, position),
+        progress: snap(progress, drawn),
+        isBackground,
+        held: covers(life.holds, position),
+        cut: covers(life.cuts, position),
         lost: false,
         voteAge_us: voteAges.get(life),
       });
     } else if (life.lost && now - story.at(life.end) < LOST_MS) {
       // A datagram that is dropped when sent on a blocked link is shown at the partition.
-      const cut = isIn(life.cuts, life.end);
+      const cut = covers(life.cuts, life.end);
       const progress = cut
         ? NEAREST
-        : Math.max(HELD_MIN, progressOf(life, story, life.end, story.at(life.end)));
+        : Math.max(HELD_MIN, moved ?? progressOf(life, story, life.end, story.at(life.end)));
       flights.push({
         flight: life.flight,
+        isBackground,
         progress: snap(progress, drawn),
         held: false,
         cut,
@@ -398,9 +426,6 @@ function estimate(elapsed: number, expected: number | null): number {
   const rest = NEAREST - EVEN;
   return EVEN + rest * (1 - Math.exp(-(share - EVEN) / rest));
 }
-
-const isIn = (all: readonly Hold[], position: number): boolean =>
-  all.some(({ from, to }) => from <= position && (to === null || to > position));
 
 /** The positions of a message with reduced motion, clear of the hosts at both ends. */
 const FIXED = { start: HELD_MIN, middle: 0.5, end: 1 - HELD_MIN } as const;

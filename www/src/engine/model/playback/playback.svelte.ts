@@ -7,8 +7,12 @@ import { drainRate } from "../picture/timer-deadlines";
 import { AnimationLoop } from "./animation-loop";
 import { StepAnimation } from "./step-animation";
 import { HeartbeatLoader } from "../record/heartbeat-loader.svelte";
-import { SETTLED_US } from "../record/key-moments";
-import { phaseRate, stepBeforeSilence } from "./phase-pace";
+import { isAction, SETTLED_US } from "../record/beats";
+import { BeatPlayer } from "./beats/beat-player.svelte";
+import { nextSegments } from "./beats/next-segments";
+import { planAction } from "./beats/plan-beat";
+import type { Instant } from "./beats/segment";
+import type { BeatMotion } from "../picture/beat-view";
 import { type Drawn, type Narrates, type Picture, pictureAt } from "../picture/picture";
 import {
   advance,
@@ -43,11 +47,8 @@ export type PlaybackOptions = {
   restsEarly: boolean;
   /** If true, nothing is animated, and messages are drawn at three fixed points. */
   reducedMotion: boolean;
-  /**
-   * Makes Play and the long steps go by key moments, with one caption per phase. This has no effect
-   * on a Paxos run, or while heartbeats are shown.
-   */
-  byPhase: boolean;
+  /** Makes Play and the long steps go by beats. This has no effect while heartbeats are shown. */
+  byBeat: boolean;
   /** Whether heartbeats are shown as steps. */
   heartbeats: boolean;
 };
@@ -69,6 +70,10 @@ export class Playback {
   readonly #session: SimulatorSession;
   readonly #frames = new AnimationLoop((dt) => this.#inFrame(() => this.#tick(dt)));
   readonly #step = new StepAnimation((cursor) => this.#inFrame(() => this.move(cursor)));
+  readonly #beats = new BeatPlayer({
+    moveTo: (instant) => this.#moveInBeat(instant),
+    readingMs: () => (this.#stepPicture ? this.#readingTime(this.#stepPicture) : 0),
+  });
   readonly #loader: HeartbeatLoader;
   #cursor = $state.raw(START);
   /** In the cleanup of an effect, state has its previous value, which may be of another run. */
@@ -85,14 +90,14 @@ export class Playback {
   #waits = $state.raw<readonly Wait[]>([]);
   #heartbeats = $state(false);
   #reducedMotion = $state(false);
-  #byPhase = $state(false);
+  #byBeat = $state(false);
   #idleRate = Infinity;
   #restsEarly = false;
   /** True from the user's Play until the next event. Only then does idle time play. */
   #playsIdleTime = false;
   /** What the last command has asked the caption to describe. */
   #narrates = $state<Narrates>("step");
-  /** Overrides `#narrates` at the current step, even if playback does not go by phases. */
+  /** Overrides `#narrates` at the current step, even if playback does not go by beats. */
   #pinnedNarration = $state<Narrates | null>(null);
   /** The remaining reading time of the current caption, in ms at speed 1. */
   #reading = 0;
@@ -106,11 +111,15 @@ export class Playback {
   #timeAtStart = 0;
   #target: Target | null = null;
   #isInFrame = false;
+  #isInBeat = false;
   /** Whether playback made the cursor's last move. */
   #isPlayed = false;
 
   readonly #picture = $derived.by(() => {
-    const picture = this.#draw(this.#cursor);
+    const { motion } = this.#beats;
+    // At rest, the stage decides itself which messages it has room to name.
+    const shown = motion && !this.#playing ? { ...motion, tokens: null } : motion;
+    const picture = this.#draw(this.#cursor, shown);
     if (!picture || this.placeholder) return picture;
     picture.isPlaying = this.#playing;
     picture.isPlayed = this.#isPlayed;
@@ -177,7 +186,8 @@ export class Playback {
 
   get passing(): boolean {
     const { story } = this;
-    return this.#playing && story !== null && this.#rate(story) > 0;
+    if (!this.#playing || !story) return false;
+    return this.#playsBeats && !this.#target ? this.#beats.isPassing : this.#rate(story) > 0;
   }
 
   get resting(): boolean {
@@ -210,9 +220,11 @@ export class Playback {
     this.#idleRate = options.idleRate ?? this.#idleRate;
     this.#restsEarly = options.restsEarly ?? this.#restsEarly;
     this.#reducedMotion = options.reducedMotion ?? this.#reducedMotion;
-    this.#byPhase = options.byPhase ?? this.#byPhase;
+    this.#byBeat = options.byBeat ?? this.#byBeat;
+    if (options.byBeat === false) this.#beats.interrupt(false);
     if (options.pace !== undefined) this.#pace = options.pace;
-    if (options.heartbeats !== undefined) this.#showHeartbeats(options.heartbeats);
+    const { heartbeats = this.#heartbeats } = options;
+    if (heartbeats !== this.#heartbeats) this.#showHeartbeats(heartbeats);
   }
 
   /** Heartbeats add stops, so the cursor's fraction changes to keep its simulated time. */
@@ -236,15 +248,19 @@ export class Playback {
     return untrack(() => this.#loader.update());
   }
 
-  get #hasPhases(): boolean {
-    return this.#byPhase && !this.#heartbeats && !!this.record?.situation(0);
+  get #hasBeats(): boolean {
+    return this.#byBeat && !this.#heartbeats;
   }
 
-  /** Switches the caption between phases and steps. Returns true if it describes phases now. */
-  narratePhases(on: boolean): boolean {
+  get #playsBeats(): boolean {
+    return this.#hasBeats && !this.driver && !this.#pace;
+  }
+
+  /** Switches the caption between beats and steps. Returns true if it describes beats now. */
+  narrateBeats(on: boolean): boolean {
     this.#pinnedNarration = null;
     this.#narrates = on ? "phase" : "step";
-    return on && this.#hasPhases;
+    return on && this.#hasBeats;
   }
 
   /** Lets the caption state the situation, until the next step. */
@@ -259,7 +275,7 @@ export class Playback {
   play(): void {
     if (this.#playing || !this.#session.isOpen || this.#session.isDisposed) return;
     this.finishStep();
-    if (this.narratePhases(true)) this.linger(true);
+    this.narrateBeats(true);
     this.#timeAtStart = this.story?.time(this.#cursor) ?? 0;
     this.#stopsAtStart = this.story?.stopCount ?? 0;
     this.#playing = true;
@@ -278,6 +294,7 @@ export class Playback {
   /** Stops until the next action. */
   rest(): void {
     this.pause();
+    this.#beats.interrupt(false);
     this.#rest = "idle";
     this.narrateSituation();
   }
@@ -320,6 +337,10 @@ export class Playback {
 
   move(cursor: Cursor): void {
     if (!this.#isInFrame) this.#step.cancel();
+    if (!this.#isInBeat) {
+      const followsAction = this.#commands > 0 && cursor.position > this.#position;
+      this.#beats.interrupt(followsAction);
+    }
     this.#session.run.branches.see(cursor.branch, cursor);
     // A command, such as an action, is news.
     if (this.#commands > 0) this.#endIdling();
@@ -371,7 +392,7 @@ export class Playback {
     const isViolated = this.violationBetween(after, this.#cursor.position) !== null;
     if (!isViolated) return false;
     this.pause();
-    this.narratePhases(false);
+    this.narrateBeats(false);
     return true;
   }
 
@@ -399,12 +420,14 @@ export class Playback {
     return grew === true;
   }
 
-  #draw(cursor: Cursor): Picture | null {
+  #draw(cursor: Cursor, motion: BeatMotion | null = null): Picture | null {
     const options: Drawn = {
-      narrates: this.#pinnedNarration ?? (this.#hasPhases ? this.#narrates : "step"),
+      narrates: this.#pinnedNarration ?? (this.#hasBeats ? this.#narrates : "step"),
       heartbeats: this.#heartbeats,
       reducedMotion: this.#reducedMotion,
       isRealTime: this.#idlingSince !== null,
+      caption: this.#beats.caption,
+      motion,
     };
     void this.#loader.revision;
     const { placeholder, record } = this;
@@ -434,16 +457,8 @@ export class Playback {
       this.driver(Math.min(dt_ms, LEAP_MS) * this.speed);
       return this.#playing;
     }
-    if (
-      this.#hasPhases &&
-      this.#narrates === "phase" &&
-      this.#reading <= 0 &&
-      this.record &&
-      stepBeforeSilence(this.record, this.#position) === this.#position
-    ) {
-      this.narrateSituation();
-      this.linger(true);
-    }
+    if (this.#playsBeats) return this.#playBeats(story, dt_ms);
+
     const outlook = this.#restsEarly ? this.#outlook(story) : "eventful";
     if (outlook === "unknown") {
       if (!this.#fetching) void this.extend(story.time(this.#cursor) + QUIET_US);
@@ -455,6 +470,71 @@ export class Playback {
       return this.#playing;
     }
     if (this.#restsEarly) this.#updateIdling(outlook === "calm");
+    return this.#playSteps(story, dt_ms);
+  }
+
+  #playBeats(story: Story, dt_ms: number): boolean {
+    const { record, branch } = this;
+    if (!record) return false;
+    const beats = this.#beats;
+    const from = beats.end ?? this.#startBeats(record, story);
+
+    if (beats.isEmpty) {
+      const { run } = this.#session;
+      const preparedEnd = branch === 0 ? run.preparedSteps : 0;
+      const started_us = this.#timeAtStart;
+      const outlook = { record, isFinished: run.finished(branch), preparedEnd, started_us };
+      const next = nextSegments(outlook, from);
+      if (next === "unknown") {
+        if (!this.#fetching) void this.extend(from.at_us + QUIET_US);
+      } else if (next !== "calm") {
+        this.#updateIdling(false);
+        beats.add(next);
+      } else if (beats.isRead) {
+        if (!this.#restsEarly || !this.#playsIdleTime) this.rest();
+        else this.#updateIdling(true);
+        return this.#playing && this.#playSteps(story, dt_ms);
+      }
+    }
+
+    beats.advance(record, Math.min(dt_ms, LEAP_MS) * this.speed);
+    return this.#playing;
+  }
+
+  /** Hands a cursor to the beats' player. An action at it is the first beat. */
+  #startBeats(record: BranchRecord, story: Story): Instant {
+    const { position } = this.#cursor;
+    const at = { position, at_us: story.time(this.#cursor) };
+    const flights = this.#picture?.flights ?? [];
+    this.#beats.start(at, new Map(flights.map(({ flight, progress }) => [flight.id, progress])));
+
+    const beat = record.beat(position);
+    const isUnread = this.#reading > 0 && beat?.position === position;
+    if (isUnread && isAction(beat)) this.#beats.add(planAction(record, beat));
+    this.#reading = 0;
+    return at;
+  }
+
+  /** Returns false if playback stops on the way, at a violation or at the outline's last moment. */
+  #moveInBeat({ position, at_us }: Instant): boolean {
+    const { branch, position: from, fraction: last } = this.#cursor;
+    const violation = this.violationBetween(from, position);
+    if (this.#stopAtLastMoment(violation ?? position)) return false;
+    if (violation !== null) {
+      this.move({ branch, position: violation, fraction: 0 });
+      return !this.pauseOnViolation(from);
+    }
+
+    const fraction = this.story?.fractionAt(position, at_us) ?? 0;
+    if (position === from && fraction === last) return true;
+    this.#isInBeat = true;
+    this.move({ branch, position, fraction });
+    this.#isInBeat = false;
+    return true;
+  }
+
+  /** Plays in story time, and lingers at each step that has a caption. */
+  #playSteps(story: Story, dt_ms: number): boolean {
     const ms = Math.min(dt_ms, LEAP_MS) * this.speed;
     const rate = this.#pace ? Math.min(this.#pace(ms), this.#rateLimit(story)) : this.#rate(story);
     this.#reading -= ms;
@@ -465,7 +545,6 @@ export class Playback {
     const { branch, position } = this.#cursor;
     // One frame never passes a stop, because its caption must be shown.
     const next = story.stopAfter(position);
-    const key = this.#hasPhases ? this.record?.keyMomentAfter(position)?.position : undefined;
     const done =
       next === null && (this.#session.run.finished(branch) || this.#endsInSilence(story));
     const before = { playing: true, speed: this.speed * rate, story: this.now };
@@ -477,10 +556,8 @@ export class Playback {
       this.move({ branch, ...place });
     }
     if (this.pauseOnViolation(position)) return false;
-    if (key !== undefined && this.#position >= key) this.linger(true);
-    else if (!this.#hasPhases && this.#position === next) this.linger();
-    const isReading = this.#hasPhases && this.#reading > 0;
-    this.#playing = isReading || (after.playing && !this.#givesUp(story));
+    if (!this.#hasBeats && this.#position === next) this.linger();
+    this.#playing = after.playing && !this.#hasIdledEnough;
     if (!this.#playing) {
       this.#rest = "idle";
       this.#idlingSince = null;
@@ -504,20 +581,7 @@ export class Playback {
 
   /** The rate of playback at speed 1, in story ms per ms. */
   #rate(story: Story): number {
-    const { record, position, now } = this;
-    if (!record || !this.#hasPhases)
-      return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(story));
-    const isSituation =
-      this.#narrates === "situation" || (record.keyMoment(position)?.isQuiet ?? true);
-    const rate = phaseRate(record, story, { position, now, isSituation }, this.#reading);
-    // The user needs time to release a held message.
-    const isHeld = this.#picture?.flights.some(({ held }) => held);
-    return Math.min(rate, isHeld ? 1 : Infinity, this.#rateLimit(story));
-  }
-
-  /** The position of the last recorded event. Hosts that repeat their attempts make stops, but no key moments. */
-  #lastNews(story: Story): number {
-    return this.#hasPhases ? (this.record?.keyMoment(Infinity)?.position ?? 0) : story.lastEvent;
+    return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(story));
   }
 
   /** Whether a script or a schedule of faults has more to do. */
@@ -527,17 +591,11 @@ export class Playback {
     return isPrepared || (!!record && hasScheduledChange(record, position));
   }
 
-  /** Whether nothing new has happened for a long time, and nothing new is known to follow. */
-  #isUneventful(story: Story): boolean {
-    const since = Math.max(this.#timeAtStart, story.timeAt(this.#lastNews(story)));
-    return story.time(this.#cursor) - since > QUIET_US && !this.#hasPlan;
-  }
-
   /** Whether anything happens after the cursor. `unknown`: the simulator must first look further ahead. */
   #outlook(story: Story): "eventful" | "calm" | "unknown" {
     const { record, position } = this;
     if (!record) return "eventful";
-    const news_us = story.timeAt(this.#lastNews(story));
+    const news_us = story.timeAt(story.lastEvent);
     const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
     const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
     if (!isSettled || hasNewEnding || this.#hasPlan) return "eventful";
@@ -551,7 +609,7 @@ export class Playback {
       this.#idlingSince ??= this.record?.frameCount ?? 0;
       this.narrateSituation();
     } else if (!isCalm) {
-      if (this.#idlingSince !== null) this.narratePhases(true);
+      if (this.#idlingSince !== null) this.narrateBeats(true);
       this.#endIdling();
     }
   }
@@ -562,8 +620,7 @@ export class Playback {
   }
 
   /** Whether playback should rest although further steps follow. */
-  #givesUp(story: Story): boolean {
-    if (!this.#restsEarly) return this.#hasPhases && this.#isUneventful(story);
+  get #hasIdledEnough(): boolean {
     if (this.#idlingSince === null) return false;
     return (this.record?.frameCount ?? 0) - this.#idlingSince > IDLE_FRAMES_MAX;
   }
@@ -618,9 +675,9 @@ export class Playback {
 
     // Without the silence check, the record would keep growing and playback would never rest.
     if (this.#session.run.finished(cursor.branch)) return;
-    if (this.#playing && this.#endsInSilence(story)) return;
-    // The pace of a phase depends on where it ends.
-    const speed = this.#hasPhases ? Infinity : this.speed;
+    if (this.#playing && !this.#playsBeats && this.#endsInSilence(story)) return;
+    // A beat is planned as a whole.
+    const speed = this.#hasBeats ? Infinity : this.speed;
     if (wantsMore(story, cursor.position, this.now, speed)) void this.extend();
   }
 }

@@ -86,19 +86,17 @@ export class Player {
   }
 
   seekPosition(position: number, fraction = 0): void {
-    this.#playback.narratePhases(
-      this.#playback.playing || this.#backend.replay?.atPresent === true,
-    );
+    this.#playback.narrateBeats(this.#playback.playing || this.#backend.replay?.atPresent === true);
     navigation.seekPosition(this.#playback, position, fraction);
   }
 
-  /** Goes to a key moment, and shows the caption of its phase. */
-  seekKeyMoment(position: number): void {
+  /** Goes to a step, and shows the caption of the beat that ends there. */
+  seekBeat(position: number): void {
     this.seekPosition(position);
-    this.#playback.narratePhases(this.#playback.record?.keyMoment(position)?.position === position);
+    this.#playback.narrateBeats(this.#playback.record?.beat(position)?.position === position);
   }
 
-  /** Sets what the caption describes until the cursor moves on. A Paxos run only has steps. */
+  /** Sets what the caption describes until the cursor moves on. */
   narrate(narrates: Narrates): void {
     this.#playback.pinNarration(narrates);
   }

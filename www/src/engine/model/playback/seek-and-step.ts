@@ -1,5 +1,5 @@
 // Moves the cursor by steps or by time, and simulates ahead as far as necessary.
-import { SETTLED_US } from "../record/key-moments";
+import { SETTLED_US } from "../record/beats";
 import { hasScheduledChange, QUIET_US } from "./playback-speed";
 import type { Playback } from "./playback.svelte";
 import type { BranchRecord } from "../record/branch-record";
@@ -48,13 +48,13 @@ export async function stepForward(
 ): Promise<boolean> {
   playback.pause();
   const from = playback.cursor.position;
-  const isByPhase = playback.narratePhases(by.chapter === true);
+  const isByBeat = playback.narrateBeats(by.chapter === true);
   const moved = await search(playback, STEP_REQUESTS_MAX, (record) => {
     // A step that was still being searched for must not undo a later step back.
     if (playback.cursor.position < from) return false;
     playback.finishStep();
-    const next = isByPhase
-      ? (record.keyMomentAfter(playback.position)?.position ?? null)
+    const next = isByBeat
+      ? (record.beatAfter(playback.position)?.position ?? null)
       : stepAfter(record, playback.heartbeats, playback.position, by);
     if (next === null) return null;
     if (isAnimated) playback.animateStep(next);
@@ -68,8 +68,8 @@ export function stepBack(playback: Playback, by: StepBy): boolean {
   playback.pause();
   const { record, heartbeats, cursor } = playback;
   const previous =
-    playback.narratePhases(by.chapter === true) && cursor.position > 0
-      ? (record?.keyMoment(cursor.position - 1)?.position ?? 0)
+    playback.narrateBeats(by.chapter === true) && cursor.position > 0
+      ? (record?.beat(cursor.position - 1)?.position ?? 0)
       : record && stepBefore(record, heartbeats, cursor, by);
   if (previous !== null) seekPosition(playback, previous);
   return previous !== null;
@@ -98,10 +98,10 @@ export async function advanceTo(playback: Playback, at_us: number): Promise<numb
   if (playback.record !== record || playback.cursor !== cursor) return null;
   const position = Math.max(cursor.position, story.positionAt(at_us));
   const violation = playback.violationBetween(cursor.position, position);
-  playback.narratePhases(violation === null);
+  playback.narrateBeats(violation === null);
   if (violation !== null) seekPosition(playback, violation);
   else playback.moveWithin({ ...cursor, position }, at_us);
-  const isSettled = at_us - (record.keyMoment(position)?.at_us ?? 0) >= SETTLED_US;
+  const isSettled = at_us - (record.beat(position)?.at_us ?? 0) >= SETTLED_US;
   if (violation === null && isSettled) playback.narrateSituation();
   return violation === null && record.closed ? Math.max(0, at_us - story.lastTime) : 0;
 }

@@ -27,12 +27,12 @@ import type {
 import { omittedFrame, type Steps } from "./abridged-steps";
 import { DataHistory, type DataSnapshot } from "./data-history";
 import type { Deadline } from "../picture/timer-deadlines";
-import { endingAt, endingStart, type HarmPeriod, harmPeriods, isEndingOutdated } from "./endings";
+import { endingAt, endingStart, type HarmPeriod, harmPeriods } from "./endings";
 import type { HeartbeatWindow } from "./heartbeat-window";
-import { isSuperseded, type KeyMoment, keyMomentOf, quietMoment } from "./key-moments";
+import { type Beat, beatOf, isSuperseded, waitAt } from "./beats";
 import type { Network } from "../picture/blocked-ports";
 import { NO_FACTS } from "./facts";
-import { type Hold, type Life, MessageIndex } from "./message-index";
+import { covers, type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
 import { shareOnce } from "../../deduplicate-frames";
 import { lastNotAfterBy, Story } from "./story";
@@ -50,6 +50,7 @@ import {
 import type { Track } from "./track";
 
 export type { ActionAt, Arrival, Hold, Life, Moment };
+export { covers };
 
 /** Thrown for a frame that does not directly follow the last one. */
 export class GapError extends Error {}
@@ -360,20 +361,19 @@ export class BranchRecord {
     return all.slice(Math.max(0, first));
   }
 
-  /** Null in a Paxos run, which has no key moments either. */
+  /** Null in a Paxos run. */
   situation(position: number): SituationFrame | null {
     return this.#tracks.situations.at(position) ?? null;
+  }
+
+  /** The situations in a range, beginning with the one at `from`. */
+  situationsBetween(from: number, to: number): SituationFrame[] {
+    return this.#tracks.situations.between(from, to).map(({ state }) => state);
   }
 
   /** How the run has gone wrong at a position, if it has. */
   ending(position: number): EndingFrame | null {
     return endingAt(this.#tracks.endings, position);
-  }
-
-  /** True if the ending is over, and a client has sent a request since. */
-  isEndingOutdated(position: number): boolean {
-    const { endings, requests, actions } = this.#tracks;
-    return isEndingOutdated(endings, requests, actions, position);
   }
 
   otherHarms(position: number): readonly EndingFrame[] | undefined {
@@ -388,25 +388,37 @@ export class BranchRecord {
     return endingStart(this.#tracks.endings, position);
   }
 
-  /** The last key moment up to a position. */
-  keyMoment(position: number): KeyMoment | undefined {
-    const track = this.#tracks.keyMoments;
-    let moment = track.at(position);
-    while (moment && isSuperseded(track, moment)) moment = track.at(moment.position - 1);
-    return moment;
+  /** The last beat that has ended up to a position. */
+  beat(position: number): Beat | undefined {
+    const track = this.#tracks.beats;
+    let beat = track.at(position);
+    while (beat && isSuperseded(track, beat)) beat = track.at(beat.position - 1);
+    return beat;
   }
 
-  keyMomentAfter(position: number): KeyMoment | undefined {
-    const track = this.#tracks.keyMoments;
-    let moment = track.after(position);
-    while (moment && isSuperseded(track, moment)) moment = track.after(moment.position);
-    return moment;
+  /** Like `beat`, but also one that later steps continue, as far as it is known at the position. */
+  beatSoFar(position: number): Beat | undefined {
+    return this.#tracks.beats.at(position);
   }
 
-  /** The last `limit` key moments up to a position, oldest first. */
-  keyMoments(until: number, limit = Infinity): KeyMoment[] {
-    const track = this.#tracks.keyMoments;
-    return track.newest(until, limit).filter((moment) => !isSuperseded(track, moment));
+  /** The first step of a beat. */
+  beatStart(beat: Beat): number {
+    let part: Beat | undefined = beat;
+    while (part?.replaces) part = this.#tracks.beats.at(part.position - 1);
+    return part?.position ?? beat.position;
+  }
+
+  beatAfter(position: number): Beat | undefined {
+    const track = this.#tracks.beats;
+    let beat = track.after(position);
+    while (beat && isSuperseded(track, beat)) beat = track.after(beat.position);
+    return beat;
+  }
+
+  /** The beats among the last `limit` steps of beats up to a position, oldest first. */
+  beats(until: number, limit = Infinity): Beat[] {
+    const track = this.#tracks.beats;
+    return track.newest(until, limit).filter((beat) => !isSuperseded(track, beat));
   }
 
   /** The last `limit` notifications that a host received up to a position, oldest first. */
@@ -595,7 +607,7 @@ export class BranchRecord {
     }
 
     if (quiet_from !== undefined) {
-      tracks.keyMoments.push(quiet_from, quietMoment(quiet_from, this.timeAt(quiet_from)));
+      tracks.beats.push(quiet_from, waitAt(quiet_from, this.timeAt(quiet_from)));
     }
 
     for (const contact of contacts) {
@@ -635,8 +647,8 @@ export class BranchRecord {
     // A frame has the fields of a moment, and a copy per step would add up in a long run.
     if (narration.length > 0) tracks.allMoments.push(position, frame);
     if (narration.length > 0 && !noise) tracks.moments.push(position, frame);
-    const keyMoment = keyMomentOf(frame);
-    if (keyMoment) tracks.keyMoments.push(position, keyMoment);
+    const beat = beatOf(frame);
+    if (beat) tracks.beats.push(position, beat);
     if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
     if (frame.broken.length > 0) {
       tracks.violations.push(position, [...this.broken(position), ...frame.broken]);

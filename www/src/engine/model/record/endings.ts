@@ -1,6 +1,6 @@
 // The endings of a branch: what has gone wrong, in wording that stays the same while it is read.
 import type { EndingFrame, Frame, HarmKind } from "../../types";
-import { isSameCaption, SETTLED_US } from "./key-moments";
+import { isSameCaption, SETTLED_US } from "./beats";
 import type { Track } from "./track";
 
 export type EndingChange = {
@@ -63,25 +63,6 @@ export function endingStart(track: Track<EndingChange>, position: number): numbe
     change = track.at(start - 1);
   }
   return start;
-}
-
-/**
- * A past harm in the caption of a later request would read as that request's result. It also gives
- * way for good to any action that the user takes after seeing it.
- */
-export function isEndingOutdated(
-  track: Track<EndingChange>,
-  requests: Track<number>,
-  actions: Track<unknown>,
-  position: number,
-): boolean {
-  const ending = endingAt(track, position);
-  if (!ending?.has_passed || ending.breaks_guarantee) return false;
-  if (actions.changed(position) > endingStart(track, position)) return true;
-
-  const requested_us = requests.at(position);
-  if (requested_us === undefined || ending.to_us === null) return false;
-  return requested_us > ending.to_us;
 }
 
 /** The positions between which a harm was the ending, and had not passed. `to` is null while it lasts. */

@@ -20,6 +20,10 @@ export type Life = {
 /** A range of positions. `to` is exclusive, and null while the range is open. */
 export type Hold = { readonly from: number; readonly to: number | null };
 
+/** Whether one of the ranges has a position. */
+export const covers = (ranges: readonly Hold[], position: number): boolean =>
+  ranges.some(({ from, to }) => from <= position && (to === null || to > position));
+
 type MutableLife = { -readonly [Key in keyof Life]: Life[Key] };
 
 /** What one step did to the messages. */

@@ -25,7 +25,7 @@ import type {
 import { type EndingChange, endingChangeOf } from "./endings";
 import { NO_FACTS } from "./facts";
 import { serverHost, sidOf } from "../hosts";
-import type { KeyMoment } from "./key-moments";
+import type { Beat } from "./beats";
 import { isSamePhase, type PhaseState, phaseStateOf } from "./phases-and-outages";
 import { type Deadline, serverDeadline } from "../picture/timer-deadlines";
 import { Track, TrackMap } from "./track";
@@ -84,14 +84,12 @@ export const createTracks = () => ({
   /** The narrated steps, without and with routine events. */
   moments: new Track<Moment>(),
   allMoments: new Track<Moment>(),
-  keyMoments: new Track<KeyMoment>(),
+  beats: new Track<Beat>(),
   situations: new Track<SituationFrame>(),
   endings: new Track<EndingChange>(),
   otherHarms: new Track<readonly EndingFrame[]>(),
   /** Each outage at its beginning, and again at its end. */
   outages: new Track<OutageFrame>(),
-  /** The time of each request that a client was told to send. */
-  requests: new Track<number>(),
   violations: new Track<ViolationFrame[]>(),
   marks: new Track<Marker>(),
   actions: new Track<ActionAt>(),
@@ -142,10 +140,6 @@ export function addState(tracks: Tracks, frame: Frame): void {
     tracks.situations.push(position, situation);
   }
   if (situation?.outage) addOutage(tracks, situation.outage, position);
-  const details = frame.action_details;
-  if (details?.category === "request" && details.keyword !== "connect") {
-    tracks.requests.push(position, frame.at_us);
-  }
   if (ensemble) tracks.ensemble.push(position, ensemble);
   // The end of discovery may change only the leader's state.
   if (ensemble || frame.servers.length > 0) addPhase(tracks, position);

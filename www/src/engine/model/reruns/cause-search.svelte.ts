@@ -131,7 +131,7 @@ export class CauseSearch {
   visit(position: number): void {
     this.#isVisiting = position !== this.current?.question.position;
     this.#lab.player.pause();
-    this.#lab.player.seekKeyMoment(position);
+    this.#lab.player.seekBeat(position);
   }
 }
 

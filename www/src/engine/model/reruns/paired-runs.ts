@@ -1,12 +1,12 @@
 // Two runs in step by simulated time, from where they part to where each was judged.
 //
-// Their common coordinate, the progress, counts the key moments of both. Its fraction lies between
-// two key moments, and gives each shown step the same share.
-import { type EndingFrame, Importance } from "../../types";
+// Their common coordinate, the progress, counts the beats of both. Its fraction lies between
+// two beats, and gives each shown step the same share.
+import type { EndingFrame } from "../../types";
 import type { BranchRecord } from "../record/branch-record";
 import { onlyIn } from "./comparison";
 import { groupBy } from "../group-by";
-import { SETTLED_US } from "../record/key-moments";
+import { SETTLED_US } from "../record/beats";
 import { type Picture, pictureAt } from "../picture/picture";
 import type { Place } from "../record/story";
 
@@ -34,7 +34,7 @@ export class PairedRuns {
   /** `fork` is the last position that the runs share. */
   constructor(runs: Pair<JudgedRun>, fork: number) {
     this.runs = runs;
-    const all = pairKeyMoments(runs, fork);
+    const all = pairBeats(runs, fork);
     this.#moments = all.slice(lastCommonMoment(all, runs, fork));
     this.#stepTimes = this.#moments.map((moment, index) =>
       stepTimesBetween(runs, moment, this.#moments[index + 1] ?? moment),
@@ -59,7 +59,7 @@ export class PairedRuns {
   pictureAt(side: Side, progress: number, reducedMotion: boolean): Picture | null {
     const { record, end } = this.runs[side];
     const place = this.#placeAt(side, progress);
-    const quiet_us = record.timeAt(end) - (record.keyMoment(end)?.at_us ?? 0);
+    const quiet_us = record.timeAt(end) - (record.beat(end)?.at_us ?? 0);
     const narrates = place.position === end && quiet_us >= SETTLED_US ? "situation" : "phase";
     const cursor = { branch: side, ...place };
     const picture = pictureAt(record, cursor, { heartbeats: false, reducedMotion, narrates });
@@ -72,7 +72,7 @@ export class PairedRuns {
     const at_us = this.timeAt(progress);
     const last = this.#moments[Math.floor(progress)];
 
-    // Several key moments may have the same time, so the time alone does not select a step.
+    // Several beats may have the same time, so the time alone does not select a step.
     const position =
       at_us === last?.at_us ? last.positions[side] : Math.min(end, story.positionAt(at_us));
     return { position, fraction: position === end ? 0 : story.fractionAt(position, at_us) };
@@ -80,12 +80,12 @@ export class PairedRuns {
 }
 
 /**
- * Merges the key moments of both runs. Those of one instant are paired from the last one backwards,
+ * Merges the beats of both runs. Those of one instant are paired from the last one backwards,
  * so that the omitted action comes alone, and the actions after it come together.
  */
-function pairKeyMoments(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
+function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
   const byTime = runs.map((run) =>
-    groupBy(keyPositions(run, fork), (position) => run.record.timeAt(position)),
+    groupBy(beatPositions(run, fork), (position) => run.record.timeAt(position)),
   );
   const times = new Set(byTime.flatMap((instants) => [...instants.keys()]));
 
@@ -108,19 +108,10 @@ function pairKeyMoments(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
   return moments;
 }
 
-/** The positions of a run's key moments after the fork, followed by its end. */
-function keyPositions({ record, end }: JudgedRun, fork: number): number[] {
-  const moments = record.situation(0) ? record.keyMoments(end) : paxosMilestones(record, end);
-  const positions = new Set([...moments.map(({ position }) => position), end]);
+/** The positions of a run's beats after the fork, followed by its end. */
+function beatPositions({ record, end }: JudgedRun, fork: number): number[] {
+  const positions = new Set([...record.beats(end).map(({ position }) => position), end]);
   return [...positions].filter((position) => position > fork).sort((a, b) => a - b);
-}
-
-/** A Paxos run has no key moments, so its actions and major steps take their place. */
-function paxosMilestones(record: BranchRecord, end: number): { position: number }[] {
-  const major = record
-    .momentsBetween(0, end, false)
-    .filter(({ narration }) => narration.some(({ importance }) => importance >= Importance.Major));
-  return [...record.actions(end), ...major];
 }
 
 /** Runs with different settings share no step, but may look the same for a long time. */

@@ -1,26 +1,26 @@
-// sim/tests/narrate.rs checks the terminal's key moments against the same file.
+// sim/tests/narrate.rs checks the terminal's beats against the same file.
 import { expect, test } from "vitest";
 
-import script from "../../../sim/tests/key-moments.txt?raw";
+import script from "../../../sim/tests/beats.txt?raw";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { defined } from "../support/defined";
 import { played } from "../support/played";
 import { loadCore, realPort } from "../support/real";
 
-test("the page has the key moments that `run --narrate` prints", async () => {
+test("the page has the beats that `run --narrate` prints", async () => {
   await loadCore();
   const { record } = await played(script);
-  const times = record.keyMoments(Infinity).map(({ at_us }) => (at_us / 1e6).toFixed(3));
+  const times = record.beats(Infinity).map(({ at_us }) => (at_us / 1e6).toFixed(3));
   expect(times).toEqual(script.match(/\d+\.\d{3}/g));
 });
 
-test("simultaneous actions are one key moment, although each has its own request", async () => {
+test("simultaneous actions are one beat, although each has its own request", async () => {
   await loadCore();
   const lab = new Lab(realPort());
   const actions = ["crash 1", "crash 2"];
   await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers 5\ngiven established`, actions);
-  const moments = defined(lab.recording).record.keyMoments(lab.position);
+  const moments = defined(lab.recording).record.beats(lab.position);
   expect(moments.map(({ sentences }) => sentences)).toMatchObject([
     [{ key: "phase.crash", args: { servers: { hosts: ["s1", "s2"] } } }],
   ]);

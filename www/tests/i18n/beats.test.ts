@@ -1,4 +1,4 @@
-// Playback by phases, the situation, and the answers to "why?", on the real simulator.
+// Playback by beats, the situation, and the answers to "why?", on the real simulator.
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
 import { captionFor, captionOf, readingTime } from "../../src/i18n/caption";
@@ -25,7 +25,7 @@ afterEach(async () => {
 /** Opens an ensemble with a client at S1 and performs actions. A number advances by that many ms. */
 async function prepare(servers: number, steps: (string | number)[]): Promise<Lab> {
   const lab = new Lab(realPort());
-  lab.player.configure({ byPhase: true });
+  lab.player.configure({ byBeat: true });
   lab.player.configure({ readingTime });
   await lab.opener.open(
     `${SCRIPT_HEADER}\ngiven servers ${servers}\ngiven established\ngiven delay 10ms`,
@@ -48,7 +48,10 @@ async function play(lab: Lab) {
   for (let ms = 0; lab.playing && ms < 120_000; ms += FRAME_MS) {
     for (const frame of frames.splice(0)) frame(ms);
     await new Promise((resolve) => setImmediate(resolve));
-    if (captions.at(-1)?.text !== caption(lab)) captions.push({ text: caption(lab), ms });
+    // A decision is added to the sentence about its causes.
+    const [text, last] = [caption(lab), captions.at(-1)];
+    if (last && text.startsWith(last.text)) last.text = text;
+    else captions.push({ text, ms });
   }
   expect(lab.idle).toBe(true);
   return captions;
@@ -67,8 +70,8 @@ describe.each(LANGUAGES)("a failover of five servers, in %s,", (language) => {
     await setLanguage(language);
     const captions = await play(await prepare(5, steps));
     expect.soft(captions.map(({ text }) => text)).toMatchSnapshot();
-    expect.soft(captions.length).toBeLessThanOrEqual(9);
-    expect.soft(captions.at(-1)?.ms).toBeLessThanOrEqual(20_000);
+    expect.soft(captions.length).toBeLessThanOrEqual(14);
+    expect.soft(captions.at(-1)?.ms).toBeLessThanOrEqual(40_000);
     const durations = captions.slice(1).map(({ ms }, index) => ms - defined(captions[index]).ms);
     expect(Math.min(...durations)).toBeGreaterThan(1_000);
   });
@@ -98,24 +101,27 @@ test.each([
 });
 
 test.each([
-  [3, "S1 switches its vote to S2: same epoch and zxid as S1, higher id."],
-  [5, "S1 and S2 switch their votes to S4."],
+  [3, "S2 sends its vote. S1 switches its vote to S2: equal epoch and zxid, higher id."],
+  [
+    5,
+    "S4 sends its vote. S1, S2, and S3 switch their votes to S4: equal epoch and zxid, higher id.",
+  ],
 ])("with %i servers, one caption names the deciding votes", async (servers, expected) => {
   const captions = await play(await prepare(servers, [`crash ${servers}`]));
   const texts = captions.map(({ text }) => text);
   expect(texts.filter((text) => text.includes("switch"))).toEqual([expected]);
-  expect(texts[texts.indexOf(expected) + 1]).toContain("wins the election");
+  expect(texts[texts.indexOf(expected) + 2]).toContain("wins the election");
 });
 
-test("a long step goes by phases, and Step and the setting give every message", async () => {
+test("a long step goes by beats, and Step and the setting give every message", async () => {
   const lab = await prepare(3, ["crash 3"]);
   const { position } = lab;
-  for (let count = 0; count < 3; count += 1) await lab.player.stepForward({ chapter: true });
+  for (let count = 0; count < 4; count += 1) await lab.player.stepForward({ chapter: true });
   expect(caption(lab)).toMatch(/^S2 wins the election/);
   lab.player.stepBack();
   expect(lab.picture?.summary).toBeUndefined();
   lab.player.seekPosition(position);
-  lab.player.configure({ byPhase: false });
+  lab.player.configure({ byBeat: false });
   expect((await play(lab)).length).toBeGreaterThan(15);
 });
 

@@ -1,9 +1,9 @@
-//! Adds the key moments to the frames of a response.
+//! Adds the beats to the frames of a response.
 //!
 //! The run saves the finder's state after the steps that the page has received, so that a response
 //! can begin at any of them.
 
-use super::frames::key_moments::KeyMomentFinder;
+use super::frames::beats::BeatFinder;
 use super::frames::{Frame, merge_compound_actions};
 use super::idle_periods::IdlePeriod;
 use super::interactive_run::InteractiveRun;
@@ -13,7 +13,7 @@ use crate::simulation::timeline::BranchId;
 /// and a situation alive, and the page rarely continues in the middle of such a run.
 pub(super) const LONG_RUN_SPACING: usize = 256;
 /// The most steps that are replayed for a response whose earlier frames were never requested.
-/// Forgetting what preceded them can only repeat the caption of a situation.
+/// Forgetting what preceded them can only repeat a caption.
 const CATCH_UP_STEPS_MAX: usize = 1_000;
 
 /// Consecutive steps of a branch, in a response.
@@ -27,15 +27,8 @@ pub(super) struct Steps<'a> {
 }
 
 impl InteractiveRun {
-    /// Marks the key moments among steps whose compound actions have been merged.
-    pub(super) fn mark_key_moments(
-        &mut self,
-        Steps { branch, frames, periods, spacing }: Steps<'_>,
-    ) {
-        if self.timeline.origin().config().acceptors().next().is_some() {
-            return;
-        }
-
+    /// Marks the beats among steps whose compound actions have been merged.
+    pub(super) fn mark_beats(&mut self, Steps { branch, frames, periods, spacing }: Steps<'_>) {
         let end = frames.last().map(|frame| frame.position);
         let mut periods = periods.iter_mut().peekable();
         let mut last = None;
@@ -43,7 +36,7 @@ impl InteractiveRun {
             // A full frame of a later position describes a state, and no step.
             if frame.step.is_none() {
                 if frame.position == 0 {
-                    frame.key_moment = last.insert(KeyMomentFinder::default()).observe(frame);
+                    frame.beat = last.insert(BeatFinder::default()).observe(frame);
                 }
                 continue;
             }
@@ -55,7 +48,7 @@ impl InteractiveRun {
             if let Some(period) = period {
                 for idle in from + 1..position {
                     let info = self.step_info(branch, idle).expect("the branch has the step");
-                    if finder.begins_quiet_period(info.at) {
+                    if finder.begins_wait(info.at) {
                         period.quiet_from = Some(idle as u64);
                     }
                     if idle.is_multiple_of(spacing) {
@@ -64,27 +57,27 @@ impl InteractiveRun {
                 }
             }
 
-            frame.key_moment = finder.observe(frame);
+            frame.beat = finder.observe(frame);
             if position.is_multiple_of(spacing) || end == Some(frame.position) {
                 self.save_finder(branch, position, finder);
             }
         }
     }
 
-    fn save_finder(&mut self, branch: BranchId, position: usize, finder: &KeyMomentFinder) {
+    fn save_finder(&mut self, branch: BranchId, position: usize, finder: &BeatFinder) {
         if let Some(place) = self.branch_owning_step(branch, position) {
             self.finders.insert(place, finder.clone());
         }
     }
 
     /// Returns the finder's state after a position.
-    fn finder_at(&self, branch: BranchId, position: usize) -> KeyMomentFinder {
+    fn finder_at(&self, branch: BranchId, position: usize) -> BeatFinder {
         let first = position.saturating_sub(CATCH_UP_STEPS_MAX);
         let saved =
             |at| Some((at, self.finders.get(&self.branch_owning_step(branch, at)?)?.clone()));
         let (from, mut finder) = (first..=position).rev().find_map(saved).unwrap_or_else(|| {
             let world = self.timeline.world_at(branch, first);
-            let mut finder = KeyMomentFinder::default();
+            let mut finder = BeatFinder::default();
             finder.observe(&self.frame_builder_at(&world, first).frame_of_state(&world, &[]));
             (first, finder)
         });

@@ -1,0 +1,190 @@
+//! Finds the decisions of an election, and explains those that are surprising.
+
+use zablab_core::config::ElectionAlg;
+use zablab_core::limits::FINALIZE_WAIT_MS;
+use zablab_core::trace::{Event, Role};
+use zablab_core::types::{ServerId, Zxid};
+use zablab_core::wire::election::Vote;
+
+use super::BeatKind;
+use super::decisions::About;
+use crate::frames::faults::can_communicate;
+use crate::frames::frame::{QuorumKind, QuorumSlotState};
+use crate::frames::overview::VoteField;
+use crate::frames::sentence::{Sentence, Statement};
+use crate::frames::step_context::StepContext;
+use crate::frames::votes::{first_difference, vote_for_self, vote_sort_key};
+use crate::ids::Host;
+use crate::simulation::trace::EventKind;
+
+/// Returns the decision that a sentence about the election of `sid` states, if any.
+pub(super) fn classify(
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    sentence: &Sentence,
+) -> Option<(BeatKind, About)> {
+    use Sentence as S;
+    match *sentence {
+        S::ElectedItself
+        | S::ElectedItselfEarly
+        | S::ElectedByFollowers
+        | S::ElectedByOutdated { .. }
+        | S::ElectionWon { .. } => Some((BeatKind::Election, About::Candidate(sid))),
+        S::ElectedOther { leader }
+        | S::ElectedOtherEarly { leader }
+        | S::JoinedLeader { leader }
+        | S::JoinedFormerLeader { leader }
+        | S::ElectionEnded { leader } => Some((BeatKind::Election, About::Candidate(leader))),
+        S::AdoptedById { .. }
+        | S::AdoptedByZxid { .. }
+        | S::AdoptedByEpoch { .. }
+        | S::AdoptedByWeight { .. }
+        | S::AdoptedByZxidAlone { .. }
+        | S::AdoptedByIdAlone { .. }
+        | S::AdoptedOutdated { .. }
+        | S::JoinedForOther { .. }
+        | S::VoteChanged { .. } => {
+            let vote = scene.vote(sid)?;
+            if is_about_to_change(scene, sid, &vote) && abandoned_candidate(scene, sid).is_none() {
+                return None;
+            }
+            Some((BeatKind::Vote, About::Candidate(vote.leader)))
+        }
+        _ => None,
+    }
+}
+
+/// Returns true if a server within reach has a better vote, or is the established leader.
+fn is_about_to_change(scene: &StepContext<'_>, sid: ServerId, vote: &Vote) -> bool {
+    let world = scene.world;
+    let outranks = |other: ServerId| match scene.role(other) {
+        Some(Role::Looking) => {
+            let is_better = |own: Vote| vote_sort_key(&own) > vote_sort_key(vote);
+            !world.bugs().reorders_votes() && scene.vote(other).is_some_and(is_better)
+        }
+        _ => scene.is_leader(other) && scene.is_serving(other),
+    };
+    scene.servers.iter().any(|(other, server)| {
+        *other != sid
+            && !server.paused
+            && world.checker().quorums().is_voter(*other)
+            && can_communicate(world, sid, *other)
+            && outranks(*other)
+    })
+}
+
+/// Returns the candidate for which a server had a quorum, before it adopted another vote.
+fn abandoned_candidate(scene: &StepContext<'_>, sid: ServerId) -> Option<ServerId> {
+    let before = scene.before.get(&sid).filter(|before| before.is_deciding)?;
+    let candidate = before.quorum.as_ref().filter(|it| it.of == QuorumKind::Votes)?.candidate?;
+    if scene.vote(sid)?.leader == candidate {
+        return None;
+    }
+    Some(candidate)
+}
+
+/// Returns the wait of FastLeaderElection for a better vote, in ms.
+fn finalize_wait_ms(scene: &StepContext<'_>) -> Option<u32> {
+    if scene.world.config().timing.election != ElectionAlg::Fast {
+        return None;
+    }
+    Some(FINALIZE_WAIT_MS as u32)
+}
+
+/// Returns the candidate and the sentence, if a server has begun to wait for a better vote.
+pub(super) fn new_quorum(scene: &StepContext<'_>) -> Option<(ServerId, Statement)> {
+    scene.events.iter().find_map(|event| {
+        let (EventKind::Core(Event::QuorumReached { vote, .. }), Some(host @ Host::Server(sid))) =
+            (&event.what, event.host)
+        else {
+            return None;
+        };
+        let leader = vote.leader;
+        let joins_leader = scene.is_leader(leader) && scene.is_serving(leader);
+        if joins_leader || !scene.is_deciding(sid) || scene.vote(sid)?.leader != leader {
+            return None;
+        }
+        let sentence = match finalize_wait_ms(scene) {
+            Some(ms) => Sentence::QuorumWaits { leader, ms },
+            None => Sentence::VotesEnough { leader },
+        };
+        Some((leader, sentence.at(host)))
+    })
+}
+
+/// Returns what a learner would not expect of a sentence about a vote.
+pub(super) fn surprises(scene: &StepContext<'_>, statement: &Statement) -> Vec<Statement> {
+    let explanation = match statement.sentence {
+        Sentence::AdoptedByZxid { ref votes } => start_of_epoch(votes.zxid),
+        Sentence::WinsByZxid { zxid, .. } => start_of_epoch(zxid),
+        Sentence::AdoptedByEpoch { ref votes } if votes.own_zxid > votes.zxid => {
+            Some(Sentence::EpochBeatsZxid { other: votes.own_leader, zxid: votes.own_zxid })
+        }
+        _ => None,
+    };
+    let mut surprises = Vec::from_iter(explanation.map(Sentence::in_general));
+
+    if let Some(host @ Host::Server(sid)) = statement.host
+        && scene.role(sid) == Some(Role::Looking)
+        && let Some((leader, ms)) = abandoned_candidate(scene, sid).zip(finalize_wait_ms(scene))
+    {
+        surprises.push(Sentence::QuorumAbandoned { leader, ms }.at(host));
+    }
+    surprises
+}
+
+fn start_of_epoch(zxid: Zxid) -> Option<Sentence> {
+    if zxid.counter() != 0 {
+        return None;
+    }
+    Some(Sentence::ZxidStartsEpoch { zxid })
+}
+
+/// Compares the winner with the servers that voted for it.
+pub(super) fn explain_win(scene: &StepContext<'_>, winner: &Vote) -> Option<Sentence> {
+    let world = scene.world;
+    let mut rivals = Vec::new();
+    let next = world.node(winner.leader)?.process()?.membership().next.as_ref();
+    // The voters of a pending reconfig are candidates too.
+    let is_candidate = |sid| {
+        world.checker().quorums().is_electable(sid) || next.is_some_and(|it| it.is_voter(sid))
+    };
+    for (sid, _) in world.nodes().filter(|(sid, _)| is_candidate(*sid)) {
+        let supports =
+            scene.vote(sid).is_some_and(|it| vote_sort_key(&it) == vote_sort_key(winner));
+        if supports
+            && sid != winner.leader
+            && let Some(up) = scene.up(sid)
+        {
+            rivals.push(vote_for_self(world, sid, up, winner));
+        }
+    }
+
+    // A server whose vote was counted may have moved on, so that its log is no longer comparable.
+    let tally = scene.before.get(&winner.leader).and_then(|it| it.quorum.as_ref());
+    let slots = tally.into_iter().flat_map(|it| &it.slots);
+    let mut counted = slots.filter(|it| it.state == QuorumSlotState::In).map(|it| it.sid);
+    let is_compared = |sid| sid == winner.leader || rivals.iter().any(|it| it.leader == sid);
+    if counted.any(|sid| scene.up(sid).is_some() && !is_compared(sid)) {
+        return None;
+    }
+
+    let second = rivals.iter().max_by_key(|rival| vote_sort_key(rival))?;
+    let own = vote_for_self(world, winner.leader, scene.up(winner.leader)?, winner);
+    if world.bugs().reorders_votes()
+        || own != *winner
+        || vote_sort_key(second) > vote_sort_key(winner)
+    {
+        return None;
+    }
+
+    let is_tie = |rival: &Vote| first_difference(winner, rival) == VoteField::Id;
+    let other = second.leader;
+    let zxid = winner.zxid;
+    Some(match first_difference(winner, second) {
+        VoteField::Epoch => Sentence::WinsByEpoch { epoch: winner.peer_epoch },
+        VoteField::Zxid => Sentence::WinsByZxid { zxid, other, second: second.zxid },
+        _ if rivals.iter().all(is_tie) => Sentence::WinsById,
+        _ => Sentence::WinsTie { zxid, other },
+    })
+}

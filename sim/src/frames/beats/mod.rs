@@ -1,0 +1,104 @@
+//! Cuts a run into beats. A beat is a decision, the messages that caused it, and a caption.
+//!
+//! A step is a decision if it changes what a learner can see, which depends only on that step
+//! ([`decisions`]). The [`finder`] reads the frames in order, and joins equal decisions at several
+//! hosts into one beat.
+
+mod captions;
+mod causes;
+mod decisions;
+mod elections;
+mod finder;
+mod repetitions;
+
+use serde::Serialize;
+use zablab_core::types::ServerId;
+
+use super::message_id::MessageId;
+use super::sentence::Statement;
+pub(super) use causes::{Arrival, arrival};
+pub(super) use decisions::{Decision, decide};
+pub(crate) use finder::{BeatFinder, SETTLED_MS};
+
+/// The time within which equal decisions are one beat.
+pub(crate) const TOGETHER_MS: u64 = 50;
+
+/// What a beat is about. If a step decides several things, the first of these counts.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum BeatKind {
+    /// A fault or its repair.
+    Fault,
+    /// A command to a client or a proposer.
+    Call,
+    /// A server leaves its role.
+    Role,
+    Election,
+    Established,
+    Expiry,
+    /// A learner adopts the leader's history.
+    History,
+    Commit,
+    Proposal,
+    /// The leader chooses DIFF, TRUNC or SNAP.
+    SyncMode,
+    /// A quorum has accepted the leader's epoch.
+    EpochQuorum,
+    NewEpoch,
+    /// A learner accepts the leader's epoch.
+    EpochAccepted,
+    Vote,
+    VoteQuorum,
+    /// A client gets a result or an event.
+    Result,
+    Apply,
+    Log,
+    /// A Paxos proposer begins a phase.
+    Ballot,
+    /// A Paxos acceptor answers a request.
+    Answer,
+    Other,
+    /// Nothing has been decided for a while, and the caption states the situation.
+    Wait,
+}
+
+/// A beat as far as it is known at one of its steps.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct BeatFrame {
+    pub(crate) kind: BeatKind,
+    /// True if it continues the previous beat, and so replaces it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub(crate) replaces: bool,
+    /// True if the same hosts have already decided the same since the last action.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<bool>", optional))]
+    pub(crate) is_repeated: bool,
+    /// The messages that have caused it, apart from those that arrived before the previous beat.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<MessageId>>", optional))]
+    pub(crate) causes: Vec<MessageId>,
+    /// The server whose count it is about.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) counter: Option<ServerId>,
+    /// The caption, if it includes sentences of earlier steps. Otherwise it is the step's `summary`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
+    pub(crate) sentences: Vec<Statement>,
+}
+
+impl BeatFrame {
+    fn of(kind: BeatKind) -> BeatFrame {
+        BeatFrame {
+            kind,
+            replaces: false,
+            is_repeated: false,
+            causes: Vec::new(),
+            counter: None,
+            sentences: Vec::new(),
+        }
+    }
+}

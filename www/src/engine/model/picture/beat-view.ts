@@ -1,0 +1,27 @@
+// What a picture shows of the beat that is playing.
+import type { Host, MessageFrame, MessageId, Narration, Sid } from "../../types";
+
+/** What the caption says while no decision is made. */
+export type Interlude =
+  | { is: "wait" }
+  | { is: "sessionWait"; client: Host }
+  | { is: "fastForward"; of: "commit" | "election" | "other"; count: number };
+
+/** Its parts are said in this order. */
+export type BeatCaption = {
+  interlude?: Interlude;
+  /** The causes that are traveling, or have just arrived. */
+  causes?: readonly MessageFrame[];
+  sentences: readonly Narration[];
+  /** The messages that the decision has sent, and that are blocked or held. */
+  stopped?: readonly { message: MessageFrame; isHeld: boolean }[];
+  /** The server whose count the beat is about. */
+  counter?: Sid | undefined;
+};
+
+export type BeatMotion = {
+  /** How far each message has come, from 0 to 1. */
+  progress: ReadonlyMap<MessageId, number>;
+  /** The messages that are not in the background. Null while playback is paused. */
+  tokens: ReadonlySet<MessageId> | null;
+};

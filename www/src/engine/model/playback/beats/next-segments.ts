@@ -1,0 +1,85 @@
+// Decides what playback does next: a beat, a fast-forward, or the last steps before it rests.
+import { type Beat, SETTLED_US, TOGETHER_US } from "../../record/beats";
+import type { BranchRecord } from "../../record/branch-record";
+import { AHEAD_STEPS, AHEAD_US, hasScheduledChange, QUIET_US } from "../playback-speed";
+import { planBeat, planFastForward, planPass } from "./plan-beat";
+import type { Instant, Segment } from "./segment";
+
+/** Fewer repeated beats in a row are played like any others. */
+const REPETITIONS_MIN = 3;
+
+export type Outlook = {
+  record: BranchRecord;
+  /** True if the record has all steps that there will be. */
+  isFinished: boolean;
+  /** The end of the steps that a script has prepared. */
+  preparedEnd: number;
+  /** The simulated time at which the user last started playback. */
+  started_us: number;
+};
+
+/** `unknown`: the simulator must first look further ahead. `calm`: nothing is left to show. */
+export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unknown" | "calm" {
+  const { record, isFinished } = outlook;
+  const last = record.length - 1;
+  const knows = (until_us: number): boolean => isFinished || record.timeAt(last) > until_us;
+  const isFarAhead = last - from.position >= AHEAD_STEPS;
+  const hasPlan = (position: number): boolean =>
+    position < outlook.preparedEnd || hasScheduledChange(record, position);
+  const news_us = Math.max(outlook.started_us, lastNews(record, from.position));
+
+  const beat = decisionAfter(record, from.position);
+  if (beat) {
+    if (!knows(beat.at_us + TOGETHER_US)) return "unknown";
+    if (!beat.isRepeated) return planBeat(record, from, beat);
+    // Hosts that fail again and again would never let playback rest.
+    if (from.at_us - news_us > QUIET_US && !hasPlan(from.position)) return "calm";
+    if (!knows(beat.at_us + AHEAD_US) && !isFarAhead) return "unknown";
+
+    const repeated = repetitionsFrom(record, beat).filter(({ at_us }) =>
+      knows(at_us + TOGETHER_US),
+    );
+    return repeated.length >= REPETITIONS_MIN
+      ? planFastForward(from, repeated)
+      : planBeat(record, from, beat);
+  }
+
+  const settled_us = (record.beat(last)?.at_us ?? 0) + SETTLED_US;
+  if (!isFinished && hasPlan(last)) {
+    if (!isFarAhead) return "unknown";
+    return planPass(record, from, { position: last, at_us: record.timeAt(last) });
+  }
+  if (!knows(settled_us + QUIET_US)) return "unknown";
+
+  const hasNewEnding = record.ending(last)?.id !== record.ending(from.position)?.id;
+  const position = Math.max(
+    record.story(false).positionAt(settled_us),
+    hasNewEnding ? record.lastChange("endings", last) : 0,
+    Math.min(last, outlook.preparedEnd),
+  );
+  const at_us = Math.max(record.timeAt(position), Math.min(settled_us, record.timeAt(last)));
+  const segments = planPass(record, from, { position, at_us });
+  return segments.length > 0 ? segments : "calm";
+}
+
+/** The next beat that is not a wait. */
+function decisionAfter(record: BranchRecord, position: number): Beat | undefined {
+  let beat = record.beatAfter(position);
+  while (beat?.kind === "wait") beat = record.beatAfter(beat.position);
+  return beat;
+}
+
+function repetitionsFrom(record: BranchRecord, first: Beat): Beat[] {
+  const beats = [];
+  let beat: Beat | undefined = first;
+  for (; beat?.isRepeated; beat = decisionAfter(record, beat.position)) beats.push(beat);
+  return beats;
+}
+
+/** The time of the last beat that was no repetition. Only the last `QUIET_US` matter. */
+function lastNews(record: BranchRecord, position: number): number {
+  const limit_us = record.timeAt(position) - QUIET_US;
+  let beat = record.beat(position);
+  while (beat?.isRepeated && beat.at_us >= limit_us) beat = record.beat(beat.position - 1);
+  return beat?.at_us ?? 0;
+}

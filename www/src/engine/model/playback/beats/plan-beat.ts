@@ -1,0 +1,222 @@
+// Gives the next beat its time on screen: the steps that lead to it, its causes, and its landing.
+import type { MessageFrame } from "../../../types";
+import { groupBy } from "../../group-by";
+import type { BeatCaption } from "../../picture/beat-view";
+import { type Beat, isAction, SETTLED_US, TOGETHER_US } from "../../record/beats";
+import { type BranchRecord, covers, type Life } from "../../record/branch-record";
+import { BLOCKED, HELD } from "./message-progress";
+import type { Instant, Segment, Trip } from "./segment";
+import { waitCaption } from "./wait-caption";
+
+export const HOP_MS = 900;
+/** The time between two tokens on the same link. */
+const QUEUE_MS = 350;
+/** Further causes on one link stay dots. */
+const QUEUE_MAX = 3;
+const WAIT_MS = 2_000;
+/** A timer that is shorter than a wait, such as that for a better vote, drains within this time. */
+const SHORT_WAIT = { from_us: 100_000, ms: 1_200 };
+/** The time in which dots arrive, or in which the clock moves on to a script's next action. */
+const PASS_MS = 450;
+const FAST_FORWARD = { beat_ms: 80, min_ms: 1_600, max_ms: 3_000 };
+
+/** Plans the way from an instant to the landing of the next beat. */
+export function planBeat(record: BranchRecord, from: Instant, beat: Beat): Segment[] {
+  const planner = new Planner(record, from);
+  for (const group of hopsOf(record, from.position, beat)) {
+    const departure = Math.max(...group.map(({ sent }) => sent));
+    planner.passTo({ position: departure, at_us: record.timeAt(departure) }, beat);
+    planner.hop(group, beat);
+  }
+  const start = record.beatStart(beat);
+  planner.passTo({ position: start - 1, at_us: record.timeAt(start) }, beat);
+  planner.land(beat, from.position);
+  return planner.segments;
+}
+
+/** Plans the landing of an action that has just been taken. */
+export function planAction(record: BranchRecord, beat: Beat): Segment[] {
+  const planner = new Planner(record, beat);
+  planner.land(beat, beat.position - 1);
+  return planner.segments;
+}
+
+/** Plans a stretch in which nothing is decided. */
+export function planPass(record: BranchRecord, from: Instant, to: Instant): Segment[] {
+  const planner = new Planner(record, from);
+  planner.passTo(to, null);
+  return planner.segments;
+}
+
+/** Plans a fast-forward over beats that repeat earlier ones. */
+export function planFastForward(from: Instant, beats: readonly Beat[]): Segment[] {
+  const to = beats.at(-1) ?? from;
+  const { beat_ms, min_ms, max_ms } = FAST_FORWARD;
+  const ms = Math.min(max_ms, Math.max(min_ms, beats.length * beat_ms));
+  const counted = (["election", "commit"] as const).find((of) =>
+    beats.some(({ kind }) => kind === of),
+  );
+  const interlude = { is: "fastForward", of: counted ?? "other", count: 0 } as const;
+  const caption = { interlude, sentences: [] };
+  return [{ is: "fastForward", ms, from, to, limit: to.position, caption, trips: [] }];
+}
+
+/** The causes that have yet to arrive. Those that are in flight together travel together. */
+function hopsOf(record: BranchRecord, after: number, { causes, position }: Beat): Life[][] {
+  const isCause = ({ flight, end, lost }: Life): boolean =>
+    end !== null && end > after && !lost && !flight.quiet && causes.includes(flight.id);
+  const lives = new Set([...record.around(after), ...record.sentBetween(after + 1, position)]);
+  const arriving = [...lives].filter(isCause).sort((a, b) => arrivalOf(a) - arrivalOf(b));
+
+  const hops: Life[][] = [];
+  for (const life of arriving) {
+    const hop = hops.at(-1);
+    if (hop?.[0] && life.sent < arrivalOf(hop[0])) hop.push(life);
+    else hops.push([life]);
+  }
+  return hops;
+}
+
+const arrivalOf = ({ end }: Life): number => end ?? Infinity;
+
+class Planner {
+  readonly segments: Segment[] = [];
+  readonly #record: BranchRecord;
+  #at: Instant;
+  /** The causes that the caption names, to which the decision is added. */
+  #causes: readonly MessageFrame[] | null = null;
+
+  constructor(record: BranchRecord, { position, at_us }: Instant) {
+    this.#record = record;
+    this.#at = { position, at_us };
+  }
+
+  /** `next` is the beat that follows. */
+  passTo(to: Instant, next: Beat | null): void {
+    if (to.position <= this.#at.position && to.at_us <= this.#at.at_us) return;
+    const span_us = to.at_us - this.#at.at_us;
+    const isAwaited = next !== null && !isAction(next);
+    if (span_us < SETTLED_US) {
+      // Nothing comes between the arrival of the causes and their decision.
+      const hasDots = this.#causes === null && this.#lastArrival(to.position) !== null;
+      const isLong = span_us >= SHORT_WAIT.from_us;
+      const ms = isLong && isAwaited ? SHORT_WAIT.ms : isLong || hasDots ? PASS_MS : 0;
+      return this.#add({ is: "pass", ms, isSequel: this.#causes !== null }, to);
+    }
+
+    // The last messages arrive before the wait begins.
+    const soon = this.#record.story(false).positionAt(this.#at.at_us + SHORT_WAIT.from_us);
+    const settled = this.#lastArrival(Math.min(soon, to.position));
+    if (settled !== null) {
+      this.#add({ is: "pass", ms: PASS_MS }, this.#instantOf(settled));
+    }
+
+    const caption = waitCaption(this.#record, this.#at.position, to.position, next);
+    if (!caption) return this.#add({ is: "pass", ms: PASS_MS }, to);
+    this.#causes = null;
+    this.#add({ is: "wait", ms: WAIT_MS, caption }, to);
+  }
+
+  hop(lives: readonly Life[], { counter, position }: Beat): void {
+    const links = groupBy(lives, ({ flight }) => `${flight.from} ${flight.to}`);
+    const trips = [...links.values()].flatMap((queue) =>
+      queue.slice(0, QUEUE_MAX).map((life, index): Trip => {
+        const start_ms = index * QUEUE_MS;
+        return { life, start_ms, end_ms: start_ms + HOP_MS, to: 1 };
+      }),
+    );
+    const ms = Math.max(...trips.map(({ end_ms }) => end_ms));
+    const arrivals = lives.map(arrivalOf);
+
+    const call = this.#callThatSent(lives);
+    const causes = lives.map(({ flight }) => flight);
+    const caption = call ? { sentences: call.sentences } : { causes, sentences: [], counter };
+    const isSequel = call !== undefined || this.#causes !== null;
+    this.#causes = call ? null : causes;
+    this.#add(
+      { is: "hop", ms, caption, trips, isSequel },
+      this.#instantOf(Math.min(position, Math.max(...arrivals))),
+      Math.min(...arrivals) - 1,
+    );
+  }
+
+  /** `after` is the last step before the beat. */
+  land(beat: Beat, after: number): void {
+    const { position, counter } = beat;
+    const stopped = this.#stoppedMessages(beat, after);
+    const trips = stopped.map((life): Trip => {
+      const to = covers(life.holds, position) ? HELD : BLOCKED;
+      return { life, start_ms: 0, end_ms: HOP_MS, to };
+    });
+    const caption: BeatCaption = {
+      causes: this.#causes ?? [],
+      sentences: beat.sentences,
+      stopped: stopped.map(({ flight, holds }) => ({
+        message: flight,
+        isHeld: covers(holds, position),
+      })),
+      counter,
+    };
+
+    // The decision is drawn from the start of its landing.
+    this.#at = this.#instantOf(position);
+    const ms = trips.length > 0 ? HOP_MS : 0;
+    this.#add({ is: "landing", ms, caption, trips, isSequel: this.#causes !== null }, this.#at);
+  }
+
+  /** The caption of a call already says what travels. */
+  #callThatSent(lives: readonly Life[]): Beat | undefined {
+    const call = this.#record.beat(this.#at.position);
+    if (call?.kind !== "call" || this.segments.some(({ caption }) => caption)) return undefined;
+    const isSentByCall = ({ flight, sent }: Life): boolean =>
+      flight.from === call.sentences[0]?.host &&
+      Math.abs(this.#record.timeAt(sent) - call.at_us) <= TOGETHER_US;
+    return lives.every(isSentByCall) ? call : undefined;
+  }
+
+  /** Votes are left out, because each server sends them to all others again and again. */
+  #stoppedMessages({ position, sentences }: Beat, after: number): Life[] {
+    const isStopped = ({ flight, end, cuts, holds }: Life): boolean =>
+      !flight.quiet &&
+      flight.family !== "election" &&
+      (end ?? Infinity) > position &&
+      sentences.some(({ host }) => host === flight.from) &&
+      (covers(cuts, position) || covers(holds, position));
+    const isByBeat = ({ sent }: Life): boolean => this.#record.frame(sent)?.beat !== undefined;
+    return this.#record
+      .sentBetween(after + 1, position)
+      .filter((life) => isStopped(life) && isByBeat(life));
+  }
+
+  /** The last step up to a position that delivers a visible message. */
+  #lastArrival(until: number): number | null {
+    const { position } = this.#at;
+    const lives = [
+      ...this.#record.around(position),
+      ...this.#record.sentBetween(position + 1, until),
+    ];
+    const arrivals = lives
+      .filter(({ flight, lost }) => !flight.quiet && !lost)
+      .map(arrivalOf)
+      .filter((end) => end > position && end <= until);
+    return arrivals.length > 0 ? arrivals.reduce((a, b) => Math.max(a, b)) : null;
+  }
+
+  #instantOf(position: number): Instant {
+    return { position, at_us: this.#record.timeAt(position) };
+  }
+
+  #add(
+    segment: Pick<Segment, "is" | "ms"> & Partial<Segment>,
+    wanted: Instant,
+    limit = wanted.position,
+  ): void {
+    const from = this.#at;
+    const to = {
+      position: Math.max(from.position, wanted.position),
+      at_us: Math.max(from.at_us, wanted.at_us),
+    };
+    this.segments.push({ trips: [], ...segment, from, to, limit });
+    this.#at = to;
+  }
+}

@@ -1,0 +1,53 @@
+// Chooses the caption of a wait: who waits for what. It must be true of every step of the wait.
+import type { Host, Narration, SituationFrame } from "../../../types";
+import type { BeatCaption } from "../../picture/beat-view";
+import { type Beat, isAction, isSameCaption, SETTLED_US } from "../../record/beats";
+import type { BranchRecord } from "../../record/branch-record";
+
+/** A shorter stretch without a decision passes unremarked, unless a decision ends it. */
+const NOTABLE_US = 3 * SETTLED_US;
+
+/** `next` is the beat that ends the wait. Returns null if nobody waits for anything. */
+export function waitCaption(
+  record: BranchRecord,
+  from: number,
+  to: number,
+  next: Beat | null,
+): BeatCaption | null {
+  const situations = record.situationsBetween(from, to);
+  const isAwaited = next !== null && !isAction(next);
+  if (!isAwaited) {
+    const isLong = record.timeAt(to) - record.timeAt(from) >= NOTABLE_US;
+    if (!isLong || !situations.some(({ waits }) => waits.length > 0)) return null;
+  }
+
+  const client = next?.kind === "expiry" ? clientOf(next) : undefined;
+  if (client) return { interlude: { is: "sessionWait", client }, sentences: [] };
+
+  const isActor = (host: Host): boolean => !!next?.sentences.some((one) => one.host === host);
+  const choices: ((situation: SituationFrame) => readonly Narration[])[] = [
+    ({ waits }) => waits.filter(({ host }) => isActor(host)).flatMap(awaitedBy),
+    ({ waits }) => waits.flatMap(awaitedBy),
+  ];
+  for (const sentencesOf of choices) {
+    const [first, ...others] = commonTo(situations.map(sentencesOf));
+    // The hosts that wait for the same thing share one sentence.
+    if (first) return { sentences: [first, ...others.filter(({ key }) => key === first.key)] };
+  }
+  return { interlude: { is: "wait" }, sentences: [] };
+}
+
+const awaitedBy = ({ reasons }: SituationFrame["waits"][number]): Narration[] =>
+  reasons.slice(0, 1).map(({ item }) => item);
+
+function commonTo([first = [], ...others]: readonly (readonly Narration[])[]): Narration[] {
+  return first.filter((item) =>
+    others.every((items) => items.some((other) => isSameCaption([item], [other]))),
+  );
+}
+
+function clientOf({ sentences: [sentence] }: Beat): Host | undefined {
+  const args: Partial<Record<string, object>> = sentence?.args ?? {};
+  const client = args["client"];
+  return client && "hosts" in client ? (client.hosts as Host[])[0] : undefined;
+}

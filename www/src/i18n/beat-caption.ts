@@ -1,0 +1,75 @@
+// The parts of a beat's caption around its decision: what travels, what is stopped, and what passes.
+import { groupBy } from "../engine/model/group-by";
+import type { BeatCaption, Interlude } from "../engine/model/picture/beat-view";
+import type { Host, MessageFrame } from "../engine/types";
+import { groupName } from "./groups";
+import { type Context, hostList, type Sentence } from "./narrate";
+import { type Part, textOf } from "./parts";
+import { tParts } from "./t.svelte";
+
+const sentence = (parts: Part[], hosts: readonly Host[] = []): Sentence => ({
+  parts,
+  text: textOf(parts),
+  hosts: [...hosts],
+  message: null,
+});
+
+const distinct = (hosts: readonly Host[]): Host[] => [...new Set(hosts)];
+
+/** Returns what the caption says before the decision. */
+export function beginningOf({ interlude, causes = [] }: BeatCaption, context: Context): Sentence[] {
+  if (interlude) return [sentence(interludeParts(interlude, context))];
+
+  // The first message of a queue names it, as DIFF does.
+  const [first] = causes;
+  if (!first) return [];
+  const senders = distinct(
+    causes.filter(({ kind }) => kind === first.kind).map(({ from }) => from),
+  );
+  const args = { from: groupName(senders, context), count: senders.length, name: [first.kind] };
+  const parts = tParts(`travel.${wordingOf(first)}`, args);
+  return [sentence(parts, distinct(causes.flatMap(({ from, to }) => [from, to])))];
+}
+
+/** Returns what the caption says about the decision's messages that do not get through. */
+export function stoppedSentences({ stopped = [] }: BeatCaption, context: Context): Sentence[] {
+  const groups = groupBy(stopped, ({ message, isHeld }) => `${message.kind} ${isHeld}`);
+  return [...groups.values()].flatMap((alike) => {
+    const [first] = alike;
+    if (!first) return [];
+    const receivers = distinct(alike.map(({ message }) => message.to));
+    const { family, kind } = first.message;
+    const name = family === "client" ? tParts("word.theMessage") : [kind];
+    const args = { name, to: hostList(receivers, context) };
+    return sentence(tParts(first.isHeld ? "caption.held" : "caption.blocked", args), receivers);
+  });
+}
+
+type Wording =
+  | "vote"
+  | "leader"
+  | "FOLLOWERINFO"
+  | "LEADERINFO"
+  | "request"
+  | "reply"
+  | "event"
+  | "message";
+
+function wordingOf({ family, kind, state, reply, ballot }: MessageFrame): Wording {
+  if (ballot !== null) return state === undefined || state === "Looking" ? "vote" : "leader";
+  if (kind === "FOLLOWERINFO" || kind === "LEADERINFO") return kind;
+  if (family !== "client" || kind === kind.toUpperCase()) return "message";
+  if (kind === "watch event") return "event";
+  return reply ? "reply" : "request";
+}
+
+function interludeParts(interlude: Interlude, context: Context): Part[] {
+  switch (interlude.is) {
+    case "wait":
+      return tParts("caption.waiting");
+    case "sessionWait":
+      return tParts("caption.sessionWait", { host: hostList([interlude.client], context) });
+    case "fastForward":
+      return tParts(`caption.fastForward.${interlude.of}`, { count: interlude.count });
+  }
+}

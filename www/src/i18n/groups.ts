@@ -1,0 +1,58 @@
+// Says a sentence once for all the hosts that it applies to.
+import { groupBy } from "../engine/model/group-by";
+import { sidOf } from "../engine/model/hosts";
+import type { Host, Narration, SentenceArg } from "../engine/types";
+import { type Context, hostList, narrate, type Sentence } from "./narrate";
+import type { Part } from "./parts";
+import { isKey, tParts } from "./t.svelte";
+
+/** More servers than this are counted instead of named. */
+const NAMED_MAX = 4;
+/** Stands for the host while two sentences are compared. No message or argument has it. */
+const ANY_HOST = "\0";
+
+/** Names some hosts as the subject of a sentence. */
+export function groupName(hosts: readonly Host[], context: Context): Part[] {
+  const isServer = (host: Host): boolean => context.name(host) === `S${sidOf(host)}`;
+  return hosts.length > NAMED_MAX && hosts.every(isServer)
+    ? tParts("caption.servers", { count: hosts.length })
+    : hostList(hosts, context);
+}
+
+/** Items that differ only in one host become one sentence. */
+export function foldSentences(items: readonly Narration[], context: Context): Sentence[] {
+  const predicateOf = (item: Narration): string =>
+    (aboutGroup(item, [ANY_HOST], context) ?? narrate(item, context)).text;
+
+  return [...groupBy(items, predicateOf).values()].flatMap((alike) => {
+    const [first] = alike;
+    if (!first) return [];
+    const hosts = [...new Set(alike.flatMap((item) => memberOf(item) ?? []))].sort(byNumber);
+    const folded = hosts.length > 1 && aboutGroup(first, groupName(hosts, context), context);
+    if (!folded) return narrate(first, context);
+    return { ...folded, hosts: [...new Set([...folded.hosts, ...hosts])] };
+  });
+}
+
+const byNumber = (a: Host, b: Host): number => a.length - b.length || (a < b ? -1 : 1);
+
+/** The host in which the items of a group differ: their subject, or their object. */
+function memberOf({ key, host, args }: Narration): Host | undefined {
+  if (!isKey(`several.${key}`)) return host;
+  return Object.values<SentenceArg>(args).find((arg) => "hosts" in arg)?.hosts[0];
+}
+
+/**
+ * Words an item for a group: with its form for that, or else with "each of". That needs a sentence
+ * that names its host only at its start.
+ */
+function aboutGroup(item: Narration, names: readonly Part[], context: Context): Sentence | null {
+  const [several, plural] = [`several.${item.key}`, `plural.${item.key}`];
+  if (isKey(several)) return narrate(item, context, several, { group: names });
+  if (isKey(plural)) return narrate(item, context, plural, { host: names });
+
+  const { text } = narrate(item, context, undefined, { host: [ANY_HOST] });
+  const [before, predicate = "", ...more] = text.split(ANY_HOST);
+  if (before !== "" || predicate.startsWith("'") || more.length > 0) return null;
+  return narrate(item, context, undefined, { host: tParts("caption.each", { hosts: names }) });
+}
