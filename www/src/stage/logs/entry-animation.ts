@@ -26,6 +26,8 @@ export type Elapsed = (position: number) => number;
 export const FALL_MS = 450;
 /** The part of the ACKEPOCH's travel during which its pin drops. */
 const DROP = 0.4;
+/** The part of its travel in which a message leaves its sender's row. */
+const DEPARTURE = 0.3;
 /** The opacity of a mode's pill while a message passes over it. */
 const COVERED_ALPHA = 0.15;
 
@@ -92,7 +94,9 @@ function heightOf(trip: Trip, load: Load, { yOf, tile, pitch }: Layout, isMoving
   const direction = Math.sign(to - from);
   const margin = Math.min(tile.height + 8, pitch / 2);
   const length = Math.abs((load.landsAt ?? to) - from);
-  const traveled = length * trip.progress ** (load.lag ?? 1);
+  const onward = Math.max(0, trip.progress - DEPARTURE) / (1 - DEPARTURE);
+  const traveled =
+    margin * Math.min(1, trip.progress / DEPARTURE) + (length - margin) * onward ** (load.lag ?? 1);
   // A blocked message waits beside its sender, where it cannot be taken for another row's entry.
   if (trip.cut) return from + direction * (isMoving ? Math.min(traveled, margin) : margin);
   if (isMoving && !trip.held) return from + direction * traveled;
@@ -150,6 +154,7 @@ function loadOf(
     const { marks, box } = packet(flight.kind, "sync", 22);
     // A narrow view has no column for packets, so they only pass over it.
     if (isNarrow) return isMoving ? { piece: moved({ marks, box }, layout.width / 2) } : null;
+    if (isMoving) return { piece: moved({ marks, box }, packetsX(layout)) };
     // Beside the packet, the route fits between the pills of two rows.
     const route = tagBefore(box, `${serverName(from)} → ${serverName(to)}`);
     return { piece: moved({ marks: [...marks, route], box }, packetsX(layout)) };
