@@ -180,7 +180,7 @@ test("on a laptop, a partition leaves the servers large, and the inspector leave
   const clients = ["c1: connect 1", "c2: connect 2", "advance 1s"];
   await prepare(page, "given established", ...clients, "isolate 3", "advance 1s");
   const server = page.locator("button[data-host=s1]");
-  await page.locator("[data-stage] text", { hasText: "2 of 3 servers here" }).waitFor();
+  await page.locator("[data-stage] text", { hasText: /^2 of 3.*: a quorum/ }).waitFor();
   // The button is as large as the timer ring around the piece.
   const box = await server.boundingBox();
   expect(box?.width).toBeGreaterThanOrEqual(METRICS.medium.zone);

@@ -223,6 +223,8 @@ test.for([
   }
 });
 
+/** The share of a piece's size that its disc takes. */
+const DISC_SHARE = 0.9;
 const TALL_PHONE_STAGE = { ...LOW_PHONE_STAGE, height: 410 };
 const ABOVE_EVIDENCE = { ...LOW_PHONE_STAGE, height: 298 };
 
@@ -232,7 +234,7 @@ test.for([
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 3, clients: 1, least: 44 },
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 4, clients: 1, least: 44 },
   { name: "a low phone", stage: LOW_PHONE_STAGE, servers: 5, clients: 1, least: 44 },
-  { name: "an open band", stage: ABOVE_EVIDENCE, servers: 5, clients: 1, least: 38 },
+  { name: "an open band", stage: ABOVE_EVIDENCE, servers: 5, clients: 1, least: 34 },
   { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 3, clients: 2, least: 44 },
   { name: "a tall phone", stage: TALL_PHONE_STAGE, servers: 5, clients: 2, least: 44 },
 ])(
@@ -241,7 +243,7 @@ test.for([
     const input = { seats: seatsFor([servers], clients), otherSeats: [], column: null };
     const layout = defined(layOut({ ...stage, ...input, countLines: 0 }));
     expect(layout.shape).toBe("ring");
-    expect(layout.metrics.piece * layout.zoom).toBeGreaterThanOrEqual(least);
+    expect(DISC_SHARE * layout.metrics.piece * layout.zoom).toBeGreaterThanOrEqual(least);
     expect(layout.metrics.font * layout.zoom).toBeGreaterThanOrEqual(12);
     expect(layout.clients.get("c1")?.buttons).toMatchObject(stage.buttons);
     expect([
@@ -268,4 +270,13 @@ test("a wide line-up uses its spare width for larger text", () => {
   };
   expect(fontAt(1340)).toBeGreaterThanOrEqual(16);
   expect(fontAt(524)).toBeLessThan(16);
+});
+
+test("two clients at one end of a partitioned ring leave the servers large", () => {
+  const split = seatsFor([2, 1], 2);
+  const clients = split.filter(({ isClient }) => isClient);
+  const seats = [...clients, ...split.filter(({ isClient }) => !isClient)];
+  const stage = { ...LAB_STAGES["1366x768"], width: 1254, height: 647 };
+  const layout = defined(layOut({ ...stage, seats, otherSeats: [], column: null, countLines: 0 }));
+  expect(layout.metrics.piece).toBeGreaterThanOrEqual(METRICS.large.piece);
 });

@@ -5,6 +5,7 @@ import type { Box, Size } from "../../pieces/marks";
 import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
+import { isPartitioned } from "./frames";
 import { lineUp, lowLineUp } from "./line-up";
 import { type CardForm, paxosColumn, paxosRow } from "./paxos";
 import { suitsPentagon, widePentagon } from "./pentagon";
@@ -64,6 +65,10 @@ const tries =
 
 const wide = tries("ring", wideRing);
 const narrow = tries("ring", narrowRing);
+// Both clients of a partitioned run can stand at one end, which leaves less width for the servers.
+const narrowIslands = tries("ring", narrowRing, (_, { seats, otherSeats }) =>
+  [seats, ...otherSeats].some(isPartitioned),
+);
 const pentagon = tries("ring", widePentagon, suitsPentagon);
 const portrait = tries("ring", portraitRing, suitsPortraitRing);
 const line = tries("line-up", lineUp);
@@ -89,6 +94,7 @@ const RINGS = [
   wide(huge, 2),
   pentagon(large, 3),
   wide(large, 2),
+  narrowIslands(large, 2),
   wide(medium, 2, [1.1, 1]),
   narrow(large, 2),
   pentagon(medium, 3, [1.2, 1.1, 1]),
@@ -96,9 +102,9 @@ const RINGS = [
   narrow(medium, 2),
   portrait(medium, 3),
   portrait(medium, 3, [1], NO_KEY),
-  portrait(row, 3),
-  portrait(row, 3, [1], NO_KEY),
-  portrait(row, 2, [1], NO_KEY),
+  portrait(METRICS.portrait, 3),
+  portrait(METRICS.portrait, 3, [1], NO_KEY),
+  portrait(METRICS.portrait, 2, [1], NO_KEY),
   wide(small, 2),
   narrow(small, 2),
   portrait(small, 3, [1], NO_KEY),

@@ -18,6 +18,7 @@ export const METRICS = {
   huge: { piece: 96, zone: 112, pawn: 1.25, line: 28, tile: 26, font: 14 },
   large: { piece: 76, zone: 92, pawn: 1.05, line: 28, tile: 26, font: 14 },
   medium: { piece: 58, zone: 70, pawn: 0.86, line: 24, tile: 22, font: 13 },
+  portrait: { piece: 51, zone: 58, pawn: 0.76, line: 25, tile: 23, font: 12 },
   row: { piece: 46, zone: 56, pawn: 0.72, line: 25, tile: 23, font: 12 },
   small: { piece: 38, zone: 46, pawn: 0.62, line: 21, tile: 20, font: 12 },
   tiny: { piece: 29, zone: 35, pawn: 0.5, line: 21, tile: 20, font: 12 },
