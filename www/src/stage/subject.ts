@@ -24,8 +24,6 @@ export type ChosenEvidence = {
   server: Sid | null;
   /** The step at which it was decided. By default, the latest. */
   position?: number;
-  /** True for a comparison without the count of its server. */
-  omitsCount?: boolean;
 };
 
 /** What a text beside a picture names. Every view draws it, in view and legible. */

@@ -157,7 +157,7 @@ describe("a story's player", () => {
   });
 
   test("takes an offered action in the first frame, and then leaves time to read", async () => {
-    const { lab, player, caption, start } = await openAt("pending");
+    const { lab, caption, start } = await openAt("pending");
     await start();
     await pass(100);
     expect(lab.stepPicture?.servers[2]?.up).toBeNull();

@@ -24,3 +24,14 @@ test("an offer takes a tight place at its host rather than a wide one across the
 test("an offer without room near its host has no place", () => {
   expect(placeWithRow(30)).toBeNull();
 });
+
+test("among rows, an offer stands level with its host, even at the far end", () => {
+  const notes = { x: 84, y: 550, width: 190, height: 40 };
+  const layout = { ...STAGE, shape: "rows", reserved: [] };
+  const scene = { layout, hosts: [{ boxes: [HOST, notes] }], notes: [], links: [], arrows: [] };
+  expect(freePlace(HOST, BUTTON, scene as unknown as Scene, [])).toEqual({
+    x: 288,
+    y: 552,
+    ...BUTTON,
+  });
+});

@@ -32,7 +32,7 @@
   const LARGE_HEIGHT_MIN = 360;
   const NARROW = 520;
   /** The heights that a narrow stage needs for legible texts. */
-  const ROOM = { host: 32, site: 22, margin: 12 };
+  const ROOM = { host: 32, site: 32, margin: 12 };
   /** A frame of this shape has no room under its view. */
   const FLAT_RATIO = 2;
 
@@ -110,6 +110,11 @@
     padding: 0.375rem 0.625rem;
     border-top: 1px solid var(--hair);
     background: var(--surface);
+  }
+
+  /* Room for two member lists, so that the view keeps its size when the second one appears. */
+  .drawing[data-drawing="quorums"] {
+    min-height: 7.5rem;
   }
 
   .beside .drawing {

@@ -24,7 +24,7 @@
     const anchor = scene && offerAnchor(offer, scene);
     if (!anchor || width === 0) return null;
     const size = { width: width / scale, height: height / scale };
-    const box = freePlace(anchor, size, scene, picture.flights);
+    const box = freePlace(anchor, size, scene, picture.flights, offer.request === undefined);
     return box && { left: `${box.x * scale}px`, top: `${box.y * scale}px` };
   });
 

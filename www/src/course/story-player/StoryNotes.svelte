@@ -30,7 +30,7 @@
     {#if source && small.current}
       <Menu label={t("story.source")} class="plain-button" align="end">
         {#snippet trigger()}<u>{t("story.source")}</u>{/snippet}
-        {#snippet children()}<p class="source"><RichText text={source} /></p>{/snippet}
+        <p class="source"><RichText text={source} /></p>
       </Menu>
     {/if}
   </div>

@@ -9,7 +9,7 @@ import {
 } from "../../stage/ensemble/geometry";
 import { trackBetween } from "../../stage/ensemble/link-routes";
 import type { Scene } from "../../stage/ensemble/scene-items";
-import type { Box, Size } from "../../stage/pieces/marks";
+import type { Box, Point, Size } from "../../stage/pieces/marks";
 
 const GRID = 8;
 /** Also clears the halo of a focus. */
@@ -18,30 +18,45 @@ const GAP = 12;
 const TIGHT_GAP = 2;
 /** Further from its piece, a button would seem to belong to another one. */
 const REACH = 160;
+const ROW_REACH = 8;
 /** A message may rest anywhere along its link, and this far from it. */
 const MESSAGE_GAP = 34;
 /** Covering an idle link is as bad as standing this much further away. */
 const LINK_COST = 70;
 
-/** Returns null if there is no room near the anchor. */
+/** Returns null if there is no room near the anchor. `namesAnchor` is true if the button does. */
 export function freePlace(
   anchor: Box,
   size: Size,
   scene: Scene,
   flights: readonly FlightNow[],
+  namesAnchor = false,
 ): Box | null {
-  return (
-    nearestPlace(anchor, size, scene, flights, GAP) ??
-    nearestPlace(anchor, size, scene, flights, TIGHT_GAP)
-  );
+  const { shape, width } = scene.layout;
+  const isNear = (point: Point): boolean => distanceToBox(point, anchor) <= REACH;
+  // Among rows, a button belongs to the piece that it is level with, however far away.
+  const isLevel = (point: Point): boolean =>
+    distanceToBox(point, { ...anchor, x: 0, width }) <= ROW_REACH;
+  const inRows = namesAnchor ? [isLevel, isNear] : [isLevel];
+
+  for (const accepts of shape === "rows" ? inRows : [isNear]) {
+    for (const gap of [GAP, TIGHT_GAP]) {
+      const place = nearestPlace(anchor, size, scene, flights, { gap, accepts });
+      if (place) return place;
+    }
+  }
+  return null;
 }
+
+/** `accepts` tests the center of a place. */
+type Limits = { gap: number; accepts: (center: Point) => boolean };
 
 function nearestPlace(
   anchor: Box,
   size: Size,
   { layout, hosts, notes, links, arrows }: Scene,
   flights: readonly FlightNow[],
-  gap: number,
+  { gap, accepts }: Limits,
 ): Box | null {
   const obstacles = [...[...hosts, ...notes].flatMap(({ boxes }) => boxes), ...layout.reserved];
   const tracks = flights.flatMap(
@@ -53,7 +68,7 @@ function nearestPlace(
 
   let best: { box: Box; cost: number } | null = null;
   for (const box of gridOf(size, layout)) {
-    if (distanceToBox(centerOf(box), anchor) > REACH) continue;
+    if (!accepts(centerOf(box))) continue;
     const away = distance(centerOf(box), centerOf(anchor));
     if (best && away >= best.cost) continue;
     if (!isClear(box, obstacles, gap) || coversLine(box, busy) || coversLine(box, votes)) continue;

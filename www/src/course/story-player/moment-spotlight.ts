@@ -1,6 +1,6 @@
 // What the lab shows at a moment: what its text names, and what its `@focus` emphasizes.
 import { asksForCalls, type Spotlight } from "../../lab/band/spotlight";
-import { type ChosenEvidence, type Subject, subjectOf, withFocusInView } from "../../stage/subject";
+import { type Subject, subjectOf, withFocusInView } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
 import type { MomentText } from "../stories/scenario-text";
 import { NO_EVIDENCE } from "./calm-picture";
@@ -27,15 +27,9 @@ export function instrumentOf(
   return spotlight && asksForInstrument(spotlight) ? spotlight : null;
 }
 
-/** What the stage shows beside a moment's text. */
+/** What the stage shows beside a moment's text. An instrument takes the place of the counts. */
 export function subjectAtRest(moment: MomentText): Subject {
   const spotlight = spotlightOf(moment);
-  return { ...spotlight, evidence: evidenceOnStage(spotlight), terms: moment.terms };
-}
-
-function evidenceOnStage(spotlight: Spotlight): ChosenEvidence | null {
-  const { evidence } = spotlight;
-  if (asksForInstrument(spotlight)) return NO_EVIDENCE;
-  // A server that has switched its vote may count a quorum for a candidate that goes on to lose.
-  return evidence?.kind === "comparison" ? { ...evidence, omitsCount: true } : evidence;
+  const evidence = asksForInstrument(spotlight) ? NO_EVIDENCE : spotlight.evidence;
+  return { ...spotlight, evidence, terms: moment.terms };
 }

@@ -125,8 +125,6 @@ export function shownCounts(picture: Picture, subject: Subject | null): Count[] 
   if (!asked) return unaskedCounts(open, picture);
   if (asked.kind === "none" || asked.kind === "comparison") return [];
 
-  if (asked.omitsCount) return [];
-
   const leads = (sid: Sid): boolean =>
     picture.servers.some((server) => server.sid === sid && server.up?.role === "Leading");
   const isAsked = ({ sid }: Count): boolean => (asked.server ?? sid) === sid;

@@ -40,7 +40,7 @@ function comparisonOf(record: BranchRecord, { passages }: Beat): Phases | null {
   const decisions = passages.flatMap(({ position }) => record.frame(position)?.compared ?? []);
   const change = decisions.findLast(({ switched }) => switched);
   if (!change) return null;
-  const result = { kind: "comparison", server: change.sid, omitsCount: true } as const;
+  const result = { kind: "comparison", server: change.sid } as const;
   return { reading: NO_EVIDENCE, cause: NO_EVIDENCE, result };
 }
 
