@@ -78,6 +78,8 @@ const LANDING_MS = 600;
 const EVENT_MS = 1_000;
 /** Two votes are compared field by field. */
 const COMPARISON_MS = 1_400;
+/** A discarded entry is struck out, and then falls. */
+const DISCARD_MS = 1_300;
 /** An effect that follows later than this gets a moment of its own. */
 const DELAYED_US = 5_000;
 const SKIP_MIN_MS = 700;
@@ -195,8 +197,7 @@ class Planner {
     this.#move(beat.end);
     const hasResult = !hasMessages || this.#hasResult(beat, view, evidence);
     const still_ms = hasResult ? this.#now + LANDING_MS / 2 : departure_ms + HOP_MS / 2;
-    const landing = hasMessages || beat.isWait ? LANDING_MS : EVENT_MS;
-    this.#hold(evidence.result.kind === "comparison" ? COMPARISON_MS : landing);
+    this.#hold(this.#resultMs(beat, evidence));
     if (isImmediate) this.#hold(reading_ms);
 
     this.#clip.beats.push({ ...beat, view, start_ms, still_ms, evidence });
@@ -213,6 +214,14 @@ class Planner {
       if (!isAbandoned || this.#around.stays(life)) trips.set(life.flight.id, all);
     }
     return { ...this.#clip, trips };
+  }
+
+  #resultMs({ contact, end, passages, isWait }: Beat, { result }: BeatEvidence): number {
+    if (result.kind === "comparison") return COMPARISON_MS;
+    for (let position = contact; position <= end; position += 1) {
+      if (this.#record.frame(position)?.discards?.length) return DISCARD_MS;
+    }
+    return passages.length > 0 || isWait ? LANDING_MS : EVENT_MS;
   }
 
   /** False if nothing would be seen of the beat's messages once they have arrived. */
