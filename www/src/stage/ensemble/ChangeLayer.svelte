@@ -85,11 +85,17 @@
   });
 
   $effect(() => {
-    const originals = running.flatMap(
-      ({ part }) => root.querySelector<SVGElement>(part.selector) ?? [],
-    );
-    for (const { style } of originals) style.visibility = "hidden";
+    const selectors = running.map(({ part }) => part.selector);
+    let originals: SVGElement[] = [];
+    let isCurrent = true;
+    // The element of a part that enters exists only once the stage has drawn the new scene.
+    queueMicrotask(() => {
+      if (!isCurrent) return;
+      originals = selectors.flatMap((selector) => root.querySelector<SVGElement>(selector) ?? []);
+      for (const { style } of originals) style.visibility = "hidden";
+    });
     return () => {
+      isCurrent = false;
       for (const { style } of originals) style.visibility = "";
     };
   });
