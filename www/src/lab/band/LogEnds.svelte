@@ -47,6 +47,7 @@
         <FallingTiles
           servers={picture.servers}
           {findTile}
+          position={picture.frame.position}
           isPlayed={lab.picture?.isPlayed === true}
           reduced={lab.reducedMotion}
         />

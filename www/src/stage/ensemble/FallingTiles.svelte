@@ -1,4 +1,4 @@
-<!-- Strikes out each log entry that playback has discarded, and lets it fall. It belongs in an SVG image. -->
+<!-- Strikes out each log entry that a server discards, and lets it fall. It belongs in an SVG image. -->
 <script lang="ts">
   import { untrack } from "svelte";
 
@@ -14,14 +14,15 @@
     servers: readonly ServerFrame[];
     /** Finds the tiles of these servers. It is called when they have changed again. */
     findTile: TileFinder;
-    /** True if playback has led to these servers. A seek discards nothing. */
+    /** The step of these servers, and whether playback has led to it. */
+    position: number;
     isPlayed: boolean;
     /** Whether to avoid animation. The tile is then only struck out. */
     reduced: boolean;
     /** True if the view itself draws what a synchronization discards. */
     isLossOnly?: boolean;
   };
-  let { servers, findTile, isPlayed, reduced, isLossOnly = false }: Props = $props();
+  let { servers, findTile, position, isPlayed, reduced, isLossOnly = false }: Props = $props();
 
   const DISCARD_MS = 1400;
   /** The part of that time for which the tile stays in its place, so that it can be read. */
@@ -30,7 +31,7 @@
   type Falling = { marks: Mark[]; height: number };
 
   let falling = $state.raw<Falling[]>([]);
-  let last = untrack(() => ({ servers, findTile }));
+  let last = untrack(() => ({ servers, findTile, position }));
 
   function tilesSince(before: typeof last): Falling[] {
     const losers = isLossOnly ? servers.filter(({ up }) => !up) : servers;
@@ -46,9 +47,11 @@
 
   $effect.pre(() => {
     const before = last;
-    last = { servers, findTile };
+    last = { servers, findTile, position };
     untrack(() => {
-      const tiles = isPlayed ? tilesSince(before) : [];
+      // An action or a single step also discards an entry, but a seek does not.
+      const hasHappened = isPlayed || position === before.position + 1;
+      const tiles = hasHappened ? tilesSince(before) : [];
       if (tiles.length > 0) falling = [...falling, ...tiles];
     });
   });

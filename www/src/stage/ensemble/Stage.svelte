@@ -442,6 +442,7 @@
       <FallingTiles
         servers={scene.servers}
         {findTile}
+        position={step.frame.position}
         isPlayed={step.isPlayed === true}
         {reduced}
       />

@@ -62,8 +62,9 @@ export function ranking(
     // A story draws only the messages that it names. A lesson's text may name any that rests.
     const isNamed = subject && (subject.terms !== undefined || (!isMoving && !flight.vote));
     if (isMarked || isNamed || isToy || (isFew && isMoving)) return RANKS.required;
-    if (isFew || held || voteAge_us !== undefined || focus?.has(flight.from))
-      return RANKS.preferred;
+    // A caption about several hosts singles out none of their messages.
+    const isInFocus = focus?.size === 1 && focus.has(flight.from);
+    if (isFew || held || voteAge_us !== undefined || isInFocus) return RANKS.preferred;
     return flight.vote && !isMoving ? RANKS.dot : RANKS.optional;
   };
 }

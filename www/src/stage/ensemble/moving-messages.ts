@@ -120,7 +120,14 @@ export function planJourneys(
   }
   keepTogether(board.planned);
   const journeys = board.planned.map(({ journey }) => journey);
-  return [...dots.flatMap((request) => plan(board, request, true) ?? []), ...journeys.reverse()];
+
+  // During playback, dots that made room for each other would only draw the eye.
+  const boardOfDot = (): Board =>
+    options.isMoving ? { ...board, taken: [], texts: board.hosts } : board;
+  return [
+    ...dots.flatMap((request) => plan(boardOfDot(), request, true) ?? []),
+    ...journeys.reverse(),
+  ];
 }
 
 /** Returns the messages in the order in which they choose their places. */

@@ -4,12 +4,14 @@ import { untrack } from "svelte";
 import type { FlightNow } from "../../engine/model/picture/picture";
 import { type Progress, progressOf, STANDING_MS, standingSince } from "./moving-messages";
 
+const NONE = progressOf([]);
+
 /** `current` changes whenever another message has stopped. Call it while a component initializes. */
 export function followStanding(
   flights: () => readonly FlightNow[],
   isPlaying: () => boolean,
 ): { readonly current: Progress } {
-  let standing = $state.raw<Progress>(new Map());
+  let standing = $state.raw(NONE);
 
   // The timer also runs while the stage fades out, when its derived values must not be read.
   let latest = untrack(flights);
@@ -27,7 +29,7 @@ export function followStanding(
     }, STANDING_MS);
     return () => {
       clearInterval(timer);
-      standing = new Map();
+      standing = NONE;
     };
   });
 

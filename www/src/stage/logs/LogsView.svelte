@@ -178,6 +178,7 @@
             <FallingTiles
               {servers}
               {findTile}
+              position={lab.position}
               isPlayed={lab.picture?.isPlayed === true}
               reduced={lab.reducedMotion}
               isLossOnly

@@ -45,8 +45,8 @@ export type FlightNow = {
   cut: boolean;
   /** True if it was just lost. It remains visible briefly. */
   lost: boolean;
-  /** True if it is not a cause of the beat that is playing. */
-  isBackground?: boolean;
+  /** True if it is not a cause of the beat that is playing. Undefined outside a beat. */
+  isBackground?: boolean | undefined;
   /** The age of its vote, if the sender has left that election or role. */
   voteAge_us?: number | undefined;
 };
@@ -345,7 +345,8 @@ function flightsAt(
   for (const life of record.around(position)) {
     if (life.sent > position || (life.flight.quiet && !drawn.heartbeats)) continue;
     const moved = drawn.motion?.progress.get(life.flight.id);
-    const isBackground = drawn.motion?.tokens?.has(life.flight.id) === false;
+    const tokens = drawn.motion?.tokens;
+    const isBackground = tokens ? !tokens.has(life.flight.id) : undefined;
     if (life.end === null || life.end > position) {
       const progress = moved ?? progressOf(life, story, position, now);
       // A token that leads a queue on its link arrives before the step that delivers them all.
