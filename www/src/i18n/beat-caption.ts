@@ -17,7 +17,9 @@ const sentence = (parts: Part[], hosts: readonly Host[] = []): Sentence => ({
 const distinct = (hosts: readonly Host[]): Host[] => [...new Set(hosts)];
 
 /** Returns what the caption says before the decision. */
-export function beginningOf({ interlude, causes = [] }: BeatCaption, context: Context): Sentence[] {
+export function beginningOf(caption: BeatCaption, context: Context): Sentence[] {
+  const { interlude, causes = [], sentences } = caption;
+  if (interlude && sentences.length > 0) return [];
   if (interlude) return [sentence(interludeParts(interlude, context))];
 
   // The first message of a queue names it, as DIFF does.

@@ -9,6 +9,8 @@
   import { isEmphasized, type Part, textOf } from "../i18n/parts";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabWith } from "../engine/model/api";
+  import type { Picture } from "../engine/model/picture/picture";
+  import { viewport } from "./breakpoints.svelte";
   import { buffered } from "./buffered.svelte";
   import DifferenceLink from "./DifferenceLink.svelte";
   import { createSkipNotice } from "./idle-skip-notice";
@@ -27,6 +29,7 @@
   const SWIPE_PX = 48;
   /** A longer caption has several sentences, and needs a smaller font. */
   const LONG_CHARACTERS = { en: 95, "zh-CN": 52 };
+  const PHONE_SHARE = 0.75;
 
   type Content = {
     ending: EndingText | null;
@@ -36,6 +39,13 @@
     difference: Difference | null;
     at: number | undefined;
   };
+
+  /** On a phone, a decision replaces the sentence about its causes, instead of following it. */
+  function withinRoom(picture: Picture): Picture {
+    const { beat } = picture;
+    if (!viewport.phone || !beat?.sentences.length) return picture;
+    return { ...picture, beat: { ...beat, causes: [] } };
+  }
 
   const frame = $derived(lab.stepPicture?.frame);
   const moment = $derived(lab.stepPicture?.moment);
@@ -47,7 +57,7 @@
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && endingFrame ? statedEnding(picture) : null;
     const hasCaption = picture && (!ending || hasNews(picture));
-    const news = hasCaption ? captionOf(picture).parts : [];
+    const news = hasCaption ? captionOf(withinRoom(picture)).parts : [];
     const items = hasCaption ? captionItems(picture) : [];
     const stated = ending && endingFrame ? [endingFrame.harm, ...endingFrame.mechanism] : [];
     return {
@@ -137,7 +147,8 @@
 <p
   class="narration"
   class:ended={ending}
-  class:long={!ending && text.length > LONG_CHARACTERS[currentLanguage()]}
+  class:long={!ending &&
+    text.length > LONG_CHARACTERS[currentLanguage()] * (viewport.phone ? PHONE_SHARE : 1)}
   data-at={at}
   onpointerdown={({ clientX }) => (swipeStart = clientX)}
   onpointerup={endSwipe}
@@ -170,7 +181,7 @@
   }
 
   .long {
-    font-size: max(0.75rem, 0.75em);
+    font-size: max(0.8125rem, 0.8em);
     line-height: 1.1;
   }
 

@@ -16,7 +16,7 @@ type Saved = {
   /** Reduce motion. */
   calm: boolean;
   heartbeats: boolean;
-  /** Play narrates every message instead of the phases. */
+  /** Play narrates every message instead of the beats. */
   everyMessage: boolean;
   /** Show the stage without the protocol's names. */
   simple: boolean;

@@ -28,9 +28,9 @@
     if (selected) return openTab !== "now" && openTab !== "details";
     if (subject !== undefined) return true;
     // The aftermath is of interest once the caption has settled.
-    const { hasNews, situation } = lab.stepPicture ?? {};
+    const { hasNews, beat, situation } = lab.stepPicture ?? {};
     const hasAftermath = more > 0 || Boolean(situation?.client_fates);
-    return hasAftermath && !hasNews && !lab.futureHidden && openTab !== "now";
+    return hasAftermath && !hasNews && !beat && !lab.futureHidden && openTab !== "now";
   });
 
   function open(): void {

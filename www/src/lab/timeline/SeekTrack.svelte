@@ -34,7 +34,7 @@
     violationsFrom: number;
   } = $props();
 
-  /** A drag snaps to a key moment, a phase boundary or an action within this distance. */
+  /** A drag snaps to a beat, a phase boundary or an action within this distance. */
   const SNAP_PX = 5;
   const HANDLE_REACH_PX = 10;
   const RANGE_MIN_PX = 6;

@@ -1,4 +1,4 @@
-// Chooses the key moments that the track can mark with separate dots.
+// Chooses the beats that the track can mark with separate dots.
 
 /** Dots that are closer than this touch. */
 const PITCH_PX = 9;

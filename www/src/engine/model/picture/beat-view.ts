@@ -1,7 +1,7 @@
 // What a picture shows of the beat that is playing.
 import type { Host, MessageFrame, MessageId, Narration, Sid } from "../../types";
 
-/** What the caption says while no decision is made. */
+/** A stretch without a decision. The `sentences` of a wait say who waits, if anybody does. */
 export type Interlude =
   | { is: "wait" }
   | { is: "sessionWait"; client: Host }

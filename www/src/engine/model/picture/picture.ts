@@ -183,7 +183,8 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   const { state, voteAges } = stateAt(record, frame);
   const at_us = story.time(cursor);
   const pulses = (): Pulse[] => {
-    if (drawn.heartbeats) return [];
+    // During a beat, they would look like its causes.
+    if (drawn.heartbeats || (drawn.caption && !drawn.caption.interlude)) return [];
     if (!drawn.isRealTime) return pulsesAt(record, (step) => story.at(step), position, now);
     return pulsesAt(record, (step) => story.timeAt(step) / 1000, position, at_us / 1000);
   };

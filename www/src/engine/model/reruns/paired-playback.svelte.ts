@@ -1,8 +1,8 @@
-// Plays two paired runs from one key moment to the next.
+// Plays two paired runs from one beat to the next.
 import { AnimationLoop } from "../playback/animation-loop";
 import { LEAP_MS } from "../playback/playback-speed";
 
-/** The time from one key moment to the next, at speed 1. */
+/** The time from one beat to the next, at speed 1. */
 const MOMENT_MS = 2_200;
 /** The share of that time for which the pictures are paused, so that the captions can be read. */
 const STILL_SHARE = 0.45;
@@ -13,7 +13,7 @@ export class PairedPlayback {
   readonly #length: number;
   readonly #momentMs: number;
   readonly #loop = new AnimationLoop((dt_ms) => this.#tick(dt_ms));
-  /** The playing time so far, in key moments. */
+  /** The playing time so far, in beats. */
   #elapsed = $state(0);
   #playing = $state(false);
 
@@ -54,7 +54,7 @@ export class PairedPlayback {
     else this.play();
   }
 
-  /** Pauses at a key moment. */
+  /** Pauses at a beat. */
   seek(moment: number): void {
     this.pause();
     this.#elapsed = Math.min(Math.max(0, moment), this.#length);

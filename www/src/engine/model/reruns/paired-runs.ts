@@ -110,7 +110,8 @@ function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
 
 /** The positions of a run's beats after the fork, followed by its end. */
 function beatPositions({ record, end }: JudgedRun, fork: number): number[] {
-  const positions = new Set([...record.beats(end).map(({ position }) => position), end]);
+  const beats = record.beats(end).filter(({ isRepeated }) => !isRepeated);
+  const positions = new Set([...beats.map(({ position }) => position), end]);
   return [...positions].filter((position) => position > fork).sort((a, b) => a - b);
 }
 

@@ -92,7 +92,7 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
  * serves, a server that is still LOOKING has nothing to do with the steps of the others.
  */
 export function tallyOf(
-  { servers, moment }: Pick<Shown, "servers" | "moment">,
+  { servers, moment, counter }: Pick<Picture, "servers" | "moment" | "counter">,
   selection: Selection,
 ): Tally | null {
   const subject = servers.find(({ sid }) => serverHost(sid) === moment?.narration[0]?.host);
@@ -102,6 +102,7 @@ export function tallyOf(
   );
   const candidates = [
     selection?.kind === "server" ? servers.find(({ sid }) => sid === selection.sid) : undefined,
+    servers.find(({ sid }) => sid === counter),
     subject?.up?.role === "Looking" ? subject : undefined,
     leaders.find((leader) => leader === subject || leader.sid === subject?.up?.leader),
     ...leaders,

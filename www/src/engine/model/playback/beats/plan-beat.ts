@@ -14,6 +14,8 @@ const QUEUE_MS = 350;
 /** Further causes on one link stay dots. */
 const QUEUE_MAX = 3;
 const WAIT_MS = 2_000;
+/** While a message is held, a wait passes in real time, so that the user can release it. */
+const HELD_WAIT_MAX_MS = 10_000;
 /** A timer that is shorter than a wait, such as that for a better vote, drains within this time. */
 const SHORT_WAIT = { from_us: 100_000, ms: 1_200 };
 /** The time in which dots arrive, or in which the clock moves on to a script's next action. */
@@ -114,7 +116,8 @@ class Planner {
     const caption = waitCaption(this.#record, this.#at.position, to.position, next);
     if (!caption) return this.#add({ is: "pass", ms: PASS_MS }, to);
     this.#causes = null;
-    this.#add({ is: "wait", ms: WAIT_MS, caption }, to);
+    const realMs = this.#isAnyHeld ? Math.min(HELD_WAIT_MAX_MS, span_us / 1000) : 0;
+    this.#add({ is: "wait", ms: Math.max(WAIT_MS, realMs), caption }, to);
   }
 
   hop(lives: readonly Life[], { counter, position }: Beat): void {
@@ -162,6 +165,13 @@ class Planner {
     this.#at = this.#instantOf(position);
     const ms = trips.length > 0 ? HOP_MS : 0;
     this.#add({ is: "landing", ms, caption, trips, isSequel: this.#causes !== null }, this.#at);
+  }
+
+  get #isAnyHeld(): boolean {
+    const { position } = this.#at;
+    const isHeld = ({ holds, end }: Life): boolean =>
+      (end ?? Infinity) > position && covers(holds, position);
+    return this.#record.around(position).some(isHeld);
   }
 
   /** The caption of a call already says what travels. */

@@ -7,6 +7,8 @@ import type { BranchRecord } from "../../record/branch-record";
 /** A shorter stretch without a decision passes unremarked, unless a decision ends it. */
 const NOTABLE_US = 3 * SETTLED_US;
 
+const WAIT = { is: "wait" } as const;
+
 /** `next` is the beat that ends the wait. Returns null if nobody waits for anything. */
 export function waitCaption(
   record: BranchRecord,
@@ -32,9 +34,10 @@ export function waitCaption(
   for (const sentencesOf of choices) {
     const [first, ...others] = commonTo(situations.map(sentencesOf));
     // The hosts that wait for the same thing share one sentence.
-    if (first) return { sentences: [first, ...others.filter(({ key }) => key === first.key)] };
+    const alike = others.filter(({ key }) => key === first?.key);
+    if (first) return { interlude: WAIT, sentences: [first, ...alike] };
   }
-  return { interlude: { is: "wait" }, sentences: [] };
+  return { interlude: WAIT, sentences: [] };
 }
 
 const awaitedBy = ({ reasons }: SituationFrame["waits"][number]): Narration[] =>
