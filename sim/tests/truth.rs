@@ -177,6 +177,7 @@ const ASSUME_ONE_ENSEMBLE: &[&str] = &[
     "master.lost",
     "members.differ",
     "phase.epoch",
+    "phase.persisted",
     "phase.win.tie",
     "state.unavailable",
     "wait.quorum",

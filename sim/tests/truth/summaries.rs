@@ -70,8 +70,15 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             zxid.counter() == 0 && after.nodes().all(|(sid, _)| record(after, sid, zxid).is_none())
         }
         S::EpochBeatsZxid { other, zxid } => {
-            let adopted = it.received().find_map(|message| message.vote)?;
-            adopted.zxid < zxid && adopted.leader != other
+            let mut delivered = it.frame.ended.iter().filter_map(|end| it.past.sent.get(&end.id));
+            let adopted = delivered.find_map(|message| message.vote)?;
+            let was_held = |sid| {
+                let vote = before.view(sid).and_then(|view| view.vote);
+                vote.is_some_and(|it| {
+                    (it.leader, it.zxid) == (other, zxid) && it.peer_epoch < adopted.peer_epoch
+                })
+            };
+            adopted.zxid < zxid && before.nodes().any(|(sid, _)| was_held(sid))
         }
         S::WinsById => {
             let zxid = now?.vote?.zxid;

@@ -191,10 +191,11 @@ test("Paxos by hand plays in beats", async () => {
   expect(textOf(await act("P1: accept"))).toMatch(/accept “a”.*so “a” is chosen/);
 });
 
-test("while a message is held, a wait leaves the time to release it", async () => {
+test("a held message leaves the time to release it, and the loop that it causes is counted", async () => {
   const { lab, act } = await freePlay(3);
   await lab.edits.act("hold 3->2 PROPOSAL");
   const captions = await act('c1: set /color "pink"');
-  expect(textOf(captions)).toContain("PROPOSAL to S2 is held.");
+  expect(textOf(captions)).toContain("COMMIT to S2 is held.");
+  expect(textOf(captions)).toContain("Fast-forward");
   expect(Math.max(...captions.map(({ ms }) => ms))).toBeGreaterThan(7_000);
 });

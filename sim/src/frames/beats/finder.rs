@@ -184,7 +184,10 @@ impl State {
             self.news = Some(at);
         }
         let found = BeatFrame {
-            kind: beat.decision.kind,
+            kind: match beat.decision.kind {
+                BeatKind::Election if !beat.decision.is_by_candidate() => BeatKind::Join,
+                kind => kind,
+            },
             replaces,
             is_repeated: beat.is_repeated,
             causes: beat.causes.clone(),

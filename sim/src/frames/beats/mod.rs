@@ -34,7 +34,10 @@ pub(crate) enum BeatKind {
     Call,
     /// A server leaves its role.
     Role,
+    /// A candidate wins.
     Election,
+    /// Servers choose their leader, without that leader deciding anything.
+    Join,
     Established,
     Expiry,
     /// A learner adopts the leader's history.

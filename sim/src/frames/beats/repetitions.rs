@@ -31,7 +31,7 @@ impl Repetitions {
             matches!(
                 it.sentence,
                 Sentence::ZxidStartsEpoch { .. } | Sentence::EpochBeatsZxid { .. }
-            ) && self.seen.contains(&(it.sentence.key(), it.hosts()))
+            ) && self.has_seen(it)
         };
         caption.iter().filter(|it| !is_known(it)).cloned().collect()
     }
@@ -42,18 +42,28 @@ impl Repetitions {
             self.calls = 0;
         }
         self.calls = self.calls.saturating_add(u32::from(kind == BeatKind::Call));
-        if kind == BeatKind::Fault || (kind == BeatKind::Call && self.calls <= SINGLE_CALLS_MAX) {
+        // A rule holds or drops a message in each attempt of a loop.
+        let starts_anew = match kind {
+            BeatKind::Fault => !caption.iter().all(|it| self.has_seen(it)),
+            BeatKind::Call => self.calls <= SINGLE_CALLS_MAX,
+            _ => false,
+        };
+        if starts_anew {
             self.seen = Arc::default();
         }
 
-        let mut is_repeated = true;
-        for statement in caption {
-            let sentence = (statement.sentence.key(), statement.hosts());
-            if !self.seen.contains(&sentence) {
-                Arc::make_mut(&mut self.seen).insert(sentence);
-                is_repeated = false;
-            }
+        let is_repeated = caption.iter().all(|it| self.has_seen(it));
+        if !is_repeated {
+            Arc::make_mut(&mut self.seen).extend(caption.iter().map(signature));
         }
         is_repeated && !caption.iter().any(is_critical)
     }
+
+    fn has_seen(&self, statement: &Statement) -> bool {
+        self.seen.contains(&signature(statement))
+    }
+}
+
+fn signature(statement: &Statement) -> (&'static str, Vec<Host>) {
+    (statement.sentence.key(), statement.hosts())
 }

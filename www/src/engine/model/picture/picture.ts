@@ -232,7 +232,8 @@ function narrationAt(
     return { moment, situation, summary: situation.outcome };
   if (!beat)
     return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
-  if (beat.kind !== "wait" || !situation) {
+  const isPast = beat.kind === "wait" || at_us - beat.at_us >= SETTLED_US;
+  if (!isPast || !situation) {
     const { sentences: summary, counter } = beat;
     return { moment, situation, summary, counter, hasNews: narrates === "phase" };
   }
