@@ -3053,7 +3053,7 @@ sentences?: Array<Narration>, };
 /**
  * What a beat is about. If a step decides several things, the first of these counts.
  */
-export type BeatKind = "fault" | "call" | "role" | "election" | "established" | "expiry" | "history" | "commit" | "proposal" | "syncMode" | "epochQuorum" | "newEpoch" | "epochAccepted" | "vote" | "voteQuorum" | "result" | "apply" | "log" | "ballot" | "answer" | "other" | "wait";
+export type BeatKind = "fault" | "call" | "role" | "election" | "join" | "established" | "expiry" | "history" | "commit" | "proposal" | "syncMode" | "epochQuorum" | "newEpoch" | "epochAccepted" | "vote" | "voteQuorum" | "result" | "apply" | "log" | "ballot" | "answer" | "other" | "wait";
 
 /**
  * A request of the editor.

@@ -1,5 +1,6 @@
 // The words of an ending. Most runs have none, so its messages are not part of the first view.
 import type { Picture } from "../engine/model/picture/picture";
+import { isSentence } from "../engine/sentences";
 import type { EndingFrame, Narration } from "../engine/types";
 import { captionFor, captionOf, foldedSentences, joinSentences, type Scene } from "./caption";
 import { joinSentenceParts, type Part, textOf } from "./parts";
@@ -53,7 +54,7 @@ function harmOfAll(
   { harm, mechanism }: EndingFrame,
 ): { harm: readonly Part[]; rest: readonly Narration[] } {
   const [same, ...rest] = mechanism;
-  const others = same?.key === "ending.same" ? same.args.servers.hosts : [];
+  const others = same && isSentence("ending.same")(same) ? same.args.servers.hosts : [];
   const [folded, ...unfolded] = foldedSentences(scene, [
     harm,
     ...others.map((host) => ({ ...harm, host })),

@@ -1,4 +1,5 @@
 // Chooses the caption of a wait: who waits for what. It must be true of every step of the wait.
+import { isSentence } from "../../../sentences";
 import type { Host, Narration, SituationFrame } from "../../../types";
 import type { BeatCaption } from "../../picture/beat-view";
 import { type Beat, isAction, isSameCaption, SETTLED_US } from "../../record/beats";
@@ -7,6 +8,7 @@ import type { BranchRecord } from "../../record/branch-record";
 /** A shorter stretch without a decision passes unremarked, unless a decision ends it. */
 const NOTABLE_US = 3 * SETTLED_US;
 
+const isExpiry = isSentence("session.expired", "session.expired.old", "session.expired.unproposed");
 const WAIT = { is: "wait" } as const;
 
 /** `next` is the beat that ends the wait. Returns null if nobody waits for anything. */
@@ -23,7 +25,7 @@ export function waitCaption(
     if (!isLong || !situations.some(({ waits }) => waits.length > 0)) return null;
   }
 
-  const client = next?.kind === "expiry" ? clientOf(next) : undefined;
+  const client = next?.sentences.find(isExpiry)?.args.client.hosts[0];
   if (client) return { interlude: { is: "sessionWait", client }, sentences: [] };
 
   const isActor = (host: Host): boolean => !!next?.sentences.some((one) => one.host === host);
@@ -47,10 +49,4 @@ function commonTo([first = [], ...others]: readonly (readonly Narration[])[]): N
   return first.filter((item) =>
     others.every((items) => items.some((other) => isSameCaption([item], [other]))),
   );
-}
-
-function clientOf({ sentences: [sentence] }: Beat): Host | undefined {
-  const args: Partial<Record<string, object>> = sentence?.args ?? {};
-  const client = args["client"];
-  return client && "hosts" in client ? (client.hosts as Host[])[0] : undefined;
 }
