@@ -1,4 +1,5 @@
 // Plays the scripted attempts at a lesson's tasks, turn by turn as the page does.
+import { isTimed } from "../src/course/clips/clip-playback.svelte";
 import { TaskAttempt, type Outcome } from "../src/course/lesson/task-attempt.svelte";
 import { settingAt } from "../src/course/lesson/layout";
 import { ClipPlayer } from "../src/course/lesson/clip-player.svelte";
@@ -6,8 +7,10 @@ import { LESSON_BRANCH, type LessonContent, type Task } from "../src/course/less
 import { type Section, sectionOf } from "../src/course/lesson/parse-text";
 import type { LabApi } from "../src/engine/model/api";
 import { uncaptioned } from "./check-playback";
+import { filmExcerpt } from "./film-excerpt";
 
 const WRONG_ATTEMPTS_MIN = 2;
+const TURN_MAX_MS = 30_000;
 export const SOLVED = "solved";
 
 /** One entry of `attempts.md`. A move is a script action, `offer NAME` or `wait`. */
@@ -65,6 +68,9 @@ async function playAttempt(
     const [{ clip }, record] = [player, lab.recording?.record];
     for (const defect of clip && record ? uncaptioned(record, clip) : []) {
       throw new Error(`"${move}": ${defect}`);
+    }
+    if (clip && record && !isTimed(clip) && filmExcerpt(record, clip).ms > TURN_MAX_MS) {
+      throw new Error(`"${move}" plays for more than ${TURN_MAX_MS / 1000} s`);
     }
     outcomes.push(nameOf(attempt.outcome));
   }

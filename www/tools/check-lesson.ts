@@ -9,8 +9,9 @@ import { cueText } from "../src/course/lesson/caption-cues";
 import { hostNamesIn } from "../src/stage/focus";
 import { hostNamed } from "../src/course/lesson/introduced-parts";
 import { Lesson } from "../src/course/lesson/lesson.svelte";
+import { isTimed } from "../src/course/clips/clip-playback.svelte";
 import { durationOf } from "../src/course/clips/timing";
-import { drawnMessages, planClip } from "../src/course/lesson/playback-pace";
+import { type Clip, drawnMessages, planClip } from "../src/course/lesson/playback-pace";
 import { describeDraw, generatePractice, seedBase } from "../src/course/lesson/generate-problem";
 import { settingAt } from "../src/course/lesson/layout";
 import { shortVersionOf } from "../src/course/lesson/short-version";
@@ -24,11 +25,13 @@ import {
   sectionOf,
 } from "../src/course/lesson/parse-text";
 import { Lab } from "../src/engine/model/lab.svelte";
+import type { BranchRecord } from "../src/engine/model/record/branch-record";
 import { realPort } from "../tests/support/real";
 import { checkAttempts, withoutPlayback } from "./check-attempts";
 import { missingFeedback, variantDefects } from "./check-feedback";
 import { uncaptioned, undrawn } from "./check-playback";
 import { orderDefects, structureDefects, textDefects } from "./check-text";
+import { type Film, filmExcerpt } from "./film-excerpt";
 import { readLessonFiles } from "./lesson-files";
 import { hasShortVersion, shortTexts } from "./lessons/short-version";
 
@@ -39,6 +42,8 @@ export const SEEDS = 12;
 const MINUTES_MAX = 8;
 /** The longest playback between two texts. */
 const CLIP_MAX_MS = 45_000;
+/** A task's solution plays all its turns in a row. */
+const SOLUTION_MAX_MS = 60_000;
 /** The time allowed for thinking about a question, and for solving a task. */
 const QUESTION_MS = 10_000;
 const TASK_MS = 20_000;
@@ -71,6 +76,12 @@ function describeServer({ sid, up, log }: ServerFrame): string {
   const last = log.at(-1)?.zxid;
   const role = `S${sid} ${up?.role ?? "down"}`;
   return last ? `${role} ${last.epoch}:${last.counter}` : role;
+}
+
+/** The clip is planned again, because its timing depends on the language. */
+function filmCues(record: BranchRecord, { from, to, pace }: Clip): Film {
+  const { cues, segments } = planClip(record, from, to, pace);
+  return { captions: cues.map((cue) => cueText(record, cue, pace)), ms: durationOf(segments) };
 }
 
 /** One pass through a lesson. Its transcript can be written in any language. */
@@ -222,13 +233,12 @@ class Walk {
     player.finish();
     if (!clip || !record) return;
     for (const defect of uncaptioned(record, clip)) this.defects.push(`${step.name}: ${defect}`);
-    if (durationOf(clip.segments) > CLIP_MAX_MS) {
-      this.defects.push(`${step.name} plays for more than ${CLIP_MAX_MS / 1000} s`);
-    }
+    const film = (): Film => (isTimed(clip) ? filmCues(record, clip) : filmExcerpt(record, clip));
+    const limit = isTimed(clip) ? CLIP_MAX_MS : SOLUTION_MAX_MS;
+    if (film().ms > limit) this.defects.push(`${step.name} plays for more than ${limit / 1000} s`);
     this.#entries.push(() => {
-      const { cues, segments, pace } = planClip(record, clip.from, clip.to, clip.pace);
-      const lines = cues.map((cue) => ({ text: `    ${cueText(record, cue, pace)}`, ms: 0 }));
-      const ms = durationOf(segments);
+      const { captions, ms } = film();
+      const lines = captions.map((caption) => ({ text: `    ${caption}`, ms: 0 }));
       return [...lines, { text: `    (${(ms / 1000).toFixed(1)} s)`, ms }];
     });
   }

@@ -1,7 +1,8 @@
 // Checks what a lesson plays: decisive events have captions, and named messages are drawn.
 import type { Frame, MessageFrame, TimelineMark } from "../src/engine/types";
 import type { Part } from "../src/course/lesson/directives";
-import type { Clip } from "../src/course/lesson/playback-pace";
+import { isTimed } from "../src/course/clips/clip-playback.svelte";
+import type { LessonClip } from "../src/course/lesson/clip-player.svelte";
 import { type Passage, plainText } from "../src/course/lesson/parse-text";
 import type { BranchRecord } from "../src/engine/model/record/branch-record";
 
@@ -35,12 +36,19 @@ function decisionIn(frame: Frame, parts: ReadonlySet<Part>): string | null {
   return action !== undefined && !isHoldRelease ? `"${action}"` : null;
 }
 
-export function* uncaptioned(record: BranchRecord, clip: Clip): Generator<string> {
-  const captioned = clip.cues.flatMap(({ actions, events }) => [...actions, ...events]);
+/** The first and the last step that each caption describes. */
+function captionedSteps(record: BranchRecord, clip: LessonClip): [number, number][] {
+  if (!isTimed(clip)) return clip.beats.map((beat) => [record.beatStart(beat), beat.position]);
+  const events = clip.cues.flatMap(({ actions, events }) => [...actions, ...events]);
+  return events.map(({ position }) => [position, position]);
+}
+
+export function* uncaptioned(record: BranchRecord, clip: LessonClip): Generator<string> {
+  const captioned = captionedSteps(record, clip);
   for (let position = clip.from + 1; position <= clip.to; position += 1) {
     const frame = record.frame(position);
     const decision = frame && decisionIn(frame, clip.pace.parts);
-    if (decision && !captioned.some((one) => one.position === position)) {
+    if (decision && !captioned.some(([first, last]) => first <= position && position <= last)) {
       yield `${decision} at step ${position} has no caption`;
     }
   }

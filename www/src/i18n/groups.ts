@@ -2,7 +2,7 @@
 import { groupBy } from "../engine/model/group-by";
 import { sidOf } from "../engine/model/hosts";
 import type { Host, Narration, SentenceArg } from "../engine/types";
-import { type Context, hostList, narrate, type Sentence } from "./narrate";
+import { type Context, hostList, narrate, type Sentence, type Worded } from "./narrate";
 import type { Part } from "./parts";
 import { isKey, tParts } from "./t.svelte";
 
@@ -46,8 +46,9 @@ function memberOf({ key, host, args }: Narration): Host | undefined {
  * Words an item for a group: with its form for that, or else with "each of". That needs a sentence
  * that names its host only at its start.
  */
-function aboutGroup(item: Narration, names: readonly Part[], context: Context): Sentence | null {
-  const [several, plural] = [`several.${item.key}`, `plural.${item.key}`];
+function aboutGroup(item: Worded, names: readonly Part[], context: Context): Sentence | null {
+  const key = item.wording ?? item.key;
+  const [several, plural] = [`several.${key}`, `plural.${key}`];
   if (isKey(several)) return narrate(item, context, several, { group: names });
   if (isKey(plural)) return narrate(item, context, plural, { host: names });
 

@@ -31,6 +31,9 @@ export type Sentence = {
   message: string | null;
 };
 
+/** An item whose own text may be replaced, as in a lesson that avoids one of its terms. */
+export type Worded = Narration & { wording?: Key };
+
 /** Look-ups for names that an item does not carry. */
 export type Context = {
   name: (host: Host) => string;
@@ -51,9 +54,9 @@ const EPOCHS: Record<PlaceholderOf<"epoch">, true> = {
  * placeholders with a group.
  */
 export function narrate(
-  item: Narration,
+  item: Worded,
   context: Context,
-  wording?: Key,
+  wording = item.wording,
   names?: PartArgs,
 ): Sentence {
   const args: Record<string, PartArgs[string]> = {};

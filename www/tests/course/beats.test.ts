@@ -10,6 +10,7 @@ import { plainTextOf } from "../../src/course/story-player/screens";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { Story } from "../../src/engine/model/record/story";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { readingTime } from "../../src/i18n/caption";
 import { openScenario } from "../../src/manual/open-scenario";
 import { openSource } from "../../src/teach/playlist/open-source";
 import { parseBeats } from "../../tools/stories/parse-beats";
@@ -213,17 +214,42 @@ describe("a story's player", () => {
     expect([player.isWatching, lab.position > position]).toEqual([false, true]);
   });
 
-  test("gives a user's story the beats of its fault and its election", async () => {
-    const lab = new Lab(realPort());
+  /** Starts the clip of a screen in which the leader crashes. */
+  async function watchOwnStory() {
+    const lab = new Lab(realPort(), { readingTime });
     const lines = ["# Before", "mark before", "crash 3", "run for 2s", "# After", "mark after"];
     await openSource(lab, [SCRIPT_HEADER, ...SERVING, "", ...lines, ""].join("\n"));
     const { player } = defined(await openOwnStory(lab));
     await player.goTo(player.moments.length - 2);
     void player.next();
     await expect.poll(() => player.isWatching).toBe(true);
-    const captions = defined(player.clip).beats.map(({ caption }) => plainTextOf(caption()));
-    expect(captions[0]).toMatch(/S3/);
-    expect(captions.join()).toContain("S2 is elected leader");
+    return { lab, player };
+  }
+
+  test("plays a user's story in the simulator's beats, and offers its fault", async () => {
+    const { lab, player } = await watchOwnStory();
+    expect(player.found?.offer?.details.keyword).toBe("crash");
+    const captions = new Set<string>();
+    for (let ms = 0; player.isWatching && ms < 60_000; ms += 100) {
+      await pass(100);
+      if (player.caption) captions.add(plainTextOf(player.caption));
+    }
+    expect([...captions][0]).toBe("S3, the leader, crashes.");
+    expect(captions).toContain("S2 sends its vote.");
+    expect([...captions].join()).toContain("S2 wins the election");
+    expect([player.isFinished, lab.playing]).toEqual([true, false]);
+  });
+
+  test.each([false, true])("goes through a user's beats by key, playing: %s", async (isPlaying) => {
+    const { lab, player } = await watchOwnStory();
+    const positions = defined(player.found).beats.map(({ position }) => position);
+    if (!isPlaying) lab.player.pause();
+    const reached = [];
+    while (player.isWatching && reached.length <= positions.length) {
+      await player.nextBeat();
+      reached.push(lab.position);
+    }
+    expect(reached).toEqual([...positions, player.moments.at(-1)?.position]);
   });
 
   test.each([
@@ -238,7 +264,7 @@ describe("a story's player", () => {
     const { moments, index } = player;
     await lab.player.reach(defined(moments[index + 1]).position);
     const { record } = defined(lab.recording);
-    const { offer } = defined(await planStoryClip(record, moments, index + 1, lab.position));
+    const { offer } = defined(planStoryClip(record, moments, index + 1, lab.position));
     expect(offer?.details.keyword).toBe(keyword);
   });
 

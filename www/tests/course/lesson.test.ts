@@ -5,7 +5,6 @@ import { setLanguage } from "../../src/i18n/t.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
 import { LESSONS, loadLesson } from "../../src/course/lesson/catalogue";
 import { columnsOf } from "../../src/course/lesson/column-width";
-import { cueText } from "../../src/course/lesson/caption-cues";
 import { lessonsOf } from "../../src/course/lesson/course-paths";
 import { messagesByPhase } from "../../src/course/lesson/figures/phase-messages";
 import { settingAt } from "../../src/course/lesson/layout";
@@ -18,6 +17,7 @@ import { evidenceOf } from "../../src/course/lesson/step-evidence";
 import { rulesOf, staleUntil } from "../../src/course/lesson/step-rules";
 import { lessonOf } from "../../src/course/lesson/steps";
 import { parseLesson, replyOf, type Section, sectionOf } from "../../src/course/lesson/parse-text";
+import { textOf } from "../../src/i18n/parts";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { shownComparison, shownCounts } from "../../src/stage/ensemble/evidence";
 import { NO_SUBJECT } from "../../src/stage/subject";
@@ -241,8 +241,9 @@ describe("the player", () => {
     while (!isDone) {
       now += 100;
       for (const frame of frames.splice(0)) frame(now);
-      const { cue, skipsFrom_us } = lesson.player;
-      const text = skipsFrom_us === null ? cue?.actions[0]?.line : "fast-forward";
+      const { caption, skipsFrom_us } = lesson.player;
+      const action = caption?.isAction ? textOf(caption.parts()) : "";
+      const text = skipsFrom_us === null ? action : "fast-forward";
       if (text && text !== notices.at(-1)) notices.push(text);
       await new Promise(setImmediate);
     }
@@ -253,24 +254,23 @@ describe("the player", () => {
   test("shows an announced crash, and then fast-forwards visibly", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/standby");
     const notices = await watch(lesson, lesson.next());
-    expect(notices.slice(0, 2)).toEqual(["c1: crash", "fast-forward"]);
+    expect(notices.slice(0, 2)).toEqual(["Crash C1", "fast-forward"]);
     expect([lesson.step.name, lab.cursor.position]).toEqual(["failover", lesson.step.position]);
   });
 
   /** The captions of the player's clip. */
-  function captions(lab: Lab, { player: { clip } }: Lesson): string[] {
-    const record = lab.recording?.record;
-    return clip && record ? clip.cues.map((cue) => cueText(record, cue, clip.pace)) : [];
+  function captions({ player }: Lesson): string[] {
+    return player.captions.map(({ parts }) => textOf(parts()));
   }
 
   test("captions the election after the user's crash, and folds what repeats", async () => {
     const { lab, lesson } = await openAt("leader-election/elect-s3");
     await lab.edits.act("crash 2");
     await watch(lesson, lesson.attempt?.sync());
-    expect(captions(lab, lesson)).toEqual(
+    expect(captions(lesson)).toEqual(
       expect.arrayContaining([
-        "Crash S2",
-        expect.stringMatching(/^S1 returns to LOOKING.* Same for S3\.$/),
+        "S2, the leader, crashes.",
+        expect.stringMatching(/^S1 and S3 lose their connections to S2/),
         expect.stringMatching(/^S1 switches its vote to S3/),
         expect.stringMatching(/^S3 is elected leader/),
       ]),
@@ -281,7 +281,7 @@ describe("the player", () => {
     const { lab, lesson } = await openAt("catching-up/repaired");
     const [{ clip }, record] = [lesson.player, lab.recording?.record];
     if (!clip || !record) throw new Error("nothing to replay");
-    expect([...uncaptioned(record, { ...clip, cues: [] })].join()).toContain(
+    expect([...uncaptioned(record, { ...clip, cues: [], segments: [] })].join()).toContain(
       "a synchronization at",
     );
     expect([...undrawn(lesson.passage, [])]).toEqual(["SNAP is named but not drawn"]);
@@ -307,10 +307,13 @@ describe("the player", () => {
   test("replays and scrubs a step without leaving it, however it was reached", async () => {
     const { lab, lesson } = await openAt("why-zookeeper/failover");
     const { player, step } = lesson;
-    expect(captions(lab, lesson)[0]).toBe("Crash C1");
-    player.seek(player.clip?.cues[1]?.position ?? 0);
+    expect(captions(lesson)[0]).toBe("Crash C1");
+    player.seek(player.captions[1]?.position ?? 0);
     lesson.sync();
-    expect([player.cue, lab.playing]).toEqual([player.clip?.cues[1], false]);
+    expect([textOf(player.caption?.parts() ?? []), lab.playing]).toEqual([
+      captions(lesson)[1],
+      false,
+    ]);
     player.replay();
     expect(lab.position).toBe(lesson.content.steps[lesson.at - 1]?.position);
     while (player.isReviewing) await watch(lesson, Promise.resolve());
@@ -347,12 +350,12 @@ describe("the player", () => {
   test("shows the run in which a wrong answer is correct, and returns to the explanation", async () => {
     const { lab, lesson } = await openAt("newest-wins/by-zxid");
     await watch(lesson, lesson.choose("s2"));
-    const [{ position }, { passage }, before] = [lab, lesson, captions(lab, lesson)];
+    const [{ position }, { passage }, before] = [lab, lesson, captions(lesson)];
     await watch(lesson, lesson.showVariant());
     expect([lab.bugs, lesson.explanation?.kind]).toEqual([["M54"], "show"]);
     await lesson.next();
     expect([lab.bugs, lab.position, lesson.passage]).toEqual([[], position, passage]);
-    expect(captions(lab, lesson)).toEqual(before);
+    expect(captions(lesson)).toEqual(before);
     expect(results().map(serializeResult)).toEqual(["newest-wins:q:by-zxid:0:1:s2"]);
   });
 

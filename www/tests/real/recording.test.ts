@@ -153,6 +153,24 @@ describe("a live recording", () => {
     expect([lab.backend.mode, lab.picture?.ensemble?.phase]).toEqual(["file", "leader-lost"]);
   });
 
+  test("plays its last election in beats, with their causes", async () => {
+    const frames: FrameRequestCallback[] = [];
+    vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
+    vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+    const { lab } = await fromFile(failover);
+    lab.player.configure({ byBeat: true });
+    lab.player.playFrom(lastElection(lab.phases) ?? 0);
+
+    const captions = new Set<string>();
+    for (let now = 0; lab.playing && now < 40_000; now += 100) {
+      for (const frame of frames.splice(0)) frame(now);
+      if (lab.picture?.beat) captions.add(caption(lab));
+      await new Promise(setImmediate);
+    }
+    vi.unstubAllGlobals();
+    expect([...captions].join("\n")).toMatch(/sends its vote\.$[^]*wins the election/m);
+  });
+
   test("returns to its branch after a reload, without storing recorded data", async () => {
     const stored = stubStorage();
     const lab = await following();

@@ -82,7 +82,7 @@ export async function filmsOf(lab: Lab, id: string, device: Device): Promise<Fil
   for (const [index, moment] of moments.entries()) {
     const previous = moments[index - 1];
     if (!previous) continue;
-    const clip = defined(await planStoryClip(record, moments, index, previous.position));
+    const clip = defined(planStoryClip(record, moments, index, previous.position));
     const shotAt = (ms: number): Shot => clipShot(shooting, [previous, moment], clip, ms);
     const length = Math.ceil(durationOf(clip.segments) / FRAME_MS);
     films.push({

@@ -74,7 +74,7 @@ async function shotsOf(
   };
 
   const previous = moments[index - 1];
-  const clip = previous && (await planStoryClip(record, moments, index, previous.position));
+  const clip = previous && planStoryClip(record, moments, index, previous.position);
   const shots: Shot[] = [];
   for (let ms = 0; clip; ms += STANDING_MS) {
     const instant = instantAt(clip, record.story(false), ms);

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { durationOf, instantAt } from "../../src/course/clips/timing";
 import type { Moment } from "../../src/course/stories/scenario-text";
 import { STORIES, TOUR } from "../../src/course/stories/stories";
+import { planFoundClip } from "../../src/course/story-player/beats/found-clip";
 import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
 import type { StoryClip } from "../../src/course/story-player/beats/story-clip";
 import { flightsAt, restingFlights } from "../../src/course/story-player/beats/trips";
@@ -16,6 +17,7 @@ import { LANGUAGES } from "../../src/i18n/language";
 import { readingMs } from "../../src/i18n/reading-time";
 import { currentLanguage, setLanguage } from "../../src/i18n/t.svelte";
 import { openScenario } from "../../src/manual/open-scenario";
+import { filmExcerpt } from "../../tools/film-excerpt";
 import { defined } from "../support/defined";
 import { casesOfPart } from "../support/part";
 import { loadCore, realPort } from "../support/real";
@@ -94,12 +96,8 @@ function* beatDefects(clip: StoryClip, samples: Sample[]) {
   }
 }
 
-async function watch(id: string, { usesDefaults = false } = {}) {
-  const { player } = defined(await openScenario(lab, `#/scenario/${id}`));
-  const moments = player.moments.map(({ text, position }) => ({
-    text: usesDefaults ? { ...text, beats: [] } : text,
-    position,
-  }));
+async function watch(id: string) {
+  const { moments } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
   await lab.player.reach(defined(moments.at(-1)).position);
   const { record } = defined(lab.recording);
 
@@ -111,15 +109,13 @@ async function watch(id: string, { usesDefaults = false } = {}) {
     const previous = moments[index - 1];
     if (!previous) continue;
 
-    const planned = planStoryClip(record, moments, index, previous.position);
-    const clip = defined(await planned.catch((error) => expect.fail(`${text.key}: ${error}`)));
+    const plan = (): StoryClip | null => planStoryClip(record, moments, index, previous.position);
+    expect(plan, text.key).not.toThrow();
+    const clip = plan() ?? expect.fail(`${text.key} declares no beats`);
     const samples = film(record, clip, moments, index);
     const ms = durationOf(clip.segments);
     total_ms += ms;
-    const found = usesDefaults
-      ? []
-      : [...motionDefects(record, clip, samples), ...beatDefects(clip, samples)];
-    if (!usesDefaults && !text.beats?.length) found.push("declares no beats");
+    const found = [...motionDefects(record, clip, samples), ...beatDefects(clip, samples)];
     if (clip.beats.length > 4 || ms > 14_000) found.push(`${clip.beats.length} beats in ${ms} ms`);
     defects.push(...found.map((defect) => `${text.key}: ${defect}`));
   }
@@ -140,8 +136,16 @@ test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
 );
 
 test.each(casesOfPart([TOUR, "split-brain", "simple-lock", "paxos-livelock"]))(
-  "the default beats of %s keep the same limits",
+  "without its declared beats, each screen of %s plays the simulator's within a minute",
   async (id) => {
-    expect((await watch(id, { usesDefaults: true })).defects).toEqual([]);
+    const { moments } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
+    await lab.player.reach(defined(moments.at(-1)).position);
+    const { record } = defined(lab.recording);
+    const films = moments.slice(1).map(({ position }, index) => {
+      const from = defined(moments[index]).position;
+      return filmExcerpt(record, planFoundClip(record, from, position));
+    });
+    expect(films.flatMap(({ captions }) => captions).length).toBeGreaterThan(films.length);
+    expect(Math.max(...films.map(({ ms }) => ms))).toBeLessThan(60_000);
   },
 );

@@ -3,6 +3,8 @@
   import { onDestroy, untrack } from "svelte";
 
   import { Lab } from "../../engine/model/lab.svelte";
+  import { startWorker } from "../../engine/worker-client";
+  import { readingTime } from "../../i18n/caption";
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import SiteHeader from "../../ui/SiteHeader.svelte";
   import Icon from "../../ui/Icon.svelte";
@@ -19,7 +21,7 @@
 
   let { settings, id }: { settings: Settings; id: string } = $props();
 
-  const lab = new Lab();
+  const lab = new Lab(startWorker(), { readingTime });
 
   const entry = $derived(CHALLENGES.find((one) => one.id === id));
 

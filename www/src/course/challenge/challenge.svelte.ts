@@ -103,7 +103,8 @@ export class Challenge {
     return this.content.steps[0] as Step;
   }
   get #pace(): Pace {
-    return { speed: "fast", parts: this.setting.parts };
+    const { view, parts } = this.setting;
+    return { speed: "fast", parts, view: view === "none" ? "servers" : view };
   }
   get #run(): LessonRun {
     return this.content.runs.get(this.step.run) as LessonRun;
@@ -241,7 +242,7 @@ export class Challenge {
   }
 
   #play(to: number): Promise<boolean> {
-    return this.player.play(to, this.#pace);
+    return this.player.playBeats(to, this.#pace);
   }
 
   async #load<T>(load: () => Promise<T>): Promise<T> {

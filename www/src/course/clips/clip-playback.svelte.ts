@@ -1,10 +1,15 @@
-// Plays a timed part of a run, and keeps it for review. While attached, it drives the lab's playback.
+// Plays a part of a run, by its own timing or in the simulator's beats, and keeps it for review.
+// While attached, it drives the lab's playback.
 import type { LabWith } from "../../engine/model/api";
+import type { Excerpt } from "../../engine/model/playback/beats/excerpt";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
 import type { Cursor } from "../../engine/model/record/cursor";
 import { instantAt, timeAt, type Timing } from "./timing";
 
-export class ClipPlayback<Clip extends Timing> {
+export const isTimed = <Clip extends Timing | Excerpt>(clip: Clip): clip is Extract<Clip, Timing> =>
+  "segments" in clip;
+
+export class ClipPlayback<Clip extends Timing | Excerpt> {
   protected readonly lab: LabWith<"player" | "select">;
   readonly #onplay: () => void;
   /** The clip, and the lab's record and edit count when it was planned. */
@@ -44,12 +49,12 @@ export class ClipPlayback<Clip extends Timing> {
     return isRecorded && edits === lab.editCount ? clip : null;
   }
 
-  /** The time since the clip's start, in ms at speed 1. */
+  /** The time since the start of a timed clip, in ms at speed 1. */
   get now(): number {
     return this.#now;
   }
 
-  /** During a fast-forward, the simulated time at which it began. */
+  /** During a fast-forward or an unexplained wait, the simulated time at which it began. */
   get skipsFrom_us(): number | null {
     return this.#skipsFrom_us;
   }
@@ -93,11 +98,12 @@ export class ClipPlayback<Clip extends Timing> {
   /** Plays the clip again from its start. */
   replay(): void {
     if (!this.clip) return;
-    this.pauseAt(0);
+    this.seek(this.clip.from);
+    this.#show(0);
     this.lab.player.play();
   }
 
-  /** Pauses at a time of the clip. */
+  /** Pauses at a time of a timed clip. */
   pauseAt(ms: number): void {
     if (!this.clip) return;
     this.#interrupt();
@@ -109,8 +115,9 @@ export class ClipPlayback<Clip extends Timing> {
     if (!this.clip) return;
     if (position >= this.clip.to) return this.finish();
     this.#interrupt();
-    this.#cursor = null;
     this.lab.player.seekPosition(position);
+    // A timed clip must look up its time again.
+    this.#cursor = isTimed(this.clip) ? null : this.lab.cursor;
   }
 
   /** Jumps to the end of what is playing or being reviewed. */
@@ -148,14 +155,37 @@ export class ClipPlayback<Clip extends Timing> {
     }
     if (!clip || !lab.recording) return this.cancel();
 
+    const timing: Timing | Excerpt = clip;
+    if (!isTimed(timing)) return this.#advanceExcerpt(timing, ms);
+
     // Playback continues from wherever the user has moved the cursor.
-    const now = this.isDisplaced ? timeAt(clip, lab.recording.story, lab.cursor) : this.#now;
+    const now = this.isDisplaced ? timeAt(timing, lab.recording.story, lab.cursor) : this.#now;
     if (!this.#show(now + ms)) this.finish();
   }
 
-  /** Places the cursor at a time of the clip. Returns false if that is after its end. */
+  #advanceExcerpt(excerpt: Excerpt, ms: number): void {
+    const { lab } = this;
+    if (lab.position > excerpt.to) return this.finish();
+    const before_us = lab.picture?.at_us ?? 0;
+    // Unlike `finish`, this leaves the messages where they are.
+    if (!lab.player.advanceExcerpt(excerpt, ms)) return this.#end(true);
+
+    const { interlude, sentences = [] } = lab.stepPicture?.beat ?? {};
+    const isWaiting = interlude?.is === "wait" && sentences.length === 0;
+    this.#skipsFrom_us = isWaiting ? (this.#skipsFrom_us ?? before_us) : null;
+    this.#cursor = lab.cursor;
+  }
+
+  /** Places the cursor at a time of the clip, or at an excerpt's start. False after the end. */
   #show(ms: number): boolean {
-    const { lab, clip } = this;
+    const { lab } = this;
+    const clip: Timing | Excerpt | null = this.clip;
+    if (clip && !isTimed(clip)) {
+      if (lab.position !== clip.from) lab.player.seekPosition(clip.from);
+      this.#cursor = lab.cursor;
+      return true;
+    }
+
     const instant = clip && lab.recording && instantAt(clip, lab.recording.story, ms);
     if (!instant) return false;
 

@@ -6,6 +6,7 @@
   import type { LabWith } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import Lazy from "../../ui/Lazy.svelte";
+  import { isTimed } from "../clips/clip-playback.svelte";
   import { durationOf } from "../clips/timing";
   import type { Lesson } from "./lesson.svelte";
   import RichText from "./RichText.svelte";
@@ -48,8 +49,9 @@
 
   const { mode, player } = $derived(lesson);
   const hasClip = $derived.by(() => {
-    const { cues = [], segments = [] } = player.clip ?? {};
-    return hasPicture && (cues.length > 0 || durationOf(segments) >= CLIP_MIN_MS);
+    const { clip, captions } = player;
+    const isLong = clip !== null && isTimed(clip) && durationOf(clip.segments) >= CLIP_MIN_MS;
+    return hasPicture && (captions.length > 0 || isLong);
   });
   const isPlaying = $derived(player.busy || player.isReviewing);
   const canGoBack = $derived(

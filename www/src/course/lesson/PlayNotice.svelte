@@ -6,7 +6,6 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
-  import { cueParts } from "./caption-cues";
   import type { ClipPlayer } from "./clip-player.svelte";
   import RichText from "./RichText.svelte";
 
@@ -31,12 +30,11 @@
     actionSlot = $bindable(),
   }: Props = $props();
 
-  const { clip, skipsFrom_us } = $derived(player);
+  const { skipsFrom_us } = $derived(player);
   const isPlaying = $derived(player.busy || player.isReviewing);
-  const cue = $derived(isPlaying || lasting ? player.cue : null);
+  const cue = $derived(isPlaying || lasting ? player.caption : null);
   const caption = $derived.by(() => {
-    const record = lab.recording?.record;
-    if (cue && clip && record) return cueParts(record, cue, clip.pace);
+    if (cue) return cue.parts();
     return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).parts : [];
   });
   const text = $derived(textOf(caption));
@@ -52,7 +50,7 @@
       })}
     </p>
   {:else if text}
-    <p class:pill={cue?.actions.length} class:muted={cue && !isPlaying} data-caption>
+    <p class:pill={cue?.isAction} class:muted={cue && !isPlaying} data-caption>
       <span><RichText text={caption} /></span>
     </p>
   {:else if idle}

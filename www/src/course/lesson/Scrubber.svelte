@@ -1,26 +1,22 @@
 <!-- A slider over the captions of the player's clip. -->
 <script lang="ts">
+  import { textOf } from "../../i18n/parts";
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import TickSlider from "../clips/TickSlider.svelte";
-  import { cueText } from "./caption-cues";
-  import type { Clip } from "./playback-pace";
-  import type { ClipPlayer } from "./clip-player.svelte";
+  import type { ClipPlayer, LessonClip } from "./clip-player.svelte";
 
   // The clip becomes null just before this component is removed.
-  let { lab, player, clip }: { lab: LabView; player: ClipPlayer; clip: Clip | null } = $props();
+  let { lab, player, clip }: { lab: LabView; player: ClipPlayer; clip: LessonClip | null } =
+    $props();
 
-  const record = $derived(lab.recording?.record);
-  const positions = $derived(
-    clip ? [...new Set([clip.from, ...clip.cues.map(({ position }) => position), clip.to])] : [],
-  );
   const ticks = $derived.by(() => {
     if (!clip) return [];
-    const { cues, pace } = clip;
-    return positions.map((position) => {
-      const cue = cues.find((one) => one.position === position);
-      const text = cue && record ? cueText(record, cue, pace) : "";
-      return { position, text, isAction: !!cue?.actions.length };
+    const { captions } = player;
+    const positions = new Set([clip.from, ...captions.map(({ position }) => position), clip.to]);
+    return [...positions].map((position) => {
+      const caption = captions.find((one) => one.position === position);
+      return { position, text: textOf(caption?.parts() ?? []), isAction: !!caption?.isAction };
     });
   });
   const last = $derived(ticks.length - 1);

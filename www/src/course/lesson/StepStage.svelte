@@ -7,7 +7,6 @@
   import { focusedHosts } from "../../stage/dimming";
   import { resolveFocus } from "../../stage/focus";
   import type { ChosenEvidence } from "../../stage/subject";
-  import { actorsOf } from "./caption-cues";
   import { focusWords } from "./directives";
   import { hostLookup } from "./host-names.svelte";
   import type { Lesson } from "./lesson.svelte";
@@ -42,7 +41,9 @@
   const triggers = $derived(
     isAtRest && mode === "reading" ? passage.clicks.flatMap(hostsNamed) : [],
   );
-  const actors = $derived(player.busy || player.isReviewing ? actorsOf(player.cue) : null);
+  const actors = $derived(
+    player.busy || player.isReviewing ? (player.caption?.actors ?? []) : null,
+  );
   /** The focus describes the run at rest, before the first move of a task. */
   const shownFocus = $derived(isAtRest ? focus : undefined);
   const hosts = $derived(new Set(actors ?? [...focusedHosts({ focus: shownFocus }), ...triggers]));

@@ -1,34 +1,25 @@
 // Chooses the events of a run that get a caption in a lesson, and folds those that repeat.
-import type { Frame, Host, Narration, SentenceKey, Topic } from "../../engine/types";
-import { captionFor, contextOf } from "../../i18n/caption";
-import { hostList, narrate } from "../../i18n/narrate";
-import { isName, joinParts, type Part as TextPart, textOf } from "../../i18n/parts";
+import type { Frame, Host, Narration, SentenceKey } from "../../engine/types";
+import { captionFor, foldedSentences } from "../../i18n/caption";
+import {
+  isName,
+  joinParts,
+  joinSentenceParts,
+  type Part as TextPart,
+  textOf,
+} from "../../i18n/parts";
 import { tParts } from "../../i18n/t.svelte";
 import { groupBy } from "../../engine/model/group-by";
-import { sidOf } from "../../engine/model/hosts";
 import { type Picture, pictureAt } from "../../engine/model/picture/picture";
 import type { ActionAt, BranchRecord } from "../../engine/model/record/branch-record";
 import { actionParts, capitalize } from "../../lab/timeline/action-label";
-import type { Part } from "./directives";
+import { plainItem, showsTopic, withoutUnseenServer } from "./introduced-wording";
 import type { Pace } from "./layout";
 
 type Event = { position: number; item: Narration; isDecisive: boolean };
 
 /** One caption, for some actions or some alike events. It appears with the last of them. */
 export type Cue = { position: number; actions: ActionAt[]; events: Event[] };
-
-/** The parts of the stage that each reveal a topic. */
-const PARTS: Record<Exclude<Topic, "Any">, readonly Part[]> = {
-  Roles: ["roles"],
-  Votes: ["votes", "election"],
-  Election: ["election"],
-  Discovery: ["sync"],
-  History: ["sync", "logs"],
-  Writes: ["broadcast", "logs"],
-  Broadcast: ["broadcast"],
-  Clients: ["clients"],
-  Timers: ["timers"],
-};
 
 /** Supporting sentences that count as the same kind, as do those of one trace event. */
 const SAME_KIND: readonly (readonly SentenceKey[])[] = [
@@ -52,42 +43,16 @@ function sceneAt(record: BranchRecord, position: number): Picture {
 }
 
 function eventOf({ narration, noise, position }: Frame, { parts, speed }: Pace): Event | null {
-  const isShown = (topic: Topic): boolean =>
-    topic === "Any" || PARTS[topic].some((part) => parts.has(part));
   // Of equally important items, the first is the cause of the others.
   const find = (is: "Decisive" | "Supporting"): Narration | undefined =>
     narration
-      .filter(({ cue }) => cue.is === is && isShown(cue.topic))
+      .filter(({ cue }) => cue.is === is && showsTopic(cue.topic, parts))
       .sort((a, b) => b.importance - a.importance)[0];
   if (noise) return null;
   const decisive = find("Decisive");
   const item = decisive ?? (speed === "full" ? find("Supporting") : undefined);
   if (!item) return null;
-  return { position, item: { ...item, key: plainKey(item.key, parts) }, isDecisive: !!decisive };
-}
-
-/** Avoids epochs and zxids until the lesson has introduced them. */
-function plainKey(key: SentenceKey, parts: ReadonlySet<Part>): SentenceKey {
-  if (key === "established" && !parts.has("epochs")) return "established.plain";
-  const hasFields = parts.has("epochs") && !parts.has("plain-messages");
-  if (key === "vote.adopted.Sid" && !hasFields) return "vote.reordered.id";
-  return key === "result.zxid" && !parts.has("logs") ? "result.ok" : key;
-}
-
-/** The sentences that name an election round. Each has a wording without it. */
-const ROUND_KEYS = [
-  "vote.joined",
-  "vote.joined.own",
-  "vote.joined.outdated",
-  "round.joined",
-  "round.older",
-] as const satisfies readonly SentenceKey[];
-
-/** Avoids rounds unless the step shows them. */
-function wordEvent(scene: Picture, item: Narration, { parts }: Pace): readonly TextPart[] {
-  const key = ROUND_KEYS.find((one) => one === item.key);
-  if (!key || parts.has("rounds")) return captionFor(scene, [item]).parts;
-  return narrate(item, contextOf(scene, [item]), `lesson.plain.${key}`).parts;
+  return { position, item: plainItem(item, parts), isDecisive: !!decisive };
 }
 
 /** One host's sentences may differ in their counters, and those of two hosts in their actor. */
@@ -190,22 +155,13 @@ function partsOfActions(record: BranchRecord, cue: Cue): TextPart[] {
 }
 
 function partsOfEvents(record: BranchRecord, cue: Cue, pace: Pace): readonly TextPart[] {
-  const [, ...others] = actorsOf(cue);
-  const event = cue.events.at(others.length > 0 ? 0 : -1);
-  if (!event) return [];
-
   const scene = sceneAt(record, cue.position);
-  const parts = wordEvent(scene, event.item, pace);
-  // The data view does not draw a standalone server.
-  const isUnseen = pace.view === "data" && scene.servers.length === 1;
-  const text = isUnseen ? parts.map((part) => (isServer(part) ? "ZooKeeper" : part)) : parts;
+  const items = cue.events.map(({ item }) => item);
+  // One host's events differ only in their counters, so the last stands for all.
+  const told = actorsOf(cue).length > 1 ? items : items.slice(-1);
+  const sentences = foldedSentences(scene, told).map(({ parts }) => parts);
+  const text = withoutUnseenServer(joinSentenceParts(sentences), pace, scene.servers.length);
 
-  if (others.length > 0) {
-    return tParts("lesson.likewise", { text, hosts: hostList(others, contextOf(scene, [])) });
-  }
-  const count = cue.events.length - 1;
+  const count = items.length - told.length;
   return count > 0 ? tParts("lesson.repeated", { text, count }) : text;
 }
-
-const isServer = (part: TextPart): boolean =>
-  isName(part) && part.is === "host" && sidOf(part.host) !== null;

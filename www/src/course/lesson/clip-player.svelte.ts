@@ -1,27 +1,85 @@
-// Plays a part of a run at a lesson's pace, with a caption for each event.
-import { ClipPlayback } from "../clips/clip-playback.svelte";
-import type { Cue } from "./caption-cues";
+// Plays a part of a lesson's run: a prepared one by its cues, and a task's turn in beats.
+import { isAction } from "../../engine/model/record/beats";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { Host } from "../../engine/types";
+import { captionOf } from "../../i18n/caption";
+import type { Part } from "../../i18n/parts";
+import { beatParts } from "../clips/beat-parts";
+import { ClipPlayback, isTimed } from "../clips/clip-playback.svelte";
+import { actorsOf, cueParts } from "./caption-cues";
+import { withoutUnseenServer } from "./introduced-wording";
 import type { Pace } from "./layout";
+import { type BeatClip, planBeatClip } from "./lesson-beats";
 import { type Clip, planClip } from "./playback-pace";
 
-export class ClipPlayer extends ClipPlayback<Clip> {
-  /** The caption at the cursor. */
-  readonly cue: Cue | null = $derived.by(
-    () => this.clip?.cues.findLast(({ position }) => position <= this.lab.position) ?? null,
-  );
+export type LessonClip = Clip | BeatClip;
+
+export type ClipCaption = {
+  position: number;
+  isAction: boolean;
+  /** The hosts that it is about. An action concerns the whole picture. */
+  actors: readonly Host[];
+  parts: () => readonly Part[];
+};
+
+export class ClipPlayer extends ClipPlayback<LessonClip> {
+  readonly captions: readonly ClipCaption[] = $derived.by(() => {
+    const record = this.lab.recording?.record;
+    return this.clip && record ? captionsOf(record, this.clip) : [];
+  });
+
+  /** The caption of the beat that is playing, or else the last one up to the cursor. */
+  readonly caption: ClipCaption | null = $derived.by(() => {
+    const { stepPicture: picture, position } = this.lab;
+    const last = this.captions.findLast((one) => one.position <= position) ?? null;
+    if (!picture?.beat || !this.clip) return last;
+
+    const { parts, hosts } = captionOf(picture);
+    const worded = withoutUnseenServer(parts, this.clip.pace, picture.servers.length);
+    const isAction = last?.isAction === true && !picture.beat.causes?.length;
+    return { position, isAction, actors: isAction ? [] : hosts, parts: () => worded };
+  });
 
   /** Prepares a recorded part of the current branch for review, without playing it. */
-  load(from: number, to: number, pace: Pace, isOpened = false): void {
+  load(from: number, to: number, pace: Pace): void {
     const { recording } = this.lab;
-    this.keep(recording && from < to ? planClip(recording.record, from, to, pace, isOpened) : null);
+    this.keep(recording && from < to ? planClip(recording.record, from, to, pace) : null);
   }
 
   /** Plays to a recorded position of the current branch. Resolves to false if it is cancelled. */
-  play(to: number, pace: Pace, isOpened = false): Promise<boolean> {
+  play(to: number, pace: Pace): Promise<boolean> {
+    return this.#playTo(to, (record, from) => planClip(record, from, to, pace));
+  }
+
+  /** Like `play`, in beats. `isOpened` begins with the user's action at the cursor. */
+  playBeats(to: number, pace: Pace, isOpened = false): Promise<boolean> {
+    // A figure has its own labels, and no captions.
+    if (pace.view === "none") return this.play(to, pace);
+    return this.#playTo(to, (record, from) => planBeatClip(record, from, to, pace, isOpened));
+  }
+
+  #playTo(to: number, plan: (record: BranchRecord, from: number) => LessonClip): Promise<boolean> {
     this.cancel();
-    const { position } = this.lab.cursor;
-    if (to <= position) return Promise.resolve(true);
-    this.load(position, to, pace, isOpened);
+    const { cursor, recording } = this.lab;
+    if (to <= cursor.position || !recording) return Promise.resolve(true);
+    this.keep(plan(recording.record, cursor.position));
     return this.start();
   }
+}
+
+function captionsOf(record: BranchRecord, clip: LessonClip): ClipCaption[] {
+  if (isTimed(clip)) {
+    return clip.cues.map((cue) => ({
+      position: cue.position,
+      isAction: cue.actions.length > 0,
+      actors: actorsOf(cue),
+      parts: () => cueParts(record, cue, clip.pace),
+    }));
+  }
+  return clip.beats.map((beat) => ({
+    position: beat.position,
+    isAction: isAction(beat),
+    actors: isAction(beat) ? [] : beat.sentences.flatMap(({ host }) => host ?? []),
+    parts: () => withoutUnseenServer(beatParts(record, beat), clip.pace, record.sids.length),
+  }));
 }

@@ -6,7 +6,7 @@ import { type LessonText, type Passage, replyOf } from "./parse-text";
 /** A view of the stage and a tab of the inspector. With `tab: null` the inspector is folded. */
 export type Arrangement = { view: StageView; tab: Tab | null };
 
-/** `full` captions every step of a mechanism, and the others only its decisions. `fast` is a challenge's. */
+/** `full` captions every step of a mechanism, and the others only its decisions. `fast` is a challenge's, which has the fewest beats. */
 export type Speed = "full" | "outline" | "fast";
 export type Pace = { speed: Speed; parts: ReadonlySet<Part>; view?: Layout["view"] };
 

@@ -364,7 +364,7 @@ export class Lesson {
     await this.#enqueue(() => this.#open());
     const end = this.content.runs.get(task.run)?.steps ?? 0;
     const verdict = isCurrent() ? await judge(this.#lab, task, end) : null;
-    if (verdict && isCurrent()) await this.#play(verdict.position);
+    if (verdict && isCurrent()) await this.#play(verdict.position, "playBeats");
     if (!isCurrent()) return;
     this.#isAdvancing = false;
     this.#explain(false);
@@ -472,14 +472,14 @@ export class Lesson {
     if (this.passage.plays && this.mode === "reading" && target !== null) void this.#play(target);
   }
 
-  #play(target: number): Promise<boolean> {
+  #play(target: number, how: "play" | "playBeats" = "play"): Promise<boolean> {
     const lab = this.#lab;
     if (lab.cursor.position < this.#position) lab.player.seekPosition(this.#position);
     if (lab.cursor.position > target) lab.player.seekPosition(target);
     const { view, figure, pace } = this.setting;
     if (view === "none" && figure === null) lab.player.seekPosition(target);
     if (lab.cursor.position < target) this.#clipSetting = this.setting;
-    return this.player.play(target, pace);
+    return this.player[how](target, pace);
   }
 
   /** Offers for review what has happened since the previous text, however this one was reached. */

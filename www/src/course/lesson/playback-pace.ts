@@ -1,4 +1,4 @@
-// Decides how long each part of a lesson's run takes on screen.
+// Decides how long each part of a lesson's prepared run takes on screen.
 import type { MessageFrame } from "../../engine/types";
 import { readingMs } from "../../i18n/reading-time";
 import type { BranchRecord, Life } from "../../engine/model/record/branch-record";
@@ -6,17 +6,17 @@ import { gapMs, type Story } from "../../engine/model/record/story";
 import { type Segment, type Timing, travelOf } from "../clips/timing";
 import { type Cue, cuesOf, cueText } from "./caption-cues";
 import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
-import type { Pace, Speed } from "./layout";
+import type { Pace } from "./layout";
 
 /** A part of a run, with its captions and its timing. */
 export type Clip = Timing & { pace: Pace; cues: Cue[] };
 
 /** The travel time of a message that a caption is about. Any other takes half as long. */
-const HOP_MS: Record<Speed, number> = { full: 800, outline: 600, fast: 350 };
+const HOP_MS = { full: 800, outline: 600 };
 /** The messages between two captions together take at most this many times as long. */
 const HOPS_MAX = 3;
 /** The share of its reading time for which a decision's caption stays. */
-const READING: Record<Speed, number> = { full: 0.8, outline: 0.75, fast: 0.25 };
+const READING = { full: 0.8, outline: 0.75 };
 const SUPPORTING_SHARE = 0.75;
 const ACTION_MS = 1_100;
 const PAUSE_MIN_MS = 300;
@@ -31,13 +31,9 @@ const WAIT_MAX_MS = 600;
 /** The story time in which a message reaches the place where it is held or blocked. */
 const APPROACH = gapMs(10_000);
 
-/** The pace of a run for which no author has chosen one: everything is drawn, and decisions have captions. */
-export const OUTLINE_PACE: Pace = {
-  speed: "outline",
-  parts: new Set(["clients", "roles", "epochs", "logs", "votes", "timers", ...MESSAGE_PARTS]),
-};
-
 const REPLICATION: ReadonlySet<Part> = new Set(["sync", "broadcast"]);
+
+const speedOf = ({ speed }: Pace): "full" | "outline" => (speed === "full" ? speed : "outline");
 
 export const isClient = (host: string): boolean => host.startsWith("c");
 
@@ -53,14 +49,18 @@ export function showsMessage(
   return own ? parts.has(own) : MESSAGE_PARTS.some((part) => parts.has(part));
 }
 
+/** Returns true if the step's view draws a message. */
+export function drawsMessage(message: MessageFrame, { view = "servers", parts }: Pace): boolean {
+  if (view === "logs") return showsMessage(message, REPLICATION);
+  return view === "servers" ? showsMessage(message, parts) : view === "diagram";
+}
+
 /** The messages that are drawn at some point from one position to another. */
 export function drawnMessages(record: BranchRecord, from: number, to: number, pace: Pace): Life[] {
-  const { view = "servers", parts } = pace;
-  return record.lives.filter(({ flight, sent, end }) => {
-    if (flight.quiet || sent > to || (end ?? Infinity) <= from) return false;
-    if (view === "logs") return showsMessage(flight, REPLICATION);
-    return view === "servers" ? showsMessage(flight, parts) : view === "diagram";
-  });
+  return record.lives.filter(
+    ({ flight, sent, end }) =>
+      !flight.quiet && sent <= to && (end ?? Infinity) > from && drawsMessage(flight, pace),
+  );
 }
 
 /** The ranges of story time in which a message moves. */
@@ -73,23 +73,16 @@ function tripsOf({ sent, end, lost, holds, cuts }: Life, story: Story): [number,
   return arrival === null ? [approach] : [approach, [story.at(freed), arrival]];
 }
 
-/** `isOpened` also captions the step at `from`, such as the user's own action. */
-export function planClip(
-  record: BranchRecord,
-  from: number,
-  to: number,
-  pace: Pace,
-  isOpened = false,
-): Clip {
+export function planClip(record: BranchRecord, from: number, to: number, pace: Pace): Clip {
   const story = record.story(false);
   const messages = drawnMessages(record, from, to, pace);
   // A message that is already on its way keeps the caption with which it was sent.
   const isUnderWay = messages.some(({ sent }) => sent === from);
-  const cues = cuesOf(record, [from, to], pace, isOpened || isUnderWay);
+  const cues = cuesOf(record, [from, to], pace, isUnderWay);
   const captioned = new Set(
     cues.flatMap(({ actions, events }) => [...actions, ...events].map(({ position }) => position)),
   );
-  const hop = HOP_MS[pace.speed] * (pace.view === "logs" ? 1.5 : 1);
+  const hop = HOP_MS[speedOf(pace)] * (pace.view === "logs" ? 1.5 : 1);
   const trips = messages.flatMap((life) => {
     const ms = captioned.has(life.sent) || captioned.has(life.end ?? -1) ? hop : hop / 2;
     return tripsOf(life, story).map(([start, end]) => ({ start, end, rate: ms / (end - start) }));
@@ -120,7 +113,7 @@ export function planClip(
     if (excess > 1) for (const segment of leg) segment.travel /= excess;
     addWaits(leg, timeAt(start), timeAt, pace);
     const cue = cues.find(({ position }) => position === start);
-    if (!cue || !first || (start === from && !isOpened)) continue;
+    if (!cue || !first || start === from) continue;
     // The caption stays while the next messages move, unless a fast-forward replaces it.
     const skip = leg.findIndex(({ skipsFrom_us }) => skipsFrom_us !== null);
     const moving = travelOf(skip < 0 ? leg : leg.slice(0, skip));
@@ -131,7 +124,7 @@ export function planClip(
 
 function captionMs(record: BranchRecord, cue: Cue, pace: Pace): number {
   const share = cue.events[0]?.isDecisive === false ? SUPPORTING_SHARE : 1;
-  const ms = readingMs(cueText(record, cue, pace)) * READING[pace.speed] * share;
+  const ms = readingMs(cueText(record, cue, pace)) * READING[speedOf(pace)] * share;
   return cue.actions.length > 0 ? Math.max(ACTION_MS, ms) : ms;
 }
 
@@ -140,7 +133,7 @@ function addWaits(
   leg: readonly Segment[],
   from_us: number,
   timeAt: (position: number) => number,
-  { parts, speed }: Pace,
+  { parts }: Pace,
 ): void {
   const times = [from_us, ...leg.map(({ position }) => timeAt(position))];
   const gaps = leg.map((_, index) => (times[index + 1] ?? 0) - (times[index] ?? 0));
@@ -148,7 +141,7 @@ function addWaits(
   if (total_us === 0) return;
   const isSkip = total_us >= SKIP_US;
   const drain = Math.min(DRAIN_MS, total_us / 1000);
-  const skip = showsTimers(parts) && speed !== "fast" ? Math.max(SKIP_MS, drain) : SKIP_MS;
+  const skip = showsTimers(parts) ? Math.max(SKIP_MS, drain) : SKIP_MS;
   const ms = isSkip ? skip : Math.min(WAIT_MAX_MS, (total_us / 1000) * WAIT_FACTOR);
   const isLong = (gap: number): boolean => gap >= total_us / leg.length;
   const first = gaps.findIndex(isLong);

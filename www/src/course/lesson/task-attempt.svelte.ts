@@ -284,7 +284,7 @@ export class TaskAttempt {
     const verdict = await judge(lab, this.task, end);
     if (turn !== this.#turn) return;
 
-    const played = this.#player.play(verdict?.position ?? end, this.#pace, !mustMove);
+    const played = this.#player.playBeats(verdict?.position ?? end, this.#pace, !mustMove);
     if (turn === this.#skippedTurn) this.#player.finish();
     await played;
     if (turn !== this.#turn) return;

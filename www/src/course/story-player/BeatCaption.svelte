@@ -22,9 +22,9 @@
 
 {#if player.skip}
   <p class="pill" data-fast-forward><Icon name="end" size={16} />{noticeOf(player.skip)}</p>
-{:else if player.beat}
+{:else if player.caption}
   <p class="caption" data-caption>
-    <MomentProse parts={player.beat.caption()} picture={lab.stepPicture} />
+    <MomentProse parts={player.caption} picture={lab.stepPicture} />
   </p>
 {/if}
 

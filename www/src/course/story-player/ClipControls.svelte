@@ -11,7 +11,7 @@
 
   let { lab, player }: { lab: LabWith<"player">; player: MomentPlayer } = $props();
 
-  const beats = $derived(player.clip?.beats ?? []);
+  const { captions } = $derived(player);
   const isPlayable = $derived(player.isWatching && !player.showsStills);
   const button = $derived.by((): { icon: IconName; name: string } => {
     if (lab.reducedMotion) return { icon: "restart", name: t("story.stills") };
@@ -20,9 +20,7 @@
       ? { icon: "pause", name: t("story.pause") }
       : { icon: "play", name: t("story.play") };
   });
-  const valueText = $derived(
-    plainTextOf(beats[player.beatIndex]?.caption() ?? [t("story.beats.end")]),
-  );
+  const valueText = $derived(plainTextOf(captions[player.beatIndex]?.() ?? [t("story.beats.end")]));
 
   function onclick(): void {
     if (!isPlayable) return player.replay();
@@ -41,10 +39,10 @@
 >
   <Icon name={button.icon} size={16} /><span>{button.name}</span>
 </button>
-{#if beats.length > 0}
+{#if captions.length > 0}
   <div class="slider">
     <TickSlider
-      ticks={[...beats.map(() => ({})), { isAction: true }]}
+      ticks={[...captions.map(() => ({})), { isAction: true }]}
       index={player.beatIndex}
       label={t("story.beats")}
       {valueText}

@@ -54,7 +54,8 @@
     focus: atRest?.focus,
     terms: moment?.terms,
   });
-  const beat = $derived(player.isWatching ? beatLook(player, lab.position) : null);
+  const watched = $derived(player.isWatching ? player.clip : null);
+  const beat = $derived(watched && beatLook(player, lab.position));
   const screenView = $derived(beat?.view ?? look.view);
   const shownView = $derived(view ?? screenView);
   const instrument = $derived(moment && instrumentOf(text.moments, moment, screenView));
@@ -64,11 +65,10 @@
   const hidden = $derived(hiddenParts(text, moment, hasEntries, player.isWatching));
   const picture = $derived.by(() => {
     if (variant || !lab.picture) return variant;
-    if (player.isWatching) return clipPicture(lab.picture, text, player);
+    if (watched) return clipPicture(lab.picture, text, player);
     if (!player.shown) return pictureBetween(lab.picture, text, moment);
     return calmPicture(lab.picture, text, moment, offer?.actor);
   });
-  const watched = $derived(player.isWatching ? player.clip : null);
   const record = $derived(lab.recording?.record);
   const clip = $derived(watched && record ? keyPictures(record, watched, text, moment) : undefined);
   /** A screen's labels may tell the outcome of its clip. */

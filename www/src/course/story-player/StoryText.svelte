@@ -34,7 +34,7 @@
     screen.isAnswer || screen === screens[0] ? question : undefined;
 
   const announcement = $derived.by(() => {
-    if (player.isWatching) return plainTextOf(player.beat?.caption() ?? []);
+    if (player.isWatching) return plainTextOf(player.caption ?? []);
 
     const isSentence = /[.?!。？！]$/.test(current.title);
     const title = isSentence ? current.title : t("story.heading", { title: current.title });

@@ -3,13 +3,16 @@ import { untrack } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
 import type { Topic } from "../../engine/model/reruns/what-if.svelte";
+import { captionOf } from "../../i18n/caption";
+import type { RichPart } from "../../i18n/parts";
 import { readingMs } from "../../i18n/reading-time";
 import { currentLanguage } from "../../i18n/t.svelte";
 import type { Spotlight } from "../../lab/band/spotlight";
 import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
-import { ClipPlayback } from "../clips/clip-playback.svelte";
+import { ClipPlayback, isTimed } from "../clips/clip-playback.svelte";
 import type { Look, Moment } from "../stories/scenario-text";
+import type { FoundClip } from "./beats/found-clip";
 import type { Offer } from "./beats/offer";
 import type { Skip, StoryClip, TimedBeat } from "./beats/story-clip";
 import type { FixLoader } from "./fix-comparison";
@@ -27,6 +30,7 @@ export type Plan = {
   fix?: FixLoader | undefined;
 };
 
+type Clip = StoryClip | FoundClip;
 type Lab = LabWith<"player" | "edits" | "opener" | "select">;
 
 /** Autoplay leaves time to look at the picture as well as to read the text. */
@@ -38,12 +42,12 @@ export class MomentPlayer {
 
   readonly #lab: Lab;
   readonly #plan: Plan;
-  readonly #clips: ClipPlayback<StoryClip>;
+  readonly #clips: ClipPlayback<Clip>;
   /** The index of the moment that is being played to. */
   #target = $state<number | null>(null);
   #wantsTrial = $state(false);
   /** The clip that follows the moment at rest. */
-  #upcoming = $state.raw<StoryClip | null>(null);
+  #upcoming = $state.raw<Clip | null>(null);
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
   readonly hasDiverged: boolean = $derived.by(() => {
@@ -70,9 +74,31 @@ export class MomentPlayer {
   );
 
   /** The clip that leads to the current moment, once it is planned. */
-  readonly clip: StoryClip | null = $derived.by(() => {
+  readonly #planned: Clip | null = $derived.by(() => {
     const { clip } = this.#clips;
     return clip?.to === this.current?.position && !this.isTrying ? clip : null;
+  });
+
+  /** That clip, if its screen declares its beats. */
+  readonly clip: StoryClip | null = $derived.by(() =>
+    this.#planned && isTimed(this.#planned) ? this.#planned : null,
+  );
+
+  /** That clip, if it plays the simulator's beats. */
+  readonly found: FoundClip | null = $derived.by(() =>
+    this.#planned && !isTimed(this.#planned) ? this.#planned : null,
+  );
+
+  /** The captions of that clip's beats. */
+  readonly captions: readonly (() => readonly RichPart[])[] = $derived.by(
+    () => this.found?.captions ?? this.clip?.beats.map(({ caption }) => caption) ?? [],
+  );
+
+  /** The caption of the clip that is being watched. */
+  readonly caption: readonly RichPart[] | undefined = $derived.by(() => {
+    if (!this.found || !this.isWatching) return this.beat?.caption();
+    const picture = this.#lab.stepPicture;
+    return picture?.beat ? captionOf(picture).parts : this.captions[this.#lastLanding]?.();
   });
 
   /** The action with which the next clip begins, beside its host. Taking it is the same as `next`. */
@@ -232,6 +258,7 @@ export class MomentPlayer {
 
   /** During a clip, goes to its next beat, and after the last one to its moment. Otherwise `next`. */
   async nextBeat(): Promise<void> {
+    if (this.found && this.isWatching) return this.#nextFoundBeat(this.found);
     const beat = this.clip?.beats.find(({ start_ms }) => start_ms > this.now);
     if (!this.isWatching || !beat) return this.next();
     if (!this.#lab.playing) return this.#clips.pauseAt(beat.still_ms);
@@ -241,24 +268,30 @@ export class MomentPlayer {
 
   /** The index of `beat`. At rest, it is the number of the clip's beats. */
   get beatIndex(): number {
-    const beats = this.clip?.beats ?? [];
-    if (!this.isWatching) return beats.length;
-    return this.beat ? beats.indexOf(this.beat) : 0;
+    if (!this.isWatching) return this.captions.length;
+    const index = this.beat ? this.clip?.beats.indexOf(this.beat) : this.#lastLanding;
+    return Math.max(0, index ?? 0);
+  }
+
+  /** The index of the last beat of a found clip whose decision is drawn, or -1. */
+  get #lastLanding(): number {
+    return this.found?.beats.findLastIndex(({ position }) => position <= this.#lab.position) ?? -1;
   }
 
   /** Plays the current moment's clip again, or shows its first still. */
   replay(): void {
     if (this.#lab.reducedMotion) this.showBeat(0);
     else if (this.isWatching) this.#clips.replay();
-    else if (this.clip) void this.#watch(this.index);
+    else if (this.#planned) void this.#watch(this.index);
   }
 
   /** Pauses at a beat of the current moment's clip. After the last one, the moment follows. */
   showBeat(index: number): void {
-    const beat = this.clip?.beats[index];
+    const beat = this.#planned?.beats[index];
     if (!beat) return this.#clips.finish();
     if (!this.isWatching) void this.#watch(this.index);
-    this.#clips.pauseAt(beat.still_ms);
+    if ("still_ms" in beat) this.#clips.pauseAt(beat.still_ms);
+    else this.#clips.seek(beat.position);
   }
 
   async back(): Promise<void> {
@@ -310,13 +343,25 @@ export class MomentPlayer {
     if (this.#target !== null) void this.goTo(this.#target);
   }
 
+  /** During playback, the next beat begins where the current one has landed. */
+  #nextFoundBeat({ beats }: FoundClip): void {
+    const lab = this.#lab;
+    const next = this.#lastLanding + 1;
+    if (!lab.playing || next === beats.length) return this.showBeat(next);
+
+    const last = beats[next - 1];
+    const isBeingRead = last !== undefined && last.sentences === lab.stepPicture?.beat?.sentences;
+    this.showBeat(isBeingRead ? next - 1 : next);
+    if (this.isWatching) lab.player.play();
+  }
+
   async #prepare(shown: Moment, index: number): Promise<void> {
     const lab = this.#lab;
     const { runs } = lab;
     const isCurrent = (): boolean => lab.runs === runs && this.shown === shown;
 
     const [previous, next] = [this.moments[index - 1], this.moments[index + 1]];
-    if (previous && !this.clip) {
+    if (previous && !this.#planned) {
       const clip = await this.#planClip(index, previous.position);
       if (isCurrent()) this.#clips.keep(clip);
     }
@@ -329,12 +374,12 @@ export class MomentPlayer {
   }
 
   /** A story still turns its pages if the planner cannot be downloaded. */
-  async #planClip(index: number, from: number): Promise<StoryClip | null> {
+  async #planClip(index: number, from: number): Promise<Clip | null> {
     // Another run may open during the download.
     const record = this.#lab.recording?.record;
     try {
-      const { planStoryClip } = await import("./beats/plan-clip");
-      return record ? await planStoryClip(record, this.moments, index, from) : null;
+      const { planClip } = await import("./beats/plan-clip");
+      return record ? planClip(record, this.moments, index, from) : null;
     } catch (error) {
       console.warn(error);
       return null;

@@ -56,6 +56,13 @@
     return new Set(captionOf(lab.picture).hosts);
   });
 
+  // A lesson or a story that replaces this view has its own captions.
+  $effect(() => {
+    const { player } = lab;
+    player.configure({ byBeat: true });
+    return () => player.configure({ byBeat: false });
+  });
+
   /** Returns false if a pending action consumed the selection. */
   function select(selection: Selection): boolean {
     if (actions.pick(selection)) return false;

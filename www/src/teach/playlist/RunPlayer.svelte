@@ -4,14 +4,14 @@
   import { onMount, untrack } from "svelte";
 
   import { ownLab } from "../../course/challenge/page-lab.svelte";
-  import { ClipPlayer } from "../../course/lesson/clip-player.svelte";
+  import { ClipPlayback } from "../../course/clips/clip-playback.svelte";
   import { getPresentation } from "../../course/lesson/lecture-context";
-  import { OUTLINE_PACE } from "../../course/lesson/playback-pace";
   import ExerciseCard from "../../lab/exercise/ExerciseCard.svelte";
   import { labelOf } from "../../lab/exercise/wording";
   import { captionFor, readingTime } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { Lab } from "../../engine/model/lab.svelte";
+  import { decisionsIn, type Excerpt } from "../../engine/model/playback/beats/excerpt";
   import { startWorker } from "../../engine/worker-client";
   import type { Asking } from "../../course/problem/props";
   import { currentLanguage, t } from "../../i18n/t.svelte";
@@ -40,7 +40,7 @@
   const presentation = getPresentation();
   const lab = new Lab(startWorker(), { readingTime });
   ownLab(lab, () => settings.reduced);
-  const clips = new ClipPlayer(lab, () => undefined);
+  const clips = new ClipPlayback<Excerpt>(lab, () => undefined);
 
   let scenario = $state.raw<OpenScenario | null>(null);
   /** The key moments, and the state of the lab in which they are valid. */
@@ -66,7 +66,6 @@
   });
 
   function setMoments(moments: number[]): void {
-    lab.player.configure({ byBeat: true });
     script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
@@ -177,9 +176,17 @@
     lab.player.seekBeat(position);
   }
 
-  async function playTo(position: number): Promise<void> {
+  async function playTo(to: number): Promise<void> {
+    const { position: from, recording } = lab;
+    if (!recording) return;
+    const beats = decisionsIn(recording.record, from, to);
     clips.attach();
-    if (await clips.play(position, OUTLINE_PACE)) jump(position);
+    clips.keep({ from, to, beats });
+    if (!(await clips.start())) return;
+
+    // A decision keeps its caption, and any other moment gets that of the situation.
+    if (beats.at(-1)?.position === to) clips.detach();
+    else jump(to);
   }
 
   // The timeline and the actions take the playback back.
@@ -191,6 +198,8 @@
     if (isOpening) return true;
     if (hasDiverged) return (reopen(departure, lab.exercise?.guess), true);
     if (isAsking) await reveal(null);
+    // The presenter need not wait for the reading time of a decision.
+    if (clips.busy && lab.position === clips.clip?.to) clips.detach();
     const moment = script?.moments.find((position) => position > lab.position);
     const target = (clips.busy ? clips.clip?.to : undefined) ?? moment;
     if (target === undefined) return false;

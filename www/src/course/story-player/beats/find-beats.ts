@@ -104,7 +104,7 @@ function withForwarding(stretch: Stretch, cause: Cause): Cause {
 }
 
 /** The beat begins just before the first message arrives. */
-export function travelOf({ after }: Stretch, passages: readonly Passage[]): Cause | null {
+function travelOf({ after }: Stretch, passages: readonly Passage[]): Cause | null {
   const [first, last] = [passages[0], passages.at(-1)];
   if (!first || !last) return null;
   return {
@@ -119,7 +119,7 @@ export function travelOf({ after }: Stretch, passages: readonly Passage[]): Caus
 export type Step = { position: number; host: Host | undefined };
 
 /** The beat begins just before the first step, or with the silence that leads to it. */
-export function occurrenceOf({ record, after }: Stretch, steps: readonly Step[]): Cause | null {
+function occurrenceOf({ record, after }: Stretch, steps: readonly Step[]): Cause | null {
   const [first, last] = [steps[0], steps.at(-1)];
   if (!first || !last) return null;
 
@@ -144,7 +144,7 @@ export function isNotable(frame: Frame | undefined): boolean {
 }
 
 /** Includes the steps in which the actors react at once, such as a write to disk. */
-export function endOfReaction({ record, after, to }: Stretch, actors: ReadonlySet<Host>): number {
+function endOfReaction({ record, after, to }: Stretch, actors: ReadonlySet<Host>): number {
   const isReaction = (frame: Frame | undefined): boolean =>
     frame !== undefined &&
     frame.action === undefined &&

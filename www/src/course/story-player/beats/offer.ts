@@ -35,7 +35,20 @@ export function offerOf({ record, after }: Stretch, [first]: readonly Beat[]): O
     .filter(isCause);
   const [action] = joinRuns(causes, () => true);
   if (!action || hasDeliveries({ record, after, to: first.start })) return undefined;
+  return offerFor(record, action);
+}
 
+/** Returns the first action of a stretch, unless a message arrives before it. */
+export function offerIn({ record, after, to }: Stretch): Offer | undefined {
+  const actions = record
+    .actions(to)
+    .filter(({ position, details }) => position > after && OFFERED.includes(details.category));
+  const [action] = joinRuns(actions, () => true);
+  if (!action || hasDeliveries({ record, after, to: action.position })) return undefined;
+  return offerFor(record, action);
+}
+
+function offerFor(record: BranchRecord, action: ActionAt): Offer {
   const { target } = action.details;
   const [named] = "host" in target ? [target.host] : "hosts" in target ? target.hosts : [];
   const actor = actorOf(record, action, named);

@@ -60,9 +60,6 @@ export type Surroundings = {
   showsTime: boolean;
 };
 
-export const BEATS_MAX = 4;
-export const CLIP_MAX_MS = 14_000;
-
 /** Nothing moves for this share of a caption's reading time. */
 const READING_SHARE = 0.6;
 const READING_MAX_MS = 2_000;

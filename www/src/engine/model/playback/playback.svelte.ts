@@ -9,8 +9,9 @@ import { StepAnimation } from "./step-animation";
 import { HeartbeatLoader } from "../record/heartbeat-loader.svelte";
 import { isAction, SETTLED_US } from "../record/beats";
 import { BeatPlayer } from "./beats/beat-player.svelte";
-import { nextSegments } from "./beats/next-segments";
-import { planAction } from "./beats/plan-beat";
+import type { Excerpt } from "./beats/excerpt";
+import { nextSegments, nextSegmentsIn } from "./beats/next-segments";
+import { planAction, planOpening } from "./beats/plan-beat";
 import type { Instant } from "./beats/segment";
 import type { BeatMotion } from "../picture/beat-view";
 import { type Drawn, type Narrates, type Picture, pictureAt } from "../picture/picture";
@@ -112,6 +113,8 @@ export class Playback {
   #target: Target | null = null;
   #isInFrame = false;
   #isInBeat = false;
+  /** The excerpt for which the beats' player has planned. */
+  #excerpt: Excerpt | null = null;
   /** Whether playback made the cursor's last move. */
   #isPlayed = false;
 
@@ -307,6 +310,27 @@ export class Playback {
     return new Promise((done) => (this.#target = { position, rate, cursor: this.#cursor, done }));
   }
 
+  /** Plays an excerpt on from the cursor. Returns false once it has ended and has been read. */
+  advanceExcerpt(excerpt: Excerpt, ms: number): boolean {
+    const { record, story } = this;
+    if (!record || !story) return false;
+    const beats = this.#beats;
+    if (excerpt !== this.#excerpt) beats.interrupt(true);
+    this.#excerpt = excerpt;
+    this.#narrates = "phase";
+
+    let from = beats.end;
+    if (!from) {
+      from = this.#startBeats(story);
+      if (from.position === excerpt.from) beats.add(planOpening(record, excerpt));
+    }
+    if (beats.isEmpty) beats.add(nextSegmentsIn(record, excerpt, from));
+    const hasEnded = beats.isEmpty && beats.isRead;
+    if (hasEnded) beats.interrupt(true);
+    else beats.advance(record, ms);
+    return !hasEnded;
+  }
+
   /** Moves to the next stop with an animation. Any other command completes or replaces it. */
   animateStep(position: number): void {
     if (this.story) this.#step.start(this.story, this.#cursor, position);
@@ -422,7 +446,8 @@ export class Playback {
 
   #draw(cursor: Cursor, motion: BeatMotion | null = null): Picture | null {
     const options: Drawn = {
-      narrates: this.#pinnedNarration ?? (this.#hasBeats ? this.#narrates : "step"),
+      narrates:
+        this.#pinnedNarration ?? (this.#hasBeats || this.#beats.caption ? this.#narrates : "step"),
       heartbeats: this.#heartbeats,
       reducedMotion: this.#reducedMotion,
       isRealTime: this.#idlingSince !== null,
@@ -477,7 +502,7 @@ export class Playback {
     const { record, branch } = this;
     if (!record) return false;
     const beats = this.#beats;
-    const from = beats.end ?? this.#startBeats(record, story);
+    const from = beats.end ?? this.#startAtAction(record, story);
 
     if (beats.isEmpty) {
       const { run } = this.#session;
@@ -501,15 +526,20 @@ export class Playback {
     return this.#playing;
   }
 
-  /** Hands a cursor to the beats' player. An action at it is the first beat. */
-  #startBeats(record: BranchRecord, story: Story): Instant {
+  /** Hands the cursor to the beats' player. */
+  #startBeats(story: Story): Instant {
     const { position } = this.#cursor;
     const at = { position, at_us: story.time(this.#cursor) };
     const flights = this.#picture?.flights ?? [];
     this.#beats.start(at, new Map(flights.map(({ flight, progress }) => [flight.id, progress])));
+    return at;
+  }
 
-    const beat = record.beat(position);
-    const isUnread = this.#reading > 0 && beat?.position === position;
+  /** Like `#startBeats`. An action at the cursor is the first beat. */
+  #startAtAction(record: BranchRecord, story: Story): Instant {
+    const at = this.#startBeats(story);
+    const beat = record.beat(at.position);
+    const isUnread = this.#reading > 0 && beat?.position === at.position;
     if (isUnread && isAction(beat)) this.#beats.add(planAction(record, beat));
     this.#reading = 0;
     return at;
@@ -518,8 +548,9 @@ export class Playback {
   /** Returns false if playback stops on the way, at a violation or at the outline's last moment. */
   #moveInBeat({ position, at_us }: Instant): boolean {
     const { branch, position: from, fraction: last } = this.#cursor;
-    const violation = this.violationBetween(from, position);
-    if (this.#stopAtLastMoment(violation ?? position)) return false;
+    // A driver decides itself where playback stops.
+    const violation = this.driver ? null : this.violationBetween(from, position);
+    if (!this.driver && this.#stopAtLastMoment(violation ?? position)) return false;
     if (violation !== null) {
       this.move({ branch, position: violation, fraction: 0 });
       return !this.pauseOnViolation(from);

@@ -2,6 +2,7 @@
 import { untrack } from "svelte";
 
 import type { Narrates } from "../picture/picture";
+import type { Excerpt } from "./beats/excerpt";
 import type { Playback, PlaybackOptions, Wait } from "./playback.svelte";
 import { clampSpeed } from "./playback-speed";
 import type { LabState, RunBackend } from "../commands/run-backend";
@@ -62,6 +63,11 @@ export class Player {
   /** Lets a function move the cursor during playback. It gets each frame's time at speed 1. */
   setDriver(driver: ((ms: number) => void) | null): void {
     this.#playback.driver = driver;
+  }
+
+  /** For a driver: plays the beats of an excerpt for `ms`. False once it has ended and been read. */
+  advanceExcerpt(excerpt: Excerpt, ms: number): boolean {
+    return this.#playback.advanceExcerpt(excerpt, ms);
   }
 
   /** In a long run, resolves when the heartbeats around the cursor have been loaded. */

@@ -2,6 +2,7 @@
 import { type Beat, SETTLED_US, TOGETHER_US } from "../../record/beats";
 import type { BranchRecord } from "../../record/branch-record";
 import { AHEAD_STEPS, AHEAD_US, hasScheduledChange, QUIET_US } from "../playback-speed";
+import type { Excerpt } from "./excerpt";
 import { planBeat, planFastForward, planPass } from "./plan-beat";
 import type { Instant, Segment } from "./segment";
 
@@ -60,6 +61,22 @@ export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unkn
   const at_us = Math.max(record.timeAt(position), Math.min(settled_us, record.timeAt(last)));
   const segments = planPass(record, from, { position, at_us });
   return segments.length > 0 ? segments : "calm";
+}
+
+/** Like `nextSegments`, within an excerpt. Returns none at its end. */
+export function nextSegmentsIn(record: BranchRecord, excerpt: Excerpt, from: Instant): Segment[] {
+  const beats = excerpt.beats.filter(({ position }) => position > from.position);
+  const [beat] = beats;
+  if (!beat) {
+    const end = { position: excerpt.to, at_us: record.timeAt(excerpt.to) };
+    return planPass(record, from, end, excerpt);
+  }
+
+  const news = beats.findIndex(({ isRepeated }) => !isRepeated);
+  const repeated = news < 0 ? beats : beats.slice(0, news);
+  return repeated.length >= REPETITIONS_MIN
+    ? planFastForward(from, repeated)
+    : planBeat(record, from, beat, excerpt);
 }
 
 /** The next beat that is not a wait. */

@@ -4,9 +4,10 @@ import { groupBy } from "../../group-by";
 import type { BeatCaption } from "../../picture/beat-view";
 import { type Beat, isAction, SETTLED_US, TOGETHER_US } from "../../record/beats";
 import { type BranchRecord, covers, type Life } from "../../record/branch-record";
+import type { Excerpt } from "./excerpt";
 import { BLOCKED, HELD } from "./message-progress";
 import type { Instant, Segment, Trip } from "./segment";
-import { waitCaption } from "./wait-caption";
+import { plainWaitCaption, waitCaption } from "./wait-caption";
 
 export const HOP_MS = 900;
 /** The time between two tokens on the same link. */
@@ -22,10 +23,21 @@ const SHORT_WAIT = { from_us: 100_000, ms: 1_200 };
 const PASS_MS = 450;
 const FAST_FORWARD = { beat_ms: 80, min_ms: 1_600, max_ms: 3_000 };
 
+/** What the view leaves out. */
+type View = Pick<Excerpt, "draws" | "hasPlainWaits">;
+
+const isDrawn = (flight: MessageFrame, { draws }: View): boolean =>
+  !flight.quiet && (draws?.(flight) ?? true);
+
 /** Plans the way from an instant to the landing of the next beat. */
-export function planBeat(record: BranchRecord, from: Instant, beat: Beat): Segment[] {
-  const planner = new Planner(record, from);
-  for (const group of hopsOf(record, from.position, beat)) {
+export function planBeat(
+  record: BranchRecord,
+  from: Instant,
+  beat: Beat,
+  view: View = {},
+): Segment[] {
+  const planner = new Planner(record, from, view);
+  for (const group of hopsOf(record, from.position, beat, view)) {
     const departure = Math.max(...group.map(({ sent }) => sent));
     planner.passTo({ position: departure, at_us: record.timeAt(departure) }, beat);
     planner.hop(group, beat);
@@ -37,15 +49,26 @@ export function planBeat(record: BranchRecord, from: Instant, beat: Beat): Segme
 }
 
 /** Plans the landing of an action that has just been taken. */
-export function planAction(record: BranchRecord, beat: Beat): Segment[] {
-  const planner = new Planner(record, beat);
+export function planAction(record: BranchRecord, beat: Beat, view: View = {}): Segment[] {
+  const planner = new Planner(record, beat, view);
   planner.land(beat, beat.position - 1);
   return planner.segments;
 }
 
+/** Plans the landing of the action with which an excerpt opens, if it has one. */
+export function planOpening(record: BranchRecord, excerpt: Excerpt): Segment[] {
+  const [first] = excerpt.beats;
+  return first?.position === excerpt.from ? planAction(record, first, excerpt) : [];
+}
+
 /** Plans a stretch in which nothing is decided. */
-export function planPass(record: BranchRecord, from: Instant, to: Instant): Segment[] {
-  const planner = new Planner(record, from);
+export function planPass(
+  record: BranchRecord,
+  from: Instant,
+  to: Instant,
+  view: View = {},
+): Segment[] {
+  const planner = new Planner(record, from, view);
   planner.passTo(to, null);
   return planner.segments;
 }
@@ -64,9 +87,14 @@ export function planFastForward(from: Instant, beats: readonly Beat[]): Segment[
 }
 
 /** The causes that have yet to arrive. Those that are in flight together travel together. */
-function hopsOf(record: BranchRecord, after: number, { causes, position }: Beat): Life[][] {
+function hopsOf(
+  record: BranchRecord,
+  after: number,
+  { causes, position }: Beat,
+  view: View,
+): Life[][] {
   const isCause = ({ flight, end, lost }: Life): boolean =>
-    end !== null && end > after && !lost && !flight.quiet && causes.includes(flight.id);
+    end !== null && end > after && !lost && isDrawn(flight, view) && causes.includes(flight.id);
   const lives = new Set([...record.around(after), ...record.sentBetween(after + 1, position)]);
   const arriving = [...lives].filter(isCause).sort((a, b) => arrivalOf(a) - arrivalOf(b));
 
@@ -84,12 +112,14 @@ const arrivalOf = ({ end }: Life): number => end ?? Infinity;
 class Planner {
   readonly segments: Segment[] = [];
   readonly #record: BranchRecord;
+  readonly #view: View;
   #at: Instant;
   /** The causes that the caption names, to which the decision is added. */
   #causes: readonly MessageFrame[] | null = null;
 
-  constructor(record: BranchRecord, { position, at_us }: Instant) {
+  constructor(record: BranchRecord, { position, at_us }: Instant, view: View) {
     this.#record = record;
+    this.#view = view;
     this.#at = { position, at_us };
   }
 
@@ -113,7 +143,9 @@ class Planner {
       this.#add({ is: "pass", ms: PASS_MS }, this.#instantOf(settled));
     }
 
-    const caption = waitCaption(this.#record, this.#at.position, to.position, next);
+    const caption = this.#view.hasPlainWaits
+      ? plainWaitCaption(span_us, next)
+      : waitCaption(this.#record, this.#at.position, to.position, next);
     if (!caption) return this.#add({ is: "pass", ms: PASS_MS }, to);
     this.#causes = null;
     const realMs = this.#isAnyHeld ? Math.min(HELD_WAIT_MAX_MS, span_us / 1000) : 0;
@@ -187,7 +219,7 @@ class Planner {
   /** Votes are left out, because each server sends them to all others again and again. */
   #stoppedMessages({ position, sentences }: Beat, after: number): Life[] {
     const isStopped = ({ flight, end, cuts, holds }: Life): boolean =>
-      !flight.quiet &&
+      isDrawn(flight, this.#view) &&
       flight.family !== "election" &&
       (end ?? Infinity) > position &&
       sentences.some(({ host }) => host === flight.from) &&
@@ -206,7 +238,7 @@ class Planner {
       ...this.#record.sentBetween(position + 1, until),
     ];
     const arrivals = lives
-      .filter(({ flight, lost }) => !flight.quiet && !lost)
+      .filter(({ flight, lost }) => isDrawn(flight, this.#view) && !lost)
       .map(arrivalOf)
       .filter((end) => end > position && end <= until);
     return arrivals.length > 0 ? arrivals.reduce((a, b) => Math.max(a, b)) : null;

@@ -42,6 +42,12 @@ export function waitCaption(
   return { interlude: WAIT, sentences: [] };
 }
 
+/** Like `waitCaption`, for a reader who does not know the protocol's timers. */
+export function plainWaitCaption(span_us: number, next: Beat | null): BeatCaption | null {
+  const isAwaited = next !== null && !isAction(next);
+  return isAwaited || span_us >= NOTABLE_US ? { interlude: { is: "wait" }, sentences: [] } : null;
+}
+
 const awaitedBy = ({ reasons }: SituationFrame["waits"][number]): Narration[] =>
   reasons.slice(0, 1).map(({ item }) => item);
 

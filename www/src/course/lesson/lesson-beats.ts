@@ -1,0 +1,83 @@
+// Chooses the beats of a task's turn: those that the learner can follow with what the lesson shows.
+import { type BeatKind, Importance, type Narration, type Topic } from "../../engine/types";
+import { decisionsIn, type Excerpt } from "../../engine/model/playback/beats/excerpt";
+import { type Beat, isAction } from "../../engine/model/record/beats";
+import type { BranchRecord } from "../../engine/model/record/branch-record";
+import { plainItem, showsTopic } from "./introduced-wording";
+import type { Pace, Speed } from "./layout";
+import { drawsMessage, isClient } from "./playback-pace";
+
+export type BeatClip = Excerpt & { pace: Pace };
+
+/** The topic of a sentence that has none of its own. */
+const TOPICS: Record<BeatKind, Topic> = {
+  fault: "Any",
+  call: "Any",
+  role: "Roles",
+  election: "Roles",
+  join: "Roles",
+  established: "Roles",
+  expiry: "Clients",
+  history: "History",
+  commit: "Writes",
+  proposal: "Writes",
+  syncMode: "History",
+  epochQuorum: "Discovery",
+  newEpoch: "Discovery",
+  epochAccepted: "Discovery",
+  vote: "Votes",
+  voteQuorum: "Election",
+  result: "Clients",
+  apply: "Broadcast",
+  log: "Broadcast",
+  ballot: "Any",
+  answer: "Any",
+  other: "Any",
+  wait: "Any",
+};
+
+/** The beats that each pace leaves out. */
+const OMITTED: Record<Speed, readonly BeatKind[]> = {
+  full: [],
+  outline: ["voteQuorum", "log"],
+  fast: ["voteQuorum", "log", "newEpoch"],
+};
+
+/** `isOpened` begins with the user's own action at `from`. */
+export function planBeatClip(
+  record: BranchRecord,
+  from: number,
+  to: number,
+  pace: Pace,
+  isOpened = false,
+): BeatClip {
+  const beats = decisionsIn(record, from, to, isOpened).flatMap((beat) => {
+    const sentences = beat.sentences
+      .filter((item, index) => (isAction(beat) && index === 0) || isTold(item, beat, pace))
+      .map((item) => plainItem(item, pace.parts));
+    // Each action is a move of the task, even if it resembles an earlier one.
+    const isRepeated = beat.isRepeated && !isAction(beat);
+    return sentences.length > 0 ? { ...beat, sentences, isRepeated } : [];
+  });
+  return {
+    from,
+    to,
+    pace,
+    beats,
+    draws: (message) => drawsMessage(message, pace),
+    hasPlainWaits: !pace.parts.has("timers"),
+  };
+}
+
+function isTold(item: Narration, { kind }: Beat, { parts, speed }: Pace): boolean {
+  const { cue, host, args, importance } = item;
+  if (OMITTED[speed].includes(kind)) return false;
+  if (cue.is === "Decisive") return showsTopic(cue.topic, parts);
+  if (cue.is === "Supporting") return speed === "full" && showsTopic(cue.topic, parts);
+
+  if (speed !== "full" && importance <= Importance.Minor) return false;
+  const topic = host !== undefined && isClient(host) ? "Clients" : TOPICS[kind];
+  // An election's result has a plain wording, and the remarks on its zxids have none.
+  const isAboutZxid = kind !== "election" && Object.values(args).some((arg) => "zxid" in arg);
+  return showsTopic(topic, parts) && (!isAboutZxid || showsTopic("Writes", parts));
+}

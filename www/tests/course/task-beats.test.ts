@@ -1,0 +1,104 @@
+// A task's turns play in the beats of free play, as far as the lesson has introduced them.
+import { afterEach, beforeAll, expect, test, vi } from "vitest";
+
+import { openLesson } from "../../src/course/lesson/open-lesson";
+import { Lab } from "../../src/engine/model/lab.svelte";
+import type { FlightNow } from "../../src/engine/model/picture/picture";
+import { readingTime } from "../../src/i18n/caption";
+import { textOf } from "../../src/i18n/parts";
+import { defined } from "../support/defined";
+import { loadCore, realPort } from "../support/real";
+
+const FRAME_MS = 50;
+
+type Shot = { text: string; flights: FlightNow[] };
+
+beforeAll(loadCore);
+afterEach(() => vi.unstubAllGlobals());
+
+async function openTask(address: string) {
+  const frames: FrameRequestCallback[] = [];
+  vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
+  vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+  const lab = new Lab(realPort(), { readingTime });
+  const { lesson, ready } = defined(await openLesson(lab, `#/lesson/${address}`));
+  await ready;
+  const { player } = lesson;
+  let now = 0;
+
+  /** Returns each frame until a command has finished and nothing plays. */
+  async function watch(command: Promise<unknown> = Promise.resolve()): Promise<Shot[]> {
+    const shots = [];
+    let isDone = false;
+    void command.finally(() => (isDone = true));
+    while (!isDone || lab.playing) {
+      for (const frame of frames.splice(0)) frame((now += FRAME_MS));
+      const text = textOf(player.caption?.parts() ?? []);
+      if (lab.playing) shots.push({ text, flights: defined(lab.picture).flights });
+      await new Promise(setImmediate);
+    }
+    return shots;
+  }
+
+  const attempt = defined(lesson.attempt);
+  async function act(line: string): Promise<Shot[]> {
+    expect(await lab.edits.act(line), line).toBe(true);
+    return watch(attempt.sync());
+  }
+  return { lab, lesson, player, attempt, watch, act };
+}
+
+const textsOf = (shots: readonly Shot[]): string[] => [
+  ...new Set(shots.map(({ text }) => text).filter(Boolean)),
+];
+
+test("a cause travels as a token before the caption states its decision", async () => {
+  const { act } = await openTask("leader-election/elect-s3");
+  const shots = await act("crash 2");
+  const hop = shots.filter(({ text }) => text === "S3 sends its vote.");
+  const places = hop.flatMap(({ flights }) =>
+    flights.filter(({ isBackground }) => !isBackground).map(({ progress }) => progress),
+  );
+  expect(places.length * FRAME_MS).toBeGreaterThanOrEqual(600);
+  expect(places).toEqual([...new Set(places)].sort((a, b) => a - b));
+  expect(shots[shots.indexOf(defined(hop.at(-1))) + 1]?.text).toContain("S1 switches its vote");
+});
+
+test("what the lesson has not introduced passes without a caption, and quickly", async () => {
+  const { act, attempt } = await openTask("leader-election/elect-s3");
+  const shots = await act("crash 2");
+  expect(attempt.outcome?.is).toBe("solved");
+  expect(textsOf(shots).join(" ")).not.toMatch(/zxid|\d:\d|\blog|round|DIFF|ACK|proposes/);
+  expect(shots.length * FRAME_MS).toBeLessThan(18_000);
+});
+
+test("a turn ends at the same instant whether it is watched or skipped", async () => {
+  const ends = [];
+  for (const isSkipped of [false, true]) {
+    const { lab, attempt, player, watch } = await openTask("write-path/two-deliveries");
+    const turn = attempt.offer("to-s2");
+    while (isSkipped && !player.busy) await new Promise(setImmediate);
+    if (isSkipped) player.finish();
+    await watch(turn);
+    const { cursor, at_us, flights } = defined(lab.picture);
+    const held = flights.filter((one) => one.held && !one.isBackground);
+    expect(held.length).toBeGreaterThan(0);
+    ends.push({ cursor, at_us, held: held.map(({ flight }) => flight.id) });
+  }
+  expect(ends[0]).toEqual(ends[1]);
+});
+
+test("Replay repeats a turn, and the scrubber stops at each of its decisions", async () => {
+  const { lab, player, act, watch } = await openTask("leader-election/elect-s3");
+  const first = textsOf(await act("crash 2"));
+  const end = lab.position;
+  for (const { position, parts } of player.captions) {
+    player.seek(position);
+    expect([lab.position, lab.playing]).toEqual([position, false]);
+    expect(first.join(" ")).toContain(textOf(parts()));
+  }
+
+  player.replay();
+  expect(textsOf(await watch())).toEqual(first);
+  expect([lab.position, player.isReviewing]).toEqual([end, false]);
+});
