@@ -5,6 +5,7 @@ mod oracle;
 mod outages;
 mod probe;
 mod relevance;
+mod scope;
 
 use serde_json::{Value, json};
 use zablab_core::prng::Prng;
@@ -239,7 +240,7 @@ const RUNS: &[Run] = &[
     ),
     (
         &[START, "crash 1,2; advance 5s; block-port all election for 9s; start 1,2; advance 30s"],
-        &[("they had no working leader", &["crash 1,2", "block-port all election for 9s"])],
+        &[("no leader had a working quorum", &["crash 1,2", "block-port all election for 9s"])],
     ),
     (
         &["zablab script 2; given data-size 3GB; given log all: 1:1; start all; advance 100s"],
@@ -414,10 +415,7 @@ pub const FATES: &[(&str, &str)] = &[
         "C1 kept its session. It reconnected before the session timed out. C1's library dropped \
          the watch when its connection ended.",
     ),
-    (
-        "pause 3 for 1s; advance 3s",
-        "C1 kept its session. Its connection stayed open during the outage.",
-    ),
+    ("pause 3 for 1s; advance 3s", "C1 kept its session."),
     (
         "c1: create /e ephemeral; advance 1s; crash all; advance 20s; start all; advance 5s",
         "C1 kept its session and ephemeral znodes. The session timeout started again when S3 began \

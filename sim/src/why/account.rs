@@ -6,6 +6,7 @@ use super::targets::Targets;
 use super::wording::Phrase;
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
+use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 
 impl Candidate {
@@ -27,7 +28,23 @@ impl Candidate {
         if has_effect && !self.futile_steps.is_empty() && !self.targets.is_link() {
             return self.phrase.clone().only_about(affected.hosts);
         }
-        self.phrase.clone()
+        self.description()
+    }
+
+    /// Says what is done. A client is cut off one direction at a time, so only all steps together
+    /// show whether one direction stays open.
+    pub(super) fn description(&self) -> Phrase {
+        let mut blocked = Targets::default();
+        for step in &self.steps {
+            let Some(Fault::CutOneWay { from, to }) = step.fault() else {
+                return self.phrase.clone();
+            };
+            blocked.extend(&Targets { hosts: vec![from], others: vec![to] });
+        }
+        if !blocked.is_link() || blocked.hosts.iter().any(|it| blocked.others.contains(it)) {
+            return self.phrase.clone();
+        }
+        self.phrase.clone().one_way(&blocked)
     }
 
     /// Returns `None` for a setting.

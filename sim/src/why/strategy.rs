@@ -5,7 +5,8 @@
 //!    each other. Chunks of them are removed, as in [`crate::fuzz::shrink`], until a smallest set
 //!    remains that is *enough*. Further sets are found by leaving out one member of each known set.
 //! 3. A needed fault on several servers is left out on one server at a time.
-//! 4. Ordinary actions are left out in chunks, because there can be thousands.
+//! 4. Ordinary actions are left out in chunks, because there can be thousands. If they are few and
+//!    no fault is to blame, each is left out alone.
 //!
 //! The search must be able to pause, so [`analyze`] runs no experiment itself. It returns the first
 //! one whose outcome it lacks, and is called again when that is known.
@@ -16,6 +17,8 @@ use super::wording::Class;
 
 /// A reader cannot take in more alternatives than this.
 const ALTERNATIVES_MAX: usize = 12;
+/// Up to this many ordinary actions can be left out one at a time.
+const SINGLE_REQUESTS_MAX: usize = 50;
 
 /// The indices of some candidates, in ascending order.
 pub(super) type Set = Vec<usize>;
@@ -77,7 +80,7 @@ pub(super) fn analyze(plan: &Plan, outcomes: &Outcomes) -> Result<Findings, Miss
     for index in analysis.findings.needed.clone() {
         analysis.narrow(index)?;
     }
-    analysis.find_needed_among(&analysis.of_class(&[Class::Ordinary]))?;
+    analysis.find_needed_requests()?;
     Ok(analysis.findings)
 }
 
@@ -212,6 +215,17 @@ impl Analysis<'_> {
             self.findings.narrowed.push((whole, needed));
         }
         Ok(())
+    }
+
+    /// Two actions of a chunk can cancel each other out, which hides both. That matters if no fault
+    /// is to blame, because the ordinary actions are then the causes.
+    fn find_needed_requests(&mut self) -> Result<(), Missing> {
+        let ordinary = self.of_class(&[Class::Ordinary]);
+        let is_faultless = self.findings.needed.is_empty() && self.findings.alternatives.is_empty();
+        if is_faultless && ordinary.len() <= SINGLE_REQUESTS_MAX {
+            return ordinary.iter().try_for_each(|index| self.find_needed_among(&[*index]));
+        }
+        self.find_needed_among(&ordinary)
     }
 
     fn find_needed_among(&mut self, chunk: &[usize]) -> Result<(), Missing> {

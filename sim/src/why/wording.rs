@@ -75,6 +75,12 @@ impl Phrase {
         self.about(hosts)
     }
 
+    /// Turns a phrase about blocked links into one about their blocked direction.
+    pub(super) fn one_way(mut self, blocked: &Targets) -> Phrase {
+        self.args.0.retain(|(name, _)| !["hosts", "count", "others"].contains(name));
+        Phrase { key: "block", ..self }.on(blocked)
+    }
+
     pub(super) fn count(self, count: usize) -> Phrase {
         self.with("count", SentenceArg::Number(count as u32))
     }

@@ -36,7 +36,7 @@ fn an_outage_does_not_cut_short_the_time_without_a_connection() {
     ];
     let harm = harm_of(&run, "cannot-connect");
     assert!(harm["to_ms"].as_u64() > Some(38_000), "{harm:#}");
-    assert!(text_of(&harm).ends_with("Its server S1 was down."), "{harm:#}");
+    assert!(text_of(&harm).ends_with("has S1, which was down."), "{harm:#}");
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn an_election_has_awaited_a_resent_vote_only_if_no_repair_ended_it() {
         ("hold 1->2 *; hold 2->1 *; crash 3; advance 13s; release", false),
     ] {
         let harms = why_json(&script_of(&[START, faults, "advance 90s"]))["harms"].to_string();
-        assert!(harms.contains("they had no working leader"), "{harms}");
+        assert!(harms.contains("no leader had a working quorum"), "{harms}");
         assert_eq!(harms.contains("resent its vote"), is_resent, "{harms}");
     }
 }

@@ -48,6 +48,7 @@ macro_rules! summaries {
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,
             DisksFailing, Unavailable, VotesMissing, AwaitsVotes, AwaitsBetterVote,
             AwaitsLeaderVote, AwaitsAnyLeader, AwaitsDisk, AwaitsFollowers, LeadsWithoutQuorum,
+            FollowsUnheard,
             AwaitsAcks, StillFollows, AwaitsSync, StaysDisconnected, AwaitsServer, AwaitsReply,
             WriteAwaitsLeader, WriteAwaitsAcks, WriteAwaitsReply, CauseDown, CausePaused,
             CausePartition, CauseOneWay, CauseHeld, CauseQuorumPort, CauseElectionPort, CauseLossy,

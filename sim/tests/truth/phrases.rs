@@ -179,7 +179,7 @@ fn holds_of_link(phrase: &Phrase, from: Host, to: Host, place: &Place<'_>) -> Op
     Some(match phrase.key {
         "partition" => net.is_blocked(from, to) && net.is_blocked(to, from),
         "block" => net.is_blocked(from, to),
-        "blockClient" => net.is_blocked(from, to) || net.is_blocked(to, from),
+        "blockClient" => net.is_blocked(from, to) && net.is_blocked(to, from),
         "firewall" => {
             net.is_blocked(from, to) && place.has(|it| it == Fault::Firewall { from, to })
         }

@@ -168,6 +168,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::AwaitsAcks { zxid, ref quorum } => lacks_acks(now?, zxid, quorum),
         S::AwaitsJointAcks { zxid } => now?.outstanding.iter().any(|it| it.zxid == zxid),
         S::StillFollows { leader } => now?.leader? == leader && now?.phase == Phase::Broadcast,
+        S::FollowsUnheard { leader } => {
+            let state = it.past.chronicle.now();
+            now?.leader? == leader
+                && state.is_running(leader)
+                && !net.is_blocked(Server(leader), host)
+                && (net.is_blocked(host, Server(leader)) || state.has_held_messages)
+        }
         S::AwaitsSync { leader } => now?.leader? == leader && !now?.serving,
         S::StaysDisconnected => server_of(after, host).is_none() && net.conns_of(host).is_empty(),
         S::AwaitsServer => client_of(after, host)?.state()? == SessionState::Connecting,

@@ -138,7 +138,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[PAXOS, "crash A1; crash A2; P1: propose \"x\"; advance 1s"],
         "nothing-chosen",
-        "2 of 3 acceptors, and has 1. A1 and A2 are down.",
+        "2 of the 3 acceptors. A1 and A2 are down.",
         &["crash A1", "crash A2"],
     ),
     (

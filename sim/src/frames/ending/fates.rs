@@ -57,9 +57,7 @@ fn state_outcome(fate: &Fate<'_>) -> Vec<Statement> {
                 sentences.push(Sentence::NoExpiryWithoutLeader);
             }
         }
-        SessionOutcome::StayedConnected => {
-            sentences.extend([Sentence::FateKept { what }, Sentence::StayedConnected]);
-        }
+        SessionOutcome::StayedConnected => sentences.push(Sentence::FateKept { what }),
         SessionOutcome::Reconnected(recovery, watches) => {
             sentences.push(Sentence::FateKept { what });
             sentences.push(match recovery {

@@ -174,6 +174,7 @@ impl State<'_> {
                 || surprises::is_among_failed_writes(self, wanted)
                 || outages::is_unfinished(self, wanted)
                 || offline::has_period(self, wanted)
+                || paxos::continues_duel(self, harm)
                 || self.finders().iter().any(|(find, _)| find(self).iter().any(is_wanted))
         })
     }

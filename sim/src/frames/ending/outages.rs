@@ -2,13 +2,13 @@
 //!
 //! The timeline shows every outage, so one that has hit no request stays out of the caption.
 
-use zablab_core::types::{MonoTime, ServerId};
+use zablab_core::types::MonoTime;
 
 use super::clients::operation_of;
 use super::repetitions::separate_repetitions;
 use super::servers::standing_faults;
 use super::{HarmKind, State, general, lasting_obstacles, seconds};
-use crate::frames::occurrence::{Occurrence, Period};
+use crate::frames::occurrence::{Occurrence, Period, SHORTENING_MIN_US};
 use crate::frames::overview::{EndingFrame, StageFrame};
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::situation::ack_delays;
@@ -168,13 +168,16 @@ fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
     });
     let kind = if lacked_quorum { HarmKind::NoQuorum } else { HarmKind::NoLeader };
 
+    let has_lacked_leader = stages.iter().any(|it| it.cause == OutageCause::NoLeader);
+
     let mut long_stages = Vec::new();
     if has_changed_cause(&stages) {
         long_stages = std::mem::take(&mut stages);
         stages.extend(long_stages.iter().max_by_key(|it| it.duration_us()).cloned());
     }
-    let mut mechanism = main_cause(state, outage, &stages);
-    if stages.iter().any(|it| it.cause == OutageCause::NoLeader) {
+    let mut mechanism = Vec::from_iter(share_of_main_cause(outage, &stages, now));
+    mechanism.extend(main_cause(state, outage, &stages));
+    if has_lacked_leader {
         mechanism.extend(slow_synchronization(state, outage));
         let late_voter = outage.late_voter().map(Host::Server);
         mechanism.extend(late_voter.map(|host| Sentence::VoteWasResent.at(host)));
@@ -194,7 +197,30 @@ fn describe(state: &State<'_>, outage: &Outage) -> EndingFrame {
 }
 
 fn has_changed_cause(stages: &[Stage]) -> bool {
-    stages.windows(2).any(|pair| pair[1].replaces(&pair[0]))
+    let lacks_common_voters = fewest_missing(stages).is_some_and(|fewest| {
+        let mut without_quorum = stages.iter().filter(|it| it.cause.missing_voters().is_some());
+        without_quorum.any(|it| !it.cause.implies(fewest))
+    });
+    lacks_common_voters || stages.windows(2).any(|pair| pair[1].replaces(&pair[0]))
+}
+
+/// Of the stages without a quorum, returns the cause that names the fewest voters.
+fn fewest_missing(stages: &[Stage]) -> Option<&OutageCause> {
+    let counted = stages.iter().filter_map(|it| Some((it.cause.missing_voters()?.len(), it)));
+    counted.min_by_key(|(count, _)| *count).map(|(_, it)| &it.cause)
+}
+
+/// Says how long the only stated cause lasted, if that is much less than the outage.
+fn share_of_main_cause(outage: &Outage, stated: &[Stage], now: MonoTime) -> Option<Statement> {
+    let [main] = stated else { return None };
+    let stages = outage.stages(now);
+    let with_cause = stages.iter().filter(|it| it.cause.implies(&main.cause));
+    let lasted_us: u64 = with_cause.map(Stage::duration_us).sum();
+    let rest_us = outage.duration_us(now) - lasted_us;
+    if rest_us < SHORTENING_MIN_US.min(lasted_us) {
+        return None;
+    }
+    Some(general(Sentence::MainCauseLasted { seconds: seconds(lasted_us) }))
 }
 
 /// Returns the stages of an outage, if a fault or a repair has changed its cause.
@@ -218,23 +244,17 @@ fn list_stages(state: &State<'_>, stages: &[Stage]) -> Vec<StageFrame> {
 
 /// Describes stages whose cause no fault has replaced.
 fn main_cause(state: &State<'_>, outage: &Outage, stages: &[Stage]) -> Vec<Statement> {
-    let mut missing: Vec<ServerId> = Vec::new();
-    for stage in stages {
-        if let OutageCause::NoQuorum(servers) = &stage.cause {
-            missing.extend(servers);
-        }
-    }
-
     let last_wait = stages.iter().rposition(|it| it.cause.is_unreachable_leader());
     let mut mechanism = Vec::new();
     for (index, stage) in stages.iter().enumerate() {
         let cause = match &stage.cause {
-            OutageCause::NoQuorum(_) => OutageCause::NoQuorum(missing.clone()),
+            // Only these voters were missing in every stage.
+            OutageCause::NoQuorum(_) => fewest_missing(stages).unwrap_or(&stage.cause),
             // The election after a lost leader or quorum is worth a sentence only if it was slow.
             OutageCause::NoLeader if !stage.is_long() && !mechanism.is_empty() => continue,
-            cause => cause.clone(),
+            cause => cause,
         };
-        mechanism.push(state_cause(state, &cause));
+        mechanism.push(state_cause(state, cause));
         if last_wait == Some(index) && outage.has_follower_timeout {
             mechanism.push(general(Sentence::FollowersWaited));
         }

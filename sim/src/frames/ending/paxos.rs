@@ -29,6 +29,15 @@ pub(super) fn duel(state: &State<'_>) -> Vec<EndingFrame> {
     vec![ending.explained_by(vec![general(rejected)])]
 }
 
+/// Returns true if `harm` is a duel in another run, and preemption has kept this one from choosing
+/// a value too. It makes no difference which proposers have learned of it.
+pub(super) fn continues_duel(state: &State<'_>, harm: &EndingFrame) -> bool {
+    let world = state.scene.world;
+    matches!(harm.harm.sentence, Sentence::Duel { .. })
+        && world.checker().chosen().is_none()
+        && world.history().ballots.preempted.len() > 1
+}
+
 /// Finds a run in which none of the proposers that have begun can finish.
 pub(super) fn stuck_proposers(state: &State<'_>) -> Vec<EndingFrame> {
     let world = state.scene.world;

@@ -2,7 +2,7 @@
 
 use zablab_core::process::PortKind;
 use zablab_core::trace::Role;
-use zablab_core::types::{MonoTime, ServerId};
+use zablab_core::types::ServerId;
 
 use super::sides::describe_sides;
 use super::{HarmKind, State, general, lasting_obstacles};
@@ -12,7 +12,7 @@ use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::situation::{Obstacles, explain_loop, explain_quorum_rule, why_down};
 use crate::ids::Host;
-use crate::world::history::{HostHistory, Stop, StopReason};
+use crate::world::history::{Stop, StopReason};
 
 /// A server that has not served for this long is stuck. An election takes well under a second.
 const STUCK_US: u64 = 4_000_000;
@@ -174,7 +174,8 @@ pub(super) fn stopped(state: &State<'_>) -> Vec<EndingFrame> {
         if state.ensemble.available && state.faults.quorum {
             mechanism.push(general(Sentence::QuorumRemains));
         }
-        let since = earliest(state, &group.servers, |it| it.stopped_at);
+        let times = group.servers.iter().map(|host| scene.world.history().of(*host).stopped_at);
+        let since = times.min().unwrap_or_default();
         EndingFrame::new(kind, &subject, harm, since).explained_by(mechanism)
     };
     stops.into_iter().map(ending_of).collect()
@@ -264,15 +265,14 @@ pub(super) fn cut_off(state: &State<'_>) -> Vec<EndingFrame> {
         obstacles.add_blockage(host, leader, PortKind::Quorum, &[]);
     }
     let names: Vec<String> = group.servers.iter().map(Host::to_string).collect();
-    let since = earliest(state, &group.servers, |it| it.inactive_since);
+    // The harm is true only since the last of them was left out, and the ensemble has served.
+    let history = scene.world.history();
+    let served_since = history.service.latest_outage(scene.world.now()).and_then(|it| it.ended);
+    let left_at = group.servers.iter().map(|host| history.of(*host).inactive_since);
+    let since = left_at.chain(served_since.map(|it| it.at)).max().unwrap_or_default();
     let harm = general(Sentence::CutOffFromLeader { group });
     let ending = EndingFrame::new(HarmKind::CutOff, &names.join(","), harm, since);
     vec![ending.explained_by(obstacles.into_items())]
-}
-
-fn earliest(state: &State<'_>, hosts: &[Host], time: fn(HostHistory) -> MonoTime) -> MonoTime {
-    let history = state.scene.world.history();
-    hosts.iter().map(|host| time(history.of(*host))).min().unwrap_or_default()
 }
 
 fn stuck_servers(state: &State<'_>) -> Vec<ServerId> {

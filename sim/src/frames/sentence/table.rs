@@ -441,6 +441,7 @@ sentences! {
         AwaitsAcks { zxid: Zxid, quorum: Quorum } = "wait.acks", Major, Skipped;
         AwaitsJointAcks { zxid: Zxid } = "wait.acks.joint", Major, Skipped;
         StillFollows { leader: ServerId } = "wait.timeout", Major, Skipped;
+        FollowsUnheard { leader: ServerId } = "wait.unheard", Major, Skipped;
         AwaitsSync { leader: ServerId } = "wait.sync", Major, Skipped;
         StaysDisconnected = "wait.away", Major, Skipped;
         AwaitsServer = "wait.server", Major, Skipped;
@@ -553,7 +554,6 @@ sentences! {
         FateKept { what: Possessions } = "ending.fate.kept", Major, Skipped;
         FateWaiting { what: Possessions } = "ending.fate.waiting", Major, Skipped;
         FateLost { what: Possessions } = "ending.fate.lost", Major, Skipped;
-        StayedConnected = "ending.fate.connected", Major, Skipped;
         ReconnectedInTime = "ending.fate.inTime", Major, Skipped;
         TimeoutRestarted { server: ServerId } = "ending.fate.restarted", Major, Skipped;
         WatchesSetAgain = "ending.fate.watches", Major, Skipped;
@@ -572,6 +572,7 @@ sentences! {
         LeasesExceeded { count: u32 } = "ending.leases", Major, Skipped;
         WasUnavailable { seconds: Decimal } = "ending.outage", Major, Skipped;
         RecoveredEarly = "ending.outage.backoff", Major, Skipped;
+        MainCauseLasted { seconds: Decimal } = "ending.outage.share", Major, Skipped;
         HadNoQuorum { group: Group } = "ending.outage.quorum", Major, Skipped;
         HadNoLeader = "ending.outage.leader", Major, Skipped;
         WasNotServed { op: Operation } = "ending.outage.request", Major, Skipped;

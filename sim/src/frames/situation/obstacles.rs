@@ -184,6 +184,14 @@ impl<'a> Obstacles<'a> {
         });
     }
 
+    /// Returns true if the faults stop what a host sends, but nothing that it receives.
+    pub(super) fn affects_only_messages_of(&self, host: Host) -> bool {
+        self.found.iter().all(|(it, _)| {
+            it.host == Some(host)
+                && matches!(it.sentence, Sentence::CauseOneWay { .. } | Sentence::CauseHeld { .. })
+        })
+    }
+
     pub(super) fn has_slowdown(&self) -> bool {
         self.found.iter().any(|(it, _)| is_slowdown(&it.sentence))
     }

@@ -4,6 +4,7 @@
 //! only what stays the same between attempts.
 
 use zablab_core::process::PortKind;
+use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::obstacles::Obstacles;
@@ -30,7 +31,9 @@ pub(in crate::frames) fn explain_loop(
         obstacles.add(higher_promise(scene, sid, leader)?.at(host), None);
         return Some(Sentence::KeepsRejecting { leader });
     }
-    if let Some(reason) = reason(scene, attempt) {
+    if is_not_listening(sid, attempt, obstacles) {
+        add_missing_leader(leader, obstacles);
+    } else if let Some(reason) = reason(scene, attempt) {
         obstacles.add(reason.at(host), None);
     }
     add_faults(sid, attempt, obstacles);
@@ -42,6 +45,32 @@ pub(in crate::frames) fn explain_loop(
     } else {
         Sentence::KeepsFailingToJoin { leader }
     })
+}
+
+/// Returns true if a server fails to connect only because its leader does not lead.
+fn is_not_listening(sid: ServerId, attempt: FailedAttempt, obstacles: &Obstacles<'_>) -> bool {
+    let leader = attempt.leader;
+    let mut faults = Obstacles::new(obstacles.scene, obstacles.ensemble);
+    attempt.why == RoleFailure::Unreachable
+        && obstacles.scene.role(leader) != Some(Role::Leading)
+        && !faults.add_blockage(
+            Host::Server(leader),
+            Host::Server(sid),
+            PortKind::Quorum,
+            &[leader],
+        )
+}
+
+/// Says that a server does not lead, and what stops its votes from or to the running voters.
+fn add_missing_leader(leader: ServerId, obstacles: &mut Obstacles<'_>) {
+    let world = obstacles.scene.world;
+    let host = Host::Server(leader);
+    obstacles.add(Sentence::CauseNotLeading.at(host), None);
+    for voter in world.checker().quorums().voters() {
+        if voter != leader && is_running(world, voter) {
+            obstacles.add_blockage(host, Host::Server(voter), PortKind::Election, &[]);
+        }
+    }
 }
 
 /// Compares a server's promise with its leader's epoch. A new epoch ends the loop.

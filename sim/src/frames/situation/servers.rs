@@ -148,9 +148,13 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         // While too few voters run, no repair of a link would help.
         let (running, stopped): (Vec<_>, Vec<_>) =
             voters.iter().copied().partition(|it| is_running(scene.world, *it));
-        let missing = if is_enough(&running) { &voters } else { &stopped };
+        let missing = if is_enough(&running) {
+            voters.clone()
+        } else {
+            voters_of_outdated_quorum(scene, sid, up).unwrap_or(stopped)
+        };
         for voter in missing {
-            add_election_blockage(sid, *voter, obstacles);
+            add_election_blockage(sid, voter, obstacles);
         }
     }
 
@@ -211,6 +215,19 @@ fn explain_looking(sid: ServerId, up: &ServerState, obstacles: &mut Obstacles<'_
         return Sentence::AwaitsAnyLeader;
     }
     describe_votes(scene, sid, up, &reachable, suffices(&reachable))
+}
+
+/// Returns the voters that a server counts, if enough of them are running by its configuration.
+/// That can differ from the committed one.
+fn voters_of_outdated_quorum(
+    scene: &StepContext<'_>,
+    sid: ServerId,
+    up: &ServerState,
+) -> Option<Vec<ServerId>> {
+    let voters: Vec<ServerId> = up.tray.as_ref()?.slots.iter().map(|slot| slot.sid).collect();
+    let running: Vec<_> =
+        voters.iter().copied().filter(|it| is_running(scene.world, *it)).collect();
+    if is_own_quorum(scene.world, sid, &running) { Some(voters) } else { None }
 }
 
 /// Returns true if a LOOKING voter casts no vote, because it may have lost its data.
@@ -373,11 +390,16 @@ fn explain_learner(
     let peer = Host::Server(leader);
     let is_blocked = obstacles.add_blockage(host, peer, PortKind::Quorum, &[leader]);
     if up.phase == Phase::Broadcast {
-        return if is_blocked {
-            Some((Relevance::StaleRole, Sentence::StillFollows { leader }))
+        if !is_blocked {
+            return None;
+        }
+        // The leader's PINGs restart the timer for as long as they arrive.
+        let sentence = if obstacles.affects_only_messages_of(host) {
+            Sentence::FollowsUnheard { leader }
         } else {
-            None
+            Sentence::StillFollows { leader }
         };
+        return Some((Relevance::StaleRole, sentence));
     }
 
     if !is_blocked {

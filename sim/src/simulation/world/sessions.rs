@@ -2,7 +2,7 @@
 //! this affects a run.
 
 use zablab_core::client::SessionState;
-use zablab_core::process::Process;
+use zablab_core::process::{PortKind, Process};
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, SessionId};
 
@@ -13,7 +13,7 @@ use super::history::sessions::{
     Authority, Contact, Holdings, Interruption, LostSession, Recovery, Silence, Timeout,
 };
 use crate::client::Client;
-use crate::ids::{ClientId, Host, PeerPort};
+use crate::ids::{ClientId, Host, PeerPort, Side};
 use crate::node::Node;
 use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
@@ -294,8 +294,13 @@ impl World {
     fn is_cut_off_from(&self, server: ServerId, leader: ServerId) -> bool {
         let from = Host::Server(server);
         let to = Host::Server(leader);
+        let is_held = self.net.links().any(|(_, link)| {
+            (link.port, link.opener.host, link.acceptor.host) == (PortKind::Quorum, from, to)
+                && [Side::Opener, Side::Acceptor].into_iter().any(|it| link.has_held_messages(it))
+        });
         server != leader
-            && (self.net.is_link_blocked(from, to)
+            && (is_held
+                || self.net.is_link_blocked(from, to)
                 || self.net.is_link_blocked(to, from)
                 || self.net.is_port_blocked(leader, PeerPort::Quorum))
     }

@@ -88,7 +88,7 @@ fn of_action(action: &Candidate, world: &World) -> Phrase {
         let phrase = phrase_about(key, Host::Client(*client));
         return phrase.with("op", operation_of(&call.request));
     }
-    action.phrase.clone()
+    action.description()
 }
 
 fn of_decision(event: &TraceEvent, world: &World) -> Option<Label> {

@@ -106,7 +106,7 @@ pub fn variables(source: Source) -> Result<Variables, Failure> {
             first: position - fault.candidate.steps.len().saturating_sub(1) as u64,
             position,
             at_us,
-            phrase: fault.candidate.phrase.clone(),
+            phrase: fault.candidate.description(),
             action: fault.text(plan, &clients),
             keyword,
             head,

@@ -67,8 +67,7 @@ impl Draft {
         let clients = start.clients().clone();
         let names = start.client_names();
 
-        let mut outline =
-            SweepResult::new(fault.candidate.phrase.clone(), points_of(plan, &window));
+        let mut outline = SweepResult::new(fault.candidate.description(), points_of(plan, &window));
         if !fault.is_postponed {
             outline.own = window.own;
         }

@@ -63,12 +63,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         }
         S::LockIsGone { ref path } => client.believes_to_hold(path) && !client.has_znode_at(path),
 
-        S::StayedConnected => {
-            let outage_end = chronicle.moments.iter().rposition(|it| it.state.is_outage())?;
-            let outage_start =
-                chronicle.moments[..outage_end].iter().rposition(|it| !it.state.is_outage())? + 1;
-            chronicle.moments.len() - connection().len() <= outage_start
-        }
         S::ReconnectedInTime => {
             !gap()?.is_empty() && client.is_connected() && !is_timed_out(connection().first()?.at)
         }

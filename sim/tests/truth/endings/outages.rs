@@ -93,6 +93,16 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
     };
     Some(match *sentence {
         S::WasUnavailable { .. } => true,
+        S::MainCauseLasted { seconds } => {
+            let cause = it.passage.get(2)?;
+            let facts = it.about(cause.host.unwrap_or(host));
+            let ends = outage.moments.iter().skip(1).map(|next| next.at).chain(outage.ended);
+            let held = outage.moments.iter().zip(ends);
+            let held = held.filter(|(it, _)| is_cause_in(&cause.sentence, &it.state, &facts));
+            let held_us: u64 = held.map(|(it, end)| end.0 - it.at.0).sum();
+            micros(seconds) <= held_us + ROUNDING_US
+                && micros(seconds) < outage.ended?.0 - outage.began.0
+        }
         S::HadNoQuorum { ref group } => all(group, |sid| {
             states().any(|state| !state.has_connected_quorum() && is_away(sid, state))
         }),

@@ -125,7 +125,7 @@ fn is_true_of(sentence: &S, loss: &Loss<'_>, it: &Facts<'_>) -> Option<bool> {
             last_server(loss.timeout?, it)? == server
                 && loss.timeout?.server == leader
                 && then()?.is_running(server)
-                && then()?.is_cut_off(server, leader)
+                && (then()?.is_cut_off(server, leader) || then()?.has_held_messages)
         }
         _ => false,
     })

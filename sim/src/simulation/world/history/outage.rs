@@ -84,6 +84,18 @@ impl OutageCause {
         use LeaderLoss::{CutOff, Down, Paused};
         matches!(self, OutageCause::Leader(_, Down | Paused | CutOff))
     }
+
+    pub(crate) fn missing_voters(&self) -> Option<&[ServerId]> {
+        if let OutageCause::NoQuorum(missing) = self { Some(missing) } else { None }
+    }
+
+    /// Returns true if `other` holds whenever this cause does.
+    pub(crate) fn implies(&self, other: &OutageCause) -> bool {
+        match self.missing_voters().zip(other.missing_voters()) {
+            Some((all, some)) => some.iter().all(|it| all.contains(it)),
+            None => self == other,
+        }
+    }
 }
 
 #[derive(Clone, Debug)]
@@ -194,13 +206,9 @@ impl Stage {
     /// the same servers are still missing, if the followers still wait for their leader, or if only
     /// a timeout lies between the two.
     pub(crate) fn replaces(&self, earlier: &Stage) -> bool {
-        let includes = |all: &[ServerId], some: &[ServerId]| some.iter().all(|it| all.contains(it));
         let is_same_cause = match (&self.cause, &earlier.cause) {
-            (OutageCause::NoQuorum(one), OutageCause::NoQuorum(other)) => {
-                includes(one, other) || includes(other, one)
-            }
             (one, other) if one.is_unreachable_leader() => other.is_unreachable_leader(),
-            (one, other) => one == other,
+            (one, other) => one.implies(other) || other.implies(one),
         };
         !is_same_cause && self.follows_fault_since(earlier)
     }
