@@ -95,6 +95,7 @@
           {player}
           captioned={!isWaiting && phase !== "question"}
           idle={isWaiting ? t("lesson.paused") : ""}
+          skippable={phase === "attempt"}
           bind:actionSlot
         />
       {/if}

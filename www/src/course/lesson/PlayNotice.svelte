@@ -3,7 +3,7 @@
   import { captionOf } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
   import { textOf } from "../../i18n/parts";
-  import { t } from "../../i18n/t.svelte";
+  import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import Icon from "../../ui/Icon.svelte";
   import type { ClipPlayer } from "./clip-player.svelte";
@@ -18,6 +18,8 @@
     lasting?: boolean;
     /** What to say while nothing plays. */
     idle?: string;
+    /** Whether it has a button that jumps to the end of what is playing. */
+    skippable?: boolean;
     /** The place for the selection's actions, which replace the notice. */
     actionSlot: HTMLElement | undefined;
   };
@@ -27,8 +29,12 @@
     captioned,
     lasting = false,
     idle = "",
+    skippable = false,
     actionSlot = $bindable(),
   }: Props = $props();
+
+  /** On a phone, a longer caption does not fit in two lines. */
+  const LONG_CHARACTERS = { en: 80, "zh-CN": 42 };
 
   const { skipsFrom_us } = $derived(player);
   const isPlaying = $derived(player.busy || player.isReviewing);
@@ -38,9 +44,16 @@
     return captioned && !isPlaying && lab.stepPicture ? captionOf(lab.stepPicture).parts : [];
   });
   const text = $derived(textOf(caption));
+  const isLong = $derived(text.length > LONG_CHARACTERS[currentLanguage()]);
+  const hasSkip = $derived(skippable && player.busy);
 </script>
 
-<div class="notice" class:worded={skipsFrom_us !== null || text || idle} data-notice>
+<div
+  class="notice"
+  class:has-skip={hasSkip}
+  class:worded={skipsFrom_us !== null || text || idle}
+  data-notice
+>
   <div class="action-slot" bind:this={actionSlot}></div>
   {#if skipsFrom_us !== null}
     <p class="pill" data-fast-forward>
@@ -50,11 +63,22 @@
       })}
     </p>
   {:else if text}
-    <p class:pill={cue?.isAction} class:muted={cue && !isPlaying} data-caption>
+    <p class:pill={cue?.isAction} class:muted={cue && !isPlaying} class:long={isLong} data-caption>
       <span><RichText text={caption} /></span>
     </p>
   {:else if idle}
     <p class="muted">{idle}</p>
+  {/if}
+  {#if hasSkip}
+    <button
+      class="button quiet icon skip"
+      aria-label={t("lesson.skip")}
+      title={t("lesson.skip")}
+      data-skip
+      onclick={() => player.finish()}
+    >
+      <Icon name="end" size={16} />
+    </button>
   {/if}
   <span class="visually-hidden" aria-live="polite">{lab.playing && cue ? text : ""}</span>
 </div>
@@ -64,6 +88,7 @@
     position: relative;
     display: grid;
     flex: none;
+    grid-template-rows: minmax(0, 1fr);
     place-items: center;
     height: max(2.5rem, var(--control) + 0.25rem);
     padding-inline: 0.5rem;
@@ -71,6 +96,15 @@
     font-weight: 600;
     line-height: 1.2;
     text-align: center;
+  }
+
+  .has-skip {
+    padding-right: var(--control);
+  }
+
+  .skip {
+    position: absolute;
+    right: 0;
   }
 
   .action-slot:empty,
@@ -95,6 +129,17 @@
   @media (width < 45em), (height < 36em) {
     .notice {
       font-size: var(--t-14);
+    }
+
+    /* It grows upwards, over the edge of the picture. */
+    .long {
+      align-self: end;
+      background: var(--board);
+      font-size: 0.75rem;
+    }
+
+    .long.pill {
+      background: var(--spot);
     }
 
     /* The caption stays in view over a picture that has to scroll. */

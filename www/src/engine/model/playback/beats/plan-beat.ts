@@ -15,7 +15,7 @@ const QUEUE_MS = 350;
 /** Further causes on one link stay dots. */
 const QUEUE_MAX = 3;
 const WAIT_MS = 2_000;
-/** While a message is held, a wait passes in real time, so that the user can release it. */
+/** While a message is held in free play, a wait passes in real time, so that the user can release it. */
 const HELD_WAIT_MAX_MS = 10_000;
 /** A timer that is shorter than a wait, such as that for a better vote, drains within this time. */
 const SHORT_WAIT = { from_us: 100_000, ms: 1_200 };
@@ -23,21 +23,18 @@ const SHORT_WAIT = { from_us: 100_000, ms: 1_200 };
 const PASS_MS = 450;
 const FAST_FORWARD = { beat_ms: 80, min_ms: 1_600, max_ms: 3_000 };
 
-/** What the view leaves out. */
-type View = Pick<Excerpt, "draws" | "hasPlainWaits">;
-
-const isDrawn = (flight: MessageFrame, { draws }: View): boolean =>
-  !flight.quiet && (draws?.(flight) ?? true);
+const isDrawn = (flight: MessageFrame, excerpt?: Excerpt): boolean =>
+  !flight.quiet && (excerpt?.draws?.(flight) ?? true);
 
 /** Plans the way from an instant to the landing of the next beat. */
 export function planBeat(
   record: BranchRecord,
   from: Instant,
   beat: Beat,
-  view: View = {},
+  excerpt?: Excerpt,
 ): Segment[] {
-  const planner = new Planner(record, from, view);
-  for (const group of hopsOf(record, from.position, beat, view)) {
+  const planner = new Planner(record, from, excerpt);
+  for (const group of hopsOf(record, from.position, beat, excerpt)) {
     const departure = Math.max(...group.map(({ sent }) => sent));
     planner.passTo({ position: departure, at_us: record.timeAt(departure) }, beat);
     planner.hop(group, beat);
@@ -49,8 +46,8 @@ export function planBeat(
 }
 
 /** Plans the landing of an action that has just been taken. */
-export function planAction(record: BranchRecord, beat: Beat, view: View = {}): Segment[] {
-  const planner = new Planner(record, beat, view);
+export function planAction(record: BranchRecord, beat: Beat, excerpt?: Excerpt): Segment[] {
+  const planner = new Planner(record, beat, excerpt);
   planner.land(beat, beat.position - 1);
   return planner.segments;
 }
@@ -66,9 +63,9 @@ export function planPass(
   record: BranchRecord,
   from: Instant,
   to: Instant,
-  view: View = {},
+  excerpt?: Excerpt,
 ): Segment[] {
-  const planner = new Planner(record, from, view);
+  const planner = new Planner(record, from, excerpt);
   planner.passTo(to, null);
   return planner.segments;
 }
@@ -91,10 +88,10 @@ function hopsOf(
   record: BranchRecord,
   after: number,
   { causes, position }: Beat,
-  view: View,
+  excerpt?: Excerpt,
 ): Life[][] {
   const isCause = ({ flight, end, lost }: Life): boolean =>
-    end !== null && end > after && !lost && isDrawn(flight, view) && causes.includes(flight.id);
+    end !== null && end > after && !lost && isDrawn(flight, excerpt) && causes.includes(flight.id);
   const lives = new Set([...record.around(after), ...record.sentBetween(after + 1, position)]);
   const arriving = [...lives].filter(isCause).sort((a, b) => arrivalOf(a) - arrivalOf(b));
 
@@ -112,14 +109,14 @@ const arrivalOf = ({ end }: Life): number => end ?? Infinity;
 class Planner {
   readonly segments: Segment[] = [];
   readonly #record: BranchRecord;
-  readonly #view: View;
+  readonly #excerpt: Excerpt | undefined;
   #at: Instant;
   /** The causes that the caption names, to which the decision is added. */
   #causes: readonly MessageFrame[] | null = null;
 
-  constructor(record: BranchRecord, { position, at_us }: Instant, view: View) {
+  constructor(record: BranchRecord, { position, at_us }: Instant, excerpt?: Excerpt) {
     this.#record = record;
-    this.#view = view;
+    this.#excerpt = excerpt;
     this.#at = { position, at_us };
   }
 
@@ -143,12 +140,13 @@ class Planner {
       this.#add({ is: "pass", ms: PASS_MS }, this.#instantOf(settled));
     }
 
-    const caption = this.#view.hasPlainWaits
+    const caption = this.#excerpt?.hasPlainWaits
       ? plainWaitCaption(span_us, next)
       : waitCaption(this.#record, this.#at.position, to.position, next);
     if (!caption) return this.#add({ is: "pass", ms: PASS_MS }, to);
     this.#causes = null;
-    const realMs = this.#isAnyHeld ? Math.min(HELD_WAIT_MAX_MS, span_us / 1000) : 0;
+    const realMs =
+      !this.#excerpt && this.#isAnyHeld ? Math.min(HELD_WAIT_MAX_MS, span_us / 1000) : 0;
     this.#add({ is: "wait", ms: Math.max(WAIT_MS, realMs), caption }, to);
   }
 
@@ -219,7 +217,7 @@ class Planner {
   /** Votes are left out, because each server sends them to all others again and again. */
   #stoppedMessages({ position, sentences }: Beat, after: number): Life[] {
     const isStopped = ({ flight, end, cuts, holds }: Life): boolean =>
-      isDrawn(flight, this.#view) &&
+      isDrawn(flight, this.#excerpt) &&
       flight.family !== "election" &&
       (end ?? Infinity) > position &&
       sentences.some(({ host }) => host === flight.from) &&
@@ -238,7 +236,7 @@ class Planner {
       ...this.#record.sentBetween(position + 1, until),
     ];
     const arrivals = lives
-      .filter(({ flight, lost }) => isDrawn(flight, this.#view) && !lost)
+      .filter(({ flight, lost }) => isDrawn(flight, this.#excerpt) && !lost)
       .map(arrivalOf)
       .filter((end) => end > position && end <= until);
     return arrivals.length > 0 ? arrivals.reduce((a, b) => Math.max(a, b)) : null;
