@@ -72,6 +72,13 @@ test("what the lesson has not introduced passes without a caption, and quickly",
   expect(shots.length * FRAME_MS).toBeLessThan(18_000);
 });
 
+test("a turn that leaves a quorum unfinished ends with its count", async () => {
+  const { attempt, watch } = await openTask("write-path/two-deliveries");
+  expect(textsOf(await watch(attempt.offer("to-s2"))).at(-1)).toMatch(
+    /^S2 sends ACK\..*2 so far, 3 needed/,
+  );
+});
+
 test("a turn ends at the same instant whether it is watched or skipped", async () => {
   const ends = [];
   for (const isSkipped of [false, true]) {

@@ -59,14 +59,40 @@ export function planBeatClip(
     const isRepeated = beat.isRepeated && !isAction(beat);
     return sentences.length > 0 ? { ...beat, sentences, isRepeated } : [];
   });
+  const count = openCount(record, beats.at(-1)?.position ?? from, to, pace);
   return {
     from,
     to,
     pace,
-    beats,
+    beats: count ? [...beats, count] : beats,
     draws: (message) => drawsMessage(message, pace),
     hasPlainWaits: !pace.parts.has("timers"),
   };
+}
+
+/** A message that is counted decides nothing, but if it is the last, it says where the task stands. */
+function openCount(record: BranchRecord, after: number, to: number, pace: Pace): Beat | null {
+  if (pace.speed !== "full") return null;
+  const isCount = ({ cue, args }: Narration): boolean =>
+    cue.is === "Supporting" && showsTopic(cue.topic, pace.parts) && "have" in args;
+
+  for (let position = to; position > after; position -= 1) {
+    const item = record.frame(position)?.narration.find(isCount);
+    const cause =
+      item && record.around(position).find(({ end, lost }) => end === position && !lost);
+    if (!cause) continue;
+    return {
+      position,
+      at_us: record.timeAt(position),
+      kind: "other",
+      sentences: [item],
+      causes: [cause.flight.id],
+      counter: undefined,
+      isRepeated: false,
+      replaces: false,
+    };
+  }
+  return null;
 }
 
 function isTold(item: Narration, { kind }: Beat, { parts, speed }: Pace): boolean {
