@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 
 import { SERVERS_MAX } from "../../src/engine/model/setups/presets";
-import type { Host } from "../../src/engine/types";
+import type { Host, ServerFrame } from "../../src/engine/types";
 import { placeControls } from "../../src/stage/ensemble/control-placement";
-import { centerOf, fitsIn, overlaps, union } from "../../src/stage/ensemble/geometry";
+import { centered, centerOf, fitsIn, overlaps, union } from "../../src/stage/ensemble/geometry";
 import { cellOf, hasCards, type Layout, layOut } from "../../src/stage/ensemble/layout";
 import { areasOf } from "../../src/stage/ensemble/layout/cell";
 import { COLOR_BUTTONS, METRICS } from "../../src/stage/ensemble/layout/sizes";
@@ -15,6 +15,7 @@ import {
   type Seat,
 } from "../../src/stage/ensemble/layout/types";
 import { trackBetween } from "../../src/stage/ensemble/link-routes";
+import { voteArrows } from "../../src/stage/ensemble/vote-arrows";
 import { defined } from "../support/defined";
 import { hiddenLinks, linksBehindCaptions, possibleRouteDefects } from "../support/link-defects";
 import { sweepOf, thinned } from "../support/part";
@@ -260,6 +261,33 @@ test("five servers on a laptop take most of the stage's height", () => {
   const { servers, height } = defined(layOut({ ...stage, ...input }));
   const pieces = union([...servers.values()].map(({ zone }) => zone));
   expect(pieces.height / height).toBeGreaterThan(0.85);
+});
+
+test("nine servers on a low phone use its whole height", () => {
+  const input = { seats: seatsFor([9], 1), otherSeats: [], countLines: 1 };
+  const { metrics, zoom } = defined(layOut({ ...ABOVE_EVIDENCE, ...input, column: "log" }));
+  expect(metrics.piece * zoom).toBeGreaterThanOrEqual(17.4);
+});
+
+test.each([3, 4, 5])("with %i servers, a vote for oneself is drawn within the stage", (count) => {
+  const servers = COUNTS.slice(0, count).map(
+    (sid) => ({ sid, up: { role: "Looking", vote: { leader: sid } } }) as ServerFrame,
+  );
+  for (const stage of [...SIZES, LOW_PHONE_STAGE]) {
+    for (const clients of [1, 2]) {
+      const input = { seats: seatsFor([count], clients), otherSeats: [], column: null };
+      const layout = defined(layOut({ ...stage, ...input, arrangement: "ring", countLines: 0 }));
+      const clipped = voteArrows(layout, servers).filter(({ points, width }) =>
+        points.some((point) => !fitsIn(centered(point, { width, height: width }), layout, -0.01)),
+      );
+      expect
+        .soft(
+          clipped.map(({ from }) => from),
+          `${stage.width}x${stage.height}`,
+        )
+        .toEqual([]);
+    }
+  }
 });
 
 test("a wide line-up uses its spare width for larger text", () => {

@@ -4,7 +4,7 @@ import { serverHost } from "../../engine/model/hosts";
 import type { Mark, Point } from "../pieces/marks";
 import { cachePer } from "../../ui/cache";
 import type { Curve } from "./curves";
-import { between, distance, linePath } from "./geometry";
+import { between, distance, fitsIn, linePath } from "./geometry";
 import type { Cell, Layout } from "./layout";
 import { hostsBetween, pointBeside, trackBetween } from "./link-routes";
 
@@ -23,6 +23,8 @@ const SAMPLES = 28;
 const WIDTH_MIN = 2.6;
 /** The least length of a straight arrow between two neighbors. */
 const STRAIGHT_MIN = 26;
+/** The radii of a loop that are tried, as shares of its piece's. */
+const LOOP_RADII = [0.42, 0.39, 0.36, 0.33, 0.3];
 
 /** The part of a line from one piece to another that is further than `reach` from both. */
 function shaftOf(along: (share: number) => Point, reach: number): Point[] {
@@ -40,9 +42,18 @@ function shaftOf(along: (share: number) => Point, reach: number): Point[] {
   );
 }
 
-function loop({ anchor, loopAngle }: Cell, reach: number): Point[] {
+const widthOf = ({ metrics }: Layout): number => Math.max(WIDTH_MIN, metrics.piece / 13);
+
+/** At the edge of the stage, a loop is smaller. */
+function loopInside(layout: Layout, voter: Cell, reach: number): Point[] {
+  const isInside = (point: Point): boolean =>
+    fitsIn({ ...point, width: 0, height: 0 }, layout, widthOf(layout) / 2);
+  const loops = LOOP_RADII.map((share) => loop(voter, reach, share * reach));
+  return loops.find((points) => points.every(isInside)) ?? loops.at(-1) ?? [];
+}
+
+function loop({ anchor, loopAngle }: Cell, reach: number, radius: number): Point[] {
   const angle = (loopAngle * Math.PI) / 180;
-  const radius = reach * 0.42;
   const away = reach + radius * 0.55;
   const center = { x: anchor.x + away * Math.cos(angle), y: anchor.y + away * Math.sin(angle) };
   return Array.from({ length: SAMPLES }, (_, step) => {
@@ -60,7 +71,7 @@ function routeOf(layout: Layout, from: Host, to: Host, voter: Cell): Point[] {
   const { piece, zone } = layout.metrics;
   const reach = piece / 2;
   const track = trackBetween(layout, from, to);
-  if (!track) return loop(voter, reach);
+  if (!track) return loopInside(layout, voter, reach);
 
   const isStraight =
     layout.shape !== "ring" &&
@@ -77,7 +88,7 @@ function routeOf(layout: Layout, from: Host, to: Host, voter: Cell): Point[] {
 const routes = cachePer<VoteArrow>(100);
 
 export function voteArrows(layout: Layout, servers: readonly ServerFrame[]): VoteArrow[] {
-  const width = Math.max(WIDTH_MIN, layout.metrics.piece / 13);
+  const width = widthOf(layout);
   return servers.flatMap(({ sid, up }) => {
     if (up?.role !== "Looking" || !up.vote) return [];
     const from = serverHost(sid);

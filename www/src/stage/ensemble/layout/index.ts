@@ -34,6 +34,8 @@ type Attempt = Pick<Plan, "metrics" | "lines" | "logRows" | "hasHighArcs"> & {
 const PRESENT_ZOOM = 1.05;
 /** A last resort for crowds and very small stages, because it makes text smaller than 12 px. */
 const SHRUNK_ZOOMS = [0.9, 0.8, 0.7, 0.6, 0.5, 0.4, 0.3, 0.2];
+/** What a shrunk picture wins back of the last step between these zooms, if it has the room. */
+const ZOOM_GAINS = [0.08, 0.06, 0.04, 0.02, 0];
 const BOTTOM_BAR = 88;
 const KEY_STRIP = 21;
 const MARGIN = 3;
@@ -193,13 +195,25 @@ export function layOut(input: LayoutInput): Layout | null {
   return layouts.get(JSON.stringify(input), () => {
     const attempts = attemptsFor(input);
     const kept = withKeptClients(input);
-    const shrunk = SHRUNK_ZOOMS.flatMap((zoom) => FRUGAL.map((attempt) => ({ ...attempt, zoom })));
+    const current = { ...kept, otherSeats: [] };
     return (
       firstFit(input, attempts) ??
       firstFit(kept, attempts) ??
-      firstFit({ ...kept, otherSeats: [] }, [...attempts, ...shrunk])
+      firstFit(current, attempts) ??
+      shrunkToFit(current)
     );
   });
+}
+
+function shrunkToFit(input: LayoutInput): Layout | null {
+  const shrunk = SHRUNK_ZOOMS.flatMap((zoom) => FRUGAL.map((attempt) => ({ ...attempt, zoom })));
+  const found = shrunk.find((attempt) => fitAll(input, attempt));
+  if (!found) return null;
+  const enlarged = ZOOM_GAINS.flatMap((gain) => {
+    const attempt = { ...found, zoom: found.zoom + gain };
+    return [attempt, { ...attempt, isIndented: true }];
+  });
+  return firstFit(input, enlarged);
 }
 
 function firstFit(input: LayoutInput, attempts: readonly Attempt[]): Layout | null {
