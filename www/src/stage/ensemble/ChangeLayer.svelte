@@ -33,6 +33,7 @@
   let running = $state.raw<Running[]>([]);
   let last = untrack(() => scene);
   let batches = 0;
+  let hidden: SVGElement[] = [];
   let timers: ReturnType<typeof setTimeout>[] = [];
 
   /** Gives the running changes their parts in the current scene, and ends those that have none. */
@@ -84,23 +85,28 @@
     if (before !== last) untrack(() => begin(before));
   });
 
+  /** Touches only the elements that change, because a change can last for many steps. */
+  function hideOnly(selectors: readonly string[]): void {
+    const originals = selectors.flatMap((one) => root.querySelector<SVGElement>(one) ?? []);
+    for (const one of hidden) if (!originals.includes(one)) one.style.visibility = "";
+    for (const one of originals) if (!hidden.includes(one)) one.style.visibility = "hidden";
+    hidden = originals;
+  }
+
   $effect(() => {
     const selectors = running.map(({ part }) => part.selector);
-    let originals: SVGElement[] = [];
     let isCurrent = true;
     // The element of a part that enters exists only once the stage has drawn the new scene.
     queueMicrotask(() => {
-      if (!isCurrent) return;
-      originals = selectors.flatMap((selector) => root.querySelector<SVGElement>(selector) ?? []);
-      for (const { style } of originals) style.visibility = "hidden";
+      if (isCurrent) hideOnly(selectors);
     });
-    return () => {
-      isCurrent = false;
-      for (const { style } of originals) style.visibility = "";
-    };
+    return () => (isCurrent = false);
   });
 
-  onDestroy(() => timers.forEach(clearTimeout));
+  onDestroy(() => {
+    timers.forEach(clearTimeout);
+    hideOnly([]);
+  });
 
   function play(element: Element, keyframes: () => Keyframe[]): void {
     element.animate(untrack(keyframes), { duration: CHANGE_MS, fill: "both" });
