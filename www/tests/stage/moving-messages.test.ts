@@ -5,9 +5,16 @@ import { beforeAll, expect, test } from "vitest";
 import type { FlightNow, Picture } from "../../src/engine/model/picture/picture";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { WorkerClient } from "../../src/engine/worker-client";
-import { distance, distanceToBox, fitsIn, overlaps } from "../../src/stage/ensemble/geometry";
+import {
+  distance,
+  distanceToBox,
+  distanceToLine,
+  fitsIn,
+  overlaps,
+} from "../../src/stage/ensemble/geometry";
 import { hitTest } from "../../src/stage/ensemble/hit-test";
 import type { Arrangement } from "../../src/stage/ensemble/layout/types";
+import type { Link } from "../../src/stage/ensemble/links";
 import {
   boxAt,
   type Journey,
@@ -20,7 +27,13 @@ import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { defined } from "../support/defined";
 import { momentAt, playFrames, recordOf } from "../support/moments";
 import { loadCore, realPort } from "../support/real";
-import { coveredServers, STAGES, textsOf } from "../support/stage-defects";
+import {
+  coveredServers,
+  LAB_STAGES,
+  LOW_PHONE_STAGE,
+  STAGES,
+  textsOf,
+} from "../support/stage-defects";
 
 type Step = { picture: Picture; scene: Scene };
 
@@ -181,6 +194,25 @@ test.for(["1280x720", "390x844"] as const)(
     }
   },
 );
+
+test.for([
+  ["a phone", LOW_PHONE_STAGE],
+  ["a laptop", LAB_STAGES["1366x768"]],
+] as const)("on %s, a message waits nearest to the link that blocks it", async ([, stage]) => {
+  const lines = ["given established", "c1: connect 1", "advance 1s", "partition 2 from 3"];
+  const script = [SCRIPT_HEADER, ...lines, 'c1: create /a "pink"', "advance 300ms", ""].join("\n");
+  const { picture } = defined((await stepsOfScript(script, "ring", "1280x720")).at(-1));
+  const options = { ...stage, arrangement: "ring", omitsLogs: true, path: "/a" } as const;
+  const scene = defined(buildScene(picture, options));
+
+  const journeys = planJourneys(scene, picture.flights).filter(({ isBlocked }) => isBlocked);
+  expect(journeys.map(({ message }) => message.kind).sort()).toEqual(["COMMIT", "PROPOSAL"]);
+  for (const journey of journeys) {
+    const away = ({ track }: Link): number => distanceToLine(placeAt(journey, 1), track.points);
+    const [nearest] = [...scene.links].sort((a, b) => away(a) - away(b));
+    expect([journey.form, nearest?.name]).toEqual(["token", "s2 s3"]);
+  }
+});
 
 test("a seek forgets the playback", async () => {
   const steps = await stepsOf("paxos/paxos-competing-proposals", "line-up");

@@ -12,6 +12,8 @@ import type { BranchRecord } from "../../src/engine/model/record/branch-record";
 import { formatZxid } from "../../src/i18n/format";
 import { namesIn } from "../../src/i18n/parts";
 import { topicBoxes } from "../../src/stage/ensemble/hit-test";
+import { boxAt, progressIn } from "../../src/stage/ensemble/message-journeys";
+import { planJourneys } from "../../src/stage/ensemble/moving-messages";
 import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { fitRows } from "../../src/stage/logs/fit-rows";
 import { layoutLogs } from "../../src/stage/logs/layout";
@@ -157,7 +159,10 @@ function* offerDefects({ clip, before, frames }: Film): Generator<string> {
   if (!anchor) yield `"${label}" stands at nothing that is drawn`;
   // A phone's stage can be full, and then leaves the action to Next.
   const needsRoom = anchor && before.size.width > DEVICES["390x664"].picture.width;
-  if (needsRoom && !freePlace(anchor, size, scene, picture.flights)) yield `"${label}" has no room`;
+  const messages = planJourneys(scene, picture.flights).map((journey) =>
+    boxAt(journey, progressIn(picture.flights, journey)),
+  );
+  if (needsRoom && !freePlace(anchor, size, scene, messages)) yield `"${label}" has no room`;
 
   if (defined(frames[1]).picture.cursor.position < offer.position) yield `"${label}" is late`;
 }

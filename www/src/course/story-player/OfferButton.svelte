@@ -20,11 +20,11 @@
   let height = $state(0);
 
   const place = $derived.by(() => {
-    const { scene, scale } = geometry;
+    const { scene, scale, messageBoxes } = geometry;
     const anchor = scene && offerAnchor(offer, scene);
     if (!anchor || width === 0) return null;
     const size = { width: width / scale, height: height / scale };
-    const box = freePlace(anchor, size, scene, picture.flights, offer.request === undefined);
+    const box = freePlace(anchor, size, scene, messageBoxes, offer.request === undefined);
     return box && { left: `${box.x * scale}px`, top: `${box.y * scale}px` };
   });
 

@@ -1,5 +1,4 @@
 // Finds the place nearest to a piece at which a button covers nothing that the stage draws.
-import type { FlightNow } from "../../engine/model/picture/picture";
 import {
   centerOf,
   coversLine,
@@ -7,7 +6,6 @@ import {
   distanceToBox,
   isClear,
 } from "../../stage/ensemble/geometry";
-import { trackBetween } from "../../stage/ensemble/link-routes";
 import type { Scene } from "../../stage/ensemble/scene-items";
 import type { Box, Point, Size } from "../../stage/pieces/marks";
 
@@ -19,8 +17,6 @@ const TIGHT_GAP = 2;
 /** Further from its piece, a button would seem to belong to another one. */
 const REACH = 160;
 const ROW_REACH = 8;
-/** A message may rest anywhere along its link, and this far from it. */
-const MESSAGE_GAP = 34;
 /** Covering an idle link is as bad as standing this much further away. */
 const LINK_COST = 70;
 
@@ -29,7 +25,7 @@ export function freePlace(
   anchor: Box,
   size: Size,
   scene: Scene,
-  flights: readonly FlightNow[],
+  messages: readonly Box[],
   namesAnchor = false,
 ): Box | null {
   const { shape, width } = scene.layout;
@@ -41,7 +37,7 @@ export function freePlace(
 
   for (const accepts of shape === "rows" ? inRows : [isNear]) {
     for (const gap of [GAP, TIGHT_GAP]) {
-      const place = nearestPlace(anchor, size, scene, flights, { gap, accepts });
+      const place = nearestPlace(anchor, size, scene, messages, { gap, accepts });
       if (place) return place;
     }
   }
@@ -55,14 +51,11 @@ function nearestPlace(
   anchor: Box,
   size: Size,
   { layout, hosts, notes, links, arrows }: Scene,
-  flights: readonly FlightNow[],
+  messages: readonly Box[],
   { gap, accepts }: Limits,
 ): Box | null {
-  const obstacles = [...[...hosts, ...notes].flatMap(({ boxes }) => boxes), ...layout.reserved];
-  const tracks = flights.flatMap(
-    ({ flight }) => trackBetween(layout, flight.from, flight.to) ?? [],
-  );
-  const busy = { lines: tracks.map(({ points }) => points), gap: MESSAGE_GAP };
+  const drawn = [...hosts, ...notes].flatMap(({ boxes }) => boxes);
+  const obstacles = [...drawn, ...messages, ...layout.reserved];
   const votes = { lines: arrows.map(({ points }) => points), gap: GAP };
   const idle = { lines: links.map(({ track }) => track.points), gap: 0 };
 
@@ -71,7 +64,7 @@ function nearestPlace(
     if (!accepts(centerOf(box))) continue;
     const away = distance(centerOf(box), centerOf(anchor));
     if (best && away >= best.cost) continue;
-    if (!isClear(box, obstacles, gap) || coversLine(box, busy) || coversLine(box, votes)) continue;
+    if (!isClear(box, obstacles, gap) || coversLine(box, votes)) continue;
     const cost = away + (coversLine(box, idle) ? LINK_COST : 0);
     if (!best || cost < best.cost) best = { box, cost };
   }

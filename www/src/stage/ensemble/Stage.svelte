@@ -365,6 +365,9 @@
     get selectedBox() {
       return selectedBox;
     },
+    get messageBoxes() {
+      return messageBoxes.map(({ box }) => box);
+    },
   };
 
   /** Describes all hosts, for screen readers. */

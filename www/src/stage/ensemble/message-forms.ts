@@ -6,7 +6,7 @@ import { t } from "../../i18n/t.svelte";
 import { flag } from "../pieces/chip";
 import { icon } from "../pieces/icons";
 import { at, type Box, type Piece, type Point } from "../pieces/marks";
-import { messageName, messageToken, type Token } from "../pieces/message";
+import { messageName, messageToken, narrowBody, type Token } from "../pieces/message";
 import { centeredPiece, word } from "../pieces/message-token";
 import { disc } from "../pieces/outlines";
 import { plainMessage, writtenValue } from "../pieces/plain-message";
@@ -78,29 +78,47 @@ export const sharesTitle = (a: MessageFrame, b: MessageFrame): boolean =>
 /** A message's token, with an arrowhead and the sign of its state. */
 export function tokenOf(now: FlightNow, track: Track, scene: Scene, isToy = false): Token {
   const { flight, held, lost } = now;
-  const { layout, hidden, servers } = scene;
+  const { hidden, servers } = scene;
   const hasNames = !hidden.includes("names") || flight.paxos !== undefined;
-  const size = isSmall(layout.metrics) ? 12 : layout.metrics.font;
+  const size = textSize(scene);
   const token = messageToken(flight, writtenValue(flight, servers), size);
 
   const isPlain = isToy && !hasNames;
   const shape = isPlain ? plainMessage(flight, servers) : token.body;
-  const body = withHead(held || lost ? withBadge(shape, lost) : shape, angleAt(track, 0.5));
+  const body = withSigns(shape, now, track);
 
   const state = lost ? t("stage.message.lost") : held ? t("stage.message.held") : "";
   const title = [hasNames ? token.title : "", state].filter(Boolean).join(" · ");
   return { body, title };
 }
 
+/** The forms of a token that take less room, from the largest to the smallest. */
+export function smallerTokens(token: Token, now: FlightNow, track: Track, scene: Scene): Token[] {
+  const untitled = token.title ? [{ ...token, title: "" }] : [];
+  const narrow = narrowBody(now.flight, textSize(scene));
+  const body = narrow && withSigns(narrow, now, track);
+  return body && body.box.width < token.body.box.width
+    ? [...untitled, { body, title: "" }]
+    : untitled;
+}
+
+const textSize = ({ layout: { metrics } }: Scene): number => (isSmall(metrics) ? 12 : metrics.font);
+
+const withSigns = (body: Piece, { held, lost }: FlightNow, track: Track): Piece =>
+  withHead(held || lost ? withBadge(body, lost) : body, angleAt(track, 0.5));
+
+/** In rows, all links share one margin, so only its motion or a partition shows where a message goes. */
+export const needsRouteAtRest = ({ cut }: FlightNow, { layout, partition }: Scene): boolean =>
+  layout.shape === "rows" && !(cut && partition);
+
 /** Adds the texts around a token's body: its title, its route and a vote's age. */
-export function withTexts(token: Token, now: FlightNow, scene: Scene, isStanding: boolean): Piece {
+export function withTexts(token: Token, now: FlightNow, scene: Scene, hasRoute: boolean): Piece {
   const { layout, hidden, servers } = scene;
   const { flight, voteAge_us } = now;
-  const size = isSmall(layout.metrics) ? 12 : layout.metrics.font;
+  const size = textSize(scene);
   let piece = withTitle(token, size);
 
-  // In rows, all links share one margin, so only its motion shows where a message goes.
-  if (layout.shape === "rows" && isStanding && !now.cut) {
+  if (hasRoute) {
     const ends = [flight.from, flight.to].map((host) => called(host, servers));
     const route = ends.map((name) => name.replace(/^S(?=\d)/, "")).join("→");
     piece = withPart(piece, tag(route, size), "below");

@@ -1,12 +1,12 @@
 // Finds a place on or beside its link at which a message covers nothing.
 import type { Box, Point } from "../pieces/marks";
-import { isClear, lengthInside, moved } from "./geometry";
-import { pointBeside } from "./link-routes";
+import { distance, distanceToLine, isClear, lengthInside, moved } from "./geometry";
+import { linkName, pointBeside, type Track } from "./link-routes";
 import { type Journey, keptInside, placeAt, shareAt } from "./message-journeys";
 import type { Scene } from "./scene-items";
 
-/** What a message keeps clear of. */
-export type Obstacles = { boxes: readonly Box[]; gaps: readonly Box[] };
+/** What a message keeps clear of. It also stays nearer to its own link than to any of `links`. */
+export type Obstacles = { boxes: readonly Box[]; gaps: readonly Box[]; links?: readonly Track[] };
 
 /** A displacement along the link, and to the right of it. */
 type Step = { along: number; across: number; cost: number };
@@ -46,17 +46,27 @@ export const textBoxes = ({ layout, hosts, notes }: Scene): Box[] => [
   ...[...hosts, ...notes].flatMap(({ boxes }) => boxes),
 ];
 
+/** The links on which a message would seem to travel, if it waits at a blocked link of a ring. */
+export function misleadingLinks({ layout, links, partition }: Scene, journey: Journey): Track[] {
+  if (!journey.isBlocked || partition || layout.shape !== "ring") return [];
+  const own = linkName(journey.message.from, journey.message.to);
+  return links.filter(({ name }) => name !== own).map(({ track }) => track);
+}
+
 /** The free place that is nearest to where a message is. It is never beyond the partition. */
 export function freePlace(
   journey: Journey,
   progress: number,
-  { boxes, gaps }: Obstacles,
+  { boxes, gaps, links = [] }: Obstacles,
   reach: number,
 ): Point | null {
   const { track, piece, area, aside, isBlocked } = journey;
   const isFree = (point: Point): boolean => {
     const box = moved(piece.box, point);
     if (!isClear(box, boxes, GAP)) return false;
+    const isNearer = ({ points }: Track): boolean =>
+      distanceToLine(point, points) < distanceToLine(point, track.points);
+    if (links.some(isNearer)) return false;
     return !isBlocked || gaps.every((gap) => lengthInside(track.from, point, gap) === 0);
   };
 
@@ -68,17 +78,32 @@ export function freePlace(
   const furthest = isBlocked
     ? journey.last + OVERHANG / track.length
     : journey.last - WAY_KEPT * (journey.last - share);
-  // Only a message without any other place goes behind its sender.
-  const nearest = reach === REACH.anywhere ? -Infinity : 0;
   for (const { along, across, cost } of isBlocked && gaps.length > 0
     ? ALONG_PARTITION
     : ALONG_LINK) {
     if (cost > reach) break;
     const tried = share + along / track.length;
-    if (tried < nearest || (along > 0 && tried > furthest)) continue;
+    if (tried < 0 || (along > 0 && tried > furthest)) continue;
 
     const place = keptInside(pointBeside(track, tried, aside + across), piece.box, area);
     if (isFree(place)) return place;
   }
-  return null;
+  // Only a message without any other place goes behind its sender, or away from its link.
+  return reach === REACH.anywhere ? nearestOnStage(journey, point, isFree) : null;
+}
+
+function nearestOnStage(
+  { piece, area }: Journey,
+  target: Point,
+  isFree: (point: Point) => boolean,
+): Point | null {
+  let nearest: Point | null = null;
+  for (let y = 0; y < area.height; y += PITCH) {
+    for (let x = 0; x < area.width; x += PITCH) {
+      const place = keptInside({ x, y }, piece.box, area);
+      const isNearer = !nearest || distance(place, target) < distance(nearest, target);
+      if (isNearer && isFree(place)) nearest = place;
+    }
+  }
+  return nearest;
 }

@@ -9,10 +9,12 @@ import { type Track, trackBetween } from "./link-routes";
 import {
   isStranded,
   type MessageOptions,
+  needsRouteAtRest,
   type Rank,
   ranking,
   RANKS,
   sharesTitle,
+  smallerTokens,
   tokenOf,
   withTexts,
 } from "./message-forms";
@@ -26,7 +28,7 @@ import {
   pointOnWay,
   wayOf,
 } from "./message-journeys";
-import { freePlace, hostBoxes, REACH, textBoxes } from "./message-places";
+import { freePlace, hostBoxes, misleadingLinks, REACH, textBoxes } from "./message-places";
 import type { Scene } from "./scene-items";
 
 /** The progress of messages, by id. */
@@ -57,6 +59,9 @@ type Request = {
   earlier: Journey | undefined;
   token: Token | null;
 };
+
+/** Where a message may stand. */
+type Room = "near-link" | "anywhere" | "over-text";
 
 type Planned = { request: Request; journey: Journey };
 
@@ -125,7 +130,7 @@ export function planJourneys(
   const boardOfDot = (): Board =>
     options.isMoving ? { ...board, taken: [], texts: board.hosts } : board;
   return [
-    ...dots.flatMap((request) => plan(boardOfDot(), request, true) ?? []),
+    ...dots.flatMap((request) => plan(boardOfDot(), request, "over-text") ?? []),
     ...journeys.reverse(),
   ];
 }
@@ -167,16 +172,35 @@ function requestsOf(
   return requests;
 }
 
-/** A token without room gives up its title. Then it covers a text if it must, or returns null. */
+/**
+ * A token without room gives up its title, and then its details. If it is required, it then goes
+ * further from its link and names its route, and at last covers a text.
+ * Any other one returns null.
+ */
 function planToken(board: Board, request: Request, token: Token): Journey | null {
-  const untitled = { ...request, token: { ...token, title: "" } };
-  const journey =
-    plan(board, request, false) ?? (token.title ? plan(board, untitled, false) : null);
-  if (journey || request.rank < RANKS.required) return journey;
-  return plan(board, request.rank === RANKS.selected ? request : untitled, true);
+  const whole = plan(board, request, "near-link");
+  if (whole) return whole;
+
+  const { now, track, rank } = request;
+  const smaller = smallerTokens(token, now, track, board.scene);
+  const firstPlanned = (tokens: readonly Token[], room: Room): Journey | null => {
+    for (const one of tokens) {
+      const journey = plan(board, { ...request, token: one }, room);
+      if (journey) return journey;
+    }
+    return null;
+  };
+  if (rank < RANKS.required) return firstPlanned(smaller, "near-link");
+
+  const smallest = rank === RANKS.selected ? token : (smaller.at(-1) ?? token);
+  return (
+    firstPlanned(smaller, "near-link") ??
+    firstPlanned([token, ...smaller], "anywhere") ??
+    firstPlanned([smallest], "over-text")
+  );
 }
 
-function plan(board: Board, request: Request, mayCoverText: boolean): Journey | null {
+function plan(board: Board, request: Request, room: Room): Journey | null {
   const { now, token, rank, isStanding, earlier } = request;
   const hasArrived = now.cut && now.progress >= BLOCKED_END;
   const stops = [
@@ -184,11 +208,11 @@ function plan(board: Board, request: Request, mayCoverText: boolean): Journey | 
     ...(isStanding && !hasArrived ? [now.progress] : []),
   ];
 
-  let journey = continued(journeyOf(board, request), request);
+  let journey = continued(journeyOf(board, request, room), request);
   for (const progress of stops) {
-    const place = standingPlace(board, journey, progress, mayCoverText);
+    const place = standingPlace(board, journey, progress, room);
     if (place) journey = through(journey, progress, place);
-    else if (!mayCoverText) return null;
+    else if (room !== "over-text") return null;
   }
 
   if (token && !isStanding && !hasArrived) {
@@ -199,14 +223,15 @@ function plan(board: Board, request: Request, mayCoverText: boolean): Journey | 
   return journey;
 }
 
-function journeyOf({ scene, busy, planned }: Board, request: Request): Journey {
+function journeyOf({ scene, busy, planned }: Board, request: Request, room: Room): Journey {
   const { now, track, rank, token, isStanding, earlier } = request;
   const { flight: message, progress } = now;
 
   const isNamedElsewhere = ({ journey }: Planned): boolean =>
     journey.title === token?.title && sharesTitle(journey.message, message);
   const title = !token || planned.some(isNamedElsewhere) ? "" : token.title;
-  const piece = token ? withTexts({ ...token, title }, now, scene, isStanding) : DOT;
+  const hasRoute = room === "anywhere" || (isStanding && needsRouteAtRest(now, scene));
+  const piece = token ? withTexts({ ...token, title }, now, scene, hasRoute) : DOT;
 
   // A token leaves the middle of its link only for one that comes the other way.
   const hasMovedAside = earlier?.form === "token" && earlier.aside > 0;
@@ -251,18 +276,21 @@ function standingPlace(
   { scene, hosts, texts, taken }: Board,
   journey: Journey,
   progress: number,
-  mayCoverText: boolean,
+  room: Room,
 ): Point | null {
   const gaps = scene.partition?.gaps ?? [];
-  const find = (boxes: readonly Box[], reach: number): Point | null =>
-    freePlace(journey, progress, { boxes, gaps }, reach);
+  const misleading = misleadingLinks(scene, journey);
+  const find = (boxes: readonly Box[], reach: number, links = misleading): Point | null =>
+    freePlace(journey, progress, { boxes, gaps, links }, reach);
 
   // Only its link says whose a dot is.
   const isDot = journey.form === "dot";
-  const place = find([...taken, ...texts], isDot ? REACH.near : REACH.far);
-  if (place || !mayCoverText) return place;
+  const reach = room === "anywhere" ? REACH.anywhere : REACH.far;
+  const place = find([...taken, ...texts], isDot ? REACH.near : reach);
+  if (place || room !== "over-text") return place;
   return (
-    find([...taken, ...hosts], isDot ? REACH.far : REACH.anywhere) ?? find(hosts, REACH.anywhere)
+    find([...taken, ...hosts], isDot ? REACH.far : REACH.anywhere) ??
+    find(hosts, REACH.anywhere, [])
   );
 }
 

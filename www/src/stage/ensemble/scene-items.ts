@@ -89,4 +89,5 @@ export type StageGeometry = {
   /** Pixels per layout unit. */
   readonly scale: number;
   readonly selectedBox: Box | null;
+  readonly messageBoxes: readonly Box[];
 };

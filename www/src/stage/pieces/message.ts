@@ -82,6 +82,23 @@ export function messageToken(message: MessageFrame, value: string | undefined, s
   return { body: capsule(content, paint), title: name };
 }
 
+/** A body for a narrow place, which leaves out the details. Null if the usual one has none. */
+export function narrowBody(message: MessageFrame, size: number): Piece | null {
+  const { kind, family, zxid } = message;
+  if (message.paxos || message.ballot !== null || (family === "client" && message.reply))
+    return null;
+  if (zxid && (kind === "PROPOSAL" || kind === "INFORM"))
+    return messageToken(message, undefined, size).body;
+
+  const ink = `i-${familyInk(family)}`;
+  const paint = { fill: `m-${familyInk(family)}` };
+  const sign = ICONS[kind];
+  if (sign) return capsule(inlineIcon(sign, ink), paint);
+  if (SHORT_NAMES.includes(kind)) return capsule(word(kind, size, ink), paint);
+  const epoch = zxid && EPOCH_PACKETS.includes(kind) ? String(zxid.epoch) : "";
+  return capsule(word(epoch, size, ink), paint);
+}
+
 /** A ballot is drawn for the smallest text, and grows with the other tokens. */
 function ballotToken(candidate: Sid, size: number): Piece {
   const { marks, box } = ballot(`S${candidate}`);
