@@ -209,7 +209,7 @@ test.for(["desktop", "phone"] as const)(
       await lab.player.runUntilQuiet();
     });
     await page.locator("[data-ending]").waitFor();
-    await page.getByRole("button", { name: "Run without it: cause 2" }).waitFor();
+    await page.getByRole("button", { name: "Why?" }).waitFor();
     expect(await places(page)).toEqual(before);
     await close();
   },

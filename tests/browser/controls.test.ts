@@ -305,8 +305,9 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
   await touch("touchMove", { ...caption, x: caption.x - 100 });
   await touch("touchEnd");
   await holds(page, "last_durable(3) == (1,2)");
+  // A long press goes to the next beat, which is several steps away.
   await touch("touchStart", await centerOf(button(page, "前进一步")));
-  await holds(page, "exists(3,/a)");
+  await holds(page, "last_logged(1) == (1,2) and last_logged(2) == (1,2)");
   await touch("touchEnd");
 
   for (const sid of [3, 2, 1]) {

@@ -157,14 +157,18 @@ test("a message does not jump when a step adds or delivers others", async ({ lab
 });
 
 test("two votes are compared in order only where playback pauses", async ({ lab }) => {
-  const { page, close } = await lab.open({ greeted: true });
+  // The stage compares votes only in a window that is too low for the whole band.
+  const { page, close } = await lab.open({ greeted: true, size: { width: 900, height: 620 } });
   await opened(page);
   const { stepped, played, compared } = await page.evaluate(async () => {
     const { lab } = window.zablab;
     const parts = (): Element[] => [...document.querySelectorAll("[data-item] [data-enters]")];
     const hidden = (): number => parts().filter((part) => part.getAnimations().length > 0).length;
-    await lab.opener.open("zablab script 2\ngiven servers 5\n", ["start all"]);
-    while (parts().length === 0) await lab.player.stepForward();
+    await lab.opener.open("zablab script 2\ngiven servers 3\n", ["start all"]);
+    for (let steps = 0; parts().length === 0; steps += 1) {
+      if (steps === 100) throw new Error("no votes are compared on the stage");
+      await lab.player.stepForward();
+    }
     await new Promise<void>(queueMicrotask);
     const stepped = hidden();
 

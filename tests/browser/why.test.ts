@@ -46,7 +46,10 @@ test("a server selected during a crash keeps its actions, and the causes name th
     crash.click();
     document.querySelector<HTMLElement>("[data-host=s3]")?.click();
   });
-  await page.locator("[data-pane=causes] h2", { hasText: "The ensemble has no quorum" }).waitFor();
+  await page.locator(".narration", { hasText: "S1 crashes" }).waitFor();
+  await page.getByRole("button", { name: "Why?" }).press("Enter");
+  await page.locator("[data-causes=done]").waitFor();
+  await page.locator("aside h2", { hasText: "The ensemble has no quorum" }).waitFor();
   expect(await page.getByRole("toolbar", { name: "Actions for S3" }).count()).toBe(1);
   await close();
 });
@@ -73,7 +76,8 @@ test.for(["desktop", "phone"] as const)(
     await prepare(page, ...LOST_WRITE);
     const ending = page.locator("[data-ending]", { hasText: "C1's create /a is lost" });
     const causes = page.locator("[data-cause]");
-    await page.locator("[data-pane=causes] li").nth(2).waitFor();
+    await ending.waitFor();
+    expect(await causes.count()).toBe(0);
     await page.getByRole("button", { name: "Why?" }).click();
     await causes.nth(2).waitFor();
     await ending.waitFor();

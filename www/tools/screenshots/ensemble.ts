@@ -35,11 +35,7 @@ async function watchFailover(tab: Tab): Promise<void> {
   await tab.page.getByRole("button", { name: /LEADING.*epoch 2/ }).waitFor();
   await tab.choose("recording.replay.election.label");
   await tab.control("recording.backToNow").waitFor();
-  const decidingVote = tab.message("step.vote.adopted.Sid", {
-    host: "S1",
-    leader: "S2",
-    ownLeader: "S1",
-  });
+  const decidingVote = tab.message("step.vote.adopted.Sid", { host: "S1", leader: "S2" });
   await tab.pressUntil("ArrowRight", decidingVote);
   await tab.save("ensemble-election");
 

@@ -13,11 +13,15 @@ export async function watchUntil({ page }: Tab, caption: Locator): Promise<void>
   await page.evaluate(() => window.zablab.lab.player.setSpeed(1));
 }
 
+/** The caption of C1's result. In a beat, it follows the sentence about the reply. */
+export const resultCaption = ({ page }: Tab, zxid: string): Locator =>
+  page.locator(".narration .text", { hasText: new RegExp(`C1[^.。]*zxid.?${zxid}`) });
+
 async function write(tab: Tab, command: string, zxid: string): Promise<void> {
   await tab.choose("console.title");
   await tab.field("console.command", { name: "C1" }).fill(command);
   await tab.page.keyboard.press("Enter");
-  await watchUntil(tab, tab.page.getByText(new RegExp(`^C1.*zxid.?${zxid}`)).first());
+  await watchUntil(tab, resultCaption(tab, zxid));
 }
 
 export async function lab(open: OpenTab): Promise<void> {
@@ -40,7 +44,7 @@ export async function lab(open: OpenTab): Promise<void> {
 
   const pink = tab.text("door.write", { color: tab.text("door.color.pink") });
   await page.getByRole("button", { name: pink }).click();
-  await watchUntil(tab, page.getByText(/^C1.*zxid.?2:1/).first());
+  await watchUntil(tab, resultCaption(tab, "2:1"));
   await tab.host("s3").click();
   await tab.choose("action.start");
   await watchUntil(tab, tab.message("step.state.all", { host: "S2", epoch: 2, count: 3 }));

@@ -1,5 +1,5 @@
 // Follows docs/guide/what-if.md.
-import { watchUntil } from "./lab.ts";
+import { resultCaption, watchUntil } from "./lab.ts";
 import type { OpenTab } from "./tab.ts";
 
 export async function whatIf(open: OpenTab): Promise<void> {
@@ -7,7 +7,7 @@ export async function whatIf(open: OpenTab): Promise<void> {
   const { page } = tab;
   await page.setViewportSize({ width: 1100, height: 720 });
   await page.getByRole("button", { name: "Write pink" }).click();
-  await watchUntil(tab, page.getByText(/^C1.*zxid.?1:3/).first());
+  await watchUntil(tab, resultCaption(tab, "1:3"));
 
   await tab.host("s3").click();
   await tab.choose("action.crash");
