@@ -146,7 +146,10 @@ test.for(RUNS)(
         for (const journey of plan(scene, moment, MOVING)) {
           const old = defined(withId(resting, journey.message.id));
           if (old.form !== journey.form || old.title !== journey.title) continue;
-          expect(distance(placeAt(old, progress), placeAt(journey, progress))).toBeLessThan(0.01);
+          // At the edge of the stage, a token that regains its details is pushed inwards.
+          const growth = Math.max(0, journey.piece.box.width - old.piece.box.width);
+          const moved = distance(placeAt(old, progress), placeAt(journey, progress));
+          expect(moved).toBeLessThan(0.01 + growth / 2);
         }
       }
     }
