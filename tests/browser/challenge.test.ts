@@ -86,7 +86,7 @@ test.for(PLAYED)("$id can be solved with the keyboard alone", async ({ id, moves
   await picture(page, `challenge-${id}-3-safety`);
   await press(page, page.getByRole("link", { name: "Course", exact: true }));
   await press(page, page.getByRole("button", { name: "Drills and challenges" }));
-  expect(await page.locator(`[data-course-item=${id}]`).innerText()).toContain("Done");
+  await expect.poll(() => page.locator(`[data-course-item=${id}]`).innerText()).toContain("Done");
   await close();
 });
 

@@ -194,3 +194,35 @@ test("a student's first answer survives a reload, and is marked", async ({ lab }
   expect(await axeFindings(page)).toEqual([]);
   await close();
 });
+
+test("Page Down plays a run's next beat, and waits at its decision", async ({ lab }) => {
+  const source = [
+    "zablab script 2",
+    "given servers 3",
+    "start all",
+    "run until serving(1) within 5s",
+  ].join("\n");
+  const route = addressOf({ use: "lecture", title: "", items: [{ is: "run", title: "", source }] });
+  const { page, close } = await lab.open({ route });
+  await page.getByRole("button", { name: "Start", exact: true }).click();
+  const caption = page.locator(".playlist-caption .narration");
+  await caption.waitFor({ state: "attached" });
+
+  // Each caption of a cause is seen while the run plays.
+  const seen = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    const element = document.querySelector(".playlist-caption") as Element;
+    const options = { subtree: true, childList: true, characterData: true };
+    new MutationObserver(() => texts.push(element.textContent)).observe(element, options);
+    return texts;
+  });
+  const restingAt = (): Promise<number> =>
+    page.evaluate(() => (window.zablab.lab.playing ? -1 : window.zablab.lab.position));
+  while (!/switch/.test(await caption.innerText())) {
+    const before = await restingAt();
+    await page.keyboard.press("PageDown");
+    await expect.poll(restingAt, { timeout: 30_000 }).toBeGreaterThan(before);
+  }
+  expect((await seen.jsonValue()).join()).toContain("sends its vote.");
+  await close();
+});
