@@ -317,7 +317,7 @@ fn an_outage_includes_the_wait_for_slow_disks_before_it() {
     let start = "zablab script 2; given established; c1: connect 3 timeout 40s; advance 1s";
     let result = explain_harm(&script_of(&[start, slow]), 1);
     assert!(result["ending"]["from_ms"].as_u64() < Some(2_000), "{result:#}");
-    assert!(ending_text(&result).contains("enough ACKs within syncLimit"), "{result:#}");
+    assert!(ending_text(&result).contains("enough ACKs in time"), "{result:#}");
 }
 
 /// Returns the harm of a kind from the output of `why --json`.

@@ -399,6 +399,11 @@ impl FrameBuilder {
         self.examine(world, |state| state.shortening(harm))
     }
 
+    /// Returns the seconds by which a harm of another run begins later in the last observed state.
+    pub(crate) fn postponement(&self, world: &World, harm: &EndingFrame) -> Option<Decimal> {
+        self.examine(world, |state| state.postponement(harm))
+    }
+
     /// Returns each harm of the last observed state by itself, even if a worse one implies it.
     pub(crate) fn every_harm(&self, world: &World) -> Vec<EndingFrame> {
         self.examine(world, |state| state.every_harm())

@@ -2,7 +2,8 @@
 
 use zablab_core::types::MonoTime;
 
-/// What makes a harm this much longer is one of its causes. So long a wait is a harm by itself.
+/// What makes a harm this much longer or earlier is one of its causes. So long a wait is a harm by
+/// itself.
 pub(super) const SHORTENING_MIN_US: u64 = 3_000_000;
 
 /// A range of simulated time in µs, including both ends.
@@ -51,6 +52,11 @@ impl Occurrence {
     /// Returns true if an occurrence in another run is the same harm as this one.
     pub(super) fn recurs_as(&self, other: &Occurrence) -> bool {
         self.key == other.key && self.vicinity.overlaps(other.period)
+    }
+
+    /// Returns true if a harm that begins then in another run comes too late to be this one.
+    pub(super) fn is_long_before(&self, began: MonoTime) -> bool {
+        began.0.saturating_sub(self.period.to) >= SHORTENING_MIN_US
     }
 
     /// Leaves the time from halfway to `next` to the occurrence that begins then.

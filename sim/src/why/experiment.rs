@@ -27,6 +27,8 @@ pub(super) enum Outcome {
         instead: Option<Box<Statement>>,
         /// The seconds by which the harm is shorter, if that is the only difference.
         shorter_by: Option<Decimal>,
+        /// The seconds by which such a harm begins later, if that makes it another one.
+        later_by: Option<Decimal>,
         has_missed_pick: bool,
         /// See [`rejected_requests`].
         rejected: Vec<(ClientId, OpCode)>,
@@ -82,9 +84,11 @@ impl Experiment {
             }
             let is_over = self.check_at.at_us >= plan.end.at_us + question.patience_us;
             if is_over || progress == Progress::Abandoned {
-                let instead = frames.harms().next().map(|ending| Box::new(ending.harm.clone()));
+                let later_by = frames.postponement(&world, &question.harm);
+                let other = frames.harms().next().filter(|_| later_by.is_none());
                 return Some(Outcome::Gone {
-                    instead,
+                    instead: other.map(|ending| Box::new(ending.harm.clone())),
+                    later_by,
                     shorter_by: frames.shortening(&world, &question.harm),
                     has_missed_pick: self.rerun.has_missed_pick,
                     rejected: rejected_requests(&world),

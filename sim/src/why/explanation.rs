@@ -67,7 +67,7 @@ pub struct Suspect {
     pub assumption: Option<Phrase>,
     /// The actions and settings that only made it possible.
     pub enablers: Vec<Phrase>,
-    /// What it did to a lost write, or to the length of the harm.
+    /// What it did to a lost write, or to the length or the time of the harm.
     pub effects: Vec<Phrase>,
     /// The harm that occurs without it, if that is another one.
     #[cfg_attr(feature = "ts", ts(type = "Narration | null"))]
@@ -182,10 +182,10 @@ impl Evidence<'_> {
         let mut suspect = self.suspect(&cause.parts, verdict);
         let assumption = Assumption::broken_by(&self.plan.candidates[cause.index]);
         suspect.assumption = assumption.map(|it| it.phrase(is_paxos));
-        if let Some(Outcome::Gone { shorter_by: Some(seconds), .. }) =
-            self.outcomes.get(&suspect.omit)
-        {
-            suspect.effects.push(Phrase::new("effect.shorter").value(&seconds.text()));
+        if let Some(Outcome::Gone { shorter_by, later_by, .. }) = self.outcomes.get(&suspect.omit) {
+            for (key, seconds) in [("effect.shorter", shorter_by), ("effect.later", later_by)] {
+                suspect.effects.extend(seconds.map(|it| Phrase::new(key).value(&it.text())));
+            }
         }
 
         let joined = self.joined(&cause.parts);

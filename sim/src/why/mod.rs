@@ -215,11 +215,14 @@ impl Search {
 
         // Faults name their servers by id, so a setting that changes who leads makes them hit other
         // roles. It is a cause only if the harm is also gone under the original leader, and not
-        // merely shorter.
+        // merely shorter or later.
         let outcome = match (self.under_other_leader.take(), outcome) {
-            (Some(_), Outcome::Persists | Outcome::Gone { shorter_by: Some(_), .. }) => {
+            (
+                Some(_),
                 Outcome::Persists
-            }
+                | Outcome::Gone { shorter_by: Some(_), .. }
+                | Outcome::Gone { later_by: Some(_), .. },
+            ) => Outcome::Persists,
             (Some(first), _) => first,
             (None, gone @ Outcome::Gone { .. }) => {
                 let original = self.planner.simulation.world();

@@ -117,3 +117,67 @@ fn a_client_that_an_outage_has_disconnected_does_not_share_an_earlier_harm() {
     assert!(text_of(&harm).starts_with("C3 has lost its connection"), "{harm:#}");
     assert!(!text_of(&harm).contains("C1"), "{harm:#}");
 }
+
+#[test]
+fn a_fault_that_ends_a_connection_is_a_cause_even_if_another_would_have_ended_it_later() {
+    let text = script_of(&[
+        "zablab script 2; given established; a: connect 1,2,3; b: connect 2,3,1; advance 1s",
+        "a: create /k \"0\"; advance 1s; slow-disk 1 8s; slow-disk 2 3s; a: set /k \"1\"",
+        "b: set /k \"2\"; advance 1s; crash 2 for 4s; delay 3->2 200ms; advance 40s",
+    ]);
+    let result = explain_harm(&text, 2);
+    assert!(ending_text(&result).starts_with("B's setData /k"), "{result:#}");
+    assert!(lines_in(&text, &result["causes"]).contains(&"crash 2 for 4s"), "{result:#}");
+}
+
+#[test]
+fn a_pause_after_the_timeout_is_no_cause_of_the_expiry() {
+    let text = script_of(&[
+        "zablab script 2; given servers 5; given established; a: connect 1,2; b: connect 3,4",
+        "advance 1s; a: lock /l; advance 1s; b: lock /l; advance 1s; partition 1->5",
+        "partition 2->5; advance 3s; crash 4 for 30s; a: create /x; advance 8s",
+        "a: pause for 25s; slow-disk 3 200ms; advance 50s",
+    ]);
+    for (number, harm, needs_pause) in [(1, "both believed", true), (3, "session expired", false)] {
+        let result = explain_harm(&text, number);
+        assert!(ending_text(&result).contains(harm), "{result:#}");
+        let causes = lines_in(&text, &result["causes"]);
+        assert!(causes.contains(&"partition 1->5"), "{result:#}");
+        assert_eq!(causes.contains(&"a: pause for 25s"), needs_pause, "{result:#}");
+    }
+}
+
+#[test]
+fn a_proposer_has_lost_its_messages_whether_or_not_it_crashes_later() {
+    let start = "zablab script 2; given paxos acceptors 3; given paxos proposers 1; \
+                 P1: prepare \"x\"; advance 100ms; crash A2; crash A3; P1: accept; advance 1s";
+    for rest in ["start A2; start A3", "crash P1; start A2; start A3", "crash P1"] {
+        let harm = harm_of(&[start, rest, "advance 10s"], "nothing-chosen");
+        assert!(text_of(&harm).contains("last messages to A2 and A3 were lost"), "{harm:#}");
+    }
+}
+
+#[test]
+fn an_expiry_names_a_connect_string_only_if_it_has_prevented_a_failover() {
+    for (fault, is_named) in
+        [("crash 1", true), ("pause 1", true), ("a: pause", false), ("a: disconnect", false)]
+    {
+        let start = "zablab script 2; given established; a: connect 1; advance 1s";
+        let harm = harm_of(&[start, fault, "advance 20s"], "session-expired");
+        assert_eq!(text_of(&harm).contains("has only S1"), is_named, "{fault}: {harm:#}");
+    }
+}
+
+#[test]
+fn an_expiry_names_the_watches_that_it_has_ended() {
+    for (read, had_watch) in [("a: get /k watch", true), ("a: get /k", false)] {
+        let run = [
+            "zablab script 2; given established; a: connect 1,2,3; b: connect 2; advance 1s",
+            "a: create /k; advance 1s",
+            read,
+            "advance 1s; a: disconnect; b: set /k \"1\"; advance 16s; a: connect 1,2,3; advance 5s",
+        ];
+        let harm = harm_of(&run, "session-expired");
+        assert_eq!(text_of(&harm).contains("A's watches ended"), had_watch, "{harm:#}");
+    }
+}

@@ -8,7 +8,7 @@ use zablab_sim::lab::frames::sentence::Statement;
 
 use super::{START, ending_text, harm_of};
 use crate::frames::{initial_world, steps_of};
-use crate::why::{lines_in, script_of, why_json};
+use crate::why::{lines_in, script_of, why_command, why_json};
 
 const FIVE: &str = "zablab script 2; given servers 5; given established";
 
@@ -124,6 +124,33 @@ fn a_server_with_an_old_configuration_lacks_the_votes_of_its_own_voters() {
     ];
     let reasons = final_wait(&run, ServerId(4));
     assert!(reasons.iter().any(|it| it.sentence.key() == "cause.partition"), "{reasons:?}");
+}
+
+#[test]
+fn a_halt_that_has_cost_the_quorum_does_not_claim_that_one_remained() {
+    let run = [START, "crash 1; fail-disk 2; c2: create /x; advance 20s; start 1; advance 20s"];
+    let harm = harm_of(&run, "halted");
+    assert!(!harm["text"].as_str().expect("a text").contains("quorum"), "{harm:#}");
+}
+
+#[test]
+fn only_the_followers_that_heard_nothing_have_waited_for_a_silent_leader() {
+    assert_says(&[START, "power-off 3; advance 20s"], "no-leader", ". S1 and S2 waited for the");
+    let run = [FIVE, "crash 1; advance 1s; partition 5->2; partition 5->3; advance 40s"];
+    assert_says(&run, "no-leader", ". S2 and S3 waited for the silent leader");
+}
+
+#[test]
+fn a_leader_that_leaves_because_of_its_own_disk_has_missed_no_deadline_for_acks() {
+    let run = [
+        START,
+        "slow-disk 3 30s; c1: create /a; advance 2s; partition 1->3; advance 3s; c2: create /b",
+        "advance 20s; heal; slow-disk 3 1ms; advance 20s",
+    ];
+    assert_says(&run, "no-leader", "A slow disk or link kept the leader, S3, from getting enough");
+    let (_, output) = why_command(&script_of(&run), &[]);
+    assert!(output.contains("leaves its role if that takes too long"), "{output}");
+    assert!(!output.contains("syncLimit") && !output.contains("applies a commit"), "{output}");
 }
 
 /// Returns what a server waits for at the end of a run, followed by the reasons.

@@ -31,7 +31,7 @@ const PERIOD_PREFIX: &str = "period.";
 /// This reports a failure of the search itself, so it counts as false wherever it occurs.
 const UNREPEATABLE: &str = "caveat.unrepeatable";
 
-/// A harm that is this much shorter is another harm.
+/// A harm that is this much shorter or later is another harm.
 const LONG_US: u64 = 3_000_000;
 /// A sentence states tenths of a second.
 const ROUNDING_US: u64 = 50_000;
@@ -104,6 +104,7 @@ impl Checker {
             for effect in &suspect.effects {
                 let is_true = match effect.key {
                     "effect.shorter" => case.is_shorter(suspect, effect),
+                    "effect.later" => case.is_later(suspect, effect),
                     _ => case.has_effect(suspect, effect),
                 };
                 check(effect.key, is_true == Some(true), &(line, effect));
@@ -180,7 +181,8 @@ impl Case<'_> {
         })
     }
 
-    /// Returns true if the harm, one of its stages or much of its length is gone without a suspect.
+    /// Returns true if the harm, one of its stages or much of its length is gone without a suspect,
+    /// or if it begins much later.
     fn is_needed(&self, suspect: &Suspect) -> bool {
         let has_stages = self.harm.has_passed && !self.harm.stages.is_empty();
         let (_, world) = replay(&self.without(&[suspect]));
@@ -188,15 +190,24 @@ impl Case<'_> {
             other.id != self.harm.id
                 || has_stages && other.stages != self.harm.stages
                 || self.saved_us(&other) >= LONG_US
+                || other.from_us.0 >= self.harm.from_us.0 + LONG_US
         })
     }
 
     fn is_shorter(&self, suspect: &Suspect, effect: &Phrase) -> Option<bool> {
-        let (_, SentenceArg::Text(seconds)) = effect.args.0.first()? else { return None };
-        let stated_us = (seconds.parse::<f64>().ok()? * 1e6).round() as u64;
+        let stated_us = stated_us(effect)?;
         let (_, world) = replay(&self.without(&[suspect]));
         let harms = why::harms_of(&world);
         Some(harms.iter().any(|other| self.saved_us(other).abs_diff(stated_us) <= ROUNDING_US))
+    }
+
+    fn is_later(&self, suspect: &Suspect, effect: &Phrase) -> Option<bool> {
+        let expected_us = self.harm.from_us.0 + stated_us(effect)?;
+        let text = self.without(&[suspect]);
+        Some((0..4).any(|waits| {
+            let (_, world) = replay(&(text.clone() + &PATIENCE.repeat(waits)));
+            why::harms_of(&world).iter().any(|it| it.from_us.0.abs_diff(expected_us) <= ROUNDING_US)
+        }))
     }
 
     /// Returns how much shorter a harm of another run is.
@@ -286,6 +297,11 @@ impl Case<'_> {
         };
         keywords.iter().any(|it| line.starts_with(it))
     }
+}
+
+fn stated_us(effect: &Phrase) -> Option<u64> {
+    let (_, SentenceArg::Text(seconds)) = effect.args.0.first()? else { return None };
+    Some((seconds.parse::<f64>().ok()? * 1e6).round() as u64)
 }
 
 /// Returns the placeholders of a phrase's message for which it has no argument.

@@ -168,7 +168,9 @@ impl State<'_> {
         }
         harm.occurrences.iter().all(|wanted| {
             let is_wanted = |it: &EndingFrame| {
-                wanted.recurs_as(&it.occurrences[0]) && it.saved_us(harm, wanted).is_none()
+                wanted.recurs_as(&it.occurrences[0])
+                    && !wanted.is_long_before(it.from_us)
+                    && it.saved_us(harm, wanted).is_none()
             };
             data::is_among_lost_writes(self.scene, &wanted.key)
                 || surprises::is_among_failed_writes(self, wanted)
@@ -190,6 +192,14 @@ impl State<'_> {
         // A harm that has fallen into several parts has no single length.
         let [found] = &same[..] else { return None };
         found.saved_us(harm, wanted).map(seconds)
+    }
+
+    /// Returns how much later a harm of another run begins in this one, if that is why it is gone.
+    pub(super) fn postponement(&self, harm: &EndingFrame) -> Option<Decimal> {
+        let [wanted] = &harm.occurrences[..] else { return None };
+        let same = self.every_harm().into_iter().filter(|it| wanted.recurs_as(&it.occurrences[0]));
+        let began = same.map(|it| it.from_us).min().filter(|it| wanted.is_long_before(*it))?;
+        Some(seconds(began.0 - harm.from_us.0))
     }
 
     /// Returns each harm by itself, even if a worse one implies it.

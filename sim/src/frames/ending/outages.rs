@@ -92,8 +92,10 @@ fn running_timers(state: &State<'_>) -> Vec<Statement> {
 pub(super) fn is_unfinished(state: &State<'_>, wanted: &Occurrence) -> bool {
     let now = state.scene.world.now();
     wanted.key == PAST_OUTAGE_ID
-        && lasting_outage(state)
-            .is_some_and(|it| wanted.vicinity.overlaps(Period::new(it.began.at, now)))
+        && lasting_outage(state).is_some_and(|it| {
+            wanted.vicinity.overlaps(Period::new(it.began.at, now))
+                && !wanted.is_long_before(it.began.at)
+        })
 }
 
 /// Returns true if this run has a stage of an outage in another run.
@@ -255,8 +257,9 @@ fn main_cause(state: &State<'_>, outage: &Outage, stages: &[Stage]) -> Vec<State
             cause => cause,
         };
         mechanism.push(state_cause(state, cause));
-        if last_wait == Some(index) && outage.has_follower_timeout {
-            mechanism.push(general(Sentence::FollowersWaited));
+        if last_wait == Some(index) && !outage.waiting_followers.is_empty() {
+            let group = state.scene.group(&|sid| outage.waiting_followers.contains(&sid));
+            mechanism.push(general(Sentence::FollowersWaited { group }));
         }
     }
     mechanism

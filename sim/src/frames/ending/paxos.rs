@@ -6,10 +6,10 @@ use zablab_core::types::ServerId;
 
 use super::clients::STUCK_US;
 use super::{HarmKind, State, general};
-use crate::frames::faults::can_communicate;
+use crate::frames::faults::{can_communicate, is_running};
 use crate::frames::narration::{drawn_state, outbid};
 use crate::frames::overview::EndingFrame;
-use crate::frames::sentence::{Quorum, Sentence};
+use crate::frames::sentence::{Quorum, Sentence, Statement};
 use crate::frames::situation::Obstacles;
 use crate::ids::Host;
 
@@ -56,7 +56,27 @@ pub(super) fn stuck_proposers(state: &State<'_>) -> Vec<EndingFrame> {
     let since = world.history().ballots.first_ballot_at;
     let ending =
         EndingFrame::new(HarmKind::NothingChosen, "", general(Sentence::NothingChosen), since);
-    vec![ending.explained_by(obstacles.into_items())]
+    let losses = proposers.iter().filter_map(|sid| lost_messages(state, *sid)).collect();
+    vec![ending.explained_by(losses).explained_by(obstacles.into_items())]
+}
+
+/// Says that a proposer's last messages have missed a majority, unless its obstacles show that.
+fn lost_messages(state: &State<'_>, sid: ServerId) -> Option<Statement> {
+    let world = state.scene.world;
+    let acceptors = &state.faults.voters;
+    let counted = drawn_state(state.scene, sid).map(|up| up.counted.clone()).unwrap_or_default();
+    let mut missed = acceptors.clone();
+    missed.retain(|it| {
+        !counted.contains(it) && world.history().ballots.is_last_message_lost(sid, *it)
+    });
+
+    let is_still_blocked =
+        is_running(world, sid) && missed.iter().all(|it| !can_communicate(world, sid, *it));
+    if 2 * missed.len() < acceptors.len() || is_still_blocked {
+        return None;
+    }
+    let group = state.scene.group(&|it| missed.contains(&it));
+    Some(Sentence::LastMessagesLost { group }.at(Host::Server(sid)))
 }
 
 /// Finds the readers that a fault keeps from seeing the chosen value.

@@ -170,10 +170,7 @@ pub(super) fn stopped(state: &State<'_>) -> Vec<EndingFrame> {
         let kind = if stop.is_refusal { HarmKind::StartRefused } else { HarmKind::Halted };
         let harm = why_down(group.clone(), Some(stop)).at(group.servers[0]);
 
-        let mut mechanism = Vec::from_iter(rule_behind(stop).map(general));
-        if state.ensemble.available && state.faults.quorum {
-            mechanism.push(general(Sentence::QuorumRemains));
-        }
+        let mechanism = Vec::from_iter(rule_behind(stop).map(general));
         let times = group.servers.iter().map(|host| scene.world.history().of(*host).stopped_at);
         let since = times.min().unwrap_or_default();
         EndingFrame::new(kind, &subject, harm, since).explained_by(mechanism)

@@ -2,6 +2,7 @@
 
 use zablab_core::types::MonoTime;
 
+use super::clients::only_server;
 use super::repetitions::separate_repetitions;
 use super::{HarmKind, State};
 use crate::frames::frame::ClientState;
@@ -59,8 +60,16 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
         None => Sentence::HasLostSession,
     };
     let mut mechanism = why_lost(lost);
+    // The client may have got another connect string since.
+    if let Some(server) = lost.timeout.and_then(|it| it.only_server) {
+        let current = only_server(state, client.host);
+        mechanism.extend(current.filter(|it| it.sentence == Sentence::KnowsOneServer { server }));
+    }
     if let Some(path) = &lost.unreleased {
         mechanism.push(Sentence::ReleaseNeverCommitted { path: path.to_string() }.at(client.host));
+    }
+    if lost.holdings.watches {
+        mechanism.push(Sentence::WatchesEnded.at(client.host));
     }
 
     let silent_since = MonoTime(lost.at.0.saturating_sub(u64::from(lost.timeout_ms) * 1000));

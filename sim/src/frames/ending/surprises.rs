@@ -271,6 +271,7 @@ pub(super) fn is_among_failed_writes(state: &State<'_>, wanted: &Occurrence) -> 
     state.scene.world.history().failed_writes.all.iter().any(|write| {
         write.is_applied != Some(true)
             && wanted.vicinity.overlaps(Period::new(write.failed_at, write.failed_at))
+            && !wanted.is_long_before(write.failed_at)
             && request_subject(Host::Client(write.client), &operation_of(&write.request)) == subject
     })
 }

@@ -511,7 +511,6 @@ sentences! {
         SeparateQuorums = "ending.split.quorums", Major, Skipped;
         NoQuorum = "ending.noQuorum", Major, Skipped;
         NoLeader = "ending.noLeader", Major, Skipped;
-        QuorumRemains = "ending.quorumRemains", Major, Skipped;
         CannotPersist = "ending.halt", Major, Skipped;
         UntrustedData = "ending.refusal", Major, Skipped;
         CannotJoin = "ending.cannotJoin", Major, Skipped;
@@ -535,6 +534,7 @@ sentences! {
         ServerWasPaused { server: ServerId } = "ending.expired.serverPaused", Major, Skipped;
         ServerWasCutOff { server: ServerId, leader: ServerId } = "ending.expired.serverCutOff", Major, Skipped;
         ReleaseNeverCommitted { path: String } = "ending.expired.unreleased", Major, Skipped;
+        WatchesEnded = "ending.expired.watches", Major, Skipped;
         LostSession = "ending.expired.past", Major, Skipped;
         LeaderWentDown = "ending.outage.down", Major, Skipped;
         LeaderWasPaused = "ending.outage.paused", Major, Skipped;
@@ -545,7 +545,7 @@ sentences! {
         LeaderWasRemoved = "ending.outage.removed", Major, Skipped;
         LeaderLackedJointQuorum = "ending.outage.joint", Major, Skipped;
         OnlyServerStopped = "ending.outage.standalone", Major, Skipped;
-        FollowersWaited = "ending.outage.wait", Major, Skipped;
+        FollowersWaited { group: Group } = "ending.outage.wait", Major, Skipped;
         TwoSides { group: Group, others: Vec<Host> } = "ending.sides.two", Major, Skipped;
         ThreeSides { first: Vec<Host>, second: Vec<Host>, third: Vec<Host> } = "ending.sides.three", Major, Skipped;
         ManySides { count: u32, largest: u32 } = "ending.sides.many", Major, Skipped;
@@ -638,6 +638,7 @@ sentences! {
         Duel { group: Group } = "ending.duel", Major, Skipped;
         BallotsPreempted { count: u32 } = "ending.duel.rejected", Major, Skipped;
         NeedsAcceptors { phase: u32, quorum: Quorum } = "ending.acceptors", Major, Skipped;
+        LastMessagesLost { group: Group } = "ending.unreceived", Major, Skipped;
         WasPreempted = "ending.preempted", Major, Skipped;
         ForgotAttempt = "ending.restarted", Major, Skipped;
         AcceptorForgot = "ending.X1.forgot", Major, Skipped;

@@ -251,7 +251,11 @@ impl World {
         if self.client(id).and_then(open_session) != Some(session) {
             return;
         }
-        let timeout = Timeout { server, authority, silence: self.silence_of(id, server) };
+        let silence = self.silence_of(id, server);
+        let needs_failover = authority == Authority::Leader
+            && matches!(silence, Some(Silence::Disconnected | Silence::ServerPaused(_)));
+        let only_server = self.only_server_of(id).filter(|it| needs_failover && *it != server);
+        let timeout = Timeout { server, authority, silence, only_server };
         let Some(doomed) = self.describe_loss(id, Some(timeout)) else { return };
 
         let sessions = &mut self.history.sessions;
@@ -265,6 +269,12 @@ impl World {
             sessions.doomed.retain(|it| it.client != id);
             sessions.doomed.push(doomed);
         }
+    }
+
+    /// Returns the server of a client that wants a connection and knows no other server.
+    fn only_server_of(&self, id: ClientId) -> Option<ServerId> {
+        let [server] = self.client(id).filter(|it| !it.away)?.servers[..] else { return None };
+        Some(server)
     }
 
     fn silence_of(&self, id: ClientId, tracker: ServerId) -> Option<Silence> {

@@ -119,7 +119,7 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
         | S::LeaderWasUnanswered
         | S::LeaderWasRemoved
         | S::LeaderLackedJointQuorum => states().any(|state| is_cause_in(sentence, state, it)),
-        S::FollowersWaited => after.nodes().any(|(sid, _)| has_timed_out(sid, outage, it)),
+        S::FollowersWaited { ref group } => all(group, |sid| has_timed_out(sid, outage, it)),
 
         S::LoadedSnapshot { ref group, ref time } => {
             it.takes(time, it.past.sizes.disk) && has_done(group, &[SnapshotWork::Load])

@@ -42,6 +42,10 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
                 && have < need
                 && have <= counted
         }
+        S::LastMessagesLost { ref group } => group.servers.iter().all(|acceptor| {
+            let last = past.order.iter().rfind(|it| (it.from, it.to) == (host, *acceptor));
+            last.is_some_and(|last| past.deliveries_to(*acceptor).all(|(_, it)| it.id != last.id))
+        }),
         S::WasPreempted => {
             after.paxos(sid)?.stage == Stage::Refused && rejections().any(|it| it.to == host)
         }

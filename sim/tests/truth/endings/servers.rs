@@ -120,17 +120,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             state.is_outage() && (!state.has_connected_quorum() || lacks_joint_quorum(it))
         }
         S::NoLeader => state.is_outage() && it.is_quorum(&state.running()),
-        S::QuorumRemains => {
-            let (S::CauseHalted { group, .. }
-            | S::CauseRefusesStart { group, .. }
-            | S::CutOffFromLeader { group }) = it.harm()?
-            else {
-                return Some(false);
-            };
-            let mut others = state.running();
-            others.retain(|sid| !group.servers.contains(&Server(*sid)));
-            it.is_quorum(&others)
-        }
         S::CannotJoin => {
             state.is_running(sid) && !state.is_outage() && it.has_long_been(|it| !it.serves(sid))
         }

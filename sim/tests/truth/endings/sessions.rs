@@ -76,6 +76,7 @@ fn is_true_of(sentence: &S, loss: &Loss<'_>, it: &Facts<'_>) -> Option<bool> {
     Some(match *sentence {
         S::LostSession => true,
         S::FateLost { what } => has_lost(what, loss, it),
+        S::WatchesEnded => had_watches(loss, it),
         S::EphemeralLost { ref path } => {
             loss.timeout.is_some()
                 && states_of(session, it)
@@ -165,14 +166,18 @@ fn has_lost(what: Possessions, loss: &Loss<'_>, it: &Facts<'_>) -> bool {
 
     let had_ephemerals = open().any(|(_, it)| !it.ephemerals.is_empty());
     let has_ephemerals = it.past.committed.tree.ephemerals_of(session).next().is_some();
-    let began = open().next().map(|(at, _)| at);
-    let had_watches = it.history().iter().any(|call| {
+    (!names(what, "ephemerals") || had_ephemerals && !has_ephemerals)
+        && (!names(what, "watches") || had_watches(loss, it))
+        && (!names(what, "locks") || last_connected.is_some_and(|it| !it.held.is_empty()))
+}
+
+fn had_watches(loss: &Loss<'_>, it: &Facts<'_>) -> bool {
+    let end = loss.timeout.map(|it| it.at).or(told_at(loss.session, it));
+    let began = states_of(loss.session, it).find(|(_, it)| is_open(it.state)).map(|(at, _)| at);
+    it.history().iter().any(|call| {
         let returned_at = call.returned.as_ref().map(|(at, _)| *at);
         asks_for_watch(&call.request) && (began..=end).contains(&returned_at)
-    });
-    (!names(what, "ephemerals") || had_ephemerals && !has_ephemerals)
-        && (!names(what, "watches") || had_watches)
-        && (!names(what, "locks") || last_connected.is_some_and(|it| !it.held.is_empty()))
+    })
 }
 
 pub fn names(what: Possessions, name: &str) -> bool {

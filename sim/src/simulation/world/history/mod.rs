@@ -283,7 +283,7 @@ impl History {
         if let Event::RoleLeft { role: Role::Following, why: RoleExitReason::LeaderSilent } = event
             && self.of(host).is_active
         {
-            self.service.on_follower_timeout();
+            self.service.on_follower_timeout(sid);
         }
 
         match *event {

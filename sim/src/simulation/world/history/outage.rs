@@ -27,8 +27,8 @@ pub(crate) struct Outage {
     pub(super) causes: Vec<CauseChange>,
     /// The work on large snapshots that servers had to do before they could serve.
     pub(crate) snapshot_work: Vec<(ServerId, SnapshotWork)>,
-    /// True if a follower served until it timed out the lost leader.
-    pub(crate) has_follower_timeout: bool,
+    /// The followers that served until they timed out the lost leader.
+    pub(crate) waiting_followers: Vec<ServerId>,
     /// The last vote that a timer has resent in a stalled election, by its sender and its time.
     pub(super) resent_vote: Option<(ServerId, MonoTime)>,
     /// The number of times that a new leader gave up because `initLimit` had passed.
@@ -126,7 +126,7 @@ impl Outage {
             noticed_at: None,
             causes: Vec::new(),
             snapshot_work: Vec::new(),
-            has_follower_timeout: false,
+            waiting_followers: Vec::new(),
             resent_vote: None,
             init_timeouts: 0,
             unserved: None,

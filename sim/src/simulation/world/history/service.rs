@@ -133,11 +133,12 @@ impl Service {
     }
 
     /// Called when a serving follower gives up on a silent leader.
-    pub(super) fn on_follower_timeout(&mut self) {
+    pub(super) fn on_follower_timeout(&mut self, sid: ServerId) {
         if let Some(outage) = &mut self.outage
             && outage.cause().is_some_and(OutageCause::is_unreachable_leader)
+            && !outage.waiting_followers.contains(&sid)
         {
-            outage.has_follower_timeout = true;
+            outage.waiting_followers.push(sid);
         }
     }
 

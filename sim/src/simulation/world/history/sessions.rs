@@ -70,6 +70,8 @@ pub(crate) struct Timeout {
     pub(crate) server: ServerId,
     pub(crate) authority: Authority,
     pub(crate) silence: Option<Silence>,
+    /// The client's only server, if another one could have kept the session alive.
+    pub(crate) only_server: Option<ServerId>,
 }
 
 /// The capacity in which a server has timed a session out.
