@@ -97,9 +97,8 @@ export function smallerTokens(token: Token, now: FlightNow, track: Track, scene:
   const untitled = token.title ? [{ ...token, title: "" }] : [];
   const narrow = narrowBody(now.flight, textSize(scene));
   const body = narrow && withSigns(narrow, now, track);
-  return body && body.box.width < token.body.box.width
-    ? [...untitled, { body, title: "" }]
-    : untitled;
+  const areaOf = ({ box }: Piece): number => box.width * box.height;
+  return body && areaOf(body) < areaOf(token.body) ? [...untitled, { body, title: "" }] : untitled;
 }
 
 const textSize = ({ layout: { metrics } }: Scene): number => (isSmall(metrics) ? 12 : metrics.font);

@@ -5,7 +5,7 @@ import { t } from "../../i18n/t.svelte";
 import { type IconName, inlineIcon } from "./icons";
 import { at, type Ink, type Piece } from "./marks";
 import { capsule, centeredPiece, familyInk, word } from "./message-token";
-import { paxosToken } from "./paxos-messages";
+import { nackToken, paxosToken } from "./paxos-messages";
 import { inRow } from "./rows";
 import { ellipsize } from "./text";
 import { messageTile } from "./tile";
@@ -85,8 +85,9 @@ export function messageToken(message: MessageFrame, value: string | undefined, s
 /** A body for a narrow place, which leaves out the details. Null if the usual one has none. */
 export function narrowBody(message: MessageFrame, size: number): Piece | null {
   const { kind, family, zxid } = message;
-  if (message.paxos || message.ballot !== null || (family === "client" && message.reply))
-    return null;
+  // Without its report, a PROMISE would seem to have none.
+  if (message.paxos) return kind === "NACK" ? nackToken([], size) : null;
+  if (message.ballot !== null || (family === "client" && message.reply)) return null;
   if (zxid && (kind === "PROPOSAL" || kind === "INFORM"))
     return messageToken(message, undefined, size).body;
 

@@ -49,14 +49,16 @@ function reportOf({ paxos }: MessageFrame, size: number): Piece[] {
   return [{ ...chip, marks: [...chip.marks, edge] }];
 }
 
+export function nackToken(report: readonly Piece[], size: number): Piece {
+  const name = inRow([inlineIcon("barred", "i-heartbeat"), word("NACK", size, "i-heartbeat")], 3);
+  return capsule(inColumn([name, ...report], 0.5, 1), { fill: "m-heartbeat" }, true);
+}
+
 /** A message's number and value in the color of its proposer, centered on the origin. */
 export function paxosToken(message: MessageFrame, size: number): Piece {
   const { kind, paxos } = message;
   const report = reportOf(message, size);
-  if (kind === "NACK") {
-    const name = inRow([inlineIcon("barred", "i-heartbeat"), word(kind, size, "i-heartbeat")], 3);
-    return capsule(inColumn([name, ...report], 0.5, 1), { fill: "m-heartbeat" }, true);
-  }
+  if (kind === "NACK") return nackToken(report, size);
 
   // A read belongs to no proposal.
   const ballot = paxos?.ballot;
