@@ -112,7 +112,7 @@ export const needsRouteAtRest = ({ cut }: FlightNow, { layout, partition }: Scen
 
 /** Adds the texts around a token's body: its title, its route and a vote's age. */
 export function withTexts(token: Token, now: FlightNow, scene: Scene, hasRoute: boolean): Piece {
-  const { layout, hidden, servers } = scene;
+  const { hidden, servers } = scene;
   const { flight, voteAge_us } = now;
   const size = textSize(scene);
   let piece = withTitle(token, size);
