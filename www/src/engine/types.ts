@@ -4757,7 +4757,7 @@ assumption: Phrase | null,
  */
 enablers: Array<Phrase>, 
 /**
- * What it did to a lost write, or to the length of the harm.
+ * What it did to a lost write, or to the length or the time of the harm.
  */
 effects: Array<Phrase>, 
 /**
