@@ -181,3 +181,14 @@ fn an_expiry_names_the_watches_that_it_has_ended() {
         assert_eq!(text_of(&harm).contains("A's watches ended"), had_watch, "{harm:#}");
     }
 }
+
+#[test]
+fn an_outage_of_only_short_stages_has_causes() {
+    let text = script_of(&[
+        "zablab script 2; given group 1: 1; given group 2,3: 2; start all; advance 2s",
+        "crash 2; advance 1s; crash all; start 2,3; advance 2s; start all; advance 5s",
+    ]);
+    let result = explain_harm(&text, 1);
+    assert!(ending_text(&result).contains("could not commit any write for 3."), "{result:#}");
+    assert_ne!(result["causes"], json!([]), "{result:#}");
+}

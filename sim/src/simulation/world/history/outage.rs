@@ -229,6 +229,6 @@ impl Stage {
             _ => false,
         };
         let shared_us = self.to.min(other.to).0.saturating_sub(self.from.max(other.from).0);
-        is_same_kind && 2 * shared_us >= OUTAGE_MIN_US
+        is_same_kind && 2 * shared_us >= OUTAGE_MIN_US.min(self.duration_us())
     }
 }
