@@ -345,6 +345,16 @@ fn a_write_is_not_lost_while_one_side_of_a_split_serves_it() {
     assert!(harms.iter().all(|it| it["kind"] != "write-lost"), "{result:#}");
 }
 
+#[test]
+fn a_rule_that_meets_no_message_is_only_quoted() {
+    let rules = "hold 1->2 ACK; drop 2->1 COMMIT; hold 1->3 ACK; drop 3->2 COMMIT";
+    let text = script_of(&[THREE, rules, "c1: create /a; advance 1s; crash all; advance 9s"]);
+    let suspects = explain_text(&text).suspects;
+    let keys: Vec<&str> = suspects.iter().map(|it| it.phrase.key).collect();
+    let count = |key| keys.iter().filter(|it| **it == key).count();
+    assert_eq!(["action", "hold", "drop"].map(count), [2, 1, 1], "{keys:?}");
+}
+
 /// Without the crash of S1 the write survives, although the ensemble then ends without a quorum.
 #[test]
 fn another_harm_does_not_hide_a_cause() {

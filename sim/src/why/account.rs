@@ -8,19 +8,17 @@ use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
+use crate::world::World;
 
 impl Candidate {
     /// Says what has happened, or only what was run if nothing is known to have happened.
-    /// `is_needed` is set if the harm depends on this candidate.
-    pub(super) fn account(&self, is_needed: bool) -> Phrase {
+    pub(super) fn account(&self) -> Phrase {
         let mut affected = Targets::default();
-        let mut has_effect = false;
+        let mut has_effect = self.has_caught;
         for step in self.steps.iter().filter(|it| !self.futile_steps.contains(it)) {
             affected.extend(&Targets::of_step(step));
             has_effect = true;
         }
-        // A rule that holds or drops later messages has caught one if the harm needs it.
-        has_effect |= self.steps.is_empty() && is_needed;
 
         if !has_effect && let Some(command) = self.command() {
             return Phrase::new("action").value(&command);
@@ -29,6 +27,20 @@ impl Candidate {
             return self.phrase.clone().only_about(affected.hosts);
         }
         self.description()
+    }
+
+    /// Whether this is a rule that holds or drops messages as `fault` has just done in `world`.
+    pub(super) fn is_rule_for(&self, fault: Fault, world: &World) -> bool {
+        let ((Some(Action::Hold(..)), Fault::Hold { lane, .. })
+        | (Some(Action::Lose(..)), Fault::Lose { lane, .. })) = (&self.action, fault)
+        else {
+            return false;
+        };
+        // A drop can end its connection.
+        world.net().link(lane.link).is_none_or(|link| {
+            self.targets.hosts.contains(&link.end(lane.to.other()).host)
+                && self.targets.others.contains(&link.end(lane.to).host)
+        })
     }
 
     /// Says what is done. A client is cut off one direction at a time, so only all steps together

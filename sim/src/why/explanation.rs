@@ -195,7 +195,7 @@ impl Evidence<'_> {
             }
             _ => {
                 let enablers = cause.enablers.iter().map(|index| &self.plan.candidates[*index]);
-                suspect.enablers = enablers.map(|it| it.account(true)).collect();
+                suspect.enablers = enablers.map(Candidate::account).collect();
             }
         }
         suspect
@@ -214,7 +214,7 @@ impl Evidence<'_> {
         Suspect {
             verdict,
             heading: None,
-            phrase: candidate.account(verdict.is_cause() || verdict == Verdict::Precondition),
+            phrase: candidate.account(),
             omitted: None,
             assumption: None,
             enablers: Vec::new(),

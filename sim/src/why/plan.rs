@@ -43,6 +43,8 @@ pub(super) struct Candidate {
     pub(super) steps: Vec<Step>,
     /// Those of them that have had no effect.
     pub(super) futile_steps: Vec<Step>,
+    /// True if it is a rule that has held or dropped a later message.
+    pub(super) has_caught: bool,
     /// The end of each server's log before the action, if it is known.
     pub(super) logs: Vec<(ServerId, TransactionId)>,
     /// True if a server that the action names is down after it.
@@ -217,10 +219,21 @@ impl Planner {
         Ok(false)
     }
 
+    /// Returns the steps that have been taken since the last call.
+    fn take_steps(&mut self) -> Vec<Step> {
+        let steps = self.simulation.take_steps();
+        for fault in steps.iter().filter_map(Step::fault) {
+            for candidate in &mut self.plan.candidates {
+                candidate.has_caught |= candidate.is_rule_for(fault, self.simulation.world());
+            }
+        }
+        steps
+    }
+
     fn take_scheduled_step(&mut self) {
         let before = self.simulation.elapsed_us();
         self.simulation.take_scheduled_step();
-        self.last_steps = self.simulation.take_steps();
+        self.last_steps = self.take_steps();
         if self.simulation.elapsed_us() > before {
             self.simultaneous_steps = 0;
         }
@@ -232,7 +245,7 @@ impl Planner {
     fn wait(&mut self, action: &Action) -> Result<(), Failure> {
         let before = self.simulation.elapsed_us();
         execute_action(&mut self.simulation, action)?;
-        self.simulation.take_steps();
+        self.take_steps();
         if self.simulation.elapsed_us() > before {
             self.simultaneous_steps = 0;
         }
@@ -277,7 +290,7 @@ impl Planner {
         }
         let futile_steps = target.found;
 
-        let steps = self.simulation.take_steps();
+        let steps = self.take_steps();
         let clients = self.simulation.clients();
         let (class, phrase) = match &reset {
             Some(targets) => wording::of_reset(targets),
@@ -299,6 +312,7 @@ impl Planner {
             place,
             steps: steps.clone(),
             futile_steps,
+            has_caught: false,
             logs,
             is_on_stopped_server,
             given: Vec::new(),
@@ -446,6 +460,7 @@ fn settings(given: &[Numbered<Given>]) -> Vec<Candidate> {
             place: None,
             steps: Vec::new(),
             futile_steps: Vec::new(),
+            has_caught: false,
             logs: Vec::new(),
             is_on_stopped_server: false,
             given: vec![index],
