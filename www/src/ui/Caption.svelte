@@ -28,8 +28,8 @@
   const ANNOUNCE_MS = 1500;
   const SWIPE_PX = 48;
   /** A longer caption has several sentences, and needs a smaller font. */
-  const LONG_CHARACTERS = { en: 95, "zh-CN": 52 };
-  const PHONE_SHARE = 0.75;
+  const LONG_CHARACTERS = { en: 140, "zh-CN": 76 };
+  const PHONE_SHARE = 0.5;
 
   type Content = {
     ending: EndingText | null;

@@ -199,3 +199,15 @@ test("a held message leaves the time to release it, and the loop that it causes 
   expect(textOf(captions)).toContain("Fast-forward");
   expect(Math.max(...captions.map(({ ms }) => ms))).toBeGreaterThan(7_000);
 });
+
+test("a Paxos message that a partition stops is a token, and the caption says so", async () => {
+  const { lab, act, play } = await virtualLab(paxosScript(PAXOS_DEFAULT));
+  for (const line of ['P1: prepare 1 "a"', "partition P1 from A3"]) await act(line);
+  await lab.edits.act("P1: accept");
+  const pictures = await play();
+  expect(textOf(captionsOf(pictures))).toContain("ACCEPT to A3 is blocked.");
+  const shares = pictures.flatMap(({ flights }) =>
+    flights.filter(({ cut, isBackground }) => cut && !isBackground).map(({ progress }) => progress),
+  );
+  expect(new Set(shares).size).toBeGreaterThan(10);
+});

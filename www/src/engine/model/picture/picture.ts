@@ -366,7 +366,7 @@ function flightsAt(
       // A datagram that is dropped when sent on a blocked link is shown at the partition.
       const cut = covers(life.cuts, life.end);
       const progress = cut
-        ? NEAREST
+        ? (moved ?? NEAREST)
         : Math.max(HELD_MIN, moved ?? progressOf(life, story, life.end, story.at(life.end)));
       flights.push({
         flight: life.flight,

@@ -216,10 +216,11 @@ class Planner {
 
   /** Votes are left out, because each server sends them to all others again and again. */
   #stoppedMessages({ position, sentences }: Beat, after: number): Life[] {
-    const isStopped = ({ flight, end, cuts, holds }: Life): boolean =>
+    // A blocked datagram is lost as soon as it is sent.
+    const isStopped = ({ flight, end, lost, cuts, holds }: Life): boolean =>
       isDrawn(flight, this.#excerpt) &&
       flight.family !== "election" &&
-      (end ?? Infinity) > position &&
+      (lost || (end ?? Infinity) > position) &&
       sentences.some(({ host }) => host === flight.from) &&
       (covers(cuts, position) || covers(holds, position));
     const isByBeat = ({ sent }: Life): boolean => this.#record.frame(sent)?.beat !== undefined;
