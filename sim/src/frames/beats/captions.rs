@@ -65,7 +65,11 @@ pub(super) fn of_decision(
             }
         }
     }
-    caption.extend(remarks(it));
+    let remarks = remarks(it);
+    // A write's outcome says that its client got no answer, and what became of it.
+    let has_outcome = |it: &Statement| remarks.iter().any(|remark| remark.host == it.host);
+    caption.retain(|it| !(it.sentence == Sentence::ResultUnknown && has_outcome(it)));
+    caption.extend(remarks);
     caption
 }
 
