@@ -52,6 +52,8 @@ type Wording =
   | "leader"
   | "FOLLOWERINFO"
   | "LEADERINFO"
+  | "connect"
+  | "connectResponse"
   | "request"
   | "reply"
   | "event"
@@ -61,6 +63,7 @@ function wordingOf({ family, kind, state, reply, ballot }: MessageFrame): Wordin
   if (ballot !== null) return state === undefined || state === "Looking" ? "vote" : "leader";
   if (kind === "FOLLOWERINFO" || kind === "LEADERINFO") return kind;
   if (family !== "client" || kind === kind.toUpperCase()) return "message";
+  if (kind === "connect" || kind === "connectResponse") return kind;
   if (kind === "watch event") return "event";
   return reply ? "reply" : "request";
 }
