@@ -1,12 +1,16 @@
 // Chooses the caption of a wait: who waits for what. It must be true of every step of the wait.
 import { isSentence } from "../../../sentences";
 import type { Host, Narration, SituationFrame } from "../../../types";
+import { groupBy } from "../../group-by";
 import type { BeatCaption } from "../../picture/beat-view";
 import { type Beat, isAction, isSameCaption, SETTLED_US } from "../../record/beats";
 import type { BranchRecord } from "../../record/branch-record";
 
 /** A shorter stretch without a decision passes unremarked, unless a decision ends it. */
 const NOTABLE_US = 3 * SETTLED_US;
+
+/** Two hosts often wait for each other, and neither wait makes sense alone. */
+const WAITS_MAX = 2;
 
 const isExpiry = isSentence("session.expired", "session.expired.old", "session.expired.unproposed");
 const WAIT = { is: "wait" } as const;
@@ -29,17 +33,13 @@ export function waitCaption(
   if (client) return { interlude: { is: "sessionWait", client }, sentences: [] };
 
   const isActor = (host: Host): boolean => !!next?.sentences.some((one) => one.host === host);
-  const choices: ((situation: SituationFrame) => readonly Narration[])[] = [
-    ({ waits }) => waits.filter(({ host }) => isActor(host)).flatMap(awaitedBy),
-    ({ waits }) => waits.flatMap(awaitedBy),
+  const actorsFirst = ({ waits }: SituationFrame): Narration[] => [
+    ...waits.filter(({ host }) => isActor(host)).flatMap(awaitedBy),
+    ...waits.filter(({ host }) => !isActor(host)).flatMap(awaitedBy),
   ];
-  for (const sentencesOf of choices) {
-    const [first, ...others] = commonTo(situations.map(sentencesOf));
-    // The hosts that wait for the same thing share one sentence.
-    const alike = others.filter(({ key }) => key === first?.key);
-    if (first) return { interlude: WAIT, sentences: [first, ...alike] };
-  }
-  return { interlude: WAIT, sentences: [] };
+  // The hosts that wait for the same thing share one sentence.
+  const byKey = groupBy(commonTo(situations.map(actorsFirst)), ({ key }) => key);
+  return { interlude: WAIT, sentences: [...byKey.values()].slice(0, WAITS_MAX).flat() };
 }
 
 /** Like `waitCaption`, for a reader who does not know the protocol's timers. */
