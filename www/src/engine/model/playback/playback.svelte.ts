@@ -530,7 +530,7 @@ export class Playback {
   #startBeats(story: Story): Instant {
     const { position } = this.#cursor;
     const at = { position, at_us: story.time(this.#cursor) };
-    const flights = this.#picture?.flights ?? [];
+    const flights = (this.#picture?.flights ?? []).filter(({ lost }) => !lost);
     this.#beats.start(at, new Map(flights.map(({ flight, progress }) => [flight.id, progress])));
     return at;
   }
