@@ -10,6 +10,7 @@ import { HeartbeatLoader } from "../record/heartbeat-loader.svelte";
 import { isAction, SETTLED_US } from "../record/beats";
 import { BeatPlayer } from "./beats/beat-player.svelte";
 import type { Excerpt } from "./beats/excerpt";
+import { drawnProgress } from "./beats/message-progress";
 import { nextSegments, nextSegmentsIn } from "./beats/next-segments";
 import { planAction, planOpening } from "./beats/plan-beat";
 import type { Instant } from "./beats/segment";
@@ -530,8 +531,7 @@ export class Playback {
   #startBeats(story: Story): Instant {
     const { position } = this.#cursor;
     const at = { position, at_us: story.time(this.#cursor) };
-    const flights = (this.#picture?.flights ?? []).filter(({ lost }) => !lost);
-    this.#beats.start(at, new Map(flights.map(({ flight, progress }) => [flight.id, progress])));
+    this.#beats.start(at, drawnProgress(this.#picture?.flights ?? []));
     return at;
   }
 

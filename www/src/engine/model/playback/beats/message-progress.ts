@@ -1,5 +1,6 @@
 // Moves the messages during a beat: its causes on their trips, and all others with the simulated time.
 import type { MessageId } from "../../../types";
+import type { FlightNow } from "../../picture/picture";
 import { type BranchRecord, covers, type Life } from "../../record/branch-record";
 import type { Instant, Trip } from "./segment";
 
@@ -16,6 +17,10 @@ const BEATS_AHEAD = 6;
 const USUAL_US = 10_000;
 
 export type Progress = ReadonlyMap<MessageId, number>;
+
+/** Where a picture draws its messages. One that is lost at once has yet to make its trip. */
+export const drawnProgress = (flights: readonly FlightNow[]): Progress =>
+  new Map(flights.filter(({ lost }) => !lost).map(({ flight, progress }) => [flight.id, progress]));
 
 /** The causes of the next beats. */
 export function upcomingCauses(record: BranchRecord, position: number): Set<MessageId> {
