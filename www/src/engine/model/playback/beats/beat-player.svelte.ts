@@ -1,4 +1,5 @@
 // Plays planned segments: it moves the cursor and the messages, and holds each caption until it is read.
+/* eslint-disable svelte/prefer-svelte-reactivity -- each frame replaces `motion` as a whole */
 import type { MessageId } from "../../../types";
 import type { BeatCaption, BeatMotion } from "../../picture/beat-view";
 import { type BranchRecord, covers, type Life } from "../../record/branch-record";
