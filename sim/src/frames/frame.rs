@@ -122,7 +122,7 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub consoles: Option<Vec<ConsoleFrame>>,
-    /// Present if the step decides something: its caption, or nothing if `narration` serves as that.
+    /// Present if the step decides something: its caption, or nothing if that is `narration`.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
     pub summary: Option<Vec<Statement>>,

@@ -196,7 +196,7 @@ action_details?: ActionDetails,
  */
 consoles?: Array<ConsoleFrame>, 
 /**
- * Present if the step decides something: its caption, or nothing if `narration` serves as that.
+ * Present if the step decides something: its caption, or nothing if that is `narration`.
  */
 summary?: Array<Narration>, 
 /**
@@ -3048,7 +3048,7 @@ causes?: Array<MessageId>,
  */
 counter?: Sid, 
 /**
- * The caption, if it includes sentences of earlier steps. Otherwise it is the step's `summary`.
+ * The caption, if it includes sentences of earlier steps. Otherwise, see the step's `summary`.
  */
 sentences?: Array<Narration>, };
 

@@ -4,8 +4,8 @@ use zablab_core::trace::{Event, Role, RoleExitReason};
 use zablab_core::types::{ServerId, SessionId};
 use zablab_core::wire::client::OpCode;
 
-use super::decisions::NarratedStep;
 use super::{BeatKind, elections};
+use crate::frames::overview::EnsembleFrame;
 use crate::frames::reconfig;
 use crate::frames::sentence::{Importance, Operation, Sentence, Statement, caption_index};
 use crate::frames::step_context::StepContext;
@@ -18,6 +18,15 @@ use crate::world::history::{PendingWrite, WriteProgress};
 
 /// The most interrupted writes whose outcomes fit in one caption.
 const OUTCOMES_MAX: usize = 2;
+
+/// A step, with what its frame says.
+pub(super) struct NarratedStep<'a> {
+    pub(super) scene: &'a StepContext<'a>,
+    pub(super) step: &'a Step,
+    pub(super) narration: &'a [Statement],
+    pub(super) ensemble: &'a EnsembleFrame,
+    pub(super) discards: &'a [DiscardFrame],
+}
 
 /// Returns the caption of a fault or a call. It is empty if the step's own caption says as much.
 pub(super) fn of_action(it: &NarratedStep<'_>) -> Vec<Statement> {

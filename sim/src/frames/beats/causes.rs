@@ -4,34 +4,16 @@
 //! towards a quorum, or has first had to write to disk.
 
 use zablab_core::trace::Event;
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::Zxid;
 use zablab_core::wire::election::PeerState;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::BeatKind;
-use super::decisions::{About, Decision};
+use super::step_notes::{About, Arrival, Content, Decision};
 use crate::frames::message_id::MessageId;
 use crate::frames::step_context::StepContext;
 use crate::ids::Host;
 use crate::simulation::trace::EventKind;
-
-/// A delivered message on which a later step of its receiver can depend. It is never a heartbeat,
-/// because those have no frames in a long run.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub(in crate::frames) struct Arrival {
-    pub(super) id: MessageId,
-    pub(super) to: Host,
-    content: Content,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Content {
-    Vote(ServerId),
-    /// The leader of a server that is no longer LOOKING.
-    Report(ServerId),
-    Packet(PacketKind, Zxid),
-    Paxos,
-}
 
 /// Returns what a step has delivered.
 pub(in crate::frames) fn arrival(scene: &StepContext<'_>) -> Option<Arrival> {

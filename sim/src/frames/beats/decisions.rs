@@ -1,12 +1,13 @@
-//! Decides whether a step changes what a learner can see: a role, a vote, an epoch, a log, a commit,
-//! a session, or what a client knows. Heartbeats, retries and rejected votes do not.
+//! Decides whether a step changes what a learner can see: a role, a vote, an epoch, a log,
+//! a commit, a session, or what a client knows. Heartbeats, retries and rejected votes do not.
 
-use zablab_core::paxos::Ballot;
 use zablab_core::trace::Role;
-use zablab_core::types::{ServerId, Zxid};
+use zablab_core::types::ServerId;
 use zablab_core::wire::client::OpCode;
 
-use super::{BeatKind, captions, elections};
+use super::captions::{self, NarratedStep};
+use super::step_notes::{About, Decision};
+use super::{BeatKind, elections};
 use crate::frames::overview::{EnsembleFrame, EnsemblePhase};
 use crate::frames::sentence::{Importance, LessonCue, Sentence as S, Statement, Subject};
 use crate::frames::step_context::StepContext;
@@ -14,56 +15,6 @@ use crate::frames::sync_frame::DiscardFrame;
 use crate::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
-
-/// What a step decides. Its caption is the frame's `summary`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(in crate::frames) struct Decision {
-    pub(super) kind: BeatKind,
-    pub(super) about: About,
-    pub(super) host: Option<Host>,
-    pub(super) is_by_timer: bool,
-}
-
-/// What distinguishes the decisions of one kind.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum About {
-    Anything,
-    Candidate(ServerId),
-    Zxid(Zxid),
-    Ballot(Ballot),
-    /// The key of its sentence.
-    Sentence(&'static str),
-}
-
-impl Decision {
-    /// Returns true if a candidate itself decides, which says more than its voters do.
-    pub(super) fn is_by_candidate(&self) -> bool {
-        matches!(self.about, About::Candidate(sid) if self.host == Some(Host::Server(sid)))
-    }
-
-    /// Returns the server whose count explains the decision.
-    pub(super) fn counter(&self) -> Option<ServerId> {
-        use BeatKind as K;
-        match (self.kind, self.about, self.host?) {
-            (K::Vote, About::Candidate(candidate), _) => Some(candidate),
-            (
-                K::VoteQuorum | K::NewEpoch | K::EpochQuorum | K::Established | K::Commit,
-                _,
-                Host::Server(sid),
-            ) => Some(sid),
-            _ => None,
-        }
-    }
-}
-
-/// A step, with what its frame says.
-pub(super) struct NarratedStep<'a> {
-    pub(super) scene: &'a StepContext<'a>,
-    pub(super) step: &'a Step,
-    pub(super) narration: &'a [Statement],
-    pub(super) ensemble: &'a EnsembleFrame,
-    pub(super) discards: &'a [DiscardFrame],
-}
 
 /// Returns a step's decision and its caption. The caption is empty if the step's own is the same.
 pub(in crate::frames) fn decide(

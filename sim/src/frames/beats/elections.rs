@@ -7,7 +7,7 @@ use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 
 use super::BeatKind;
-use super::decisions::About;
+use super::step_notes::About;
 use crate::frames::faults::can_communicate;
 use crate::frames::frame::{QuorumKind, QuorumSlotState};
 use crate::frames::overview::VoteField;

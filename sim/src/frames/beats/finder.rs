@@ -9,10 +9,9 @@ use zablab_core::sorted::SortedSet;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::captions::is_critical;
-use super::causes::Arrival;
-use super::decisions::Decision;
 use super::repetitions::Repetitions;
-use super::{BeatFrame, BeatKind, TOGETHER_MS};
+use super::step_notes::{Arrival, Decision};
+use super::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::action_details::Target;
 use crate::frames::frame::{Frame, MessageOutcome};
 use crate::frames::message_id::MessageId;
@@ -20,8 +19,6 @@ use crate::frames::overview::SituationFrame;
 use crate::frames::sentence::{Statement, Subject, caption_index};
 use crate::ids::Host;
 
-/// The time without a new decision after which a wait begins.
-pub(crate) const SETTLED_MS: u64 = 1_000;
 /// The most arrivals that are kept for a later decision.
 const INBOX_MAX: usize = 96;
 /// The most earlier messages that are causes of one host's decision.

@@ -10,16 +10,20 @@ mod decisions;
 mod elections;
 mod finder;
 mod repetitions;
+mod step_notes;
 
 use serde::Serialize;
 use zablab_core::types::ServerId;
 
 use super::message_id::MessageId;
 use super::sentence::Statement;
-pub(super) use causes::{Arrival, arrival};
-pub(super) use decisions::{Decision, decide};
-pub(crate) use finder::{BeatFinder, SETTLED_MS};
+pub(super) use causes::arrival;
+pub(super) use decisions::decide;
+pub(crate) use finder::BeatFinder;
+pub(super) use step_notes::{Arrival, Decision};
 
+/// The time without a new decision after which a wait begins.
+pub(crate) const SETTLED_MS: u64 = 1_000;
 /// The time within which equal decisions are one beat.
 pub(crate) const TOGETHER_MS: u64 = 50;
 
@@ -87,7 +91,7 @@ pub(crate) struct BeatFrame {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
     pub(crate) counter: Option<ServerId>,
-    /// The caption, if it includes sentences of earlier steps. Otherwise it is the step's `summary`.
+    /// The caption, if it includes sentences of earlier steps. Otherwise, see the step's `summary`.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
     pub(crate) sentences: Vec<Statement>,
