@@ -227,3 +227,16 @@ test("a partition's crack is open where a client's link works across it", async 
   expect(crackIn(gap, links)).not.toEqual([]);
   expect(crossing(crackIn(gap, links))).toEqual([]);
 });
+
+test("a server shows an epoch that it has accepted before that is its currentEpoch", async () => {
+  const pictures = await freePlay(3, "crash 3", "run for 1s");
+  const chips = pictures.map((picture) =>
+    textsOf(sceneOf(picture).hosts.flatMap(({ marks }) => marks))
+      .map(({ text }) => text)
+      .filter((text) => /^(epoch \d|\d → \d)$/.test(text))
+      .sort()
+      .join(", "),
+  );
+  expect(chips).toContain("1 → 2, 1 → 2, epoch 1");
+  expect(chips.at(-1)).toBe("epoch 1, epoch 2, epoch 2");
+});

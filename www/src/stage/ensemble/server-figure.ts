@@ -22,6 +22,8 @@ export type FigureContent = {
   observer: boolean;
   paused: boolean;
   epoch: number;
+  /** The epoch of a leader or learner that has accepted one, which can be ahead of `epoch`. */
+  acceptedEpoch: number | undefined;
   /** The znode in the server's tree. `data` is null without one. */
   read: { path: string; data: string | null; refused: boolean } | null;
   /** The value of a logged write to that znode whose commit the server has not applied. */
@@ -35,6 +37,7 @@ export type FigureStyle = { metrics: Metrics; width: number; align: number };
 /** A piece around the origin, its status line if it has one, and its notes. */
 export type Figure = { piece: Mark[]; status: Note | null; notes: Note[] };
 
+const ACTIVE_ROLES = ["Leading", "Following", "Observing"];
 const MUTED = { size: 12, weight: 600, fill: "muted" };
 
 export function figureContent(
@@ -58,6 +61,7 @@ export function figureContent(
     observer,
     paused,
     epoch: up?.epochs.current ?? server.current_epoch ?? 0,
+    acceptedEpoch: up && ACTIVE_ROLES.includes(up.role) ? up.epochs.accepted : undefined,
     read: up &&
       read && {
         path: read.path,
@@ -104,7 +108,8 @@ function statusOf(content: FigureContent, { metrics, width, align }: FigureStyle
   if (hidden.includes("epochs") || (epoch === 0 && (role || look === "Off")))
     return role && { topic: "host", forms: [role] };
 
-  const plain = epochChip(epoch, Math.max(Math.min(13, metrics.font), metrics.font - 1));
+  const size = Math.max(Math.min(13, metrics.font), metrics.font - 1);
+  const plain = epochChip(epoch, size, content.acceptedEpoch);
   const chip = { ...plain, marks: [explained("epoch", 0, 0, plain)] };
   const forms = role ? [inRow([role, chip], 3), inColumn([role, chip], align)] : [];
   // A vote states its epoch where that matters.

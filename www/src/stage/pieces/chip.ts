@@ -7,15 +7,17 @@ import { at, sized, type Ink, type Piece } from "./marks";
 import { box } from "./outlines";
 import { label, textWidth } from "./text";
 
-/** "epoch 2". The term is the same in all languages. */
-export function epochChip(epoch: number, size = 14): Piece {
+/** "epoch 2", or "2 → 3" once a later epoch is accepted. The term is the same in all languages. */
+export function epochChip(epoch: number, size = 14, accepted = epoch): Piece {
   const text = `epoch ${epoch}`;
+  // The chip keeps its width, so that nothing beside it moves.
+  const shown = accepted > epoch ? `${epoch} → ${accepted}` : text;
   const style = { size, weight: 700, fill: "cell-ink" };
   const height = Math.round(size * 1.55);
   const width = Math.ceil(textWidth(text, style) + (size > 12 ? 1.25 * size : 10));
   return sized(width, height, [
     { d: box(0, 0, width, height, height), fill: epochLook(epoch).fill, stroke: "edge" },
-    label(text, width / 2, height / 2 - 0.5, style, "middle"),
+    label(shown, width / 2, height / 2 - 0.5, style, "middle"),
   ]);
 }
 
