@@ -28,8 +28,9 @@ export function beginningOf(caption: BeatCaption, context: Context): Sentence[] 
   const senders = distinct(
     causes.filter(({ kind }) => kind === first.kind).map(({ from }) => from),
   );
-  const args = { from: groupName(senders, context), count: senders.length, name: [first.kind] };
-  const parts = tParts(`travel.${wordingOf(first)}`, args);
+  const name = first.kind === first.kind.toUpperCase() ? [first.kind] : tParts("word.someMessage");
+  const args = { from: groupName(senders, context), count: senders.length, name };
+  const parts = tParts(`travel.${caption.areSendersDown ? "earlier" : wordingOf(first)}`, args);
   return [sentence(parts, distinct(causes.flatMap(({ from, to }) => [from, to])))];
 }
 

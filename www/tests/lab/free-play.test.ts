@@ -211,3 +211,16 @@ test("a Paxos message that a partition stops is a token, and the caption says so
   );
   expect(new Set(shares).size).toBeGreaterThan(10);
 });
+
+test("a crashed server is not said to send the messages that it has left in flight", async () => {
+  const { lab, play } = await freePlay(3);
+  await lab.edits.act('c1: set /color "pink"');
+  const proposed = (await play()).find(({ flights }) =>
+    flights.some(({ flight }) => flight.kind === "PROPOSAL"),
+  );
+  lab.player.seekPosition(defined(proposed).cursor.position);
+  await lab.edits.act("crash 3");
+  const text = textOf(captionsOf(await play()));
+  expect(text).toContain("S3 sent PROPOSAL before going down.");
+  expect(text).not.toContain("S3 sends");
+});

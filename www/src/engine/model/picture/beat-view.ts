@@ -12,6 +12,8 @@ export type BeatCaption = {
   interlude?: Interlude;
   /** The causes that are traveling, or have just arrived. */
   causes?: readonly MessageFrame[];
+  /** True if their senders have gone down since. */
+  areSendersDown?: boolean;
   sentences: readonly Narration[];
   /** The messages that the decision has sent, and that are blocked or held. */
   stopped?: readonly { message: MessageFrame; isHeld: boolean }[];

@@ -112,7 +112,7 @@ class Planner {
   readonly #excerpt: Excerpt | undefined;
   #at: Instant;
   /** The causes that the caption names, to which the decision is added. */
-  #causes: readonly MessageFrame[] | null = null;
+  #causes: Pick<BeatCaption, "causes" | "areSendersDown"> | null = null;
 
   constructor(record: BranchRecord, { position, at_us }: Instant, excerpt?: Excerpt) {
     this.#record = record;
@@ -162,8 +162,12 @@ class Planner {
     const arrivals = lives.map(arrivalOf);
 
     const call = this.#callThatSent(lives);
-    const causes = lives.map(({ flight }) => flight);
-    const caption = call ? { sentences: call.sentences } : { causes, sentences: [], counter };
+    const running = this.#record.running(this.#at.position);
+    const causes = {
+      causes: lives.map(({ flight }) => flight),
+      areSendersDown: lives.every(({ flight }) => running.get(flight.from) === false),
+    };
+    const caption = call ? { sentences: call.sentences } : { ...causes, sentences: [], counter };
     const isSequel = call !== undefined || this.#causes !== null;
     this.#causes = call ? null : causes;
     this.#add(
@@ -182,7 +186,8 @@ class Planner {
       return { life, start_ms: 0, end_ms: HOP_MS, to };
     });
     const caption: BeatCaption = {
-      causes: this.#causes ?? [],
+      causes: [],
+      ...this.#causes,
       sentences: beat.sentences,
       stopped: stopped.map(({ flight, holds }) => ({
         message: flight,
