@@ -14,7 +14,7 @@ const MESSAGES = fileURLToPath(new URL("../../messages", import.meta.url));
 const PARTS: readonly Part[] = ["first-view", "remainder", "findings"];
 
 /** The messages of the stage and its captions, and of the pages that a visit begins with. */
-const FIRST_VIEW_FILES = /^(course|lesson|narration|protocol|stage|story|ui)\.json$/;
+const FIRST_VIEW_FILES = /^(course|lesson|narration|stage|story|ui)\.json$/;
 
 function partOf(file: string): Part {
   if (FIRST_VIEW_FILES.test(file)) return "first-view";
