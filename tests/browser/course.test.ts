@@ -168,7 +168,7 @@ test("on a phone, a step's caption, tally, highlighted line and buttons are in v
     language: "zh-CN",
     route: "#/learn/answers",
   });
-  const [line, panel] = ["[data-line][aria-current]", "[data-item^=count]"];
+  const [line, panel] = ["[data-line][aria-current]", "[data-topic=seats]"];
   const isInView = (selector: string): Promise<boolean> =>
     page
       .locator(`.lesson ${selector}`)
