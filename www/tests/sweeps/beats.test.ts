@@ -55,7 +55,9 @@ function nextAction(lab: Lab, dice: Dice): string[] {
   return dice.one([write, [dice.one(faults)], [dice.one([...faults, ...others])]]);
 }
 
-const SEEDS = Array.from({ length: sweepOf({ short: 30, whole: 200 }) }, (_, index) => index + 1);
+const seedsUpTo = (last: number): number[] => Array.from({ length: last }, (_, index) => index + 1);
+/** In seed 146, a server changes its vote again during the beat of its first change. */
+const SEEDS = sweepOf({ short: [...seedsUpTo(30), 146], whole: seedsUpTo(200) });
 
 test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
   const dice = new Dice(seed);

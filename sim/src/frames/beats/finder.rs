@@ -10,7 +10,7 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use super::captions::is_critical;
 use super::repetitions::Repetitions;
-use super::step_notes::{Arrival, Decision};
+use super::step_notes::{About, Arrival, Decision};
 use super::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::action_details::Target;
 use crate::frames::frame::{Frame, MessageOutcome};
@@ -66,6 +66,7 @@ impl BeatFinder {
             self.update_situation(situation);
         }
 
+        self.omit_changed_votes(frame);
         let beat = decision_of(frame).and_then(|(decision, caption)| {
             Arc::make_mut(&mut self.0).add_decision(frame, decision, caption)
         });
@@ -110,6 +111,29 @@ impl BeatFinder {
     /// Returns the caption of the current situation.
     pub(crate) fn situation(&self) -> &[Statement] {
         &self.0.outcome
+    }
+
+    /// Not each change of a vote is a decision. If the last beat goes on, it must not name a server
+    /// that has voted for another candidate since.
+    fn omit_changed_votes(&mut self, frame: &Frame) {
+        let Some(last) = &self.0.last else { return };
+        let Decision { kind: BeatKind::Vote, about: About::Candidate(candidate), .. } =
+            last.decision
+        else {
+            return;
+        };
+        let has_changed = |statement: &Statement| {
+            frame.servers.iter().any(|server| {
+                let vote = server.up.as_ref().and_then(|up| up.vote.as_ref());
+                statement.host == Some(Host::Server(server.sid))
+                    && vote.is_some_and(|vote| vote.leader != candidate)
+            })
+        };
+        if last.caption.iter().any(has_changed)
+            && let Some(last) = &mut Arc::make_mut(&mut self.0).last
+        {
+            Arc::make_mut(last).caption.retain(|statement| !has_changed(statement));
+        }
     }
 
     fn update_situation(&mut self, situation: &SituationFrame) {
