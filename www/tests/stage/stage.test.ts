@@ -364,7 +364,7 @@ describe("content", () => {
         picture.servers.some(({ up }) => up?.tray?.of === "promises" && up.tray.epoch === 2),
     );
     const scene = sceneOf(found);
-    expect(textOf(scene, "s2")).toMatch(/LEADING epoch 1.*proposes epoch \W*2/);
+    expect(textOf(scene, "s2")).toMatch(/LEADING 1 → 2.*proposes epoch \W*2/);
     expect(textOf(scene, "s3")).not.toContain("proposes");
   });
 

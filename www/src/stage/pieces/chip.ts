@@ -11,7 +11,7 @@ import { label, textWidth } from "./text";
 export function epochChip(epoch: number, size = 14, accepted = epoch): Piece {
   const text = `epoch ${epoch}`;
   // The chip keeps its width, so that nothing beside it moves.
-  const shown = accepted > epoch ? `${epoch} → ${accepted}` : text;
+  const shown = accepted === epoch ? text : `${epoch} → ${accepted}`;
   const style = { size, weight: 700, fill: "cell-ink" };
   const height = Math.round(size * 1.55);
   const width = Math.ceil(textWidth(text, style) + (size > 12 ? 1.25 * size : 10));
