@@ -312,14 +312,16 @@ test("a phone offers the same actions in Chinese, beside the selection and on sc
 
   for (const sid of [3, 2, 1]) {
     await page.evaluate((sid) => window.zablab.lab.select({ kind: "server", sid }), sid);
-    const [bar, selected] = [
-      await boxOf(page.getByRole("toolbar", { name: `对S${sid}的操作` })),
-      await boxOf(card(page, sid)),
-    ];
-    expect(bar.x >= 0 && bar.x + bar.width <= SIZES.phone.width).toBe(true);
-    const isAbove = bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y;
-    const isBeside = bar.x >= selected.x + selected.width || bar.x + bar.width <= selected.x;
-    expect(isAbove || isBeside).toBe(true);
+    // The toolbar is placed once it has been measured.
+    const placement = async () => {
+      const bar = await boxOf(page.getByRole("toolbar", { name: `对S${sid}的操作` }));
+      const selected = await boxOf(card(page, sid));
+      const isOnScreen = bar.x >= 0 && bar.x + bar.width <= SIZES.phone.width;
+      const isAbove = bar.y >= selected.y + selected.height || bar.y + bar.height <= selected.y;
+      const isBeside = bar.x >= selected.x + selected.width || bar.x + bar.width <= selected.x;
+      return { isOnScreen, isClear: isAbove || isBeside };
+    };
+    await expect.poll(placement).toEqual({ isOnScreen: true, isClear: true });
     expect((await boxOf(action(page, "crash"))).height).toBeGreaterThanOrEqual(44);
   }
   await page.getByRole("toolbar").getByRole("button", { name: /更多/ }).tap();

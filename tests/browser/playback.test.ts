@@ -54,6 +54,8 @@ test("captions stay for their reading time, and an action resumes an idle run", 
   expect(roles).toEqual(["Following", "Leading", "down"]);
 
   // Routine steps pass quickly. A decision stays for at least half of its reading time.
+  // A caption is recorded in the frame after it has been replaced.
+  await fastForward(page, () => window.captions.some(({ text }) => text.includes("serving")));
   const captions = await page.evaluate(() => window.captions);
   const decisions = captions.filter(({ text }) => /wins the election|starts serving/.test(text));
   expect(decisions.length).toBe(2);
