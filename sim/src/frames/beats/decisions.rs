@@ -174,7 +174,7 @@ fn classify_paxos(sentence: &S, cue: LessonCue) -> Option<(BeatKind, About)> {
     }
 }
 
-/// Returns true if a client has learned something that a later beat does not tell better.
+/// Returns true if a client has learned something that a later beat does not state better.
 fn is_client_news(it: &NarratedStep<'_>, host: Host) -> bool {
     let NarratedStep { scene, ensemble, .. } = it;
     let history = scene.world.history();

@@ -113,8 +113,8 @@ impl BeatFinder {
         &self.0.outcome
     }
 
-    /// Not each change of a vote is a decision. If the last beat goes on, it must not name a server
-    /// that has voted for another candidate since.
+    /// Not each change of a vote is a decision. If the last beat continues, it must not name a
+    /// server that has voted for another candidate since.
     fn omit_changed_votes(&mut self, frame: &Frame) {
         let Some(last) = &self.0.last else { return };
         let Decision { kind: BeatKind::Vote, about: About::Candidate(candidate), .. } =

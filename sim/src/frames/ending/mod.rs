@@ -226,7 +226,7 @@ impl EndingFrame {
     /// Returns how much shorter this harm is than `wanted` of `original`, the same harm in another
     /// run, if the difference makes it another harm.
     fn saved_us(&self, original: &EndingFrame, wanted: &Occurrence) -> Option<u64> {
-        // A rerun goes on for longer, so only the start of a lasting outage can be compared.
+        // A rerun lasts longer, so only the start of a lasting outage can be compared.
         if original.is_lasting_outage && !original.stages.is_empty() {
             let saved_us = self.from_us.0.saturating_sub(original.from_us.0);
             return Some(saved_us).filter(|us| *us >= SHORTENING_MIN_US);

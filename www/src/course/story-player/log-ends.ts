@@ -1,4 +1,4 @@
-// Tells whether two steps of a run have the same logs.
+// Checks whether two steps of a run have the same logs.
 import type { ServerFrame } from "../../engine/types";
 import { formatZxid } from "../../i18n/format";
 

@@ -78,7 +78,7 @@ export function drawIslands(
   const partition = partitionOf(layout);
   const lines = layout.islands.map((island) => lineOf(island, layout, picture, content));
 
-  // An island whose voters are no quorum is darker.
+  // An island whose voters are not a quorum is darker.
   const grounds = (partition ? layout.islands : []).map((island): Mark => {
     const { box } = island;
     const fill =

@@ -249,7 +249,7 @@ function journeyOf({ scene, busy, planned }: Board, request: Request, room: Room
   };
 }
 
-/** Lets a message go on from where it was drawn, even if its form or its way has changed. */
+/** Lets a message continue from where it was drawn, even if its form or its way has changed. */
 function continued(journey: Journey, { now, earlier }: Request): Journey {
   if (earlier?.track !== journey.track) return journey;
 
@@ -257,7 +257,7 @@ function continued(journey: Journey, { now, earlier }: Request): Journey {
   if (parts.every((part) => earlier[part] === journey[part]))
     return { ...journey, start: earlier.start, endShift: earlier.endShift };
 
-  // Whatever its progress is now, a message that a partition has released goes on from there.
+  // Whatever its progress is now, a message that a partition has released continues from there.
   const isReleased = earlier.isBlocked && !journey.isBlocked;
   const place = placeAt(earlier, isReleased ? BLOCKED_END : now.progress);
   return journey.isBlocked && !earlier.isBlocked ? journey : through(journey, now.progress, place);

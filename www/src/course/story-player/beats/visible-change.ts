@@ -1,4 +1,4 @@
-// Tells whether a story's picture differs between two steps, apart from its messages and counts.
+// Checks whether a story's picture differs between two steps, apart from its messages and counts.
 import type { BranchRecord } from "../../../engine/model/record/branch-record";
 import type { ClientFrame, Host, ServerFrame } from "../../../engine/types";
 import type { StagePart } from "../../../stage/ensemble/detail-levels";

@@ -15,7 +15,7 @@ const WAITS_MAX = 2;
 const isExpiry = isSentence("session.expired", "session.expired.old", "session.expired.unproposed");
 const WAIT = { is: "wait" } as const;
 
-/** `next` is the beat that ends the wait. Returns null if nobody waits for anything. */
+/** `next` is the beat that ends the wait. Returns null if no host waits for anything. */
 export function waitCaption(
   record: BranchRecord,
   from: number,
