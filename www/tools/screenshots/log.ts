@@ -15,7 +15,7 @@ export async function log(open: OpenTab): Promise<void> {
   await tab.message("reader.related", { count: 2 }).click();
   const title = tab.text("finding.election.id.title", { server: "S2" });
   await page.getByRole("listitem").filter({ hasText: title }).getByRole("button").click();
-  await tab.save("log-election", page.getByRole("region", { name: tab.text("reader.moment") }));
+  await tab.save("log-election", page.getByRole("region", { name: tab.text("reader.servers") }));
 
   await tab.choose("reader.replay");
   await tab.control("timeline.play").waitFor();

@@ -71,7 +71,7 @@
         {player}
       />{/if}
   </div>
-  <Menu label={t("story.moments", { at: player.screen + 1, all: screens.length })} {items}>
+  <Menu label={t("story.screens", { at: player.screen + 1, all: screens.length })} {items}>
     {#snippet trigger()}
       <span class="progress" style:--count={screens.length}>
         {#each screens as { key }, index (key)}<i class:reached={index <= player.screen}></i>{/each}

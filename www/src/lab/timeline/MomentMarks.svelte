@@ -39,7 +39,7 @@
     class:dot={isDot}
     aria-hidden="true"
     data-seeks-to={position}
-    title={total > 1 ? t("timeline.moment", { number: index + 1, total }) : t("timeline.point")}
+    title={total > 1 ? t("timeline.screen", { number: index + 1, total }) : t("timeline.point")}
     style:left="{centers[index]}px"
     style:width="{pitch}px"
   >

@@ -100,7 +100,7 @@
     if (outline && position < outline.setupEnd) parts.push(t("timeline.setup"));
     if (span) parts.push(phaseLabels(span)[0] ?? "");
     if (momentCount > 1 && currentMoment >= 0) {
-      parts.push(t("timeline.moment", { number: currentMoment + 1, total: momentCount }));
+      parts.push(t("timeline.screen", { number: currentMoment + 1, total: momentCount }));
     }
     return parts.join(", ");
   });

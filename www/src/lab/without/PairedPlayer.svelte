@@ -99,7 +99,7 @@
       type="range"
       max={pair.length}
       value={moment}
-      aria-label={t("why.without.moments")}
+      aria-label={t("why.without.beats")}
       aria-valuetext={formatSeconds(pair.timeAt(moment))}
       oninput={({ currentTarget }) => playback.seek(currentTarget.valueAsNumber)}
     />

@@ -16,7 +16,7 @@
   );
 </script>
 
-<section class="reader-card reader-moment" aria-label={t("reader.moment")}>
+<section class="reader-card reader-moment" aria-label={t("reader.servers")}>
   <Piece piece={sceneOf(moment)} label={description} />
   <div>
     {#if comparison}
