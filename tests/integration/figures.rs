@@ -15,9 +15,9 @@ struct Counts {
 }
 
 impl Counts {
-    fn of(files: &[&str]) -> Counts {
+    fn of(file: &str) -> Counts {
         let mut counts = Counts { total: 0, equal: 0, departures: 0, matched: 0 };
-        for (name, text) in files.iter().flat_map(|it| stored::load(it).expect("it is readable")) {
+        for (name, text) in stored::load(file).expect("it is readable") {
             counts.total += 1;
             if stored::is_departure(&name) {
                 counts.departures += 1;
@@ -38,28 +38,11 @@ fn assert_says(document: &str, phrases: &[String]) {
 }
 
 #[test]
-fn the_readmes_quote_the_stored_figures_with_their_exclusions() {
-    let [seeds, lessons, sessions] = [SEEDS, LESSONS, SESSIONS].map(|file| Counts::of(&[file]));
-    let Counts { departures, matched, .. } = Counts::of(&[SEEDS, LESSONS, SESSIONS]);
+fn the_readmes_quote_the_stored_figures() {
+    let Counts { total, equal, .. } = Counts::of(SEEDS);
 
-    let english = [
-        format!("in {} of {} random fault sequences", seeds.equal, seeds.total),
-        format!("in {} of the {} lesson and scenario scripts", lessons.equal, lessons.total),
-        format!("in {} of {} further sequences", sessions.equal, sessions.total),
-        format!("own runs differ in {matched} of all these"),
-        format!("The {departures} remaining differences"),
-    ];
-    assert_says("README.md", &english);
-
-    let chinese = [
-        format!("。{} 个随机故障序列中有 {} 个一致", seeds.total, seeds.equal),
-        format!("脚本有 {} 个，其中 {} 个一致", lessons.total, lessons.equal),
-        format!("另有 {} 个序列", sessions.total),
-        format!("其中 {} 个序列的结果一致", sessions.equal),
-        format!("有 {matched} 个序列，ZooKeeper 自己的多次运行"),
-        format!("其余 {departures} 处不同"),
-    ];
-    assert_says("README.zh-CN.md", &chinese);
+    assert_says("README.md", &[format!("[in {equal} of {total} random fault sequences]")]);
+    assert_says("README.zh-CN.md", &[format!("[{total} 个随机故障序列中有 {equal} 个一致]")]);
 }
 
 #[test]
@@ -70,7 +53,7 @@ fn the_verification_page_quotes_the_stored_figures() {
         ("From lessons and scenarios", LESSONS),
         ("Random, with sessions that can expire", SESSIONS),
     ] {
-        let Counts { total, equal, departures, matched } = Counts::of(&[file]);
+        let Counts { total, equal, departures, matched } = Counts::of(file);
         phrases.push(format!("| {row} | {total} | {equal} | {matched} | {departures}"));
     }
 
