@@ -33,7 +33,7 @@ const LONG_TESTS = [
   "course/one-hour",
   "course/one-path",
   "engine/long-runs",
-  "engine/same-moment",
+  "engine/same-position",
   "engine/twin",
   "i18n/beats",
   "lab/actions",

@@ -29,7 +29,7 @@ function disagreements(): string[] {
   };
 
   const at = document.querySelector("p[data-at]")?.getAttribute("data-at");
-  if (at !== String(picture.moment?.position)) found.push(`the caption is at step ${at}`);
+  if (at !== String(picture.narrated?.position)) found.push(`the caption is at step ${at}`);
   for (const { sid, up, log } of picture.servers) {
     // In a crowded cell of a larger ring, only the shape of the piece says the role.
     const hasRoleWord = /LOOKING|FOLLOWING|LEADING|DOWN/.test(textOf(`[data-item=s${sid}]`));

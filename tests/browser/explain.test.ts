@@ -53,7 +53,7 @@ for (const reader of [
     await page.locator(".reader-subject summary").press("Enter");
     const election = page.locator(".reader-subject li", { hasText: /S2 won|S2因/ });
     await election.getByRole("button").press("Enter");
-    await page.locator(".reader-moment").getByText("DEBUG").waitFor();
+    await page.locator(".reader-servers-at-line").getByText("DEBUG").waitFor();
     await page.locator(".reader-lines [aria-current] :focus").waitFor();
     await page.keyboard.press("End");
     await page.locator(".reader-lines li:last-child[aria-current] :focus").waitFor();

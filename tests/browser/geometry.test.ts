@@ -48,7 +48,7 @@ function patternFor(sizeName: string): RegExp | undefined {
   return sweepOf({ short: SAMPLE[sizeName], whole: /./ });
 }
 
-/** A story is played with its button, so it keeps the moments between those that match. */
+/** A story is played with its button, so it keeps the screens between those that match. */
 function toursMatching(pattern: RegExp): Tour[] {
   return allTours().flatMap(({ name, stops }) => {
     const matches = (stop: string): boolean => pattern.test(`${name}/${stop}`);

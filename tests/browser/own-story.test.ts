@@ -17,7 +17,7 @@ const SCRIPT = (/```text\n([^`]+)```/.exec(SECTION)?.[1] ?? "").replace(/It is i
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const shows = (page: Page, name: string) => page.getByRole("heading", { name }).waitFor();
 
-async function expectSecondMoment(page: Page): Promise<void> {
+async function expectSecondScreen(page: Page): Promise<void> {
   await shows(page, "The write commits without S1");
   const text = page.locator("[data-moment]:visible");
   expect((await text.innerText()).trim()).toBe(MARKUP);
@@ -48,12 +48,12 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
   await shows(page, "A follower catches up");
   await shows(page, "S1 is down");
   await button(page, "Next").click();
-  await expectSecondMoment(page);
+  await expectSecondScreen(page);
   await page.locator("[data-host=c1]").waitFor();
   expect(await axeFindings(page)).toEqual([]);
   await saved(page);
   await page.reload();
-  await expectSecondMoment(page);
+  await expectSecondScreen(page);
 
   await button(page, "Share").click();
   const field = page.getByRole("dialog").getByRole("textbox", { name: "Link" });
@@ -66,7 +66,7 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
   for (const address of [link.replace("#", "?embed#"), link]) {
     await page.goto("about:blank");
     await page.goto(address);
-    await expectSecondMoment(page);
+    await expectSecondScreen(page);
   }
 
   // The link has no script, so the editor writes one.
@@ -77,7 +77,7 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
   await button(page, "Look closer").click();
   await page.evaluate(() => window.zablab.lab.opener.open("zablab script 2\nstart all\n"));
   await drop(page, "run.zlab", await readFile(await file.path()));
-  await expectSecondMoment(page);
+  await expectSecondScreen(page);
 
   for (const source of [SCRIPT, new URL(link).hash.replace(/\?.*/, "")]) {
     const items = [{ is: "run", title: "Mine", source }] as const;
@@ -87,7 +87,7 @@ test("a pasted script plays as a story, and keeps its texts when it is shared", 
     await button(page, "Start").click();
     await shows(page, "S1 is down");
     await page.keyboard.press("PageDown");
-    await expectSecondMoment(page);
+    await expectSecondScreen(page);
   }
   await close();
 });

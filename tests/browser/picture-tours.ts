@@ -1,11 +1,11 @@
-// Leads one page through the moments of stories and the steps of lessons.
+// Leads one page through the screens of stories and the steps of lessons.
 import { readdirSync, readFileSync } from "node:fs";
 
 import type { Page, Request } from "playwright-core";
 
 import { PATIENCE_MS } from "./harness";
 
-/** A story or a lesson, such as `scenario/split-brain`, and its moments or steps. */
+/** A story or a lesson, such as `scenario/split-brain`, and its screens or steps. */
 export type Tour = { name: string; stops: string[] };
 
 const LESSONS = new URL("../../lessons/", import.meta.url);
@@ -31,7 +31,7 @@ export function allTours(): Tour[] {
     name: `lesson/${id}`,
     stops: keysOf(text, "##").filter((step) => step !== "practice" && step !== "end"),
   }));
-  // A scenario with a single moment is not a story.
+  // A scenario with a single screen is not a story.
   return [...scenarios.filter(({ stops }) => stops.length > 1), ...lessons];
 }
 
@@ -40,10 +40,10 @@ export async function* picturesOf(page: Page, { name, stops }: Tour): AsyncGener
   for (const [index, stop] of stops.entries()) {
     const address = `#/${name}/${stop}`;
     if (name.startsWith("scenario/")) {
-      const moment = `[data-moment="${stop}"]`;
-      if (index === 0) await visit(page, address, moment);
+      const screen = `[data-moment="${stop}"]`;
+      if (index === 0) await visit(page, address, screen);
       else await page.locator("[data-next-moment]:visible").dispatchEvent("click");
-      await settle(page, moment);
+      await settle(page, screen);
       yield `${name}/${stop}`;
       continue;
     }

@@ -10,7 +10,7 @@ const title = (text: string): string => `h1:has-text("${text}")`;
 const tab = (text: string): string => `[aria-pressed=true]:has-text("${text}")`;
 const filter = (text: string): string => `main [aria-current=page]:text-is("${text}")`;
 const run = (text: string): string => `header button:has-text("${text}")`;
-const moment = (at: string): string => `button[aria-label="Screens: ${at}"]`;
+const screen = (at: string): string => `button[aria-label="Screens: ${at}"]`;
 
 const ROUTES: Record<string, Row[]> = {
   course: [
@@ -48,8 +48,8 @@ const ROUTES: Record<string, Row[]> = {
     ["lab", run("Free play")],
     ["scenario/zab-in-ten-minutes", title("Zab in ten minutes")],
     ["scenario/stale-read/sync", title("A stale read")],
-    ["scenario/five-server-election/elected", moment("4/5")],
-    ["scenario/sync-trunc/compared", moment("3/4")],
+    ["scenario/five-server-election/elected", screen("4/5")],
+    ["scenario/sync-trunc/compared", screen("3/4")],
     ["scenario/sync-trunc/packet.TRUNC", 'h2:text-is("TRUNC")'],
     ["scenario/polling-election", 'h2:has-text("LeaderElection")'],
     ["bug/M02", "[role=note] [title=M02]"],

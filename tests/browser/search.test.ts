@@ -3,7 +3,7 @@ import { expect } from "vitest";
 
 import { test } from "./fixtures";
 
-test("the index loads when the search opens, and a result opens at its moment", async ({ lab }) => {
+test("the index loads when the search opens, and a result opens at its screen", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true });
   const searchFiles = () =>
     page.evaluate(() =>

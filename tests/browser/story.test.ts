@@ -174,7 +174,7 @@ test("on a phone, Next alone leads through a story, its sweep and on", async ({ 
   await close();
 });
 
-test("a link shows the first moment before the simulator has loaded", async ({ lab }) => {
+test("a link shows the first screen before the simulator has loaded", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/learn", calm: true });
   let release = (): void => undefined;
   const released = new Promise<void>((resolve) => (release = resolve));
@@ -188,7 +188,7 @@ test("a link shows the first moment before the simulator has loaded", async ({ l
   await close();
 });
 
-test("a story's embed code opens its moment, and plays by itself", async ({ lab }) => {
+test("a story's embed code opens its screen, and plays by itself", async ({ lab }) => {
   const { page, close } = await lab.open({ route: `${TOUR}/acknowledged` });
   await reached(page, "acknowledged");
   await button(page, "Share").click();

@@ -47,7 +47,7 @@ export async function firstStep(lesson: string): Promise<Known[]> {
   return record((lab) => lab.opener.openPrepared(runs.get(run)?.link ?? "", position));
 }
 
-export const firstMoment = (script: string, mark: string): Promise<Known[]> =>
+export const firstScreen = (script: string, mark: string): Promise<Known[]> =>
   record(async (lab) => {
     if (!(await lab.opener.openPlayed(script, 0))) return false;
     return lab.player.reach(lab.scriptMarks.get(mark) ?? 0);

@@ -12,7 +12,7 @@ import { quantile, type Row } from "./table";
 const SETTLE_MS = 2_000;
 /** Matches a lesson once its picture is there and its buttons act. */
 const STEP_SHOWN = "[data-part]:not([data-seeking])";
-const MOMENT_SHOWN = "[data-story]:has([data-moment]) [data-next-moment]";
+const SCREEN_SHOWN = "[data-story]:has([data-moment]) [data-next-moment]";
 const LESSONS =
   process.env["LESSON"]?.split(" ") ??
   readdirSync(new URL("../../../lessons/course/", import.meta.url));
@@ -98,7 +98,7 @@ async function visit(route: string, button: string): Promise<Visit> {
 /** Visits each page, lesson and story. */
 async function visitAll(): Promise<Map<string, Visit>> {
   const lessons = LESSONS.map((id) => ({ name: id, route: `#/lesson/${id}`, button: STEP_SHOWN }));
-  const stories = STORY_ROUTES.map((route) => ({ name: route, route, button: MOMENT_SHOWN }));
+  const stories = STORY_ROUTES.map((route) => ({ name: route, route, button: SCREEN_SHOWN }));
   const visits = new Map<string, Visit>();
   for (const { name, route, button } of [...PAGES, ...lessons, ...stories]) {
     visits.set(name, await visit(route, button));

@@ -175,7 +175,7 @@
   $effect(() => (launcher.guide ?? story)?.player.follow());
 
   $effect(() => {
-    const address = showsStory && story?.player.shown && launcher.momentAddress;
+    const address = showsStory && story?.player.shown && launcher.screenAddress;
     if (address) launcher.replaceAddress(address);
   });
 
@@ -327,7 +327,7 @@
         {settings}
         {workspace}
         name={launcher.name}
-        storyAddress={launcher.momentAddress}
+        storyAddress={launcher.screenAddress}
         viewElement={workbench?.viewElement()}
         onstart={start}
         {onopened}

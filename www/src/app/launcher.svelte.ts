@@ -172,7 +172,7 @@ export class Launcher {
     await this.showOwnStory();
   }
 
-  /** Call it when the user's script or link has opened. Between two moments, it stays in the lab. */
+  /** Call it when the user's script or link has opened. Between two screens, it stays in the lab. */
   async showOwnStory(): Promise<void> {
     const lab = this.#lab;
     if (!lab.ownStory) return;
@@ -226,11 +226,11 @@ export class Launcher {
     else if (!prepare || play.length > 0) this.#autoplay();
   }
 
-  /** The address of a built-in story's current moment, unless the user has changed the run. */
-  get momentAddress(): string | null {
+  /** The address of a built-in story's current screen, unless the user has changed the run. */
+  get screenAddress(): string | null {
     if (!this.guide || !this.story || this.story.player.hasDiverged) return null;
     const { scenario, player } = this.guide;
-    const screen = player.isTrying ? SWEEP_SCREEN : player.moments[player.index]?.text.key;
+    const screen = player.isTrying ? SWEEP_SCREEN : player.screens[player.index]?.text.key;
     return `#/scenario/${scenario.id}${player.index > 0 ? `/${screen}` : ""}`;
   }
 
@@ -241,11 +241,11 @@ export class Launcher {
     // The user's story has no address of its own.
     if (!this.guide) return;
     // A link that failed to open has left the story without an address.
-    this.#address ??= this.momentAddress;
+    this.#address ??= this.screenAddress;
     window.history.pushState(OPENED, "", `${this.#address}${LAB_QUERY}`);
   }
 
-  /** Continues the story at the last moment that the run has reached. */
+  /** Continues the story at the last screen that the run has reached. */
   async returnToStory(): Promise<void> {
     if (asksForLab()) window.history.replaceState(OPENED, "", pathInUrl());
     await this.story?.player.resume();

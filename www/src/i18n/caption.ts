@@ -23,10 +23,10 @@ const EMPTY: Sentence = { parts: [], text: "", hosts: [], message: null };
 
 /** Returns the caption at the cursor: that of the beat, or else that of the last narrated step. */
 export function captionOf(picture: Picture): Sentence {
-  const { summary = [], moment, beat } = picture;
-  if (summary.length === 0 && !beat) return captionFor(picture, moment?.narration ?? []);
+  const { summary = [], narrated, beat } = picture;
+  if (summary.length === 0 && !beat) return captionFor(picture, narrated?.narration ?? []);
 
-  const context = contextOf(picture, moment?.narration ?? []);
+  const context = contextOf(picture, narrated?.narration ?? []);
   const decided = foldSentences(summary, context);
   const omitted = decided.splice(0, Math.max(0, decided.length - SENTENCES_MAX)).length;
   const all = [
@@ -45,9 +45,9 @@ export const foldedSentences = (scene: Scene, items: readonly Narration[]): Sent
   foldSentences(items, contextOf(scene, items));
 
 /** Returns the items that the caption at the cursor consists of. */
-export function captionItems({ summary = [], moment, beat }: Picture): readonly Narration[] {
+export function captionItems({ summary = [], narrated, beat }: Picture): readonly Narration[] {
   if (summary.length > 0 || beat) return summary;
-  const item = captionItem(moment?.narration ?? []);
+  const item = captionItem(narrated?.narration ?? []);
   return item ? [item] : [];
 }
 
@@ -73,7 +73,7 @@ function withoutDuplicates(sentences: readonly Sentence[]): Sentence[] {
 /** Returns how long playback at 1× waits for the caption to be read, in milliseconds. */
 export function readingTime(picture: Picture): number {
   if (picture.summary) return beatMs(captionOf(picture).parts);
-  const item = captionItem(picture.moment?.narration ?? []);
+  const item = captionItem(picture.narrated?.narration ?? []);
   return item ? captionPauseMs(captionOf(picture).text, item.importance) : 0;
 }
 

@@ -16,7 +16,7 @@
 
   const { scenario, entry, player } = $derived(open);
   const { title, paragraphs } = $derived(open.text[currentLanguage()]);
-  const point = $derived(player.moments[player.index]?.text);
+  const point = $derived(player.screens[player.index]?.text);
 
   const main = $derived.by(() => {
     if (player.hasDiverged)

@@ -18,16 +18,16 @@ import {
 } from "./scenarios";
 import { scriptOf } from "./scripts";
 import type { ScenarioSource } from "../course/story-player/fix-comparison";
-import { MomentPlayer } from "../course/story-player/moment-player.svelte";
+import { ScreenPlayer } from "../course/story-player/screen-player.svelte";
 
 export type OpenScenario = {
   scenario: Scenario;
   text: ScenarioText;
   /** The index entry that led to the scenario. */
   entry: Entry | undefined;
-  /** False if the player has only one moment, the scenario's point. */
+  /** False if the player has only one screen, the scenario's point. */
   isStory: boolean;
-  player: MomentPlayer;
+  player: ScreenPlayer;
   /** True if the entry is a packet that is shown only when heartbeats are. */
   quiet: boolean;
   /** True if replication steps are shown only when heartbeats are. */
@@ -62,17 +62,17 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
 
   const entry = ENTRIES.find((item) => item.scenario === id && item.key === name);
   const unknownMark = (): null => refuse(t("scenario.unknownMark", { id, name, all: text.marks }));
-  const isStory = text.moments.length > 1 && !entry;
+  const isStory = text.screens.length > 1 && !entry;
   const sweep = (isStory && text.sweep) || undefined;
   const fixId = isStory ? text.fix : undefined;
   const fix = fixId ? async () => [{ text, script }, await loadSource(fixId)] as const : undefined;
   const opensSweep = (sweep ?? fix) !== undefined && name === SWEEP_SCREEN;
-  const named = opensSweep ? text.moments.at(-1)?.key : name;
+  const named = opensSweep ? text.screens.at(-1)?.key : name;
   const mark = entry ? entry.mark || scenario.mark : named;
   if (mark && !text.marks.includes(mark)) return loadMessages().then(unknownMark);
 
-  const momentTexts = isStory ? text.moments : text.moments.slice(-1);
-  const setupMark = isStory ? momentTexts[0]?.key : scenario.mark;
+  const screenTexts = isStory ? text.screens : text.screens.slice(-1);
+  const setupMark = isStory ? screenTexts[0]?.key : scenario.mark;
   const skipsReplication = isAboutClients(scenario) && !entry;
   if (!(await lab.opener.openPlayed(script, 0, skipsReplication ? isReplicationStep : undefined)))
     return null;
@@ -86,10 +86,10 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
 
   const { at, selection } = found;
   const start = Math.min(at, setupEnd);
-  const moments = momentTexts.map((text) => ({ text, position: positionOf(text.key) }));
+  const screens = screenTexts.map((text) => ({ text, position: positionOf(text.key) }));
   await lab.opener.setOutline({
     setupEnd: start,
-    moments: moments.map(({ position }) => position),
+    screens: screens.map(({ position }) => position),
   });
   if (lab.runs !== run) return null;
   lab.player.seekPosition(at);
@@ -98,9 +98,9 @@ async function openAtStart(lab: Lab, address: string): Promise<OpenScenario | nu
   const quiet =
     selection?.kind === "flight" &&
     lab.frameAt(at)?.sent.find((item) => item.id === selection.id)?.quiet === true;
-  const plan = { moments, look: text.look, end: lab.preparedSteps, sweep, fix };
-  const player = new MomentPlayer(lab, plan);
-  if (opensSweep) await player.goTo(moments.length);
+  const plan = { screens, look: text.look, end: lab.preparedSteps, sweep, fix };
+  const player = new ScreenPlayer(lab, plan);
+  if (opensSweep) await player.goTo(screens.length);
   return { scenario, text, entry, isStory, player, quiet, skipsReplication, start, run };
 }
 

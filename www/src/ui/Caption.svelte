@@ -48,12 +48,12 @@
   }
 
   const frame = $derived(lab.stepPicture?.frame);
-  const moment = $derived(lab.stepPicture?.moment);
+  const narrated = $derived(lab.stepPicture?.narrated);
   const summary = $derived(lab.stepPicture?.summary);
   const beat = $derived(lab.stepPicture?.beat);
   const endingFrame = $derived(lab.stepPicture?.ending);
   const content = $derived.by((): Content => {
-    void [frame, moment, summary, beat, endingFrame];
+    void [frame, narrated, summary, beat, endingFrame];
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && endingFrame ? statedEnding(picture) : null;
     const hasCaption = picture && (!ending || hasNews(picture));
@@ -65,7 +65,7 @@
       news,
       text: joinSentences([ending?.harm ?? "", ending?.mechanism ?? "", textOf(news)]),
       difference: differenceOf([...stated, ...items], ending ? endingFrame?.departures : []),
-      at: moment?.position,
+      at: narrated?.position,
     };
   });
   const { ending, news, text, difference, at } = $derived(content);

@@ -8,7 +8,7 @@ const SECOND_US = 1_000_000;
 /** Returns the idle seconds just before or since the current caption, or null if under a second. */
 export function skippedSeconds({ folds, storyNow, picture }: Playback): number | null {
   const last = folds.findLast(({ story }) => story <= storyNow);
-  if (!last || !picture || last.until < (picture.moment?.position ?? 0)) return null;
+  if (!last || !picture || last.until < (picture.narrated?.position ?? 0)) return null;
   const seconds = Math.round(Math.min(last.length_us, picture.at_us - last.from_us) / SECOND_US);
   return seconds > 0 ? seconds : null;
 }

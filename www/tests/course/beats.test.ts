@@ -220,7 +220,7 @@ describe("a story's player", () => {
     const lines = ["# Before", "mark before", "crash 3", "run for 2s", "# After", "mark after"];
     await openSource(lab, [SCRIPT_HEADER, ...SERVING, "", ...lines, ""].join("\n"));
     const { player } = defined(await openOwnStory(lab));
-    await player.goTo(player.moments.length - 2);
+    await player.goTo(player.screens.length - 2);
     void player.next();
     await expect.poll(() => player.isWatching).toBe(true);
     return { lab, player };
@@ -249,7 +249,7 @@ describe("a story's player", () => {
       await player.nextBeat();
       reached.push(lab.position);
     }
-    expect(reached).toEqual([...positions, player.moments.at(-1)?.position]);
+    expect(reached).toEqual([...positions, player.screens.at(-1)?.position]);
   });
 
   test.each([
@@ -261,10 +261,10 @@ describe("a story's player", () => {
     ["partitioned", undefined],
   ])("offers at %s the action %s", async (mark, keyword) => {
     const { lab, player } = await openAt(mark);
-    const { moments, index } = player;
-    await lab.player.reach(defined(moments[index + 1]).position);
+    const { screens, index } = player;
+    await lab.player.reach(defined(screens[index + 1]).position);
     const { record } = defined(lab.recording);
-    const { offer } = defined(planStoryClip(record, moments, index + 1, lab.position));
+    const { offer } = defined(planStoryClip(record, screens, index + 1, lab.position));
     expect(offer?.details.keyword).toBe(keyword);
   });
 

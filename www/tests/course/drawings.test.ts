@@ -14,7 +14,7 @@ import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { ephemeralNotes } from "../../src/stage/ensemble/reason-notes";
 import { parseScenarioTexts } from "../../tools/stories/parse-texts";
 import { defined } from "../support/defined";
-import { momentAt } from "../support/moments";
+import { stepPictureAt } from "../support/step-pictures";
 import { loadCore, realPort } from "../support/real";
 
 const ignore = (): void => undefined;
@@ -31,18 +31,18 @@ async function sourceOf(id: string) {
   return { text, script: await readFile(file, "utf8") };
 }
 
-async function screen(id: string, mark: string) {
+async function openScreen(id: string, mark: string) {
   const { text, script } = await sourceOf(id);
   const run = new BranchingRun(client);
   const { cursor } = await run.open({ played: script, from: Infinity }, ignore);
   const record = defined(run.branches.record(cursor.branch));
-  const { picture } = momentAt(record, defined(run.scriptMarks.get(mark)));
-  const moment = defined(text.moments.find(({ key }) => key === mark));
-  return { text, record, picture, moment };
+  const { picture } = stepPictureAt(record, defined(run.scriptMarks.get(mark)));
+  const screen = defined(text.screens.find(({ key }) => key === mark));
+  return { text, record, picture, screen };
 }
 
 async function countsAt(id: string, mark: string) {
-  const rows = quorumRows((await screen(id, mark)).picture, null);
+  const rows = quorumRows((await openScreen(id, mark)).picture, null);
   return rows.map(({ title, groups, verdict }) => [
     title,
     ...groups.flatMap(({ caption }) => caption ?? []),
@@ -51,22 +51,22 @@ async function countsAt(id: string, mark: string) {
 }
 
 async function lanesAt(id: string, mark: string) {
-  const { moment, record, picture } = await screen(id, mark);
-  if (moment.drawing?.is !== "chart") return expect.fail(`${id}/${mark} has no chart`);
-  return lanesOf(moment.drawing, record, picture);
+  const { screen, record, picture } = await openScreen(id, mark);
+  if (screen.drawing?.is !== "chart") return expect.fail(`${id}/${mark} has no chart`);
+  return lanesOf(screen.drawing, record, picture);
 }
 
 async function filesAt(id: string, mark: string) {
-  const { moment, picture } = await screen(id, mark);
-  if (moment.drawing?.is !== "files") return expect.fail(`${id}/${mark} has no files`);
-  return outsideState(moment.drawing, picture);
+  const { screen, picture } = await openScreen(id, mark);
+  if (screen.drawing?.is !== "files") return expect.fail(`${id}/${mark} has no files`);
+  return outsideState(screen.drawing, picture);
 }
 
 const resultsOf = (lane: { results?: { text: string }[] } | undefined) =>
   lane?.results?.map(({ text }) => text);
 
 test.each(STORY_ROWS.outages)("the answer of %s has a drawing", async (id) => {
-  expect((await sourceOf(id)).text.moments.at(-1)?.drawing).toBeDefined();
+  expect((await sourceOf(id)).text.screens.at(-1)?.drawing).toBeDefined();
 });
 
 test("each member list has its own count", async () => {
@@ -101,7 +101,7 @@ test("each group has its own count", async () => {
 });
 
 test("a client of either ensemble has its ephemeral znode and its session's deadline", async () => {
-  const { picture } = await screen("second-ensemble", "controllers");
+  const { picture } = await openScreen("second-ensemble", "controllers");
   expect(picture.clients.map((one) => ephemeralNotes(one, picture).length)).toEqual([1, 1]);
   expect(quorumRows(picture, "/controller").map(({ owner }) => owner)).toEqual(["C1", "C2"]);
   expect(picture.deadlines.filter(({ kind }) => kind === "session")).toHaveLength(2);
@@ -130,8 +130,8 @@ test("the leader's session timers run out while a client's heartbeats continue",
     Array(2).fill([{ text: "expired", at_us: pause.to_us }]),
   );
 
-  const { text, moment, picture } = await screen("pause-expires-sessions", "paused");
-  const { deadlines } = calmPicture(picture, text, moment);
+  const { text, screen, picture } = await openScreen("pause-expires-sessions", "paused");
+  const { deadlines } = calmPicture(picture, text, screen);
   expect(deadlines.map(({ kind }) => kind)).not.toContain("session");
 });
 
@@ -153,8 +153,8 @@ test("a file outside ZooKeeper is not in the Servers view", async () => {
     write: { result: "NONODE" },
   });
 
-  const { text, moment, picture } = await screen("juliet-pause", "late");
-  const { clients } = calmPicture(picture, text, moment);
+  const { text, screen, picture } = await openScreen("juliet-pause", "late");
+  const { clients } = calmPicture(picture, text, screen);
   const paths = clients.map(({ name, done }) => [name, done.flatMap(({ path }) => path ?? [])]);
   expect(paths).toEqual([
     ["c1", ["/server"]],
@@ -164,8 +164,8 @@ test("a file outside ZooKeeper is not in the Servers view", async () => {
 
 test("beside its fix, a story ends at the screen that it names", async () => {
   const sources = [await sourceOf("two-sites"), await sourceOf("two-sites-fixed")] as const;
-  const { pair, lastMoments } = await compareWithFix(() => Promise.resolve(sources), client);
-  expect(lastMoments.map((moment) => moment?.key)).toEqual(["no-quorum", "point"]);
+  const { pair, lastScreens } = await compareWithFix(() => Promise.resolve(sources), client);
+  expect(lastScreens.map((screen) => screen?.key)).toEqual(["no-quorum", "point"]);
   const ends = [pair.pictureAt(0, pair.length, true), pair.pictureAt(1, pair.length, true)];
   expect(ends.map((picture) => picture?.ensemble?.available)).toEqual([false, true]);
 });
@@ -174,7 +174,7 @@ const EN = "## a: A\n@draw quorums\n= C1: One\nText.\n### m: M\n= C2: Two\nMore.
 const ZH = "## a: 甲\n= C1: 一\n文字。\n### m: 乙\n= C2: 二\n更多。\n";
 
 test("a screen inherits its story's drawing and labels", () => {
-  expect(parseScenarioTexts({ en: EN, "zh-CN": ZH })[0]?.moments[0]).toMatchObject({
+  expect(parseScenarioTexts({ en: EN, "zh-CN": ZH })[0]?.screens[0]).toMatchObject({
     en: { paragraphs: ["More."] },
     drawing: { is: "quorums" },
     labels: [{ text: { en: "One", "zh-CN": "一" } }, { text: { en: "Two", "zh-CN": "二" } }],

@@ -51,45 +51,45 @@ describe.each(TOPIC_NAMES)("%s", (topic) => {
   test("has a text for each scenario, and no others", async () => {
     const texts = await loadTopicTexts(topic);
     expect(texts.map(({ key }) => key).sort()).toEqual(scenarios.map(({ id }) => id).sort());
-    texts.flatMap((text) => [text, ...text.moments]).forEach(expectTranslated);
+    texts.flatMap((text) => [text, ...text.screens]).forEach(expectTranslated);
   });
 
   test("names only the hosts, zxids and paths that its runs have", async () => {
-    const unresolved = (await loadTopicTexts(topic)).flatMap(({ key, moments }) => {
-      const parts = moments.flatMap((moment) => Object.values(moment.parts).flat());
+    const unresolved = (await loadTopicTexts(topic)).flatMap(({ key, screens }) => {
+      const parts = screens.flatMap((screen) => Object.values(screen.parts).flat());
       return parts.flatMap(unresolvedIn).map((word) => `${key}: ${word}`);
     });
     expect(unresolved).toEqual([]);
   });
 
-  test.each(scenarios)("$id has its moments at marks that the script checks", async (scenario) => {
+  test.each(scenarios)("$id has its screens at marks that the script checks", async (scenario) => {
     const { id, bug } = scenario;
-    const { moments, question, marks, look } = defined(
+    const { screens, question, marks, look } = defined(
       (await loadTopicTexts(topic)).find(({ key }) => key === id),
     );
     const script = await scriptOf(scenario);
-    const keys = moments.map(({ key }) => key);
+    const keys = screens.map(({ key }) => key);
     expect(marks.filter((mark) => keys.includes(mark))).toEqual(keys);
     // A script with a bug also runs without it, and checks its point with `expect-violation`.
     if (!bug) expect(keys.filter((key) => !isChecked(script, key))).toEqual([]);
 
     if (!playsAsStory(id)) {
-      expect([question, moments.length]).toEqual([null, hasTooManyClients(scenario) ? 0 : 1]);
+      expect([question, screens.length]).toEqual([null, hasTooManyClients(scenario) ? 0 : 1]);
       return;
     }
-    for (const { key, en } of moments)
+    for (const { key, en } of screens)
       expect(wordsIn(en.paragraphs.join(" ")), key).toBeLessThanOrEqual(40);
-    expect(moments.filter(({ look }) => look.isCover)).toHaveLength(id === TOUR ? 4 : 1);
+    expect(screens.filter(({ look }) => look.isCover)).toHaveLength(id === TOUR ? 4 : 1);
     expect(look.path, "a story names its znode").not.toBeNull();
     expect(question?.en).toMatch(/\?$/);
     if (id === TOUR) return;
-    expect([3, 4, 5, 6]).toContain(moments.length);
+    expect([3, 4, 5, 6]).toContain(screens.length);
   });
 });
 
 test("the tour has at most 900 words", async () => {
   const tour = defined((await loadTopicTexts("overview")).find(({ key }) => key === TOUR));
-  const texts = [tour, ...tour.moments].flatMap(({ en }) => [en.title, ...en.paragraphs]);
+  const texts = [tour, ...tour.screens].flatMap(({ en }) => [en.title, ...en.paragraphs]);
   expect(wordsIn(texts.join(" "))).toBeLessThanOrEqual(900);
 });
 
@@ -124,9 +124,9 @@ test("only what the run has becomes a name", () => {
 const EN = "## a: A\n@view data S2\n? Why?\nText.\n\n### m: M\n@evidence tally S1\nMore.\n";
 const ZH = "## a: 甲\n? 为什么？\n文字。\n\n### m: 乙\n更多。\n";
 
-test("a moment inherits its scenario's directives, also in a file saved on Windows", () => {
+test("a screen inherits its scenario's directives, also in a file saved on Windows", () => {
   const texts = parseScenarioTexts({ en: EN, "zh-CN": ZH });
-  expect(texts[0]?.moments[0]).toMatchObject({
+  expect(texts[0]?.screens[0]).toMatchObject({
     en: { title: "M", paragraphs: ["More."] },
     look: { view: "data", server: 2, evidence: { kind: "tally", server: 1 } },
   });
@@ -135,22 +135,22 @@ test("a moment inherits its scenario's directives, also in a file saved on Windo
   );
 });
 
-test("a moment's terms are those of its text, and the messages that it shows", () => {
+test("a screen's terms are those of its text, and the messages that it shows", () => {
   const en = EN.replace("More.", "@show Reply\nTwo ACKs of S1 for epoch 2, and no voter.");
   const [text] = parseScenarioTexts({ en, "zh-CN": ZH });
-  expect(text?.moments[0]?.terms).toEqual(["ACK", "epoch", "Reply"]);
+  expect(text?.screens[0]?.terms).toEqual(["ACK", "epoch", "Reply"]);
 });
 
-test("a moment has its own focus, and a scenario its fault", () => {
+test("a screen has its own focus, and a scenario its fault", () => {
   const en = EN.replace("More.", "@focus S1 1:4 tally\nMore.").replace("?", "@fault crash 3\n?");
   const [text] = parseScenarioTexts({ en, "zh-CN": ZH });
-  expect([text?.fault, text?.moments[0]?.focus]).toEqual(["crash 3", ["S1", "1:4", "tally"]]);
+  expect([text?.fault, text?.screens[0]?.focus]).toEqual(["crash 3", ["S1", "1:4", "tally"]]);
 });
 
 test("the section `try` is the text of the sweep, and needs one", () => {
   const [en, zh] = [`${EN}### try: T\nDrag.\n`, `${ZH}### try: 丙\n拖动。\n`];
   const [text] = parseScenarioTexts({ en: en.replace("?", "@try servers\n?"), "zh-CN": zh });
-  expect(text?.moments.map(({ key }) => key)).toEqual(["m"]);
+  expect(text?.screens.map(({ key }) => key)).toEqual(["m"]);
   expect(text?.sweepText?.en).toEqual({ title: "T", paragraphs: ["Drag."] });
   expect(() => parseScenarioTexts({ en, "zh-CN": zh })).toThrow('but no "@try"');
 });

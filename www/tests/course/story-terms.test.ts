@@ -57,10 +57,10 @@ test("among too many terms, those that the story has not linked come first", () 
 });
 
 test.each(TOPIC_NAMES)("in %s, links keep the texts and the first screens calm", async (topic) => {
-  for (const { key, moments } of await loadTopicTexts(topic)) {
-    for (const parts of Object.values(moments[0]?.parts ?? {}))
+  for (const { key, screens } of await loadTopicTexts(topic)) {
+    for (const parts of Object.values(screens[0]?.parts ?? {}))
       expect(linksIn(parts).length, key).toBeLessThanOrEqual(FIRST_LINKS_MAX);
-    for (const { en, parts } of moments.length > 1 ? moments : []) {
+    for (const { en, parts } of screens.length > 1 ? screens : []) {
       const shown = plainTextOf(parts.en);
       expect(shown.replaceAll("\u00a0", " ")).toBe(en.paragraphs.join(" ").replace(/`|\*\*/g, ""));
       expect(shown).not.toMatch(/“value \d”/);

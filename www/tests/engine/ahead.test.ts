@@ -152,7 +152,7 @@ test("a link to a long run shows its final state before loading its steps", asyn
   await vi.waitFor(() => expect(asked).not.toEqual([]));
   const first = JSON.stringify(lab.picture?.servers);
   expect(first).toBe(JSON.stringify(maker.picture?.servers));
-  expect(lab.moments(1)).toEqual([]);
+  expect(lab.narratedSteps(1)).toEqual([]);
   const rest = setInterval(() => {
     for (const request of asked.splice(0)) core.send(request);
   }, 1);

@@ -20,8 +20,8 @@ test("simultaneous actions are one beat, although each has its own request", asy
   const lab = new Lab(realPort());
   const actions = ["crash 1", "crash 2"];
   await lab.opener.open(`${SCRIPT_HEADER}\ngiven servers 5\ngiven established`, actions);
-  const moments = defined(lab.recording).record.beats(lab.position);
-  expect(moments.map(({ sentences }) => sentences)).toMatchObject([
+  const beats = defined(lab.recording).record.beats(lab.position);
+  expect(beats.map(({ sentences }) => sentences)).toMatchObject([
     [{ key: "phase.crash", args: { servers: { hosts: ["s1", "s2"] } } }],
   ]);
 });

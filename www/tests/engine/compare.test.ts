@@ -1,4 +1,4 @@
-// Comparing two runs: one time axis, one moment, the first difference, and the outcomes.
+// Comparing two runs: one time axis, one instant, the first difference, and the outcomes.
 import { beforeAll, expect, test } from "vitest";
 
 import { choosePair } from "../../src/stage/diagram/branch-pair";
@@ -59,7 +59,7 @@ test("a branch is continued exactly as the lab would continue it", async () => {
 test("both runs are at the cursor's time wherever it is, or where the shorter run ends", async () => {
   const { lab, other, fork } = await forked("pause 3");
   const { record, story } = defined(lab.recording);
-  const short = new Comparison([record, other.record], fork).momentAt(lab.cursor, other.until_us);
+  const short = new Comparison([record, other.record], fork).instantAt(lab.cursor, other.until_us);
   expect(short).toMatchObject({ at_us: other.until_us, isCutShort: true });
   expect(timeOf(record, short.positions[0])).toBeLessThanOrEqual(short.at_us);
 
@@ -68,21 +68,23 @@ test("both runs are at the cursor's time wherever it is, or where the shorter ru
   let previous = 0;
   for (let time = 0; time < lab.duration; time += 70) {
     const cursor = story.place(time);
-    const moment = comparison.momentAt(cursor);
-    expect(moment.at_us).toBe(story.time(cursor));
+    const instant = comparison.instantAt(cursor);
+    expect(instant.at_us).toBe(story.time(cursor));
     comparison.records.forEach((run, side) => {
-      const position = defined(moment.positions[side]);
-      expect(timeOf(run, position)).toBeLessThanOrEqual(moment.at_us);
-      expect(timeOf(run, position + 1)).toBeGreaterThanOrEqual(moment.at_us);
+      const position = defined(instant.positions[side]);
+      expect(timeOf(run, position)).toBeLessThanOrEqual(instant.at_us);
+      expect(timeOf(run, position + 1)).toBeGreaterThanOrEqual(instant.at_us);
       // The state in a lane's head is never one that its line reaches only later.
-      expect(defined(comparison.times[side]).at(position)).toBeLessThanOrEqual(moment.story + 1e-6);
+      expect(defined(comparison.times[side]).at(position)).toBeLessThanOrEqual(
+        instant.story + 1e-6,
+      );
     });
-    expect(moment.story).toBeGreaterThanOrEqual(previous - 1e-6);
-    previous = moment.story;
+    expect(instant.story).toBeGreaterThanOrEqual(previous - 1e-6);
+    previous = instant.story;
   }
-  for (const { position, at_us } of other.record.momentsBetween(fork, Infinity, false)) {
-    const moment = comparison.momentAt(comparison.placeOfOther(position));
-    expect(moment.at_us).toBe(at_us);
+  for (const { position, at_us } of other.record.narratedBetween(fork, Infinity, false)) {
+    const instant = comparison.instantAt(comparison.placeOfOther(position));
+    expect(instant.at_us).toBe(at_us);
   }
 
   // While the followers wait for the paused leader, the first branch has no messages to show.
@@ -100,7 +102,7 @@ test("the outcomes name the leader, the surviving writes and the outage", async 
   const { record, story } = defined(lab.recording);
   await other.reach(story.lastTime);
   const comparison = new Comparison([record, other.record], fork);
-  const { positions, at_us } = comparison.momentAt(lab.cursor);
+  const { positions, at_us } = comparison.instantAt(lab.cursor);
   const outcomes = comparison.records.map((run, side) =>
     outcomeOf(run, defined(positions[side]), at_us),
   );

@@ -38,5 +38,5 @@ test("the clock continues from the time of an action", async () => {
   expect(then).toBeGreaterThan(last());
   expect(await lab.edits.act("crash 2")).toBe(true);
   expect(now()).toBe(then);
-  expect(lab.picture?.moment).toMatchObject({ at_us: then, position: lab.cursor.position });
+  expect(lab.picture?.narrated).toMatchObject({ at_us: then, position: lab.cursor.position });
 });

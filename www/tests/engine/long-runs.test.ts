@@ -70,7 +70,7 @@ function timelineOf(record: BranchRecord, until: number) {
   return {
     times: Array.from({ length: until }, (_, position) => record.timeAt(position)),
     stops: [stopsOf(false), stopsOf(true)],
-    keyMoments: record.beats(until - 1),
+    beats: record.beats(until - 1),
     marks: record.marks(until),
     phases: record.phases(until),
   };
@@ -130,7 +130,7 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
     await linked.opener.openLink(link);
     expect([isSameTrace, linked.problem, linked.position]).toEqual([true, null, end]);
 
-    // The last moments may be superseded by steps that only the labs have simulated.
+    // The last beats may be superseded by steps that only the labs have simulated.
     const until = reference.story(false).positionAt(reference.timeAt(end) - 1_000_000);
     const positions = Array.from({ length: 12 }, () => UNABRIDGED_STEPS + dice.below(until - 2e3));
     const kept = (lab: Lab): number[] =>

@@ -37,12 +37,12 @@ const SCRIPT = await readFile(
 const STORY =
   "zablab script 2\nstart all\nadvance 1s\n# Elected\nmark question\ncrash 3\nadvance 1s\n";
 
-test("a story opens at its first moment, and its link keeps the later steps", async () => {
+test("a story opens at its first screen, and its link keeps the later steps", async () => {
   expect(await open(file(`\ufeff${STORY.replaceAll("\n", "\r\n")}`))).toBe(true);
   expect(await open((await lab.queries.exportAs("zlab"))?.text ?? "")).toBe(true);
   const { player, text } = defined(await openOwnStory(lab));
-  expect(text.moments.map(({ en }) => en.title)).toEqual(["Elected", "The end of the run"]);
-  expect(player.shown).toBe(player.moments[0]);
+  expect(text.screens.map(({ en }) => en.title)).toEqual(["Elected", "The end of the run"]);
+  expect(player.shown).toBe(player.screens[0]);
 
   await lab.edits.act("crash 1");
   expect(player.hasDiverged).toBe(true);

@@ -9,7 +9,7 @@ import { methodOf } from "../../src/stage/pieces/message";
 import { proposalOf } from "../../src/stage/pieces/paxos-messages";
 import { writtenValue } from "../../src/stage/pieces/plain-message";
 import { defined } from "../support/defined";
-import { recordOf } from "../support/moments";
+import { recordOf } from "../support/step-pictures";
 import { playedFrames } from "../support/real";
 
 const play = (...lines: string[]): Promise<Frame[]> =>

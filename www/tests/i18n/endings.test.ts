@@ -62,7 +62,7 @@ async function explain(script: string) {
   };
 }
 
-/** Returns the captions of a script's key moments. */
+/** Returns the captions of a script's beats. */
 async function keyCaptions(lines: string) {
   const { record } = await played(scriptOf(lines));
   const drawn = { heartbeats: false, reducedMotion: false, narrates: "phase" } as const;
@@ -171,7 +171,7 @@ test("the other run first says whether the original harm is gone", async () => {
   });
 });
 
-test("paired playback stays within its key moments, and starts again at the end", () => {
+test("paired playback stays within its beats, and starts again at the end", () => {
   const playback = new PairedPlayback(2, 1);
   playback.stepBack();
   playback.stepForward();

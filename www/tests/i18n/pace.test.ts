@@ -19,7 +19,7 @@ test.each(LANGUAGES)(
     let pausesMs = 0;
     while (lab.picture?.frame.mark !== "established" && (await lab.player.stepForward())) {
       const { picture } = lab;
-      if (picture?.moment?.position === lab.cursor.position) pausesMs += readingTime(picture);
+      if (picture?.narrated?.position === lab.cursor.position) pausesMs += readingTime(picture);
     }
     const seconds = (lab.storyNow + pausesMs) / 1000;
     expect(seconds).toBeGreaterThan(16);

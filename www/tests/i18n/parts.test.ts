@@ -12,7 +12,7 @@ import { isEmphasized, isName, type Part, textOf } from "../../src/i18n/parts";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { actionParts } from "../../src/lab/timeline/action-label";
 import { frame, item, server } from "../support/frames";
-import { recordOf } from "../support/moments";
+import { recordOf } from "../support/step-pictures";
 
 beforeEach(() => setLanguage("en"));
 

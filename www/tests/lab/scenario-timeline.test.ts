@@ -35,11 +35,11 @@ async function openScript(lines: readonly string[]): Promise<Lab> {
   return lab;
 }
 
-/** The first mark ends the setup, and the others are the moments. */
+/** The first mark ends the setup, and the others are the screens. */
 async function openOutlined(lines = FAILOVER): Promise<Lab> {
   const lab = await openScript(lines);
-  const [setupEnd = 0, ...moments] = lab.scriptMarks.values();
-  await lab.opener.setOutline({ setupEnd, moments });
+  const [setupEnd = 0, ...screens] = lab.scriptMarks.values();
+  await lab.opener.setOutline({ setupEnd, screens });
   lab.player.seekPosition(setupEnd);
   return lab;
 }
@@ -87,17 +87,17 @@ describe("an outline", () => {
     const lab = await openOutlined();
     const outline = defined(lab.outline);
     await lab.edits.act("pause 1");
-    const expected = [{ setupEnd: outline.setupEnd, moments: [] }, ["Pause S1"], lab.position];
+    const expected = [{ setupEnd: outline.setupEnd, screens: [] }, ["Pause S1"], lab.position];
     expect([lab.trackOutline, labelsOf(lab), lab.track.end]).toMatchObject(expected);
 
     await lab.opener.openLink(await linkOf(lab));
     await lab.opener.setOutline(outline);
     expect([lab.trackOutline, labelsOf(lab), lab.track.end]).toMatchObject(expected);
     await lab.edits.switchBranch(0);
-    expect(lab.trackOutline?.moments).toEqual(outline.moments);
+    expect(lab.trackOutline?.screens).toEqual(outline.screens);
   });
 
-  test("stops Play once, at the last moment", async () => {
+  test("stops Play once, at the last screen", async () => {
     skipFrameDelays();
     const lab = await openOutlined();
     const point = defined(lab.scriptMarks.get("point"));
@@ -139,7 +139,7 @@ describe("the labeled actions", () => {
       message: null,
     }));
     const timeAt = (position: number): number => steps[position - 1]?.at ?? 0;
-    return scenarioActions(actions, { setupEnd, scriptEnd, moments: [] }, timeAt)
+    return scenarioActions(actions, { setupEnd, scriptEnd, screens: [] }, timeAt)
       .map(({ details }) => actionLabel(details, null, { servers: [] }))
       .join("; ");
   }
@@ -203,7 +203,7 @@ describe("the layout", () => {
     );
   });
 
-  test("moves only the moments that would overlap, and keeps them on the track", () => {
+  test("moves only the screens that would overlap, and keeps them on the track", () => {
     expect(spreadApart([0, 0, 100, 200, 200, 300, 300], 20, 300)).toEqual([
       0, 20, 100, 190, 210, 280, 300,
     ]);

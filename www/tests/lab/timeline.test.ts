@@ -281,7 +281,7 @@ describe("the layout", () => {
   });
 });
 
-test("the dots of key moments never touch, and a thousand writes have none", () => {
+test("the dots of beats never touch, and a thousand writes have none", () => {
   const shown = (xs: number[]): number[] => spacedDots(xs.map((x) => ({ x }))).map(({ x }) => x);
   const writes = Array.from({ length: 1000 }, (_, index) => 100 + index / 2);
   expect(shown([0, 4, 8, 12, 50, ...writes, 700])).toEqual([0, 12, 50, 700]);

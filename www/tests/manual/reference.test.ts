@@ -101,7 +101,7 @@ const DRAWN = SCENARIOS.filter((item) => !hasTooManyClients(item)).map(({ id }) 
 
 test.each(thinned(DRAWN, 20))("scenario %s opens before its point", async (id) => {
   expect(await open(`#/scenario/${id}`), lab.problem?.message).not.toBeNull();
-  expect(lab.cursor.position).toBeLessThan(lab.outline?.moments.at(-1) ?? 0);
+  expect(lab.cursor.position).toBeLessThan(lab.outline?.screens.at(-1) ?? 0);
 });
 
 test.each(TEXTS)(
@@ -138,13 +138,13 @@ test("a scenario opens after its start-up, or at a mark", async () => {
   expect(lab.cursor.position).toBe(0);
 });
 
-test("a story opens at its first moment, and an index entry in it has only its point", async () => {
+test("a story opens at its first screen, and an index entry in it has only its point", async () => {
   const story = await open("#/scenario/sync-trunc");
-  const positions = story?.player.moments.map(({ position }) => position) ?? [];
+  const positions = story?.player.screens.map(({ position }) => position) ?? [];
   expect([story?.isStory, lab.cursor.position]).toEqual([true, positions[0]]);
-  expect(lab.outline).toMatchObject({ setupEnd: positions[0], moments: positions });
+  expect(lab.outline).toMatchObject({ setupEnd: positions[0], screens: positions });
   expect((await open("#/scenario/sync-trunc/packet.TRUNC"))?.isStory).toBe(false);
-  expect(lab.outline?.moments).toEqual(positions.slice(-1));
+  expect(lab.outline?.screens).toEqual(positions.slice(-1));
 });
 
 test.each([

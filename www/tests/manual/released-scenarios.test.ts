@@ -1,4 +1,4 @@
-// Every scenario of 56064f86 keeps its address, and every story the addresses of its moments.
+// Every scenario of 56064f86 keeps its address, and every story the addresses of its screens.
 import { readFileSync } from "node:fs";
 
 import { expect, test } from "vitest";
@@ -12,13 +12,13 @@ const RELEASED = readFileSync(
   "utf8",
 );
 
-test("the released scenarios and their moments still exist", async () => {
+test("the released scenarios and their screens still exist", async () => {
   const texts = await loadScenarioTexts();
-  for (const [id = "", ...moments] of RELEASED.trim()
+  for (const [id = "", ...screens] of RELEASED.trim()
     .split("\n")
     .map((line) => line.split(" "))) {
     expect(findScenario(id)?.id).toBe(id);
-    expect(texts.find(({ key }) => key === id)?.marks, id).toEqual(expect.arrayContaining(moments));
-    if (moments.length > 1) expect(storyAt(`#/scenario/${id}/${moments[1]}`)).toBe(id);
+    expect(texts.find(({ key }) => key === id)?.marks, id).toEqual(expect.arrayContaining(screens));
+    if (screens.length > 1) expect(storyAt(`#/scenario/${id}/${screens[1]}`)).toBe(id);
   }
 });

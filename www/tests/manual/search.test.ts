@@ -177,12 +177,12 @@ test("a topic's name finds all of its scenarios", () => {
   );
 });
 
-test("a story is found by its question and opens at the moment that matches", async () => {
+test("a story is found by its question and opens at the screen that matches", async () => {
   const story = (await loadTopicTexts("availability")).find(({ key }) => key === "split-brain");
-  const moment = story?.moments[1];
+  const screen = story?.screens[1];
   expect(routesFor(story?.question?.en ?? "").slice(0, 3)).toContain("#/scenario/split-brain");
-  expect(routesFor(moment?.en.paragraphs[0] ?? "")[0]).toBe(
-    `#/scenario/split-brain/${moment?.key}`,
+  expect(routesFor(screen?.en.paragraphs[0] ?? "")[0]).toBe(
+    `#/scenario/split-brain/${screen?.key}`,
   );
 });
 

@@ -125,7 +125,7 @@ test("the past shows the page's own client only if it is selected, or if the ste
     pastPicture(replayed, selection, session).clients.some((client) => client.host === host);
   const naming = (named: string | null) => {
     const narration = [{ key: "session.opened", host: "s1", args: { client: { session: named } } }];
-    return { ...picture, moment: { position: 1, at_us: 0, narration } } as unknown as Picture;
+    return { ...picture, narrated: { position: 1, at_us: 0, narration } } as unknown as Picture;
   };
 
   expect(isShown(picture)).toBe(false);

@@ -327,7 +327,7 @@ test("a divergence names the server and the time", () => {
   );
 });
 
-test("the age of a moment has a readable unit", () => {
+test("an age has a readable unit", () => {
   expect([-5, 38_000, 600_000, 10_800_000].map(ageText)).toEqual(
     ["0 s", "38 s", "10 min", "3 h"].map((age) => `${age} ago`),
   );

@@ -27,7 +27,7 @@ import { diagramRanges } from "../../src/lab/export/diagram-ranges";
 import { groupCuts } from "../../src/engine/model/record/partition-periods";
 import type { Lab } from "../../src/engine/model/lab.svelte";
 import { defined } from "../support/defined";
-import { recordOf } from "../support/moments";
+import { recordOf } from "../support/step-pictures";
 import { thinned } from "../support/part";
 import { loadCore, playedFrames } from "../support/real";
 import { labAfter, SERVING } from "../support/scripted";
@@ -116,7 +116,7 @@ function expectNoDefects(record: BranchRecord): void {
       expect(defectsOf(drawn), name).toEqual([]);
       labeled += drawn.labels.length;
 
-      const axis = axisLabels(drawn.plot.moments, story.folds(Infinity), null, drawn.plot.xOf);
+      const axis = axisLabels(drawn.plot.instants, story.folds(Infinity), null, drawn.plot.xOf);
       const collisions = axis.filter((a, index) =>
         axis.slice(0, index).some((b) => isNear(a.box, b.box)),
       );

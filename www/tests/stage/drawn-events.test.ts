@@ -12,7 +12,7 @@ import { logsTable } from "../../src/stage/logs/align-by-zxid";
 import { drawMotion } from "../../src/stage/logs/entry-animation";
 import { layoutLogs } from "../../src/stage/logs/layout";
 import { defined } from "../support/defined";
-import { momentAt, playFrames, recordOf } from "../support/moments";
+import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import { loadCore, realPort } from "../support/real";
 import { STAGES, textsOf } from "../support/stage-defects";
 
@@ -33,7 +33,7 @@ const scenario = (name: string): Promise<string> =>
 async function picturesOf(script: string): Promise<Picture[]> {
   const frames = await playFrames(client, script);
   const record = recordOf(frames);
-  return frames.map(({ position }) => momentAt(record, position).picture);
+  return frames.map(({ position }) => stepPictureAt(record, position).picture);
 }
 
 /** The tiles that fall in a run. */

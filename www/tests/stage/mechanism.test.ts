@@ -13,7 +13,7 @@ import { isGroup } from "../../src/stage/pieces/marks";
 import { writtenValue } from "../../src/stage/pieces/plain-message";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import { ownPicture } from "../../src/stage/ensemble/see-as-host";
-import { momentAt, recordOf } from "../support/moments";
+import { stepPictureAt, recordOf } from "../support/step-pictures";
 import { loadCore, playedFrames } from "../support/real";
 import { labAfter, pictureOf } from "../support/scripted";
 import { STAGES, textsOf } from "../support/stage-defects";
@@ -131,7 +131,7 @@ describe("deadlines", () => {
       const frames = await playedFrames(randomScript(seed));
       const record = recordOf(frames);
       for (const { position, at_us, step, servers } of frames.slice(1)) {
-        const { deadlines, servers: before } = momentAt(record, position - 1).picture;
+        const { deadlines, servers: before } = stepPictureAt(record, position - 1).picture;
         for (const { host, kind, due_us } of deadlines) {
           if (kind !== "session")
             expect(due_us, `${host} ${kind}, seed ${seed}`).toBeGreaterThanOrEqual(at_us);
@@ -154,7 +154,7 @@ describe("deadlines", () => {
     const frames = await playedFrames(script);
     const record = recordOf(frames);
     const sessionAt = (position: number) =>
-      momentAt(record, position).picture.deadlines.find(({ kind }) => kind === "session");
+      stepPictureAt(record, position).picture.deadlines.find(({ kind }) => kind === "session");
     const last = frames.findLast(({ position }) => sessionAt(position))?.position ?? 0;
     expect(frames[last + 1]?.at_us).toBe(sessionAt(last)?.due_us);
   });
@@ -165,7 +165,9 @@ describe("deadlines", () => {
     const urgent = frames
       .filter(({ at_us }) => at_us > 500_000)
       .flatMap(({ position, at_us }) =>
-        momentAt(record, position - 1).picture.deadlines.filter((one) => isRunningOut(one, at_us)),
+        stepPictureAt(record, position - 1).picture.deadlines.filter((one) =>
+          isRunningOut(one, at_us),
+        ),
       );
     expect(urgent).toEqual([]);
     const paused = pictureOf(await labAfter(...STARTED, "pause 3", "run for 100ms"));

@@ -25,7 +25,7 @@ import { journeyPlanner, planJourneys } from "../../src/stage/ensemble/moving-me
 import { buildScene } from "../../src/stage/ensemble/scene";
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { defined } from "../support/defined";
-import { momentAt, playFrames, recordOf } from "../support/moments";
+import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import { loadCore, realPort } from "../support/real";
 import {
   coveredServers,
@@ -63,7 +63,7 @@ async function stepsOfScript(
   const frames = await playFrames(client, script);
   const record = recordOf(frames);
   return frames.map(({ position }) => {
-    const { picture, path } = momentAt(record, position);
+    const { picture, path } = stepPictureAt(record, position);
     return {
       picture,
       scene: defined(buildScene(picture, { ...STAGES[stage], arrangement, path })),
@@ -139,11 +139,11 @@ test.for(RUNS)(
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
       for (const progress of [0, 0.5, 1]) {
         const plan = journeyPlanner();
-        const moment = { ...picture, flights: atProgress(picture.flights, progress) };
-        const resting = plan(scene, moment, {});
+        const instant = { ...picture, flights: atProgress(picture.flights, progress) };
+        const resting = plan(scene, instant, {});
         expect(resting.flatMap((one) => coveredServers(scene, boxAt(one, progress)))).toEqual([]);
 
-        for (const journey of plan(scene, moment, MOVING)) {
+        for (const journey of plan(scene, instant, MOVING)) {
           const old = defined(withId(resting, journey.message.id));
           if (old.form !== journey.form || old.title !== journey.title) continue;
           // At the edge of the stage, a token that regains its details is pushed inwards.

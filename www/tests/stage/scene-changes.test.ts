@@ -9,7 +9,7 @@ import { partsOf, reactionsBetween, slidesBetween } from "../../src/stage/ensemb
 import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { isGroup, isText } from "../../src/stage/pieces/marks";
 import { defined } from "../support/defined";
-import { momentAt, playFrames, recordOf } from "../support/moments";
+import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import { loadCore, realPort } from "../support/real";
 import { STAGES } from "../support/stage-defects";
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
   const record = recordOf(frames);
   const scenes = frames
     .map(({ position }) => {
-      const { picture, path } = momentAt(record, position);
+      const { picture, path } = stepPictureAt(record, position);
       return buildScene(picture, { ...STAGES["1280x720"], arrangement: "line-up", path });
     })
     .filter((scene) => scene !== null);

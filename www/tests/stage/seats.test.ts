@@ -13,7 +13,7 @@ import type { Scene } from "../../src/stage/ensemble/scene-items";
 import { isGroup, type Mark } from "../../src/stage/pieces/marks";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
-import { momentAt, playFrames, recordOf } from "../support/moments";
+import { stepPictureAt, playFrames, recordOf } from "../support/step-pictures";
 import { loadCore, realPort } from "../support/real";
 import {
   LAB_STAGES,
@@ -39,7 +39,7 @@ async function picturesAfter(start: string, ...lines: string[]): Promise<Picture
   const first = (await playFrames(client, start)).length;
   const frames = await playFrames(client, `${start}${lines.join("\n")}\n`);
   const record = recordOf(frames);
-  return frames.slice(first).map(({ position }) => momentAt(record, position).picture);
+  return frames.slice(first).map(({ position }) => stepPictureAt(record, position).picture);
 }
 
 const freePlay = (servers: number, ...lines: string[]): Promise<Picture[]> =>

@@ -1,5 +1,5 @@
-// The stage's layout and content, on runs of the real simulator. scenarios.test.ts checks the key
-// moments of every scenario for overlaps.
+// The stage's layout and content, on runs of the real simulator. scenarios.test.ts checks sampled
+// steps of every scenario for overlaps.
 import { readFile } from "node:fs/promises";
 import { beforeAll, describe, expect, test } from "vitest";
 
@@ -32,12 +32,18 @@ import { pointAt, trackBetween } from "../../src/stage/ensemble/link-routes";
 import { NO_SUBJECT } from "../../src/stage/subject";
 import { defined } from "../support/defined";
 import { flight, truncation } from "../support/frames";
-import { keyPositions, momentAt, playFrames, recordOf, type KeyMoment } from "../support/moments";
+import {
+  sampledPositions,
+  stepPictureAt,
+  playFrames,
+  recordOf,
+  type StepPicture,
+} from "../support/step-pictures";
 import { sweepOf } from "../support/part";
 import { loadCore, realPort } from "../support/real";
 import { labAfter, SERVING } from "../support/scripted";
 import {
-  keyMomentDefects,
+  runDefects,
   LAB_STAGES,
   stageDefects,
   STAGES,
@@ -73,18 +79,18 @@ const ensemble = (count: number, ...more: string[]): string =>
 const scenario = (path: string): Promise<string> =>
   readFile(new URL(`../../../lessons/${path}.txt`, import.meta.url), "utf8");
 
-/** The first moment of a run that satisfies a condition, or else its end. */
-async function moment(text: string, holds?: (picture: Picture) => unknown): Promise<KeyMoment> {
+/** The first step of a run that satisfies a condition, or else its end. */
+async function stepOf(text: string, holds?: (picture: Picture) => unknown): Promise<StepPicture> {
   const frames = await playFrames(client, text);
   const record = recordOf(frames);
   const found = holds
-    ? frames.find(({ position }) => holds(momentAt(record, position).picture))
+    ? frames.find(({ position }) => holds(stepPictureAt(record, position).picture))
     : frames.at(-1);
-  if (!found) throw new Error("the run has no such moment");
-  return momentAt(record, found.position);
+  if (!found) throw new Error("the run has no such step");
+  return stepPictureAt(record, found.position);
 }
 
-function sceneOf({ picture, path }: KeyMoment, stage: StageSize = DESKTOP): Scene {
+function sceneOf({ picture, path }: StepPicture, stage: StageSize = DESKTOP): Scene {
   const scene = buildScene(picture, { ...stage, path });
   if (!scene) throw new Error("no layout");
   return scene;
@@ -134,7 +140,7 @@ describe("layout", () => {
 
   test.each(counts)("nothing overlaps with %i servers", async (count) => {
     const faults = count > 2 ? ["partition 1 from 2.." + count, "pause 2", "run for 1s"] : [];
-    expect(keyMomentDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
+    expect(runDefects(await playFrames(client, ensemble(count, ...faults)))).toEqual([]);
   });
 
   test.each([
@@ -148,7 +154,7 @@ describe("layout", () => {
       `${proposer}: propose "v1"`,
       "run for 1s",
     );
-    expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
+    expect(runDefects(await playFrames(client, text))).toEqual([]);
   });
 
   test.each([
@@ -164,7 +170,7 @@ describe("layout", () => {
       const frames = await playFrames(client, text);
       const record = recordOf(frames);
       const defects = frames.flatMap(({ position }) => {
-        const shown = momentAt(record, position);
+        const shown = stepPictureAt(record, position);
         const { flights } = shown.picture;
         const placed = planJourneys(sceneOf(shown, STAGES[window]), flights);
         const unnamed = flights.length - placed.filter(({ form }) => form === "token").length;
@@ -187,13 +193,13 @@ describe("layout", () => {
       "crash 5",
       "run for 1s",
     );
-    expect(keyMomentDefects(await playFrames(client, text))).toEqual([]);
-    const labels = sceneOf(await moment(text)).notes.filter((one) => one.selects?.kind === "way");
+    expect(runDefects(await playFrames(client, text))).toEqual([]);
+    const labels = sceneOf(await stepOf(text)).notes.filter((one) => one.selects?.kind === "way");
     expect(labels).toHaveLength(3);
   });
 
   test("puts the acceptors between the proposers, and turns them on a phone", async () => {
-    const paxos = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
+    const paxos = await stepOf(await scenario("scenarios/paxos/paxos-competing-proposals"));
     const { layout, servers } = sceneOf(paxos, STAGES["390x844"]);
     const names = [...layout.servers.keys()].map((host) => called(host, servers));
     expect([layout.shape, ...names]).toEqual(["paxos-turned", "P1", "A1", "A2", "A3", "P2"]);
@@ -207,14 +213,14 @@ describe("layout", () => {
       "scenarios/recipes/fencing-a-paused-master",
       "scenarios/paxos/paxos-competing-proposals",
     ]) {
-      defects.push(...keyMomentDefects(await playFrames(client, await scenario(name))));
+      defects.push(...runDefects(await playFrames(client, await scenario(name))));
     }
     await setLanguage("en");
     expect(defects).toEqual([]);
   });
 
   test("keeps roles, epochs, logs and values on a phone", async () => {
-    const phone = sceneOf(await moment(ensemble(5)), STAGES["390x844"]);
+    const phone = sceneOf(await stepOf(ensemble(5)), STAGES["390x844"]);
     for (const { key } of phone.hosts.slice(0, 5))
       expect(textOf(phone, key)).toMatch(/1:3.*(FOLLOW|LEAD)ING epoch 1.*v1/);
   });
@@ -225,22 +231,22 @@ describe("layout", () => {
       ensemble(3, "crash 3", "run for 5s", "start 3", "run for 2s"),
     );
     const record = recordOf(frames);
-    const origins = keyPositions(frames).map((position) =>
-      JSON.stringify(sceneOf(momentAt(record, position)).hosts.map(({ origin }) => origin)),
+    const origins = sampledPositions(frames).map((position) =>
+      JSON.stringify(sceneOf(stepPictureAt(record, position)).hosts.map(({ origin }) => origin)),
     );
     expect(new Set(origins).size).toBe(1);
   });
 
   test("a stage that is too small for the least pieces shrinks them", async () => {
     const tiny = { ...STAGES["390x844"], height: 170 };
-    const defects = stageDefects(await moment(ensemble(5)), tiny);
+    const defects = stageDefects(await stepOf(ensemble(5)), tiny);
     expect(defects.filter((defect) => !defect.endsWith("too small"))).toEqual([]);
   });
 });
 
 describe("content", () => {
   test("marks a deposed leader and its stale value", async () => {
-    const split = await moment(
+    const split = await stepOf(
       await scenario("scenarios/consistency/stale-read-after-sync"),
       ({ servers, data }) =>
         servers.some((server) => server.deposed && data.read(server, "/a").stale),
@@ -258,7 +264,7 @@ describe("content", () => {
   });
 
   test("the status names voters beside observers, and omits a quorum size that a bug changes", async () => {
-    const { picture } = await moment(
+    const { picture } = await stepOf(
       `${SCRIPT_HEADER}\ngiven servers 4\ngiven observers 4\nstart all\nrun for 1s\n`,
       ({ servers }) => servers.every(({ up }) => up),
     );
@@ -267,7 +273,7 @@ describe("content", () => {
   });
 
   test("the status says when running servers cannot form a quorum", async () => {
-    const { picture } = await moment(
+    const { picture } = await stepOf(
       `${SCRIPT_HEADER}\ngiven servers 4\nstart all\npartition 1,2 from 3,4\nrun for 1s\n`,
       ({ cuts }) => cuts.length === 8,
     );
@@ -280,7 +286,7 @@ describe("content", () => {
       hidden: ["status"],
       subject: { ...NO_SUBJECT, evidence: { kind: "none", server: null } },
     } as const;
-    const halved = await moment(
+    const halved = await stepOf(
       await scenario("scenarios/outages/two-sites"),
       ({ ensemble, at_us }) => ensemble?.up === 3 && at_us > 1e7,
     );
@@ -288,12 +294,12 @@ describe("content", () => {
   });
 
   test("the key explains the symbols on screen, and nothing else", async () => {
-    const keyOf = (shown: KeyMoment): string[] => {
+    const keyOf = (shown: StepPicture): string[] => {
       const key = keyItem(sceneOf(shown), shown.picture, null, false);
       return textsOf(defined(key).marks).map(({ text }) => text);
     };
-    expect(keyOf(await moment(ensemble(3)))).toEqual([t("stage.key.applied")]);
-    const proposing = await moment(
+    expect(keyOf(await stepOf(ensemble(3)))).toEqual([t("stage.key.applied")]);
+    const proposing = await stepOf(
       ensemble(3, "crash 1", 'c2: set /config "v2"', "run for 1s"),
       ({ servers }) => !servers[0]?.up && servers[2]?.up?.tray?.of === "acks",
     );
@@ -301,7 +307,7 @@ describe("content", () => {
   });
 
   test("a story's key explains a zxid", async () => {
-    const shown = await moment(ensemble(3));
+    const shown = await stepOf(ensemble(3));
     const scene = sceneOf(shown);
     const key = keyItem(scene, shown.picture, null, false, { explainsNumbers: true });
     const texts = textsOf(defined(key).marks).map(({ text }) => text);
@@ -329,7 +335,7 @@ describe("content", () => {
   });
 
   test("compares two votes field by field", async () => {
-    const switched = await moment(
+    const switched = await stepOf(
       await scenario("scenarios/elections/newest-zxid-wins"),
       ({ frame }) => frame.compared?.some(({ switched, field }) => switched && field === "zxid"),
     );
@@ -348,7 +354,7 @@ describe("content", () => {
   });
 
   test("distinguishes the true holder of a resource from an expired one", async () => {
-    const both = await moment(
+    const both = await stepOf(
       await scenario("scenarios/recipes/fencing-a-paused-master"),
       ({ clients }) => clients.filter(({ claims }) => claims.some(({ held }) => held)).length === 2,
     );
@@ -358,7 +364,7 @@ describe("content", () => {
   });
 
   test("a new leader names its epoch while it still shows the old one", async () => {
-    const found = await moment(
+    const found = await stepOf(
       await scenario("scenarios/availability/isolated-leader"),
       (picture) =>
         picture.servers.some(({ up }) => up?.tray?.of === "promises" && up.tray.epoch === 2),
@@ -370,7 +376,7 @@ describe("content", () => {
 
   test("tells a server that never started from one that crashed", async () => {
     const scene = sceneOf(
-      await moment(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
+      await stepOf(script("given servers 3", "start 1,2", "run for 1s", "crash 1")),
     );
     expect(textOf(scene, "s1")).toContain("DOWN");
     expect(textOf(scene, "s3")).toContain("not running");
@@ -379,14 +385,14 @@ describe("content", () => {
   test("draws connected, crashed, paused and disconnected clients differently", async () => {
     const shapes = [];
     for (const line of ["run for 1ms", "c1: crash", "c1: pause", "c1: disconnect"]) {
-      const { hosts } = sceneOf(await moment(ensemble(3, line, "run for 1ms")));
+      const { hosts } = sceneOf(await stepOf(ensemble(3, line, "run for 1ms")));
       shapes.push(JSON.stringify(hosts.find(({ key }) => key === "c1")?.marks[0]));
     }
     expect(new Set(shapes).size).toBe(4);
   });
 
   test("marks the evidence of a lost write, without naming an invariant", async () => {
-    const lost = await moment(
+    const lost = await stepOf(
       await scenario("challenges/wiped-disk/script"),
       ({ ending }) => ending?.kind === "write-lost",
     );
@@ -399,7 +405,7 @@ describe("content", () => {
 
   test("calls a group member registered", async () => {
     const holds = ({ claims }: Picture["clients"][number]) => claims.some(({ held }) => held);
-    const joined = await moment(
+    const joined = await stepOf(
       await scenario("scenarios/recipes/service-discovery"),
       ({ clients }) => clients.some(holds),
     );
@@ -416,7 +422,7 @@ describe("content", () => {
       "fill-disk 2 20",
       "jump-clock 3 5s",
     ];
-    const faulty = await moment(ensemble(3, ...faults));
+    const faulty = await stepOf(ensemble(3, ...faults));
     const scene = sceneOf(faulty, RING);
     const items = [...scene.hosts, ...scene.notes];
     const all = items.map(({ key }) => textOf(scene, key)).join("\n");
@@ -435,18 +441,18 @@ describe("content", () => {
   });
 
   test("counts at the leader that the step is about, although another one leads too", async () => {
-    const twoLeaders = await moment(
+    const twoLeaders = await stepOf(
       await scenario("scenarios/availability/split-brain"),
-      ({ servers, moment }) =>
+      ({ servers, narrated }) =>
         servers.filter(({ up }) => up?.role === "Leading" && up.tray).length === 2 &&
-        moment?.narration[0]?.host === "s3",
+        narrated?.narration[0]?.host === "s3",
     );
     expect(tallyOf(twoLeaders.picture, null)?.sid).toBe(3);
     expect(tallyOf(twoLeaders.picture, { kind: "server", sid: 5 })?.sid).toBe(5);
   });
 
   test("strikes out a truncated entry until the server logs a new one", async () => {
-    const { picture } = await moment(ensemble(3));
+    const { picture } = await stepOf(ensemble(3));
     const lastTile = (epoch: number): string | undefined => {
       const entry = {
         zxid: { epoch, counter: 9 },
@@ -466,7 +472,7 @@ describe("content", () => {
   });
 
   test("shows an empty log after a wipe, without an entry that was truncated before", async () => {
-    const { picture } = await moment(ensemble(3, "crash 1", "wipe 1"));
+    const { picture } = await stepOf(ensemble(3, "crash 1", "wipe 1"));
     const zxid = { epoch: 1, counter: 9 };
     const entry = { zxid, op: "set", path: null, state: "truncated" } as const;
     const truncated = new Map([[1, truncation(1, [entry])]]);
@@ -475,7 +481,7 @@ describe("content", () => {
   });
 
   test("accessible names give the direction of a one-way block", async () => {
-    const { picture } = await moment(ensemble(3, "partition 2->1", "partition 2 from 3"));
+    const { picture } = await stepOf(ensemble(3, "partition 2->1", "partition 2 from 3"));
     expect(hostName("s1", picture, null)).toMatch(/, cannot receive from S2$/);
     expect(hostName("s2", picture, null)).toMatch(/, link to S3 blocked, cannot send to S1$/);
     expect(accessibleLinkName("s1", "s2", picture)).toBe(
@@ -485,7 +491,7 @@ describe("content", () => {
   });
 
   test("shows the ballots and the whole accepted value in every size", async () => {
-    const end = await moment(await scenario("scenarios/paxos/paxos-competing-proposals"));
+    const end = await stepOf(await scenario("scenarios/paxos/paxos-competing-proposals"));
     for (const stage of Object.values(STAGES))
       expect(textOf(sceneOf(end, stage), "s1")).toMatch(
         /^[^…]*3·P2 (acc(epted)? )?3·P2 "v2"[^…]*$/,
@@ -498,7 +504,7 @@ describe("content", () => {
   });
 
   test("outlines the majority that chose a value, and the one that a later proposal asked", async () => {
-    const retried = await moment(
+    const retried = await stepOf(
       await scenario("scenarios/paxos/paxos-competing-proposals"),
       ({ servers }) => servers.some(({ paxos }) => paxos?.up?.proposal?.ballot.round === 3),
     );
@@ -515,14 +521,14 @@ describe("content", () => {
 
   test("says that the ACKs which completed a quorum are only the first", async () => {
     const subject = { zxids: ["1:3"], evidence: { kind: "tally", server: 3 } } as const;
-    expect(talliesOf(sceneOf(await moment(ensemble(3)), naming(subject)))).toEqual([
+    expect(talliesOf(sceneOf(await stepOf(ensemble(3)), naming(subject)))).toEqual([
       "s3: S3 counted the first 2 of 3 ACKs for 1:3: a quorum",
     ]);
   });
 
   test("draws a shorter log shorter, and keeps a named entry in view", async () => {
     const writes = ["a", "b", "c", "d"].map((name) => [`c2: create /${name}`, "run for 100ms"]);
-    const behind = await moment(
+    const behind = await stepOf(
       ensemble(3, ...writes.flat(), "crash 1", "c2: create /e", "run for 1s"),
     );
     const scene = sceneOf(behind);
@@ -539,7 +545,7 @@ describe("content", () => {
   test.each(["availability/three-data-centers", "membership/growing-too-fast"])(
     "logs that agree end in the same row in %s, also after a snapshot",
     async (name) => {
-      const end = await moment(await scenario(`scenarios/${name}`), ({ servers }) =>
+      const end = await stepOf(await scenario(`scenarios/${name}`), ({ servers }) =>
         servers.every(({ up }) => up?.serving && up.epochs.current === 2),
       );
       const ends = end.picture.servers
@@ -552,7 +558,7 @@ describe("content", () => {
 
   test("draws the working links of Paxos", async () => {
     const scene = sceneOf(
-      await moment(await scenario("scenarios/paxos/paxos-competing-proposals")),
+      await stepOf(await scenario("scenarios/paxos/paxos-competing-proposals")),
     );
     expect(scene.links.filter(({ blocked }) => !blocked[0])).toHaveLength(4);
     expect(textOf(scene, "s1")).toMatch(/promised 3·P2 accepted .*Acceptor/);
@@ -562,7 +568,7 @@ describe("content", () => {
 describe("messages", () => {
   let scene: Scene;
   beforeAll(async () => {
-    scene = sceneOf(await moment(ensemble(3)), { ...RING, width: 1800 });
+    scene = sceneOf(await stepOf(ensemble(3)), { ...RING, width: 1800 });
   });
   const place = (flights: FlightNow[], selected: string | null = null) =>
     planJourneys(scene, flights, { selected });
@@ -577,7 +583,7 @@ describe("messages", () => {
   test("of a broadcast are tokens that are named once, and never cover each other", async () => {
     const proposals = ({ flights }: Picture): boolean =>
       flights.filter(({ flight }) => flight.kind === "PROPOSAL").length === 4;
-    const broadcast = await moment(ensemble(5), proposals);
+    const broadcast = await stepOf(ensemble(5), proposals);
     const stage = LAB_STAGES["1366x768"];
     const placed = planJourneys(sceneOf(broadcast, stage), broadcast.picture.flights);
     expect(placed.filter(({ form }) => form === "dot")).toEqual([]);
@@ -586,7 +592,7 @@ describe("messages", () => {
   });
 
   test("name both of their hosts in rows", async () => {
-    const rows = sceneOf(await moment(ensemble(3)), STAGES["390x844"]);
+    const rows = sceneOf(await stepOf(ensemble(3)), STAGES["390x844"]);
     const flights = [inFlight("1", { flight: flight("1", { from: "s3", to: "s1" }) })];
     for (const selected of [null, "1"]) {
       const [placed] = planJourneys(rows, flights, { selected });
@@ -627,7 +633,7 @@ describe("messages", () => {
 
 describe("partitions", () => {
   test.each(["1,2 from 3,4,5", "1,3 from 2,4,5"])("%s makes two islands", async (sides) => {
-    const split = await moment(ensemble(5, `partition ${sides}`));
+    const split = await stepOf(ensemble(5, `partition ${sides}`));
     for (const stage of [RING, DESKTOP, STAGES["390x844"]]) {
       const scene = sceneOf(split, stage);
       const { layout, partition } = scene;
@@ -646,7 +652,11 @@ describe("partitions", () => {
 
   test("the servers have the order of a later partition from the start", async () => {
     const record = recordOf(await playFrames(client, ensemble(3, "partition 2 from 1,3")));
-    expect([...sceneOf(momentAt(record, 1)).layout.servers.keys()]).toEqual(["s1", "s3", "s2"]);
+    expect([...sceneOf(stepPictureAt(record, 1)).layout.servers.keys()]).toEqual([
+      "s1",
+      "s3",
+      "s2",
+    ]);
   });
 
   test("one order suits all partitions of a run, and of a run that it is compared with", async () => {
@@ -657,16 +667,18 @@ describe("partitions", () => {
       ensemble(3, "isolate 2", "run for 10ms", "heal", "isolate 3", "run for 10ms"),
     );
     const record = recordOf(frames);
-    const orders = keyPositions(frames).map((step) => orderAt(momentAt(record, step).picture));
+    const orders = sampledPositions(frames).map((step) =>
+      orderAt(stepPictureAt(record, step).picture),
+    );
     expect(new Set(orders)).toEqual(new Set(["s2,s1,s3"]));
 
-    const { picture } = await moment(ensemble(3));
+    const { picture } = await stepOf(ensemble(3));
     const comparedRuns = [record, defined(picture.history)];
     expect(orderAt({ ...picture, comparedRuns })).toBe("s2,s1,s3");
   });
 
   test("a client is on an island only if it is cut off with it", async () => {
-    const split = await moment(ensemble(3, "partition 1 from 2,3", "partition c1 from 2,3"));
+    const split = await stepOf(ensemble(3, "partition 1 from 2,3", "partition c1 from 2,3"));
     expect(sceneOf(split).partition?.sides).toEqual([
       ["s1", "c1"],
       ["s2", "s3"],
@@ -674,7 +686,7 @@ describe("partitions", () => {
   });
 
   test("each leader counts the ACKs of the entry that the text names, and each island its servers", async () => {
-    const both = await moment(await scenario("scenarios/availability/split-brain"), ({ clients }) =>
+    const both = await stepOf(await scenario("scenarios/availability/split-brain"), ({ clients }) =>
       clients.some(({ host, done }) => host === "c2" && done.some(({ op }) => op === "set")),
     );
     const subject = { zxids: ["2:1", "1:4"], evidence: { kind: "tally", server: 5 } } as const;
@@ -694,14 +706,14 @@ describe("partitions", () => {
     [[], ["M30"]],
   ])("with %j and the bugs %j, a number of servers is not called a quorum", async (given, bugs) => {
     const text = script("given servers 3", ...given, "start all", "run for 1s", "isolate 1");
-    expect(countsOf(sceneOf(await moment(text), { ...DESKTOP, bugs }))).toEqual([
+    expect(countsOf(sceneOf(await stepOf(text), { ...DESKTOP, bugs }))).toEqual([
       "1 of 3 servers here",
       "2 of 3 servers here",
     ]);
   });
 
   test("a line through the line-up separates the servers on its two sides", async () => {
-    const { layout } = sceneOf(await moment(ensemble(3)));
+    const { layout } = sceneOf(await stepOf(ensemble(3)));
     const [first, second] = [...layout.servers.values()].map(({ anchor }) => anchor.x);
     const x = (defined(first) + defined(second)) / 2;
     const dragged = dragLine(layout, { x, y: 0 }, { x, y: layout.height });
@@ -712,7 +724,7 @@ describe("partitions", () => {
   });
 
   test("one blocked link is not a partition, and a dragged line blocks what it crosses", async () => {
-    const scene = sceneOf(await moment(ensemble(3, "partition 1 from 2")), RING);
+    const scene = sceneOf(await stepOf(ensemble(3, "partition 1 from 2")), RING);
     expect(scene.partition).toBeNull();
     const track = trackBetween(scene.layout, "s1", "s2");
     if (!track) throw new Error("no link");

@@ -22,7 +22,7 @@ import { statusOf } from "../../src/stage/ensemble/quorum-status";
 import type { Picture } from "../../src/engine/model/picture/picture";
 import { needsTallStage } from "../../src/lab/band/size";
 import { labelDefects, routeDefects } from "./link-defects";
-import { keyPositions, momentAt, recordOf, type KeyMoment } from "./moments";
+import { sampledPositions, stepPictureAt, recordOf, type StepPicture } from "./step-pictures";
 
 /** The sizes of a stage that has its logs, as in a story, in sixteenths of a rem. */
 export const STAGES = {
@@ -160,8 +160,8 @@ export const coveredServers = ({ layout }: Scene, box: Box): string[] =>
     .filter(([, { anchor }]) => distanceToBox(anchor, box) < layout.metrics.piece / 2)
     .map(([host]) => host);
 
-export function stageDefects(moment: KeyMoment, stage: StageSize): string[] {
-  const { picture, path } = moment;
+export function stageDefects(shown: StepPicture, stage: StageSize): string[] {
+  const { picture, path } = shown;
   const scene = buildScene(picture, { ...stage, path });
   if (!scene) return ["no layout"];
   const { layout, hosts, notes } = scene;
@@ -198,13 +198,13 @@ export function stageDefects(moment: KeyMoment, stage: StageSize): string[] {
   return defects;
 }
 
-/** The defects of a run's key moments on every stage. */
-export function keyMomentDefects(frames: readonly Frame[]): string[] {
+/** The defects of a run's sampled steps on every stage. */
+export function runDefects(frames: readonly Frame[]): string[] {
   const record = recordOf(frames);
-  return keyPositions(frames).flatMap((position) => {
-    const moment = momentAt(record, position);
-    return Object.entries(stagesFor(moment.picture)).flatMap(([window, stage]) =>
-      stageDefects(moment, stage).map((defect) => `step ${position} at ${window}: ${defect}`),
+  return sampledPositions(frames).flatMap((position) => {
+    const shown = stepPictureAt(record, position);
+    return Object.entries(stagesFor(shown.picture)).flatMap(([window, stage]) =>
+      stageDefects(shown, stage).map((defect) => `step ${position} at ${window}: ${defect}`),
     );
   });
 }

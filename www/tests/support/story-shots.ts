@@ -1,6 +1,6 @@
 // Composes the pictures of a story's screens and clips as StoryPicture.svelte does, without a browser.
 import { durationOf, instantAt } from "../../src/course/clips/timing";
-import type { Moment, MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
+import type { Screen, ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
 import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
 import type { Skip, StoryClip, TimedBeat } from "../../src/course/story-player/beats/story-clip";
 import { calmPicture, hiddenParts } from "../../src/course/story-player/calm-picture";
@@ -10,7 +10,7 @@ import {
   instrumentOf,
   spotlightOf,
   subjectAtRest,
-} from "../../src/course/story-player/moment-spotlight";
+} from "../../src/course/story-player/screen-spotlight";
 import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
 import type { Lab } from "../../src/engine/model/lab.svelte";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
@@ -73,33 +73,33 @@ const FRAME_MS = 100;
 
 export async function filmsOf(lab: Lab, id: string, device: Device): Promise<Film[]> {
   const { player, text: story } = defined(await openScenario(lab, `#/scenario/${id}`));
-  const { moments } = player;
-  await lab.player.reach(defined(moments.at(-1)).position);
+  const { screens } = player;
+  await lab.player.reach(defined(screens.at(-1)).position);
   const { record } = defined(lab.recording);
   const shooting = { lab, record, story, device };
 
   const films: Film[] = [];
-  for (const [index, moment] of moments.entries()) {
-    const previous = moments[index - 1];
+  for (const [index, screen] of screens.entries()) {
+    const previous = screens[index - 1];
     if (!previous) continue;
-    const clip = defined(planStoryClip(record, moments, index, previous.position));
-    const shotAt = (ms: number): Shot => clipShot(shooting, [previous, moment], clip, ms);
+    const clip = defined(planStoryClip(record, screens, index, previous.position));
+    const shotAt = (ms: number): Shot => clipShot(shooting, [previous, screen], clip, ms);
     const length = Math.ceil(durationOf(clip.segments) / FRAME_MS);
     films.push({
-      key: moment.text.key,
+      key: screen.text.key,
       record,
       clip,
       before: restShot(shooting, previous, clip),
       frames: Array.from({ length }, (_, frame) => shotAt(frame * FRAME_MS)),
-      after: restShot(shooting, moment),
+      after: restShot(shooting, screen),
       stills: clip.beats.map(({ still_ms }) => shotAt(still_ms)),
-      hasChart: moment.text.drawing?.is === "chart",
+      hasChart: screen.text.drawing?.is === "chart",
     });
   }
   return films;
 }
 
-function restShot(shooting: Shooting, { text, position }: Moment, next?: StoryClip): Shot {
+function restShot(shooting: Shooting, { text, position }: Screen, next?: StoryClip): Shot {
   const whole = wholePicture(shooting, { position, fraction: 0 });
   const picture = calmPicture(whole, shooting.story, text, next?.offer?.actor);
   const shown = { view: text.look.view, subject: subjectAtRest(text), labelled: text };
@@ -108,7 +108,7 @@ function restShot(shooting: Shooting, { text, position }: Moment, next?: StoryCl
 
 function clipShot(
   shooting: Shooting,
-  [previous, current]: [Moment, Moment],
+  [previous, current]: [Screen, Screen],
   clip: StoryClip,
   now: number,
 ): Shot {
@@ -127,16 +127,16 @@ function wholePicture({ record }: Shooting, { position, fraction }: Place): Pict
   return defined(pictureAt(record, { branch: 0, position, fraction }, drawn));
 }
 
-type Shown = { view: StageView; subject: Subject; labelled: MomentText; isClip: boolean };
+type Shown = { view: StageView; subject: Subject; labelled: ScreenText; isClip: boolean };
 
 function shotOf(
   { lab, story, device }: Shooting,
-  moment: MomentText,
+  screen: ScreenText,
   picture: Picture,
   { view, subject, labelled, isClip }: Shown,
 ): Shot {
-  const { look } = moment;
-  const size = sizeOf(device, moment, instrumentOf(story.moments, moment, view) !== null);
+  const { look } = screen;
+  const size = sizeOf(device, screen, instrumentOf(story.screens, screen, view) !== null);
   const hasEntries = picture.servers.some(({ log }) => log.length > 0);
   const scene = buildScene(picture, {
     ...size,
@@ -144,20 +144,20 @@ function shotOf(
     present: false,
     path: look.path === NO_PATH ? null : look.path,
     arrangement: look.arrangement,
-    hidden: hiddenParts(story, moment, hasEntries, isClip),
+    hidden: hiddenParts(story, screen, hasEntries, isClip),
     subject,
     truncated: truncatedAt(lab, picture.cursor.position),
     overlay: labelOverlay(labelled.labels),
   });
-  return { view, size, picture, named: spotlightOf(moment), scene: defined(scene) };
+  return { view, size, picture, named: spotlightOf(screen), scene: defined(scene) };
 }
 
 function sizeOf(
   { picture, drawing, instrument }: Device,
-  moment: MomentText,
+  screen: ScreenText,
   hasInstrument: boolean,
 ) {
-  const taken = moment.drawing ? drawing : { width: 0, height: 0 };
+  const taken = screen.drawing ? drawing : { width: 0, height: 0 };
   return {
     width: picture.width - taken.width,
     height: picture.height - taken.height - (hasInstrument ? instrument : 0),

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { SCRIPT_HEADER, SERVERS_MAX } from "../../src/engine/model/setups/presets";
-import { momentAt, recordOf } from "../support/moments";
+import { stepPictureAt, recordOf } from "../support/step-pictures";
 import { casesOfPart, sweepOf } from "../support/part";
 import { loadCore, playedFrames } from "../support/real";
 import { LAB_STAGES, stageDefects } from "../support/stage-defects";
@@ -46,7 +46,7 @@ test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
   const defects = Array.from({ length: STEPS_CHECKED }, () => dice.below(frames.length)).flatMap(
     (position) =>
       Object.entries(LAB_STAGES).flatMap(([window, stage]) =>
-        stageDefects(momentAt(record, position), stage).map(
+        stageDefects(stepPictureAt(record, position), stage).map(
           (defect) => `${count} servers, step ${position} at ${window}: ${defect}`,
         ),
       ),

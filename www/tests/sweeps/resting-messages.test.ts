@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { instantAt } from "../../src/course/clips/timing";
-import type { Moment, ScenarioText } from "../../src/course/stories/scenario-text";
+import type { Screen, ScenarioText } from "../../src/course/stories/scenario-text";
 import { STORIES } from "../../src/course/stories/stories";
 import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
 import { flightsAt } from "../../src/course/story-player/beats/trips";
@@ -54,10 +54,10 @@ type Shot = {
 async function shotsOf(
   record: BranchRecord,
   story: ScenarioText,
-  moments: readonly Moment[],
+  screens: readonly Screen[],
   index: number,
 ): Promise<Shot[]> {
-  const { text, position: end } = defined(moments[index]);
+  const { text, position: end } = defined(screens[index]);
   const shotAt = (position: number, fraction: number, isMoving: boolean) => {
     const whole = defined(pictureAt(record, { branch: 0, position, fraction }, DRAWN));
     const hasEntries = whole.servers.some(({ log }) => log.length > 0);
@@ -73,8 +73,8 @@ async function shotsOf(
     return { name: text.key, picture, isMoving, options, flights: whole.flights };
   };
 
-  const previous = moments[index - 1];
-  const clip = previous && planStoryClip(record, moments, index, previous.position);
+  const previous = screens[index - 1];
+  const clip = previous && planStoryClip(record, screens, index, previous.position);
   const shots: Shot[] = [];
   for (let ms = 0; clip; ms += STANDING_MS) {
     const instant = instantAt(clip, record.story(false), ms);
@@ -124,14 +124,14 @@ function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<s
 
 test.each(casesOfPart([...STORIES]))("no message of %s rests on a server", async (id) => {
   const { player, text } = defined(await openScenario(lab, `#/scenario/${id}`));
-  const { moments } = player;
-  await lab.player.reach(defined(moments.at(-1)).position);
+  const { screens } = player;
+  await lab.player.reach(defined(screens.at(-1)).position);
   const { record } = defined(lab.recording);
 
   const shots: Shot[] = [];
-  for (const index of moments.keys()) shots.push(...(await shotsOf(record, text, moments, index)));
+  for (const index of screens.keys()) shots.push(...(await shotsOf(record, text, screens, index)));
 
-  expect(shots.length).toBeGreaterThan(moments.length);
+  expect(shots.length).toBeGreaterThan(screens.length);
   for (const [name, size] of Object.entries(SIZES))
     expect([...defectsOf(shots, size)], name).toEqual([]);
 });

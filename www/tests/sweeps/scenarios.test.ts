@@ -17,11 +17,11 @@ import { called, serverHost } from "../../src/engine/model/hosts";
 import { faultIndex } from "../../src/engine/model/reruns/sweep-choice";
 import { loadScenarioTexts } from "../../src/manual/load-scenario-texts";
 import { styleDefects } from "../support/captions";
-import { momentDefects } from "../support/moment-defects";
+import { screenDefects } from "../support/screen-defects";
 import { casesOfPart, thinned } from "../support/part";
 import { loadCore, realPort } from "../support/real";
 import { unmappedEvents } from "../support/rules";
-import { keyMomentDefects } from "../support/stage-defects";
+import { runDefects } from "../support/stage-defects";
 
 const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios/*/*.txt"], {
   base: "../../../lessons",
@@ -30,7 +30,7 @@ const scripts = import.meta.glob<string>(["./course/*/script*.txt", "./scenarios
   eager: true,
 });
 const texts = await loadScenarioTexts();
-const stories = texts.filter(({ moments }) => moments.length > 1);
+const stories = texts.filter(({ screens }) => screens.length > 1);
 /** The page does not open these scenarios, which have fifty clients. */
 const NOT_SHOWN = [
   "./scenarios/recipes/simple-lock-50-clients.txt",
@@ -86,7 +86,7 @@ async function captionDefects(frames: readonly Frame[]): Promise<string[]> {
 
 const storyOf = (name: string) => stories.find(({ key }) => name.endsWith(`/${key}.txt`));
 
-/** Even the short version plays every story, because only this test checks their moments. */
+/** Even the short version plays every story, because only this test checks their screens. */
 const PLAYED = [
   ...Object.entries(scripts).filter(([name]) => storyOf(name)),
   ...thinned(
@@ -142,14 +142,14 @@ test.each(casesOfPart(PLAYED))(
       to: Math.min(view.length, NARRATED_STEPS_MAX),
     });
     await setLanguage("en");
-    expect(keyMomentDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
+    expect(runDefects([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(unmappedEvents([...initial.slice(0, 1), ...frames])).toEqual([]);
     expect(await captionDefects(frames)).toEqual([]);
 
     const story = storyOf(name);
     if (story)
       expect(
-        momentDefects(story.moments, new Map(marks), [...initial.slice(0, 1), ...frames]),
+        screenDefects(story.screens, new Map(marks), [...initial.slice(0, 1), ...frames]),
       ).toEqual([]);
   },
   // slow-client takes about ten seconds to simulate, and much longer on a busy machine.

@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from "vitest";
 
 import { durationOf, instantAt } from "../../src/course/clips/timing";
-import type { Moment } from "../../src/course/stories/scenario-text";
+import type { Screen } from "../../src/course/stories/scenario-text";
 import { STORIES, TOUR } from "../../src/course/stories/stories";
 import { planFoundClip } from "../../src/course/story-player/beats/found-clip";
 import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
@@ -42,9 +42,9 @@ function flightsOf(record: BranchRecord, position: number, fraction = 0) {
 }
 
 /** The previous screen, each frame of the clip, and the next screen. */
-function film(record: BranchRecord, clip: StoryClip, moments: readonly Moment[], index: number) {
-  const texts = moments.map(({ text }) => text);
-  const restAt = ({ text, position }: Moment): Sample => ({
+function film(record: BranchRecord, clip: StoryClip, screens: readonly Screen[], index: number) {
+  const texts = screens.map(({ text }) => text);
+  const restAt = ({ text, position }: Screen): Sample => ({
     position,
     flights: restingFlights(
       flightsOf(record, position).filter(
@@ -52,10 +52,10 @@ function film(record: BranchRecord, clip: StoryClip, moments: readonly Moment[],
       ),
     ),
   });
-  const samples = [restAt(defined(moments[index - 1]))];
+  const samples = [restAt(defined(screens[index - 1]))];
   for (let ms = 0; ; ms += FRAME_MS) {
     const instant = instantAt(clip, record.story(false), ms);
-    if (!instant) return [...samples, restAt(defined(moments[index]))];
+    if (!instant) return [...samples, restAt(defined(screens[index]))];
     const { position, fraction } = instant;
     const flights = flightsAt(flightsOf(record, position, fraction), clip.trips, ms);
     samples.push({ position, flights });
@@ -97,29 +97,29 @@ function* beatDefects(clip: StoryClip, samples: Sample[]) {
 }
 
 async function watch(id: string) {
-  const { moments } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
-  await lab.player.reach(defined(moments.at(-1)).position);
+  const { screens } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
+  await lab.player.reach(defined(screens.at(-1)).position);
   const { record } = defined(lab.recording);
 
   const defects: string[] = [];
   let total_ms = 0;
-  for (const [index, { text }] of moments.entries()) {
+  for (const [index, { text }] of screens.entries()) {
     const { title, paragraphs } = text[currentLanguage()];
     total_ms += LOOKING_FACTOR * readingMs(title + paragraphs.join());
-    const previous = moments[index - 1];
+    const previous = screens[index - 1];
     if (!previous) continue;
 
-    const plan = (): StoryClip | null => planStoryClip(record, moments, index, previous.position);
+    const plan = (): StoryClip | null => planStoryClip(record, screens, index, previous.position);
     expect(plan, text.key).not.toThrow();
     const clip = plan() ?? expect.fail(`${text.key} declares no beats`);
-    const samples = film(record, clip, moments, index);
+    const samples = film(record, clip, screens, index);
     const ms = durationOf(clip.segments);
     total_ms += ms;
     const found = [...motionDefects(record, clip, samples), ...beatDefects(clip, samples)];
     if (clip.beats.length > 4 || ms > 14_000) found.push(`${clip.beats.length} beats in ${ms} ms`);
     defects.push(...found.map((defect) => `${text.key}: ${defect}`));
   }
-  return { defects, minutes: total_ms / 60_000, screens: moments.length };
+  return { defects, minutes: total_ms / 60_000, screens: screens.length };
 }
 
 test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
@@ -138,11 +138,11 @@ test.each(casesOfPart([...STORIES, "five-server-election", "sync-trunc"]))(
 test.each(casesOfPart([TOUR, "split-brain", "simple-lock", "paxos-livelock"]))(
   "without its declared beats, each screen of %s plays the simulator's within a minute",
   async (id) => {
-    const { moments } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
-    await lab.player.reach(defined(moments.at(-1)).position);
+    const { screens } = defined(await openScenario(lab, `#/scenario/${id}`)).player;
+    await lab.player.reach(defined(screens.at(-1)).position);
     const { record } = defined(lab.recording);
-    const films = moments.slice(1).map(({ position }, index) => {
-      const from = defined(moments[index]).position;
+    const films = screens.slice(1).map(({ position }, index) => {
+      const from = defined(screens[index]).position;
       return filmExcerpt(record, planFoundClip(record, from, position));
     });
     expect(films.flatMap(({ captions }) => captions).length).toBeGreaterThan(films.length);

@@ -6,7 +6,7 @@ import { createSkipNotice, skippedSeconds } from "../../src/ui/idle-skip-notice"
 
 const folds = [{ story: 500, from_us: 1_000_000, length_us: 9_400_000, until: 40 }];
 const pictureAt = (position: number, at_us: number): Picture =>
-  ({ at_us, moment: { position } }) as Picture;
+  ({ at_us, narrated: { position } }) as Picture;
 
 test("reports the idle time so far, until the caption after it is replaced", () => {
   const at = (position: number, at_us: number, storyNow: number): number | null =>

@@ -24,7 +24,7 @@ export async function focusErrors(
   for (const [topic, texts] of topics) {
     for (const written of await readTopic(topic)) {
       const text = texts.find(({ key }) => key === written.key);
-      if (!text?.moments.some(({ focus }) => focus)) continue;
+      if (!text?.screens.some(({ focus }) => focus)) continue;
       errors.push(...(await storyScreens(simulator, topic, written, text)).flatMap(errorsOf));
     }
   }

@@ -16,7 +16,7 @@ import { evidenceOf } from "../../src/course/lesson/step-evidence";
 import { type LessonContent, lessonOf, type Step } from "../../src/course/lesson/steps";
 import type { ScenarioText } from "../../src/course/stories/scenario-text";
 import { calmPicture, hiddenParts } from "../../src/course/story-player/calm-picture";
-import { spotlightOf } from "../../src/course/story-player/moment-spotlight";
+import { spotlightOf } from "../../src/course/story-player/screen-spotlight";
 import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
@@ -59,22 +59,22 @@ export async function storyScreens(
   const file = new URL(`../../../lessons/scenarios/${topic}/${text.key}.txt`, import.meta.url);
   const { record, marks } = await play(simulator, await readFile(file, "utf8"));
 
-  return text.moments.map((moment, index) => {
-    const { key, look, terms } = moment;
+  return text.screens.map((screen, index) => {
+    const { key, look, terms } = screen;
     const picture = pictureOf(record, marks.get(key) ?? 0);
-    const spotlight = spotlightOf(moment);
+    const spotlight = spotlightOf(screen);
     const subject = { ...spotlight, terms };
     const hasEntries = picture.servers.some(({ log }) => log.length > 0);
-    const calm = calmPicture(picture, text, moment);
+    const calm = calmPicture(picture, text, screen);
     return {
       name: `${text.key}/${key}`,
-      focus: written.moments[index]?.focus ?? [],
+      focus: written.screens[index]?.focus ?? [],
       view: look.view,
       picture: look.view === "servers" ? calm : picture,
       options: {
         path: look.path === NO_PATH ? null : look.path,
         arrangement: look.arrangement,
-        hidden: hiddenParts(text, moment, hasEntries),
+        hidden: hiddenParts(text, screen, hasEntries),
         subject,
       },
       listsCalls: asksForCalls(spotlight),

@@ -6,7 +6,7 @@ import { findScenario } from "../../src/manual/scenarios";
 import { STORIES, STORY_ROWS, TOUR } from "../../src/course/stories/stories";
 import { type Article, loadArticles } from "../../src/manual/texts";
 import { drawCover } from "./cover";
-import { coverMomentsOf } from "./cover-moments";
+import { coverStatesOf } from "./cover-states";
 import { localize } from "./localize";
 import { drawRecaps } from "./recaps";
 
@@ -16,8 +16,8 @@ type Entry = { path: string; example?: Article | undefined };
 /** One error for each card that cannot be drawn. */
 export const errors: Error[] = [];
 
-/** "Zab in ten minutes" has twenty moments. */
-const MINUTES_PER_MOMENT = 0.5;
+/** "Zab in ten minutes" has twenty screens. */
+const MINUTES_PER_SCREEN = 0.5;
 
 const storyCovers: Covers = {};
 const exampleCovers: Covers = {};
@@ -74,9 +74,9 @@ async function cardsOf(entries: Entry[]): Promise<Card[]> {
 
 async function cardOf({ path, example }: Entry): Promise<Card> {
   const [scenario = ""] = path.split("/");
-  const { text, moments } = await coverMomentsOf(scenario);
+  const { text, states } = await coverStatesOf(scenario);
   const covers = STORIES.includes(scenario) ? storyCovers : exampleCovers;
-  covers[scenario] ??= await localize(() => moments.map(drawCover));
+  covers[scenario] ??= await localize(() => states.map(drawCover));
 
   // The tour's banner says what it covers.
   const question = scenario === TOUR ? null : text.question;
@@ -88,7 +88,7 @@ async function cardOf({ path, example }: Entry): Promise<Card> {
     scenario,
     route: `#/scenario/${path}`,
     lesson: findScenario(scenario)?.lesson ?? "",
-    minutes: Math.ceil(text.moments.length * MINUTES_PER_MOMENT),
+    minutes: Math.ceil(text.screens.length * MINUTES_PER_SCREEN),
     ...texts,
   };
 }

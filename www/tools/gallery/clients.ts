@@ -11,7 +11,7 @@ import { at, type Mark, type Piece, type Point } from "../../src/stage/pieces/ma
 import { textWidth } from "../../src/stage/pieces/text";
 import { activityOf } from "../../src/stage/znodes/client-activity";
 import { clientName } from "../../src/stage/znodes/labels";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import { CENTER, CODE, link, MARGIN, MUTED, notesAt, serverAt, spread, textPiece } from "./drawing";
 
 const CLIENTS_MAX = 2;
@@ -20,14 +20,14 @@ const CLIENT_X = 120;
 const NOTES_OFFSET = 32;
 const NOTES_WIDTH = COVER.width - CLIENT_X - NOTES_OFFSET - MARGIN;
 
-export const namedClients = ({ picture, named }: CoverMoment): ClientFrame[] =>
+export const namedClients = ({ picture, named }: CoverState): ClientFrame[] =>
   picture.clients.filter((client) => named.has(clientName(client)));
 
-export function drawClients(moment: CoverMoment): Mark[] {
-  const { servers, cuts } = moment.picture;
-  const callers = moment.picture.clients.filter(({ done }) => done.at(-1)?.path);
+export function drawClients(state: CoverState): Mark[] {
+  const { servers, cuts } = state.picture;
+  const callers = state.picture.clients.filter(({ done }) => done.at(-1)?.path);
   const sids = servers.map(({ sid }) => sid);
-  const clients = [...new Set([...namedClients(moment), ...callers])]
+  const clients = [...new Set([...namedClients(state), ...callers])]
     .slice(0, CLIENTS_MAX)
     .sort((a, b) => sids.indexOf(a.server ?? 0) - sids.indexOf(b.server ?? 0));
   const pitch = Math.min(44, (COVER.height - 14) / sids.length);
@@ -37,20 +37,20 @@ export function drawClients(moment: CoverMoment): Mark[] {
   });
 
   const marks = clients.flatMap((client, index) => {
-    const { host, server, state } = client;
+    const { host, server } = client;
     const place = { x: CLIENT_X, y: spread(CENTER.y + 3, 68, index, clients.length) };
     const figure = [
-      clientAt(place, client, clients.length > 1 ? 0.85 : 1.1, moment),
+      clientAt(place, client, clients.length > 1 ? 0.85 : 1.1, state),
       notesAt(place, NOTES_OFFSET, "right", lastActivity(client, NOTES_WIDTH)),
     ];
     if (server === null) return figure;
     const ends = [host, serverHost(server)];
     const isCut = cuts.some(({ from, to }) => ends.includes(from) && ends.includes(to));
-    return [link(place, serverPlace(server), isCut || state !== "Connected"), ...figure];
+    return [link(place, serverPlace(server), isCut || client.state !== "Connected"), ...figure];
   });
   return [
     ...marks,
-    ...servers.map((one) => serverAt(serverPlace(one.sid), one, pitch * 0.8, moment)),
+    ...servers.map((one) => serverAt(serverPlace(one.sid), one, pitch * 0.8, state)),
   ];
 }
 
@@ -58,7 +58,7 @@ export function clientAt(
   { x, y }: Point,
   client: ClientFrame,
   scale: number,
-  { picture }: CoverMoment,
+  { picture }: CoverState,
 ): Mark {
   const look = clientLook(client, picture.running.get(client.host));
   return at(x, y, pawn({ name: clientName(client), ...look, scale }).marks);

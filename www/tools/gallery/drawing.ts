@@ -6,7 +6,7 @@ import { between, distance, linePath } from "../../src/stage/ensemble/geometry";
 import { at, type Mark, type Piece, type Point, sized } from "../../src/stage/pieces/marks";
 import { roleOf, serverPiece } from "../../src/stage/pieces/server";
 import { ellipsize, label, type TextStyle, textWidth } from "../../src/stage/pieces/text";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 
 export const CENTER: Point = { x: COVER.width / 2, y: COVER.height / 2 };
 export const MARGIN = 10;
@@ -78,7 +78,7 @@ export function serverAt(
   { x, y }: Point,
   server: ServerFrame,
   size: number,
-  { picture }: CoverMoment,
+  { picture }: CoverState,
 ): Mark {
   const { sid, observer, paused } = server;
   const look = hasStarted(server, picture) ? roleOf(server) : "Off";

@@ -7,7 +7,7 @@ import { bar, packet } from "../../src/stage/logs/shapes";
 import { at, type Mark, type Piece, type Size } from "../../src/stage/pieces/marks";
 import { label } from "../../src/stage/pieces/text";
 import { logTile, tileWidth } from "../../src/stage/pieces/tile";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import { CENTER, MARGIN, MUTED, serverAt, spread } from "./drawing";
 
 /** The columns from `first` on are drawn, each `pitch` wide. */
@@ -18,21 +18,21 @@ const LEFT = 68;
 const GAP = 5;
 const ROOM = COVER.width - LEFT - MARGIN + GAP;
 
-export function drawLogs(moment: CoverMoment): Mark[] {
-  const { rows } = moment.logs;
+export function drawLogs(state: CoverState): Mark[] {
+  const { rows } = state.logs;
   const pitch = Math.min(43, (COVER.height - 14) / rows.length);
-  const columns = columnsOf(moment, Math.min(28, pitch - 6));
+  const columns = columnsOf(state, Math.min(28, pitch - 6));
   const spare = COVER.width - MARGIN - Math.max(...rows.map((row) => rightOf(row, columns)));
   return rows.map((row, index) =>
     at(spare / 2, spread(CENTER.y + 2, pitch, index, rows.length), [
-      serverAt({ x: SERVER_X, y: 0 }, row.server, pitch * 0.78, moment),
+      serverAt({ x: SERVER_X, y: 0 }, row.server, pitch * 0.78, state),
       ...logOf(row, columns),
     ]),
   );
 }
 
 /** Chooses the newest columns that fit, with only one of those that all logs begin with. */
-function columnsOf({ logs }: CoverMoment, height: number): Columns {
+function columnsOf({ logs }: CoverState, height: number): Columns {
   const size = height < 24 ? 12 : 14;
   const width = Math.max(54, ...logs.columns.map((zxid) => (zxid ? tileWidth(zxid, size) + 6 : 0)));
   const pitch = width + GAP;

@@ -10,7 +10,7 @@ import { flag } from "../../src/stage/pieces/chip";
 import { at, type Mark, type Piece, sized } from "../../src/stage/pieces/marks";
 import { box } from "../../src/stage/pieces/outlines";
 import { pieceOf } from "../../src/stage/pieces/server";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import { CENTER, CODE, link, MUTED, notesAt, spread, textPiece } from "./drawing";
 
 type Process = ServerFrame & { paxos: PaxosFrame };
@@ -19,7 +19,7 @@ const ACTORS_MAX = 2;
 const CARD_WIDTH = 144;
 const DUEL_NOTES_WIDTH = 58;
 
-export function drawPaxos({ picture, named }: CoverMoment): Mark[] {
+export function drawPaxos({ picture, named }: CoverState): Mark[] {
   const { servers } = picture;
   const processes = servers.filter((server): server is Process => server.paxos !== undefined);
   const acceptors = processes.filter(({ paxos }) => paxos.acceptor);

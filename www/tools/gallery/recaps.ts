@@ -9,7 +9,7 @@ import type { Mark } from "../../src/stage/pieces/marks";
 import { readLessonFiles } from "../lesson-files";
 import { DEFAULT_LOOK } from "../stories/parse-texts";
 import { drawClients } from "./clients";
-import { type CoverMoment, momentIn, playScript } from "./cover-moments";
+import { type CoverState, coverStateAt, playScript } from "./cover-states";
 import { localize } from "./localize";
 import { drawLogs } from "./logs";
 import { drawPaxos } from "./paxos";
@@ -18,7 +18,7 @@ import { drawZnodes } from "./znodes";
 
 const FRAMES_MAX = 3;
 
-const DRAWERS: Record<RecapPicture, (moment: CoverMoment) => Mark[]> = {
+const DRAWERS: Record<RecapPicture, (state: CoverState) => Mark[]> = {
   servers: drawServers,
   votes: drawServers,
   logs: drawLogs,
@@ -61,11 +61,11 @@ async function framesOf(id: LessonId): Promise<Recaps[string]> {
       passage.recap === "votes" ? ({ kind: "election", server: null } as const) : null;
     const position = step.is === "question" ? step.known : step.position;
     const text = plainText([passage.heading, passage.body, ...passage.focus].join(" "));
-    const moment = momentIn(record, position, { ...DEFAULT_LOOK, path, evidence }, text);
+    const state = coverStateAt(record, position, { ...DEFAULT_LOOK, path, evidence }, text);
     const draw = DRAWERS[passage.recap];
     const localized = await localize((language) => ({
       line: passageOf(texts[language], step)?.heading ?? "",
-      marks: draw({ ...moment, hidesEpochs: !parts.has("epochs") }),
+      marks: draw({ ...state, hidesEpochs: !parts.has("epochs") }),
     }));
     frames.push({ step: step.name, ...localized });
   }

@@ -8,7 +8,7 @@ import { arrowMarks } from "../../src/stage/ensemble/vote-arrows";
 import { epochChip, flag, zxidChip } from "../../src/stage/pieces/chip";
 import { at, type Mark, type Piece } from "../../src/stage/pieces/marks";
 import { disc } from "../../src/stage/pieces/outlines";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import {
   angleOf,
   centeredAt,
@@ -23,30 +23,30 @@ import { layOutServers, type Place, type ServerLayout } from "./server-layout";
 
 const NOTES_MAX = 2;
 
-export function drawServers(moment: CoverMoment): Mark[] {
-  const layout = layOutServers(moment.picture);
+export function drawServers(state: CoverState): Mark[] {
+  const layout = layOutServers(state.picture);
   const { places, size, sites, boundaries } = layout;
   const pairs = places.flatMap((a, index) => places.slice(index + 1).map((b) => [a, b] as const));
   return [
     ...sites,
-    ...pairs.flatMap(([a, b]) => connection(a, b, layout, moment)),
+    ...pairs.flatMap(([a, b]) => connection(a, b, layout, state)),
     ...boundaries,
     ...places.flatMap((place) => voteArrow(place, layout)),
-    ...places.map((place) => serverAt(place, place.server, size, moment)),
+    ...places.map((place) => serverAt(place, place.server, size, state)),
     ...places.flatMap((place) =>
-      place.notes ? notesAt(place, size / 2 + 5, place.notes, notesOf(place.server, moment)) : [],
+      place.notes ? notesAt(place, size / 2 + 5, place.notes, notesOf(place.server, state)) : [],
     ),
   ];
 }
 
-export const isAboutElection = ({ look }: CoverMoment): boolean =>
+export const isAboutElection = ({ look }: CoverState): boolean =>
   look.evidence?.kind === "election" || look.evidence?.kind === "comparison";
 
 function connection(
   a: Place,
   b: Place,
   { boundaries }: ServerLayout,
-  { picture }: CoverMoment,
+  { picture }: CoverState,
 ): Mark[] {
   const follows = (learner: Place, { server }: Place): boolean =>
     learner.server.up?.leader === server.sid && server.up !== null;
@@ -84,18 +84,18 @@ function voteArrow(voter: Place, { places, size }: ServerLayout): Mark[] {
   return arrowMarks(trimmed(voter, candidate, size / 2 + 1), 4);
 }
 
-function notesOf(server: ServerFrame, moment: CoverMoment): Piece[] {
-  if (isAboutElection(moment)) return electionNotes(server, moment);
+function notesOf(server: ServerFrame, state: CoverState): Piece[] {
+  if (isAboutElection(state)) return electionNotes(server, state);
 
-  const { picture } = moment;
+  const { picture } = state;
   const { up } = server;
   const notes: Piece[] = [];
   if (up?.role === "Leading" && up.phase === "Broadcast") {
-    if (!moment.hidesEpochs) notes.push(epochChip(up.epochs.current, 12));
-    notes.push(...quorumNote(server, moment));
+    if (!state.hidesEpochs) notes.push(epochChip(up.epochs.current, 12));
+    notes.push(...quorumNote(server, state));
   }
   const proposed = up?.role === "Leading" && up.phase === "Discovery" && up.tray?.epoch;
-  if (proposed && !moment.hidesEpochs)
+  if (proposed && !state.hidesEpochs)
     notes.push(textPiece(t("gallery.proposes"), STRONG), epochChip(proposed, 12));
   if (server.paused) notes.push(flag(t("stage.flag.paused"), "fault", "pause"));
   if (server.log.length === 0 && picture.servers.some(({ log }) => log.length > 0)) {
@@ -111,7 +111,7 @@ function notesOf(server: ServerFrame, moment: CoverMoment): Piece[] {
 }
 
 /** A leader's last quorum, if another leader counted a different number of voters for its own. */
-function quorumNote({ sid }: ServerFrame, { picture, quorums }: CoverMoment): Piece[] {
+function quorumNote({ sid }: ServerFrame, { picture, quorums }: CoverState): Piece[] {
   const leaders = picture.servers.filter(({ up }) => up?.role === "Leading");
   const counts = new Set(leaders.flatMap((one) => quorums.get(one.sid)?.slots.length ?? []));
   const own = quorums.get(sid);
@@ -120,7 +120,7 @@ function quorumNote({ sid }: ServerFrame, { picture, quorums }: CoverMoment): Pi
 }
 
 /** What the votes are compared by: the last zxid, and the epoch if the servers differ in it. */
-function electionNotes({ up, log, current_epoch }: ServerFrame, { picture }: CoverMoment): Piece[] {
+function electionNotes({ up, log, current_epoch }: ServerFrame, { picture }: CoverState): Piece[] {
   const running = picture.servers.filter((server) => server.up);
   const hasOneEpoch = new Set(running.map((server) => server.current_epoch)).size <= 1;
   const last = up?.last_logged ?? log.at(-1)?.zxid;

@@ -8,7 +8,7 @@ import { formatOperation } from "../../src/stage/logs/entries";
 import { zxidChip } from "../../src/stage/pieces/chip";
 import { at, type Mark, type Piece, type Point } from "../../src/stage/pieces/marks";
 import { nameOf, parentOf, ROOT, SYSTEM_PATH } from "../../src/stage/znodes/paths-and-search";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import { CENTER, centeredAt, CODE, MARGIN, MUTED, stacked, textPiece } from "./drawing";
 import { znodeCard } from "./znode-card";
 
@@ -18,10 +18,10 @@ const BRANCH_WIDTH = 20;
 const ZXID_FIELDS = ["czxid", "mzxid", "pzxid"] as const;
 
 /** Each znode stands to the right of its parent, and the first child in its parent's row. */
-export function drawTree(moment: CoverMoment): Mark[] {
-  const znodes = descendants(moment.tree, ROOT);
+export function drawTree(state: CoverState): Mark[] {
+  const znodes = descendants(state.tree, ROOT);
   const [only] = znodes;
-  if (only && znodes.length === 1) return [centeredAt(CENTER, withDetails(only, moment))];
+  if (only && znodes.length === 1) return [centeredAt(CENTER, withDetails(only, state))];
 
   const marks: Mark[] = [];
   /** The right edge of each znode. */
@@ -65,7 +65,7 @@ function withKind(znode: ZnodeFrame, room: number): Piece {
 }
 
 /** Shows the zxids of the Stat if the text names one, and otherwise the last successful calls. */
-function withDetails(znode: ZnodeFrame, { picture, text }: CoverMoment): Piece {
+function withDetails(znode: ZnodeFrame, { picture, text }: CoverState): Piece {
   const stat = ZXID_FIELDS.map((name) => inRow([textPiece(name, CODE), zxidChip(znode[name])], 8));
   const calls = picture.clients
     .flatMap(({ done }) => done.filter(({ result }) => result === "OK"))

@@ -7,7 +7,7 @@ import { flag } from "../../src/stage/pieces/chip";
 import type { Mark, Piece, Point } from "../../src/stage/pieces/marks";
 import { claimText } from "../../src/stage/znodes/labels";
 import { clientAt, lastActivity, namedClients } from "./clients";
-import type { CoverMoment } from "./cover-moments";
+import type { CoverState } from "./cover-states";
 import { CENTER, centeredAt, MARGIN, notesAt, spread } from "./drawing";
 import { drawTree } from "./tree";
 import { znodeCard } from "./znode-card";
@@ -19,11 +19,11 @@ export const followsZnode = ({ claims, watches, notifications = [] }: ClientFram
   claims.length + watches.length + notifications.length > 0;
 
 /** A solid line leads from a client to its ephemeral znode, and a dashed line to one that it watches. */
-export function drawZnodes(moment: CoverMoment): Mark[] {
-  const { tree } = moment;
-  const clients = shownClients(moment).slice(0, COLUMNS_MAX);
-  const paths = [...new Set(shownPaths(clients, moment))].slice(0, COLUMNS_MAX);
-  if (paths.length === 0 || !clients.some(followsZnode)) return drawTree(moment);
+export function drawZnodes(state: CoverState): Mark[] {
+  const { tree } = state;
+  const clients = shownClients(state).slice(0, COLUMNS_MAX);
+  const paths = [...new Set(shownPaths(clients, state))].slice(0, COLUMNS_MAX);
+  if (paths.length === 0 || !clients.some(followsZnode)) return drawTree(state);
 
   // A single client has its notes beside it.
   const isSingle = clients.length === 1 && paths.length === 1;
@@ -46,9 +46,9 @@ export function drawZnodes(moment: CoverMoment): Mark[] {
         .map((path) => linePath([{ ...place, y: y - 14 }, znodePlace(path)]))
         .map((d) => ({ d, dash, stroke: "m-client", width: 2 }));
     return [
-      ...linesTo(ownedBy(client, moment), "none"),
+      ...linesTo(ownedBy(client, state), "none"),
       ...linesTo(watchedBy(client), "5 4"),
-      clientAt(place, client, isSingle ? 1 : 0.78, moment),
+      clientAt(place, client, isSingle ? 1 : 0.78, state),
       notesAt(place, 28, isSingle ? "right" : "below", notes[index] ?? []),
     ];
   });
@@ -58,19 +58,19 @@ export function drawZnodes(moment: CoverMoment): Mark[] {
   return [...marks, ...cards];
 }
 
-function shownClients(moment: CoverMoment): ClientFrame[] {
-  const named = namedClients(moment);
+function shownClients(state: CoverState): ClientFrame[] {
+  const named = namedClients(state);
   const queuePosition = (client: ClientFrame): number => mainClaim(client)?.position ?? 0;
-  return moment.picture.clients
+  return state.picture.clients
     .filter((client) => named.includes(client) || followsZnode(client))
     .sort((a, b) => queuePosition(a) - queuePosition(b));
 }
 
 /** The clients' znodes, or else the one that a single client was last notified about. */
-function shownPaths(clients: readonly ClientFrame[], moment: CoverMoment): string[] {
+function shownPaths(clients: readonly ClientFrame[], state: CoverState): string[] {
   const linked = clients.flatMap((client) => [
     ...watchedBy(client),
-    ...ownedBy(client, moment),
+    ...ownedBy(client, state),
     ...client.claims.flatMap(({ lost, znode }) => (lost && znode ? znode : [])),
   ]);
   if (linked.length > 0) return linked;
@@ -80,7 +80,7 @@ function shownPaths(clients: readonly ClientFrame[], moment: CoverMoment): strin
     : [];
 }
 
-const ownedBy = ({ host }: ClientFrame, { tree }: CoverMoment): string[] =>
+const ownedBy = ({ host }: ClientFrame, { tree }: CoverState): string[] =>
   tree.all().flatMap(({ owner, path }) => (owner === host ? path : []));
 
 const watchedBy = ({ watches, expired_unaware }: ClientFrame): string[] =>

@@ -2,7 +2,7 @@
 
 /**
  * Patterns for the English and the Chinese text, by the glossary's key. They have no capturing
- * groups. If a moment has too many terms, the earlier ones are linked.
+ * groups. If a screen has too many terms, the earlier ones are linked.
  */
 export const GLOSSARY_FORMS: Record<string, [en: string, zh: string]> = {
   loss: ["CONNECTIONLOSS", "CONNECTIONLOSS"],

@@ -1,5 +1,5 @@
-// Links the first use of a glossary term in each moment of a story, and its zxids.
-import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
+// Links the first use of a glossary term in each screen of a story, and its zxids.
+import type { ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Language } from "../../src/i18n/language";
 import type { RichPart } from "../../src/i18n/parts";
 import { GLOSSARY_FORMS } from "./glossary-forms";
@@ -16,13 +16,13 @@ const ZXID = "zxid";
 
 export function withGlossaryLinks(text: ScenarioText): ScenarioText {
   const linked = { en: new Set<string>(), "zh-CN": new Set<string>() };
-  const link = (moment: MomentText, index: number): MomentText => {
+  const link = (screen: ScreenText, index: number): ScreenText => {
     const partsIn = (language: Language): RichPart[] =>
-      linkTerms(moment.parts[language], language, linked[language], index === 0);
-    return { ...moment, parts: { en: partsIn("en"), "zh-CN": partsIn("zh-CN") } };
+      linkTerms(screen.parts[language], language, linked[language], index === 0);
+    return { ...screen, parts: { en: partsIn("en"), "zh-CN": partsIn("zh-CN") } };
   };
-  const moments = text.moments.map(link);
-  return { ...text, moments, sweepText: text.sweepText && link(text.sweepText, moments.length) };
+  const screens = text.screens.map(link);
+  return { ...text, screens, sweepText: text.sweepText && link(text.sweepText, screens.length) };
 }
 
 /** Prefers the terms that are not in `linked` yet, and adds the chosen ones to it. */

@@ -37,11 +37,11 @@ export const openings: Plugin = {
         this.addWatchFile(join(SCENARIOS, topic, name));
       }
       const text = (await resolvedTopic(topic)).texts.find(({ key }) => key === id);
-      const [first] = text?.moments ?? [];
-      if (!first) return this.error(`the story ${id} has no moments in ${topic}/en.md`);
+      const [first] = text?.screens ?? [];
+      if (!first) return this.error(`the story ${id} has no screens in ${topic}/en.md`);
 
       const script = await readFile(join(SCENARIOS, topic, `${id}.txt`), "utf8");
-      const answers = await (await loadRecorder()).module.firstMoment(script, first.key);
+      const answers = await (await loadRecorder()).module.firstScreen(script, first.key);
       // Browsers parse JSON faster than the equivalent object literal.
       const opening = JSON.stringify(JSON.stringify({ text, script, answers }));
       return `export default JSON.parse(${opening});`;

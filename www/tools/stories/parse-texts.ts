@@ -4,7 +4,7 @@ import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte"
 import { parseQuestion, parseTopic } from "../../src/engine/model/reruns/parse-topic";
 import type { Language } from "../../src/i18n/language";
 import type { RichPart } from "../../src/i18n/parts";
-import type { Look, MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
+import type { Look, ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
 import { SWEEP_SCREEN } from "../../src/course/stories/stories";
 import type { Article, Content } from "../../src/manual/texts";
 import { ARRANGEMENTS } from "../../src/stage/ensemble/layout/types";
@@ -16,10 +16,10 @@ import { BEAT, parseBeats, type WrittenBeat } from "./parse-beats";
 import { DRAW, LABEL, parseDrawing, parseLabels } from "./parse-drawings";
 import { termsIn } from "./terms";
 
-type Illustration = Pick<MomentText, "drawing" | "labels">;
+type Illustration = Pick<ScreenText, "drawing" | "labels">;
 
-/** A moment whose names have not been resolved. */
-export type WrittenMoment = Article &
+/** A screen whose names have not been resolved. */
+export type WrittenScreen = Article &
   Illustration & {
     look: Look;
     terms: string[];
@@ -28,10 +28,10 @@ export type WrittenMoment = Article &
   };
 export type WrittenScenario = Omit<
   ScenarioText,
-  "moments" | "sweepText" | "marks" | "setupSteps"
+  "screens" | "sweepText" | "marks" | "setupSteps"
 > & {
-  moments: WrittenMoment[];
-  sweepText: WrittenMoment | undefined;
+  screens: WrittenScreen[];
+  sweepText: WrittenScreen | undefined;
 };
 
 const TRY = "@try ";
@@ -72,9 +72,9 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
   const keysOf = (sections: Section[] = []): string => sections.map(({ key }) => key).join(", ");
 
   return [...new Set([...english.keys(), ...chinese.keys()])].map((id) => {
-    const [en, ...moments] = english.get(id) ?? [];
+    const [en, ...screens] = english.get(id) ?? [];
     const [zh, ...translations] = chinese.get(id) ?? [];
-    if (!en || !zh || keysOf(moments) !== keysOf(translations)) {
+    if (!en || !zh || keysOf(screens) !== keysOf(translations)) {
       throw new Error(
         `en.md has "${keysOf(english.get(id))}", but zh-CN.md has "${keysOf(chinese.get(id))}"`,
       );
@@ -91,17 +91,17 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
     );
     const look = lookOf({ ...en, directives }, DEFAULT_LOOK);
     const illustration = illustrationOf(en, zh, {});
-    const written = moments.map((moment, index): WrittenMoment => {
-      const translation = translations[index] ?? moment;
+    const written = screens.map((screen, index): WrittenScreen => {
+      const translation = translations[index] ?? screen;
       return {
-        ...momentOf(moment, translation, look),
-        ...illustrationOf(moment, translation, illustration),
+        ...screenOf(screen, translation, look),
+        ...illustrationOf(screen, translation, illustration),
       };
     });
     const sweepText = written.find(({ key }) => key === SWEEP_SCREEN);
     if (sweepText && !sweepLine) throw new Error(`${id} has a text for a sweep, but no "@try"`);
     const [, fix, comparedAt] = TRY_FIX.exec(sweepLine ?? "") ?? [];
-    if (comparedAt && !moments.some(({ key }) => key === comparedAt))
+    if (comparedAt && !screens.some(({ key }) => key === comparedAt))
       throw new Error(`${id} has no screen "${comparedAt}" to compare with its fix`);
     if (fix && !english.has(fix)) throw new Error(`the fix of ${id}, ${fix}, is not in its topic`);
     if (fix && !sweepText) throw new Error(`${id} has a fix, but no section "try"`);
@@ -118,13 +118,13 @@ export function parseScenarioTexts(files: Record<Language, string>): WrittenScen
         en.source && zh.source
           ? { en: withLinks(en.source), "zh-CN": withLinks(zh.source) }
           : undefined,
-      moments: written.filter((moment) => moment !== sweepText),
+      screens: written.filter((screen) => screen !== sweepText),
       sweepText,
     };
   });
 }
 
-function momentOf(en: Section, zh: Section, inherited: Look): WrittenMoment {
+function screenOf(en: Section, zh: Section, inherited: Look): WrittenScreen {
   const focusLine = en.directives.find((line) => line.startsWith(FOCUS));
   const directives = en.directives.filter((line) => line !== focusLine);
   return {
@@ -154,7 +154,7 @@ function focusOf(line: string, key: string): string[] {
   }
 }
 
-/** Returns the introduction and the moments of each scenario, by its id. */
+/** Returns the introduction and the screens of each scenario, by its id. */
 function scenariosIn(file: string): Map<string, Section[]> {
   const scenarios = file.replace(/^\ufeff/, "").split(/^## /m);
   const sections = scenarios.slice(1).map((scenario) => scenario.split(/^### /m).map(sectionOf));

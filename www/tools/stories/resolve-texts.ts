@@ -1,22 +1,22 @@
-// Reads the texts of a topic's scenarios, and resolves the names in their moments against the runs.
+// Reads the texts of a topic's scenarios, and resolves the names in their screens against the runs.
 import { readFile } from "node:fs/promises";
 
 import type { Frame, Host } from "../../src/engine/types";
 import { WorkerClient } from "../../src/engine/worker-client";
-import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
+import type { ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
 import type { Content } from "../../src/manual/texts";
 import { resolveFocus } from "../../src/stage/focus";
 import { simulatorPort } from "../simulator-port";
 import { confirmedScenarios } from "./confirmed";
 import { withGlossaryLinks } from "./glossary-links";
 import { resolveDrawing } from "./parse-drawings";
-import { parseScenarioTexts, type WrittenMoment, type WrittenScenario } from "./parse-texts";
+import { parseScenarioTexts, type WrittenScreen, type WrittenScenario } from "./parse-texts";
 import { resolverOf } from "./run-names";
 import { type OutlinedScript, outlineOf } from "./script-outline";
 import { candidatesIn, type Resolve, richPartsOf, subjectsIn } from "./split-names";
 import { withSet } from "./story-set";
 
-/** The moments of a scenario that cannot be played have no names, and an entry in `errors`. */
+/** The screens of a scenario that cannot be played have no names, and an entry in `errors`. */
 export type ResolvedTopic = { texts: ScenarioText[]; errors: string[] };
 
 const ignore = (): void => undefined;
@@ -43,7 +43,7 @@ export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
     try {
       const script = await outlineOf(simulator, await read(topic, `${text.key}.txt`));
       marks = script.marks;
-      states = await statesAt(simulator, script, text.moments);
+      states = await statesAt(simulator, script, text.screens);
       if (script.setup) setupSteps = await countSteps(simulator, script.setup);
     } catch (cause) {
       resolved.errors.push(`cannot resolve the names in ${topic}/${text.key}: ${String(cause)}`);
@@ -53,13 +53,13 @@ export async function resolveTopic(topic: string): Promise<ResolvedTopic> {
       void resolved.errors.push(
         `${topic}/${text.key} draws or labels ${name}, which its run lacks`,
       );
-    const moments = text.moments.map((moment) => resolveMoment(moment, resolve, report));
-    const sweepText = text.sweepText && resolveMoment(text.sweepText, resolve, report);
-    const whole = { ...text, moments, sweepText, marks, setupSteps };
+    const screens = text.screens.map((screen) => resolveScreen(screen, resolve, report));
+    const sweepText = text.sweepText && resolveScreen(text.sweepText, resolve, report);
+    const whole = { ...text, screens, sweepText, marks, setupSteps };
     const isConfirmed = confirmed.has(`${topic}/${text.key}`);
-    const atMoments = states.slice(-moments.length);
+    const atScreens = states.slice(-screens.length);
     resolved.texts.push(
-      moments.length > 1 ? withSet(withGlossaryLinks({ ...whole, isConfirmed }), atMoments) : whole,
+      screens.length > 1 ? withSet(withGlossaryLinks({ ...whole, isConfirmed }), atScreens) : whole,
     );
   }
   simulator.close();
@@ -70,25 +70,25 @@ async function countSteps(simulator: WorkerClient, played: string): Promise<numb
   return (await simulator.ask({ do: "open", played })).view.length;
 }
 
-/** Returns a script's initial state, and then its states at the moments if the texts need them. */
+/** Returns a script's initial state, and then its states at the screens if the texts need them. */
 async function statesAt(
   simulator: WorkerClient,
   { script, upTo }: OutlinedScript,
-  moments: readonly WrittenMoment[],
+  screens: readonly WrittenScreen[],
 ): Promise<Frame[]> {
-  const last = moments.at(-1);
+  const last = screens.at(-1);
   if (!last) return [];
 
   // The initial state has all hosts, and some scripts take seconds to play.
-  const contents = moments.flatMap((moment) => [moment.en, moment["zh-CN"]]);
+  const contents = screens.flatMap((screen) => [screen.en, screen["zh-CN"]]);
   const words = contents.flatMap((content) => candidatesIn(wholeText(content)));
-  if (moments.length === 1 && words.every(({ is }) => is === "host")) {
+  if (screens.length === 1 && words.every(({ is }) => is === "host")) {
     return (await simulator.ask({ do: "open", script })).frames;
   }
 
   const { frames, marks } = await simulator.ask({ do: "open", played: upTo(last.key) });
   const positions = new Map(marks);
-  for (const { key } of moments) {
+  for (const { key } of screens) {
     const at = positions.get(key) ?? 0;
     const request = { do: "frames", branch: 0, from: at, to: at, with_state: true } as const;
     frames.push(...(await simulator.ask(request)).frames);
@@ -96,22 +96,22 @@ async function statesAt(
   return frames;
 }
 
-function resolveMoment(
-  moment: WrittenMoment,
+function resolveScreen(
+  screen: WrittenScreen,
   resolve: Resolve,
   reportUnknown: (host: string) => void,
-): MomentText {
+): ScreenText {
   const parts = {
-    en: richPartsOf(proseOf(moment.en), resolve),
-    "zh-CN": richPartsOf(proseOf(moment["zh-CN"]), resolve),
+    en: richPartsOf(proseOf(screen.en), resolve),
+    "zh-CN": richPartsOf(proseOf(screen["zh-CN"]), resolve),
   };
-  const names = subjectsIn(wholeText(moment.en)).flatMap(({ is, text }) => resolve(is, text) ?? []);
+  const names = subjectsIn(wholeText(screen.en)).flatMap(({ is, text }) => resolve(is, text) ?? []);
   const hostNamed = (text: string): Host | undefined => {
     const name = resolve("host", text);
     return name?.is === "host" ? name.host : undefined;
   };
-  const focus = moment.focus.length > 0 ? resolveFocus(moment.focus, hostNamed) : undefined;
-  const beats = moment.beats.map(({ caption, ...beat }) => ({
+  const focus = screen.focus.length > 0 ? resolveFocus(screen.focus, hostNamed) : undefined;
+  const beats = screen.beats.map(({ caption, ...beat }) => ({
     ...beat,
     caption: {
       en: richPartsOf(withValuesJoined(caption.en), resolve),
@@ -124,9 +124,9 @@ function resolveMoment(
     if (!host) reportUnknown(name);
     return host ?? name;
   };
-  const drawing = moment.drawing && resolveDrawing(moment.drawing, hostOf);
-  const labels = moment.labels?.map(({ host, text }) => ({ host: hostOf(host), text }));
-  return { ...moment, parts, names, focus, beats, drawing, labels };
+  const drawing = screen.drawing && resolveDrawing(screen.drawing, hostOf);
+  const labels = screen.labels?.map(({ host, text }) => ({ host: hostOf(host), text }));
+  return { ...screen, parts, names, focus, beats, drawing, labels };
 }
 
 const wholeText = ({ title, paragraphs }: Content): string => [title, ...paragraphs].join(" ");

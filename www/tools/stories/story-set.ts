@@ -1,35 +1,35 @@
 // Finds what a story's stage keeps room for. The page cannot, because it shows the first screen
 // before it has the rest of the run.
-import type { MomentText, ScenarioText } from "../../src/course/stories/scenario-text";
+import type { ScreenText, ScenarioText } from "../../src/course/stories/scenario-text";
 import { hiddenParts, introducedHosts } from "../../src/course/story-player/calm-picture";
-import { spotlightOf } from "../../src/course/story-player/moment-spotlight";
+import { spotlightOf } from "../../src/course/story-player/screen-spotlight";
 import type { StageSet } from "../../src/engine/model/picture/stage-set";
 import { logEndsOf } from "../../src/course/story-player/log-ends";
 import type { Frame } from "../../src/engine/types";
 import type { StagePart } from "../../src/stage/ensemble/detail-levels";
 
-/** `states` are the full frames at the story's moments. */
+/** `states` are the full frames at the story's screens. */
 export function withSet(story: ScenarioText, states: readonly Frame[]): ScenarioText {
   const isEverShown = (part: StagePart): boolean =>
-    story.moments.some((moment) => !hiddenParts(story, moment, true, true).includes(part));
+    story.screens.some((screen) => !hiddenParts(story, screen, true, true).includes(part));
   const partitions = states.map(({ cuts }) => cuts ?? []).filter((cuts) => cuts.length > 0);
   const set = {
-    clients: clientsOf(story.moments, states),
+    clients: clientsOf(story.screens, states),
     partitions: [...new Map(partitions.map((cuts) => [JSON.stringify(cuts), cuts])).values()],
     hasLogs: isEverShown("logs"),
     hasVotes: isEverShown("votes"),
   };
-  const moments = story.moments.map((moment, index) => ({
-    ...moment,
-    entries: entriesAt(index, story.moments, states),
+  const screens = story.screens.map((screen, index) => ({
+    ...screen,
+    entries: entriesAt(index, story.screens, states),
   }));
-  return { ...story, set, moments };
+  return { ...story, set, screens };
 }
 
-function clientsOf(moments: readonly MomentText[], states: readonly Frame[]): StageSet["clients"] {
-  const isIntroduced = introducedHosts(moments, moments.at(-1));
+function clientsOf(screens: readonly ScreenText[], states: readonly Frame[]): StageSet["clients"] {
+  const isIntroduced = introducedHosts(screens, screens.at(-1));
   const isOutside = (host: string): boolean =>
-    moments.every(({ drawing }) => drawing?.is === "files" && drawing.via === host);
+    screens.every(({ drawing }) => drawing?.is === "files" && drawing.via === host);
   const frames = states.flatMap(({ clients }) => clients);
   return [...new Set(frames.map(({ host }) => host))]
     .filter((host) => isIntroduced(host) && !isOutside(host))
@@ -40,8 +40,8 @@ function clientsOf(moments: readonly MomentText[], states: readonly Frame[]): St
 }
 
 /** The screens that have the same logs share the entries that they name, and thus their rows. */
-function entriesAt(index: number, moments: readonly MomentText[], states: readonly Frame[]) {
+function entriesAt(index: number, screens: readonly ScreenText[], states: readonly Frame[]) {
   const logsAt = (at: number): string => logEndsOf(states[at]?.servers ?? []);
-  const alike = moments.filter((_, at) => logsAt(at) === logsAt(index));
-  return [...new Set(alike.flatMap((moment) => spotlightOf(moment).zxids))];
+  const alike = screens.filter((_, at) => logsAt(at) === logsAt(index));
+  return [...new Set(alike.flatMap((screen) => spotlightOf(screen).zxids))];
 }

@@ -1,4 +1,4 @@
-// Finds the terms of the protocol in a moment's English text. A story draws only what they name.
+// Finds the terms of the protocol in a screen's English text. A story draws only what they name.
 
 /** The names of messages, such as ACK, and of other things in a picture. */
 const NAMES = /\b([A-Z]{3,}(?=s?\b)|WatchedEvent|committedLog)/g;

@@ -15,7 +15,7 @@
     workspace: Workspace;
     /** The name of the run, if it has one. */
     name?: string;
-    /** The address of the open story's current moment. */
+    /** The address of the open story's current screen. */
     storyAddress?: string | null;
     /** The element that contains the current view. */
     viewElement: HTMLElement | undefined;

@@ -70,7 +70,7 @@
     if (scenario && story?.player.isFinished) markSeen(scenario.id);
   });
 
-  // Look closer and Share begin with the moment's view.
+  // Look closer and Share begin with the screen's view.
   $effect(() => {
     const view = story?.player.isTrying ? "servers" : story?.player.look?.view;
     if (view) untrack(() => workspace.show(view));

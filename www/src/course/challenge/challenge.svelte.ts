@@ -75,7 +75,7 @@ export class Challenge {
     const reply = this.#phase === "result" ? replyOf(this.section, "why") : undefined;
     return settingAt(this.content.texts.en, this.step.name, reply);
   });
-  /** True while the stage shows the moment of the result, or a later one. */
+  /** True while the stage shows the step of the result, or a later one. */
   readonly showsHarm: boolean = $derived.by(
     () =>
       this.#phase === "result" &&

@@ -24,7 +24,7 @@
   import { parseAnswer, plainText } from "./parse-text";
   import StepFigure from "./StepFigure.svelte";
 
-  /** What a lesson's step leaves out for the moment, although its parts are introduced. */
+  /** What a lesson's step leaves out for now, although its parts are introduced. */
   type Concealment = {
     /** The name of a host. Whatever it does not know is hidden. */
     viewpoint: string | null;

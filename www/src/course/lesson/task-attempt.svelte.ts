@@ -217,7 +217,7 @@ export class TaskAttempt {
     await this.#turnEnd;
   }
 
-  /** Returns to the moment before the mistake. */
+  /** Returns to the step before the mistake. */
   goBack(): Promise<void> {
     const index = this.#mistakeIndex;
     if (index < 0) return this.start();

@@ -5,7 +5,7 @@
   import { COVER } from "./cards";
   import { loadCovers } from "./load-covers";
 
-  /** `index` chooses among the scenario's cover moments. */
+  /** `index` chooses among the scenario's cover screens. */
   let { scenario, index = 0 }: { scenario: string; index?: number } = $props();
 </script>
 

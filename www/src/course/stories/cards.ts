@@ -24,7 +24,7 @@ export type CardRow = { title: Record<Language, string>; cards: Card[] };
 /** `tour` is missing only on the development server, which leaves out cards that it cannot draw. */
 export type StoryCards = { tour: Card | undefined; rows: CardRow[] };
 
-/** For each scenario, one picture of the size `COVER` for each of its cover moments. */
+/** For each scenario, one picture of the size `COVER` for each of its cover screens. */
 export type Covers = Record<string, Record<Language, Mark[][]>>;
 
 /** For each lesson, the frames on which it ends. They have the size `COVER`. */

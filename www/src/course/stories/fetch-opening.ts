@@ -4,7 +4,7 @@ import openings from "openings:index";
 import type { Known } from "../../engine/prerecorded-responses";
 import type { ScenarioText } from "./scenario-text";
 
-/** `answers` are the simulator's, up to the first moment. */
+/** `answers` are the simulator's, up to the first screen. */
 export type Opening = { text: ScenarioText; script: string; answers: readonly Known[] };
 
 const requested = new Map<string, Promise<Opening | null>>();

@@ -30,7 +30,7 @@ export type Look = {
   hidesViolations?: boolean;
   /** True if the screen of a fix compares only the drawings. */
   hidesView?: boolean;
-  /** True if the gallery shows this moment. */
+  /** True if the gallery shows this screen. */
   isCover: boolean;
 };
 
@@ -38,7 +38,7 @@ export type Look = {
 export type HostLabel = { host: Host; text: Record<Language, string> };
 
 /** `key` is a mark of the script. */
-export type MomentText = Article & {
+export type ScreenText = Article & {
   look: Look;
   /** The paragraphs outside the table. Every name in them exists in the scenario's run. */
   parts: Record<Language, RichPart[]>;
@@ -57,14 +57,14 @@ export type MomentText = Article & {
   labels?: HostLabel[] | undefined;
 };
 
-/** A text, and the step of the run at which it stands. */
-export type Moment = { text: MomentText; position: number };
+/** A screen's text, and the step of the run that it describes. */
+export type Screen = { text: ScreenText; position: number };
 
-/** `key` is the scenario's id. The last moment is its point, and only a story has others. */
+/** `key` is the scenario's id. The last screen is its point, and only a story has others. */
 export type ScenarioText = Article & {
   question: Record<Language, string> | null;
   look: Look;
-  moments: MomentText[];
+  screens: ScreenText[];
   /** What the stage of a built-in story keeps room for. */
   set?: Omit<StageSet, "entries">;
   /** The names of the script's marks. */
@@ -82,7 +82,7 @@ export type ScenarioText = Article & {
   /** The screen at which the story ends beside its fix. By default, the last. */
   comparedAt?: string | undefined;
   /** Replaces the general text of that screen. */
-  sweepText?: MomentText | undefined;
+  sweepText?: ScreenText | undefined;
   /** The report that a story follows, and what the story adds to it. */
   source?: Record<Language, RichPart[]> | undefined;
   /** True if the story's situation and answer were observed on ZooKeeper. */

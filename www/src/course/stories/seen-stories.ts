@@ -3,7 +3,7 @@ import { readStored, writeStored } from "../../engine/model/storage/browser-stor
 
 const STORAGE_KEY = "zablab.seenStories";
 
-/** The stories whose last moment the user has reached. */
+/** The stories whose last screen the user has reached. */
 export const seenStories = (): string[] =>
   readStored<string[]>("browser", STORAGE_KEY, Array.isArray) ?? [];
 

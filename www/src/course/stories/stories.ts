@@ -13,7 +13,7 @@ export const STORIES: readonly string[] = [TOUR, ...Object.values(STORY_ROWS).fl
 
 const MERGED: ReadonlyMap<string, string> = new Map(Object.entries(outline.merged));
 
-/** A merged story keeps its moments, because released links and lectures name them. */
+/** A merged story keeps its screens, because released links and lectures name them. */
 export const playsAsStory = (id: string): boolean => STORIES.includes(id) || MERGED.has(id);
 
 export const nextStory = (id: string): string | undefined =>

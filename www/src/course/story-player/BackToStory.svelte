@@ -2,9 +2,9 @@
 <script lang="ts">
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
-  import type { MomentPlayer } from "./moment-player.svelte";
+  import type { ScreenPlayer } from "./screen-player.svelte";
 
-  let { player, onclick }: { player: MomentPlayer; onclick: () => void } = $props();
+  let { player, onclick }: { player: ScreenPlayer; onclick: () => void } = $props();
 
   const title = $derived(player.current?.text[currentLanguage()].title);
 </script>

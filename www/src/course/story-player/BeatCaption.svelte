@@ -5,10 +5,10 @@
   import { isKey, t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { Skip } from "./beats/story-clip";
-  import type { MomentPlayer } from "./moment-player.svelte";
-  import MomentProse from "./MomentProse.svelte";
+  import type { ScreenPlayer } from "./screen-player.svelte";
+  import ScreenProse from "./ScreenProse.svelte";
 
-  let { lab, player }: { lab: LabView; player: MomentPlayer } = $props();
+  let { lab, player }: { lab: LabView; player: ScreenPlayer } = $props();
 
   /** A longer fast-forward says how long it is, instead of what it leaves out. */
   const LONG_US = 2_000_000;
@@ -24,7 +24,7 @@
   <p class="pill" data-fast-forward><Icon name="end" size={16} />{noticeOf(player.skip)}</p>
 {:else if player.caption}
   <p class="caption" data-caption>
-    <MomentProse parts={player.caption} picture={lab.stepPicture} />
+    <ScreenProse parts={player.caption} picture={lab.stepPicture} />
   </p>
 {/if}
 

@@ -5,11 +5,11 @@
   import Icon from "../../ui/Icon.svelte";
   import type { IconName } from "../../ui/icons";
   import TickSlider from "../clips/TickSlider.svelte";
-  import type { MomentPlayer } from "./moment-player.svelte";
+  import type { ScreenPlayer } from "./screen-player.svelte";
   import { plainTextOf } from "./screens";
   import StorySpeed from "./StorySpeed.svelte";
 
-  let { lab, player }: { lab: LabWith<"player">; player: MomentPlayer } = $props();
+  let { lab, player }: { lab: LabWith<"player">; player: ScreenPlayer } = $props();
 
   const { captions } = $derived(player);
   const isPlayable = $derived(player.isWatching && !player.showsStills);

@@ -6,10 +6,10 @@
   import type { BranchRecord } from "../../engine/model/record/branch-record";
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
-  import type { MomentText } from "../stories/scenario-text";
+  import type { ScreenText } from "../stories/scenario-text";
 
   type Props = {
-    moment: MomentText | undefined;
+    screen: ScreenText | undefined;
     /** The whole picture, including what the view leaves out. */
     picture: Picture | null;
     record: BranchRecord | undefined;
@@ -20,7 +20,7 @@
     children: Snippet;
   };
   let {
-    moment,
+    screen,
     picture,
     record,
     isOnlyBeside = false,
@@ -46,7 +46,7 @@
     isAlone || (size.width >= BESIDE_WIDTH_MIN && size.height >= LARGE_HEIGHT_MIN),
   );
   const isDrawn = $derived(
-    moment?.drawing !== undefined && (size.width >= BESIDE_WIDTH_MIN || !isOnlyBeside),
+    screen?.drawing !== undefined && (size.width >= BESIDE_WIDTH_MIN || !isOnlyBeside),
   );
   /** Many hosts on a phone make the frame scroll, instead of shrinking their texts. */
   const viewHeight = $derived.by(() => {
@@ -66,13 +66,13 @@
   {#if !isAlone}
     <div class="view flex-column" style:min-height={rem(viewHeight)}>{@render children()}</div>
   {/if}
-  {#if moment?.drawing && isDrawn}
-    <div class="drawing" data-drawing={moment.drawing.is}>
+  {#if screen?.drawing && isDrawn}
+    <div class="drawing" data-drawing={screen.drawing.is}>
       {#if picture && record}<LazyComponent
           load={() => import("./drawings/Drawing.svelte")}
-          drawing={moment.drawing}
-          labels={moment.labels}
-          path={moment.look.path}
+          drawing={screen.drawing}
+          labels={screen.labels}
+          path={screen.look.path}
           {picture}
           {record}
           {isLarge}

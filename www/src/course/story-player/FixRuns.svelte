@@ -23,7 +23,7 @@
 
   const TITLES = ["story.fix.without", "story.fix.with"] as const;
 
-  const { pair, texts, lastMoments } = untrack(() => comparison);
+  const { pair, texts, lastScreens } = untrack(() => comparison);
   const { look } = texts[0];
   const hidden = hiddenParts(texts[0], undefined, false);
   const playback = untrack(() => new PairedPlayback(pair.length, lab.speed));
@@ -32,19 +32,19 @@
 
   let chosen = $state<Side>(1);
 
-  const moment = $derived(Math.floor(playback.progress));
+  const beat = $derived(Math.floor(playback.progress));
   const tabs = $derived(TITLES.map((id) => ({ id, label: t(id) })));
 
   function calm(whole: Picture, side: Side): Picture {
-    const picture = withoutDrawn(whole, lastMoments[side]);
+    const picture = withoutDrawn(whole, lastScreens[side]);
     const flights = playback.atEnd ? [] : picture.flights;
     return { ...withChosenViolations(picture, look), flights };
   }
 
   /** The labels of a run's last screen may tell its outcome. */
-  const overlays = texts.map(({ moments }, side) => ({
-    atEnd: labelOverlay(lastMoments[side]?.labels),
-    before: labelOverlay(moments.length > 1 ? moments[0]?.labels : lastMoments[side]?.labels),
+  const overlays = texts.map(({ screens }, side) => ({
+    atEnd: labelOverlay(lastScreens[side]?.labels),
+    before: labelOverlay(screens.length > 1 ? screens[0]?.labels : lastScreens[side]?.labels),
   }));
   const overlayOf = (side: Side) => overlays[side]?.[playback.atEnd ? "atEnd" : "before"];
 
@@ -59,13 +59,13 @@
         <h3>
           <span class="muted">{t(TITLES[side])}</span>
           <span class={side === 0 ? "text-danger" : "text-ok"} class:pending={!playback.atEnd}>
-            {lastMoments[side]?.[currentLanguage()].title}
+            {lastScreens[side]?.[currentLanguage()].title}
           </span>
         </h3>
       {/if}
       <DrawingFrame
         isAlone={texts[0].sweepText?.look.hidesView ?? false}
-        moment={lastMoments[side]}
+        screen={lastScreens[side]}
         {picture}
         record={pair.runs[side].record}
       >
@@ -99,9 +99,9 @@
     <input
       type="range"
       max={pair.length}
-      value={moment}
+      value={beat}
       aria-label={t("why.without.beats")}
-      aria-valuetext={formatSeconds(pair.timeAt(moment))}
+      aria-valuetext={formatSeconds(pair.timeAt(beat))}
       oninput={({ currentTarget }) => playback.seek(currentTarget.valueAsNumber)}
     />
     <b>{formatSeconds(pair.timeAt(playback.progress), 1)}</b>

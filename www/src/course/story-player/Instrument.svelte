@@ -1,4 +1,4 @@
-<!-- What a moment shows besides its view: the clients' calls, or the rule that has just run. -->
+<!-- What a screen shows besides its view: the clients' calls, or the rule that has just run. -->
 <script lang="ts">
   import type { LabView } from "../../engine/model/api";
   import { followCards } from "../../lab/band/band-content.svelte";

@@ -1,4 +1,4 @@
-<!-- The row under a story's picture: Back, the clip's controls, the menu of moments, and Next. -->
+<!-- The row under a story's picture: Back, the clip's controls, the menu of screens, and Next. -->
 <script lang="ts">
   import { onMount, type Snippet } from "svelte";
 
@@ -8,13 +8,13 @@
   import type { MenuItem } from "../../ui/menu";
   import Menu from "../../ui/Menu.svelte";
   import ClipControls from "./ClipControls.svelte";
-  import type { MomentPlayer } from "./moment-player.svelte";
-  import type { Screen } from "./screens";
+  import type { ScreenPlayer } from "./screen-player.svelte";
+  import type { LocalizedScreen } from "./screens";
 
   type Props = {
     lab: LabWith<"player">;
-    player: MomentPlayer;
-    screens: readonly Screen[];
+    player: ScreenPlayer;
+    screens: readonly LocalizedScreen[];
     /** The id of the current text for screen readers. */
     statusId: string;
     takesFocus: boolean;

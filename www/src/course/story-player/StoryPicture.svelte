@@ -1,4 +1,4 @@
-<!-- The picture of a story: the view that the moment or its beat chooses, and at most one instrument.
+<!-- The picture of a story: the view that the screen or its beat chooses, and at most one instrument.
   It fills a flex column. -->
 <script lang="ts">
   import { fade } from "svelte/transition";
@@ -21,16 +21,16 @@
   import { beatLook, clipPicture, keyPictures } from "./clip-picture";
   import DrawingFrame from "./DrawingFrame.svelte";
   import { labelOverlay } from "./host-labels";
-  import type { MomentPlayer } from "./moment-player.svelte";
-  import { instrumentOf, spotlightOf, subjectAtRest } from "./moment-spotlight";
+  import type { ScreenPlayer } from "./screen-player.svelte";
+  import { instrumentOf, spotlightOf, subjectAtRest } from "./screen-spotlight";
 
   type Props = {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
     text: ScenarioText;
-    player: MomentPlayer;
-    /** Replaces the moment's view. */
+    player: ScreenPlayer;
+    /** Replaces the screen's view. */
     view: StageView | null;
-    /** A run of the story's sweep, which replaces the lab's. The moments do not describe it. */
+    /** A run of the story's sweep, which replaces the lab's. The screens do not describe it. */
     variant?: Picture;
     /** Called if the reader takes the action that the picture offers. */
     onact?: () => void;
@@ -43,40 +43,40 @@
 
   let stage = $state.raw<Stage>();
 
-  const moment = $derived(variant ? undefined : player.current?.text);
-  const look = $derived(moment?.look ?? text.look);
+  const screen = $derived(variant ? undefined : player.current?.text);
+  const look = $derived(screen?.look ?? text.look);
   const ownPath = $derived(look.path === NO_PATH ? null : look.path);
-  /** What the text names. While the run plays to the moment, the picture does not match it yet. */
-  const spotlight = $derived(moment ? spotlightOf(moment) : null);
-  const atRest = $derived(player.shown && moment ? subjectAtRest(moment) : null);
+  /** What the text names. While the run plays to the screen, the picture does not match it yet. */
+  const spotlight = $derived(screen ? spotlightOf(screen) : null);
+  const atRest = $derived(player.shown && screen ? subjectAtRest(screen) : null);
   const subject = $derived({
     ...(spotlight ?? NO_SUBJECT),
     focus: atRest?.focus,
-    terms: moment?.terms,
+    terms: screen?.terms,
   });
   const watched = $derived(player.isWatching ? player.clip : null);
   const beat = $derived(watched && beatLook(player, lab.position));
   const screenView = $derived(beat?.view ?? look.view);
   const shownView = $derived(view ?? screenView);
-  const instrument = $derived(moment && instrumentOf(text.moments, moment, screenView));
+  const instrument = $derived(screen && instrumentOf(text.screens, screen, screenView));
   const focus = $derived(beat?.actors ?? focusedHosts(atRest));
   const offer = $derived(onact && shownView === "servers" ? player.offer : undefined);
   const hasEntries = $derived(lab.stepPicture?.servers.some(({ log }) => log.length > 0) ?? false);
-  const hidden = $derived(hiddenParts(text, moment, hasEntries, player.isWatching));
+  const hidden = $derived(hiddenParts(text, screen, hasEntries, player.isWatching));
   const picture = $derived.by(() => {
     if (variant || !lab.picture) return variant;
     if (watched) return clipPicture(lab.picture, text, player);
-    if (!player.shown) return pictureBetween(lab.picture, text, moment);
-    return calmPicture(lab.picture, text, moment, offer?.actor);
+    if (!player.shown) return pictureBetween(lab.picture, text, screen);
+    return calmPicture(lab.picture, text, screen, offer?.actor);
   });
   const record = $derived(lab.recording?.record);
-  const clip = $derived(watched && record ? keyPictures(record, watched, text, moment) : undefined);
+  const clip = $derived(watched && record ? keyPictures(record, watched, text, screen) : undefined);
   /** A screen's labels may tell the outcome of its clip. */
-  const labelled = $derived(player.shown ? moment : player.moments[player.index - 1]?.text);
+  const labelled = $derived(player.shown ? screen : player.screens[player.index - 1]?.text);
   const overlay = $derived(labelOverlay(variant ? undefined : labelled?.labels));
 
   const listsLogs = $derived(
-    moment !== undefined &&
+    screen !== undefined &&
       shownView === "servers" &&
       !hidden.includes("logs") &&
       !lab.stepPicture?.servers.some(({ paxos }) => paxos),
@@ -84,7 +84,7 @@
 
   // The picture would be blank while the next screen's view is downloaded.
   $effect(() => {
-    const next = player.moments[player.index + 1]?.text.look.view;
+    const next = player.screens[player.index + 1]?.text.look.view;
     // A failure is reported when the view is shown.
     if (next && next !== "servers") VIEW_LOADERS[next]().catch(() => undefined);
   });
@@ -94,7 +94,7 @@
   }
 </script>
 
-<DrawingFrame {moment} picture={lab.picture} {record}>
+<DrawingFrame {screen} picture={lab.picture} {record}>
   <div class="view" data-view={shownView}>
     {#key shownView}
       <div class="cover" transition:fade={{ duration: lab.reducedMotion ? 0 : VIEW_FADE_MS }}>

@@ -8,7 +8,7 @@
   import LazyComponent from "../../ui/LazyComponent.svelte";
   import type { StageView } from "../../ui/views";
   import type { ScenarioText } from "../stories/scenario-text";
-  import type { MomentPlayer } from "./moment-player.svelte";
+  import type { ScreenPlayer } from "./screen-player.svelte";
   import { screensOf } from "./screens";
   import { applyStorySpeed } from "./story-speed";
   import StoryButtons from "./StoryButtons.svelte";
@@ -19,8 +19,8 @@
   type Props = Pick<ComponentProps<typeof StoryButtons>, "tools" | "ending" | "sequel"> & {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
     text: ScenarioText;
-    player: MomentPlayer;
-    /** Replaces the views that the moments choose. */
+    player: ScreenPlayer;
+    /** Replaces the views that the screens choose. */
     view?: StageView | null;
     /** False if the page's header shows the question. */
     showsQuestion?: boolean;

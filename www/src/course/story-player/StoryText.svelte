@@ -5,15 +5,15 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { ScenarioText } from "../stories/scenario-text";
   import BeatCaption from "./BeatCaption.svelte";
-  import type { MomentPlayer } from "./moment-player.svelte";
-  import MomentProse from "./MomentProse.svelte";
-  import { introductionOf, plainTextOf, type Screen } from "./screens";
+  import type { ScreenPlayer } from "./screen-player.svelte";
+  import ScreenProse from "./ScreenProse.svelte";
+  import { introductionOf, plainTextOf, type LocalizedScreen } from "./screens";
 
   type Props = {
     lab: LabView;
     text: ScenarioText;
-    screens: readonly Screen[];
-    player: MomentPlayer;
+    screens: readonly LocalizedScreen[];
+    player: ScreenPlayer;
     /** The id of the text for screen readers. */
     statusId: string;
     showsQuestion: boolean;
@@ -30,7 +30,7 @@
   const stacked = $derived(current === introduction ? [introduction, ...screens] : screens);
 
   /** The question opens the story, and is repeated before its answer. */
-  const questionAt = (screen: Screen): string | undefined =>
+  const questionAt = (screen: LocalizedScreen): string | undefined =>
     screen.isAnswer || screen === screens[0] ? question : undefined;
 
   const announcement = $derived.by(() => {
@@ -60,7 +60,7 @@
         data-moment={isCurrent && !isLoading ? screen.key : undefined}
       >
         {#if screen.isAnswer}<strong>{t("story.answer")}</strong>{/if}
-        <MomentProse parts={screen.parts} picture={isCurrent ? lab.stepPicture : null} />
+        <ScreenProse parts={screen.parts} picture={isCurrent ? lab.stepPicture : null} />
       </p>
     </div>
   {/each}

@@ -15,7 +15,7 @@
 </script>
 
 {#snippet stage(variant: Picture, link: () => Promise<string | null>)}
-  <VariantFrame moment={text.sweepText} {variant} {link}>
+  <VariantFrame screen={text.sweepText} {variant} {link}>
     <StoryPicture {lab} {text} {player} view="servers" {variant} />
   </VariantFrame>
 {/snippet}

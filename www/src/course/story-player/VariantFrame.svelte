@@ -8,17 +8,17 @@
   import { BranchingRun } from "../../engine/model/record/branching-run";
   import { spareCore } from "../../engine/model/reruns/spare-simulator";
   import type { WorkerClient } from "../../engine/worker-client";
-  import type { MomentText } from "../stories/scenario-text";
+  import type { ScreenText } from "../stories/scenario-text";
   import DrawingFrame from "./DrawingFrame.svelte";
 
   type Props = {
-    moment: MomentText | undefined;
+    screen: ScreenText | undefined;
     variant: Picture;
     /** Returns the link of the selected run. */
     link: () => Promise<string | null>;
     children: Snippet;
   };
-  let { moment, variant, link, children }: Props = $props();
+  let { screen, variant, link, children }: Props = $props();
 
   const STILL = { heartbeats: false, reducedMotion: true };
 
@@ -39,7 +39,7 @@
     if (!record) return;
 
     // A sweep continues its runs until every timeout has passed, which would squeeze a chart.
-    const drawing = moment?.drawing;
+    const drawing = screen?.drawing;
     const end =
       drawing?.is === "chart" ? record.story(false).positionAt(drawing.length_us) : Infinity;
     const position = Math.min(cursor.position, end);
@@ -47,7 +47,7 @@
   }
 
   $effect(() => {
-    if (!moment?.drawing) return;
+    if (!screen?.drawing) return;
     const selected = variant;
     wanted = selected;
     // The sweep reports a failed simulator, and works without the drawing.
@@ -60,6 +60,6 @@
   });
 </script>
 
-<DrawingFrame {moment} picture={recorded?.picture ?? null} record={recorded?.record} isOnlyBeside>
+<DrawingFrame {screen} picture={recorded?.picture ?? null} record={recorded?.record} isOnlyBeside>
   {@render children()}
 </DrawingFrame>

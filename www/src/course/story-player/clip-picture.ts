@@ -6,18 +6,18 @@ import type { Host } from "../../engine/types";
 import { namesIn } from "../../i18n/parts";
 import { type ChosenEvidence, subjectOf } from "../../stage/subject";
 import type { StageView } from "../../ui/views";
-import type { MomentText, ScenarioText } from "../stories/scenario-text";
+import type { ScreenText, ScenarioText } from "../stories/scenario-text";
 import type { StoryClip, TimedBeat } from "./beats/story-clip";
 import { flightsAt } from "./beats/trips";
 import { calmPicture, NO_EVIDENCE, withoutDrawn } from "./calm-picture";
-import type { MomentPlayer } from "./moment-player.svelte";
+import type { ScreenPlayer } from "./screen-player.svelte";
 
 const NO_HOSTS: ReadonlySet<Host> = new Set();
 const NO_PULSES: Picture["pulses"] = () => [];
 const STILL = { heartbeats: false, reducedMotion: false };
 
-/** An instant of the clip that leads to the `current` moment. */
-export type Watching = Pick<MomentPlayer, "current" | "clip" | "beat" | "skip" | "now">;
+/** An instant of the clip that leads to the `current` screen. */
+export type Watching = Pick<ScreenPlayer, "current" | "clip" | "beat" | "skip" | "now">;
 
 export type BeatLook = { view: StageView; evidence: ChosenEvidence; actors: ReadonlySet<Host> };
 
@@ -62,11 +62,11 @@ export function keyPictures(
   record: BranchRecord,
   { from, to, beats }: StoryClip,
   story: ScenarioText,
-  moment: MomentText | undefined,
+  screen: ScreenText | undefined,
 ): Picture[] {
   const positions = new Set([from, ...beats.flatMap(({ start, end }) => [start, end]), to]);
   return [...positions].flatMap((position) => {
     const picture = pictureAt(record, { ...START, position }, STILL);
-    return picture ? { ...calmPicture(picture, story, moment), flights: [] } : [];
+    return picture ? { ...calmPicture(picture, story, screen), flights: [] } : [];
   });
 }

@@ -2,7 +2,7 @@
 import { BranchingRun } from "../../engine/model/record/branching-run";
 import { type JudgedRun, PairedRuns } from "../../engine/model/reruns/paired-runs";
 import type { WorkerClient } from "../../engine/worker-client";
-import type { MomentText, ScenarioText } from "../stories/scenario-text";
+import type { ScreenText, ScenarioText } from "../stories/scenario-text";
 
 export type ScenarioSource = { text: ScenarioText; script: string };
 /** Loads a story, and the scenario of its fix. */
@@ -12,7 +12,7 @@ export type FixComparison = {
   pair: PairedRuns;
   texts: readonly [ScenarioText, ScenarioText];
   /** The screens at which the runs end. */
-  lastMoments: readonly (MomentText | undefined)[];
+  lastScreens: readonly (ScreenText | undefined)[];
 };
 
 async function play({ text, script }: ScenarioSource, spare: WorkerClient): Promise<JudgedRun> {
@@ -30,8 +30,8 @@ export async function compareWithFix(load: FixLoader, spare: WorkerClient): Prom
   const [story, fix] = await load();
   const runs = [await play(story, spare), await play(fix, spare)] as const;
   const texts = [story.text, fix.text] as const;
-  const lastMoments = texts.map(
-    ({ moments, comparedAt }) => moments.find(({ key }) => key === comparedAt) ?? moments.at(-1),
+  const lastScreens = texts.map(
+    ({ screens, comparedAt }) => screens.find(({ key }) => key === comparedAt) ?? screens.at(-1),
   );
-  return { pair: new PairedRuns(runs, 0), texts, lastMoments };
+  return { pair: new PairedRuns(runs, 0), texts, lastScreens };
 }

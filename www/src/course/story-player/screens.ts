@@ -4,8 +4,9 @@ import { currentLanguage, t } from "../../i18n/t.svelte";
 import { SWEEP_SCREEN } from "../stories/stories";
 import type { ScenarioText } from "../stories/scenario-text";
 
-export type Screen = {
-  /** The moment's mark, or `SWEEP_SCREEN`. */
+/** Unlike a `Screen`, it may be that of the story's sweep. */
+export type LocalizedScreen = {
+  /** The screen's mark, or `SWEEP_SCREEN`. */
   key: string;
   title: string;
   parts: readonly RichPart[];
@@ -13,24 +14,29 @@ export type Screen = {
   isAnswer: boolean;
 };
 
-export function screensOf({ moments, question, sweep, sweepText }: ScenarioText): Screen[] {
+export function screensOf({
+  screens,
+  question,
+  sweep,
+  sweepText,
+}: ScenarioText): LocalizedScreen[] {
   const language = currentLanguage();
-  const written = sweepText ? [...moments, sweepText] : moments;
-  const screens = written.map((moment): Screen => ({
-    key: moment.key,
-    title: moment[language].title,
-    parts: moment.parts[language],
-    isAnswer: question !== null && moment === moments.at(-1),
+  const written = sweepText ? [...screens, sweepText] : screens;
+  const localized = written.map((screen): LocalizedScreen => ({
+    key: screen.key,
+    title: screen[language].title,
+    parts: screen.parts[language],
+    isAnswer: question !== null && screen === screens.at(-1),
   }));
-  if (!sweep || sweepText) return screens;
+  if (!sweep || sweepText) return localized;
 
   const title = t(`story.sweep.${sweep.value ?? "moment"}`);
   const help = t(sweep.value ? "story.sweep.values.help" : "story.sweep.moments.help");
-  return [...screens, { key: SWEEP_SCREEN, title, parts: [help], isAnswer: false }];
+  return [...localized, { key: SWEEP_SCREEN, title, parts: [help], isAnswer: false }];
 }
 
-/** The text for a step before the first moment, at which a link may open. */
-export function introductionOf(text: ScenarioText): Screen {
+/** The text for a step before the first screen, at which a link may open. */
+export function introductionOf(text: ScenarioText): LocalizedScreen {
   const { title, paragraphs } = text[currentLanguage()];
   return { key: "", title, parts: [paragraphs.join(" ")], isAnswer: false };
 }

@@ -1,6 +1,6 @@
 // The read-only view of a lab's run. Every property is reactive.
 import type { Frame, Host, Request, StoryView } from "../types";
-import type { ActionAt, Arrival, BranchRecord, Moment } from "./record/branch-record";
+import type { ActionAt, Arrival, BranchRecord, NarratedStep } from "./record/branch-record";
 import type { Lane } from "./record/branches";
 import type { OpenExercise } from "./record/branching-run";
 import type { Cursor } from "./record/cursor";
@@ -161,8 +161,8 @@ export class LabView {
   }
 
   /** The last narrated steps up to the cursor, oldest first. */
-  moments(limit: number): Moment[] {
-    return this.#playback.record?.moments(this.position, limit, this.showHeartbeats) ?? [];
+  narratedSteps(limit: number): NarratedStep[] {
+    return this.#playback.record?.narratedSteps(this.position, limit, this.showHeartbeats) ?? [];
   }
 
   /** A frame of the current branch, if it is recorded. */

@@ -27,10 +27,12 @@ export type BandSource = {
 
 /** The server that has decided its election in the step that the caption narrates. */
 function justDecided(lab: LabView, picture: Picture): Sid | undefined {
-  if (!picture.hasNews || !picture.moment) return undefined;
+  if (!picture.hasNews || !picture.narrated) return undefined;
   const sid = sidOf(captionItems(picture)[0]?.host ?? "") ?? undefined;
   const { decidedAt } = electionsAt(lab, picture.cursor.position);
-  return sid !== undefined && decidedAt.get(sid) === picture.moment.position - 1 ? sid : undefined;
+  return sid !== undefined && decidedAt.get(sid) === picture.narrated.position - 1
+    ? sid
+    : undefined;
 }
 
 const deadlineCard = (kind: Deadline["kind"]): Card => ({
@@ -57,7 +59,7 @@ export function followCards(source: () => BandSource): { readonly current: Card[
     // The cards explain steps, and the status of real servers has none.
     if (!lab.stepPicture || lab.stepPicture.isFromStatus || futureHidden) return [];
     const picture = visiblePart(lab.stepPicture, viewpoint);
-    const narrated = lab.moments(1)[0]?.position ?? 0;
+    const narrated = lab.narratedSteps(1)[0]?.position ?? 0;
     const context = { frames: lab, picture, narrated, selection, bugs, viewpoint };
     const deadline = deadlineKind.current ? deadlineCard(deadlineKind.current) : null;
     if (chosen && !selection && !viewpoint) {

@@ -143,8 +143,8 @@ function ruleCard(context: Context, first: number, last: number, host?: Host): C
 /** The lines of the step that the caption narrates. */
 function captionRuleCard(context: Context): Card | null {
   const { picture, viewpoint } = context;
-  if (!picture.hasNews || !picture.moment) return null;
-  const { position } = picture.moment;
+  if (!picture.hasNews || !picture.narrated) return null;
+  const { position } = picture.narrated;
   return ruleCard(context, position, position, viewpoint ?? captionItems(picture)[0]?.host);
 }
 

@@ -9,7 +9,7 @@ type Line = { position: number; time: string; text: string };
 
 /** Returns the last `limit` narrated steps, oldest first. */
 export const transcriptLines = (lab: LabView, limit: number): Line[] =>
-  lab.moments(limit).map(({ position, at_us, narration }) => ({
+  lab.narratedSteps(limit).map(({ position, at_us, narration }) => ({
     position,
     time: formatSeconds(at_us, 3),
     text: narrationText(lab, narration),
@@ -17,8 +17,8 @@ export const transcriptLines = (lab: LabView, limit: number): Line[] =>
 
 /** The author's texts up to the cursor. They belong to the run's first branch. */
 function storyLines({ ownStory, cursor }: LabView): { position: number; line: string }[] {
-  const moments = cursor.branch === 0 ? (ownStory?.moments ?? []) : [];
-  return moments
+  const screens = cursor.branch === 0 ? (ownStory?.moments ?? []) : [];
+  return screens
     .filter(({ position }) => position <= cursor.position)
     .map(({ position, heading, text }) => ({
       position,

@@ -47,7 +47,7 @@ export function ruleView(
   const ran = followed.filter((name) =>
     execution?.hits.some(({ line }) => listingOf(line) === name),
   );
-  const isNow = (execution?.position ?? 0) >= (picture.moment?.position ?? 0);
+  const isNow = (execution?.position ?? 0) >= (picture.narrated?.position ?? 0);
   const isStale = execution !== undefined && execution.position <= since;
   const listings = (names ?? (ran.length > 0 ? ran : ELECTION.slice(0, 1))).map(
     (name): ListingView => {

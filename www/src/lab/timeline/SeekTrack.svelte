@@ -18,7 +18,7 @@
     playedOutage,
   } from "./phase-and-outage-labels";
   import { grabFault } from "./grab-fault";
-  import MomentMarks from "./MomentMarks.svelte";
+  import ScreenMarks from "./ScreenMarks.svelte";
   import { spacedDots } from "./spaced-dots";
   import { trackLength, trackScale } from "./track-scale";
   import TrackLabels from "./TrackLabels.svelte";
@@ -69,11 +69,11 @@
   const position = $derived(lab.position);
 
   const search = $derived(causeSearchOf(lab));
-  const momentCount = $derived(lab.outline?.moments.length ?? 0);
+  const screenCount = $derived(lab.outline?.screens.length ?? 0);
   /** A story explains its ending itself. */
-  const causes = $derived(momentCount > 1 && isFirstBranch.current ? [] : search.causes);
+  const causes = $derived(screenCount > 1 && isFirstBranch.current ? [] : search.causes);
   const annotations = $derived(annotationsOf(lab, names, violationsFrom, causes));
-  /** A scenario marks only its own moments. */
+  /** A scenario marks only its own screens. */
   const lastBeat = $derived(outline ? undefined : lab.recording?.record.beat(end));
   const beats = $derived.by(() => {
     const { record, story } = lab.recording ?? {};
@@ -84,10 +84,10 @@
   const dots = $derived(
     spacedDots(beats.map(({ position, story }) => ({ position, x: scale.xOf(story) }))),
   );
-  const moments = $derived(
-    (outline?.moments ?? []).map((position) => ({ position, story: storyOf(position) })),
+  const screens = $derived(
+    (outline?.screens ?? []).map((position) => ({ position, story: storyOf(position) })),
   );
-  const currentMoment = $derived(moments.findLastIndex((moment) => moment.position <= position));
+  const currentScreen = $derived(screens.findLastIndex((screen) => screen.position <= position));
   const played = buffered(() => {
     const duration = lab.trackDuration;
     if (!lab.playing || lab.storyNow < duration || width === 0) return duration;
@@ -99,8 +99,8 @@
     const span = lab.track.phases.findLast(({ from }) => from.position <= position);
     if (outline && position < outline.setupEnd) parts.push(t("timeline.setup"));
     if (span) parts.push(phaseLabels(span)[0] ?? "");
-    if (momentCount > 1 && currentMoment >= 0) {
-      parts.push(t("timeline.screen", { number: currentMoment + 1, total: momentCount }));
+    if (screenCount > 1 && currentScreen >= 0) {
+      parts.push(t("timeline.screen", { number: currentScreen + 1, total: screenCount }));
     }
     return parts.join(", ");
   });
@@ -137,7 +137,7 @@
         .filter((step) => distance(step) <= SNAP_PX)
         .sort((a, b) => distance(a) - distance(b))[0];
     const boundaries = lab.track.phases.map(({ from }) => from);
-    const nearest = nearestOf(moments) ?? nearestOf([...beats, ...annotations, ...boundaries]);
+    const nearest = nearestOf(screens) ?? nearestOf([...beats, ...annotations, ...boundaries]);
     if (nearest) lab.player.seekBeat(nearest.position);
     else lab.player.seekStory(scale.storyAt(x));
     return cursorPoint();
@@ -148,11 +148,11 @@
     if (grabFault(event, whatIfOf(lab))) return;
 
     lab.player.pause();
-    // A moment's mark may have been moved aside, so its own place says nothing.
-    const moment =
+    // A screen's mark may have been moved aside, so its own place says nothing.
+    const screen =
       event.target instanceof HTMLElement ? event.target.dataset["seeksTo"] : undefined;
-    if (moment !== undefined) {
-      lab.player.seekBeat(Number(moment));
+    if (screen !== undefined) {
+      lab.player.seekBeat(Number(screen));
       return;
     }
 
@@ -223,10 +223,10 @@
     <div style:width="{PAINT_PX + 2 * GROWTH_PX}px" {@attach follow(() => lab.trackDuration)}></div>
   </div>
   {#if outline && !measured}
-    <MomentMarks
-      moments={moments.map(({ position, story }) => ({ position, x: scale.xOf(story) }))}
-      current={currentMoment}
-      total={momentCount}
+    <ScreenMarks
+      screens={screens.map(({ position, story }) => ({ position, x: scale.xOf(story) }))}
+      current={currentScreen}
+      total={screenCount}
       {width}
       {rem}
       {slim}
@@ -269,22 +269,22 @@
     --band-top: 1.125rem;
     --band-height: 0.5rem;
     --band-radius: 0.25rem;
-    --moments-height: 1.375rem;
+    --screens-height: 1.375rem;
     height: 2.75rem;
   }
 
-  /* The moments have a row between the phases and the labels. */
+  /* The screens have a row between the phases and the labels. */
   .scenario {
     --band-top: 1.4375rem;
     --band-height: 1.5rem;
-    --moments-height: 1.5rem;
+    --screens-height: 1.5rem;
     height: 5.375rem;
   }
 
   @media (width >= 45em) and (height < 32.5em) {
     .scenario {
       --band-height: 1rem;
-      --moments-height: 1.125rem;
+      --screens-height: 1.125rem;
       height: 4.5rem;
     }
   }

@@ -48,8 +48,8 @@
 
   const at_us = buffered(() => {
     if (lab.replay?.atPresent) return lab.frameAt(lab.position)?.at_us ?? 0;
-    const { at_us = 0, moment } = lab.picture ?? {};
-    const caption_us = lab.playing && moment ? lab.frameAt(moment.position)?.at_us : undefined;
+    const { at_us = 0, narrated } = lab.picture ?? {};
+    const caption_us = lab.playing && narrated ? lab.frameAt(narrated.position)?.at_us : undefined;
     return caption_us !== undefined && at_us - caption_us < CLOCK_LAG_US ? caption_us : at_us;
   });
 

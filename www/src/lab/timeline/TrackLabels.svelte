@@ -169,7 +169,7 @@
         ),
   );
 
-  /** In a scenario, a number in a circle would be taken for a moment. */
+  /** In a scenario, a number in a circle would be taken for a screen. */
   function withCauseInWords<T extends Annotation>(tick: T): T {
     if (tick.cause === undefined) return tick;
     return { ...tick, label: t("timeline.cause", { number: tick.cause, action: tick.label }) };

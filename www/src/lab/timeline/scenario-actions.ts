@@ -18,7 +18,7 @@ const isHelper = ({ keyword, category }: ActionDetails): boolean =>
 /** `timeAt` returns the simulated time of a position. */
 export function scenarioActions(
   actions: readonly ActionAt[],
-  { setupEnd, scriptEnd, moments }: RunOutline,
+  { setupEnd, scriptEnd, screens }: RunOutline,
   timeAt: (position: number) => number,
 ): ActionAt[] {
   const crashes = actions.filter(({ details }) => isServerCrash(details));
@@ -38,7 +38,7 @@ export function scenarioActions(
   }
 
   const isOneEvent = (first: number, second: number): boolean =>
-    timeAt(first) === timeAt(second) && !moments.some((at) => first <= at && at < second);
+    timeAt(first) === timeAt(second) && !screens.some((at) => first <= at && at < second);
 
   return joinRuns(actions.filter(isLabeled), isOneEvent);
 }

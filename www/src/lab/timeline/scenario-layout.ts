@@ -1,4 +1,4 @@
-// Lays out a scenario's moments and labels. No moment or fault is left out, however narrow the
+// Lays out a scenario's screens and labels. No screen or fault is left out, however narrow the
 // track is. Positions and widths are in pixels.
 import type { Measure } from "./label-layout";
 import { type Candidate, labelInTurn } from "./label-order";

@@ -71,7 +71,7 @@
   const isWaitingForSimulator = $derived(
     lab.working && lab.status === "loading" && (pendingActs > 0 || !picture),
   );
-  const moment = $derived(picture?.moment);
+  const narrated = $derived(picture?.narrated);
   const isWaiting = $derived(
     picture?.deadlines.some((one) => one.kind !== "session" && isRunningOut(one, picture.at_us)) ===
       true,
@@ -145,7 +145,7 @@
     if (isRecorded && isNearTapTime(lab)) untrack(() => lab.player.pause());
   });
   $effect(() => {
-    void moment;
+    void narrated;
     if (!lab.playing || isWaiting || recovers) return;
     const timer = setTimeout(() => {
       // A leader that is cut off has not noticed yet, although none of its rings is running out.

@@ -39,7 +39,7 @@
   let playButton: HTMLButtonElement;
 
   const { progress, playing } = $derived(playback);
-  const moment = $derived(Math.floor(progress));
+  const beat = $derived(Math.floor(progress));
   const toggle = $derived.by(() => {
     if (playing) return { icon: "pause", label: t("timeline.pause") } as const;
     if (playback.atEnd) return { icon: "restart", label: t("why.without.replay") } as const;
@@ -98,9 +98,9 @@
     <input
       type="range"
       max={pair.length}
-      value={moment}
+      value={beat}
       aria-label={t("why.without.beats")}
-      aria-valuetext={formatSeconds(pair.timeAt(moment))}
+      aria-valuetext={formatSeconds(pair.timeAt(beat))}
       oninput={({ currentTarget }) => playback.seek(currentTarget.valueAsNumber)}
     />
     <b>{formatSeconds(pair.timeAt(progress))}</b>

@@ -30,7 +30,7 @@
     else onstatus(t("search.count", { count }));
   });
 
-  /** A step, a moment or a section is shown under the title of its lesson, story or page. */
+  /** A step, a screen or a section is shown under the title of its lesson, story or page. */
   function titleOf({ title, parent }: SearchDocument): string {
     const titles = [parent?.[language], title[language]];
     return [...new Set(titles)].filter(Boolean).join(" › ");

@@ -117,15 +117,15 @@ function scenarioDocuments(article: ScenarioText): SearchDocument[] {
     bug,
   };
 
-  const moments = article.moments.map((moment) => ({
-    ...fromArticle("scenario", `${route}/${moment.key}`, moment),
+  const screens = article.screens.map((screen) => ({
+    ...fromArticle("scenario", `${route}/${screen.key}`, screen),
     group: route,
     parent: introduction.title,
     bug,
   }));
   // A scenario that the lab cannot play has only an entry in the list.
   if (hasTooManyClients(scenario)) return [introduction];
-  return [introduction, ...moments];
+  return [introduction, ...screens];
 }
 
 const indexDocuments = (): SearchDocument[] =>

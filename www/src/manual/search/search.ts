@@ -9,7 +9,7 @@ import { subjectsNamed } from "./subject-name";
 import { isGeneral } from "./vocabulary";
 
 export type Results = {
-  /** Best first. A lesson, a story or a page appears at its best step, moment or section. */
+  /** Best first. A lesson, a story or a page appears at its best step, screen or section. */
   documents: SearchDocument[];
   /** The terms to highlight. */
   terms: ReadonlySet<string>;

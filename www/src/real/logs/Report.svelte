@@ -7,7 +7,7 @@
   import Incidents from "./Incidents.svelte";
   import LogInput from "./LogInput.svelte";
   import LogLines from "./LogLines.svelte";
-  import MomentView from "./MomentView.svelte";
+  import ServersAtLine from "./ServersAtLine.svelte";
   import SkippedFiles from "./SkippedFiles.svelte";
   import { logs } from "./state.svelte";
   import SubjectView from "./SubjectView.svelte";
@@ -59,7 +59,7 @@
 {#if logs.showsLines}
   <div bind:this={evidence} class="reader-evidence">
     <LogLines bind:this={lines} {summary} onclose={closeLines} />
-    {#if logs.moment?.servers.length}<MomentView moment={logs.moment} />{/if}
+    {#if logs.moment?.servers.length}<ServersAtLine moment={logs.moment} />{/if}
   </div>
 {/if}
 <p class="muted">

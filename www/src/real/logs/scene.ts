@@ -1,4 +1,4 @@
-// Draws the servers at one moment with the lab's pieces.
+// Draws the servers at one line of the logs with the lab's pieces.
 import { t } from "../../i18n/t.svelte";
 import { at, type Mark, type Piece } from "../../stage/pieces/marks";
 import { disc, hatchDisc } from "../../stage/pieces/outlines";

@@ -155,7 +155,7 @@ class Logs {
     this.showsLines = true;
   }
 
-  /** Selects the same moment in the chart and the lines. */
+  /** Selects the same position in the chart and the lines. */
   async select(position: number, filter = this.list.filter): Promise<void> {
     this.moment = await this.#momentAt(position, this.subject?.incident ?? null);
     await this.show(filter);

@@ -117,11 +117,11 @@
     };
     return new Comparison([lab.recording.record, progress.record], progress.fork, options);
   });
-  const moment = $derived(comparison?.momentAt(lab.cursor, progress?.until_us) ?? null);
+  const instant = $derived(comparison?.instantAt(lab.cursor, progress?.until_us) ?? null);
 
   // The outcomes change only with a step of either run.
-  const ownPosition = $derived(moment?.positions[0] ?? 0);
-  const otherPosition = $derived(moment?.positions[1] ?? 0);
+  const ownPosition = $derived(instant?.positions[0] ?? 0);
+  const otherPosition = $derived(instant?.positions[1] ?? 0);
   const positions = $derived([ownPosition, otherPosition]);
   const stepTime = $derived(
     Math.max(
@@ -130,7 +130,7 @@
         []),
     ),
   );
-  const at_us = $derived(lab.playing ? stepTime : (moment?.at_us ?? lab.picture?.at_us ?? 0));
+  const at_us = $derived(lab.playing ? stepTime : (instant?.at_us ?? lab.picture?.at_us ?? 0));
   const outcomes = $derived(
     comparison?.records.map((run, side) => outcomeOf(run, positions[side] ?? 0, at_us)) ?? [],
   );
@@ -159,7 +159,7 @@
     return { differences, seen: Math.max(own, Math.min(...starts) + AFTER_DIFFERENCE_MS) };
   });
   const end = $derived(comparison?.storyAt(progress?.until_us ?? 0) ?? 0);
-  const drawn = $derived(Math.min(end, Math.max(seen, moment?.story ?? 0)));
+  const drawn = $derived(Math.min(end, Math.max(seen, instant?.story ?? 0)));
   const tracks = $derived(
     comparison?.records.map((record, side) => ({
       record,
@@ -238,13 +238,13 @@
       {t("diagram.twin.skipped", { count: skipped.length, time: formatTime(skipped[0]) })}
     </p>
   {/if}
-  {#if moment?.isCutShort && lab.replay}
-    <p class="note muted">{t("diagram.compare.ends", { time: formatTime(moment.at_us) })}</p>
+  {#if instant?.isCutShort && lab.replay}
+    <p class="note muted">{t("diagram.compare.ends", { time: formatTime(instant.at_us) })}</p>
   {/if}
 </div>
 {#if other?.error}
   <p class="notice" role="alert">{t("diagram.twin.failed", { message: other.error })}</p>
-{:else if comparison && moment}
+{:else if comparison && instant}
   <SideBySide
     {lab}
     sides={tracks.map((track, side) => ({
@@ -253,7 +253,7 @@
       position: positions[side] ?? 0,
       difference: differences[side] ?? null,
     }))}
-    now={moment.story}
+    now={instant.story}
     seen={drawn}
     folds={comparison.folds(seen)}
     room={{ width: room.width, height: room.height - summary.height - 1 }}

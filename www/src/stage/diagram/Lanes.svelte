@@ -155,10 +155,10 @@
     return placeLabels(shown, plot, layout, still ? view : UNBOUNDED);
   });
 
-  const seenCount = buffered(() => plot.moments.findLastIndex(({ story }) => story <= seen) + 1);
+  const seenCount = buffered(() => plot.instants.findLastIndex(({ story }) => story <= seen) + 1);
   const axis = $derived(
     axisLabels(
-      plot.moments.slice(0, seenCount.current),
+      plot.instants.slice(0, seenCount.current),
       scale < OVERVIEW_SCALE ? [] : folds.filter(({ story }) => story > from && story < to),
       marked,
       xOf,

@@ -27,7 +27,7 @@ export type Plot = {
   /** The first and the last step of the time range. */
   positions: Span["positions"];
   lines: Span["lines"];
-  moments: Span["moments"];
+  instants: Span["instants"];
   segments: Segment[];
   disks: { box: Box }[];
   milestones: (Sign & { center: Point; box: Box })[];
@@ -93,8 +93,8 @@ export function plotOf(
     left: xOf(period.from),
     right: xOf(period.to),
   }));
-  const { positions, moments } = span;
-  return { scale, xOf, positions, lines, moments, segments, disks, milestones, cuts };
+  const { positions, instants } = span;
+  return { scale, xOf, positions, lines, instants, segments, disks, milestones, cuts };
 }
 
 /** The x coordinate of a segment's line at a height. */

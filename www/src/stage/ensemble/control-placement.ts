@@ -54,7 +54,7 @@ function candidates(anchor: Box, size: Size, stage: Size): Box[] {
 
 type Surroundings = Pick<Scene, "layout" | "links">;
 
-/** The result depends on the layout and the links, and not on what the figures show at the moment. */
+/** The result depends on the layout and the links, and not on what the figures currently show. */
 export const placeControls = (anchor: Box, size: Size, scene: Surroundings): Box =>
   cheapest(candidates(anchor, size, scene.layout), anchor, scene, PASSING);
 

@@ -1,4 +1,4 @@
-// How the stage of each lab is shown at the moment, so that an exported image can look the same.
+// How the stage of each lab is currently shown, so that an exported image can look the same.
 import type { Host } from "../../engine/types";
 import type { LabView } from "../../engine/model/api";
 import type { Level } from "./detail-levels";

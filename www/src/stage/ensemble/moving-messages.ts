@@ -83,12 +83,12 @@ export const progressOf = (flights: readonly FlightNow[]): Progress =>
 export const standingSince = (before: Progress, flights: readonly FlightNow[]): Progress =>
   progressOf(flights.filter(({ flight, progress }) => before.get(flight.id) === progress));
 
-type Moment = Pick<Picture, "flights" | "cursor">;
-type Planner = (scene: Scene, moment: Moment, options: PlanOptions) => Journey[];
+type Instant = Pick<Picture, "flights" | "cursor">;
+type Planner = (scene: Scene, instant: Instant, options: PlanOptions) => Journey[];
 
 /** Returns a function that plans one picture after another. A seek forgets the earlier ones. */
 export function journeyPlanner(): Planner {
-  let last: { journeys: Journey[]; cursor: Moment["cursor"]; isMoving: boolean } | undefined;
+  let last: { journeys: Journey[]; cursor: Instant["cursor"]; isMoving: boolean } | undefined;
   return (scene, { flights, cursor }, options) => {
     const { isMoving = false } = options;
     const continues = isMoving || last?.isMoving || last?.cursor === cursor;

@@ -40,7 +40,7 @@ const withoutTimers = (server: ServerFrame): unknown => ({
 
 /** Whether two pictures have the same caption, hosts, faults and messages. */
 const looksAlike = (a: Picture, b: Picture): boolean =>
-  a.moment === b.moment &&
+  a.narrated === b.narrated &&
   a.ending === b.ending &&
   a.data === b.data &&
   a.faults === b.faults &&
@@ -58,7 +58,7 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
   let lastExtras: unknown[] = [];
 
   function follow(next: Picture, currentExtra: unknown): void {
-    const { servers, flights, faults, moment, at_us, cursor, counter } = next;
+    const { servers, flights, faults, narrated, at_us, cursor, counter } = next;
     const countdowns = faults?.ends?.map((end) => Math.ceil((end.at_us - at_us) / 1e5)).join();
     const imminent = imminentDeadlines(next).map(({ host }) => host);
     const urgent = next.deadlines.filter((one) => isRunningOut(one, at_us)).map(({ host }) => host);
@@ -68,7 +68,7 @@ export function followSteps(picture: () => Picture, extra?: () => unknown): Step
     // The parent can show other clients and messages at the same step.
     const isNewStep =
       servers !== last.servers ||
-      moment !== last.moment ||
+      narrated !== last.narrated ||
       next.clients.length !== last.clients.length ||
       !isSameList(flights, last.flights, isSameFlight);
     const hasChanged = isNewStep && !(moving && looksAlike(step, next));

@@ -9,7 +9,7 @@ function percentDone({ total_us, ends_us, left_us }: SnapshotFrame, at_us: numbe
   return Math.floor(100 * (1 - Math.min(1, left / total_us)));
 }
 
-/** Reads like the leader's timer, which may count down to the same moment. */
+/** Reads like the leader's timer, which may count down to the same time. */
 const timeLeft = ({ limit_us }: SnapshotFrame, at_us: number): string =>
   limit_us === null ? "" : secondsLeftText(Math.max(0, limit_us - at_us));
 

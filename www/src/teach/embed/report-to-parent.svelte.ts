@@ -15,12 +15,12 @@ type Embed = { parent: ParentChannel; session: EmbedSession; lesson: OpenLesson 
 export function reportToParent(embed: () => Embed): void {
   const { parent, session, lesson } = $derived(embed());
   const { lab } = $derived(session);
-  const moment = $derived(lab.picture?.moment);
+  const narrated = $derived(lab.picture?.narrated);
   const violationCount = $derived(lab.picture?.broken.length ?? 0);
 
-  // The picture changes in every frame, but only a new moment or violation is an event.
+  // The picture changes in every frame, but only a new narrated step or violation is an event.
   $effect(() => {
-    void [moment, violationCount];
+    void [narrated, violationCount];
     if (session.address === null) return;
     untrack(() => parent.notify(currentEvent(lab)));
   });

@@ -1,5 +1,5 @@
 <!-- A scenario that is not a story, or an author's run or exercise, in a simulator of its own.
-  A remote moves between its key moments. -->
+  A remote moves between its stops. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
 
@@ -20,7 +20,7 @@
   import RequestError from "../../ui/RequestError.svelte";
   import type { Settings } from "../../ui/settings.svelte";
   import type { StageView } from "../../ui/views";
-  import { keyMoments } from "./moments";
+  import { stopsBetween } from "./stops";
   import { openSource } from "./open-source";
   import { isRunLink, type Item } from "./playlist-format";
   import RunView from "./RunView.svelte";
@@ -28,7 +28,7 @@
   type Props = Pick<Asking, "onchoose"> & {
     settings: Settings;
     item: Item & { is: "scenario" | "run" };
-    /** Opens at the last key moment. */
+    /** Opens at the last stop. */
     atEnd: boolean;
     /** The answer that has already been given to the exercise. */
     given: string | undefined;
@@ -43,8 +43,8 @@
   const clips = new ClipPlayback<Excerpt>(lab, () => undefined);
 
   let scenario = $state.raw<OpenScenario | null>(null);
-  /** The key moments, and the state of the lab in which they are valid. */
-  let script = $state.raw<{ moments: number[]; edits: number; branch: number } | null>(null);
+  /** The stops, and the state of the lab in which they are valid. */
+  let script = $state.raw<{ stops: number[]; edits: number; branch: number } | null>(null);
   let isOpening = $state(true);
   /** The last position before the presenter changed the run. */
   let departure = 0;
@@ -56,8 +56,8 @@
     script !== null && (script.edits !== lab.editCount || script.branch !== lab.cursor.branch),
   );
   const player = $derived(isOpening ? undefined : scenario?.player);
-  const momentText = $derived(player?.moments[player.index]?.text);
-  const passage = $derived((momentText ?? scenario?.text)?.[currentLanguage()]);
+  const screenText = $derived(player?.screens[player.index]?.text);
+  const passage = $derived((screenText ?? scenario?.text)?.[currentLanguage()]);
   let view = $state<StageView>("servers");
 
   $effect(() => player?.follow());
@@ -65,23 +65,23 @@
     if (player?.look) view = player.look.view;
   });
 
-  function setMoments(moments: number[]): void {
-    script = { moments, edits: lab.editCount, branch: lab.cursor.branch };
+  function setStops(stops: number[]): void {
+    script = { stops, edits: lab.editCount, branch: lab.cursor.branch };
   }
 
   async function planPrepared(from: number, to = lab.preparedSteps): Promise<void> {
     await lab.player.reach(to);
-    setMoments(keyMoments(lab.recording?.record, from, to));
+    setStops(stopsBetween(lab.recording?.record, from, to));
   }
 
   async function openRun(source: string): Promise<void> {
     if (!(await openSource(lab, source))) return;
     if (lab.ownStory) return onstory();
-    if (lab.exercise) return setMoments([lab.position]);
+    if (lab.exercise) return setStops([lab.position]);
     if (isRunLink(source)) lab.player.toEnd();
     else if (await lab.player.reach(lab.preparedSteps)) lab.player.seekPosition(lab.preparedSteps);
     await lab.player.runUntilQuiet();
-    setMoments(keyMoments(lab.recording?.record, 0, lab.position));
+    setStops(stopsBetween(lab.recording?.record, 0, lab.position));
   }
 
   async function reveal(guess: string | null): Promise<void> {
@@ -91,19 +91,19 @@
     isOpening = false;
   }
 
-  /** Opens the item at the last key moment up to a position, and answers its exercise with `guess`. */
+  /** Opens the item at the last stop up to a position, and answers its exercise with `guess`. */
   async function open(position: number, guess?: string | null): Promise<void> {
     isOpening = true;
     script = null;
     if (item.is === "run") await openRun(item.source);
     else if ((scenario = await openScenario(lab, `#/scenario/${item.id}`))) {
       if (scenario.skipsReplication) lab.player.configure({ heartbeats: false });
-      await planPrepared(scenario.start, scenario.player.moments.at(-1)?.position);
+      await planPrepared(scenario.start, scenario.player.screens.at(-1)?.position);
     }
     if (lab.ownStory) return;
     if (guess !== undefined) await reveal(guess);
-    const moments = untrack(() => script)?.moments ?? [];
-    lab.player.seekBeat(moments.findLast((moment) => moment <= position) ?? moments[0] ?? 0);
+    const stops = untrack(() => script)?.stops ?? [];
+    lab.player.seekBeat(stops.findLast((stop) => stop <= position) ?? stops[0] ?? 0);
     isOpening = false;
   }
 
@@ -123,7 +123,7 @@
     else reopen(atEnd || given !== undefined ? Infinity : 0, atEnd ? null : given);
   });
 
-  /** Names a key moment that has no written title. */
+  /** Names a stop that has no written title. */
   function describe(position: number): string {
     const frame = lab.frameAt(position);
     const scene = lab.stepPicture;
@@ -131,14 +131,14 @@
     return caption || formatSeconds(frame?.at_us ?? 0, 3);
   }
 
-  const lastMoment = $derived(script?.moments.findLast((position) => position <= lab.position));
+  const lastStop = $derived(script?.stops.findLast((position) => position <= lab.position));
   $effect(() => {
     if (!presentation || !script || isOpening || hasDiverged) return;
 
     const guess = openExercise?.guess;
     const answers = guess === undefined ? [] : [guess];
-    const outline = script.moments.map((position) => {
-      const written = player?.moments.find((one) => one.position === position)?.text[
+    const outline = script.stops.map((position) => {
+      const written = player?.screens.find((one) => one.position === position)?.text[
         currentLanguage()
       ];
       return {
@@ -151,7 +151,7 @@
 
     presentation.report({
       outline,
-      place: { step: String(lastMoment ?? script.moments[0]), answers },
+      place: { step: String(lastStop ?? script.stops[0]), answers },
     });
   });
 
@@ -162,7 +162,7 @@
       if (typeof exercise?.guess === "string") onchoose?.(0, exercise.guess);
       if (!exercise || isOpening) return;
       script = null;
-      if (exercise.guess === undefined) setMoments([exercise.position]);
+      if (exercise.guess === undefined) setStops([exercise.position]);
       else void planPrepared(exercise.position);
     });
   });
@@ -184,7 +184,7 @@
     clips.keep({ from, to, beats });
     if (!(await clips.start())) return;
 
-    // A decision keeps its caption, and any other moment gets that of the situation.
+    // A decision keeps its caption, and any other stop gets that of the situation.
     if (beats.at(-1)?.position === to) clips.detach();
     else jump(to);
   }
@@ -200,8 +200,8 @@
     if (isAsking) await reveal(null);
     // The presenter need not wait for the reading time of a decision.
     if (clips.busy && lab.position === clips.clip?.to) clips.detach();
-    const moment = script?.moments.find((position) => position > lab.position);
-    const target = (clips.busy ? clips.clip?.to : undefined) ?? moment;
+    const stop = script?.stops.find((position) => position > lab.position);
+    const target = (clips.busy ? clips.clip?.to : undefined) ?? stop;
     if (target === undefined) return false;
     if (clips.busy || lab.playing || lab.reducedMotion) jump(target);
     else void playTo(target);
@@ -211,11 +211,11 @@
   export function back(): boolean {
     if (isOpening) return true;
     if (hasDiverged) return (reopen(departure, lab.exercise?.guess), true);
-    const moment = script?.moments.findLast((position) => position < lab.position);
+    const stop = script?.stops.findLast((position) => position < lab.position);
     const isAnswered = lab.exercise !== null && !isAsking;
-    if (isAnswered && (moment === undefined || moment === script?.moments[0])) reopen(0);
-    else if (moment === undefined) return false;
-    else jump(moment);
+    if (isAnswered && (stop === undefined || stop === script?.stops[0])) reopen(0);
+    else if (stop === undefined) return false;
+    else jump(stop);
     return true;
   }
 
@@ -232,7 +232,7 @@
     </p>
   {:else if passage}
     <h2>{passage.title}</h2>
-    <Prose paragraphs={passage.paragraphs} parts={momentText?.parts[currentLanguage()]} />
+    <Prose paragraphs={passage.paragraphs} parts={screenText?.parts[currentLanguage()]} />
   {:else if lab.exercise?.guess === null && lab.exercise.answer !== null}
     <h2>{t("playlist.answer", { answer: labelOf(lab.exercise, lab.exercise.answer) })}</h2>
   {/if}

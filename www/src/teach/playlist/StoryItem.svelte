@@ -41,14 +41,14 @@
 
   const player = $derived(story?.player);
 
-  /** A lecture stores a moment as its position. */
+  /** A lecture stores a screen as its position. */
   const stepOf = ({ player }: OpenStory, screen: number): string =>
-    String(player.moments[screen]?.position ?? SWEEP_SCREEN);
+    String(player.screens[screen]?.position ?? SWEEP_SCREEN);
 
   function firstScreen({ player }: OpenStory): number {
     const step = presentation?.start?.step;
     if (step === SWEEP_SCREEN || (step === undefined && atEnd)) return player.screenCount - 1;
-    const reached = player.moments.findLastIndex(({ position }) => position <= Number(step));
+    const reached = player.screens.findLastIndex(({ position }) => position <= Number(step));
     return Math.max(0, reached);
   }
 

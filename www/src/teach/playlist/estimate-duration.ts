@@ -34,7 +34,7 @@ export function estimateMinutes(item: Item, share = 1): number {
 export const stepMinutes = (steps: readonly Pick<Step, "is">[]): number =>
   steps.reduce((sum, { is }) => sum + (is === "mark" ? 1 : 2), 0);
 
-/** An author's own story gets a minute for each moment. */
+/** An author's own story gets a minute for each screen. */
 export const storyMinutes = (story: StoryView | null | undefined): Pick<Item, "minutes"> =>
   story ? { minutes: story.moments.length } : {};
 

@@ -233,7 +233,7 @@
 
   $effect(() => {
     const position = { at, place: progress?.place ?? opened.place, isJoining };
-    // The history entry changes a moment before the lecture is removed.
+    // The history entry changes shortly before the lecture is removed.
     if (window.location.hash === hash) savePosition(position);
   });
 

@@ -28,9 +28,9 @@
       .filter(({ call }) => call.result)
       .sort((a, b) => a.from - b.from),
   );
-  const moments = $derived(intervals.flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b));
+  const positions = $derived(intervals.flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b));
   const percent = (position: number): number =>
-    (100 * moments.indexOf(position)) / (moments.length - 1);
+    (100 * positions.indexOf(position)) / (positions.length - 1);
 </script>
 
 <div class="calls">

@@ -1,57 +1,57 @@
 // Plans the clip that leads to a screen of a story.
 import { NO_PATH } from "../../../engine/model/commands/selection-state.svelte";
 import type { BranchRecord, Life } from "../../../engine/model/record/branch-record";
-import type { Moment, MomentText } from "../../stories/scenario-text";
+import type { Screen, ScreenText } from "../../stories/scenario-text";
 import { drawsMessage, hiddenParts, introducedHosts } from "../calm-picture";
 import { logEndsOf } from "../log-ends";
 import { findBeats, type Stretch } from "./find-beats";
 import { type FoundClip, planFoundClip } from "./found-clip";
 import { type StoryClip, timeBeats } from "./story-clip";
 
-/** The clip begins at `from`, which is the step of the previous moment unless a link names another. */
+/** The clip begins at `from`, which is the step of the previous screen unless a link names another. */
 export function planClip(
   record: BranchRecord,
-  moments: readonly Moment[],
+  screens: readonly Screen[],
   index: number,
   from: number,
 ): StoryClip | FoundClip | null {
-  const to = moments[index]?.position;
+  const to = screens[index]?.position;
   if (to === undefined || from >= to) return null;
-  return planStoryClip(record, moments, index, from) ?? planFoundClip(record, from, to);
+  return planStoryClip(record, screens, index, from) ?? planFoundClip(record, from, to);
 }
 
 /** Returns null unless the screen declares beats, and `from` is the step of the one before it. */
 export function planStoryClip(
   record: BranchRecord,
-  moments: readonly Moment[],
+  screens: readonly Screen[],
   index: number,
   from: number,
 ): StoryClip | null {
-  const [previous, moment] = [moments[index - 1], moments[index]];
-  if (!moment?.text.beats?.length || previous?.position !== from) return null;
+  const [previous, screen] = [screens[index - 1], screens[index]];
+  if (!screen?.text.beats?.length || previous?.position !== from) return null;
 
-  const texts = moments.map(({ text }) => text);
-  const isDrawnBeside = (text: MomentText, { flight }: Life): boolean =>
+  const texts = screens.map(({ text }) => text);
+  const isDrawnBeside = (text: ScreenText, { flight }: Life): boolean =>
     !flight.quiet && drawsMessage(texts, text, flight);
   const isInFlight = ({ sent, end }: Life): boolean => sent <= from && (end ?? Infinity) > from;
-  const { look, drawing } = moment.text;
+  const { look, drawing } = screen.text;
   const around = {
     view: look.view,
     resting: record
       .around(from)
       .filter((life) => isInFlight(life) && isDrawnBeside(previous.text, life)),
-    stays: (life: Life) => isDrawnBeside(moment.text, life),
+    stays: (life: Life) => isDrawnBeside(screen.text, life),
     counter: look.evidence?.kind === "comparison" ? null : (look.evidence?.server ?? null),
     drawn: {
-      hidden: hiddenParts({ moments: texts, look }, moment.text, true, true),
-      isIntroduced: introducedHosts(texts, moment.text),
+      hidden: hiddenParts({ screens: texts, look }, screen.text, true, true),
+      isIntroduced: introducedHosts(texts, screen.text),
       path: look.path === NO_PATH ? null : look.path,
     },
     showsTime: drawing?.is === "chart",
   };
 
-  const whole = { record, after: from, to: moment.position };
-  const clip = timeBeats(whole, findBeats(whole, moment.text.beats), around);
+  const whole = { record, after: from, to: screen.position };
+  const clip = timeBeats(whole, findBeats(whole, screen.text.beats), around);
   const earlierRows = { entries: previous.text.entries ?? [], until: firstLogChange(whole) };
   return { ...clip, earlierRows };
 }

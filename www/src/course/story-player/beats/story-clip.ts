@@ -77,7 +77,7 @@ const EVENT_MS = 1_000;
 const COMPARISON_MS = 1_400;
 /** A discarded entry is struck out, and then falls. */
 const DISCARD_MS = 1_300;
-/** An effect that follows later than this gets a moment of its own. */
+/** An effect that follows later than this gets a pause of its own. */
 const DELAYED_US = 5_000;
 const SKIP_MIN_MS = 700;
 const SKIP_MAX_MS = 1_100;

@@ -1,4 +1,4 @@
-<!-- Lanes on one time axis, from the start of the run to the picture's moment. -->
+<!-- Lanes on one time axis, from the start of the run to the picture's time. -->
 <script lang="ts">
   import type { Picture } from "../../../engine/model/picture/picture";
   import type { BranchRecord } from "../../../engine/model/record/branch-record";

@@ -1,4 +1,4 @@
-// The lanes of a story's chart: what the recorded frames say about one host, up to a moment.
+// The lanes of a story's chart: what the recorded frames say about one host, up to a step.
 import { hostName, sidOf } from "../../../engine/model/hosts";
 import type { Picture } from "../../../engine/model/picture/picture";
 import { type Deadline, sessionDeadlines } from "../../../engine/model/picture/timer-deadlines";
@@ -23,11 +23,11 @@ export type Lane = {
   curves?: Level[][];
   /** How the curves would have continued. */
   forecasts?: Level[][];
-  /** The moments at which something has failed or succeeded. */
+  /** The times at which something has failed or succeeded. */
   results?: (Level & { text: string; isHarm: boolean })[];
 };
 
-/** The run up to a moment, and the host that a lane is about. */
+/** The run up to a step, and the host that a lane is about. */
 type Past = { record: BranchRecord; position: number; now_us: number; host: Host; name: string };
 /** A state that has lasted for a period. `end` is the step that has ended it, if one has. */
 type Stay<State> = Period & { state: State; end: number | null };

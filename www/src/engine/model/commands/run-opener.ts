@@ -47,7 +47,7 @@ export class RunOpener {
 
   /**
    * Like `openPlayed`, for a script that the user wrote. If it has comments above its marks, other
-   * than those of `base`, it is a story and opens at its first moment.
+   * than those of `base`, it is a story and opens at its first screen.
    */
   openOwnScript(script: string, base: string | null = null): Promise<boolean> {
     return this.whileOpening(async () => {
@@ -125,10 +125,10 @@ export class RunOpener {
    * Makes the timeline show the whole scripted run, until another run opens. It resolves once the
    * setup is loaded. The rest of a long run loads in the background.
    */
-  async setOutline({ setupEnd, moments }: Outline): Promise<void> {
+  async setOutline({ setupEnd, screens }: Outline): Promise<void> {
     const { run } = this.#session;
     const scriptEnd = run.preparedSteps || this.#beforeUserActions();
-    run.scriptOutline = { setupEnd, moments, scriptEnd };
+    run.scriptOutline = { setupEnd, screens, scriptEnd };
     this.#session.invalidate();
 
     // Switching to the first branch loads all of it.

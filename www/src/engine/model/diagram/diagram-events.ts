@@ -35,7 +35,7 @@ export function eventsOf(record: BranchRecord, heartbeats: boolean): Event[] {
 /** The positions of the steps that are narrated or violate an invariant. */
 function stepsOf(record: BranchRecord, heartbeats: boolean): number[] {
   const narrated = record
-    .momentsBetween(0, record.length - 1, heartbeats)
+    .narratedBetween(0, record.length - 1, heartbeats)
     .map(({ position }) => position);
   const violating = record
     .marks()

@@ -31,7 +31,7 @@ export type Span = {
   arrows: Arrow[];
   /** The periods in which links are blocked. */
   cuts: { from: number; to: number; directions: LinkDirection[] }[];
-  moments: { story: number; at_us: number }[];
+  instants: { story: number; at_us: number }[];
 };
 
 /** The travel time assumed for a message whose end is not recorded. */
@@ -86,8 +86,8 @@ export function spanOf(
         to: period.to === null ? to : story.at(period.to),
       }))
       .filter((period) => period.to > period.from),
-    moments: record
-      .momentsBetween(first, last, heartbeats)
+    instants: record
+      .narratedBetween(first, last, heartbeats)
       .map(({ position, at_us }) => ({ story: story.at(position), at_us })),
   };
 }

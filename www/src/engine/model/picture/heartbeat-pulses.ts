@@ -1,5 +1,5 @@
 // Heartbeats as pulses on their links. A heartbeat takes too little story time to be seen, so its
-// pulse travels for a fixed time from the moment it was sent.
+// pulse travels for a fixed time after it was sent.
 import type { Host } from "../../types";
 import { isStopped } from "./blocked-ports";
 import type { BranchRecord } from "../record/branch-record";

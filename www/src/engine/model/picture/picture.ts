@@ -29,7 +29,7 @@ import {
   covers,
   type Hold,
   type Life,
-  type Moment,
+  type NarratedStep,
 } from "../record/branch-record";
 import type { BeatCaption, BeatMotion } from "./beat-view";
 import { gapMs, type Story } from "../record/story";
@@ -97,10 +97,10 @@ export type Picture = {
   /** The messages in flight, in the order sent. Heartbeats are included only if they are shown. */
   flights: FlightNow[];
   /** The last narrated step, or the last step of a beat while beats are narrated. */
-  moment: Moment | null;
+  narrated: NarratedStep | null;
   /** The state of the service, and what the hosts are waiting for. */
   situation?: SituationFrame | null;
-  /** While beats are narrated, the caption's sentences. Otherwise `moment` is the caption. */
+  /** While beats are narrated, the caption's sentences. Otherwise `narrated` is the caption. */
   summary?: readonly Narration[];
   /** How the run has gone wrong. */
   ending?: EndingFrame | null;
@@ -218,31 +218,35 @@ function narrationAt(
   record: BranchRecord,
   position: number,
   { narrates = "step", heartbeats, caption }: Drawn,
-): Pick<Picture, "moment" | "situation" | "summary" | "hasNews" | "beat" | "counter"> {
+): Pick<Picture, "narrated" | "situation" | "summary" | "hasNews" | "beat" | "counter"> {
   const situation = record.situation(position);
   const at_us = record.timeAt(position);
   const beat = narrates === "step" ? undefined : record.beatSoFar(position);
-  const moment = record.lastMoment(beat?.position ?? position, heartbeats);
+  const narrated = record.lastNarrated(beat?.position ?? position, heartbeats);
   if (caption && narrates === "phase") {
     const { sentences: summary, counter } = caption;
     const hasNews = beat?.position === position;
-    return { moment, situation, summary, hasNews, beat: caption, counter };
+    return { narrated, situation, summary, hasNews, beat: caption, counter };
   }
   if (situation && narrates === "situation")
-    return { moment, situation, summary: situation.outcome };
+    return { narrated, situation, summary: situation.outcome };
   if (!beat)
-    return { moment, situation, hasNews: moment !== null && at_us - moment.at_us < SETTLED_US };
+    return {
+      narrated,
+      situation,
+      hasNews: narrated !== null && at_us - narrated.at_us < SETTLED_US,
+    };
   const isPast = beat.kind === "wait" || at_us - beat.at_us >= SETTLED_US;
   if (!isPast || !situation) {
     const { sentences: summary, counter } = beat;
-    return { moment, situation, summary, counter, hasNews: narrates === "phase" };
+    return { narrated, situation, summary, counter, hasNews: narrates === "phase" };
   }
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {
     const then = record.situation(record.story(false).positionAt(at_us + offset));
     return isSameCaption(situation.outcome, then?.outcome);
   });
-  return { moment, situation, summary: lasts ? situation.outcome : [situation.service] };
+  return { narrated, situation, summary: lasts ? situation.outcome : [situation.service] };
 }
 
 type State = Pick<

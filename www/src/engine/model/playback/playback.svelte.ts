@@ -422,7 +422,7 @@ export class Playback {
   }
 
   /** Holds the picture for the reading time of its caption, if the caption is new. */
-  linger(isNew = this.#picture?.moment?.position === this.#cursor.position): void {
+  linger(isNew = this.#picture?.narrated?.position === this.#cursor.position): void {
     const picture = this.#picture;
     this.#reading = picture && isNew ? this.#readingTime(picture) : 0;
   }
@@ -545,12 +545,12 @@ export class Playback {
     return at;
   }
 
-  /** Returns false if playback stops on the way, at a violation or at the outline's last moment. */
+  /** Returns false if playback stops on the way, at a violation or at the outline's last screen. */
   #moveInBeat({ position, at_us }: Instant): boolean {
     const { branch, position: from, fraction: last } = this.#cursor;
     // A driver decides itself where playback stops.
     const violation = this.driver ? null : this.violationBetween(from, position);
-    if (!this.driver && this.#stopAtLastMoment(violation ?? position)) return false;
+    if (!this.driver && this.#stopAtLastScreen(violation ?? position)) return false;
     if (violation !== null) {
       this.move({ branch, position: violation, fraction: 0 });
       return !this.pauseOnViolation(from);
@@ -583,7 +583,7 @@ export class Playback {
     const hasArrived = next !== null && after.story >= story.at(next);
     if (hasArrived || after.story !== before.story) {
       const place = story.place(after.story);
-      if (this.#stopAtLastMoment(place.position)) return false;
+      if (this.#stopAtLastScreen(place.position)) return false;
       this.move({ branch, ...place });
     }
     if (this.pauseOnViolation(position)) return false;
@@ -598,10 +598,10 @@ export class Playback {
     return this.#playing;
   }
 
-  /** Rests at the outline's last moment, if moving to a position would reach it. */
-  #stopAtLastMoment(until: number): boolean {
+  /** Rests at the outline's last screen, if moving to a position would reach it. */
+  #stopAtLastScreen(until: number): boolean {
     const { branch, position } = this.#cursor;
-    const last = branch === 0 ? this.#session.run.scriptOutline?.moments.at(-1) : undefined;
+    const last = branch === 0 ? this.#session.run.scriptOutline?.screens.at(-1) : undefined;
     if (last === undefined || last <= position || last > until) return false;
     this.move({ branch, position: last, fraction: 0 });
     if (this.pauseOnViolation(position)) return true;

@@ -133,7 +133,7 @@ function quietPosition(record: BranchRecord, from: number): number | null {
   const isQuietUntil = (last: number, at_us: number): boolean =>
     at_us - timeOf(last) > QUIET_US && !hasScheduledChange(record, last);
   let last = from;
-  for (const { position, at_us } of record.momentsBetween(from, Infinity, false)) {
+  for (const { position, at_us } of record.narratedBetween(from, Infinity, false)) {
     if (at_us > deadline || isQuietUntil(last, at_us)) return afterDeliveries(record, last);
     last = Math.max(last, position);
   }

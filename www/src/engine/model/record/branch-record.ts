@@ -43,13 +43,13 @@ import {
   createTracks,
   type Heard,
   type Marker,
-  type Moment,
+  type NarratedStep,
   type Period,
   type Tracks,
 } from "./record-tracks";
 import type { Track } from "./track";
 
-export type { ActionAt, Arrival, Hold, Life, Moment };
+export type { ActionAt, Arrival, Hold, Life, NarratedStep };
 export { covers };
 
 /** Thrown for a frame that does not directly follow the last one. */
@@ -339,24 +339,24 @@ export class BranchRecord {
   }
 
   /** The last narrated step up to a position. `routine` includes heartbeats and the like. */
-  lastMoment(position: number, routine: boolean): Moment | null {
-    return this.moments(position, 1, routine)[0] ?? null;
+  lastNarrated(position: number, routine: boolean): NarratedStep | null {
+    return this.narratedSteps(position, 1, routine)[0] ?? null;
   }
 
   /** The last `limit` narrated steps up to a position, oldest first. */
-  moments(position: number, limit: number, routine: boolean): Moment[] {
-    const own = this.#moments(routine).newest(position, limit);
+  narratedSteps(position: number, limit: number, routine: boolean): NarratedStep[] {
+    const own = this.#narrated(routine).newest(position, limit);
     if (!routine || !this.heartbeats) return own;
-    return inOrder(own, this.heartbeats.moments.newest(position, limit)).slice(-limit);
+    return inOrder(own, this.heartbeats.narrated.newest(position, limit)).slice(-limit);
   }
 
   /** The narrated steps in a range, beginning with the last one up to `from`. */
-  momentsBetween(from: number, to: number, routine: boolean): Moment[] {
-    const statesOf = (track: Track<Moment>): Moment[] =>
+  narratedBetween(from: number, to: number, routine: boolean): NarratedStep[] {
+    const statesOf = (track: Track<NarratedStep>): NarratedStep[] =>
       track.between(from, to).map(({ state }) => state);
-    const own = statesOf(this.#moments(routine));
+    const own = statesOf(this.#narrated(routine));
     if (!routine || !this.heartbeats) return own;
-    const all = inOrder(own, statesOf(this.heartbeats.moments));
+    const all = inOrder(own, statesOf(this.heartbeats.narrated));
     const first = all.findLastIndex(({ position }) => position <= from);
     return all.slice(Math.max(0, first));
   }
@@ -561,8 +561,8 @@ export class BranchRecord {
     return child;
   }
 
-  #moments(routine: boolean): Track<Moment> {
-    return routine ? this.#tracks.allMoments : this.#tracks.moments;
+  #narrated(routine: boolean): Track<NarratedStep> {
+    return routine ? this.#tracks.allNarrated : this.#tracks.narrated;
   }
 
   /** Like `heard`, without the heartbeats of an idle period that contains the position. */
@@ -644,9 +644,9 @@ export class BranchRecord {
       tracks.notifications.of(flight.to).push(position, { position, at_us, narration, flight });
     }
 
-    // A frame has the fields of a moment, and a copy per step would add up in a long run.
-    if (narration.length > 0) tracks.allMoments.push(position, frame);
-    if (narration.length > 0 && !noise) tracks.moments.push(position, frame);
+    // A frame has the fields of a `NarratedStep`, and a copy per step would add up in a long run.
+    if (narration.length > 0) tracks.allNarrated.push(position, frame);
+    if (narration.length > 0 && !noise) tracks.narrated.push(position, frame);
     const beat = beatOf(frame);
     if (beat) tracks.beats.push(position, beat);
     if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
@@ -683,5 +683,5 @@ function sentIn(lives: readonly Life[], from: number, to: number): Life[] {
 const inOrderSent = (some: readonly Life[], others: readonly Life[]): Life[] =>
   some.concat(others).sort((a, b) => a.sent - b.sent);
 
-const inOrder = (some: Moment[], others: Moment[]): Moment[] =>
+const inOrder = (some: NarratedStep[], others: NarratedStep[]): NarratedStep[] =>
   some.concat(others).sort((a, b) => a.position - b.position);

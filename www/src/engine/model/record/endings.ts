@@ -31,7 +31,7 @@ export function endingChangeOf(frame: Frame, last: EndingChange | undefined): En
   const stated = [last.ending.harm, ...last.ending.mechanism];
   const current = [ending.harm, ...ending.mechanism];
   if (isSameCaption(current, stated)) return null;
-  // An obstacle drops out of the mechanism for a moment whenever the servers try again.
+  // An obstacle briefly drops out of the mechanism whenever the servers try again.
   const saysLess = current.every((item) => stated.some((old) => isSameCaption([item], [old])));
   const isEvent = frame.summary !== undefined || frame.action !== undefined;
   if (saysLess && !isEvent && !ending.breaks_guarantee) return null;

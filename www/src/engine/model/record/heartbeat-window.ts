@@ -2,7 +2,7 @@
 // size does not depend on how long the run has been idle.
 import type { Frame, Host, MessageId, ServerFrame, Sid } from "../../types";
 import type { Life } from "./message-index";
-import type { Moment } from "./record-tracks";
+import type { NarratedStep } from "./record-tracks";
 import { type Deadline, serverDeadline } from "../picture/timer-deadlines";
 import { Track, TrackMap } from "./track";
 
@@ -21,7 +21,7 @@ export class HeartbeatWindow {
   readonly from: number;
   /** The heartbeats, in the order sent. */
   readonly lives: Heartbeat[] = [];
-  readonly moments = new Track<Moment>();
+  readonly narrated = new Track<NarratedStep>();
 
   readonly #record: Outline;
   readonly #frames: Frame[] = [];
@@ -118,6 +118,6 @@ export class HeartbeatWindow {
       this.lives.push(life);
       this.#inFlight.set(flight.id, life);
     }
-    if (narration.length > 0) this.moments.push(position, { position, at_us, narration });
+    if (narration.length > 0) this.narrated.push(position, { position, at_us, narration });
   }
 }

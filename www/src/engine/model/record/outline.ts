@@ -1,10 +1,10 @@
-// The outline of a scripted run: where its setup ends, and which moments it explains.
+// The outline of a scripted run: where its setup ends, and the steps of its screens.
 
 /** All positions are on the first branch. */
 export type Outline = {
   setupEnd: number;
   /** In ascending order. The last one is the point of the run. */
-  moments: readonly number[];
+  screens: readonly number[];
 };
 
 /** An outline, and the position at which the script ends. Later actions are the user's. */
@@ -15,7 +15,7 @@ export function outlineUntil(outline: RunOutline, position: number): RunOutline 
   if (position >= outline.scriptEnd) return outline;
   return {
     setupEnd: Math.min(outline.setupEnd, position),
-    moments: outline.moments.filter((moment) => moment <= position),
+    screens: outline.screens.filter((screen) => screen <= position),
     scriptEnd: position,
   };
 }

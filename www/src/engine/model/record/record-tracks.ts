@@ -31,13 +31,13 @@ import { type Deadline, serverDeadline } from "../picture/timer-deadlines";
 import { Track, TrackMap } from "./track";
 
 /** A step and its narration. */
-export type Moment = { position: number; at_us: number; narration: readonly Narration[] };
+export type NarratedStep = { position: number; at_us: number; narration: readonly Narration[] };
 
 /** The last contact with a peer: its time, and the last message that was not a heartbeat. */
 export type Heard = { at_us: number; message: MessageFrame | null };
 
 /** A step that delivered an election notification. */
-export type Arrival = Moment & { flight: MessageFrame };
+export type Arrival = NarratedStep & { flight: MessageFrame };
 
 /** An action of the user or of a script, and the message that it applies to, if any. */
 export type ActionAt = {
@@ -82,8 +82,8 @@ export const createTracks = () => ({
   /** Has one state, from the first request for a lock on. */
   locks: new Track<true>(),
   /** The narrated steps, without and with routine events. */
-  moments: new Track<Moment>(),
-  allMoments: new Track<Moment>(),
+  narrated: new Track<NarratedStep>(),
+  allNarrated: new Track<NarratedStep>(),
   beats: new Track<Beat>(),
   situations: new Track<SituationFrame>(),
   endings: new Track<EndingChange>(),

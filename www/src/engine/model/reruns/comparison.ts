@@ -1,7 +1,7 @@
 // Compares two runs: a common time axis, their states at one time,
 // and the first event that only one of them has.
 import type { Frame, Narration } from "../../types";
-import type { BranchRecord, Moment } from "../record/branch-record";
+import type { BranchRecord, NarratedStep } from "../record/branch-record";
 import type { Fold, Place, Story } from "../record/story";
 import { lastNotAfter } from "../record/track";
 
@@ -13,13 +13,13 @@ export type Times = {
 };
 
 /** Both runs at one simulated time. */
-export type SharedMoment = {
+export type SharedInstant = {
   at_us: number;
   /** Its place on the common axis. */
   story: number;
   /** The step that is in effect in each run. */
   positions: [number, number];
-  /** True if the moment precedes the cursor, because the other run is not known any further. */
+  /** True if the instant precedes the cursor, because the other run is not known any further. */
   isCutShort: boolean;
 };
 
@@ -49,8 +49,8 @@ export class Comparison {
     this.differences = [onlyIn(own, other, from, routine), onlyIn(other, own, from, routine)];
   }
 
-  /** The moment of a cursor on the current branch, or `until_us` if that is earlier. */
-  momentAt(cursor: Place, until_us = Infinity): SharedMoment {
+  /** The instant of a cursor on the current branch, or `until_us` if that is earlier. */
+  instantAt(cursor: Place, until_us = Infinity): SharedInstant {
     const [own, other] = this.#stories;
     const cursor_us = own.time(cursor);
     const at_us = Math.min(cursor_us, until_us);
@@ -170,7 +170,7 @@ function placeOn(times: Times, story: Story, { position, fraction }: Place): num
 }
 
 /** A narrated step, and the invariants that it violates. */
-export type Difference = Moment & { breaks: string[] };
+export type Difference = NarratedStep & { breaks: string[] };
 
 /**
  * The first narrated or violating step after the fork that the other branch lacks at the same time,
@@ -183,19 +183,19 @@ export function onlyIn(
   fork: number,
   noise: boolean,
 ): Difference | null {
-  const moment = narratedOnlyIn(one, other, fork, noise);
+  const step = narratedOnlyIn(one, other, fork, noise);
   const theirs = new Set(violatingFrames(other).map(({ at_us }) => at_us));
   const violation = violatingFrames(one).find(
     ({ position, at_us }) => position > fork && !theirs.has(at_us) && isKnown(other, at_us),
   );
-  if (!violation || (moment && moment.position < violation.position))
-    return moment && { ...moment, breaks: [] };
+  if (!violation || (step && step.position < violation.position))
+    return step && { ...step, breaks: [] };
   const { position, at_us } = violation;
-  const moments = other.momentsBetween(fork, other.length - 1, noise);
+  const steps = other.narratedBetween(fork, other.length - 1, noise);
   return {
     position,
     at_us,
-    narration: missingFrom(moments, at_us, violation.narration),
+    narration: missingFrom(steps, at_us, violation.narration),
     breaks: violation.broken.map(({ invariant }) => invariant),
   };
 }
@@ -213,27 +213,27 @@ function narratedOnlyIn(
   other: BranchRecord,
   fork: number,
   noise: boolean,
-): Moment | null {
-  const after = ({ position }: Moment): boolean => position > fork;
-  const theirs = other.momentsBetween(fork, other.length - 1, noise).filter(after);
+): NarratedStep | null {
+  const after = ({ position }: NarratedStep): boolean => position > fork;
+  const theirs = other.narratedBetween(fork, other.length - 1, noise).filter(after);
   let at = 0;
-  for (const moment of one.momentsBetween(fork, one.length - 1, noise).filter(after)) {
-    while ((theirs[at]?.at_us ?? Infinity) < moment.at_us) at += 1;
+  for (const step of one.narratedBetween(fork, one.length - 1, noise).filter(after)) {
+    while ((theirs[at]?.at_us ?? Infinity) < step.at_us) at += 1;
     let end = at;
-    while (theirs[end]?.at_us === moment.at_us) end += 1;
-    const narration = missingFrom(theirs.slice(at, end), moment.at_us, moment.narration);
-    if (narration.length > 0) return isKnown(other, moment.at_us) ? { ...moment, narration } : null;
+    while (theirs[end]?.at_us === step.at_us) end += 1;
+    const narration = missingFrom(theirs.slice(at, end), step.at_us, step.narration);
+    if (narration.length > 0) return isKnown(other, step.at_us) ? { ...step, narration } : null;
   }
   return null;
 }
 
-/** The items that none of the moments narrates at this time. */
+/** The items that none of the steps narrates at this time. */
 function missingFrom(
-  moments: readonly Moment[],
+  steps: readonly NarratedStep[],
   at_us: number,
   items: readonly Narration[],
 ): Narration[] {
-  const theirs = moments.flatMap((moment) => (moment.at_us === at_us ? moment.narration : []));
+  const theirs = steps.flatMap((step) => (step.at_us === at_us ? step.narration : []));
   const texts = new Set(theirs.map(textOf));
   return items.filter((item) => !texts.has(textOf(item)));
 }

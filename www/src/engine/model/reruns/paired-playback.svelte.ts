@@ -3,7 +3,7 @@ import { AnimationLoop } from "../playback/animation-loop";
 import { LEAP_MS } from "../playback/playback-speed";
 
 /** The time from one beat to the next, at speed 1. */
-const MOMENT_MS = 2_200;
+const BEAT_MS = 2_200;
 /** The share of that time for which the pictures are paused, so that the captions can be read. */
 const STILL_SHARE = 0.45;
 /** Longer runs play faster. */
@@ -11,7 +11,7 @@ const TOTAL_MS_MAX = 40_000;
 
 export class PairedPlayback {
   readonly #length: number;
-  readonly #momentMs: number;
+  readonly #beatMs: number;
   readonly #loop = new AnimationLoop((dt_ms) => this.#tick(dt_ms));
   /** The playing time so far, in beats. */
   #elapsed = $state(0);
@@ -20,7 +20,7 @@ export class PairedPlayback {
   /** `length` is the progress at the end. */
   constructor(length: number, speed: number) {
     this.#length = length;
-    this.#momentMs = Math.min(MOMENT_MS, TOTAL_MS_MAX / length) / speed;
+    this.#beatMs = Math.min(BEAT_MS, TOTAL_MS_MAX / length) / speed;
   }
 
   /** See `PairedRuns`. */
@@ -55,9 +55,9 @@ export class PairedPlayback {
   }
 
   /** Pauses at a beat. */
-  seek(moment: number): void {
+  seek(beat: number): void {
     this.pause();
-    this.#elapsed = Math.min(Math.max(0, moment), this.#length);
+    this.#elapsed = Math.min(Math.max(0, beat), this.#length);
   }
 
   stepForward(): void {
@@ -69,7 +69,7 @@ export class PairedPlayback {
   }
 
   #tick(dt_ms: number): boolean {
-    const step = Math.min(dt_ms, LEAP_MS) / this.#momentMs;
+    const step = Math.min(dt_ms, LEAP_MS) / this.#beatMs;
     this.#elapsed = Math.min(this.#elapsed + step, this.#length);
     this.#playing = !this.atEnd;
     return this.#playing;

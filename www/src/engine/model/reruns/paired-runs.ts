@@ -23,27 +23,27 @@ export const SIDES = [0, 1] as const;
 type Pair<T> = readonly [T, T];
 
 /** The step that is in effect in each run at one time. */
-type PairedMoment = { at_us: number; positions: Pair<number> };
+type PairedBeat = { at_us: number; positions: Pair<number> };
 
 export class PairedRuns {
   readonly runs: Pair<JudgedRun>;
-  readonly #moments: readonly PairedMoment[];
-  /** For each moment, the times of the shown steps up to the next one, including both ends. */
+  readonly #beats: readonly PairedBeat[];
+  /** For each beat, the times of the shown steps up to the next one, including both ends. */
   readonly #stepTimes: readonly number[][];
 
   /** `fork` is the last position that the runs share. */
   constructor(runs: Pair<JudgedRun>, fork: number) {
     this.runs = runs;
     const all = pairBeats(runs, fork);
-    this.#moments = all.slice(lastCommonMoment(all, runs, fork));
-    this.#stepTimes = this.#moments.map((moment, index) =>
-      stepTimesBetween(runs, moment, this.#moments[index + 1] ?? moment),
+    this.#beats = all.slice(lastCommonBeat(all, runs, fork));
+    this.#stepTimes = this.#beats.map((beat, index) =>
+      stepTimesBetween(runs, beat, this.#beats[index + 1] ?? beat),
     );
   }
 
   /** The progress at which both runs have ended. */
   get length(): number {
-    return this.#moments.length - 1;
+    return this.#beats.length - 1;
   }
 
   /** The simulated time at a progress, in µs. */
@@ -70,7 +70,7 @@ export class PairedRuns {
     const { record, end } = this.runs[side];
     const story = record.story(false);
     const at_us = this.timeAt(progress);
-    const last = this.#moments[Math.floor(progress)];
+    const last = this.#beats[Math.floor(progress)];
 
     // Several beats may have the same time, so the time alone does not select a step.
     const position =
@@ -83,7 +83,7 @@ export class PairedRuns {
  * Merges the beats of both runs. Those of one instant are paired from the last one backwards,
  * so that the omitted action comes alone, and the actions after it come together.
  */
-function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
+function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedBeat[] {
   const byTime = runs.map((run) =>
     groupBy(beatPositions(run, fork), (position) => run.record.timeAt(position)),
   );
@@ -97,15 +97,15 @@ function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedMoment[] {
     return own.at(-fromLast) ?? Math.max(fork, story.positionAt(at_us - 1));
   }
 
-  const moments: PairedMoment[] = [{ at_us: runs[0].record.timeAt(fork), positions: [fork, fork] }];
+  const beats: PairedBeat[] = [{ at_us: runs[0].record.timeAt(fork), positions: [fork, fork] }];
   for (const at_us of [...times].sort((a, b) => a - b)) {
     const count = Math.max(...byTime.map((instants) => instants.get(at_us)?.length ?? 0));
     for (let fromLast = count; fromLast > 0; fromLast -= 1) {
       const positions = [positionOf(0, at_us, fromLast), positionOf(1, at_us, fromLast)] as const;
-      moments.push({ at_us, positions });
+      beats.push({ at_us, positions });
     }
   }
-  return moments;
+  return beats;
 }
 
 /** The positions of a run's beats after the fork, followed by its end. */
@@ -116,23 +116,27 @@ function beatPositions({ record, end }: JudgedRun, fork: number): number[] {
 }
 
 /** Runs with different settings share no step, but may look the same for a long time. */
-function lastCommonMoment(
-  moments: readonly PairedMoment[],
+function lastCommonBeat(
+  beats: readonly PairedBeat[],
   [one, other]: Pair<JudgedRun>,
   fork: number,
 ): number {
   const own = onlyIn(one.record, other.record, fork, false)?.position ?? one.end;
   const theirs = onlyIn(other.record, one.record, fork, false)?.position ?? other.end;
-  const index = moments.findLastIndex(
+  const index = beats.findLastIndex(
     ({ positions }) => positions[0] < Math.min(own, one.end) && positions[1] < theirs,
   );
   return Math.max(0, index);
 }
 
-function stepTimesBetween(runs: Pair<JudgedRun>, from: PairedMoment, to: PairedMoment): number[] {
+function stepTimesBetween(runs: Pair<JudgedRun>, from: PairedBeat, to: PairedBeat): number[] {
   const times = new Set([from.at_us, to.at_us]);
   for (const side of SIDES) {
-    const steps = runs[side].record.momentsBetween(from.positions[side], to.positions[side], false);
+    const steps = runs[side].record.narratedBetween(
+      from.positions[side],
+      to.positions[side],
+      false,
+    );
     for (const { at_us } of steps) {
       if (at_us > from.at_us) times.add(at_us);
     }

@@ -28,7 +28,7 @@
   let chosen = $state(untrack(() => initial));
   let list = $state<HTMLElement>();
 
-  // The fault applies to the moment at which the dialog was opened.
+  // The fault applies to the time at which the dialog was opened.
   onMount(() => {
     lab.player.wait("fault", true);
     return () => lab.player.wait("fault", false);

@@ -39,11 +39,11 @@
   const position = $derived(lab.position);
   const frame = $derived(record?.frame(position));
   const servers = $derived(lab.stepPicture?.servers ?? []);
-  const moment = $derived(record?.lastMoment(position, lab.showHeartbeats));
+  const narrated = $derived(record?.lastNarrated(position, lab.showHeartbeats));
   /** The present has no caption, so its last step is listed like the others. */
   const atPresent = $derived(lab.replay?.atPresent === true);
-  const current = $derived(atPresent ? position + 1 : (moment?.position ?? 0));
-  const rest = $derived(record && moment && !atPresent ? eventRow(record, moment).rest : "");
+  const current = $derived(atPresent ? position + 1 : (narrated?.position ?? 0));
+  const rest = $derived(record && narrated && !atPresent ? eventRow(record, narrated).rest : "");
   const groups = $derived(frame ? groupsAt(lab.phases, frame) : []);
   const shown = $derived(groups.slice(-pages * GROUPS_PER_PAGE));
   /** The next phases of a recording, which have already happened. */
@@ -148,7 +148,7 @@
   onclickcapture={() => (clickedAt = current)}
   bind:this={list}
 >
-  {#if record && moment}
+  {#if record && narrated}
     {#if groups.length > shown.length}
       <button type="button" class="inspector-link" tabindex="-1" onclick={() => (pages += 1)}>
         {t("inspector.events.earlierPhases", { count: groups.length - shown.length })}

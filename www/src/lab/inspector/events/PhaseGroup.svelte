@@ -46,16 +46,18 @@
   // Props are getters over objects that change with every step. These copies change only by value.
   const from = $derived(first);
   const to = $derived(last);
-  const moments = $derived(
+  const narrated = $derived(
     open
-      ? record.moments(to, pages * STEPS + 1, heartbeats).filter(({ position }) => position >= from)
+      ? record
+          .narratedSteps(to, pages * STEPS + 1, heartbeats)
+          .filter(({ position }) => position >= from)
       : [],
   );
   const rows = $derived(
-    moments
+    narrated
       .slice(-pages * STEPS)
-      .filter((moment) => detailed || ongoing || !isRoutine(moment))
-      .map((moment) => eventRow(record, moment)),
+      .filter((step) => detailed || ongoing || !isRoutine(step))
+      .map((step) => eventRow(record, step)),
   );
   const repeats = $derived(
     foldRepeats(
@@ -66,7 +68,7 @@
       })),
     ),
   );
-  const hasEarlier = $derived(moments.length > pages * STEPS || repeats.length > pages * ROWS);
+  const hasEarlier = $derived(narrated.length > pages * STEPS || repeats.length > pages * ROWS);
 </script>
 
 <h2>

@@ -6,7 +6,7 @@ import { currentLanguage } from "../../../i18n/t.svelte";
 import {
   type BranchRecord,
   messagesOf,
-  type Moment,
+  type NarratedStep,
 } from "../../../engine/model/record/branch-record";
 
 export type EventRow = {
@@ -24,18 +24,18 @@ export type EventRow = {
  * True for a step that changes little, such as a vote that is kept. A client's connection is listed
  * because its disconnection is.
  */
-export const isRoutine = ({ narration }: Moment): boolean =>
+export const isRoutine = ({ narration }: NarratedStep): boolean =>
   narration.every((item) => item.importance < Importance.Normal && item.key !== "client.connected");
 
-const cache = new WeakMap<Moment, { language: string; row: EventRow }>();
+const cache = new WeakMap<NarratedStep, { language: string; row: EventRow }>();
 
-export function eventRow(record: BranchRecord, moment: Moment): EventRow {
+export function eventRow(record: BranchRecord, step: NarratedStep): EventRow {
   const language = currentLanguage();
-  const cached = cache.get(moment);
+  const cached = cache.get(step);
   if (cached?.language === language) return cached.row;
 
-  const { position, at_us, narration: items } = moment;
-  const scene = sceneAt(record, moment);
+  const { position, at_us, narration: items } = step;
+  const scene = sceneAt(record, step);
   const caption = captionItem(items);
   const textOf = (items: readonly Narration[]): string[] =>
     sentencesFor(scene, items).map(({ text }) => text);
@@ -49,12 +49,12 @@ export function eventRow(record: BranchRecord, moment: Moment): EventRow {
     full: all.join(" "),
     rest: all.filter((text) => text !== captionText).join(" "),
   };
-  cache.set(moment, { language, row });
+  cache.set(step, { language, row });
   return row;
 }
 
 /** Returns the hosts and messages as they were at the step, so that its text never changes. */
-function sceneAt(record: BranchRecord, { position, narration: items }: Moment): Scene {
+function sceneAt(record: BranchRecord, { position, narration: items }: NarratedStep): Scene {
   // Only an action names a message that is still in flight, and there can be thousands of those.
   const inFlight = record.frame(position)?.action
     ? record.around(position).map(({ flight }) => flight)

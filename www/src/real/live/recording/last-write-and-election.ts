@@ -2,10 +2,10 @@
 import { isSentence } from "../../../engine/sentences";
 import type { Narration } from "../../../engine/types";
 import type { PhaseSpan } from "../../../engine/model/record/phases-and-outages";
-import type { BranchRecord, Moment } from "../../../engine/model/record/branch-record";
+import type { BranchRecord, NarratedStep } from "../../../engine/model/record/branch-record";
 
 /** Bounds the search for the request that led to a proposal. */
-const MOMENTS_SEARCHED = 2_000;
+const STEPS_SEARCHED = 2_000;
 /** create, delete, setData, setACL, multi, create2, reconfig, createContainer and createTTL. */
 const WRITES = new Set([1, 2, 5, 7, 14, 15, 16, 19, 21]);
 /** The sentences that replace a `ClientReturned` event of a real client. */
@@ -21,17 +21,17 @@ export function lastWrite(record: BranchRecord): number | null {
   const known = searched.get(record) ?? { length: 0, write: null };
   // The opcodes of `createSession`, `closeSession` and `error` are negative.
   const proposal = record
-    .momentsBetween(known.length, Infinity, false)
+    .narratedBetween(known.length, Infinity, false)
     .findLast(({ narration }) => (narration.find(isProposal)?.args.op.op.code ?? 0) > 0);
   const write = proposal ? requestOf(record, proposal) : known.write;
   searched.set(record, { length: record.length, write });
   return write;
 }
 
-function requestOf(record: BranchRecord, proposal: Moment): number {
+function requestOf(record: BranchRecord, proposal: NarratedStep): number {
   const written = proposal.narration.find(isProposal)?.args.op.op.path ?? null;
-  const moments = record.moments(proposal.position, MOMENTS_SEARCHED, false);
-  const request = moments.findLast(({ narration }) => {
+  const steps = record.narratedSteps(proposal.position, STEPS_SEARCHED, false);
+  const request = steps.findLast(({ narration }) => {
     const asked = narration.find(isCall)?.args.op.op;
     if (!asked || !WRITES.has(asked.code)) return false;
     // The name of a sequential znode extends the requested one, and a `multi` has no path.
@@ -52,6 +52,6 @@ export function lastElection(phases: readonly PhaseSpan[]): number | null {
 export function lastResult(record: BranchRecord): number | null {
   const isResult = (item: Narration): boolean =>
     item.trace?.event === "ClientReturned" || isDetailedResult(item);
-  const moments = record.moments(Infinity, Infinity, false);
-  return moments.findLast(({ narration }) => narration.some(isResult))?.position ?? null;
+  const steps = record.narratedSteps(Infinity, Infinity, false);
+  return steps.findLast(({ narration }) => narration.some(isResult))?.position ?? null;
 }

@@ -33,7 +33,7 @@ export type FollowerHooks = {
 
 export class RecordingFollower {
   stop = $state.raw<Stop | null>(null);
-  /** True while the replay is at most a moment behind the real servers. */
+  /** True while the replay is at most slightly behind the real servers. */
   caughtUp = $state(false);
   /** True once the run has been opened from this recording. */
   isOpen = $state(false);

@@ -67,16 +67,16 @@ export function presentPicture(
   hiddenSession: Hex | null = null,
 ): Picture {
   const clients = shownClients(replayed.clients, selection, hiddenSession);
-  return { ...replayed, clients, flights: [], deadlines: [], moment: null, real: true };
+  return { ...replayed, clients, flights: [], deadlines: [], narrated: null, real: true };
 }
 
 /** Whether the caption names a client, or one of its messages is in flight. */
-function isInvolved({ host, session }: ClientFrame, { flights, moment }: Picture): boolean {
+function isInvolved({ host, session }: ClientFrame, { flights, narrated }: Picture): boolean {
   const namesClient = (arg: SentenceArg): boolean =>
     ("hosts" in arg && arg.hosts.includes(host)) || ("session" in arg && arg.session === session);
   return (
     flights.some(({ flight }) => flight.from === host || flight.to === host) ||
-    (moment?.narration ?? []).some(
+    (narrated?.narration ?? []).some(
       (sentence) => sentence.host === host || Object.values(sentence.args).some(namesClient),
     )
   );
@@ -136,7 +136,7 @@ export function statusPicture(
       clients.flatMap(({ host, server }) => (server === null ? [] : [[host, server]])),
     ),
     flights: [],
-    moment: null,
+    narrated: null,
     frame: NO_STEP,
     broken: [],
     real: true,

@@ -28,7 +28,10 @@ export type Comparison = VoteComparison & {
   age_us: number | undefined;
 };
 
-type Shown = Pick<Picture, "servers" | "moment" | "frame" | "voteSwitches" | "deliveredVoteAge_us">;
+type Shown = Pick<
+  Picture,
+  "servers" | "narrated" | "frame" | "voteSwitches" | "deliveredVoteAge_us"
+>;
 
 const isVoteField = (field: string | undefined): field is VoteField =>
   VOTE_FIELDS.some((name) => name === field);
@@ -92,12 +95,12 @@ function tallyAt(server: ServerFrame | undefined, servers: readonly ServerFrame[
  * serves, a server that is still LOOKING has nothing to do with the steps of the others.
  */
 export function tallyOf(
-  { servers, moment, counter }: Pick<Picture, "servers" | "moment" | "counter">,
+  { servers, narrated, counter }: Pick<Picture, "servers" | "narrated" | "counter">,
   selection: Selection,
 ): Tally | null {
-  const subject = servers.find(({ sid }) => serverHost(sid) === moment?.narration[0]?.host);
+  const subject = servers.find(({ sid }) => serverHost(sid) === narrated?.narration[0]?.host);
   const leaders = servers.filter(({ up }) => up?.role === "Leading");
-  const named = Object.values(moment?.narration[0]?.args ?? {}).flatMap((arg) =>
+  const named = Object.values(narrated?.narration[0]?.args ?? {}).flatMap((arg) =>
     "hosts" in arg ? arg.hosts : [],
   );
   const candidates = [

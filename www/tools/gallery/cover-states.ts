@@ -1,4 +1,4 @@
-// Runs a scenario up to the moments that its card shows.
+// Runs a scenario up to the screens that its card shows.
 import { readFile } from "node:fs/promises";
 
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
@@ -17,7 +17,7 @@ import type { WrittenScenario } from "../stories/parse-texts";
 import { readTopic } from "../stories/resolve-texts";
 import { subjectsIn } from "../stories/split-names";
 
-export type CoverMoment = {
+export type CoverState = {
   /** Its servers are in the order of the stage. */
   picture: Picture;
   logs: Table;
@@ -28,20 +28,20 @@ export type CoverMoment = {
   look: Look;
   /** The English text. */
   text: string;
-  /** The hosts, zxids and paths in the moment's text. */
+  /** The hosts, zxids and paths in the screen's text. */
   named: ReadonlySet<string>;
   /** True in a lesson that has not introduced them. */
   hidesEpochs?: boolean;
 };
 
-type Covers = { text: WrittenScenario; moments: CoverMoment[] };
+type Covers = { text: WrittenScenario; states: CoverState[] };
 
 const ignore = (): void => undefined;
 
 const read = (path: string): Promise<string> =>
   readFile(new URL(`../../../${path}`, import.meta.url), "utf8");
 
-const quorumsAt = foldFrames<CoverMoment["quorums"]>(
+const quorumsAt = foldFrames<CoverState["quorums"]>(
   new Map(),
   (before, { filled }) =>
     new Map([...before, ...filled.map(({ sid, tray }) => [sid, tray] as const)]),
@@ -50,8 +50,8 @@ const quorumsAt = foldFrames<CoverMoment["quorums"]>(
 /** Many examples are also stories. */
 const cache = new Map<string, Covers>();
 
-/** Returns the moments with `@cover`, or else the last moment. */
-export async function coverMomentsOf(id: string): Promise<Covers> {
+/** Returns the screens with `@cover`, or else the last screen. */
+export async function coverStatesOf(id: string): Promise<Covers> {
   const cached = cache.get(id);
   if (cached) return cached;
 
@@ -59,19 +59,19 @@ export async function coverMomentsOf(id: string): Promise<Covers> {
   if (!scenario) throw new Error("lessons/scenarios has no such scenario");
   const directory = `lessons/scenarios/${scenario.topic}`;
   const text = (await readTopic(scenario.topic)).find(({ key }) => key === id);
-  if (!text?.moments.length) throw new Error(`${directory}/en.md has no moment for it`);
+  if (!text?.screens.length) throw new Error(`${directory}/en.md has no screen for it`);
 
   const script = await read(fileOf(scenario));
-  const marked = text.moments.filter(({ look }) => look.isCover);
-  // The order of the servers also depends on the partitions after a moment.
+  const marked = text.screens.filter(({ look }) => look.isCover);
+  // The order of the servers also depends on the partitions after a screen.
   const { record, marks } = await playScript(script);
-  const moments = (marked.length > 0 ? marked : text.moments.slice(-1)).map(({ key, look, en }) => {
+  const states = (marked.length > 0 ? marked : text.screens.slice(-1)).map(({ key, look, en }) => {
     const position = marks.get(key);
     if (position === undefined) throw new Error(`its script has no mark ${key}`);
-    return momentIn(record, position, look, en.paragraphs.join(" "));
+    return coverStateAt(record, position, look, en.paragraphs.join(" "));
   });
-  cache.set(id, { text, moments });
-  return { text, moments };
+  cache.set(id, { text, states });
+  return { text, states };
 }
 
 /** Plays a script to its end, and returns its frames and the positions of its marks. */
@@ -91,12 +91,12 @@ export async function playScript(
   return { record, marks: run.scriptMarks };
 }
 
-export function momentIn(
+export function coverStateAt(
   record: BranchRecord,
   position: number,
   look: Look,
   text: string,
-): CoverMoment {
+): CoverState {
   const cursor = { branch: 0, position, fraction: 0 };
   const shown = pictureAt(record, cursor, { heartbeats: false, reducedMotion: true });
   if (!shown) throw new Error(`its run has no step ${position}`);

@@ -28,7 +28,7 @@ const TAKEN_TWICE = 61;
 const SEEDS = [
   ...new Set([...Array.from({ length: RUNS }, (_, index) => SEED + index), TAKEN_TWICE]),
 ];
-const MOMENTS = 10;
+const POSITIONS = 10;
 
 /** A lab with its own simulator. */
 class Page {
@@ -121,7 +121,7 @@ test.each(SEEDS)(
     const { lab } = page;
     expect(await begin(lab, dice)).toBe(true);
     const seen: Sight[] = [];
-    while (seen.length < MOMENTS) {
+    while (seen.length < POSITIONS) {
       for (let steps = 1 + dice.below(16); steps > 0; steps -= 1) await lab.player.stepForward();
       seen.push(await page.look());
       await wander(lab, dice);

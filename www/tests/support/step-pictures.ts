@@ -1,4 +1,4 @@
-// Plays scripts in the simulator and returns pictures of their key moments.
+// Plays scripts in the simulator and returns pictures of their steps.
 import type { WorkerClient } from "../../src/engine/worker-client";
 import type { Frame } from "../../src/engine/types";
 import { pictureAt, type Picture } from "../../src/engine/model/picture/picture";
@@ -8,7 +8,7 @@ import { BranchRecord } from "../../src/engine/model/record/branch-record";
 const STEPS_MAX = 1500;
 const STILL = { heartbeats: false, reducedMotion: false };
 
-export type KeyMoment = { picture: Picture; path: string | null };
+export type StepPicture = { picture: Picture; path: string | null };
 
 export async function playFrames(client: WorkerClient, script: string): Promise<Frame[]> {
   const { view, frames } = await client.ask({ do: "open", played: script });
@@ -27,14 +27,14 @@ export function recordOf(frames: readonly Frame[]): BranchRecord {
   return record;
 }
 
-export function momentAt(record: BranchRecord, position: number): KeyMoment {
+export function stepPictureAt(record: BranchRecord, position: number): StepPicture {
   const picture = pictureAt(record, { branch: 0, position, fraction: 0 }, STILL);
   if (!picture) throw new Error(`no step ${position}`);
   return { picture, path: record.subject(position) };
 }
 
 /** The last step of each timeline marker, vote switch and hold, the busiest step, and the end. */
-export function keyPositions(frames: readonly Frame[]): number[] {
+export function sampledPositions(frames: readonly Frame[]): number[] {
   const positions = new Map<string, number>([["end", frames.length - 1]]);
   const inFlight = new Set<string>();
   let most = 0;

@@ -1,4 +1,4 @@
-<!-- The text of a moment. A zxid is dashed like its tile while its commit is unknown. -->
+<!-- The text of a screen. A zxid is dashed like its tile while its commit is unknown. -->
 <script lang="ts">
   import type { Picture } from "../../engine/model/picture/picture";
   import type { Zxid } from "../../engine/types";

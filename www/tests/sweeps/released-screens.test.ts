@@ -1,4 +1,4 @@
-// The addresses of the stories' moments that release 56064f86 gave out.
+// The addresses of the stories' screens that release 56064f86 gave out.
 import { readFileSync } from "node:fs";
 
 import { beforeAll, expect, test } from "vitest";
@@ -10,7 +10,7 @@ import { casesOfPart, thinned } from "../support/part";
 import { loadCore, realPort } from "../support/real";
 
 const FILE = new URL("../../../tests/released/56064f86/moments.txt", import.meta.url);
-const MOMENTS = readFileSync(FILE, "utf8").trimEnd().split("\n");
+const SCREENS = readFileSync(FILE, "utf8").trimEnd().split("\n");
 
 let lab: Lab;
 beforeAll(async () => {
@@ -25,7 +25,7 @@ const serversIn = ({ stepPicture }: Lab): string[] =>
     return up ? `${up.role}@${formatZxid(up.last_logged)}` : "down";
   });
 
-test.each(casesOfPart(thinned(MOMENTS, 4)))("%s", async (line) => {
+test.each(casesOfPart(thinned(SCREENS, 4)))("%s", async (line) => {
   const [address = ""] = line.split(" ");
   expect(await openScenario(lab, address)).not.toBeNull();
   expect([address, ...serversIn(lab)].join(" ")).toBe(line);

@@ -1,4 +1,4 @@
-// Leads through the moments of an open scenario, and says what the lab should show at each.
+// Leads through the screens of an open scenario, and says what the lab should show at each.
 import { untrack } from "svelte";
 
 import type { LabWith } from "../../engine/model/api";
@@ -11,20 +11,20 @@ import type { Spotlight } from "../../lab/band/spotlight";
 import { pickServer } from "../../stage/znodes/tree-source.svelte";
 import type { StageView } from "../../ui/views";
 import { ClipPlayback, isTimed } from "../clips/clip-playback.svelte";
-import type { Look, Moment } from "../stories/scenario-text";
+import type { Look, Screen } from "../stories/scenario-text";
 import type { FoundClip } from "./beats/found-clip";
 import type { Offer } from "./beats/offer";
 import type { Skip, StoryClip, TimedBeat } from "./beats/story-clip";
 import type { FixLoader } from "./fix-comparison";
-import { spotlightOf } from "./moment-spotlight";
+import { spotlightOf } from "./screen-spotlight";
 
 export type Plan = {
-  moments: readonly Moment[];
-  /** The look before the first moment. */
+  screens: readonly Screen[];
+  /** The look before the first screen. */
   look: Look;
   /** The number of the script's steps. */
   end: number;
-  /** The sweep that follows the last moment. */
+  /** The sweep that follows the last screen. */
   sweep?: Topic | undefined;
   /** The comparison with a fix that follows it instead. */
   fix?: FixLoader | undefined;
@@ -36,17 +36,17 @@ type Lab = LabWith<"player" | "edits" | "opener" | "select">;
 /** Autoplay leaves time to look at the picture as well as to read the text. */
 const LOOKING_FACTOR = 1.6;
 
-export class MomentPlayer {
-  /** If true, each moment is followed by the next after its reading time. */
+export class ScreenPlayer {
+  /** If true, each screen is followed by the next after its reading time. */
   isAutoplaying = $state(false);
 
   readonly #lab: Lab;
   readonly #plan: Plan;
   readonly #clips: ClipPlayback<Clip>;
-  /** The index of the moment that is being played to. */
+  /** The index of the screen that is being played to. */
   #target = $state<number | null>(null);
   #wantsTrial = $state(false);
-  /** The clip that follows the moment at rest. */
+  /** The clip that follows the screen at rest. */
   #upcoming = $state.raw<Clip | null>(null);
 
   /** True if the user has changed the run, so that the texts no longer describe it. */
@@ -56,24 +56,24 @@ export class MomentPlayer {
     return (stepPicture?.cursor.branch ?? 0) !== 0 || (position > this.#plan.end && canUndo);
   });
 
-  /** The index of the last moment that the run has reached, or -1. */
+  /** The index of the last screen that the run has reached, or -1. */
   readonly index: number = $derived.by(() =>
     this.hasDiverged ? -1 : this.#indexAt(this.#lab.position),
   );
 
-  /** The moment at whose very step the run rests. */
-  readonly shown: Moment | undefined = $derived.by(() => {
-    const moment = this.moments[this.index];
+  /** The screen at whose very step the run rests. */
+  readonly shown: Screen | undefined = $derived.by(() => {
+    const screen = this.screens[this.index];
     const isMoving = this.#lab.playing || this.isWatching;
-    return moment?.position === this.#lab.position && !isMoving ? moment : undefined;
+    return screen?.position === this.#lab.position && !isMoving ? screen : undefined;
   });
 
-  /** The moment whose clip is being watched, or else the last one that the run has reached. */
-  readonly current: Moment | undefined = $derived.by(
-    () => this.moments[(this.isWatching ? this.#target : null) ?? this.index],
+  /** The screen whose clip is being watched, or else the last one that the run has reached. */
+  readonly current: Screen | undefined = $derived.by(
+    () => this.screens[(this.isWatching ? this.#target : null) ?? this.index],
   );
 
-  /** The clip that leads to the current moment, once it is planned. */
+  /** The clip that leads to the current screen, once it is planned. */
   readonly #planned: Clip | null = $derived.by(() => {
     const { clip } = this.#clips;
     return clip?.to === this.current?.position && !this.isTrying ? clip : null;
@@ -125,7 +125,7 @@ export class MomentPlayer {
     return this.current?.text.look ?? this.#plan.look;
   });
 
-  /** The moment's view, if the band would add nothing to it. The Servers view has no logs of its own. */
+  /** The screen's view, if the band would add nothing to it. The Servers view has no logs of its own. */
   readonly viewWithoutBand: StageView | null = $derived.by(() => {
     const { view, evidence } = this.look ?? {};
     if (evidence?.kind !== "none") return null;
@@ -143,8 +143,8 @@ export class MomentPlayer {
     this.#clips = new ClipPlayback(lab, () => void this.next());
   }
 
-  get moments(): readonly Moment[] {
-    return this.#plan.moments;
+  get screens(): readonly Screen[] {
+    return this.#plan.screens;
   }
 
   get target(): number | null {
@@ -167,10 +167,10 @@ export class MomentPlayer {
   }
 
   get isFinished(): boolean {
-    return this.index >= 0 && this.index === this.moments.length - 1;
+    return this.index >= 0 && this.index === this.screens.length - 1;
   }
 
-  /** True while the sweep or the fix is shown in place of the last moment. */
+  /** True while the sweep or the fix is shown in place of the last screen. */
   get isTrying(): boolean {
     return this.#wantsTrial && this.isFinished;
   }
@@ -186,14 +186,14 @@ export class MomentPlayer {
     return this.isTrying ? this.#plan.fix : undefined;
   }
 
-  /** A story has a screen for each moment, and one for its sweep or its fix. */
+  /** The number of `screens`, plus one for the sweep or the fix. */
   get screenCount(): number {
-    return this.moments.length + (this.#plan.sweep || this.#plan.fix ? 1 : 0);
+    return this.screens.length + (this.#plan.sweep || this.#plan.fix ? 1 : 0);
   }
 
-  /** The index of the current screen, or -1 before the first moment. */
+  /** The index of the current screen, or -1 before the first. */
   get screen(): number {
-    return this.isTrying ? this.moments.length : (this.#target ?? this.index);
+    return this.isTrying ? this.screens.length : (this.#target ?? this.index);
   }
 
   get hasNext(): boolean {
@@ -204,7 +204,7 @@ export class MomentPlayer {
     return this.screen > 0 || (this.screen === 0 && !this.shown && this.#target === null);
   }
 
-  /** Keeps the lab in step with the moments. Call it in a component or an effect. */
+  /** Keeps the lab in step with the screens. Call it in a component or an effect. */
   follow(): void {
     const lab = this.#lab;
     $effect(() => {
@@ -227,7 +227,7 @@ export class MomentPlayer {
     $effect(() => () => this.#stop());
   }
 
-  /** Plans the clips before and after the moment at rest. Call it in a component. */
+  /** Plans the clips before and after the screen at rest. Call it in a component. */
   prepareClips(): void {
     $effect(() => {
       const { shown, index } = this;
@@ -235,7 +235,7 @@ export class MomentPlayer {
     });
   }
 
-  /** Plays the clip that leads to the next moment. During a clip, it skips to its end. */
+  /** Plays the clip that leads to the next screen. During a clip, it skips to its end. */
   async next(): Promise<void> {
     if (this.hasDiverged) return this.resume();
     if (this.showsStills) return this.showBeat(this.beatIndex + 1);
@@ -243,11 +243,11 @@ export class MomentPlayer {
 
     const lab = this.#lab;
     const index = this.index + 1;
-    const moment = this.moments[index];
-    if (!moment || lab.reducedMotion) return this.goTo(index);
+    const screen = this.screens[index];
+    if (!screen || lab.reducedMotion) return this.goTo(index);
 
     this.#target = index;
-    const isLoaded = await lab.player.reach(moment.position);
+    const isLoaded = await lab.player.reach(screen.position);
     const isCurrent = isLoaded && this.#target === index;
     const clip = isCurrent ? await this.#planClip(index, lab.position) : null;
     if (this.#target !== index) return;
@@ -256,7 +256,7 @@ export class MomentPlayer {
     return this.#watch(index);
   }
 
-  /** During a clip, goes to its next beat, and after the last one to its moment. Otherwise `next`. */
+  /** During a clip, goes to its next beat, and after the last one to its screen. Otherwise `next`. */
   async nextBeat(): Promise<void> {
     if (this.found && this.isWatching) return this.#nextFoundBeat(this.found);
     const beat = this.clip?.beats.find(({ start_ms }) => start_ms > this.now);
@@ -278,14 +278,14 @@ export class MomentPlayer {
     return this.found?.beats.findLastIndex(({ position }) => position <= this.#lab.position) ?? -1;
   }
 
-  /** Plays the current moment's clip again, or shows its first still. */
+  /** Plays the current screen's clip again, or shows its first still. */
   replay(): void {
     if (this.#lab.reducedMotion) this.showBeat(0);
     else if (this.isWatching) this.#clips.replay();
     else if (this.#planned) void this.#watch(this.index);
   }
 
-  /** Pauses at a beat of the current moment's clip. After the last one, the moment follows. */
+  /** Pauses at a beat of the current screen's clip. After the last one, the screen follows. */
   showBeat(index: number): void {
     const beat = this.#planned?.beats[index];
     if (!beat) return this.#clips.finish();
@@ -302,19 +302,19 @@ export class MomentPlayer {
     return this.goTo(Math.max(0, index));
   }
 
-  /** Leaves the user's branch. It returns to the moment before it, or else to where it began. */
+  /** Leaves the user's branch. It returns to the screen before it, or else to where it began. */
   async resume(): Promise<void> {
     await this.#leaveBranch();
     const { position } = this.#lab;
     if (this.isTrying && this.shown) return;
-    return this.seek(this.moments[this.#indexAt(position)]?.position ?? position);
+    return this.seek(this.screens[this.#indexAt(position)]?.position ?? position);
   }
 
-  async goTo(screen: number): Promise<void> {
-    const isTrial = screen === this.moments.length && screen < this.screenCount;
-    const moment = isTrial ? this.moments.at(-1) : this.moments[screen];
-    if (!moment) return;
-    await this.seek(moment.position);
+  async goTo(index: number): Promise<void> {
+    const isTrial = index === this.screens.length && index < this.screenCount;
+    const screen = isTrial ? this.screens.at(-1) : this.screens[index];
+    if (!screen) return;
+    await this.seek(screen.position);
     this.#wantsTrial = isTrial;
   }
 
@@ -337,7 +337,7 @@ export class MomentPlayer {
     this.isAutoplaying = true;
   }
 
-  /** Call it when the lab goes out of view. It ends a clip at its moment. */
+  /** Call it when the lab goes out of view. It ends a clip at its screen. */
   suspend(): void {
     this.isAutoplaying = false;
     if (this.#target !== null) void this.goTo(this.#target);
@@ -355,12 +355,12 @@ export class MomentPlayer {
     if (this.isWatching) lab.player.play();
   }
 
-  async #prepare(shown: Moment, index: number): Promise<void> {
+  async #prepare(shown: Screen, index: number): Promise<void> {
     const lab = this.#lab;
     const { runs } = lab;
     const isCurrent = (): boolean => lab.runs === runs && this.shown === shown;
 
-    const [previous, next] = [this.moments[index - 1], this.moments[index + 1]];
+    const [previous, next] = [this.screens[index - 1], this.screens[index + 1]];
     if (previous && !this.#planned) {
       const clip = await this.#planClip(index, previous.position);
       if (isCurrent()) this.#clips.keep(clip);
@@ -379,14 +379,14 @@ export class MomentPlayer {
     const record = this.#lab.recording?.record;
     try {
       const { planClip } = await import("./beats/plan-clip");
-      return record ? planClip(record, this.moments, index, from) : null;
+      return record ? planClip(record, this.screens, index, from) : null;
     } catch (error) {
       console.warn(error);
       return null;
     }
   }
 
-  /** Plays the clip that is kept, which leads to the moment with this index. */
+  /** Plays the clip that is kept, which leads to the screen with this index. */
   async #watch(index: number): Promise<void> {
     this.#lab.select(null);
     this.#target = index;
@@ -410,7 +410,7 @@ export class MomentPlayer {
 
   #scheduleAutoplay(): (() => void) | undefined {
     if (!this.isAutoplaying || this.#target !== null) return undefined;
-    // Between two moments, the user has paused or moved the run.
+    // Between two screens, the user has paused or moved the run.
     if (!this.shown || this.isFinished) {
       this.isAutoplaying = false;
       return undefined;
@@ -422,6 +422,6 @@ export class MomentPlayer {
   }
 
   #indexAt(position: number): number {
-    return this.moments.findLastIndex((moment) => moment.position <= position);
+    return this.screens.findLastIndex((screen) => screen.position <= position);
   }
 }

@@ -16,7 +16,7 @@
   );
 </script>
 
-<section class="reader-card reader-moment" aria-label={t("reader.servers")}>
+<section class="reader-card reader-servers-at-line" aria-label={t("reader.servers")}>
   <Piece piece={sceneOf(moment)} label={description} />
   <div>
     {#if comparison}

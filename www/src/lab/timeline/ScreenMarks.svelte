@@ -1,20 +1,20 @@
-<!-- A scenario's moments under the track: numbered circles, or a flag if there is only one. -->
+<!-- A scenario's screens under the track: numbered circles, or a flag if there is only one. -->
 <script lang="ts">
   import { t } from "../../i18n/t.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { spreadApart } from "./scenario-layout";
 
   type Props = {
-    moments: readonly { position: number; x: number }[];
-    /** The index of the last moment that the cursor has reached. */
+    screens: readonly { position: number; x: number }[];
+    /** The index of the last screen that the cursor has reached. */
     current: number;
-    /** The number of moments in the scenario. A branch may have fewer. */
+    /** The number of screens in the scenario. A branch may have fewer. */
     total: number;
     width: number;
     rem: number;
     slim: boolean;
   };
-  let { moments, current, total, width, rem, slim }: Props = $props();
+  let { screens, current, total, width, rem, slim }: Props = $props();
 
   const CIRCLE_PITCH_REM = 1.375;
   const DOT_PITCH_REM = 0.5;
@@ -25,14 +25,14 @@
   const pitch = $derived((hasDots ? DOT_PITCH_REM : CIRCLE_PITCH_REM) * rem);
   const centers = $derived(
     spreadApart(
-      moments.map(({ x }) => x),
+      screens.map(({ x }) => x),
       pitch,
       width,
     ),
   );
 </script>
 
-{#each moments as { position }, index (index)}
+{#each screens as { position }, index (index)}
   {@const isDot = hasDots && (slim || index !== current)}
   <div
     class:current={index === current}
@@ -60,7 +60,7 @@
     display: flex;
     align-items: center;
     justify-content: center;
-    height: var(--moments-height);
+    height: var(--screens-height);
     padding-top: 0.125rem;
     translate: -50%;
   }
