@@ -92,7 +92,7 @@ test("the keyboard moves through time, injects faults and sends requests", async
   };
   const act = (...keys: string[]): Promise<void> => acting(page, () => press(...keys));
   const direction = async (key: string): Promise<number> => {
-    const now = (): Promise<number> => page.evaluate(() => window.zablab.lab.storyNow);
+    const now = (): Promise<number> => page.evaluate(() => window.zablab.lab.displayNow);
     const before = await now();
     await press(key);
     await expect.poll(now, { message: key, interval: 10 }).not.toBe(before);

@@ -139,8 +139,8 @@ test("a message does not jump when a step adds or delivers others", async ({ lab
     let before = new Map<Element, DOMPoint>();
     let longest = 0;
     // No time passes, so every slide stays at its start.
-    for (let story = lab.storyNow; lab.position < last; story += 4) {
-      lab.player.seekStory(story);
+    for (let display_ms = lab.displayNow; lab.position < last; display_ms += 4) {
+      lab.player.seekDisplayTime(display_ms);
       await new Promise<void>(queueMicrotask);
       const now = new Map<Element, DOMPoint>();
       for (const message of document.querySelectorAll("[data-stage] [data-message]")) {
@@ -232,7 +232,7 @@ test("the timeline shows no phase beyond what has been played", async ({ lab }) 
       await lab.player.stepForward();
       await new Promise<void>(queueMicrotask);
       const handle = document.querySelector("[role=slider] .handle")?.getBoundingClientRect();
-      if (!handle || lab.storyNow < 500) continue;
+      if (!handle || lab.displayNow < 500) continue;
       const isPhase = (x: number): boolean =>
         Boolean(
           document.elementFromPoint(x, handle.y + handle.height / 2)?.closest("[data-phase]"),

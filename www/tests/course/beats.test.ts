@@ -8,7 +8,7 @@ import { planStoryClip } from "../../src/course/story-player/beats/plan-clip";
 import { openOwnStory } from "../../src/course/story-player/own-story";
 import { plainTextOf } from "../../src/course/story-player/screens";
 import { Lab } from "../../src/engine/model/lab.svelte";
-import { Story } from "../../src/engine/model/record/story";
+import { TimeMap } from "../../src/engine/model/record/time-map";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
 import { readingTime } from "../../src/i18n/caption";
 import { openScenario } from "../../src/manual/open-scenario";
@@ -63,8 +63,8 @@ describe("a beat's line", () => {
 });
 
 test("the cursor does not go back when rounding reaches the end of a segment", () => {
-  const story = new Story();
-  for (const at_us of [0, 7_000, 13_000]) story.append(at_us, true);
+  const timeMap = new TimeMap();
+  for (const at_us of [0, 7_000, 13_000]) timeMap.append(at_us, true);
   const segments = [1, 2].map((position) => ({
     position,
     travel: 3,
@@ -72,8 +72,8 @@ test("the cursor does not go back when rounding reaches the end of a segment", (
     skipsFrom_us: null,
   }));
   const clip: Timing = { from: 0, to: 2, segments };
-  const lastInstant = defined(instantAt(clip, story, 6 - 4 * Number.EPSILON));
-  expect(story.of(lastInstant)).toBeCloseTo(story.at(2));
+  const lastInstant = defined(instantAt(clip, timeMap, 6 - 4 * Number.EPSILON));
+  expect(timeMap.of(lastInstant)).toBeCloseTo(timeMap.at(2));
 });
 
 describe("a story's player", () => {

@@ -58,29 +58,29 @@ test("a branch is continued exactly as the lab would continue it", async () => {
 
 test("both runs are at the cursor's time wherever it is, or where the shorter run ends", async () => {
   const { lab, other, fork } = await forked("pause 3");
-  const { record, story } = defined(lab.recording);
+  const { record, timeMap } = defined(lab.recording);
   const short = new Comparison([record, other.record], fork).instantAt(lab.cursor, other.until_us);
   expect(short).toMatchObject({ at_us: other.until_us, isCutShort: true });
   expect(timeOf(record, short.positions[0])).toBeLessThanOrEqual(short.at_us);
 
-  await other.reach(story.lastTime);
+  await other.reach(timeMap.lastTime);
   const comparison = new Comparison([record, other.record], fork);
   let previous = 0;
   for (let time = 0; time < lab.duration; time += 70) {
-    const cursor = story.place(time);
+    const cursor = timeMap.place(time);
     const instant = comparison.instantAt(cursor);
-    expect(instant.at_us).toBe(story.time(cursor));
+    expect(instant.at_us).toBe(timeMap.time(cursor));
     comparison.records.forEach((run, side) => {
       const position = defined(instant.positions[side]);
       expect(timeOf(run, position)).toBeLessThanOrEqual(instant.at_us);
       expect(timeOf(run, position + 1)).toBeGreaterThanOrEqual(instant.at_us);
       // The state in a lane's head is never one that its line reaches only later.
       expect(defined(comparison.times[side]).at(position)).toBeLessThanOrEqual(
-        instant.story + 1e-6,
+        instant.display_ms + 1e-6,
       );
     });
-    expect(instant.story).toBeGreaterThanOrEqual(previous - 1e-6);
-    previous = instant.story;
+    expect(instant.display_ms).toBeGreaterThanOrEqual(previous - 1e-6);
+    previous = instant.display_ms;
   }
   for (const { position, at_us } of other.record.narratedBetween(fork, Infinity, false)) {
     const instant = comparison.instantAt(comparison.placeOfOther(position));
@@ -99,8 +99,8 @@ test("both runs are at the cursor's time wherever it is, or where the shorter ru
 
 test("the outcomes name the leader, the surviving writes and the outage", async () => {
   const { lab, other, fork } = await forked("crash 3");
-  const { record, story } = defined(lab.recording);
-  await other.reach(story.lastTime);
+  const { record, timeMap } = defined(lab.recording);
+  await other.reach(timeMap.lastTime);
   const comparison = new Comparison([record, other.record], fork);
   const { positions, at_us } = comparison.instantAt(lab.cursor);
   const outcomes = comparison.records.map((run, side) =>
@@ -132,7 +132,7 @@ test("the compared pair is kept while it contains the current branch", () => {
     ({
       id,
       current,
-      parent: parent === null ? null : { branch: parent, position: 1, story: 1 },
+      parent: parent === null ? null : { branch: parent, position: 1, display_ms: 1 },
     }) as Lane;
   expect(choosePair([lane(0, null), lane(1, 0, true)], [0, 1])).toEqual([0, 1]);
   expect(choosePair([lane(0, null, true), lane(1, 0), lane(2, 0)], [1, 2])).toEqual([0, 2]);

@@ -16,7 +16,7 @@ test("a released message continues from where it was held", async () => {
   const progress = (): number => lab.picture?.flights.find(({ flight }) => flight.id === id)?.progress ?? -1;
   // Step forward, then seek back until the message is about halfway.
   await lab.player.stepForward();
-  for (let n = 0; n < 100 && !(progress() > 0.3 && progress() < 0.7); n += 1) lab.player.seekStory(lab.storyNow - 10);
+  for (let n = 0; n < 100 && !(progress() > 0.3 && progress() < 0.7); n += 1) lab.player.seekDisplayTime(lab.displayNow - 10);
   expect(await lab.edits.step(`hold ${id}`)).toBe(true);
   const stood = progress();
   expect(stood).toBeGreaterThan(0.2);
@@ -33,7 +33,7 @@ test("the clock continues from the time of an action", async () => {
   for (let n = 0; n < 12; n += 1) await lab.player.stepForward();
   const now = (): number => lab.picture?.at_us ?? -1;
   const last = (): number => lab.frameAt(lab.cursor.position)?.at_us ?? -1;
-  for (let n = 0; n < 200 && now() - last() < 1_000; n += 1) lab.player.seekStory(lab.storyNow - 10);
+  for (let n = 0; n < 200 && now() - last() < 1_000; n += 1) lab.player.seekDisplayTime(lab.displayNow - 10);
   const then = now();
   expect(then).toBeGreaterThan(last());
   expect(await lab.edits.act("crash 2")).toBe(true);

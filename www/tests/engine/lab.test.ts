@@ -60,8 +60,8 @@ describe("the lab", () => {
     const lab = await opened();
     lab.player.play();
     await draw(1_000);
-    expect(lab.storyNow).toBeGreaterThan(900);
-    expect(lab.duration).toBe(lab.storyNow);
+    expect(lab.displayNow).toBeGreaterThan(900);
+    expect(lab.duration).toBe(lab.displayNow);
     lab.player.pause();
     expect(frames).toEqual([]);
     const at = state(lab);
@@ -70,7 +70,7 @@ describe("the lab", () => {
     lab.player.setSpeed(4);
     lab.player.toggle();
     await draw(500);
-    expect(lab.storyNow).toBeGreaterThan(2_700);
+    expect(lab.displayNow).toBeGreaterThan(2_700);
     lab.player.pause();
   });
 
@@ -80,9 +80,9 @@ describe("the lab", () => {
     while (!lab.picture?.flights.some(({ lost }) => !lost)) await draw(16);
     const id = lab.picture.flights[0]?.flight.id ?? "";
     lab.select({ kind: "flight", id });
-    const at = lab.storyNow;
+    const at = lab.displayNow;
     await draw(2_000);
-    expect([lab.storyNow, lab.waiting, lab.playing]).toEqual([at, true, false]);
+    expect([lab.displayNow, lab.waiting, lab.playing]).toEqual([at, true, false]);
     expect(lab.picture.flights.some(({ flight }) => flight.id === id)).toBe(true);
     lab.select(null);
     expect([lab.waiting, lab.playing]).toEqual([false, true]);
@@ -236,11 +236,11 @@ describe("the lab", () => {
     lab.player.play();
     await draw(200);
     lab.player.pause();
-    const before = lab.storyNow;
+    const before = lab.displayNow;
     expect(lab.cursor.fraction).toBeGreaterThan(0);
     await lab.edits.step("hold 1a.1");
-    expect(lab.storyNow).toBeGreaterThanOrEqual(before - 1e-6);
-    expect(lab.storyNow).toBeLessThan(before + 61);
+    expect(lab.displayNow).toBeGreaterThanOrEqual(before - 1e-6);
+    expect(lab.displayNow).toBeLessThan(before + 61);
   });
 
   test("undoes and redoes, with and without a branch", async () => {
@@ -497,7 +497,7 @@ describe("the lab", () => {
               await lab.edits.switchBranch(Number(n));
               break;
             case "seek":
-              lab.player.seekStory((lab.duration * Number(n)) / 100);
+              lab.player.seekDisplayTime((lab.duration * Number(n)) / 100);
               break;
             case "export":
               await lab.queries.exportAs("zlab");
@@ -528,7 +528,7 @@ describe("the lab", () => {
         for (const { id, seen, parent } of lab.lanes) {
           expect(seen).toBeLessThanOrEqual(core.length(id));
           await lab.edits.switchBranch(id);
-          expect(lab.duration).toBeGreaterThanOrEqual(parent?.story ?? 0);
+          expect(lab.duration).toBeGreaterThanOrEqual(parent?.display_ms ?? 0);
           for (const position of [0, seen >> 1, seen]) {
             lab.player.seekPosition(position);
             expect(lab.picture?.frame).toEqual(core.frames(id)[position]);

@@ -66,7 +66,7 @@ function unabridged(link: string): { record: BranchRecord; isSameTrace: boolean 
 
 function timelineOf(record: BranchRecord, until: number) {
   const stopsOf = (heartbeats: boolean): number[] =>
-    Array.from({ length: until }, (_, position) => record.story(heartbeats).stopAt(position));
+    Array.from({ length: until }, (_, position) => record.timeMap(heartbeats).stopAt(position));
   return {
     times: Array.from({ length: until }, (_, position) => record.timeAt(position)),
     stops: [stopsOf(false), stopsOf(true)],
@@ -131,7 +131,7 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
     expect([isSameTrace, linked.problem, linked.position]).toEqual([true, null, end]);
 
     // The last beats may be superseded by steps that only the labs have simulated.
-    const until = reference.story(false).positionAt(reference.timeAt(end) - 1_000_000);
+    const until = reference.timeMap(false).positionAt(reference.timeAt(end) - 1_000_000);
     const positions = Array.from({ length: 12 }, () => UNABRIDGED_STEPS + dice.below(until - 2e3));
     const kept = (lab: Lab): number[] =>
       Array.from({ length: until }, (_, position) => position).filter(

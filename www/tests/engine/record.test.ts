@@ -177,7 +177,7 @@ const first = (record: BranchRecord, position: number, fraction = 0) =>
   picture(record, position, fraction).flights[0];
 
 describe("a message", () => {
-  test("moves linearly in story time", () => {
+  test("moves linearly in display time", () => {
     const record = journey({ ended: [delivered("1a.1")] }, {});
     expect(first(record, 0)).toBeUndefined();
     expect(first(record, 1)?.progress).toBe(0);
@@ -209,8 +209,8 @@ describe("a message", () => {
     const cursor = { position: 1, fraction: 0.4 };
     const before = first(record, 1, 0.4)?.progress ?? 0;
     expect(before).toBeCloseTo(0.4);
-    const story = record.story(false);
-    const lead = story.of(cursor) - story.at(story.stopAt(1));
+    const timeMap = record.timeMap(false);
+    const lead = timeMap.of(cursor) - timeMap.at(timeMap.stopAt(1));
     record.truncate(1);
     record.append([frame(2, 10_000, { ...shown, held: ["1a.1"] })], {
       plain: lead,
@@ -291,8 +291,8 @@ describe("a message", () => {
     ]);
     expect(picture(record, 1, 0, false).flights).toEqual([]);
     expect(picture(record, 1, 0, true).flights).toHaveLength(1);
-    expect(record.story(false).stopAfter(0)).toBe(2);
-    expect(record.story(true).stopAfter(0)).toBe(1);
+    expect(record.timeMap(false).stopAfter(0)).toBe(2);
+    expect(record.timeMap(true).stopAfter(0)).toBe(1);
   });
 });
 

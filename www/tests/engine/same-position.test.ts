@@ -85,7 +85,7 @@ const idle = (): Promise<void> =>
 type Sight = Awaited<ReturnType<Page["look"]>>;
 
 /**
- * Removes what depends on story time or on later steps. Story time depends on when the user acted,
+ * Removes what depends on display time or on later steps. Display time depends on when the user acted,
  * which a link does not record.
  */
 const untimed = ({ hash, picture }: Sight) => ({
@@ -103,8 +103,8 @@ const WAYS: Record<string, (lab: Lab, to: Cursor, dice: Dice) => Promise<void> |
     while (lab.cursor.position > position || lab.cursor.fraction > 0) lab.player.stepBack();
   },
   scrub(lab, to, dice) {
-    lab.player.seekStory(dice.share() * lab.duration);
-    lab.player.seekStory(lab.recording?.story.of(to) ?? 0);
+    lab.player.seekDisplayTime(dice.share() * lab.duration);
+    lab.player.seekDisplayTime(lab.recording?.timeMap.of(to) ?? 0);
   },
   async replay(lab, { position }) {
     lab.player.toStart();
@@ -134,7 +134,7 @@ test.each(SEEDS)(
       for (const [way, go] of Object.entries(WAYS)) {
         // Start from another position, in the simulator too.
         await lab.edits.switchBranch(dice.one(lab.lanes).id);
-        lab.player.seekStory(dice.share() * lab.duration);
+        lab.player.seekDisplayTime(dice.share() * lab.duration);
         await page.look();
         await lab.edits.switchBranch(cursor.branch);
         await go(lab, cursor, dice);

@@ -40,11 +40,11 @@ beforeEach(async () => {
 afterEach(() => void vi.unstubAllGlobals());
 
 test("a step takes its time, counts as playback, and then asks for no more frames", async () => {
-  const start = lab.storyNow;
+  const start = lab.displayNow;
   await lab.player.playStep();
   pass(STEP_MS / 2);
   expect(lab.position).toBeLessThan(stops[1] ?? 0);
-  expect(lab.storyNow).toBeGreaterThan(start);
+  expect(lab.displayNow).toBeGreaterThan(start);
 
   pass(STEP_MS);
   expect(lab.cursor).toMatchObject({ position: stops[1], fraction: 0 });

@@ -57,7 +57,7 @@ const handled = async (port = realPort()): Promise<Lab> => {
   await lab.player.stepForward();
   expect(await lab.edits.step(`release ${defined(first).lane}`)).toBe(true);
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
-  lab.player.seekStory(lab.storyNow - 100);
+  lab.player.seekDisplayTime(lab.displayNow - 100);
   expect(await lab.edits.act("crash 3")).toBe(true);
   return lab;
 };

@@ -270,7 +270,7 @@ test.each([
   const pointAt = (position: number) => ({
     position,
     at_us: defined(record.frame(position)).at_us,
-    story: 0,
+    display_ms: 0,
   });
   const [outage] = placeOutages(record.outages(end), pointAt, pointAt(end));
   expect([outage?.from.at_us, outage?.to.at_us]).toEqual([harm.from_us, harm.to_us]);

@@ -21,7 +21,7 @@ test.each(LANGUAGES)(
       const { picture } = lab;
       if (picture?.narrated?.position === lab.cursor.position) pausesMs += readingTime(picture);
     }
-    const seconds = (lab.storyNow + pausesMs) / 1000;
+    const seconds = (lab.displayNow + pausesMs) / 1000;
     expect(seconds).toBeGreaterThan(16);
     expect(seconds).toBeLessThan(25);
     lab.dispose();

@@ -56,9 +56,9 @@ test("a failover is three beats that can be read, and shows only votes", async (
   const shownMs = new Map<string, number>();
   const kinds = new Set<string>();
   for (let caption = ""; !caption.includes("Click it");) {
-    const { story } = defined(lab.recording);
-    const stop = story.at(defined(story.stopAfter(lab.position)));
-    const place = story.place(Math.min(stop, lab.storyNow + FRAME_MS * pace.rate(FRAME_MS)));
+    const { timeMap } = defined(lab.recording);
+    const stop = timeMap.at(defined(timeMap.stopAfter(lab.position)));
+    const place = timeMap.place(Math.min(stop, lab.displayNow + FRAME_MS * pace.rate(FRAME_MS)));
     lab.player.seekPosition(place.position, place.fraction);
     caption = doorCaption(pictureOf(lab), null);
     shownMs.set(caption, (shownMs.get(caption) ?? 0) + FRAME_MS);

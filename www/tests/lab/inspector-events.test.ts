@@ -32,7 +32,7 @@ test("folding loses no event and keeps their order", () => {
 });
 
 test("groups reveal nothing after the cursor", () => {
-  const point = (position: number) => ({ position, at_us: position * 1000, story: position });
+  const point = (position: number) => ({ position, at_us: position * 1000, display_ms: position });
   const changes: [number, PhaseState][] = [
     [0, { phase: "election", leader: null, epoch: null, available: false }],
     [10, { phase: "sync", leader: 3, epoch: null, available: false }],

@@ -39,7 +39,7 @@ describe("a server's entries", () => {
     const discards = [truncation(1, [entry(b, "truncated")], { after: a })];
     const frames = [0, 1, 2, 3].map((at) => frame(at, 0, at === 2 ? { discards } : {}));
     const lab = {
-      marks: [{ story: 0, position: 2, mark: "truncated" as const, frame: null }],
+      marks: [{ display_ms: 0, position: 2, mark: "truncated" as const, frame: null }],
       frameAt: (position: number) => frames[position],
     };
     expect(truncatedAt(lab, 1).size).toBe(0);

@@ -69,7 +69,7 @@ describe("an outline", () => {
     const lab = await openOutlined();
     expect(labelsOf(lab)).toEqual(["Crash S2, S3", "Start S2"]);
     expect([lab.phases.at(-1)?.epoch, lab.track.phases.at(-1)?.epoch]).toEqual([1, 2]);
-    lab.player.seekStory(Infinity);
+    lab.player.seekDisplayTime(Infinity);
     expect(pictureOf(lab).ensemble?.epoch).toBe(2);
 
     await lab.opener.openPlayed(defined(lab.source));
@@ -172,9 +172,9 @@ describe("the layout", () => {
   const ROUNDING = 1e-6;
 
   test("gives the setup a fixed width, and the script the rest", () => {
-    const { xOf, storyAt } = trackScale(9000, trackLength(0, 9000, 10_000), 1056, 16);
+    const { xOf, displayTimeAt } = trackScale(9000, trackLength(0, 9000, 10_000), 1056, 16);
     expect([4500, 9000, 10_000].map(xOf)).toEqual([28, 56, 1056]);
-    expect([28, 556].map(storyAt)).toEqual([4500, 9500]);
+    expect([28, 556].map(displayTimeAt)).toEqual([4500, 9500]);
   });
 
   test("puts every fault over a label, without overlaps", () => {

@@ -81,7 +81,7 @@ describe("a live recording", () => {
     await follow(lab);
     expect([lab.backend.mode, lab.cursor]).toEqual(["past", cursor]);
     expect(lab.duration).toBeGreaterThan(duration);
-    lab.player.seekStory(lab.duration);
+    lab.player.seekDisplayTime(lab.duration);
     expect([lab.backend.mode, lab.cursor.position]).toEqual(["present", recordedSteps(lab)]);
   });
 

@@ -67,7 +67,7 @@ type Drawn = { plot: Plot; notes: Note[]; labels: Label[]; layout: LaneLayout; v
 
 function draw(record: BranchRecord, layout: LaneLayout, window: Window): Drawn {
   const { left, width, scale, selected = null } = window;
-  const track = { record, times: record.story(false) };
+  const track = { record, times: record.timeMap(false) };
   const range = { from: left, to: left + width / scale, origin: left, scale };
   const plot = plotOf(track, layout, { ...range, heartbeats: false, filter: () => true });
   const servers = record.sids.flatMap((sid) => record.server(sid, 0) ?? []);
@@ -77,7 +77,7 @@ function draw(record: BranchRecord, layout: LaneLayout, window: Window): Drawn {
 }
 
 function wholeRun(record: BranchRecord, width: number): Window {
-  const scale = scaleToFit(record.story(false).end.story, width);
+  const scale = scaleToFit(record.timeMap(false).end.display_ms, width);
   return { left: startOfWindow(scale), width, scale };
 }
 
@@ -105,10 +105,10 @@ function defectsOf({ plot, labels, layout, view }: Drawn): string[] {
 }
 
 function expectNoDefects(record: BranchRecord): void {
-  const story = record.story(false);
+  const timeMap = record.timeMap(false);
   for (const { name, width, height, scale } of ROOMS) {
     const layout = layoutLanes(hostsOf(record), height);
-    const parts = Array.from({ length: 8 }, (_, part) => (story.end.story * part) / 8);
+    const parts = Array.from({ length: 8 }, (_, part) => (timeMap.end.display_ms * part) / 8);
     const windows = [wholeRun(record, width), ...parts.map((left) => ({ left, width, scale }))];
     let labeled = 0;
     for (const window of windows) {
@@ -116,7 +116,7 @@ function expectNoDefects(record: BranchRecord): void {
       expect(defectsOf(drawn), name).toEqual([]);
       labeled += drawn.labels.length;
 
-      const axis = axisLabels(drawn.plot.instants, story.folds(Infinity), null, drawn.plot.xOf);
+      const axis = axisLabels(drawn.plot.instants, timeMap.folds(Infinity), null, drawn.plot.xOf);
       const collisions = axis.filter((a, index) =>
         axis.slice(0, index).some((b) => isNear(a.box, b.box)),
       );
@@ -298,9 +298,9 @@ describe("the window", () => {
 
 describe("an image of the diagram", () => {
   function texts(lab: Lab): string[] {
-    const { record, story } = defined(lab.recording);
-    const from = story.at(Number(diagramRanges(lab).preferred));
-    const { layout, ...window } = figureLayout(hostsOf(record), from, lab.storyNow);
+    const { record, timeMap } = defined(lab.recording);
+    const from = timeMap.at(Number(diagramRanges(lab).preferred));
+    const { layout, ...window } = figureLayout(hostsOf(record), from, lab.displayNow);
     const drawn = draw(record, layout, window);
     expect(defectsOf(drawn)).toEqual([]);
     const labels = drawn.labels.filter(({ note }) => note.anchor.x >= drawn.plot.xOf(from));
@@ -357,11 +357,11 @@ describe("blocked links", () => {
       "heal",
       "run for 5s",
     );
-    const { record, story } = defined(lab.recording);
+    const { record, timeMap } = defined(lab.recording);
     const [begin = 0, end = 0] = lab.actions
       .slice(1)
       .filter(({ line }) => /^(partition|heal)/.test(line))
-      .map(({ position }) => story.at(position));
+      .map(({ position }) => timeMap.at(position));
     const layout = layoutLanes(hostsOf(record), 400);
     const drawFrom = (left: number): Drawn =>
       draw(record, layout, { left, width: 240, scale: 0.24 });

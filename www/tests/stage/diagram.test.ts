@@ -75,10 +75,10 @@ test("searches the visible text and hex zxids, and filters by host and category"
 });
 
 test("the overview counts every message once", () => {
-  const { record, story } = course();
+  const { record, timeMap } = course();
   const step = lab.duration / 10;
-  const counts = densityOf(record, story, { from: 0, step, count: 11 }, ({ quiet }) => !quiet);
-  const end = story.place(11 * step).position;
+  const counts = densityOf(record, timeMap, { from: 0, step, count: 11 }, ({ quiet }) => !quiet);
+  const end = timeMap.place(11 * step).position;
   for (const host of ["s1", "s2", "s3", "c1"]) {
     const sent = record.lives.filter(
       (life) => life.flight.from === host && !life.flight.quiet && life.sent < end,

@@ -16,8 +16,8 @@ async function elected(): Promise<{ lab: Lab; all: Span }> {
   await lab.opener.open(scriptOf(DEFAULT), actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
   if (!lab.recording) throw new Error("it is open");
-  const { record, story } = lab.recording;
-  return { lab, all: spanOf(record, story, 0, lab.duration, false) };
+  const { record, timeMap } = lab.recording;
+  return { lab, all: spanOf(record, timeMap, 0, lab.duration, false) };
 }
 
 test("each host has a line without gaps, and each message lies between two of them", async () => {
@@ -33,7 +33,7 @@ test("each host has a line without gaps, and each message lies between two of th
   for (const { from, to } of all.arrows) expect(to).toBeGreaterThan(from);
   // A time range contains only the items that overlap it.
   const middle = lab.duration / 2;
-  const part = spanOf(lab.recording!.record, lab.recording!.story, middle, middle + 1, false);
+  const part = spanOf(lab.recording!.record, lab.recording!.timeMap, middle, middle + 1, false);
   for (const { flight, from, to } of part.arrows) expect([flight.id, from <= middle + 500, to >= middle - 500]).toEqual([flight.id, true, true]);
 });
 
@@ -88,7 +88,7 @@ test.each([["", false], ["given bug M32\n", true]])("an ACK is sent before the d
   const lab = new Lab(realPort());
   await lab.opener.open(scriptOf(DEFAULT) + bug, actionsOf(DEFAULT));
   while (!lab.marks.some(({ mark }) => mark === "committed")) await lab.player.stepForward();
-  const { lines, arrows } = spanOf(lab.recording!.record, lab.recording!.story, 0, lab.duration, false);
+  const { lines, arrows } = spanOf(lab.recording!.record, lab.recording!.timeMap, 0, lab.duration, false);
   const ack = arrows.findLast(({ flight }) => flight.kind === "ACK" && flight.from === "s1");
   const write = lines[0]?.writes.at(-1);
   expect(write?.to).toBeGreaterThan(write?.from ?? Infinity);

@@ -15,7 +15,7 @@ import { NO_PATH } from "../../src/engine/model/commands/selection-state.svelte"
 import type { Lab } from "../../src/engine/model/lab.svelte";
 import { type Picture, pictureAt } from "../../src/engine/model/picture/picture";
 import type { BranchRecord } from "../../src/engine/model/record/branch-record";
-import type { Place } from "../../src/engine/model/record/story";
+import type { Place } from "../../src/engine/model/record/time-map";
 import { truncatedAt } from "../../src/lab/inspector/details/truncated";
 import { openScenario } from "../../src/manual/open-scenario";
 import { buildScene } from "../../src/stage/ensemble/scene";
@@ -112,7 +112,7 @@ function clipShot(
   clip: StoryClip,
   now: number,
 ): Shot {
-  const place = defined(instantAt(clip, shooting.record.story(false), now));
+  const place = defined(instantAt(clip, shooting.record.timeMap(false), now));
   const beat = clip.beats.findLast(({ start_ms }) => start_ms <= now);
   const skip = clip.skips.find(({ start_ms, end_ms }) => start_ms <= now && now < end_ms);
   const watching = { current, clip, beat, skip, now };

@@ -54,7 +54,7 @@ export function begin(lab: Lab, dice: Dice): Promise<boolean> {
 /** Performs one random command, which the simulator may refuse. */
 export async function wander(lab: Lab, dice: Dice): Promise<void> {
   const inThePast = (): Promise<boolean> => {
-    lab.player.seekStory(lab.duration * (1 - dice.share() ** 3));
+    lab.player.seekDisplayTime(lab.duration * (1 - dice.share() ** 3));
     return act(lab, dice);
   };
   const here = (): Promise<boolean> => act(lab, dice);

@@ -77,7 +77,7 @@ async function shotsOf(
   const clip = previous && planStoryClip(record, screens, index, previous.position);
   const shots: Shot[] = [];
   for (let ms = 0; clip; ms += STANDING_MS) {
-    const instant = instantAt(clip, record.story(false), ms);
+    const instant = instantAt(clip, record.timeMap(false), ms);
     if (!instant) break;
     const shot = shotAt(instant.position, instant.fraction, true);
     const flights = flightsAt(shot.flights, clip.trips, ms);

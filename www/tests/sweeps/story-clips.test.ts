@@ -54,7 +54,7 @@ function film(record: BranchRecord, clip: StoryClip, screens: readonly Screen[],
   });
   const samples = [restAt(defined(screens[index - 1]))];
   for (let ms = 0; ; ms += FRAME_MS) {
-    const instant = instantAt(clip, record.story(false), ms);
+    const instant = instantAt(clip, record.timeMap(false), ms);
     if (!instant) return [...samples, restAt(defined(screens[index]))];
     const { position, fraction } = instant;
     const flights = flightsAt(flightsOf(record, position, fraction), clip.trips, ms);

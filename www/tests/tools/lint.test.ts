@@ -76,7 +76,7 @@ test.each([
   "const f = (epoch: number): Look => looks[epoch] ?? plain;",
   "/* a.zxid > b.zxid */ // have >= need",
   'say("zxid > vote, 2 * acks.size > servers.length");',
-  "if (cursor.position >= record.length || mark.story <= until) stop();",
+  "if (cursor.position >= record.length || mark.display_ms <= until) stop();",
   "const words = { role: t(key) };",
   "const text = BigInt(value).toString();",
   "const wide = Math.max(56, ...all.map((s) => { const { zxid, torn } = of(s); return zxid ? tag(s.zxid, torn).width : 0; }));",

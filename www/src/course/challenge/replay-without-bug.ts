@@ -18,7 +18,7 @@ export async function repeatCorrectly(
   const run = new RepeatedRun(lab, { bugs: [] });
   await run.follow(record);
   const end_us = (lab.picture?.at_us ?? 0) + AFTERMATH_US;
-  const to = run.record.story(false).positionAt(end_us);
+  const to = run.record.timeMap(false).positionAt(end_us);
   const first = run.record.actions(to)[record.actions(start).length];
   return { link: await run.link(to), from: (first?.position ?? to) - 1, to };
 }

@@ -159,7 +159,7 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
     if (!isTimed(timing)) return this.#advanceExcerpt(timing, ms);
 
     // Playback continues from wherever the user has moved the cursor.
-    const now = this.isDisplaced ? timeAt(timing, lab.recording.story, lab.cursor) : this.#now;
+    const now = this.isDisplaced ? timeAt(timing, lab.recording.timeMap, lab.cursor) : this.#now;
     if (!this.#show(now + ms)) this.finish();
   }
 
@@ -186,7 +186,7 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
       return true;
     }
 
-    const instant = clip && lab.recording && instantAt(clip, lab.recording.story, ms);
+    const instant = clip && lab.recording && instantAt(clip, lab.recording.timeMap, ms);
     if (!instant) return false;
 
     const { position, fraction, skipsFrom_us } = instant;

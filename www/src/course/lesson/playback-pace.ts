@@ -2,7 +2,7 @@
 import type { MessageFrame } from "../../engine/types";
 import { readingMs } from "../../i18n/reading-time";
 import type { BranchRecord, Life } from "../../engine/model/record/branch-record";
-import { gapMs, type Story } from "../../engine/model/record/story";
+import { gapMs, type TimeMap } from "../../engine/model/record/time-map";
 import { type Segment, type Timing, travelOf } from "../clips/timing";
 import { type Cue, cuesOf, cueText } from "./caption-cues";
 import { MESSAGE_PARTS, type Part, showsTimers } from "./directives";
@@ -28,7 +28,7 @@ const DRAIN_MS = 4_000;
 /** A shorter wait is slowed down by this factor, up to a limit. */
 const WAIT_FACTOR = 3;
 const WAIT_MAX_MS = 600;
-/** The story time in which a message reaches the place where it is held or blocked. */
+/** The display time in which a message reaches the place where it is held or blocked. */
 const APPROACH = gapMs(10_000);
 
 const REPLICATION: ReadonlySet<Part> = new Set(["sync", "broadcast"]);
@@ -63,18 +63,18 @@ export function drawnMessages(record: BranchRecord, from: number, to: number, pa
   );
 }
 
-/** The ranges of story time in which a message moves. */
-function tripsOf({ sent, end, lost, holds, cuts }: Life, story: Story): [number, number][] {
+/** The ranges of display time in which a message moves. */
+function tripsOf({ sent, end, lost, holds, cuts }: Life, timeMap: TimeMap): [number, number][] {
   const stops = [...holds, ...cuts];
-  const arrival = end === null || lost ? null : story.at(end);
-  if (stops.length === 0 && arrival !== null) return [[story.at(sent), arrival]];
-  const approach: [number, number] = [story.at(sent), story.at(sent) + APPROACH];
+  const arrival = end === null || lost ? null : timeMap.at(end);
+  if (stops.length === 0 && arrival !== null) return [[timeMap.at(sent), arrival]];
+  const approach: [number, number] = [timeMap.at(sent), timeMap.at(sent) + APPROACH];
   const freed = Math.max(sent, ...stops.map(({ to }) => to ?? sent));
-  return arrival === null ? [approach] : [approach, [story.at(freed), arrival]];
+  return arrival === null ? [approach] : [approach, [timeMap.at(freed), arrival]];
 }
 
 export function planClip(record: BranchRecord, from: number, to: number, pace: Pace): Clip {
-  const story = record.story(false);
+  const timeMap = record.timeMap(false);
   const messages = drawnMessages(record, from, to, pace);
   // A message that is already on its way keeps the caption with which it was sent.
   const isUnderWay = messages.some(({ sent }) => sent === from);
@@ -85,18 +85,18 @@ export function planClip(record: BranchRecord, from: number, to: number, pace: P
   const hop = HOP_MS[speedOf(pace)] * (pace.view === "logs" ? 1.5 : 1);
   const trips = messages.flatMap((life) => {
     const ms = captioned.has(life.sent) || captioned.has(life.end ?? -1) ? hop : hop / 2;
-    return tripsOf(life, story).map(([start, end]) => ({ start, end, rate: ms / (end - start) }));
+    return tripsOf(life, timeMap).map(([start, end]) => ({ start, end, rate: ms / (end - start) }));
   });
 
   const positions = new Set([to, ...cues.map(({ position }) => position)]);
   for (const { sent, end } of messages) positions.add(sent).add(end ?? to);
-  for (let at = story.stopAfter(from); at !== null && at < to; at = story.stopAfter(at)) {
+  for (let at = timeMap.stopAfter(from); at !== null && at < to; at = timeMap.stopAfter(at)) {
     positions.add(at);
   }
   const moves = [...positions].filter((at) => at > from && at <= to).sort((a, b) => a - b);
   const segments = [from, ...moves].map((position, index, all): Segment => {
-    const begin = story.at(all[index - 1] ?? from);
-    const finish = story.at(position);
+    const begin = timeMap.at(all[index - 1] ?? from);
+    const finish = timeMap.at(position);
     const times = trips.map(({ start, end, rate }) => {
       const overlap = Math.min(finish, end) - Math.max(begin, start);
       return overlap > 0 ? overlap * rate : 0;

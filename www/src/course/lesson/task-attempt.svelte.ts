@@ -299,10 +299,10 @@ export class TaskAttempt {
   async #positionAfter(duration_us: number, mustMove: boolean): Promise<number> {
     const { cursor, recording } = this.#lab;
     if (!recording || duration_us === 0) return cursor.position;
-    const { record, story } = recording;
-    const until = story.time(cursor) + duration_us;
-    while (story.lastTime <= until) if (!(await this.#lab.player.reach(record.length))) break;
+    const { record, timeMap } = recording;
+    const until = timeMap.time(cursor) + duration_us;
+    while (timeMap.lastTime <= until) if (!(await this.#lab.player.reach(record.length))) break;
     const least = Math.min(cursor.position + Number(mustMove), record.length - 1);
-    return Math.max(least, story.positionAt(until));
+    return Math.max(least, timeMap.positionAt(until));
   }
 }

@@ -41,7 +41,7 @@
     // A sweep continues its runs until every timeout has passed, which would squeeze a chart.
     const drawing = screen?.drawing;
     const end =
-      drawing?.is === "chart" ? record.story(false).positionAt(drawing.length_us) : Infinity;
+      drawing?.is === "chart" ? record.timeMap(false).positionAt(drawing.length_us) : Infinity;
     const position = Math.min(cursor.position, end);
     recorded = { record, picture: pictureAt(record, { ...cursor, position }, STILL) };
   }

@@ -7,7 +7,7 @@ export type { OpenExercise } from "./record/branching-run";
 export type { Outline } from "./record/outline";
 export type { Narrates } from "./picture/picture";
 export type { Outage, PhaseSpan } from "./record/phases-and-outages";
-export type { Fold } from "./record/story";
+export type { Fold } from "./record/time-map";
 export type { ActionAt } from "./record/branch-record";
 export type { ViewState } from "./commands/run-commands.svelte";
 export type { LabView } from "./lab-view";

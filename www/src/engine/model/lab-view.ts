@@ -13,7 +13,7 @@ import type { RunCommands } from "./commands/run-commands.svelte";
 import type { SelectionState } from "./commands/selection-state.svelte";
 import type { LinkView } from "./storage/share-link-query";
 import type { Refusal, SimulatorSession, Status } from "./commands/simulator-session.svelte";
-import type { Fold, Story } from "./record/story";
+import type { Fold, TimeMap } from "./record/time-map";
 import type { MarkAt, TimelineData } from "./playback/timeline-data.svelte";
 import type { TimelineRange } from "./playback/timeline-range.svelte";
 
@@ -171,9 +171,9 @@ export class LabView {
   }
 
   /** The whole current branch, including the steps that the user has not seen. */
-  get recording(): { record: BranchRecord; story: Story } | null {
-    const { record, story } = this.#playback;
-    return record && story && this.#session.isOpen ? { record, story } : null;
+  get recording(): { record: BranchRecord; timeMap: TimeMap } | null {
+    const { record, timeMap } = this.#playback;
+    return record && timeMap && this.#session.isOpen ? { record, timeMap } : null;
   }
 
   /** The branches, in order of creation. */
@@ -202,7 +202,7 @@ export class LabView {
     return this.#timeline.seen.actions;
   }
 
-  /** The story time at the end of what the user has seen. */
+  /** The display time at the end of what the user has seen. */
   get duration(): number {
     return this.#timeline.duration;
   }
@@ -212,7 +212,7 @@ export class LabView {
     return this.#timeline.track;
   }
 
-  /** The story time at the end of `track`. */
+  /** The display time at the end of `track`. */
   get trackDuration(): number {
     return this.#timeline.trackDuration;
   }
@@ -222,8 +222,8 @@ export class LabView {
     return this.#timeline.outline;
   }
 
-  /** The cursor's story time: the timeline's coordinate, in ms of playback at speed 1. */
-  get storyNow(): number {
+  /** The cursor's display time: the timeline's coordinate, in ms of playback at speed 1. */
+  get displayNow(): number {
     return this.#playback.now;
   }
 

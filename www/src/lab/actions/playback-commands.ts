@@ -38,7 +38,7 @@ export async function advanceBy(lab: LabWith<"player">, ms: number): Promise<voi
 
 /** Goes to the end of the track. From there, it runs until the ensemble is quiet. */
 export async function goToEnd(lab: LabWith<"player">): Promise<void> {
-  if (lab.storyNow >= lab.trackDuration) return runUntilQuiet(lab);
+  if (lab.displayNow >= lab.trackDuration) return runUntilQuiet(lab);
   clearNotice();
   lab.player.toEnd();
 }

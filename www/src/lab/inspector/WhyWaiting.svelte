@@ -15,7 +15,7 @@
   const client = $derived(lab.stepPicture?.clients.find(({ host }) => host === wait?.host));
   /** An action on several hosts is narrated at its last step. */
   const narrated = (position: number): number =>
-    lab.recording?.story.stopAfter(position - 1) ?? position;
+    lab.recording?.timeMap.stopAfter(position - 1) ?? position;
   const textOf = (items: readonly Narration[]): string =>
     lab.stepPicture ? captionFor(lab.stepPicture, items).text : "";
 </script>

@@ -17,7 +17,12 @@
       if (!isKey(key)) return [];
       const title = `${t(key)} · ${formatDuration(to.at_us - from.at_us)}`;
       const labels = slim ? [] : [title, t(key)];
-      return { left: scale.xOf(from.story), right: scale.xOf(to.story), labels, data: title };
+      return {
+        left: scale.xOf(from.display_ms),
+        right: scale.xOf(to.display_ms),
+        labels,
+        data: title,
+      };
     }),
   );
 </script>

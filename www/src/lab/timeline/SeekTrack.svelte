@@ -46,8 +46,8 @@
   /** Only the latest beats of a long run are marked. */
   const BEAT_STEPS_MAX = 500;
 
-  type Point = { story: number; at_us: number };
-  type Step = { story: number; position: number };
+  type Point = { display_ms: number; at_us: number };
+  type Step = { display_ms: number; position: number };
 
   let track: HTMLElement;
   let width = $state(0);
@@ -56,10 +56,12 @@
   let range = $state.raw<{ from: Point; to: Point; branch: number } | null>(null);
 
   const outline = $derived(lab.trackOutline);
-  const storyOf = (position: number): number => lab.recording?.story.at(position) ?? 0;
-  const setup = $derived(storyOf(outline?.setupEnd ?? 0));
+  const displayTimeOf = (position: number): number => lab.recording?.timeMap.at(position) ?? 0;
+  const setup = $derived(displayTimeOf(outline?.setupEnd ?? 0));
   const isFirstBranch = buffered(() => lab.cursor.branch === 0);
-  const scripted = $derived(outline && isFirstBranch.current ? storyOf(outline.scriptEnd) : 0);
+  const scripted = $derived(
+    outline && isFirstBranch.current ? displayTimeOf(outline.scriptEnd) : 0,
+  );
   const length = buffered(() => drag?.length ?? trackLength(lab.duration, setup, scripted));
   const rem = $derived(width > 0 ? remInPixels() : 16);
   const scale = $derived(trackScale(setup, length.current, width, rem));
@@ -76,22 +78,22 @@
   /** A scenario marks only its own screens. */
   const lastBeat = $derived(outline ? undefined : lab.recording?.record.beat(end));
   const beats = $derived.by(() => {
-    const { record, story } = lab.recording ?? {};
-    if (!record || !story || !lastBeat) return [];
+    const { record, timeMap } = lab.recording ?? {};
+    if (!record || !timeMap || !lastBeat) return [];
     const latest = record.beats(lastBeat.position, BEAT_STEPS_MAX);
-    return latest.map(({ position }) => ({ position, story: story.at(position) }));
+    return latest.map(({ position }) => ({ position, display_ms: timeMap.at(position) }));
   });
   const dots = $derived(
-    spacedDots(beats.map(({ position, story }) => ({ position, x: scale.xOf(story) }))),
+    spacedDots(beats.map(({ position, display_ms }) => ({ position, x: scale.xOf(display_ms) }))),
   );
   const screens = $derived(
-    (outline?.screens ?? []).map((position) => ({ position, story: storyOf(position) })),
+    (outline?.screens ?? []).map((position) => ({ position, display_ms: displayTimeOf(position) })),
   );
   const currentScreen = $derived(screens.findLastIndex((screen) => screen.position <= position));
   const played = buffered(() => {
     const duration = lab.trackDuration;
-    if (!lab.playing || lab.storyNow < duration || width === 0) return duration;
-    return scale.storyAt(Math.floor(scale.xOf(duration) / GROWTH_PX) * GROWTH_PX);
+    if (!lab.playing || lab.displayNow < duration || width === 0) return duration;
+    return scale.displayTimeAt(Math.floor(scale.xOf(duration) / GROWTH_PX) * GROWTH_PX);
   });
   const hasUnseenSteps = buffered(() => lab.duration < scripted);
   const valueText = $derived.by(() => {
@@ -108,30 +110,30 @@
   /** The measurement lasts until the cursor moves on. */
   const measured = $derived.by(() => {
     if (!range || range.branch !== lab.cursor.branch) return null;
-    if (Math.abs(scale.xOf(range.to.story) - scale.xOf(lab.storyNow)) > 1) return null;
+    if (Math.abs(scale.xOf(range.to.display_ms) - scale.xOf(lab.displayNow)) > 1) return null;
     const { from, to } = range;
-    const left = scale.xOf(Math.min(from.story, to.story));
-    const span = scale.xOf(Math.max(from.story, to.story)) - left;
+    const left = scale.xOf(Math.min(from.display_ms, to.display_ms));
+    const span = scale.xOf(Math.max(from.display_ms, to.display_ms)) - left;
     return span < RANGE_MIN_PX
       ? null
       : { left, span, text: formatDuration(Math.abs(to.at_us - from.at_us)) };
   });
 
-  const cursorPoint = (): Point => ({ story: lab.storyNow, at_us: lab.picture?.at_us ?? 0 });
+  const cursorPoint = (): Point => ({ display_ms: lab.displayNow, at_us: lab.picture?.at_us ?? 0 });
   const offsetOf = ({ clientX }: PointerEvent): number => clientX - track.getBoundingClientRect().x;
 
-  /** Keeps an element at a story time. */
-  const follow = (story: () => number) => (element: Element) => {
+  /** Keeps an element at a display time. */
+  const follow = (displayTime: () => number) => (element: Element) => {
     const motion = glide(element, [
       { x: 0, y: 0 },
       { x: width, y: 0 },
     ]);
-    $effect(() => motion.seek(scale.xOf(story()) / Math.max(1, width)));
+    $effect(() => motion.seek(scale.xOf(displayTime()) / Math.max(1, width)));
     return motion.cancel;
   };
 
   function seek(x: number): Point {
-    const distance = ({ story }: Step): number => Math.abs(scale.xOf(story) - x);
+    const distance = ({ display_ms }: Step): number => Math.abs(scale.xOf(display_ms) - x);
     const nearestOf = (steps: readonly Step[]): Step | undefined =>
       steps
         .filter((step) => distance(step) <= SNAP_PX)
@@ -139,7 +141,7 @@
     const boundaries = lab.track.phases.map(({ from }) => from);
     const nearest = nearestOf(screens) ?? nearestOf([...beats, ...annotations, ...boundaries]);
     if (nearest) lab.player.seekBeat(nearest.position);
-    else lab.player.seekStory(scale.storyAt(x));
+    else lab.player.seekDisplayTime(scale.displayTimeAt(x));
     return cursorPoint();
   }
 
@@ -158,7 +160,7 @@
 
     track.setPointerCapture(event.pointerId);
     const x = offsetOf(event);
-    const byHandle = Math.abs(x - scale.xOf(lab.storyNow)) <= HANDLE_REACH_PX;
+    const byHandle = Math.abs(x - scale.xOf(lab.displayNow)) <= HANDLE_REACH_PX;
     range = null;
     drag = { length: length.current, byHandle, from: byHandle ? cursorPoint() : seek(x) };
   }
@@ -224,7 +226,7 @@
   </div>
   {#if outline && !measured}
     <ScreenMarks
-      screens={screens.map(({ position, story }) => ({ position, x: scale.xOf(story) }))}
+      screens={screens.map(({ position, display_ms }) => ({ position, x: scale.xOf(display_ms) }))}
       current={currentScreen}
       total={screenCount}
       {width}
@@ -238,11 +240,11 @@
       <output>{measured.text}</output>
     </div>
   {/if}
-  <div class="handle" {@attach follow(() => lab.storyNow)}></div>
+  <div class="handle" {@attach follow(() => lab.displayNow)}></div>
 </div>
 <!-- Screen readers ignore the content of a slider. -->
 {#each lab.track.outages as outage, index (index)}
-  {@const shown = playedOutage(outage, lab.recording?.story, played.current)}
+  {@const shown = playedOutage(outage, lab.recording?.timeMap, played.current)}
   <span class="visually-hidden" role="img" aria-label={outageDescription(shown)}></span>
 {/each}
 

@@ -36,7 +36,7 @@
     lab: LabView;
     annotations: readonly Annotation[];
     scale: TrackScale;
-    /** The story time at the end of what the track shows. */
+    /** The display time at the end of what the track shows. */
     played: number;
     /** Where the phases are clipped. */
     paintedX: number;
@@ -61,15 +61,15 @@
 
   function bandOf<T extends Span>(span: T, labels: string[]): Band<T> {
     return {
-      left: Math.max(scale.setupWidth, scale.xOf(span.from.story)),
-      right: scale.xOf(span.to.story),
+      left: Math.max(scale.setupWidth, scale.xOf(span.from.display_ms)),
+      right: scale.xOf(span.to.display_ms),
       labels: slim ? [] : labels,
       data: span,
     };
   }
 
   function outageBand(outage: Outage): Band<Outage> {
-    const shown = playedOutage(outage, lab.recording?.story, played);
+    const shown = playedOutage(outage, lab.recording?.timeMap, played);
     return bandOf(shown, outageLabels(shown));
   }
 
@@ -92,12 +92,12 @@
     ),
   );
   const folds = $derived.by(() => {
-    const story = lab.recording?.story;
-    if (!story) return [];
-    const afterSetup = story.folds(played).filter(({ until }) => until > setupEnd);
+    const timeMap = lab.recording?.timeMap;
+    if (!timeMap) return [];
+    const afterSetup = timeMap.folds(played).filter(({ until }) => until > setupEnd);
     return mergeFolds(
-      afterSetup.map(({ story: middle, until, length_us }) => {
-        const end = story.at(until);
+      afterSetup.map(({ display_ms: middle, until, length_us }) => {
+        const end = timeMap.at(until);
         return {
           left: Math.max(scale.setupWidth, scale.xOf(2 * middle - end)),
           right: scale.xOf(Math.min(end, played)),
@@ -137,7 +137,7 @@
     const fitsLong = long.every((x, index) => x !== null || short[index] === null);
     return { form: fitsLong ? 0 : 1, positions: fitsLong ? long : short };
   });
-  const points = $derived(annotations.map((tick) => ({ ...tick, x: scale.xOf(tick.story) })));
+  const points = $derived(annotations.map((tick) => ({ ...tick, x: scale.xOf(tick.display_ms) })));
   const hasGrips = $derived(whatIfOf(lab).isOffered);
   const showsLabels = $derived(!slim && !measuring);
   const isScenario = $derived(lab.trackOutline !== null);

@@ -4,7 +4,7 @@ import { isKey, t } from "../../i18n/t.svelte";
 import type { ActionAt, LabView, Outage, PhaseSpan } from "../../engine/model/api";
 import { sidOf } from "../../engine/model/hosts";
 import type { Picture } from "../../engine/model/picture/picture";
-import type { Story } from "../../engine/model/record/story";
+import type { TimeMap } from "../../engine/model/record/time-map";
 import type { Suspect } from "../../engine/types";
 import { epochLook } from "../../stage/pieces/epoch-colors";
 import { actionLabel, capitalize } from "./action-label";
@@ -13,7 +13,7 @@ import { joinRuns, scenarioActions } from "./scenario-actions";
 
 /** A tick whose position is still in playback time. */
 export type Annotation = Omit<Tick, "x"> & {
-  story: number;
+  display_ms: number;
   position: number;
   violation: boolean;
   /** True if a scenario always shows the label. */
@@ -70,9 +70,12 @@ export function phaseColor({ phase, epoch }: Pick<PhaseSpan, "phase" | "epoch">)
 }
 
 /** An ongoing outage extends past its last step, to the end of what has been played. */
-export function playedOutage(outage: Outage, story: Story | undefined, played: number): Outage {
-  if (!outage.open || !story || played < outage.to.story) return outage;
-  return { ...outage, to: { ...outage.to, story: played, at_us: story.time(story.place(played)) } };
+export function playedOutage(outage: Outage, timeMap: TimeMap | undefined, played: number): Outage {
+  if (!outage.open || !timeMap || played < outage.to.display_ms) return outage;
+  return {
+    ...outage,
+    to: { ...outage.to, display_ms: played, at_us: timeMap.time(timeMap.place(played)) },
+  };
 }
 
 export function outageLabels({ from, to, open, stall }: Outage): string[] {
@@ -98,10 +101,10 @@ export function annotationsOf(
   causes: readonly Suspect[] = [],
 ): Annotation[] {
   if (!lab.recording) return [];
-  const { record, story } = lab.recording;
+  const { record, timeMap } = lab.recording;
   const at = (position: number, kind: keyof typeof PRIORITY, label = ""): Annotation => ({
     position,
-    story: story.at(position),
+    display_ms: timeMap.at(position),
     time: formatTime(record.frame(position)?.at_us ?? 0),
     label,
     priority: PRIORITY[kind],
@@ -118,7 +121,7 @@ export function annotationsOf(
   const isOther = ({ position }: ActionAt): boolean => !causes.some(isAt(position));
   const others = trackOutline
     ? scenarioActions(track.actions, trackOutline, (position) => record.timeAt(position))
-    : sampleActions(track.actions.filter(isOther), lab, story);
+    : sampleActions(track.actions.filter(isOther), lab, timeMap);
   const actions: SampledAction[] = [...causing, ...others.filter(isOther)];
   return [
     at(0, "start"),
@@ -148,22 +151,22 @@ export function annotationsOf(
 function sampleActions(
   all: readonly ActionAt[],
   { track, replay }: Pick<LabView, "track" | "replay">,
-  story: Story,
+  timeMap: TimeMap,
 ): SampledAction[] {
   // Real servers start one by one.
   const ready = replay && track.phases.find(({ phase }) => phase === "broadcast")?.from.position;
   const isSetup = ({ position, details }: ActionAt): boolean =>
-    story.timeAt(position) === 0 || (position < (ready ?? 0) && details.keyword === "start");
+    timeMap.timeAt(position) === 0 || (position < (ready ?? 0) && details.keyword === "start");
   const gap_us = replay ? REAL_COMMAND_GAP_US : 0;
   const joined = joinRuns(
     all.filter((action) => !isSetup(action)),
-    (first, second) => story.timeAt(second) - story.timeAt(first) <= gap_us,
+    (first, second) => timeMap.timeAt(second) - timeMap.timeAt(first) <= gap_us,
   );
 
-  const slot = Math.max(1, story.at(track.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
+  const slot = Math.max(1, timeMap.at(track.actions.at(-1)?.position ?? 0) / ACTION_SLOTS);
   const actions = new Map<string, SampledAction>();
   for (const action of joined) {
-    const key = `${kindOf(action)} ${Math.floor(story.at(action.position) / slot)}`;
+    const key = `${kindOf(action)} ${Math.floor(timeMap.at(action.position) / slot)}`;
     const replaced = actions.get(key);
     actions.set(key, { ...action, hides: replaced ? (replaced.hides ?? 0) + 1 : 0 });
   }

@@ -7,7 +7,7 @@ import { writtenValue } from "../../stage/pieces/plain-message";
 
 /** The share of its reading time for which a caption stays at least. */
 const READING_SHARE = 0.7;
-/** The rates in story ms per ms. The picture rather stands still than moves below `slowest`. */
+/** The rates in display ms per ms. The picture rather stands still than moves below `slowest`. */
 const RATES = { slowest: 0.6, votes: 0.7, messages: 1, unseen: 8 };
 /** A caption that lasts for more stops than this needs no slowing down. */
 const STOPS_AHEAD_MAX = 120;
@@ -46,9 +46,9 @@ export class BeatPace {
     this.#captionOf = captionOf;
   }
 
-  /** Returns the rate for a frame of `ms`, in story ms per ms. */
+  /** Returns the rate for a frame of `ms`, in display ms per ms. */
   rate(ms: number): number {
-    const { stepPicture, picture, recording, storyNow } = this.#lab;
+    const { stepPicture, picture, recording, displayNow } = this.#lab;
     if (!stepPicture || !picture || !recording) return RATES.messages;
 
     const beat = this.#beatAt(stepPicture, recording.record.length);
@@ -58,7 +58,7 @@ export class BeatPace {
     if (end === null) return Math.min(fastest, RATES.messages);
     if (readingLeft <= 0) return fastest;
 
-    const rate = (recording.story.at(end) - storyNow) / readingLeft;
+    const rate = (recording.timeMap.at(end) - displayNow) / readingLeft;
     // The caption is read first, and the messages travel afterwards.
     return rate < RATES.slowest ? 0 : Math.min(rate, fastest);
   }
@@ -85,13 +85,13 @@ export class BeatPace {
     const { recording, cursor } = this.#lab;
     if (!recording) return null;
 
-    const { record, story } = recording;
-    let position = story.stopAfter(cursor.position);
+    const { record, timeMap } = recording;
+    let position = timeMap.stopAfter(cursor.position);
     for (let count = 0; position !== null && count < STOPS_AHEAD_MAX; count += 1) {
       const place = { ...cursor, position, fraction: 0 };
       const picture = pictureAt(record, place, { heartbeats: false, reducedMotion: false });
       if (picture && this.#captionOf(picture) !== caption) return position;
-      position = story.stopAfter(position);
+      position = timeMap.stopAfter(position);
     }
     return null;
   }

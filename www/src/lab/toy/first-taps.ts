@@ -29,7 +29,7 @@ export const isNearTapTime = (lab: Door): boolean =>
   (lab.picture?.at_us ?? 0) >= tapTime(lab) - MARGIN_US;
 
 function seekTime(lab: Door, at_us: number): void {
-  const position = lab.recording?.story.positionAt(at_us);
+  const position = lab.recording?.timeMap.positionAt(at_us);
   if (position !== undefined) lab.player.seekPosition(position);
 }
 

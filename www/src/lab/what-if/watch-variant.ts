@@ -13,6 +13,6 @@ export async function watchVariant(lab: LabWith<"player" | "edits">, sweep: Swee
   sweep.stop();
   if (!(await lab.edits.showOtherRun({ do: "variant", point, as: "branch" }, name))) return;
 
-  const firstStep = (lab.recording?.story.positionAt(start_us - 1) ?? 0) + 1;
+  const firstStep = (lab.recording?.timeMap.positionAt(start_us - 1) ?? 0) + 1;
   lab.player.playFrom(Math.min(firstStep, lab.position));
 }

@@ -47,14 +47,14 @@
   const SCRUB_PAUSE_MS = 200;
 
   const track = $derived(
-    lab.recording && { record: lab.recording.record, times: lab.recording.story },
+    lab.recording && { record: lab.recording.record, times: lab.recording.timeMap },
   );
   const hosts = $derived(track ? hostsOf(track.record).filter((host) => search.hasLane(host)) : []);
   const layout = $derived(layoutLanes(lanesFor(hosts, subject.hosts, room.height), room.height));
   const position = $derived(lab.cursor.position);
   const cursorOffset = $derived(Math.round(width * cursorShare) / zoom.scale);
   const start = $derived(startOfWindow(zoom.scale));
-  const left = $derived(zoom.showsWhole ? start : Math.max(start, lab.storyNow - cursorOffset));
+  const left = $derived(zoom.showsWhole ? start : Math.max(start, lab.displayNow - cursorOffset));
   /** The messages sent by a violating step are drawn to their end, because they are the evidence. */
   const seen = $derived.by(() => {
     if (!track || !lab.frameAt(position)?.broken.length) return lab.duration;
@@ -84,7 +84,7 @@
 
   function seek(time: number): void {
     lab.player.pause();
-    lab.player.seekStory(time);
+    lab.player.seekDisplayTime(time);
   }
 
   function pick(arrow: Arrow | null, time: number, shiftKey: boolean): void {
@@ -113,7 +113,7 @@
       bind:width
       {seen}
       seenPosition={lab.lanes.find(({ current }) => current)?.seen ?? 0}
-      now={lab.storyNow}
+      now={lab.displayNow}
       still={zoom.showsWhole || (!lab.playing && !isScrubbing)}
       fixed={zoom.showsWhole}
       selected={messages.first?.flight.id ?? null}

@@ -158,8 +158,8 @@
     if (Math.min(...starts) > own) return { differences: [null, null], seen: own };
     return { differences, seen: Math.max(own, Math.min(...starts) + AFTER_DIFFERENCE_MS) };
   });
-  const end = $derived(comparison?.storyAt(progress?.until_us ?? 0) ?? 0);
-  const drawn = $derived(Math.min(end, Math.max(seen, instant?.story ?? 0)));
+  const end = $derived(comparison?.displayTimeAt(progress?.until_us ?? 0) ?? 0);
+  const drawn = $derived(Math.min(end, Math.max(seen, instant?.display_ms ?? 0)));
   const tracks = $derived(
     comparison?.records.map((record, side) => ({
       record,
@@ -253,7 +253,7 @@
       position: positions[side] ?? 0,
       difference: differences[side] ?? null,
     }))}
-    now={instant.story}
+    now={instant.display_ms}
     seen={drawn}
     folds={comparison.folds(seen)}
     room={{ width: room.width, height: room.height - summary.height - 1 }}

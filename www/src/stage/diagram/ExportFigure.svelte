@@ -10,12 +10,12 @@
   let { lab, from }: { lab: LabView; from: number } = $props();
 
   const track = $derived(
-    lab.recording && { record: lab.recording.record, times: lab.recording.story },
+    lab.recording && { record: lab.recording.record, times: lab.recording.timeMap },
   );
 </script>
 
 {#if track}
-  {@const now = lab.storyNow}
+  {@const now = lab.displayNow}
   {@const { layout, scale, left, width } = figureLayout(
     hostsOf(track.record),
     track.times.at(from),
@@ -33,7 +33,7 @@
       seenPosition={lab.position}
       {now}
       still
-      folds={lab.recording?.story.folds(now) ?? []}
+      folds={lab.recording?.timeMap.folds(now) ?? []}
     />
     <div class="footer"><Legend {lab} /></div>
   </div>

@@ -49,7 +49,7 @@
     class:faint={isFaint}
     data-obstacle={isFaint ? undefined : ""}
     data-message={message?.id}
-    data-time={message ? undefined : note.story}
+    data-time={message ? undefined : note.display_ms}
     transform="translate({Math.round(box.left)} {box.top})"
     style:opacity={isDimmed ? DIMMED.entry : undefined}
     style:--label-ink={message && inkOf(message)}

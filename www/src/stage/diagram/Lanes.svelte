@@ -140,12 +140,14 @@
   const notes = $derived(notesOf(track, plot, layout, { nameOf, selected, zxids }));
   const seenNoteCount = buffered(
     () =>
-      notes.findLastIndex(({ story, position }) => story <= seen && position <= seenPosition) + 1,
+      notes.findLastIndex(
+        ({ display_ms, position }) => display_ms <= seen && position <= seenPosition,
+      ) + 1,
   );
   function withEmphasis(note: Note): Note {
     if (note.kind !== "message" || note.priority === Priority.Selected) return note;
     if (note.messages.every(isFaint)) return { ...note, priority: Priority.Faint };
-    const isStressed = highlighted !== null || note.anchor.x === xOf(marked?.story ?? NaN);
+    const isStressed = highlighted !== null || note.anchor.x === xOf(marked?.display_ms ?? NaN);
     return isStressed && note.priority !== Priority.Repeated
       ? { ...note, priority: Priority.Main }
       : note;
@@ -155,11 +157,15 @@
     return placeLabels(shown, plot, layout, still ? view : UNBOUNDED);
   });
 
-  const seenCount = buffered(() => plot.instants.findLastIndex(({ story }) => story <= seen) + 1);
+  const seenCount = buffered(
+    () => plot.instants.findLastIndex(({ display_ms }) => display_ms <= seen) + 1,
+  );
   const axis = $derived(
     axisLabels(
       plot.instants.slice(0, seenCount.current),
-      scale < OVERVIEW_SCALE ? [] : folds.filter(({ story }) => story > from && story < to),
+      scale < OVERVIEW_SCALE
+        ? []
+        : folds.filter(({ display_ms }) => display_ms > from && display_ms < to),
       marked,
       xOf,
     ),
@@ -282,7 +288,7 @@
             <path class="decision" d="M{note.anchor.x} {box.top}V{note.anchor.y}" />
           {/if}
         {/each}
-        {#if marked}<path class="marked" d="M{xOf(marked.story)} 0V{height}" />{/if}
+        {#if marked}<path class="marked" d="M{xOf(marked.display_ms)} 0V{height}" />{/if}
       </svg>
       <!-- This viewport hides the roles and writes that the user has not seen yet. -->
       <div class="plot" style:width={rem(seenWidth)} style:height={rem(height)}>

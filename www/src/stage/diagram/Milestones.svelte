@@ -14,9 +14,9 @@
   };
 </script>
 
-{#each milestones as { mark, host, position, story, center } (`${host} ${story} ${mark}`)}
-  {#if story <= seen && position <= seenPosition}
-    <g data-time={story} transform="translate({center.x} {center.y})">
+{#each milestones as { mark, host, position, display_ms, center } (`${host} ${display_ms} ${mark}`)}
+  {#if display_ms <= seen && position <= seenPosition}
+    <g data-time={display_ms} transform="translate({center.x} {center.y})">
       <circle r={MILESTONE_RADIUS} />
       <path transform="translate(-7 -7.5) scale(0.7)" d={PATHS[mark]} />
     </g>

@@ -102,7 +102,7 @@
           {folds}
           selected={index === 0 && lab.selection?.kind === "flight" ? lab.selection.id : null}
           marked={difference && {
-            story: track.times.at(difference.position),
+            display_ms: track.times.at(difference.position),
             at_us: difference.at_us,
           }}
           {onseek}

@@ -81,7 +81,7 @@
     return lanes <= laneCapacity(height - BAR_HEIGHT * (embedded ? 1 : 2));
   });
 
-  const preparedEnd = $derived(lab.recording?.story.at(lab.preparedSteps) ?? 0);
+  const preparedEnd = $derived(lab.recording?.timeMap.at(lab.preparedSteps) ?? 0);
   const wholeScale = $derived(scaleToFit(reservedTime(lab.duration, preparedEnd), lanesWidth));
   const branchZoom = new Zoom({ defaultScale, wholeScale: () => wholeScale, wheelZooms });
   const comparisonZoom = new Zoom({
@@ -105,9 +105,9 @@
   // and the tiles that the text names.
   $effect(() => {
     if (!embedded || lab.playing || !lab.recording) return;
-    const { record, story } = lab.recording;
+    const { record, timeMap } = lab.recording;
     const scaleFrom = (start: number): number =>
-      scaleToFit(story.at(lab.position) - story.at(start), lanesWidth * CURSOR_SHARE.embedded);
+      scaleToFit(timeMap.at(lab.position) - timeMap.at(start), lanesWidth * CURSOR_SHARE.embedded);
     const request = scaleFrom(defaultStart(record, startsBefore(record, lab.position)));
     const named = scaleFrom(startForZxids(record, lab.position, subject.zxids));
     const usual = request >= LABELED_SCALE ? Math.min(request, DEFAULT_SCALES.normal) : usualScale;

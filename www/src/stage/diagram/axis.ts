@@ -6,7 +6,7 @@ import { type Extent, isNear } from "./box";
 import { thinOut } from "./layout";
 import { formatTime } from "./names";
 
-export type Instant = { story: number; at_us: number };
+export type Instant = { display_ms: number; at_us: number };
 export type AxisLabel = { kind: "marked" | "fold" | "time"; x: number; text: string; box: Extent };
 
 /** The width of the zigzag before a fold's text. */
@@ -22,22 +22,26 @@ export function axisLabels(
   xOf: (time: number) => number,
 ): AxisLabel[] {
   const labels: AxisLabel[] = [];
-  function add(kind: AxisLabel["kind"], story: number, text: string): void {
-    const x = xOf(story);
+  function add(kind: AxisLabel["kind"], display_ms: number, text: string): void {
+    const x = xOf(display_ms);
     const width = textWidth(text, { size: 12, weight: 700 }) + (kind === "fold" ? ZIGZAG_WIDTH : 0);
     const box = { left: x - width / 2, right: x + width / 2 };
     if (!labels.some((other) => isNear(other.box, box, MARGIN)))
       labels.push({ kind, x, text, box });
   }
-  if (marked) add("marked", marked.story, formatTime(marked.at_us));
-  for (const { story, length_us } of folds) {
-    add("fold", story, formatSeconds(length_us, length_us < 10_000_000 ? 1 : 0));
+  if (marked) add("marked", marked.display_ms, formatTime(marked.at_us));
+  for (const { display_ms, length_us } of folds) {
+    add("fold", display_ms, formatSeconds(length_us, length_us < 10_000_000 ? 1 : 0));
   }
   const distinct = instants.filter(
     ({ at_us }, index) => at_us !== marked?.at_us && instants[index + 1]?.at_us !== at_us,
   );
-  for (const { story, at_us } of thinOut(distinct, ({ story }) => xOf(story), TICK_DISTANCE)) {
-    add("time", story, formatTime(at_us));
+  for (const { display_ms, at_us } of thinOut(
+    distinct,
+    ({ display_ms }) => xOf(display_ms),
+    TICK_DISTANCE,
+  )) {
+    add("time", display_ms, formatTime(at_us));
   }
   return labels;
 }

@@ -37,7 +37,7 @@ export type Note = {
   kind: "message" | "tile" | "decision";
   /** The step from which on the note is true, and its time. */
   position: number;
-  story: number;
+  display_ms: number;
   /** The sending or the change of state. For a decision, the top of its line. */
   anchor: Point;
   priority: Priority;
@@ -114,7 +114,7 @@ function messageNotes({ record, times }: Track, plot: Plot, options: NoteOptions
       formsOf(names, tally ? tallyTexts(tally, flight.from, nameOf) : []);
 
     if (counts[0]?.position !== sent) {
-      notes.push({ ...note, priority, position: sent, story: from, forms: formsWith() });
+      notes.push({ ...note, priority, position: sent, display_ms: from, forms: formsWith() });
     }
     for (const tally of counts) {
       const { position } = tally;
@@ -122,7 +122,7 @@ function messageNotes({ record, times }: Track, plot: Plot, options: NoteOptions
         ...note,
         priority,
         position,
-        story: times.at(position),
+        display_ms: times.at(position),
         forms: formsWith(tally),
       });
     }
@@ -195,7 +195,7 @@ function priorityOf(
 
 /** A held message is named again where it arrives, because its sending may be far away. */
 function arrivalNotes({ segments }: Plot): Note[] {
-  return segments.flatMap(({ arrow: { flight, held, lost, end, to: story }, to: anchor }) => {
+  return segments.flatMap(({ arrow: { flight, held, lost, end, to: display_ms }, to: anchor }) => {
     if (!held || lost || end === null || flight.quiet) return [];
     const texts = [messageText(flight), messageName(flight)].map((message) =>
       t("diagram.message.arrives", { message }),
@@ -204,7 +204,7 @@ function arrivalNotes({ segments }: Plot): Note[] {
       key: `arrival ${flight.id}`,
       kind: "message",
       position: end,
-      story,
+      display_ms,
       anchor,
       priority: Priority.Other,
       forms: texts.map((text) => textPiece([{ text, style: NAME_STYLE }])),
@@ -222,13 +222,13 @@ function tileNotes(track: Track, plot: Plot, { lanes }: LaneLayout, options: Not
     .filter(({ host }) => lanes.has(host))
     .map((change) => {
       const { position, host, is } = change;
-      const story = track.times.at(position);
+      const display_ms = track.times.at(position);
       return {
         key: `${is} ${host} ${position}`,
         kind: "tile",
         position,
-        story,
-        anchor: { x: plot.xOf(story), y: yOf(host) },
+        display_ms,
+        anchor: { x: plot.xOf(display_ms), y: yOf(host) },
         priority: tilePriority(change, zxids),
         forms: tilePieces(change, nameOf),
         messages: [],
@@ -262,7 +262,7 @@ function decisionNotes(
     key: `${decision.is} ${decision.position} ${decision.is === "chosen" ? decision.value : ""}`,
     kind: "decision",
     position: decision.position,
-    story: times.at(decision.position),
+    display_ms: times.at(decision.position),
     anchor: { x: xOf(decision), y: top - DECISION_OVERSHOOT },
     priority: decision.is === "committed" ? Priority.Other : Priority.Main,
     forms: decisionTexts(decision, nameOf).map(decisionPiece),

@@ -69,7 +69,7 @@ export class OtherRun {
     const run = (this.#repeated = new RepeatedRun(this.#lab, change));
     return {
       follow: async (current) => {
-        const until_us = current.closed ? Infinity : current.story(false).lastTime;
+        const until_us = current.closed ? Infinity : current.timeMap(false).lastTime;
         await run.follow(current);
         return { record: run.record, fork: 0, until_us, skipped: run.missed };
       },
@@ -93,8 +93,8 @@ export class OtherRun {
         });
     return {
       follow: async (current) => {
-        await copy?.reach(current.story(false).lastTime);
-        const until_us = copy?.until_us ?? record.story(false).lastTime;
+        await copy?.reach(current.timeMap(false).lastTime);
+        const until_us = copy?.until_us ?? record.timeMap(false).lastTime;
         return { record: copy?.record ?? record, fork, until_us, skipped: [] };
       },
       open: async (position) => {

@@ -78,7 +78,7 @@ export function plotOf(
   const milestones = signsOf(record, times, from, to, MILESTONE_SPACING / scale)
     .filter(({ host }) => lanes.has(host))
     .map((sign) => {
-      const center = pointOf(sign.host, sign.story);
+      const center = pointOf(sign.host, sign.display_ms);
       // The icon makes room for the arrows that a violating step sends.
       if (!isOverview && sign.mark === "broken") center.x -= 16;
       return {

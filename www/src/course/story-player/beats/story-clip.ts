@@ -270,7 +270,7 @@ class Planner {
     if (!last || last.to === 1 || end === null || end > this.#clip.to) return [];
 
     const before = { position: end - 1, fraction: 0 };
-    const end_ms = timeAt(this.#clip, this.#record.story(false), before);
+    const end_ms = timeAt(this.#clip, this.#record.timeMap(false), before);
     const start_ms = Math.max(last.end_ms, end_ms - HOP_MS);
     return [{ shown_ms: start_ms, start_ms, end_ms, from: last.to, to: lost ? last.to : 1 }];
   }

@@ -53,8 +53,8 @@ export interface RunBackend {
   readonly realServers: RealServers | null;
   /** Null if the playback's pictures are shown as they are. */
   readonly past: StepPictures | null;
-  /** Follows the real servers if a story time is at the end of a growing recording, or returns false. */
-  followIfAtEnd(story_ms: number): boolean;
+  /** Follows the real servers if a display time is at the end of a growing recording, or returns false. */
+  followIfAtEnd(display_ms: number): boolean;
   /** Stops following the real servers, and leaves the cursor at its step. */
   stopFollowing(): void;
   /** Makes a change that replaces the cursor, without leaving the real servers. */

@@ -233,7 +233,7 @@ export class RunCommands {
   async #perform(run: BranchingRun, action: Action): Promise<void> {
     const playback = this.#playback;
     const before = playback.cursor;
-    const at_us = playback.story?.time(before);
+    const at_us = playback.timeMap?.time(before);
     run.branches.see(before.branch, before);
     const line = "line" in action ? action.line : action.step;
     const [after] = await Promise.all([run.act(before, action, at_us), run.loadDetails([line])]);

@@ -3,7 +3,7 @@ import type { MessageFrame, Host, TimelineMark } from "../../types";
 import type { Times } from "../reruns/comparison";
 import type { BranchRecord } from "../record/branch-record";
 
-/** Counts the messages that each host sent in `count` intervals of `step` story ms from `from`. */
+/** Counts the messages that each host sent in `count` intervals of `step` display ms from `from`. */
 export function densityOf(
   record: BranchRecord,
   times: Times,
@@ -30,9 +30,9 @@ export function densityOf(
 
 /** The markers that the lanes show as icons, most important first. */
 const SIGNS: readonly TimelineMark[] = ["broken", "halted", "crashed"];
-export type Sign = { mark: TimelineMark; host: Host; position: number; story: number };
+export type Sign = { mark: TimelineMark; host: Host; position: number; display_ms: number };
 
-/** The markers in a range of story time. Each host keeps the most important one per `apart` ms. */
+/** The markers in a range of display time. Each host keeps the most important one per `apart` ms. */
 export function signsOf(
   record: BranchRecord,
   times: Times,
@@ -48,12 +48,12 @@ export function signsOf(
     const rank = SIGNS.indexOf(mark);
     const host = record.frame(position)?.narration.findLast((one) => one.host !== undefined)?.host;
     if (rank < 0 || host === undefined) continue;
-    const story = times.at(position);
-    if (story < from || story > to) continue;
-    const place = `${host} ${Math.floor(story / apart)}`;
+    const display_ms = times.at(position);
+    if (display_ms < from || display_ms > to) continue;
+    const place = `${host} ${Math.floor(display_ms / apart)}`;
     const before = kept.get(place);
     if (!before || rank < SIGNS.indexOf(before.mark))
-      kept.set(place, { mark, host, position, story });
+      kept.set(place, { mark, host, position, display_ms });
   }
   return [...kept.values()];
 }

@@ -1,7 +1,7 @@
 // The space-time diagram as a list: every message, and every other narrated step.
 import type { Frame, Host } from "../../types";
 import type { BranchRecord, Life } from "../record/branch-record";
-import { lastNotAfterBy } from "../record/story";
+import { lastNotAfterBy } from "../record/time-map";
 
 /** A sent message, or a narrated step if `life` is null. */
 export type Event = { position: number; host: Host | null; life: Life | null };

@@ -16,7 +16,7 @@ import type { BranchRecord } from "../record/branch-record";
 import { TallyIndex } from "./diagram-tallies";
 import { serverHost } from "../hosts";
 import { isTransaction } from "../zxid";
-import { lastNotAfterBy } from "../record/story";
+import { lastNotAfterBy } from "../record/time-map";
 import { isSameZxid } from "../zxid";
 
 /** The zxid is that of the newest transaction that reached the disk, or that was discarded. */

@@ -1,10 +1,10 @@
-// The contents of the space-time diagram for a range of story time: host lines and messages.
+// The contents of the space-time diagram for a range of display time: host lines and messages.
 import type { Host, LinkDirection, MessageFrame } from "../../types";
 import type { Times } from "../reruns/comparison";
 import { cutPeriods } from "../record/partition-periods";
 import { serverHost } from "../hosts";
 import type { BranchRecord, Life } from "../record/branch-record";
-import { gapMs } from "../record/story";
+import { gapMs } from "../record/time-map";
 
 /** A part of a host's line with one role. */
 export type Band = { role: string; from: number; to: number };
@@ -31,7 +31,7 @@ export type Span = {
   arrows: Arrow[];
   /** The periods in which links are blocked. */
   cuts: { from: number; to: number; directions: LinkDirection[] }[];
-  instants: { story: number; at_us: number }[];
+  instants: { display_ms: number; at_us: number }[];
 };
 
 /** The travel time assumed for a message whose end is not recorded. */
@@ -42,29 +42,29 @@ const NO_ROLE = "";
 /** Lays out a range. With `far`, individual messages and disk writes are omitted. */
 export function spanOf(
   record: BranchRecord,
-  story: Times,
+  times: Times,
   from: number,
   to: number,
   heartbeats: boolean,
   far = false,
 ): Span {
-  const first = story.place(Math.max(0, from)).position;
-  // Steps after the last stop share its story time.
-  const last = to >= story.end.story ? record.length - 1 : story.place(to).position + 1;
+  const first = times.place(Math.max(0, from)).position;
+  // Steps after the last stop share its display time.
+  const last = to >= times.end.display_ms ? record.length - 1 : times.place(to).position + 1;
   const servers = record.sids.map((sid): Line => {
     const roles = record.rolesBetween(sid, first, last);
     const bands = roles.map(({ position, state }, index): Band => {
       const next = roles[index + 1];
       return {
         role: state,
-        from: Math.max(from, story.at(position)),
-        to: next ? story.at(next.position) : to,
+        from: Math.max(from, times.at(position)),
+        to: next ? times.at(next.position) : to,
       };
     });
     return {
       host: serverHost(sid),
       bands,
-      writes: far ? [] : writesOf(record, story, sid, first, last, to),
+      writes: far ? [] : writesOf(record, times, sid, first, last, to),
     };
   });
   const clients = record.clientHosts.map((host): Line => ({
@@ -78,24 +78,24 @@ export function spanOf(
   return {
     positions: [first, last],
     lines: [...servers, ...clients],
-    arrows: seen.map((life) => arrowOf(life, story)),
+    arrows: seen.map((life) => arrowOf(life, times)),
     cuts: cutPeriods(record, first, last)
       .map((period) => ({
         directions: period.directions,
-        from: Math.max(from, story.at(period.from)),
-        to: period.to === null ? to : story.at(period.to),
+        from: Math.max(from, times.at(period.from)),
+        to: period.to === null ? to : times.at(period.to),
       }))
       .filter((period) => period.to > period.from),
     instants: record
       .narratedBetween(first, last, heartbeats)
-      .map(({ position, at_us }) => ({ story: story.at(position), at_us })),
+      .map(({ position, at_us }) => ({ display_ms: times.at(position), at_us })),
   };
 }
 
 /** The disk writes between two positions. An unfinished one lasts until `end`. */
 function writesOf(
   record: BranchRecord,
-  story: Times,
+  times: Times,
   sid: number,
   first: number,
   last: number,
@@ -105,10 +105,10 @@ function writesOf(
   let open: { from: number; to: number } | null = null;
   for (const { position, state: isWriting } of record.writesBetween(sid, first, last)) {
     if (isWriting && !open) {
-      open = { from: story.at(Math.max(first, position)), to: end };
+      open = { from: times.at(Math.max(first, position)), to: end };
       writes.push(open);
     } else if (!isWriting && open) {
-      open.to = story.at(position);
+      open.to = times.at(position);
       open = null;
     }
   }
@@ -127,24 +127,24 @@ const inFlightBetween = (record: BranchRecord, from: number, to: number): Life[]
  */
 export function nearestSending(
   record: BranchRecord,
-  story: Times,
+  times: Times,
   { from, to, seen }: { from: number; to: number; seen: number },
   heartbeats: boolean,
 ): number | null {
   const { lives } = record;
   const isShown = ({ flight }: Life): boolean => heartbeats || !flight.quiet;
-  const first = story.place(Math.max(0, from)).position;
-  const last = story.place(to).position;
-  const isDrawn = (life: Life): boolean => isShown(life) && arrowOf(life, story).to > from;
+  const first = times.place(Math.max(0, from)).position;
+  const last = times.place(to).position;
+  const isDrawn = (life: Life): boolean => isShown(life) && arrowOf(life, times).to > from;
   if (inFlightBetween(record, first, last).some(isDrawn)) return null;
   const next = lives.find((life) => life.sent > last && isShown(life));
-  if (next && story.at(next.sent) <= seen) return next.sent;
+  if (next && times.at(next.sent) <= seen) return next.sent;
   return lives.findLast((life) => life.sent <= last && isShown(life))?.sent ?? null;
 }
 
-function arrowOf({ flight, sent, end, lost, holds, cuts, expected }: Life, story: Times): Arrow {
-  const from = story.at(sent);
+function arrowOf({ flight, sent, end, lost, holds, cuts, expected }: Life, times: Times): Arrow {
+  const from = times.at(sent);
   const to =
-    end !== null && end <= story.end.position ? story.at(end) : from + (expected ?? EXPECTED_MS);
+    end !== null && end <= times.end.position ? times.at(end) : from + (expected ?? EXPECTED_MS);
   return { flight, sent, end, from, to, lost, held: holds.length > 0, blocked: cuts.length > 0 };
 }

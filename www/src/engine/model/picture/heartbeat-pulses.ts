@@ -1,4 +1,4 @@
-// Heartbeats as pulses on their links. A heartbeat takes too little story time to be seen, so its
+// Heartbeats as pulses on their links. A heartbeat takes too little display time to be seen, so its
 // pulse travels for a fixed time after it was sent.
 import type { Host } from "../../types";
 import { isStopped } from "./blocked-ports";
@@ -15,7 +15,7 @@ export type Pulse = {
 
 /** The travel time of a pulse, in ms of playback. */
 const PULSE_MS = 360;
-/** Limits the search in runs with many steps per story ms. */
+/** Limits the search in runs with many steps per display ms. */
 const STEPS_MAX = 600;
 
 /**

@@ -32,7 +32,7 @@ import {
   type NarratedStep,
 } from "../record/branch-record";
 import type { BeatCaption, BeatMotion } from "./beat-view";
-import { gapMs, type Story } from "../record/story";
+import { gapMs, type TimeMap } from "../record/time-map";
 
 export type { Cursor };
 
@@ -145,7 +145,7 @@ export type Selection =
   | { kind: "site"; name: string }
   | null;
 
-/** How long a lost message stays visible, in story ms. */
+/** How long a lost message stays visible, in display ms. */
 export const LOST_MS = 400;
 /** The travel time assumed for a message whose end is not recorded. */
 const EXPECTED_MS = gapMs(10_000);
@@ -166,7 +166,7 @@ export type Drawn = {
   reducedMotion: boolean;
   /** The default is the step. */
   narrates?: Narrates;
-  /** True while idle time plays in real time instead of story time. */
+  /** True while idle time plays in real time instead of display time. */
   isRealTime?: boolean;
   /** The beat that playback has brought the cursor into. */
   caption?: BeatCaption | null;
@@ -178,20 +178,20 @@ export function pictureAt(record: BranchRecord, cursor: Cursor, drawn: Drawn): P
   const { position } = cursor;
   const frame = record.frame(position);
   if (!frame) return null;
-  const story = record.story(drawn.heartbeats);
-  const now = story.of(cursor);
+  const timeMap = record.timeMap(drawn.heartbeats);
+  const now = timeMap.of(cursor);
   const { state, voteAges } = stateAt(record, frame);
-  const at_us = story.time(cursor);
+  const at_us = timeMap.time(cursor);
   const pulses = (): Pulse[] => {
     // During a beat, they would look like its causes.
     if (drawn.heartbeats || (drawn.caption && !drawn.caption.interlude)) return [];
-    if (!drawn.isRealTime) return pulsesAt(record, (step) => story.at(step), position, now);
-    return pulsesAt(record, (step) => story.timeAt(step) / 1000, position, at_us / 1000);
+    if (!drawn.isRealTime) return pulsesAt(record, (step) => timeMap.at(step), position, now);
+    return pulsesAt(record, (step) => timeMap.timeAt(step) / 1000, position, at_us / 1000);
   };
   const atCursor = {
     cursor,
     at_us,
-    flights: flightsAt(record, story, position, now, drawn, voteAges),
+    flights: flightsAt(record, timeMap, position, now, drawn, voteAges),
     pulses,
     history: record,
     frame,
@@ -243,7 +243,7 @@ function narrationAt(
   }
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {
-    const then = record.situation(record.story(false).positionAt(at_us + offset));
+    const then = record.situation(record.timeMap(false).positionAt(at_us + offset));
     return isSameCaption(situation.outcome, then?.outcome);
   });
   return { narrated, situation, summary: lasts ? situation.outcome : [situation.service] };
@@ -341,7 +341,7 @@ function withReachedQuorum(server: ServerFrame, frame: Frame): ServerFrame {
 
 function flightsAt(
   record: BranchRecord,
-  story: Story,
+  timeMap: TimeMap,
   position: number,
   now: number,
   drawn: Drawn,
@@ -354,7 +354,7 @@ function flightsAt(
     const tokens = drawn.motion?.tokens;
     const isBackground = tokens ? !tokens.has(life.flight.id) : undefined;
     if (life.end === null || life.end > position) {
-      const progress = moved ?? progressOf(life, story, position, now);
+      const progress = moved ?? progressOf(life, timeMap, position, now);
       // A token that leads a queue on its link arrives before the step that delivers them all.
       if (moved === 1) continue;
       flights.push({
@@ -366,12 +366,12 @@ function flightsAt(
         lost: false,
         voteAge_us: voteAges.get(life),
       });
-    } else if (life.lost && now - story.at(life.end) < LOST_MS) {
+    } else if (life.lost && now - timeMap.at(life.end) < LOST_MS) {
       // A datagram that is dropped when sent on a blocked link is shown at the partition.
       const cut = covers(life.cuts, life.end);
       const progress = cut
         ? (moved ?? NEAREST)
-        : Math.max(HELD_MIN, moved ?? progressOf(life, story, life.end, story.at(life.end)));
+        : Math.max(HELD_MIN, moved ?? progressOf(life, timeMap, life.end, timeMap.at(life.end)));
       flights.push({
         flight: life.flight,
         isBackground,
@@ -389,11 +389,11 @@ function flightsAt(
  * A message's progress: linear from sending to arrival, and constant while it is held. A blocked
  * message keeps moving, because only the stage knows where the partition is drawn.
  */
-export function progressOf(life: Life, story: Story, position: number, now: number): number {
+export function progressOf(life: Life, timeMap: TimeMap, position: number, now: number): number {
   let start = 0;
-  let since = story.at(life.sent);
-  const after = (story: number): number =>
-    start + (1 - start) * estimate(story - since, life.expected);
+  let since = timeMap.at(life.sent);
+  const after = (display_ms: number): number =>
+    start + (1 - start) * estimate(display_ms - since, life.expected);
   // These segments ignore the arrival time, which must not affect the message before it is stopped.
   for (const { from, to, blocked } of stopsOf(life)) {
     if (from > position) return after(now);
@@ -401,14 +401,16 @@ export function progressOf(life: Life, story: Story, position: number, now: numb
     if (blocked && inside) return after(now);
     start =
       blocked && to !== null
-        ? Math.min(AT_PARTITION, after(story.at(to)))
-        : Math.max(HELD_MIN, after(story.at(from)));
+        ? Math.min(AT_PARTITION, after(timeMap.at(to)))
+        : Math.max(HELD_MIN, after(timeMap.at(from)));
     if (inside) return start;
-    since = story.at(to);
+    since = timeMap.at(to);
   }
-  // A lost message must not be seen to arrive, and an end after the last stop has no story time.
+  // A lost message must not be seen to arrive, and an end after the last stop has no display time.
   const end =
-    life.end !== null && life.end <= story.end.position && !life.lost ? story.at(life.end) : since;
+    life.end !== null && life.end <= timeMap.end.position && !life.lost
+      ? timeMap.at(life.end)
+      : since;
   return end <= since
     ? after(now)
     : start + (1 - start) * Math.min(1, (now - since) / (end - since));

@@ -21,7 +21,7 @@ export function stillPicture(frame: Frame, original: BranchRecord): Picture | nu
   );
 
   const running = new Map(picture.running);
-  const sameTime = original.story(false).positionAt(frame.at_us);
+  const sameTime = original.timeMap(false).positionAt(frame.at_us);
   for (const host of original.running(sameTime).keys()) {
     if (!running.has(host)) running.set(host, false);
   }

@@ -41,7 +41,7 @@ const ROUTINE: Record<DeadlineKind, number> = {
 };
 /** Playback takes at least this long to drain a whole ring, in ms at speed 1. */
 const DRAIN_MS = 3000;
-/** Shorter waits are slow enough in story time. */
+/** Shorter waits are slow enough in display time. */
 const SLOWED_SPAN_US = 1_000_000;
 /** Deadlines this close to each other count as firing together. */
 const TOGETHER_US = 500_000;

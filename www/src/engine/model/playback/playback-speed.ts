@@ -1,12 +1,12 @@
 // The arithmetic and limits of playback.
 import { sidOf } from "../hosts";
 import type { BranchRecord } from "../record/branch-record";
-import { SILENCE_US, SILENCES_MAX, type Story } from "../record/story";
+import { SILENCE_US, SILENCES_MAX, type TimeMap } from "../record/time-map";
 
 export const SPEEDS = [0.25, 0.5, 1, 2, 4];
 export const SPEED_MIN = Math.min(...SPEEDS);
 export const SPEED_MAX = Math.max(...SPEEDS);
-/** More steps are requested when less story time than this remains, at speed 1. */
+/** More steps are requested when less display time than this remains, at speed 1. */
 export const AHEAD_MS = 3_000;
 /** How far the simulator may run ahead of the cursor. */
 export const AHEAD_STEPS = 2_000;
@@ -22,14 +22,14 @@ export const IDLE_FRAMES_MAX = 20_000;
 /** The most time that one animation frame covers, so that a hidden page does not jump ahead. */
 export const LEAP_MS = 100;
 
-export type Play = { playing: boolean; speed: number; story: number };
+export type Play = { playing: boolean; speed: number; display_ms: number };
 
 /** Advances playback by wall-clock time. At `end` it waits for more steps, or stops if `done`. */
 export function advance(play: Play, dt_ms: number, end: number, done: boolean): Play {
   if (!play.playing) return play;
-  const moved = play.story + Math.min(Math.max(0, dt_ms), LEAP_MS) * play.speed;
-  const story = Math.max(play.story, Math.min(moved, end));
-  return { ...play, story, playing: story < end || !done };
+  const moved = play.display_ms + Math.min(Math.max(0, dt_ms), LEAP_MS) * play.speed;
+  const display_ms = Math.max(play.display_ms, Math.min(moved, end));
+  return { ...play, display_ms, playing: display_ms < end || !done };
 }
 
 export function clampSpeed(speed: number): number {
@@ -37,11 +37,11 @@ export function clampSpeed(speed: number): number {
 }
 
 /** Whether the simulator should run further ahead. */
-export function wantsMore(story: Story, position: number, now: number, speed: number): boolean {
-  const { story: end } = story.end;
+export function wantsMore(timeMap: TimeMap, position: number, now: number, speed: number): boolean {
+  const { display_ms: end } = timeMap.end;
   if (end - now >= AHEAD_MS * Math.max(1, speed)) return false;
-  if (story.length - position >= AHEAD_STEPS) return false;
-  const ahead = story.lastTime - story.time({ position, fraction: 0 });
+  if (timeMap.length - position >= AHEAD_STEPS) return false;
+  const ahead = timeMap.lastTime - timeMap.time({ position, fraction: 0 });
   return ahead < AHEAD_US;
 }
 
@@ -59,6 +59,6 @@ export function hasScheduledChange(record: BranchRecord, position: number): bool
 }
 
 /** Whether playback has passed enough silences to stop. `since` is the stop count at its start. */
-export function allSilent(story: Story, since: number): boolean {
-  return Math.min(story.silentTail, story.stopCount - since) >= SILENCES_MAX;
+export function allSilent(timeMap: TimeMap, since: number): boolean {
+  return Math.min(timeMap.silentTail, timeMap.stopCount - since) >= SILENCES_MAX;
 }

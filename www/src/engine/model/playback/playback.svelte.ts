@@ -30,7 +30,7 @@ import {
 } from "./playback-speed";
 import type { BranchRecord } from "../record/branch-record";
 import type { SimulatorSession } from "../commands/simulator-session.svelte";
-import type { Story } from "../record/story";
+import type { TimeMap } from "../record/time-map";
 
 /** A reason to suspend playback: a selected or held message, a prompt or a dialog. */
 export type Wait = "message" | "held" | "fault" | "page";
@@ -38,7 +38,7 @@ export type Wait = "message" | "held" | "fault" | "page";
 export type PlaybackOptions = {
   /** The time for which playback lingers on a caption, in ms at speed 1. */
   readingTime: (picture: Picture) => number;
-  /** If set, it returns the rate for each frame of `ms`, in story ms per ms, instead of `readingTime`. */
+  /** If set, it returns the rate for each frame of `ms`, in display ms per ms, instead of `readingTime`. */
   pace: ((ms: number) => number) | null;
   /** The highest speed at which idle time is skipped, in simulated µs per ms. */
   idleRate: number;
@@ -55,7 +55,7 @@ export type PlaybackOptions = {
   heartbeats: boolean;
 };
 
-/** Playback towards a position. `rate` is in story ms per ms, and `cursor` is its last move. */
+/** Playback towards a position. `rate` is in display ms per ms, and `cursor` is its last move. */
 type Target = { position: number; rate: number; cursor: Cursor; done: (reached: boolean) => void };
 
 export class Playback {
@@ -175,13 +175,13 @@ export class Playback {
     return record?.frame(position);
   }
 
-  get story(): Story | null {
-    return this.record?.story(this.#heartbeats) ?? null;
+  get timeMap(): TimeMap | null {
+    return this.record?.timeMap(this.#heartbeats) ?? null;
   }
 
-  /** The story time of the cursor. */
+  /** The display time of the cursor. */
   get now(): number {
-    return this.story?.of(this.#cursor) ?? 0;
+    return this.timeMap?.of(this.#cursor) ?? 0;
   }
 
   get playing(): boolean {
@@ -189,9 +189,9 @@ export class Playback {
   }
 
   get passing(): boolean {
-    const { story } = this;
-    if (!this.#playing || !story) return false;
-    return this.#playsBeats && !this.#target ? this.#beats.isPassing : this.#rate(story) > 0;
+    const { timeMap } = this;
+    if (!this.#playing || !timeMap) return false;
+    return this.#playsBeats && !this.#target ? this.#beats.isPassing : this.#rate(timeMap) > 0;
   }
 
   get resting(): boolean {
@@ -207,7 +207,7 @@ export class Playback {
   }
 
   get atEnd(): boolean {
-    const isLastStop = this.story?.stopAfter(this.#position) === null;
+    const isLastStop = this.timeMap?.stopAfter(this.#position) === null;
     return isLastStop && this.#session.run.finished(this.#branch);
   }
 
@@ -235,7 +235,7 @@ export class Playback {
   #showHeartbeats(on: boolean): void {
     const cursor = this.#latestCursor;
     const record = this.#session.run.branches.record(cursor.branch);
-    const at_us = record?.story(this.#heartbeats).time(cursor);
+    const at_us = record?.timeMap(this.#heartbeats).time(cursor);
     this.#heartbeats = on;
     // While another run is loading, the cursor still belongs to the previous one.
     if (at_us !== undefined && !this.placeholder) this.moveWithin(cursor, at_us);
@@ -280,8 +280,8 @@ export class Playback {
     if (this.#playing || !this.#session.isOpen || this.#session.isDisposed) return;
     this.finishStep();
     this.narrateBeats(true);
-    this.#timeAtStart = this.story?.time(this.#cursor) ?? 0;
-    this.#stopsAtStart = this.story?.stopCount ?? 0;
+    this.#timeAtStart = this.timeMap?.time(this.#cursor) ?? 0;
+    this.#stopsAtStart = this.timeMap?.stopCount ?? 0;
     this.#playing = true;
     this.#rest = null;
     this.#waits = [];
@@ -304,7 +304,7 @@ export class Playback {
   }
 
   playTo(position: number, ms: number): Promise<boolean> {
-    const distance = (this.story?.at(position) ?? 0) - this.now;
+    const distance = (this.timeMap?.at(position) ?? 0) - this.now;
     const rate = this.speed * Math.max(1, distance / ms);
     this.pause();
     this.play();
@@ -313,8 +313,8 @@ export class Playback {
 
   /** Plays an excerpt on from the cursor. Returns false once it has ended and has been read. */
   advanceExcerpt(excerpt: Excerpt, ms: number): boolean {
-    const { record, story } = this;
-    if (!record || !story) return false;
+    const { record, timeMap } = this;
+    if (!record || !timeMap) return false;
     const beats = this.#beats;
     if (excerpt !== this.#excerpt) beats.interrupt(true);
     this.#excerpt = excerpt;
@@ -322,7 +322,7 @@ export class Playback {
 
     let from = beats.end;
     if (!from) {
-      from = this.#startBeats(story);
+      from = this.#startBeats(timeMap);
       if (from.position === excerpt.from) beats.add(planOpening(record, excerpt));
     }
     if (beats.isEmpty) beats.add(nextSegmentsIn(record, excerpt, from));
@@ -334,7 +334,7 @@ export class Playback {
 
   /** Moves to the next stop with an animation. Any other command completes or replaces it. */
   animateStep(position: number): void {
-    if (this.story) this.#step.start(this.story, this.#cursor, position);
+    if (this.timeMap) this.#step.start(this.timeMap, this.#cursor, position);
   }
 
   finishStep(): void {
@@ -384,8 +384,8 @@ export class Playback {
 
   /** Moves to a position, and from there towards a simulated time without taking another step. */
   moveWithin({ branch, position }: Cursor, at_us: number): void {
-    const story = this.#session.run.branches.record(branch)?.story(this.#heartbeats);
-    this.move({ branch, position, fraction: story?.fractionAt(position, at_us) ?? 0 });
+    const timeMap = this.#session.run.branches.record(branch)?.timeMap(this.#heartbeats);
+    this.move({ branch, position, fraction: timeMap?.fractionAt(position, at_us) ?? 0 });
   }
 
   /** Holds the cursor while a command runs. */
@@ -396,7 +396,7 @@ export class Playback {
       return await command();
     } finally {
       this.#commands -= 1;
-      this.#stopsAtStart = this.story?.stopCount ?? 0;
+      this.#stopsAtStart = this.timeMap?.stopCount ?? 0;
       if (this.#playing) this.#frames.run();
       this.#prefetch();
     }
@@ -432,9 +432,13 @@ export class Playback {
    * Returns false if there are none.
    */
   async extend(until_us = 0): Promise<boolean> {
-    const { story, cursor } = this;
-    if (!story) return false;
-    const until = Math.max(until_us, story.time(cursor) + 2 * AHEAD_US, story.lastTime + AHEAD_US);
+    const { timeMap, cursor } = this;
+    if (!timeMap) return false;
+    const until = Math.max(
+      until_us,
+      timeMap.time(cursor) + 2 * AHEAD_US,
+      timeMap.lastTime + AHEAD_US,
+    );
     this.#fetching = true;
     const grew = await this.#session.query<boolean | null>(
       (run) => run.extend(cursor.branch, until, CHUNK_STEPS),
@@ -475,19 +479,19 @@ export class Playback {
 
   /** Advances by one animation frame. Returns true if another frame is needed. */
   #tick(dt_ms: number): boolean {
-    const { story } = this;
-    if (!story || !this.#playing || this.#commands > 0) return false;
-    if (this.#target?.cursor === this.#cursor) return this.#approach(this.#target, story, dt_ms);
+    const { timeMap } = this;
+    if (!timeMap || !this.#playing || this.#commands > 0) return false;
+    if (this.#target?.cursor === this.#cursor) return this.#approach(this.#target, timeMap, dt_ms);
     this.#endTarget(false);
     if (this.driver) {
       this.driver(Math.min(dt_ms, LEAP_MS) * this.speed);
       return this.#playing;
     }
-    if (this.#playsBeats) return this.#playBeats(story, dt_ms);
+    if (this.#playsBeats) return this.#playBeats(timeMap, dt_ms);
 
-    const outlook = this.#restsEarly ? this.#outlook(story) : "eventful";
+    const outlook = this.#restsEarly ? this.#outlook(timeMap) : "eventful";
     if (outlook === "unknown") {
-      if (!this.#fetching) void this.extend(story.time(this.#cursor) + QUIET_US);
+      if (!this.#fetching) void this.extend(timeMap.time(this.#cursor) + QUIET_US);
       return true;
     }
     if (outlook === "calm" && !this.#playsIdleTime) {
@@ -496,14 +500,14 @@ export class Playback {
       return this.#playing;
     }
     if (this.#restsEarly) this.#updateIdling(outlook === "calm");
-    return this.#playSteps(story, dt_ms);
+    return this.#playSteps(timeMap, dt_ms);
   }
 
-  #playBeats(story: Story, dt_ms: number): boolean {
+  #playBeats(timeMap: TimeMap, dt_ms: number): boolean {
     const { record, branch } = this;
     if (!record) return false;
     const beats = this.#beats;
-    const from = beats.end ?? this.#startAtAction(record, story);
+    const from = beats.end ?? this.#startAtAction(record, timeMap);
 
     if (beats.isEmpty) {
       const { run } = this.#session;
@@ -519,7 +523,7 @@ export class Playback {
       } else if (beats.isRead) {
         if (!this.#restsEarly || !this.#playsIdleTime) this.rest();
         else this.#updateIdling(true);
-        return this.#playing && this.#playSteps(story, dt_ms);
+        return this.#playing && this.#playSteps(timeMap, dt_ms);
       }
     }
 
@@ -528,16 +532,16 @@ export class Playback {
   }
 
   /** Hands the cursor to the beats' player. */
-  #startBeats(story: Story): Instant {
+  #startBeats(timeMap: TimeMap): Instant {
     const { position } = this.#cursor;
-    const at = { position, at_us: story.time(this.#cursor) };
+    const at = { position, at_us: timeMap.time(this.#cursor) };
     this.#beats.start(at, drawnProgress(this.#picture?.flights ?? []));
     return at;
   }
 
   /** Like `#startBeats`. An action at the cursor is the first beat. */
-  #startAtAction(record: BranchRecord, story: Story): Instant {
-    const at = this.#startBeats(story);
+  #startAtAction(record: BranchRecord, timeMap: TimeMap): Instant {
+    const at = this.#startBeats(timeMap);
     const beat = record.beat(at.position);
     const isUnread = this.#reading > 0 && beat?.position === at.position;
     if (isUnread && isAction(beat)) this.#beats.add(planAction(record, beat));
@@ -556,7 +560,7 @@ export class Playback {
       return !this.pauseOnViolation(from);
     }
 
-    const fraction = this.story?.fractionAt(position, at_us) ?? 0;
+    const fraction = this.timeMap?.fractionAt(position, at_us) ?? 0;
     if (position === from && fraction === last) return true;
     this.#isInBeat = true;
     this.move({ branch, position, fraction });
@@ -564,10 +568,12 @@ export class Playback {
     return true;
   }
 
-  /** Plays in story time, and lingers at each step that has a caption. */
-  #playSteps(story: Story, dt_ms: number): boolean {
+  /** Plays in display time, and lingers at each step that has a caption. */
+  #playSteps(timeMap: TimeMap, dt_ms: number): boolean {
     const ms = Math.min(dt_ms, LEAP_MS) * this.speed;
-    const rate = this.#pace ? Math.min(this.#pace(ms), this.#rateLimit(story)) : this.#rate(story);
+    const rate = this.#pace
+      ? Math.min(this.#pace(ms), this.#rateLimit(timeMap))
+      : this.#rate(timeMap);
     this.#reading -= ms;
     if (rate === 0) {
       this.#prefetch();
@@ -575,14 +581,19 @@ export class Playback {
     }
     const { branch, position } = this.#cursor;
     // One frame never passes a stop, because its caption must be shown.
-    const next = story.stopAfter(position);
+    const next = timeMap.stopAfter(position);
     const done =
-      next === null && (this.#session.run.finished(branch) || this.#endsInSilence(story));
-    const before = { playing: true, speed: this.speed * rate, story: this.now };
-    const after = advance(before, dt_ms, next === null ? story.end.story : story.at(next), done);
-    const hasArrived = next !== null && after.story >= story.at(next);
-    if (hasArrived || after.story !== before.story) {
-      const place = story.place(after.story);
+      next === null && (this.#session.run.finished(branch) || this.#endsInSilence(timeMap));
+    const before = { playing: true, speed: this.speed * rate, display_ms: this.now };
+    const after = advance(
+      before,
+      dt_ms,
+      next === null ? timeMap.end.display_ms : timeMap.at(next),
+      done,
+    );
+    const hasArrived = next !== null && after.display_ms >= timeMap.at(next);
+    if (hasArrived || after.display_ms !== before.display_ms) {
+      const place = timeMap.place(after.display_ms);
       if (this.#stopAtLastScreen(place.position)) return false;
       this.move({ branch, ...place });
     }
@@ -610,9 +621,9 @@ export class Playback {
     return true;
   }
 
-  /** The rate of playback at speed 1, in story ms per ms. */
-  #rate(story: Story): number {
-    return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(story));
+  /** The rate of playback at speed 1, in display ms per ms. */
+  #rate(timeMap: TimeMap): number {
+    return this.#reading > 0 ? 0 : Math.min(1, this.#rateLimit(timeMap));
   }
 
   /** Whether a script or a schedule of faults has more to do. */
@@ -623,15 +634,15 @@ export class Playback {
   }
 
   /** Whether anything happens after the cursor. `unknown`: the simulator must first look further ahead. */
-  #outlook(story: Story): "eventful" | "calm" | "unknown" {
+  #outlook(timeMap: TimeMap): "eventful" | "calm" | "unknown" {
     const { record, position } = this;
     if (!record) return "eventful";
-    const news_us = story.timeAt(story.lastEvent);
-    const isSettled = story.time(this.#cursor) - news_us >= SETTLED_US;
+    const news_us = timeMap.timeAt(timeMap.lastEvent);
+    const isSettled = timeMap.time(this.#cursor) - news_us >= SETTLED_US;
     const hasNewEnding = record.ending(record.length - 1)?.id !== record.ending(position)?.id;
     if (!isSettled || hasNewEnding || this.#hasPlan) return "eventful";
     const isKnown =
-      story.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
+      timeMap.lastTime - news_us >= QUIET_US || this.#session.run.finished(this.#branch);
     return isKnown ? "calm" : "unknown";
   }
 
@@ -657,22 +668,22 @@ export class Playback {
   }
 
   /** The highest rate at which a timer that runs out is seen to drain. */
-  #rateLimit(story: Story): number {
+  #rateLimit(timeMap: TimeMap): number {
     const picture = this.#picture;
-    const next = story.stopAfter(this.#position);
+    const next = timeMap.stopAfter(this.#position);
     if (!picture || next === null) return 1;
     const idleRate = this.#idlingSince === null ? this.#idleRate : REAL_TIME_RATE;
     const limit = Math.min(idleRate, drainRate(picture.deadlines, picture.at_us));
-    const left_us = story.time({ position: next, fraction: 0 }) - picture.at_us;
-    return (left_us > 0 && (limit * (story.at(next) - this.now)) / left_us) || Infinity;
+    const left_us = timeMap.time({ position: next, fraction: 0 }) - picture.at_us;
+    return (left_us > 0 && (limit * (timeMap.at(next) - this.now)) / left_us) || Infinity;
   }
 
   /** Advances towards a target without lingering on captions. */
-  #approach(target: Target, story: Story, dt_ms: number): boolean {
+  #approach(target: Target, timeMap: TimeMap, dt_ms: number): boolean {
     const { branch, position } = this.#cursor;
     const next = this.now + dt_ms * target.rate;
-    const hasArrived = this.#reducedMotion || next >= story.at(target.position);
-    const place = hasArrived ? { position: target.position, fraction: 0 } : story.place(next);
+    const hasArrived = this.#reducedMotion || next >= timeMap.at(target.position);
+    const place = hasArrived ? { position: target.position, fraction: 0 } : timeMap.place(next);
     const violation = this.violationBetween(position, place.position);
     if (violation !== null) this.move({ branch, position: violation, fraction: 0 });
     else if (place.position >= position) this.move({ branch, ...place });
@@ -691,24 +702,24 @@ export class Playback {
   }
 
   /** Whether playback ends because nothing is narrated any more, and no random fault is scheduled. */
-  #endsInSilence(story: Story): boolean {
+  #endsInSilence(timeMap: TimeMap): boolean {
     if (this.#restsEarly) return false;
-    const hasFaults = this.record?.faults(story.end.position)?.trouble === true;
-    return allSilent(story, this.#stopsAtStart) && !hasFaults;
+    const hasFaults = this.record?.faults(timeMap.end.position)?.trouble === true;
+    return allSilent(timeMap, this.#stopsAtStart) && !hasFaults;
   }
 
   /** Simulates ahead if the cursor is near the end of the record. */
   #prefetch(): void {
-    const { story, cursor } = this;
-    if (this.#commands > 0 || !story || this.#session.status === "failed") return;
+    const { timeMap, cursor } = this;
+    if (this.#commands > 0 || !timeMap || this.#session.status === "failed") return;
     untrack(() => this.#loader.follow());
     if (this.#fetching) return;
 
     // Without the silence check, the record would keep growing and playback would never rest.
     if (this.#session.run.finished(cursor.branch)) return;
-    if (this.#playing && !this.#playsBeats && this.#endsInSilence(story)) return;
+    if (this.#playing && !this.#playsBeats && this.#endsInSilence(timeMap)) return;
     // A beat is planned as a whole.
     const speed = this.#hasBeats ? Infinity : this.speed;
-    if (wantsMore(story, cursor.position, this.now, speed)) void this.extend();
+    if (wantsMore(timeMap, cursor.position, this.now, speed)) void this.extend();
   }
 }

@@ -122,9 +122,9 @@ export class Player {
     this.#playback.move({ branch: this.#playback.branch, ...this.#timeline.trackEnd });
   }
 
-  seekStory(ms: number): void {
+  seekDisplayTime(ms: number): void {
     if (this.#backend.followIfAtEnd(ms)) return;
-    const place = this.#playback.story?.place(
+    const place = this.#playback.timeMap?.place(
       Math.min(Math.max(0, ms), this.#timeline.trackDuration),
     );
     if (place) this.#playback.move({ branch: this.#playback.branch, ...place });
@@ -166,7 +166,7 @@ export class Player {
   /** Jumps ahead by exactly this much simulated time, or to an earlier invariant violation. */
   async advanceBy(ms: number): Promise<boolean> {
     if (this.#followsAtEnd()) return true;
-    const now = this.#playback.story?.time(this.#playback.cursor);
+    const now = this.#playback.timeMap?.time(this.#playback.cursor);
     if (now === undefined || !Number.isFinite(ms) || ms <= 0) return false;
     const remaining = await navigation.advanceTo(this.#playback, now + Math.round(ms * 1000));
     if (remaining === null) return false;

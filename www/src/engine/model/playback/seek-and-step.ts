@@ -90,20 +90,20 @@ export async function reach(playback: Playback, position: number): Promise<boole
  */
 export async function advanceTo(playback: Playback, at_us: number): Promise<number | null> {
   playback.pause();
-  const { record, story, cursor } = playback;
-  if (!record || !story) return null;
+  const { record, timeMap, cursor } = playback;
+  if (!record || !timeMap) return null;
   // A cursor between two steps is placed relative to the next stop, so that stop must be known.
-  const findStop = (): true | null => (story.timeAt(story.end.position) > at_us ? true : null);
+  const findStop = (): true | null => (timeMap.timeAt(timeMap.end.position) > at_us ? true : null);
   await search(playback, JUMP_REQUESTS_MAX, findStop, at_us);
   if (playback.record !== record || playback.cursor !== cursor) return null;
-  const position = Math.max(cursor.position, story.positionAt(at_us));
+  const position = Math.max(cursor.position, timeMap.positionAt(at_us));
   const violation = playback.violationBetween(cursor.position, position);
   playback.narrateBeats(violation === null);
   if (violation !== null) seekPosition(playback, violation);
   else playback.moveWithin({ ...cursor, position }, at_us);
   const isSettled = at_us - (record.beat(position)?.at_us ?? 0) >= SETTLED_US;
   if (violation === null && isSettled) playback.narrateSituation();
-  return violation === null && record.closed ? Math.max(0, at_us - story.lastTime) : 0;
+  return violation === null && record.closed ? Math.max(0, at_us - timeMap.lastTime) : 0;
 }
 
 export async function runUntilQuiet(playback: Playback): Promise<boolean> {

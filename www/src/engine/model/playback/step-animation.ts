@@ -1,12 +1,12 @@
 // Animates one step forward, so that its message is seen to arrive.
 import type { Cursor } from "../record/cursor";
-import type { Story } from "../record/story";
+import type { TimeMap } from "../record/time-map";
 import { AnimationLoop } from "./animation-loop";
 
 export const STEP_MS = 400;
 
-/** `from` is in story time. */
-type Step = { story: Story; from: number; to: Cursor; elapsed: number };
+/** `from` is in display time. */
+type Step = { timeMap: TimeMap; from: number; to: Cursor; elapsed: number };
 
 export class StepAnimation {
   readonly #move: (cursor: Cursor) => void;
@@ -17,11 +17,11 @@ export class StepAnimation {
     this.#move = move;
   }
 
-  start(story: Story, cursor: Cursor, position: number): void {
+  start(timeMap: TimeMap, cursor: Cursor, position: number): void {
     const to = { branch: cursor.branch, position, fraction: 0 };
-    this.#step = { story, from: story.of(cursor), to, elapsed: 0 };
+    this.#step = { timeMap, from: timeMap.of(cursor), to, elapsed: 0 };
     // Steps at the same instant have no time between them in which anything could move.
-    if (story.at(position) <= this.#step.from) this.finish();
+    if (timeMap.at(position) <= this.#step.from) this.finish();
     else this.#frames.run();
   }
 
@@ -40,15 +40,15 @@ export class StepAnimation {
   #advance(dt_ms: number): boolean {
     const step = this.#step;
     if (!step) return false;
-    const { story, from, to } = step;
+    const { timeMap, from, to } = step;
     step.elapsed += dt_ms;
     if (step.elapsed >= STEP_MS) {
       this.finish();
       return false;
     }
 
-    const now = from + ((story.at(to.position) - from) * step.elapsed) / STEP_MS;
-    if (now > from) this.#move({ branch: to.branch, ...story.place(now) });
+    const now = from + ((timeMap.at(to.position) - from) * step.elapsed) / STEP_MS;
+    if (now > from) this.#move({ branch: to.branch, ...timeMap.place(now) });
     return true;
   }
 }

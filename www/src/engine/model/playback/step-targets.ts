@@ -1,6 +1,6 @@
 // Finds the targets of the step buttons among the recorded steps.
 import type { BranchRecord } from "../record/branch-record";
-import type { Place } from "../record/story";
+import type { Place } from "../record/time-map";
 
 /** Restricts a step to the stops that involve one server, or to those with a timeline marker. */
 export type StepBy = { server?: number; chapter?: boolean };
@@ -12,9 +12,9 @@ export function stepAfter(
   position: number,
   by: StepBy,
 ): number | null {
-  const story = record.story(heartbeats);
-  let next = story.stopAfter(position);
-  while (next !== null && !matches(record, next, by)) next = story.stopAfter(next);
+  const timeMap = record.timeMap(heartbeats);
+  let next = timeMap.stopAfter(position);
+  while (next !== null && !matches(record, next, by)) next = timeMap.stopAfter(next);
   return next;
 }
 
@@ -25,11 +25,11 @@ export function stepBefore(
   place: Place,
   by: StepBy,
 ): number | null {
-  const story = record.story(heartbeats);
+  const timeMap = record.timeMap(heartbeats);
   if (place.position === 0 && place.fraction === 0) return null;
-  let stop = story.stopAt(place.position);
-  if (stop === place.position && place.fraction === 0) stop = story.stopAt(stop - 1);
-  while (stop > 0 && !matches(record, stop, by)) stop = story.stopAt(stop - 1);
+  let stop = timeMap.stopAt(place.position);
+  if (stop === place.position && place.fraction === 0) stop = timeMap.stopAt(stop - 1);
+  while (stop > 0 && !matches(record, stop, by)) stop = timeMap.stopAt(stop - 1);
   return stop;
 }
 

@@ -6,11 +6,16 @@ import { outlineUntil, type RunOutline } from "../record/outline";
 import type { PhaseSpan } from "../record/phases-and-outages";
 import type { Playback } from "./playback.svelte";
 import type { SimulatorSession } from "../commands/simulator-session.svelte";
-import type { Fold, Place } from "../record/story";
+import type { Fold, Place } from "../record/time-map";
 import { TimelineRange } from "./timeline-range.svelte";
 
 /** A marker on the timeline, and the step that produced it. */
-export type MarkAt = { story: number; position: number; mark: TimelineMark; frame: Frame | null };
+export type MarkAt = {
+  display_ms: number;
+  position: number;
+  mark: TimelineMark;
+  frame: Frame | null;
+};
 
 export class TimelineData {
   readonly seen: TimelineRange;
@@ -32,10 +37,10 @@ export class TimelineData {
   readonly #lastMark = $derived.by(
     () => this.#playback.record?.lastChange("marks", this.#position) ?? -1,
   );
-  readonly #story = $derived.by(() => this.#playback.story?.of(this.end) ?? 0);
+  readonly #display_ms = $derived.by(() => this.#playback.timeMap?.of(this.end) ?? 0);
 
-  readonly duration: number = $derived.by(() => Math.max(this.#story, this.#playback.now));
-  readonly folds: Fold[] = $derived.by(() => this.#playback.story?.folds(this.#story) ?? []);
+  readonly duration: number = $derived.by(() => Math.max(this.#display_ms, this.#playback.now));
+  readonly folds: Fold[] = $derived.by(() => this.#playback.timeMap?.folds(this.#display_ms) ?? []);
 
   readonly lanes: Lane[] = $derived.by(() => {
     // The current lane includes the seen position.
@@ -44,12 +49,12 @@ export class TimelineData {
   });
 
   readonly marks: MarkAt[] = $derived.by(() => {
-    const { record, story } = this.#playback;
-    if (!record || !story) return [];
+    const { record, timeMap } = this.#playback;
+    if (!record || !timeMap) return [];
     return record.marks(this.#lastMark).map(({ position, mark }) => ({
       position,
       mark,
-      story: story.at(position),
+      display_ms: timeMap.at(position),
       frame: record.frame(position) ?? null,
     }));
   });
@@ -62,7 +67,7 @@ export class TimelineData {
     return outlineUntil(outline, Math.min(branches.shared(0, branch), record.length - 1));
   });
   readonly #scriptEnd = $derived(this.outline?.scriptEnd ?? 0);
-  readonly #scriptStory = $derived.by(() => this.#playback.story?.at(this.#scriptEnd) ?? 0);
+  readonly #script_ms = $derived.by(() => this.#playback.timeMap?.at(this.#scriptEnd) ?? 0);
 
   constructor(session: SimulatorSession, playback: Playback) {
     this.#session = session;
@@ -85,6 +90,6 @@ export class TimelineData {
   }
 
   get trackDuration(): number {
-    return Math.max(this.duration, this.#scriptStory);
+    return Math.max(this.duration, this.#script_ms);
   }
 }

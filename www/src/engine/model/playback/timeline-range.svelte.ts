@@ -63,11 +63,11 @@ export class TimelineRange {
   }
 
   #point(position: number): Point {
-    const { record, story } = this.#playback;
+    const { record, timeMap } = this.#playback;
     return {
       position,
       at_us: record?.frame(position)?.at_us ?? 0,
-      story: story?.at(position) ?? 0,
+      display_ms: timeMap?.at(position) ?? 0,
     };
   }
 }

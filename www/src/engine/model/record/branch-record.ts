@@ -35,7 +35,7 @@ import { NO_FACTS } from "./facts";
 import { covers, type Hold, type Life, MessageIndex } from "./message-index";
 import type { PhaseState } from "./phases-and-outages";
 import { shareOnce } from "../../deduplicate-frames";
-import { lastNotAfterBy, Story } from "./story";
+import { lastNotAfterBy, TimeMap } from "./time-map";
 import {
   type ActionAt,
   addState,
@@ -55,7 +55,7 @@ export { covers };
 /** Thrown for a frame that does not directly follow the last one. */
 export class GapError extends Error {}
 
-/** The story time from the previous stop to an action, without and with heartbeats. */
+/** The display time from the previous stop to an action, without and with heartbeats. */
 export type Lead = { plain: number; withHeartbeats: number };
 
 /** Bounds the search for a requested path that has a znode. */
@@ -77,11 +77,11 @@ export class BranchRecord {
   #tracks = createTracks();
   #messages = new MessageIndex();
   readonly #data = new DataHistory();
-  #story = new Story();
+  #timeMap = new TimeMap();
   /** Whether each step is a stop while heartbeats are shown. */
   #routineStops: boolean[] = [];
   /** Built on first use, because nearly every step is one of its stops. */
-  #storyWithHeartbeats: Story | null = null;
+  #timeMapWithHeartbeats: TimeMap | null = null;
   #closed = false;
   #truncations = 0;
   /** The last stand-in that `frame` returned. Caches rely on its identity. */
@@ -160,7 +160,7 @@ export class BranchRecord {
 
   /** The simulated time after a step, or 0 if the step is not recorded. */
   timeAt(position: number): number {
-    return this.#story.timeAt(position);
+    return this.#timeMap.timeAt(position);
   }
 
   /** True if a step belongs to an idle period, whether it is loaded or not. */
@@ -477,17 +477,17 @@ export class BranchRecord {
     return named?.flight ?? null;
   }
 
-  /** The mapping to story time. With `heartbeats`, routine steps are stops too. */
-  story(heartbeats: boolean): Story {
-    if (!heartbeats) return this.#story;
-    if (!this.#storyWithHeartbeats) {
-      this.#storyWithHeartbeats = new Story();
+  /** The mapping to display time. With `heartbeats`, routine steps are stops too. */
+  timeMap(heartbeats: boolean): TimeMap {
+    if (!heartbeats) return this.#timeMap;
+    if (!this.#timeMapWithHeartbeats) {
+      this.#timeMapWithHeartbeats = new TimeMap();
       for (const [position, isStop] of this.#routineStops.entries()) {
         const wasHeld = (this.#tracks.held.at(position - 1)?.length ?? 0) > 0;
-        this.#storyWithHeartbeats.append(this.timeAt(position), isStop, null, wasHeld);
+        this.#timeMapWithHeartbeats.append(this.timeAt(position), isStop, null, wasHeld);
       }
     }
-    return this.#storyWithHeartbeats;
+    return this.#timeMapWithHeartbeats;
   }
 
   /** Adds frames, skipping those that are already recorded. `lead` applies to the first new one. */
@@ -519,12 +519,12 @@ export class BranchRecord {
 
   /** Marks the last step as the end of the branch. Returns true if that adds a stop. */
   close(): boolean {
-    const before = this.#story.stopCount;
+    const before = this.#timeMap.stopCount;
     this.#closed = true;
-    this.#story.close();
+    this.#timeMap.close();
     this.#routineStops[this.length - 1] = true;
-    this.#storyWithHeartbeats?.close();
-    return this.#story.stopCount > before;
+    this.#timeMapWithHeartbeats?.close();
+    return this.#timeMap.stopCount > before;
   }
 
   /** Discards the steps after a position, and all of an idle period that it lies in. */
@@ -537,9 +537,9 @@ export class BranchRecord {
     this.heartbeats = null;
     this.#frames.length = position + 1;
     this.#routineStops.length = position + 1;
-    this.#messages.truncate(position, this.#story);
-    this.#storyWithHeartbeats?.truncate(position);
-    for (const part of [...Object.values(this.#tracks), this.#story, this.#data]) {
+    this.#messages.truncate(position, this.#timeMap);
+    this.#timeMapWithHeartbeats?.truncate(position);
+    for (const part of [...Object.values(this.#tracks), this.#timeMap, this.#data]) {
       part.truncate(position);
     }
   }
@@ -554,10 +554,10 @@ export class BranchRecord {
     ]);
     child.#frames = this.#frames.slice(0, position + 1);
     child.#tracks = Object.fromEntries(tracks) as Tracks;
-    child.#messages = this.#messages.fork(position, this.#story);
-    child.#story = this.#story.fork(position);
+    child.#messages = this.#messages.fork(position, this.#timeMap);
+    child.#timeMap = this.#timeMap.fork(position);
     child.#routineStops = this.#routineStops.slice(0, position + 1);
-    child.#storyWithHeartbeats = this.#storyWithHeartbeats?.fork(position) ?? null;
+    child.#timeMapWithHeartbeats = this.#timeMapWithHeartbeats?.fork(position) ?? null;
     return child;
   }
 
@@ -601,9 +601,9 @@ export class BranchRecord {
       const isSilent = silent[silentIndex] === this.#frames.length;
       if (isSilent) silentIndex += 1;
       this.#frames.push(undefined);
-      this.#story.append(at_us, false);
+      this.#timeMap.append(at_us, false);
       this.#routineStops.push(!isSilent);
-      this.#storyWithHeartbeats?.append(at_us, !isSilent);
+      this.#timeMapWithHeartbeats?.append(at_us, !isSilent);
     }
 
     if (quiet_from !== undefined) {
@@ -663,9 +663,9 @@ export class BranchRecord {
     // A step that ends an idle period may deliver a heartbeat that the index does not know.
     const endsHeartbeat = frame.ended.length > 0 && this.isIdle(position - 1);
     const isRoutineStop = isStop || noise || messages.hasQuiet || endsHeartbeat;
-    this.#story.append(at_us, isStop, lead?.plain ?? null, held.length > 0);
+    this.#timeMap.append(at_us, isStop, lead?.plain ?? null, held.length > 0);
     this.#routineStops.push(isRoutineStop);
-    this.#storyWithHeartbeats?.append(
+    this.#timeMapWithHeartbeats?.append(
       at_us,
       isRoutineStop,
       lead?.withHeartbeats ?? null,

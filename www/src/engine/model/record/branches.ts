@@ -2,7 +2,7 @@
 import type { ActionDetails, BranchView, Frame, MessageFrame, Parent } from "../../types";
 import type { Position } from "./cursor";
 import { BranchRecord } from "./branch-record";
-import type { Place } from "./story";
+import type { Place } from "./time-map";
 
 /** The number of branches that are listed. Older ones are omitted. */
 export const BRANCHES_MAX = 32;
@@ -24,7 +24,7 @@ export type Lane = BranchLabel & {
   /** The action that was undone, or else the step that began the branch, as data. */
   details: ActionDetails | null;
   /** The fork point, or null for the first branch. Its time is null until the branch is loaded. */
-  parent: { branch: number; position: number; story: number; at_us: number | null } | null;
+  parent: { branch: number; position: number; display_ms: number; at_us: number | null } | null;
   /** The number of steps from the start of the run, and how many of them the user has seen. */
   length: number;
   seen: number;
@@ -170,7 +170,7 @@ export class Branches {
 
   #lane(id: number, current: number, heartbeats: boolean): Lane {
     const parent = this.parent(id);
-    const fork = parent && this.#recordAtFork(id, parent)?.story(heartbeats).at(parent.at);
+    const fork = parent && this.#recordAtFork(id, parent)?.timeMap(heartbeats).at(parent.at);
     const first = this.#firstStep(id);
     const label = this.#label(id, first);
     return {
@@ -179,7 +179,7 @@ export class Branches {
       parent: parent && {
         branch: parent.branch,
         position: parent.at,
-        story: fork ?? 0,
+        display_ms: fork ?? 0,
         at_us: this.#forkTime(id, parent),
       },
       length: this.length(id),

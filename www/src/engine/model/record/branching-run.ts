@@ -32,7 +32,7 @@ import type { RunOutline } from "./outline";
 import { AHEAD_US, CHUNK_STEPS } from "../playback/playback-speed";
 import { BranchRecord, type Lead } from "./branch-record";
 import { RERUN_SLICE } from "../reruns/rerun-slices";
-import type { Place } from "./story";
+import type { Place } from "./time-map";
 
 export type { Position };
 
@@ -631,8 +631,8 @@ function cursorOf(done: Done): Cursor {
   return { branch: done.view.branch, position: done.view.position, fraction: 0 };
 }
 
-/** The story time from the previous stop to a place. */
+/** The display time from the previous stop to a place. */
 function sinceStop(record: BranchRecord, place: Place, heartbeats: boolean): number {
-  const story = record.story(heartbeats);
-  return story.of(place) - story.at(story.stopAt(place.position));
+  const timeMap = record.timeMap(heartbeats);
+  return timeMap.of(place) - timeMap.at(timeMap.stopAt(place.position));
 }

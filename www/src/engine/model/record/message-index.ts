@@ -1,7 +1,7 @@
 // The messages of one branch, indexed by the positions at which they are in flight.
 import type { Frame, MessageFrame, MessageId } from "../../types";
 import { isStopped, type Network } from "../picture/blocked-ports";
-import type { Story } from "./story";
+import type { TimeMap } from "./time-map";
 
 /** One message, from the step that sent it to the step that delivered or lost it. */
 export type Life = {
@@ -13,7 +13,7 @@ export type Life = {
   /** The ranges of positions in which the message was held, and in which its link was blocked. */
   readonly holds: readonly Hold[];
   readonly cuts: readonly Hold[];
-  /** Its travel time in story ms, if an action discarded the step that would have ended it. */
+  /** Its travel time in display ms, if an action discarded the step that would have ended it. */
   readonly expected: number | null;
 };
 
@@ -91,7 +91,7 @@ export class MessageIndex {
   }
 
   /** Discards the steps after a position. Messages that ended later are in flight again. */
-  truncate(position: number, story: Story): void {
+  truncate(position: number, timeMap: TimeMap): void {
     for (let life = this.#all.at(-1); life && life.sent > position; life = this.#all.at(-1)) {
       this.#all.pop();
       this.#inFlight.delete(life.flight.id);
@@ -99,21 +99,21 @@ export class MessageIndex {
     const block = Math.floor(position / BLOCK);
     const remaining = (this.#blocks[block] ?? []).filter((life) => life.sent <= position);
     for (const life of remaining) {
-      if (isInFlight(life, position)) this.#reopen(life, position, story);
+      if (isInFlight(life, position)) this.#reopen(life, position, timeMap);
     }
     this.#blocks.length = block + 1;
     this.#blocks[block] = remaining;
   }
 
   /** Returns a copy up to a position. It shares the messages that have ended by then. */
-  fork(position: number, story: Story): MessageIndex {
+  fork(position: number, timeMap: TimeMap): MessageIndex {
     const child = new MessageIndex();
     const block = Math.floor(position / BLOCK);
     const copies = new Map<MutableLife, MutableLife>();
     for (const life of this.#blocks[block] ?? []) {
       if (!isInFlight(life, position)) continue;
       const copy = { ...life };
-      child.#reopen(copy, position, story);
+      child.#reopen(copy, position, timeMap);
       copies.set(life, copy);
     }
     const inherit = (lives: MutableLife[]): MutableLife[] =>
@@ -155,10 +155,10 @@ export class MessageIndex {
   }
 
   /** Reverts a message to its state at a position at which it was in flight. */
-  #reopen(life: MutableLife, position: number, story: Story): void {
+  #reopen(life: MutableLife, position: number, timeMap: TimeMap): void {
     // The duration of a held message says nothing about its link.
-    if (life.end !== null && life.end <= story.end.position && life.holds.length === 0) {
-      const duration = story.at(life.end) - story.at(life.sent);
+    if (life.end !== null && life.end <= timeMap.end.position && life.holds.length === 0) {
+      const duration = timeMap.at(life.end) - timeMap.at(life.sent);
       life.expected = duration > 0 ? duration : null;
     }
     life.end = null;

@@ -8,8 +8,8 @@ import type {
   Sid,
 } from "../../types";
 
-/** A point on a branch: the step count, simulated time, and the track coordinate (story time). */
-export type Point = { position: number; at_us: number; story: number };
+/** A point on a branch: the step count, simulated time, and the track coordinate (display time). */
+export type Point = { position: number; at_us: number; display_ms: number };
 
 /** A range of steps. It includes the step at `from` and, only if it is `open`, the one at `to`. */
 export type Span = {

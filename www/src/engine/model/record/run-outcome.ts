@@ -28,10 +28,14 @@ export function outcomeOf(record: BranchRecord, position: number, at_us: number)
   const pointAt = (step: number): Point => ({
     position: step,
     at_us: record.frame(step)?.at_us ?? 0,
-    story: 0,
+    display_ms: 0,
   });
   const ready = record.phases(position).find(({ state }) => state.available);
-  const outages = placeOutages(record.outages(position), pointAt, { position, at_us, story: 0 });
+  const outages = placeOutages(record.outages(position), pointAt, {
+    position,
+    at_us,
+    display_ms: 0,
+  });
   const data = record.data(position);
   return {
     ensemble,

@@ -2,21 +2,21 @@
 // and the first event that only one of them has.
 import type { Frame, Narration } from "../../types";
 import type { BranchRecord, NarratedStep } from "../record/branch-record";
-import type { Fold, Place, Story } from "../record/story";
+import type { Fold, Place, TimeMap } from "../record/time-map";
 import { lastNotAfter } from "../record/track";
 
-/** The positions of a branch's steps on an axis. `Story` implements it. */
+/** The positions of a branch's steps on an axis. `TimeMap` implements it. */
 export type Times = {
   at(position: number): number;
-  place(story: number): { position: number };
-  readonly end: { position: number; story: number };
+  place(display_ms: number): { position: number };
+  readonly end: { position: number; display_ms: number };
 };
 
 /** Both runs at one simulated time. */
 export type SharedInstant = {
   at_us: number;
   /** Its place on the common axis. */
-  story: number;
+  display_ms: number;
   /** The step that is in effect in each run. */
   positions: [number, number];
   /** True if the instant precedes the cursor, because the other run is not known any further. */
@@ -29,8 +29,8 @@ export class Comparison {
   readonly times: readonly [Times, Times];
   /** For each run, the first event that the other lacks at that time. */
   readonly differences: readonly [Difference | null, Difference | null];
-  readonly #stories: readonly [Story, Story];
-  readonly #common: Story;
+  readonly #timeMaps: readonly [TimeMap, TimeMap];
+  readonly #common: TimeMap;
 
   /** With `ignoresStartup`, the steps at time 0 are not reported as differences. */
   constructor(
@@ -40,9 +40,9 @@ export class Comparison {
   ) {
     const [own, other] = records;
     this.records = records;
-    this.#stories = [own.story(heartbeats), other.story(heartbeats)];
-    ({ common: this.#common, times: this.times } = alongside(records, this.#stories, fork));
-    const startup = Math.min(...this.#stories.map((story) => story.positionAt(0)));
+    this.#timeMaps = [own.timeMap(heartbeats), other.timeMap(heartbeats)];
+    ({ common: this.#common, times: this.times } = alongside(records, this.#timeMaps, fork));
+    const startup = Math.min(...this.#timeMaps.map((timeMap) => timeMap.positionAt(0)));
     const from = ignoresStartup ? Math.max(fork, startup) : fork;
     // A heartbeat that is not loaded must not count as a difference.
     const routine = heartbeats && !records.some((record) => record.lacksSteps(from, Infinity));
@@ -51,39 +51,44 @@ export class Comparison {
 
   /** The instant of a cursor on the current branch, or `until_us` if that is earlier. */
   instantAt(cursor: Place, until_us = Infinity): SharedInstant {
-    const [own, other] = this.#stories;
+    const [own, other] = this.#timeMaps;
     const cursor_us = own.time(cursor);
     const at_us = Math.min(cursor_us, until_us);
     const isCutShort = at_us < cursor_us;
     const last = other.positionAt(at_us);
     if (isCutShort || at_us > own.time({ position: cursor.position, fraction: 0 })) {
       const position = isCutShort ? own.positionAt(at_us) : cursor.position;
-      return { at_us, story: this.storyAt(at_us), positions: [position, last], isCutShort };
+      return {
+        at_us,
+        display_ms: this.displayTimeAt(at_us),
+        positions: [position, last],
+        isCutShort,
+      };
     }
     // Steps of one instant are paired in order, and the cursor may be between two of them.
-    const story = placeOn(this.times[0], own, cursor);
-    const paired = this.times[1].place(story).position;
+    const display_ms = placeOn(this.times[0], own, cursor);
+    const paired = this.times[1].place(display_ms).position;
     const position = Math.min(last, Math.max(paired, other.positionAt(at_us - 1)));
-    return { at_us, story, positions: [cursor.position, position], isCutShort };
+    return { at_us, display_ms, positions: [cursor.position, position], isCutShort };
   }
 
   /** The place of a simulated time on the common axis. */
-  storyAt(at_us: number): number {
+  displayTimeAt(at_us: number): number {
     const position = Math.max(0, this.#common.positionAt(at_us));
     return this.#common.of({ position, fraction: this.#common.fractionAt(position, at_us) });
   }
 
   /** The cursor on the current branch for a place on the common axis. */
-  placeAt(story: number): Place {
-    const at_us = this.#common.time(this.#common.place(story));
-    return this.#cursorAt(this.times[0].place(story).position, at_us);
+  placeAt(display_ms: number): Place {
+    const at_us = this.#common.time(this.#common.place(display_ms));
+    return this.#cursorAt(this.times[0].place(display_ms).position, at_us);
   }
 
   /** The cursor on the current branch at which a step of the other run has just happened. */
   placeOfOther(step: number): Place {
     const at_us = this.records[1].frame(step)?.at_us ?? 0;
     const paired = this.times[0].place(this.times[1].at(step)).position;
-    const [own] = this.#stories;
+    const [own] = this.#timeMaps;
     const last = own.positionAt(at_us);
     const isSimultaneous = own.time({ position: paired, fraction: 0 }) === at_us;
     return this.#cursorAt(isSimultaneous ? paired : last, at_us);
@@ -94,17 +99,17 @@ export class Comparison {
   }
 
   #cursorAt(position: number, at_us: number): Place {
-    return { position, fraction: this.#stories[0].fractionAt(position, at_us) };
+    return { position, fraction: this.#timeMaps[0].fractionAt(position, at_us) };
   }
 }
 
 /** Builds a common axis, on which equal simulated times have equal places. */
 function alongside(
   records: readonly [BranchRecord, BranchRecord],
-  stories: readonly [Story, Story],
+  timeMaps: readonly [TimeMap, TimeMap],
   fork: number,
-): { common: Story; times: [Times, Times] } {
-  const common = stories[0].fork(fork);
+): { common: TimeMap; times: [Times, Times] } {
+  const common = timeMaps[0].fork(fork);
   const places: [number[], number[]] = [[], []];
   const next = [fork + 1, fork + 1];
   const timeOf = (one: 0 | 1): number => {
@@ -120,7 +125,7 @@ function alongside(
     for (const one of [0, 1] as const) {
       if (times[one] !== first) continue;
       const position = next[one] ?? 0;
-      shown ||= stories[one].stopAt(position) === position;
+      shown ||= timeMaps[one].stopAt(position) === position;
       places[one].push(common.length);
       next[one] = position + 1;
     }
@@ -132,12 +137,12 @@ function alongside(
 
 /** One branch on the common axis. */
 class BranchAxis implements Times {
-  readonly #common: Story;
+  readonly #common: TimeMap;
   readonly #fork: number;
   /** The axis positions of the branch's steps after the fork. */
   readonly #own: readonly number[];
 
-  constructor(common: Story, fork: number, own: readonly number[]) {
+  constructor(common: TimeMap, fork: number, own: readonly number[]) {
     this.#common = common;
     this.#fork = fork;
     this.#own = own;
@@ -148,24 +153,24 @@ class BranchAxis implements Times {
     return this.#common.at(this.#own[position - this.#fork - 1] ?? this.#common.length - 1);
   }
 
-  place(story: number): { position: number } {
-    const { position } = this.#common.place(story);
+  place(display_ms: number): { position: number } {
+    const { position } = this.#common.place(display_ms);
     return {
       position:
         position <= this.#fork ? position : this.#fork + 1 + lastNotAfter(this.#own, position),
     };
   }
 
-  get end(): { position: number; story: number } {
-    const { story } = this.#common.end;
-    return { position: this.place(story).position, story };
+  get end(): { position: number; display_ms: number } {
+    const { display_ms } = this.#common.end;
+    return { position: this.place(display_ms).position, display_ms };
   }
 }
 
 /** Maps a place on a branch to another axis. */
-function placeOn(times: Times, story: Story, { position, fraction }: Place): number {
+function placeOn(times: Times, timeMap: TimeMap, { position, fraction }: Place): number {
   const from = times.at(position);
-  const next = story.stopAfter(position);
+  const next = timeMap.stopAfter(position);
   return next === null ? from : from + fraction * (times.at(next) - from);
 }
 

@@ -15,7 +15,7 @@ export class Continuation {
     const position = record.length - 1;
     this.record = record.fork(position);
     if (record.closed) this.record.close();
-    this.until_us = record.closed ? Infinity : record.story(false).lastTime - 1;
+    this.until_us = record.closed ? Infinity : record.timeMap(false).lastTime - 1;
     this.#connect = async () => {
       const client = await open();
       // A link omits the steps that the user has not seen. The scheduler picks the same ones again.

@@ -8,7 +8,7 @@ import { onlyIn } from "./comparison";
 import { groupBy } from "../group-by";
 import { SETTLED_US } from "../record/beats";
 import { type Picture, pictureAt } from "../picture/picture";
-import type { Place } from "../record/story";
+import type { Place } from "../record/time-map";
 
 /** A run up to the position at which it has this ending. */
 export type JudgedRun = {
@@ -68,14 +68,14 @@ export class PairedRuns {
 
   #placeAt(side: Side, progress: number): Place {
     const { record, end } = this.runs[side];
-    const story = record.story(false);
+    const timeMap = record.timeMap(false);
     const at_us = this.timeAt(progress);
     const last = this.#beats[Math.floor(progress)];
 
     // Several beats may have the same time, so the time alone does not select a step.
     const position =
-      at_us === last?.at_us ? last.positions[side] : Math.min(end, story.positionAt(at_us));
-    return { position, fraction: position === end ? 0 : story.fractionAt(position, at_us) };
+      at_us === last?.at_us ? last.positions[side] : Math.min(end, timeMap.positionAt(at_us));
+    return { position, fraction: position === end ? 0 : timeMap.fractionAt(position, at_us) };
   }
 }
 
@@ -91,10 +91,10 @@ function pairBeats(runs: Pair<JudgedRun>, fork: number): PairedBeat[] {
 
   function positionOf(side: Side, at_us: number, fromLast: number): number {
     const { record, end } = runs[side];
-    const story = record.story(false);
+    const timeMap = record.timeMap(false);
     const own = byTime[side]?.get(at_us);
-    if (!own) return Math.min(end, story.positionAt(at_us));
-    return own.at(-fromLast) ?? Math.max(fork, story.positionAt(at_us - 1));
+    if (!own) return Math.min(end, timeMap.positionAt(at_us));
+    return own.at(-fromLast) ?? Math.max(fork, timeMap.positionAt(at_us - 1));
   }
 
   const beats: PairedBeat[] = [{ at_us: runs[0].record.timeAt(fork), positions: [fork, fork] }];

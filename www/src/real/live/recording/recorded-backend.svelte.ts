@@ -369,9 +369,9 @@ export class RecordedBackend implements RunBackend, Replay {
     return this.#state.commands.act({ line: NO_FAULT });
   }
 
-  followIfAtEnd(story_ms: number): boolean {
+  followIfAtEnd(display_ms: number): boolean {
     const isLive = this.mode === "present" || this.mode === "past";
-    if (!isLive || story_ms < this.#state.timeline.duration) return false;
+    if (!isLive || display_ms < this.#state.timeline.duration) return false;
     this.#moveToPresent();
     return true;
   }

@@ -54,7 +54,7 @@ export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unkn
 
   const hasNewEnding = record.ending(last)?.id !== record.ending(from.position)?.id;
   const position = Math.max(
-    record.story(false).positionAt(settled_us),
+    record.timeMap(false).positionAt(settled_us),
     hasNewEnding ? record.lastChange("endings", last) : 0,
     Math.min(last, outlook.preparedEnd),
   );

@@ -134,7 +134,7 @@ class Planner {
     }
 
     // The last messages arrive before the wait begins.
-    const soon = this.#record.story(false).positionAt(this.#at.at_us + SHORT_WAIT.from_us);
+    const soon = this.#record.timeMap(false).positionAt(this.#at.at_us + SHORT_WAIT.from_us);
     const settled = this.#lastArrival(Math.min(soon, to.position));
     if (settled !== null) {
       this.#add({ is: "pass", ms: PASS_MS }, this.#instantOf(settled));

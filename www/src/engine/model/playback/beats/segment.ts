@@ -37,6 +37,6 @@ export function instantAt(record: BranchRecord, segment: Segment, share: number)
   }
 
   const at_us = Math.floor(from.at_us + share * (to.at_us - from.at_us));
-  const reached = Math.min(limit, record.story(false).positionAt(at_us));
+  const reached = Math.min(limit, record.timeMap(false).positionAt(at_us));
   return { position: Math.max(from.position, reached), at_us };
 }

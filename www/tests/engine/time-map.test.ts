@@ -8,8 +8,8 @@ import {
   lastNotAfter,
   LEAD_MIN_MS,
   SILENCE_US,
-  Story,
-} from "../../src/engine/model/record/story";
+  TimeMap,
+} from "../../src/engine/model/record/time-map";
 
 /** Random gaps between steps, and whether each step is a stop. */
 const steps = fc.array(
@@ -22,20 +22,21 @@ const steps = fc.array(
 );
 type Step = { gap: number; shown: boolean; lead: number | null };
 
-function storyOf(list: readonly Step[]): Story {
-  const story = new Story();
-  story.append(0, true);
+function timeMapOf(list: readonly Step[]): TimeMap {
+  const timeMap = new TimeMap();
+  timeMap.append(0, true);
   let now = 0;
   for (const { gap, shown, lead } of list) {
     now += gap;
-    story.append(now, shown, lead);
+    timeMap.append(now, shown, lead);
   }
-  return story;
+  return timeMap;
 }
 
-function stopsOf(story: Story): number[] {
+function stopsOf(timeMap: TimeMap): number[] {
   const stops = [0];
-  for (let next = story.stopAfter(0); next !== null; next = story.stopAfter(next)) stops.push(next);
+  for (let next = timeMap.stopAfter(0); next !== null; next = timeMap.stopAfter(next))
+    stops.push(next);
   return stops;
 }
 
@@ -58,19 +59,19 @@ describe("the width of a gap", () => {
   });
 });
 
-describe("story time", () => {
+describe("display time", () => {
   test("and places are inverse at every stop", () => {
     fc.assert(
       fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (list, share) => {
-        const story = storyOf(list);
-        for (const stop of stopsOf(story)) {
-          expect(story.place(story.at(stop))).toEqual({ position: stop, fraction: 0 });
+        const timeMap = timeMapOf(list);
+        for (const stop of stopsOf(timeMap)) {
+          expect(timeMap.place(timeMap.at(stop))).toEqual({ position: stop, fraction: 0 });
         }
-        const at = share * story.end.story;
-        const place = story.place(at);
+        const at = share * timeMap.end.display_ms;
+        const place = timeMap.place(at);
         expect(place.fraction).toBeGreaterThanOrEqual(0);
         expect(place.fraction).toBeLessThan(1);
-        expect(story.of(place)).toBeCloseTo(at, 6);
+        expect(timeMap.of(place)).toBeCloseTo(at, 6);
       }),
     );
   });
@@ -79,17 +80,17 @@ describe("story time", () => {
     const shares = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 2 });
     fc.assert(
       fc.property(steps, shares, (list, list2) => {
-        const story = storyOf(list);
+        const timeMap = timeMapOf(list);
         const places = list2
           .sort((a, b) => a - b)
-          .map((share) => story.place(share * story.end.story));
+          .map((share) => timeMap.place(share * timeMap.end.display_ms));
         places.reduce((before, after) => {
           expect(after.position).toBeGreaterThanOrEqual(before.position);
-          expect(story.time(after)).toBeGreaterThanOrEqual(story.time(before));
+          expect(timeMap.time(after)).toBeGreaterThanOrEqual(timeMap.time(before));
           return after;
         });
-        for (let position = 1; position < story.length; position += 1) {
-          expect(story.at(position)).toBeGreaterThanOrEqual(story.at(position - 1));
+        for (let position = 1; position < timeMap.length; position += 1) {
+          expect(timeMap.at(position)).toBeGreaterThanOrEqual(timeMap.at(position - 1));
         }
       }),
     );
@@ -98,8 +99,8 @@ describe("story time", () => {
   test("of existing steps is unaffected by later ones", () => {
     fc.assert(
       fc.property(steps, steps, (first, later) => {
-        const before = storyOf(first);
-        const after = storyOf([...first, ...later]);
+        const before = timeMapOf(first);
+        const after = timeMapOf([...first, ...later]);
         for (let position = 0; position <= before.end.position; position += 1) {
           expect(after.at(position)).toBe(before.at(position));
         }
@@ -111,8 +112,8 @@ describe("story time", () => {
     fc.assert(
       fc.property(steps, steps, fc.nat(), (list, other, where) => {
         const at = where % (list.length + 1);
-        const straight = storyOf([...list.slice(0, at), ...other]);
-        const cut = storyOf(list);
+        const straight = timeMapOf([...list.slice(0, at), ...other]);
+        const cut = timeMapOf(list);
         const fork = cut.fork(at);
         cut.truncate(at);
         let now = list.slice(0, at).reduce((sum, { gap }) => sum + gap, 0);
@@ -131,73 +132,73 @@ describe("story time", () => {
   });
 
   test("adds a stop after a long silence, and folds the silence", () => {
-    const story = storyOf([
+    const timeMap = timeMapOf([
       { gap: 1_000, shown: true, lead: null },
       { gap: 6_000_000, shown: false, lead: null },
       { gap: 6_000_000, shown: false, lead: null },
       { gap: 5_000_000, shown: true, lead: null },
     ]);
-    expect(stopsOf(story)).toEqual([0, 1, 3, 4]);
-    expect(story.folds(Infinity).map((fold) => fold.length_us)).toEqual([17_000_000]);
-    expect(story.folds(100)).toEqual([]);
+    expect(stopsOf(timeMap)).toEqual([0, 1, 3, 4]);
+    expect(timeMap.folds(Infinity).map((fold) => fold.length_us)).toEqual([17_000_000]);
+    expect(timeMap.folds(100)).toEqual([]);
     // A silence in progress counts only up to the cursor.
-    const [fold] = story.folds(story.at(3));
+    const [fold] = timeMap.folds(timeMap.at(3));
     expect(fold).toMatchObject({ from_us: 1_000, length_us: 12_000_000, until: 4 });
-    expect(story.silentTail).toBe(0);
+    expect(timeMap.silentTail).toBe(0);
   });
 
   test("passes in real time while a message is held", () => {
-    const story = new Story();
-    story.append(0, true);
-    story.append(6_600_000, true, null, true);
-    story.append(6_601_000, true, null, true);
-    story.append(13_201_000, true);
-    expect([story.at(1), story.at(2), story.at(3)]).toEqual([
+    const timeMap = new TimeMap();
+    timeMap.append(0, true);
+    timeMap.append(6_600_000, true, null, true);
+    timeMap.append(6_601_000, true, null, true);
+    timeMap.append(13_201_000, true);
+    expect([timeMap.at(1), timeMap.at(2), timeMap.at(3)]).toEqual([
       6_600,
       6_600 + GAP_MIN_MS,
       6_600 + GAP_MIN_MS + GAP_MAX_MS,
     ]);
     // Nothing is folded.
-    expect(story.folds(Infinity).map((fold) => fold.length_us)).toEqual([6_600_000]);
+    expect(timeMap.folds(Infinity).map((fold) => fold.length_us)).toEqual([6_600_000]);
     // Time is linear within the gap.
-    expect(story.time(story.place(3_300))).toBeCloseTo(3_300_000, -2);
+    expect(timeMap.time(timeMap.place(3_300))).toBeCloseTo(3_300_000, -2);
   });
 
   test("folds no silence while a message is held", () => {
-    const story = new Story();
-    story.append(0, true);
-    story.append(20_000_000, true);
-    story.append(30_000_000, false, null, true);
-    story.append(40_000_000, false, null, true);
-    story.append(45_000_000, true, null, true);
-    expect([2, 3, 4].map((position) => story.at(position) - story.at(position - 1))).toEqual([
+    const timeMap = new TimeMap();
+    timeMap.append(0, true);
+    timeMap.append(20_000_000, true);
+    timeMap.append(30_000_000, false, null, true);
+    timeMap.append(40_000_000, false, null, true);
+    timeMap.append(45_000_000, true, null, true);
+    expect([2, 3, 4].map((position) => timeMap.at(position) - timeMap.at(position - 1))).toEqual([
       10_000, 10_000, 5_000,
     ]);
     // The earlier silence is unchanged.
-    expect(story.folds(Infinity).map((fold) => fold.length_us)).toEqual([20_000_000]);
+    expect(timeMap.folds(Infinity).map((fold) => fold.length_us)).toEqual([20_000_000]);
   });
 
   test("ends with the last step of a closed branch", () => {
-    const story = storyOf([
+    const timeMap = timeMapOf([
       { gap: 1_000, shown: true, lead: null },
       { gap: 10_000, shown: false, lead: null },
     ]);
-    expect(story.end.position).toBe(1);
-    story.close();
-    expect(story.end.position).toBe(2);
-    const { end } = story;
-    story.close();
-    expect(story.end).toEqual(end);
-    story.append(12_000, true);
-    expect(stopsOf(story)).toEqual([0, 1, 2, 3]);
+    expect(timeMap.end.position).toBe(1);
+    timeMap.close();
+    expect(timeMap.end.position).toBe(2);
+    const { end } = timeMap;
+    timeMap.close();
+    expect(timeMap.end).toEqual(end);
+    timeMap.append(12_000, true);
+    expect(stopsOf(timeMap)).toEqual([0, 1, 2, 3]);
   });
 
   test("places an action where the user performed it", () => {
-    const story = storyOf([
+    const timeMap = timeMapOf([
       { gap: 0, shown: true, lead: 500 },
       { gap: 0, shown: true, lead: 5 },
     ]);
-    expect([story.at(1), story.at(2)]).toEqual([500, 500 + LEAD_MIN_MS]);
+    expect([timeMap.at(1), timeMap.at(2)]).toEqual([500, 500 + LEAD_MIN_MS]);
   });
 });
 

@@ -1,10 +1,11 @@
-// Story time: the mapping from simulated time to playback time, in ms at speed 1. A stop is a step
-// that is worth showing. Between two stops the mapping is linear, and the length of a gap grows
-// with its logarithm, so that both a millisecond and a long silence can be followed. While a
-// message is held, time passes in real time, so that the user can release it.
+// Maps simulated time to display time, which is the coordinate of the timeline and of the diagram,
+// in ms of stepwise playback at speed 1. A stop is a step that is worth showing. Between two stops
+// the mapping is linear, and the length of a gap grows with its logarithm, so that both a
+// millisecond and a long silence can be followed. While a message is held, time passes in real
+// time, so that the user can release it.
 import { lastNotAfter } from "./track";
 
-/** The bounds of a gap between two stops, in story ms. */
+/** The bounds of a gap between two stops, in display ms. */
 export const GAP_MIN_MS = 240;
 export const GAP_MAX_MS = 900;
 /** The minimum gap before an action, which can happen anywhere within a gap. */
@@ -14,10 +15,10 @@ const GAP_UNIT_MS = 2;
 /** After this long without a stop, the next step becomes one, so that the clock keeps moving. */
 export const SILENCE_US = 10_000_000;
 
-/** After this many silences in a row, each further one takes less story time than the last. */
+/** After this many silences in a row, each further one takes less display time than the last. */
 export const SILENCES_MAX = 6;
 
-/** The story time that a gap of simulated time takes. */
+/** The display time that a gap of simulated time takes. */
 export function gapMs(gap_us: number): number {
   const ms = GAP_SCALE_MS * Math.log2(1 + gap_us / 1000 / GAP_UNIT_MS);
   return Math.min(GAP_MAX_MS, Math.max(GAP_MIN_MS, ms));
@@ -26,7 +27,7 @@ export function gapMs(gap_us: number): number {
 /** The same while a message is held. */
 const heldMs = (gap_us: number): number => Math.max(gapMs(gap_us), gap_us / 1000);
 
-/** The story time before a stop. `silences` is its number in a row of silences, or 0. */
+/** The display time before a stop. `silences` is its number in a row of silences, or 0. */
 function widthOf(gap_us: number, silences: number, held: boolean): number {
   // A held message may still time out.
   if (held) return heldMs(gap_us);
@@ -42,10 +43,10 @@ export const FOLD_US = Math.round(GAP_UNIT_MS * 1000 * (2 ** (GAP_MAX_MS / GAP_S
 export type Place = { position: number; fraction: number };
 
 /**
- * A shortened silence: the story time of its middle, its simulated start and length, and the
+ * A shortened silence: the display time of its middle, its simulated start and length, and the
  * position that ends it.
  */
-export type Fold = { story: number; from_us: number; length_us: number; until: number };
+export type Fold = { display_ms: number; from_us: number; length_us: number; until: number };
 
 export { lastNotAfter };
 
@@ -65,13 +66,13 @@ export function lastNotAfterBy<T>(
   return low - 1;
 }
 
-/** The mapping between the steps of one branch and story time. */
-export class Story {
+/** The mapping between the steps of one branch and display time. */
+export class TimeMap {
   /** The simulated time of every step, by position. */
   #times: number[];
-  /** The positions of the stops, and their story times. */
+  /** The positions of the stops, and their display times. */
   #stops: number[];
-  #story: number[];
+  #displayTimes: number[];
   /** For a stop that exists only because of a long silence, its number in its row. Otherwise 0. */
   #silences: number[];
   #folds: Fold[] = [];
@@ -79,7 +80,7 @@ export class Story {
   constructor() {
     this.#times = [];
     this.#stops = [];
-    this.#story = [];
+    this.#displayTimes = [];
     this.#silences = [];
   }
 
@@ -106,7 +107,7 @@ export class Story {
     if (!shown && !silent) return;
     const silences = silent ? this.silentTail + 1 : 0;
     const width = lead === null ? widthOf(gap, silences, held) : Math.max(LEAD_MIN_MS, lead);
-    this.#push(position, (this.#story[last] ?? 0) + width, silences);
+    this.#push(position, (this.#displayTimes[last] ?? 0) + width, silences);
   }
 
   /** Makes the last step a stop, so that the messages in flight are seen to arrive. */
@@ -117,7 +118,7 @@ export class Story {
     if (stop === undefined || stop === position) return;
     this.#push(
       position,
-      (this.#story[last] ?? 0) + gapMs(this.timeAt(position) - this.timeAt(stop)),
+      (this.#displayTimes[last] ?? 0) + gapMs(this.timeAt(position) - this.timeAt(stop)),
       0,
     );
   }
@@ -128,63 +129,63 @@ export class Story {
     this.#times.length = position + 1;
     const keep = lastNotAfter(this.#stops, position) + 1;
     this.#stops.length = keep;
-    this.#story.length = keep;
+    this.#displayTimes.length = keep;
     this.#silences.length = keep;
     this.#foldAll();
   }
 
   /** Returns a copy up to a position. */
-  fork(position: number): Story {
-    const story = new Story();
+  fork(position: number): TimeMap {
+    const timeMap = new TimeMap();
     const keep = lastNotAfter(this.#stops, position) + 1;
-    story.#times = this.#times.slice(0, position + 1);
-    story.#stops = this.#stops.slice(0, keep);
-    story.#story = this.#story.slice(0, keep);
-    story.#silences = this.#silences.slice(0, keep);
-    story.#foldAll();
-    return story;
+    timeMap.#times = this.#times.slice(0, position + 1);
+    timeMap.#stops = this.#stops.slice(0, keep);
+    timeMap.#displayTimes = this.#displayTimes.slice(0, keep);
+    timeMap.#silences = this.#silences.slice(0, keep);
+    timeMap.#foldAll();
+    return timeMap;
   }
 
-  /** The story time of a step. Steps after the last stop have that stop's time. */
+  /** The display time of a step. Steps after the last stop have that stop's time. */
   at(position: number): number {
     const index = lastNotAfter(this.#stops, position);
     const stop = this.#stops[index];
     if (stop === undefined) return 0;
-    const from = this.#story[index] ?? 0;
+    const from = this.#displayTimes[index] ?? 0;
     const next = this.#stops[index + 1];
     if (stop === position || next === undefined) return from;
     const start = this.timeAt(stop);
     const gap = this.timeAt(next) - start;
-    const to = this.#story[index + 1] ?? from;
+    const to = this.#displayTimes[index + 1] ?? from;
     return gap === 0 ? from : from + (to - from) * ((this.timeAt(position) - start) / gap);
   }
 
-  /** The story time of a place. */
+  /** The display time of a place. */
   of(place: Place): number {
     const from = this.at(place.position);
     const next = this.#stops[lastNotAfter(this.#stops, place.position) + 1];
     return next === undefined ? from : from + place.fraction * (this.at(next) - from);
   }
 
-  /** The place at a story time: the inverse of `of`. */
-  place(story: number): Place {
-    const index = Math.max(0, lastNotAfter(this.#story, story));
+  /** The place at a display time: the inverse of `of`. */
+  place(display_ms: number): Place {
+    const index = Math.max(0, lastNotAfter(this.#displayTimes, display_ms));
     const stop = this.#stops[index];
     if (stop === undefined) return { position: 0, fraction: 0 };
-    const from = this.#story[index] ?? 0;
+    const from = this.#displayTimes[index] ?? 0;
     const next = this.#stops[index + 1];
-    if (next === undefined || story <= from) return { position: stop, fraction: 0 };
-    const to = this.#story[index + 1] ?? from;
+    if (next === undefined || display_ms <= from) return { position: stop, fraction: 0 };
+    const to = this.#displayTimes[index + 1] ?? from;
     let low = stop;
     let high = next - 1;
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
-      if (this.at(middle) <= story) low = middle;
+      if (this.at(middle) <= display_ms) low = middle;
       else high = middle - 1;
     }
     const start = this.at(low);
     // Rounding must not reach the next stop early.
-    const fraction = Math.min(Math.max(0, (story - start) / (to - start)), 1 - Number.EPSILON);
+    const fraction = Math.min(Math.max(0, (display_ms - start) / (to - start)), 1 - Number.EPSILON);
     return { position: low, fraction };
   }
 
@@ -215,9 +216,9 @@ export class Story {
   }
 
   /** The last stop, which is as far as playback can go. */
-  get end(): { position: number; story: number } {
+  get end(): { position: number; display_ms: number } {
     const last = this.#stops.length - 1;
-    return { position: this.#stops[last] ?? 0, story: this.#story[last] ?? 0 };
+    return { position: this.#stops[last] ?? 0, display_ms: this.#displayTimes[last] ?? 0 };
   }
 
   /** The simulated time of the last step. */
@@ -249,19 +250,19 @@ export class Story {
     return this.#stops[lastNotAfter(this.#stops, position)] ?? 0;
   }
 
-  /** The folds up to a story time. The last one is clipped to that time. */
+  /** The folds up to a display time. The last one is clipped to that time. */
   folds(until: number): Fold[] {
     let count = this.#folds.length;
-    while (count > 0 && (this.#folds[count - 1]?.story ?? 0) > until) count -= 1;
+    while (count > 0 && (this.#folds[count - 1]?.display_ms ?? 0) > until) count -= 1;
     const last = this.#folds[count - 1];
     if (!last) return [];
     const length_us = Math.min(last.length_us, this.time(this.place(until)) - last.from_us);
     return [...this.#folds.slice(0, count - 1), { ...last, length_us }];
   }
 
-  #push(position: number, story: number, silences: number): void {
+  #push(position: number, display_ms: number, silences: number): void {
     this.#stops.push(position);
-    this.#story.push(story);
+    this.#displayTimes.push(display_ms);
     this.#silences.push(silences);
     this.#fold(this.#stops.length - 1);
   }
@@ -274,7 +275,7 @@ export class Story {
     const to = this.#stops[index];
     if (from === undefined || to === undefined) return;
     const length_us = this.timeAt(to) - this.timeAt(from);
-    const width = (this.#story[index] ?? 0) - (this.#story[index - 1] ?? 0);
+    const width = (this.#displayTimes[index] ?? 0) - (this.#displayTimes[index - 1] ?? 0);
     const before =
       (this.#silences[index - 1] ?? 0) > 0 && this.#folds.at(-1)?.until === from
         ? this.#folds.pop()
@@ -282,13 +283,13 @@ export class Story {
     if (before) {
       this.#folds.push({
         ...before,
-        story: before.story + width / 2,
+        display_ms: before.display_ms + width / 2,
         length_us: before.length_us + length_us,
         until: to,
       });
     } else if (length_us > FOLD_US && width < GAP_MAX_MS + 1) {
       this.#folds.push({
-        story: (this.#story[index] ?? 0) - width / 2,
+        display_ms: (this.#displayTimes[index] ?? 0) - width / 2,
         from_us: this.timeAt(from),
         length_us,
         until: to,
