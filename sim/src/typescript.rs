@@ -325,7 +325,7 @@ fn add_script_analyses(file: &mut TypeScriptFile) {
     file.add::<crate::lab::ScriptOutline>();
     file.add::<crate::lab::MarkLine>();
     file.add::<crate::lab::StoryView>();
-    file.add::<crate::lab::MomentView>();
+    file.add::<crate::lab::ScreenView>();
 }
 
 /// Adds the types of the sweeps, and of the runs that they and the search for causes return.

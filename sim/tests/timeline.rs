@@ -46,11 +46,11 @@ fn seek_restores_same_state_in_any_order() {
     let mut run = new_timeline(1);
     let prints = run_scenario(&mut run, 1200);
     let mut prng = Prng::new(3);
-    let mut moments = vec![0, 1, 1199, 1200, 5000, 64, 63, 65];
-    moments.extend((0..60).map(|_| prng.below(1201) as usize));
-    for moment in moments {
-        run.seek(moment);
-        let position = moment.min(1200);
+    let mut targets = vec![0, 1, 1199, 1200, 5000, 64, 63, 65];
+    targets.extend((0..60).map(|_| prng.below(1201) as usize));
+    for target in targets {
+        run.seek(target);
+        let position = target.min(1200);
         assert_eq!(run.position(), position);
         assert_eq!(run.world().fingerprint(), prints[position], "at {position}");
     }

@@ -2,8 +2,8 @@
 
 use zablab_core::types::MonoTime;
 
-/// What makes a harm this much longer or earlier is one of its causes. So long a wait is a harm by
-/// itself.
+/// An action is a cause of a harm if it makes the harm longer or earlier by at least this time. A
+/// wait of this length is itself a harm.
 pub(super) const SHORTENING_MIN_US: u64 = 3_000_000;
 
 /// A range of simulated time in µs, including both ends.

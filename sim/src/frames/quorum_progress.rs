@@ -98,7 +98,7 @@ fn is_firewalled(world: &World, view: &ServerView, sid: ServerId) -> bool {
     sid != view.me && world.net().is_port_blocked(server, port)
 }
 
-/// Returns true if the voter has been asked, so its response may arrive at any moment.
+/// Returns true if the voter has been asked, so its response may arrive at any time.
 fn is_response_expected(world: &World, view: &ServerView, sid: ServerId) -> bool {
     match view.awaited.as_ref().map(|awaited| awaited.what) {
         Some(PendingQuorum::Votes { .. }) => world.role(sid) == Some(Role::Looking),

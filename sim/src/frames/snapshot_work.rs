@@ -58,7 +58,7 @@ fn time_limit(world: &World, sid: ServerId, progress: Progress) -> Option<MonoTi
     match progress.work {
         SnapshotWork::Lead => last_learner_timeout(world, sid),
         SnapshotWork::Receive => quorum_due,
-        // An established leader waits for the ACK from the moment that it has sent everything.
+        // An established leader waits for the ACK as soon as it has sent everything.
         SnapshotWork::Load | SnapshotWork::Install => quorum_due
             .or_else(|| Some(leader_node.to_global_time(leader_process.sync_deadline(sid)?))),
         SnapshotWork::Write => None,

@@ -1,7 +1,7 @@
 //! The two rules of discovery on which invariant Z2 rests. Checked from revision 3 on.
 //!
 //! A leader proposes an epoch that a quorum has not accepted yet, and begins it only once a quorum
-//! has promised it. Two leaders share an epoch only if such a rule is broken at a rare moment, so
+//! has promised it. Two leaders share an epoch only if such a rule is broken with a rare timing, so
 //! the rules are checked directly. A leader that counts quorums wrongly is left to E3 and L5.
 
 use zablab_core::sorted::SortedMap;

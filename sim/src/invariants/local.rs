@@ -1,7 +1,7 @@
 //! Invariants L1 to L9: the durability ordering rules of each individual server. They fail before
 //! any global invariant does.
 //!
-//! Each packet is checked against its sender's durable state at the moment it is sent. Every class
+//! Each packet is checked against its sender's durable state when it is sent. Every class
 //! of real Zab bug in the last ten years violates one of these rules first. L10 (queue bounds) is
 //! not checked. See ZOOKEEPER-1291, 2307, 2845, 3911, 4643 and 4646.
 

@@ -64,7 +64,7 @@ pub(crate) use {
     causes::CauseSearchProgress,
     deltas::Deltas,
     idle_periods::{Contact, IdlePeriod},
-    messages::story::MomentView,
+    messages::story::ScreenView,
     outline::{MarkLine, ScriptOutline},
     repeat::RepeatedRun,
     reruns::OtherRun,

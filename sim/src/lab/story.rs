@@ -1,4 +1,4 @@
-//! Makes a story of a script: the comment above each `mark` is the heading and text of a moment.
+//! Makes a story of a script: the comment above each `mark` is the heading and text of a screen.
 
 use zablab_core::text::pasted::{is_invisible, split_lines, starts_comment, strip_markup};
 

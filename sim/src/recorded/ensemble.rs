@@ -12,7 +12,7 @@ use crate::world::recorded::ServerSettings;
 /// The id of a standalone server.
 const STANDALONE: ServerId = ServerId(0);
 
-/// Creates the world before the first server starts. `start_time` is the Unix time at that moment.
+/// Creates the world before the first server starts. `start_time` is the Unix time at that point.
 pub(super) fn initial_world(
     zoo_cfgs: &[String],
     revision: Revision,

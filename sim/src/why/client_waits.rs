@@ -9,7 +9,7 @@ use crate::ids::{ClientId, Host};
 use crate::world::World;
 use crate::world::availability::can_communicate;
 
-/// Every first connection takes a moment, and only a longer one counts as a wait.
+/// Every first connection takes some time, and only a longer one counts as a wait.
 const FIRST_CONNECTION_US: u64 = 1_000_000;
 
 #[derive(Clone, Debug, Default)]

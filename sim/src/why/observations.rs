@@ -81,7 +81,7 @@ fn paxos_read(event: &TraceEvent) -> Option<(Host, Option<Value>)> {
     Some((event.host?, found.as_ref().map(|proposal| proposal.value.clone())))
 }
 
-/// Measures a run from some moment on.
+/// Measures a run from some step on.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Stopwatch {
     /// Earlier outages, elections and writes do not count.

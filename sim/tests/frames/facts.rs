@@ -50,7 +50,7 @@ impl Shown {
     }
 }
 
-/// A transaction that a leader has committed. It is no write if it opens or closes a session.
+/// A transaction that a leader has committed. It is not a write if it opens or closes a session.
 type Commit = (Zxid, Option<Write>);
 
 /// What the test itself has seen of a run.
@@ -68,7 +68,7 @@ struct Past {
     votes: BTreeSet<(ServerId, ServerId)>,
     /// Each session with each position at which a server has timed it out.
     timeouts: BTreeSet<(SessionId, u64)>,
-    /// The sessions whose clients have been told that they expired.
+    /// The sessions whose clients have learned that they expired.
     told_expired: BTreeSet<SessionId>,
 }
 

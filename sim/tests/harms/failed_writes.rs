@@ -1,4 +1,4 @@
-//! Compares the harms of a run with what its clients have asked for and been told.
+//! Compares the harms of a run with its clients' requests and their results.
 
 use zablab_core::wire::client::ErrorCode;
 use zablab_sim::client::Call;

@@ -1,6 +1,6 @@
 //! Checks by experiment whether the ensemble is available when the timeline says so.
 //!
-//! At sampled moments, a new client connects to each serving leader in a copy of the world. Opening
+//! At sampled steps, a new client connects to each serving leader in a copy of the world. Opening
 //! its session is a write. The ensemble is available if such a write commits in its leader's epoch,
 //! without any further fault or repair. Nothing here knows why a write can or cannot commit.
 //!
@@ -191,7 +191,7 @@ fn injected_fault(event: &TraceEvent) -> Option<Fault> {
     Some(fault)
 }
 
-/// Returns the verdict at each sampled moment of a run, with its time in ms.
+/// Returns the verdict at each sampled step of a run, with its time in ms.
 fn sample_run(text: &str, seed: u64) -> Vec<(u64, Verdict)> {
     let mut random = Prng::new(seed);
     let (mut world, names) = initial_world(text);

@@ -21,7 +21,7 @@ fn story_of(script: &str) -> Value {
 }
 
 /// Returns the heading and the text of the mark that follows `lines`.
-fn moment_after(lines: &str) -> Value {
+fn screen_after(lines: &str) -> Value {
     let story = story_of(&format!("zablab script 2\nstart all\n{lines}mark here\n"));
     json!([story["moments"][0]["heading"], story["moments"][0]["text"]])
 }
@@ -36,7 +36,7 @@ fn reopen(lab: &mut Lab) -> Value {
 }
 
 #[test]
-fn each_commented_mark_is_a_moment() {
+fn each_commented_mark_is_a_screen() {
     let opened = respond(&mut Lab::for_page(), json!({ "do": "open", "played": SCRIPT }));
     let marks = &opened["marks"];
     let moments = json!([
@@ -75,7 +75,7 @@ fn the_first_line_of_the_nearest_comment_is_the_heading() {
         (&format!("# Wait 1.5 s. {long}\n"), "Wait 1.5 s.", &long),
         (&format!("# {long}\n"), "here", &long),
     ] {
-        assert_eq!(moment_after(lines), json!([heading, text]), "{lines:?}");
+        assert_eq!(screen_after(lines), json!([heading, text]), "{lines:?}");
     }
 }
 
@@ -84,7 +84,7 @@ fn other_comments_make_no_story() {
     for lines in
         ["", "#\n", "# Remark\nstep 1\n", "step 1 # Remark\n", "step 1\n----\n# Output\n\n"]
     {
-        assert_eq!(moment_after(lines), json!([null, null]), "{lines:?}");
+        assert_eq!(screen_after(lines), json!([null, null]), "{lines:?}");
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! It is read from the processes and the network after each step, and shares nothing with the
 //! simulator's own record, from which the sentences are chosen. The exception is whether connected
-//! followers answer in time, which only an experiment can tell: `harms/probe.rs` checks that.
+//! followers answer in time, which only an experiment can show: `harms/probe.rs` checks that.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +26,7 @@ use super::facts::{World, is_durable, is_port_blocked, process, server_of};
 #[derive(Default)]
 pub struct Chronicle {
     /// Each state lasts until the next one.
-    pub moments: Vec<Moment>,
+    pub samples: Vec<Sample>,
     /// Whether the frames show the ensemble as available.
     pub is_available: bool,
     /// Each committed state, with the time at which it was reached.
@@ -42,7 +42,8 @@ pub struct Chronicle {
     pub acceptances: BTreeMap<(Ballot, String), BTreeSet<ServerId>>,
 }
 
-pub struct Moment {
+/// The state of a run at one time.
+pub struct Sample {
     pub at: MonoTime,
     pub state: State,
 }
@@ -101,16 +102,16 @@ pub struct Timeout {
     pub session: SessionId,
     pub server: ServerId,
     pub at: MonoTime,
-    /// The index of the moment after the step.
-    pub moment: usize,
+    /// The index of the sample after the step.
+    pub sample: usize,
     pub connect_strings: BTreeMap<Host, Vec<ServerId>>,
 }
 
 /// The step in which a server has become the leader.
 pub struct Election {
     pub leader: ServerId,
-    /// The index of the moment after the step.
-    pub moment: usize,
+    /// The index of the sample after the step.
+    pub sample: usize,
     /// The servers that had each acknowledged write on their disks.
     pub holders: BTreeMap<Zxid, Vec<ServerId>>,
 }
@@ -131,17 +132,17 @@ impl Chronicle {
         }
 
         let state = State::of(world, committed, self.is_available);
-        let previous = self.moments.last().map(|it| &it.state);
+        let previous = self.samples.last().map(|it| &it.state);
         if previous == Some(&state) {
             return has_commit;
         }
         for &leader in state.servers.keys() {
             if state.leads(leader) && !previous.is_some_and(|it| it.leads(leader)) {
-                let moment = self.moments.len();
-                self.elections.push(Election { leader, moment, holders: holders_in(world) });
+                let sample = self.samples.len();
+                self.elections.push(Election { leader, sample, holders: holders_in(world) });
             }
         }
-        self.moments.push(Moment { at: world.now(), state });
+        self.samples.push(Sample { at: world.now(), state });
         true
     }
 
@@ -173,13 +174,13 @@ impl Chronicle {
             match *core {
                 Event::SessionExpired { session }
                 | Event::LocalSessionEnded { session, expired: true } => {
-                    let moment = self.moments.len() - 1;
+                    let sample = self.samples.len() - 1;
                     let connect_strings = self.connect_strings.clone();
                     self.timeouts.push(Timeout {
                         session,
                         server,
                         at: event.at,
-                        moment,
+                        sample,
                         connect_strings,
                     });
                 }
@@ -195,17 +196,17 @@ impl Chronicle {
     }
 
     pub fn now(&self) -> &State {
-        &self.moments.last().expect("a run has an initial state").state
+        &self.samples.last().expect("a run has an initial state").state
     }
 
     pub fn states(&self) -> impl DoubleEndedIterator<Item = &State> + Clone {
-        self.moments.iter().map(|it| &it.state)
+        self.samples.iter().map(|it| &it.state)
     }
 
     /// Returns the states of the steps at a time, and the state before them.
     pub fn states_at(&self, at: MonoTime) -> impl Iterator<Item = &State> {
-        let first = self.moments.partition_point(|it| it.at < at).saturating_sub(1);
-        self.moments[first..].iter().take_while(move |it| it.at <= at).map(|it| &it.state)
+        let first = self.samples.partition_point(|it| it.at < at).saturating_sub(1);
+        self.samples[first..].iter().take_while(move |it| it.at <= at).map(|it| &it.state)
     }
 
     /// Returns each state of a client, with the time at which it began.
@@ -213,13 +214,13 @@ impl Chronicle {
         &self,
         client: Host,
     ) -> impl DoubleEndedIterator<Item = (MonoTime, &ClientState)> + Clone {
-        self.moments.iter().filter_map(move |it| Some((it.at, it.state.clients.get(&client)?)))
+        self.samples.iter().filter_map(move |it| Some((it.at, it.state.clients.get(&client)?)))
     }
 
-    /// Returns the moments since which something has been true.
-    pub fn while_true(&self, is_true: impl Fn(&State) -> bool) -> &[Moment] {
-        let last_false = self.moments.iter().rposition(|it| !is_true(&it.state));
-        &self.moments[last_false.map_or(0, |index| index + 1)..]
+    /// Returns the samples since which something has been true.
+    pub fn while_true(&self, is_true: impl Fn(&State) -> bool) -> &[Sample] {
+        let last_false = self.samples.iter().rposition(|it| !is_true(&it.state));
+        &self.samples[last_false.map_or(0, |index| index + 1)..]
     }
 
     pub fn committed_at(&self, at: MonoTime) -> Option<&Database> {

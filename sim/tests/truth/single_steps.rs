@@ -27,7 +27,7 @@ fn explain_outage_after(steps: &[ExactStep]) -> Explanation {
     let mut run = start();
     let branch = &mut run.branches[0];
     for step in steps {
-        // Steps of the same moment would be named as one action.
+        // Steps of the same time would be named as one action.
         branch.moves.extend([Move::Step(*step), Move::Auto(STEPS_BETWEEN)]);
     }
     branch.moves.push(Move::Act(script::parse_action("crash 1,2").expect("valid")));

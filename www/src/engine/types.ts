@@ -3523,7 +3523,7 @@ title: string,
 /**
  * At least one, at ascending positions of the first branch.
  */
-moments: Array<MomentView>, 
+moments: Array<ScreenView>, 
 /**
  * The position at which the script ends.
  */
@@ -3532,7 +3532,7 @@ end: number, };
 /**
  * The comments of the marks at one position.
  */
-export type MomentView = { position: number, heading: string, 
+export type ScreenView = { position: number, heading: string, 
 /**
  * May be empty.
  */

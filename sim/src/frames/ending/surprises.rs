@@ -133,7 +133,7 @@ fn has_no_effect_yet(world: &World, write: &FailedWrite) -> bool {
         return false;
     }
 
-    // A new leader commits its history a moment before the outcome is recorded.
+    // A new leader commits its history shortly before the outcome is recorded.
     let pending = world.history().writes.iter().find(|it| it.call == write.call);
     match (pending.map(|it| it.progress), world.committed().established) {
         (Some(WriteProgress::Proposed { zxid, .. }), Some((epoch, _))) => zxid.epoch() >= epoch,

@@ -1,4 +1,4 @@
-//! Narrates the moments at which a host's belief and the committed state differ.
+//! Narrates the steps at which a host's belief and the committed state differ.
 
 use zablab_core::recipes::Verb;
 use zablab_core::trace::{Event, Role};

@@ -1,6 +1,6 @@
 //! Chains of faults that are aimed at the boundaries between the protocol's steps.
 //!
-//! A fault at a random moment nearly always meets the steady state, and a second fault rarely
+//! A fault at a random time nearly always meets the steady state, and a second fault rarely
 //! arrives while the servers still react to the first. A chain therefore starts from a healthy
 //! ensemble, handicaps some servers, and injects each fault directly after a protocol event. Each
 //! kind of event has the same chance, however rare it is, and the fault hits a server that took
@@ -32,7 +32,7 @@ const STEADY_STEPS: u64 = 60;
 /// The longest session timeout that a server grants by default, in ticks.
 pub(super) const SESSION_TICKS_MAX: u64 = 20;
 
-/// The moment of a fault. A boundary is a step with a kind of event that has not occurred since the
+/// The timing of a fault. A boundary is a step with a kind of event that has not occurred since the
 /// previous fault.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Aim {
@@ -42,7 +42,7 @@ pub(super) struct Aim {
     server: Option<ServerId>,
 }
 
-/// The boundaries that have passed while a fault waits for its moment.
+/// The boundaries that have passed while a fault waits for its turn.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Boundaries {
     seen: Vec<(Discriminant<Event>, Option<PacketKind>)>,
@@ -51,7 +51,7 @@ pub(super) struct Boundaries {
 }
 
 impl Boundaries {
-    /// Examines the events of the last step. Returns the stages of the fault if this is its moment.
+    /// Examines the events of the last step. Returns the stages of the fault if it is due.
     pub(super) fn poll(
         &mut self,
         aim: Aim,

@@ -14,7 +14,7 @@ pub(crate) struct StoryView {
     /// Empty if the script does not begin with a comment.
     title: String,
     /// At least one, at ascending positions of the first branch.
-    moments: Vec<MomentView>,
+    moments: Vec<ScreenView>,
     /// The position at which the script ends.
     end: usize,
 }
@@ -22,7 +22,7 @@ pub(crate) struct StoryView {
 /// The comments of the marks at one position.
 #[derive(Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct MomentView {
+pub(crate) struct ScreenView {
     position: usize,
     heading: String,
     /// May be empty.
@@ -31,14 +31,14 @@ pub(crate) struct MomentView {
 
 impl From<&Story> for StoryView {
     fn from(story: &Story) -> StoryView {
-        let moment = |marks: &[StoryMark]| {
+        let screen = |marks: &[StoryMark]| {
             let StoryMark { name, position, comment } = &marks[0];
             let (heading, rest) = split_heading(&comment[0]).unwrap_or((name, &comment[0]));
             let lines = marks.iter().flat_map(|mark| &mark.comment).skip(1).map(String::as_str);
             let text = join_lines(std::iter::once(rest).chain(lines));
-            MomentView { position: *position as usize, heading: heading.to_owned(), text }
+            ScreenView { position: *position as usize, heading: heading.to_owned(), text }
         };
-        let moments = story.marks.chunk_by(|a, b| a.position == b.position).map(moment).collect();
+        let moments = story.marks.chunk_by(|a, b| a.position == b.position).map(screen).collect();
         StoryView { title: story.title.clone(), moments, end: story.end as usize }
     }
 }

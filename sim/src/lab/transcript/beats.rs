@@ -22,7 +22,7 @@ pub struct KeyMoment {
 #[derive(Default)]
 pub(super) struct Beats {
     finder: BeatFinder,
-    moments: Vec<KeyMoment>,
+    beats: Vec<KeyMoment>,
     ending: Option<EndingFrame>,
     /// The id of the ending at the start of the last wait.
     stated_ending: Option<String>,
@@ -36,7 +36,7 @@ impl Beats {
         let Some(beat) = self.finder.observe(frame) else { return };
 
         if beat.replaces {
-            self.moments.pop();
+            self.beats.pop();
         }
         let statements = match beat.kind {
             BeatKind::Wait => self.wait_caption(),
@@ -44,7 +44,7 @@ impl Beats {
         };
         let is_repeated =
             beat.is_repeated && !matches!(beat.kind, BeatKind::Call | BeatKind::Result);
-        self.moments.push(KeyMoment { at: frame.at_us, statements, is_repeated });
+        self.beats.push(KeyMoment { at: frame.at_us, statements, is_repeated });
     }
 
     /// Returns the caption of the current situation.
@@ -53,7 +53,7 @@ impl Beats {
     }
 
     pub(super) fn finish(self) -> Vec<KeyMoment> {
-        self.moments
+        self.beats
     }
 
     /// The lab keeps an ending in view instead of the situation. In a list, once is enough.

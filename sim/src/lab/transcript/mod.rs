@@ -74,10 +74,10 @@ impl Transcript {
         let world = run.timeline.world();
         let is_paxos = world.config().acceptors().next().is_some();
         let mut names = Names::new(run.client_names(), is_paxos);
-        let mut moments = Beats::default();
+        let mut beats = Beats::default();
         for_each_frame(&run, |frame| {
             names.observe(frame);
-            moments.observe(frame);
+            beats.observe(frame);
         });
 
         let (_, frames) = observe(world, true);
@@ -86,10 +86,10 @@ impl Transcript {
         let outcome = match frames.ending() {
             Some(ending) => Outcome::Ending(Box::new(ending.clone())),
             None if is_paxos => Outcome::Chosen(world.checker().chosen().map(ToString::to_string)),
-            None => Outcome::Situation(moments.situation().to_vec()),
+            None => Outcome::Situation(beats.situation().to_vec()),
         };
         Ok(Transcript {
-            moments: moments.finish(),
+            moments: beats.finish(),
             end: world.now(),
             outcome,
             other_harms,

@@ -1,4 +1,4 @@
-//! Moves the actions of a stored run to the corresponding moments of a run on another revision.
+//! Moves the actions of a stored run to the corresponding steps of a run on another revision.
 //!
 //! A stored run counts the steps between its actions, and names messages by id. Neither carries
 //! over. The run is therefore replayed on its own revision, and the new run follows its clock.

@@ -68,7 +68,7 @@ impl World {
         let votes = &mut self.history.quorums.votes;
         votes.remove(&sid);
 
-        // A server sets this timer when its votes form a quorum, and goes on counting.
+        // A server sets this timer when its votes form a quorum, and continues to count.
         if process.timers().iter().any(|(kind, _)| *kind == TimerKind::Decide)
             && let Some(awaited) = process.view().awaited
             && let PendingQuorum::Votes { candidate } = awaited.what

@@ -86,7 +86,7 @@ fn elections<'a>(
 /// Returns true if a server followed a new leader by the time at which that leader began to serve.
 fn has_followed(sid: ServerId, election: &Election, it: &Facts<'_>) -> bool {
     let leader = election.leader;
-    for state in it.past.chronicle.states().skip(election.moment) {
+    for state in it.past.chronicle.states().skip(election.sample) {
         if sid == leader || state.servers.get(&sid).is_some_and(|it| it.leader == Some(leader)) {
             return true;
         }

@@ -7,7 +7,7 @@ use zablab_sim::lab::frames::sentence::{Possessions, Sentence as S};
 
 use super::requests::has_set_watches_again;
 use super::sessions::names;
-use crate::truth::chronicle::{ClientState, Moment, State, is_open};
+use crate::truth::chronicle::{ClientState, Sample, State, is_open};
 use crate::truth::facts::*;
 
 pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
@@ -18,21 +18,21 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     }
 
     let client = chronicle.now().clients.get(&host)?;
-    // The moments of the present connection, and of the gap before it.
+    // The samples of the present connection, and of the gap before it.
     let connection = || {
         chronicle.while_true(|state| {
             state.clients.get(&host).is_some_and(|it| it.is_connected() && it.link == client.link)
         })
     };
     let gap = || {
-        let earlier = &chronicle.moments[..chronicle.moments.len() - connection().len()];
-        let was_connected = |moment: &Moment| {
-            let old = moment.state.clients.get(&host);
+        let earlier = &chronicle.samples[..chronicle.samples.len() - connection().len()];
+        let was_connected = |sample: &Sample| {
+            let old = sample.state.clients.get(&host);
             old.is_some_and(|it| it.session == client.session && it.is_connected())
         };
         // A server can crash after its reply, so that the connection is never open at both ends.
-        let was_answered = |moment: &Moment| {
-            let old = moment.state.clients.get(&host);
+        let was_answered = |sample: &Sample| {
+            let old = sample.state.clients.get(&host);
             old.is_some_and(|it| it.session == client.session && it.server.is_some())
         };
         let last = earlier.iter().rposition(was_connected);
@@ -67,12 +67,12 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             !gap()?.is_empty() && client.is_connected() && !is_timed_out(connection().first()?.at)
         }
         S::TimeoutRestarted { server } => {
-            let first = chronicle.moments.len() - connection().len() - gap()?.len() - 1;
-            let begins_to_serve = |pair: &[Moment]| {
+            let first = chronicle.samples.len() - connection().len() - gap()?.len() - 1;
+            let begins_to_serve = |pair: &[Sample]| {
                 let serves = |state: &State| state.leads(server) && state.serves(server);
                 !serves(&pair[0].state) && serves(&pair[1].state)
             };
-            chronicle.moments[first..=first + gap()?.len() + 1].windows(2).any(begins_to_serve)
+            chronicle.samples[first..=first + gap()?.len() + 1].windows(2).any(begins_to_serve)
         }
         S::WatchesSetAgain => has_set_watches_again(it)?,
         S::NoExpiryWithoutLeader => chronicle.now().is_outage(),

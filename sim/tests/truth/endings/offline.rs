@@ -5,7 +5,7 @@ use zablab_core::types::ServerId;
 use zablab_sim::ids::Host::{self, Server};
 use zablab_sim::lab::frames::sentence::{Group, Sentence as S};
 
-use crate::truth::chronicle::{Moment, State};
+use crate::truth::chronicle::{Sample, State};
 use crate::truth::facts::*;
 use crate::truth::summaries::all;
 
@@ -26,8 +26,8 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     }
     let was_true = |group: &Group, is_true: &dyn Fn(&State, Host, ServerId) -> bool| {
         clients.iter().any(|client| {
-            let mut moments = periods(*client, micros(*seconds), it).into_iter().flatten();
-            moments.any(|moment| all(group, |sid| is_true(&moment.state, *client, sid)))
+            let mut samples = periods(*client, micros(*seconds), it).into_iter().flatten();
+            samples.any(|sample| all(group, |sid| is_true(&sample.state, *client, sid)))
         })
     };
     Some(match sentence {
@@ -50,18 +50,18 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
 
 /// Returns the periods of at least this length in which a client was connecting, and which an
 /// outage does not cover.
-fn periods<'a>(client: Host, length_us: u64, it: &'a Facts<'_>) -> Vec<&'a [Moment]> {
-    let is_offline = |moment: &Moment| {
-        let own = moment.state.clients.get(&client);
+fn periods<'a>(client: Host, length_us: u64, it: &'a Facts<'_>) -> Vec<&'a [Sample]> {
+    let is_offline = |sample: &Sample| {
+        let own = sample.state.clients.get(&client);
         own.is_some_and(|it| it.state == SessionState::Connecting)
     };
-    let moments = &it.past.chronicle.moments;
+    let samples = &it.past.chronicle.samples;
     let mut periods = Vec::new();
     let mut next = 0;
-    for period in moments.chunk_by(|one, other| is_offline(one) == is_offline(other)) {
+    for period in samples.chunk_by(|one, other| is_offline(one) == is_offline(other)) {
         next += period.len();
-        let end = moments.get(next).map_or(it.after.now(), |it| it.at);
-        let has_service = period.iter().any(|moment| !moment.state.is_outage());
+        let end = samples.get(next).map_or(it.after.now(), |it| it.at);
+        let has_service = period.iter().any(|sample| !sample.state.is_outage());
         if is_offline(&period[0])
             && has_service
             && end.0 - period[0].at.0 + ROUNDING_US >= length_us

@@ -10,7 +10,7 @@ use zablab_sim::lab::frames::sentence::{Group, Operation, Sentence as S};
 
 use super::servers::attempts_of;
 use super::{code_of, is_call};
-use crate::truth::chronicle::{Moment, State};
+use crate::truth::chronicle::{Sample, State};
 use crate::truth::facts::*;
 use crate::truth::summaries::all;
 
@@ -23,7 +23,7 @@ const ELECTION_US: u64 = 1_000_000;
 struct Outage<'a> {
     /// The state before it, unless the run has begun with it.
     before: Option<&'a State>,
-    moments: &'a [Moment],
+    samples: &'a [Sample],
     began: MonoTime,
     ended: Option<MonoTime>,
 }
@@ -49,13 +49,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
 }
 
 fn outages<'a>(it: &'a Facts<'_>) -> Vec<Outage<'a>> {
-    let moments = &it.past.chronicle.moments;
+    let samples = &it.past.chronicle.samples;
     // A leader that resumes and steps down at the same instant has not ended an outage.
     let is_service = |index: &usize| {
-        !moments[*index].state.is_outage()
-            && moments[*index..]
+        !samples[*index].state.is_outage()
+            && samples[*index..]
                 .iter()
-                .take_while(|it| it.at == moments[*index].at)
+                .take_while(|it| it.at == samples[*index].at)
                 .last()
                 .is_some_and(|it| !it.state.is_outage())
     };
@@ -63,15 +63,15 @@ fn outages<'a>(it: &'a Facts<'_>) -> Vec<Outage<'a>> {
     let mut outages = Vec::new();
     // The time before the first server starts is no outage.
     let mut next =
-        moments.iter().position(|it| !it.state.servers.is_empty()).unwrap_or(moments.len());
-    while let Some(first) = (next..moments.len()).find(|index| moments[*index].state.is_outage()) {
-        let end = (first..moments.len()).find(is_service);
-        next = end.unwrap_or(moments.len());
+        samples.iter().position(|it| !it.state.servers.is_empty()).unwrap_or(samples.len());
+    while let Some(first) = (next..samples.len()).find(|index| samples[*index].state.is_outage()) {
+        let end = (first..samples.len()).find(is_service);
+        next = end.unwrap_or(samples.len());
         outages.push(Outage {
-            before: first.checked_sub(1).map(|index| &moments[index].state),
-            moments: &moments[first..next],
-            began: moments[first].at,
-            ended: end.map(|index| moments[index].at),
+            before: first.checked_sub(1).map(|index| &samples[index].state),
+            samples: &samples[first..next],
+            began: samples[first].at,
+            ended: end.map(|index| samples[index].at),
         });
     }
     outages
@@ -79,7 +79,7 @@ fn outages<'a>(it: &'a Facts<'_>) -> Vec<Outage<'a>> {
 
 fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool> {
     let Facts { after, host, sid, .. } = *it;
-    let states = || outage.moments.iter().map(|it| &it.state);
+    let states = || outage.samples.iter().map(|it| &it.state);
     let has_done = |group: &Group, works: &[SnapshotWork]| {
         group.servers.iter().all(|member| {
             it.past.chronicle.snapshot_work.iter().any(|(at, host, work)| {
@@ -96,8 +96,8 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
         S::MainCauseLasted { seconds } => {
             let cause = it.passage.get(2)?;
             let facts = it.about(cause.host.unwrap_or(host));
-            let ends = outage.moments.iter().skip(1).map(|next| next.at).chain(outage.ended);
-            let held = outage.moments.iter().zip(ends);
+            let ends = outage.samples.iter().skip(1).map(|next| next.at).chain(outage.ended);
+            let held = outage.samples.iter().zip(ends);
             let held = held.filter(|(it, _)| is_cause_in(&cause.sentence, &it.state, &facts));
             let held_us: u64 = held.map(|(it, end)| end.0 - it.at.0).sum();
             micros(seconds) <= held_us + ROUNDING_US
@@ -152,7 +152,7 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
             ages.iter().any(|us| *us <= ELECTION_US)
                 && !ages.iter().any(|us| (ELECTION_US..2 * ELECTION_US).contains(us))
         }
-        S::RecoveredEarly => it.past.chronicle.moments.windows(2).any(|pair| {
+        S::RecoveredEarly => it.past.chronicle.samples.windows(2).any(|pair| {
             let blocks = |it: &State| {
                 it.blocked.len() + it.blocked_quorum_ports.len() + it.blocked_election_ports.len()
             };
@@ -167,15 +167,15 @@ fn is_true_of(sentence: &S, outage: &Outage<'_>, it: &Facts<'_>) -> Option<bool>
 /// Returns true if no server could commit, and the stated cause held, throughout a stage.
 pub fn is_true_of_stage(stage: &StageFrame, it: &Facts<'_>) -> bool {
     let it = &it.about(stage.cause.host.unwrap_or(it.host));
-    let moments = &it.past.chronicle.moments;
-    let ends = moments.iter().skip(1).map(|next| next.at).chain([it.after.now()]);
-    let mut within = moments
+    let samples = &it.past.chronicle.samples;
+    let ends = samples.iter().skip(1).map(|next| next.at).chain([it.after.now()]);
+    let mut within = samples
         .iter()
         .zip(ends)
         .filter(|(it, end)| it.at.max(stage.from_us) < stage.to_us.min(*end));
     stage.to_us <= it.after.now()
-        && within.all(|(moment, _)| {
-            moment.state.is_outage() && is_cause_in(&stage.cause.sentence, &moment.state, it)
+        && within.all(|(sample, _)| {
+            sample.state.is_outage() && is_cause_in(&stage.cause.sentence, &sample.state, it)
         })
 }
 
@@ -218,7 +218,7 @@ fn has_timed_out(sid: ServerId, outage: &Outage<'_>, it: &Facts<'_>) -> bool {
     let timing = &it.after.config().timing;
     // A clock can be fast by a tenth.
     let limit_us = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms) * 900;
-    outage.moments.windows(2).any(|pair| {
+    outage.samples.windows(2).any(|pair| {
         let mut pings = it.past.deliveries_to(Server(sid)).filter(|it| it.1.kind == "PING");
         let silence = pair[1].at.0.saturating_sub(limit_us)..pair[1].at.0;
         pair[0].state.serves(sid)

@@ -125,7 +125,7 @@ fn calls_of_harm<'a>(it: &'a Facts<'_>) -> impl Iterator<Item = &'a Call> {
 }
 
 fn is_serving_after(election: &Election, at: MonoTime, chronicle: &Chronicle) -> bool {
-    let later = chronicle.moments[election.moment..].iter();
+    let later = chronicle.samples[election.sample..].iter();
     let mut term = later.take_while(|it| it.state.leads(election.leader));
     term.any(|it| it.state.serves(election.leader) && it.at >= at)
 }

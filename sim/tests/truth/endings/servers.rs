@@ -174,14 +174,14 @@ pub fn attempts_of(sid: ServerId, it: &Facts<'_>) -> Vec<Attempt> {
     };
     let mut attempts = Vec::new();
     let mut current: Option<(u64, Attempt)> = None;
-    for moment in &it.past.chronicle.moments {
-        let leader = moment.state.servers.get(&sid).and_then(leader_in);
+    for sample in &it.past.chronicle.samples {
+        let leader = sample.state.servers.get(&sid).and_then(leader_in);
         if let Some((began, ended)) = current.take_if(|(_, it)| Some(it.leader) != leader) {
-            attempts.push(Attempt { us: moment.at.0 - began, ..ended });
+            attempts.push(Attempt { us: sample.at.0 - began, ..ended });
         }
         if let Some(leader) = leader {
-            let new = (moment.at.0, Attempt { leader, has_served: false, us: 0 });
-            current.get_or_insert(new).1.has_served |= moment.state.serves(sid);
+            let new = (sample.at.0, Attempt { leader, has_served: false, us: 0 });
+            current.get_or_insert(new).1.has_served |= sample.state.serves(sid);
         }
     }
     attempts

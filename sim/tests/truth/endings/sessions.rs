@@ -69,7 +69,7 @@ fn losses<'a>(it: &'a Facts<'_>) -> Vec<Loss<'a>> {
 fn is_true_of(sentence: &S, loss: &Loss<'_>, it: &Facts<'_>) -> Option<bool> {
     let Facts { host, past, .. } = *it;
     let session = loss.session;
-    let then = || Some(&past.chronicle.moments[loss.timeout?.moment].state);
+    let then = || Some(&past.chronicle.samples[loss.timeout?.sample].state);
     let current = past.chronicle.now().clients.get(&host);
     let is_decided_by =
         |server| Some(loss.timeout?.server == server && is_silent(loss.timeout?, it)?);
