@@ -5,8 +5,6 @@
   import type { Picture } from "../../engine/model/picture/picture";
   import { formatZxid } from "../../i18n/format";
   import type { Subject } from "../../stage/subject";
-  import FallingTiles from "../../stage/ensemble/FallingTiles.svelte";
-  import { tileFinder } from "../../stage/ensemble/tile-finder";
   import { serversInSeatOrder } from "../../stage/ensemble/seat-order";
   import { wrongEntries } from "../../stage/ensemble/violation-marks";
   import { logsTable } from "../../stage/logs/align-by-zxid";
@@ -16,6 +14,7 @@
   import type { Mark, Size } from "../../stage/pieces/marks";
   import { drawLogs } from "./log-rows";
   import LogList from "./LogList.svelte";
+  import LogMarks from "./LogMarks.svelte";
   import { drawUprightLogs } from "./upright-logs";
 
   type Props = {
@@ -45,10 +44,8 @@
     return drawn.map((marks, index) => (keepers[index] ??= deduplicator())(marks));
   });
 
-  const findTile = $derived(
-    tileFinder(
-      new Map(table.rows.map(({ server }, index) => [server.sid, groups[index + 1] ?? []])),
-    ),
+  const logs = $derived(
+    new Map(table.rows.map(({ server }, index) => [server.sid, groups[index + 1] ?? []])),
   );
 
   function describeTarget({ target }: Event): string {
@@ -71,16 +68,8 @@
   onclick={(event) => describeTarget(event) && onentry?.()}
 >
   <svg viewBox="0 0 {space.width} {space.height}" aria-hidden="true">
-    {#each groups as marks, index (index)}
-      <g data-row={hosts[index - 1]}><Marks {marks} /></g>
-    {/each}
-    <FallingTiles
-      servers={picture.servers}
-      {findTile}
-      position={picture.frame.position}
-      isPlayed={lab.picture?.isPlayed === true}
-      reduced={lab.reducedMotion}
-    />
+    <g><Marks marks={groups[0] ?? []} /></g>
+    <LogMarks {lab} {picture} {logs} />
   </svg>
   <LogList {lab} {picture} />
 </div>

@@ -3,13 +3,11 @@
   import type { LabView } from "../../engine/model/api";
   import type { Picture } from "../../engine/model/picture/picture";
   import { t } from "../../i18n/t.svelte";
-  import FallingTiles from "../../stage/ensemble/FallingTiles.svelte";
-  import { tileFinder } from "../../stage/ensemble/tile-finder";
-  import Marks from "../../stage/pieces/Marks.svelte";
   import Icon from "../../ui/Icon.svelte";
   import { measure, UNMEASURED } from "../../ui/measure";
   import { drawLogEnds } from "./log-ends";
   import LogList from "./LogList.svelte";
+  import LogMarks from "./LogMarks.svelte";
 
   type Props = {
     lab: LabView;
@@ -22,8 +20,7 @@
 
   let size = $state.raw(UNMEASURED);
 
-  const ends = $derived(drawLogEnds(picture, size));
-  const findTile = $derived(tileFinder(new Map(ends.map(({ sid, marks }) => [sid, marks]))));
+  const logs = $derived(drawLogEnds(picture, size));
 
   const buttons = $derived([
     { name: t("band.show.step"), icon: "check", onclick: onevidence },
@@ -41,16 +38,7 @@
   >
     {#if size.width > 0}
       <svg viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
-        {#each ends as { host, marks } (host)}
-          <g data-row={host}><Marks {marks} /></g>
-        {/each}
-        <FallingTiles
-          servers={picture.servers}
-          {findTile}
-          position={picture.frame.position}
-          isPlayed={lab.picture?.isPlayed === true}
-          reduced={lab.reducedMotion}
-        />
+        <LogMarks {lab} {picture} {logs} />
       </svg>
     {/if}
     <LogList {lab} {picture} />

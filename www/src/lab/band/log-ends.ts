@@ -1,6 +1,5 @@
 // The last entry of each log, under the name of its server.
-import type { Host, Sid } from "../../engine/types";
-import { serverHost } from "../../engine/model/hosts";
+import type { Sid } from "../../engine/types";
 import type { Picture } from "../../engine/model/picture/picture";
 import { METRICS } from "../../stage/ensemble/layout/sizes";
 import { withWholeLog } from "../../stage/ensemble/log-positions";
@@ -15,15 +14,12 @@ const TILE_Y = 13;
 /** A column of `drawLog` has margins, which neighbors can share. */
 const SHARED_MARGIN = 4;
 
-export function drawLogEnds(
-  picture: Picture,
-  space: Size,
-): { sid: Sid; host: Host; marks: Mark[] }[] {
+export function drawLogEnds(picture: Picture, space: Size): Map<Sid, Mark[]> {
   const servers = serversInSeatOrder(picture).map(withWholeLog);
   const pitch = space.width / servers.length;
   const slot = { width: pitch + SHARED_MARGIN, height: space.height - TILE_Y };
 
-  return servers.map((server, index) => {
+  const ends = servers.map((server, index): [Sid, Mark[]] => {
     const { sid, log, log_index } = server;
     const last = Math.max(0, log_index + log.length - 1);
     const rows = logRows(server, [last]).map((row) => ({ ...row, follows: true }));
@@ -31,6 +27,7 @@ export function drawLogEnds(
       label(`S${sid}`, pitch / 2, NAME_Y, NOTE, "middle"),
       at(-SHARED_MARGIN / 2, TILE_Y, drawLog(rows, slot, METRICS.small, true)),
     ];
-    return { sid, host: serverHost(sid), marks: [at(index * pitch, 0, marks)] };
+    return [sid, [at(index * pitch, 0, marks)]];
   });
+  return new Map(ends);
 }
