@@ -40,7 +40,7 @@ test("a call has its method, and says whether it writes or sets a watch", async 
   expect(recordOf(frames).facts(Infinity).writes).toEqual({ submitted: 1, acknowledged: 1 });
 });
 
-test("the page can tell zxids apart, but cannot order them", () => {
+test("the page can test zxids for equality, but cannot order them", () => {
   expectTypeOf<Zxid["counter"]>().toBeUnknown();
   expect(isSameZxid({ epoch: 1, counter: 2 }, { epoch: 1, counter: 3 })).toBe(false);
 });

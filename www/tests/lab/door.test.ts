@@ -1,7 +1,7 @@
 // The front door's run and its captions.
 import { beforeAll, expect, test } from "vitest";
 
-import { BeatPace, shownFlights } from "../../src/lab/toy/beats";
+import { CaptionPace, shownFlights } from "../../src/lab/toy/caption-pace";
 import { readingMs } from "../../src/i18n/reading-time";
 import { doorCaption } from "../../src/lab/toy/caption";
 import { doorOverlay } from "../../src/lab/toy/overlay";
@@ -45,14 +45,14 @@ test("opens at a write, which is safe before all servers have it", async () => {
   ]);
 });
 
-test("a failover is three beats that can be read, and shows only votes", async () => {
+test("a failover is three captions that can be read, and shows only votes", async () => {
   const lab = new Lab(realPort());
   await lab.opener.openPlayed(DOOR_SCRIPT, Infinity);
   await lab.player.advanceBy(3000);
   await lab.edits.act("crash 3");
 
   const FRAME_MS = 20;
-  const pace = new BeatPace(lab, (picture) => doorCaption(picture, null));
+  const pace = new CaptionPace(lab, (picture) => doorCaption(picture, null));
   const shownMs = new Map<string, number>();
   const kinds = new Set<string>();
   for (let caption = ""; !caption.includes("Click it");) {
@@ -65,13 +65,14 @@ test("a failover is three beats that can be read, and shows only votes", async (
     for (const { flight } of shownFlights(pictureOf(lab))) kinds.add(flight.kind);
   }
 
-  const beats = [...shownMs].slice(0, -1);
-  expect(beats.map(([caption]) => caption)).toEqual([
+  const captions = [...shownMs].slice(0, -1);
+  expect(captions.map(([caption]) => caption)).toEqual([
     "The leader, server 3, is gone. The others are about to notice.",
     "The servers are electing a new leader.",
     "Server 2 is the new leader and is bringing the others up to date.",
   ]);
-  for (const [caption, ms] of beats) expect(ms, caption).toBeGreaterThan(0.6 * readingMs(caption));
+  for (const [caption, ms] of captions)
+    expect(ms, caption).toBeGreaterThan(0.6 * readingMs(caption));
   expect([...kinds]).toEqual(["NOTIFICATION"]);
 });
 

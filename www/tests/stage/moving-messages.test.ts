@@ -1,4 +1,4 @@
-// A message travels from rim to rim, keeps its form, and covers no host while it stands.
+// A message travels from rim to rim, keeps its form, and covers no host while it is stationary.
 import { readFile } from "node:fs/promises";
 import { beforeAll, expect, test } from "vitest";
 
@@ -134,7 +134,7 @@ test.for(RUNS)(
 );
 
 test.for(RUNS)(
-  "messages stand clear at any progress, and go on from there, in %s, as a %s at %s",
+  "messages stop in a free place at any progress, and continue from there, in %s, as a %s at %s",
   async ([name, arrangement, stage]) => {
     for (const { scene, picture } of await stepsOf(name, arrangement, stage)) {
       for (const progress of [0, 0.5, 1]) {

@@ -1,4 +1,4 @@
-// Plays every clip of every story on a virtual clock, and measures where its messages stand still.
+// Plays every clip of every story on a virtual clock, and measures where its messages stop.
 import { beforeAll, expect, test } from "vitest";
 
 import { instantAt } from "../../src/course/clips/timing";
@@ -17,8 +17,8 @@ import {
   journeyPlanner,
   type Progress,
   progressOf,
-  STANDING_MS,
-  standingSince,
+  STATIONARY_MS,
+  stationarySince,
 } from "../../src/stage/ensemble/moving-messages";
 import { buildScene } from "../../src/stage/ensemble/scene";
 import type { Scene, SceneOptions } from "../../src/stage/ensemble/scene-items";
@@ -76,7 +76,7 @@ async function shotsOf(
   const previous = screens[index - 1];
   const clip = previous && planStoryClip(record, screens, index, previous.position);
   const shots: Shot[] = [];
-  for (let ms = 0; clip; ms += STANDING_MS) {
+  for (let ms = 0; clip; ms += STATIONARY_MS) {
     const instant = instantAt(clip, record.timeMap(false), ms);
     if (!instant) break;
     const shot = shotAt(instant.position, instant.fraction, true);
@@ -96,7 +96,7 @@ function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<s
 
   for (const { name, picture, isMoving, options } of shots) {
     const { flights, cursor } = picture;
-    const standing = standingSince(progress, flights);
+    const stationary = stationarySince(progress, flights);
     progress = progressOf(flights);
     if (flights.length === 0) continue;
 
@@ -105,7 +105,11 @@ function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<s
       built = { key, scene: defined(buildScene(picture, { ...options, ...size })) };
 
     const { scene } = built;
-    for (const journey of plan(scene, picture, { isMoving, standing, subject: options.subject })) {
+    for (const journey of plan(scene, picture, {
+      isMoving,
+      stationary,
+      subject: options.subject,
+    })) {
       const { id, kind, from, to } = journey.message;
       const message = `${name}: ${kind} ${from}->${to}`;
       const box = boxAt(journey, progressIn(flights, journey));
@@ -114,7 +118,7 @@ function defectsOf(shots: readonly Shot[], size: (typeof SIZES)["phone"]): Set<s
       const isStuck = recent.length === 3 && recent.every((old) => distance(old, box) < 1);
 
       if (journey.form === "dot") defects.add(`${message} is a dot`);
-      const rests = !isMoving || standing.has(id) || isStuck;
+      const rests = !isMoving || stationary.has(id) || isStuck;
       for (const host of rests ? coveredServers(scene, box) : [])
         defects.add(`${message} rests on ${host}`);
     }

@@ -170,7 +170,7 @@ function* offerDefects({ clip, before, frames }: Film): Generator<string> {
 const messagesOf = ({ picture }: Shot): string[] =>
   picture.flights.map(({ flight }) => messageName(flight));
 
-/** What a viewer can tell apart in the Servers view. */
+/** What a viewer can distinguish in the Servers view. */
 const appearanceOf = (shot: Shot): unknown => [
   [...shot.scene.hosts, ...shot.scene.notes].map(({ marks }) => marks),
   shot.scene.links.map(({ track }) => track.points),

@@ -158,10 +158,10 @@ function partsOfEvents(record: BranchRecord, cue: Cue, pace: Pace): readonly Tex
   const scene = sceneAt(record, cue.position);
   const items = cue.events.map(({ item }) => item);
   // One host's events differ only in their counters, so the last stands for all.
-  const told = actorsOf(cue).length > 1 ? items : items.slice(-1);
-  const sentences = foldedSentences(scene, told).map(({ parts }) => parts);
+  const narrated = actorsOf(cue).length > 1 ? items : items.slice(-1);
+  const sentences = foldedSentences(scene, narrated).map(({ parts }) => parts);
   const text = withoutUnseenServer(joinSentenceParts(sentences), pace, scene.servers.length);
 
-  const count = items.length - told.length;
+  const count = items.length - narrated.length;
   return count > 0 ? tParts("lesson.repeated", { text, count }) : text;
 }

@@ -122,7 +122,7 @@ export function currentStage(): Stage | undefined {
 
 export const enterStage: (stage: Stage) => void = saveStage;
 
-/** The tour has one stop, so nobody needs to follow it. */
+/** The tour has one stop, so the page need not track it. */
 export function followedRoute(): "hour" | "election" | undefined {
   const stage = currentStage();
   return stage === "hour" || stage === "election" ? stage : undefined;

@@ -18,7 +18,7 @@
   import { linePath } from "../../stage/ensemble/geometry";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import { BeatPace, isRecovering, shownFlights } from "./beats";
+  import { CaptionPace, isRecovering, shownFlights } from "./caption-pace";
   import { doorCaption } from "./caption";
   import { isNearTapTime, linesOf, seekRecordedResult, seekTapTime, type Tap } from "./first-taps";
   import { doorOverlay, placesOf } from "./overlay";
@@ -138,8 +138,8 @@
 
   $effect(() => lab.player.configure({ reducedMotion: reduced }));
   $effect(() => {
-    const beats = new BeatPace(lab, (shown) => doorCaption(shown, returned));
-    lab.player.configure({ pace: level === "simple" ? (ms) => beats.rate(ms) : null });
+    const pace = new CaptionPace(lab, (shown) => doorCaption(shown, returned));
+    lab.player.configure({ pace: level === "simple" ? (ms) => pace.rate(ms) : null });
   });
   $effect(() => {
     if (isRecorded && isNearTapTime(lab)) untrack(() => lab.player.pause());

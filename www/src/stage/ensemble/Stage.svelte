@@ -35,7 +35,7 @@
   import { buildScene } from "./scene";
   import { statusOf } from "./quorum-status";
   import { followSteps } from "./redraw.svelte";
-  import { followStanding } from "./standing-messages.svelte";
+  import { followStationary } from "./stationary-messages.svelte";
   import { sceneTileFinder } from "./tile-finder";
   import TimerLayer from "./TimerLayer.svelte";
   import { lightAround, ownPicture } from "./see-as-host";
@@ -196,7 +196,7 @@
   const selectedId = $derived(selection?.kind === "flight" ? selection.id : null);
 
   const planMessages = journeyPlanner();
-  const standing = followStanding(
+  const stationary = followStationary(
     () => visible.flights,
     () => isTraveling,
   );
@@ -213,7 +213,7 @@
         subject: options.subject,
         isMoving: isTraveling && !reduced,
         isToy: toy,
-        standing: standing.current,
+        stationary: stationary.current,
       },
     );
   });

@@ -36,7 +36,7 @@ const WAY_KEPT = 0.45;
 /** A blocked message may reach this far into the partition, while its center stays on its own side. */
 const OVERHANG = 28;
 
-/** The pieces of the hosts, which no message may cover while it stands. */
+/** The pieces of the hosts, which no stationary message may cover. */
 export const hostBoxes = ({ hosts }: Scene): Box[] =>
   hosts.filter(({ host }) => host).map(({ box }) => box);
 

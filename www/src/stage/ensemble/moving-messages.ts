@@ -1,4 +1,4 @@
-// Plans the journeys of a picture's messages. A message that stands still gets a free place, and one
+// Plans the journeys of a picture's messages. A stationary message gets a free place, and one
 // that moves continues from where it was last drawn, and yields to nothing.
 import type { FlightNow, Picture } from "../../engine/model/picture/picture";
 import type { Box, Point } from "../pieces/marks";
@@ -35,12 +35,12 @@ import type { Scene } from "./scene-items";
 export type Progress = ReadonlyMap<string, number>;
 
 export type PlanOptions = MessageOptions & {
-  /** The messages that stand still during playback, and where. */
-  standing?: Progress;
+  /** The messages that are stationary during playback, and where. */
+  stationary?: Progress;
 };
 
-/** How often to check which messages stand still. */
-export const STANDING_MS = 120;
+/** How often to check which messages are stationary. */
+export const STATIONARY_MS = 120;
 /** The most tokens in a crowd, unless more are required. */
 const TOKENS_MAX = { moving: 6, resting: 20 };
 /** Messages on one link travel together if their progress differs by less than this. */
@@ -55,7 +55,7 @@ type Request = {
   now: FlightNow;
   track: Track;
   rank: Rank;
-  isStanding: boolean;
+  isStationary: boolean;
   earlier: Journey | undefined;
   token: Token | null;
 };
@@ -80,7 +80,7 @@ export const progressOf = (flights: readonly FlightNow[]): Progress =>
   new Map(flights.map(({ flight, progress }) => [flight.id, progress]));
 
 /** The messages that have not moved since `before`. */
-export const standingSince = (before: Progress, flights: readonly FlightNow[]): Progress =>
+export const stationarySince = (before: Progress, flights: readonly FlightNow[]): Progress =>
   progressOf(flights.filter(({ flight, progress }) => before.get(flight.id) === progress));
 
 type Instant = Pick<Picture, "flights" | "cursor">;
@@ -142,7 +142,7 @@ function requestsOf(
   options: PlanOptions,
   earlier: readonly Journey[],
 ): Request[] {
-  const { selected, isMoving, standing, isToy } = options;
+  const { selected, isMoving, stationary, isToy } = options;
   const flights = all.filter((now) => now.flight.id === selected || !isStranded(now, scene));
   const rankOf = ranking(scene, flights, options);
   const journeys = new Map(earlier.map((journey) => [journey.message.id, journey]));
@@ -151,8 +151,10 @@ function requestsOf(
     const { id, from, to } = now.flight;
     const track = trackBetween(scene.layout, from, to);
     if (!track) return [];
-    const isStanding = !isMoving || now.held || standing?.get(id) === now.progress;
-    return [{ now, track, rank: rankOf(now), isStanding, earlier: journeys.get(id), token: null }];
+    const isStationary = !isMoving || now.held || stationary?.get(id) === now.progress;
+    return [
+      { now, track, rank: rankOf(now), isStationary, earlier: journeys.get(id), token: null },
+    ];
   });
 
   // A token keeps its place and its title. Of new ones on a link, the older are pushed ahead.
@@ -201,21 +203,21 @@ function planToken(board: Board, request: Request, token: Token): Journey | null
 }
 
 function plan(board: Board, request: Request, room: Room): Journey | null {
-  const { now, token, rank, isStanding, earlier } = request;
+  const { now, token, rank, isStationary, earlier } = request;
   const hasArrived = now.cut && now.progress >= BLOCKED_END;
   const stops = [
     ...(now.cut ? [BLOCKED_END] : []),
-    ...(isStanding && !hasArrived ? [now.progress] : []),
+    ...(isStationary && !hasArrived ? [now.progress] : []),
   ];
 
   let journey = continued(journeyOf(board, request, room), request);
   for (const progress of stops) {
-    const place = standingPlace(board, journey, progress, room);
+    const place = stationaryPlace(board, journey, progress, room);
     if (place) journey = through(journey, progress, place);
     else if (room !== "over-text") return null;
   }
 
-  if (token && !isStanding && !hasArrived) {
+  if (token && !isStationary && !hasArrived) {
     if (!earlier) journey = starting(board, journey, now.progress);
     if (rank < RANKS.required && meetsAnother(board, journey, now.progress)) return null;
   }
@@ -224,13 +226,13 @@ function plan(board: Board, request: Request, room: Room): Journey | null {
 }
 
 function journeyOf({ scene, busy, planned }: Board, request: Request, room: Room): Journey {
-  const { now, track, rank, token, isStanding, earlier } = request;
+  const { now, track, rank, token, isStationary, earlier } = request;
   const { flight: message, progress } = now;
 
   const isNamedElsewhere = ({ journey }: Planned): boolean =>
     journey.title === token?.title && sharesTitle(journey.message, message);
   const title = !token || planned.some(isNamedElsewhere) ? "" : token.title;
-  const hasRoute = room === "anywhere" || (isStanding && needsRouteAtRest(now, scene));
+  const hasRoute = room === "anywhere" || (isStationary && needsRouteAtRest(now, scene));
   const piece = token ? withTexts({ ...token, title }, now, scene, hasRoute) : DOT;
 
   // A token leaves the middle of its link only for one that comes the other way.
@@ -272,7 +274,7 @@ function through(journey: Journey, progress: number, place: Point): Journey {
 }
 
 /** A place where a message covers no host and no other message. */
-function standingPlace(
+function stationaryPlace(
   { scene, hosts, texts, taken }: Board,
   journey: Journey,
   progress: number,
@@ -307,9 +309,9 @@ function starting({ hosts, texts, planned }: Board, journey: Journey, progress: 
 
 /** Whether a token would run into one that is planned, if both go at the same speed. */
 function meetsAnother({ planned }: Board, journey: Journey, progress: number): boolean {
-  return planned.some(({ request: { now, isStanding }, journey: other }) =>
+  return planned.some(({ request: { now, isStationary }, journey: other }) =>
     COURSE.some((step) => {
-      const theirs = now.progress + (isStanding ? 0 : step);
+      const theirs = now.progress + (isStationary ? 0 : step);
       if (Math.max(progress + step, theirs) > 1) return false;
       return overlaps(grown(boxAt(journey, progress + step), -GRAZE), boxAt(other, theirs));
     }),
@@ -320,8 +322,8 @@ function meetsAnother({ planned }: Board, journey: Journey, progress: number): b
 function keepTogether(planned: readonly Planned[]): void {
   const unblocked = planned.filter(({ journey }) => !journey.isBlocked);
   for (const one of unblocked) {
-    const { now, earlier, isStanding } = one.request;
-    if (earlier && !isStanding) continue;
+    const { now, earlier, isStationary } = one.request;
+    if (earlier && !isStationary) continue;
 
     const burst = unblocked.filter(
       ({ journey, request }) =>

@@ -67,7 +67,7 @@ function valueForms(zxid: Zxid, value: string | undefined, size: number, ink: In
 
   const number = word(formatZxid(zxid), size, ink);
   const short = [number, sample];
-  // Only the three colors of the buttons have a symbol, which tells them apart without their name.
+  // Only the three colors of the buttons have a symbol, which identifies them without their name.
   const forms = colorOf(value) ? [short] : [[...short, word(value, size, ink)], short];
   const tight = inRow([number, swatch(value, SWATCH_MIN) ?? sample], 1);
   return [...forms.map((parts) => inRow(parts, VALUE_GAP)), tight];

@@ -1,17 +1,17 @@
-// Notices the messages that stand still although the run plays, such as while a caption is read.
+// Finds the messages that are stationary during playback, for example while a caption is read.
 import { untrack } from "svelte";
 
 import type { FlightNow } from "../../engine/model/picture/picture";
-import { type Progress, progressOf, STANDING_MS, standingSince } from "./moving-messages";
+import { type Progress, progressOf, STATIONARY_MS, stationarySince } from "./moving-messages";
 
 const NONE = progressOf([]);
 
 /** `current` changes whenever another message has stopped. Call it while a component initializes. */
-export function followStanding(
+export function followStationary(
   flights: () => readonly FlightNow[],
   isPlaying: () => boolean,
 ): { readonly current: Progress } {
-  let standing = $state.raw(NONE);
+  let stationary = $state.raw(NONE);
 
   // The timer also runs while the stage fades out, when its derived values must not be read.
   let latest = untrack(flights);
@@ -23,19 +23,19 @@ export function followStanding(
     if (!isPlaying()) return;
     let before = progressOf(latest);
     const timer = setInterval(() => {
-      const found = standingSince(before, latest);
-      if ([...found].some(([id, progress]) => standing.get(id) !== progress)) standing = found;
+      const found = stationarySince(before, latest);
+      if ([...found].some(([id, progress]) => stationary.get(id) !== progress)) stationary = found;
       before = progressOf(latest);
-    }, STANDING_MS);
+    }, STATIONARY_MS);
     return () => {
       clearInterval(timer);
-      standing = NONE;
+      stationary = NONE;
     };
   });
 
   return {
     get current() {
-      return standing;
+      return stationary;
     },
   };
 }

@@ -1,5 +1,5 @@
-// Divides the front door's run into beats. A beat is one caption with the messages that it is about,
-// and it lasts until the caption can have been read.
+// Paces the front door's run, so that each caption stays until it can have been read, with the
+// messages that it is about.
 import { readingMs } from "../../i18n/reading-time";
 import type { LabView } from "../../engine/model/api";
 import { type FlightNow, type Picture, pictureAt } from "../../engine/model/picture/picture";
@@ -7,7 +7,7 @@ import { writtenValue } from "../../stage/pieces/plain-message";
 
 /** The share of its reading time for which a caption stays at least. */
 const READING_SHARE = 0.7;
-/** The rates in display ms per ms. The picture rather stands still than moves below `slowest`. */
+/** The rates in display ms per ms. Playback pauses instead of going below `slowest`. */
 const RATES = { slowest: 0.6, votes: 0.7, messages: 1, unseen: 8 };
 /** A caption that lasts for more stops than this needs no slowing down. */
 const STOPS_AHEAD_MAX = 120;
@@ -33,12 +33,12 @@ export function shownFlights(picture: Picture): FlightNow[] {
 }
 
 /** `end` is the stop with the next caption, as known from a record of `length` steps. */
-type Beat = { caption: string; readingLeft: number; end: number | null; length: number };
+type ShownCaption = { caption: string; readingLeft: number; end: number | null; length: number };
 
-export class BeatPace {
+export class CaptionPace {
   readonly #lab: LabView;
   readonly #captionOf: (picture: Picture) => string;
-  #beat: Beat | null = null;
+  #shown: ShownCaption | null = null;
   #editCount = -1;
 
   constructor(lab: LabView, captionOf: (picture: Picture) => string) {
@@ -51,9 +51,9 @@ export class BeatPace {
     const { stepPicture, picture, recording, displayNow } = this.#lab;
     if (!stepPicture || !picture || !recording) return RATES.messages;
 
-    const beat = this.#beatAt(stepPicture, recording.record.length);
-    const { end, readingLeft } = beat;
-    beat.readingLeft -= ms;
+    const shown = this.#shownAt(stepPicture, recording.record.length);
+    const { end, readingLeft } = shown;
+    shown.readingLeft -= ms;
     const fastest = fastestRate(picture);
     if (end === null) return Math.min(fastest, RATES.messages);
     if (readingLeft <= 0) return fastest;
@@ -63,21 +63,21 @@ export class BeatPace {
     return rate < RATES.slowest ? 0 : Math.min(rate, fastest);
   }
 
-  #beatAt(picture: Picture, length: number): Beat {
+  #shownAt(picture: Picture, length: number): ShownCaption {
     const caption = this.#captionOf(picture);
-    if (this.#beat?.caption !== caption) {
+    if (this.#shown?.caption !== caption) {
       const readingLeft = READING_SHARE * readingMs(caption);
-      this.#beat = { caption, readingLeft, end: null, length: 0 };
+      this.#shown = { caption, readingLeft, end: null, length: 0 };
     }
 
     // An action changes the steps ahead, and the simulator adds to them.
-    const beat = this.#beat;
-    if (beat.length !== length || this.#editCount !== this.#lab.editCount) {
-      beat.end = this.#endOf(caption);
-      beat.length = length;
+    const shown = this.#shown;
+    if (shown.length !== length || this.#editCount !== this.#lab.editCount) {
+      shown.end = this.#endOf(caption);
+      shown.length = length;
       this.#editCount = this.#lab.editCount;
     }
-    return beat;
+    return shown;
   }
 
   /** Returns the next stop that has another caption. */
