@@ -126,7 +126,7 @@ let downloaded = Promise.resolve();
 export const simulatorDownloaded = (): Promise<void> => downloaded;
 
 /** Wraps a worker as a port. */
-export function workerPort(worker: Worker): Port {
+function workerPort(worker: Worker): Port {
   let endDownload: () => void;
   downloaded = new Promise((resolve) => (endDownload = resolve));
   return {

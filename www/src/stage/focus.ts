@@ -3,15 +3,7 @@
 import type { Host } from "../engine/types";
 
 /** The parts of the Servers view that a focus can name. */
-export const FOCUS_PARTS = [
-  "epochs",
-  "rounds",
-  "votes",
-  "logs",
-  "tally",
-  "timer",
-  "calls",
-] as const;
+const FOCUS_PARTS = ["epochs", "rounds", "votes", "logs", "tally", "timer", "calls"] as const;
 export type FocusPart = (typeof FOCUS_PARTS)[number];
 
 export type Focus = {
@@ -22,8 +14,6 @@ export type Focus = {
   paths: readonly string[];
   parts: readonly FocusPart[];
 };
-
-export const NO_FOCUS: Focus = { hosts: [], links: [], zxids: [], paths: [], parts: [] };
 
 const HOST = /^[A-Z]\w*$/;
 const LINK = /^([A-Z]\w*)->([A-Z]\w*)$/;

@@ -12,8 +12,8 @@ import { Lab } from "../../src/engine/model/lab.svelte";
 import { parseMarkup } from "../../src/i18n/markup";
 import { readLessonFiles } from "../../tools/lesson-files";
 import { templatesOf } from "../../tools/lessons/practice-templates";
-import { NO_FOCUS } from "../../src/stage/focus";
 import { resolveLesson } from "../../tools/lessons/resolve-texts";
+import { NO_FOCUS } from "../support/no-focus";
 import { loadCore, realPort } from "../support/real";
 
 beforeAll(async () => {

@@ -20,7 +20,7 @@ import { dragLine, dragMessage } from "../../src/stage/ensemble/drag-to-partitio
 import { centerOf, distanceToBox, overlaps } from "../../src/stage/ensemble/geometry";
 import { explainMessage } from "../../src/stage/tooltips/message-texts";
 import { hitTest, topicBoxes } from "../../src/stage/ensemble/hit-test";
-import { keyItem } from "../../src/stage/ensemble/legend-strip";
+import { keyEntries, stripItem } from "../../src/stage/ensemble/legend-strip";
 import { withWholeLog } from "../../src/stage/ensemble/log-positions";
 import { boxAt, type Journey, placeAt } from "../../src/stage/ensemble/message-journeys";
 import { planJourneys } from "../../src/stage/ensemble/moving-messages";
@@ -295,7 +295,9 @@ describe("content", () => {
 
   test("the key explains the symbols on screen, and nothing else", async () => {
     const keyOf = (shown: StepPicture): string[] => {
-      const key = keyItem(sceneOf(shown), shown.picture, null, false);
+      const scene = sceneOf(shown);
+      const entries = keyEntries(scene, shown.picture, false, false);
+      const key = stripItem(scene.layout.key, entries, null, false);
       return textsOf(defined(key).marks).map(({ text }) => text);
     };
     expect(keyOf(await stepOf(ensemble(3)))).toEqual([t("stage.key.applied")]);
@@ -309,7 +311,8 @@ describe("content", () => {
   test("a story's key explains a zxid", async () => {
     const shown = await stepOf(ensemble(3));
     const scene = sceneOf(shown);
-    const key = keyItem(scene, shown.picture, null, false, { explainsNumbers: true });
+    const entries = keyEntries(scene, shown.picture, false, true);
+    const key = stripItem(scene.layout.key, entries, null, false);
     const texts = textsOf(defined(key).marks).map(({ text }) => text);
     expect(texts.join(" ")).toMatch(/^(\d+):(\d+) = entry \2 of epoch \1 /);
   });

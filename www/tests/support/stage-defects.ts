@@ -11,7 +11,7 @@ import {
 import { textWidth } from "../../src/stage/pieces/text";
 import { isEqual } from "../../src/ui/cache";
 import { distanceToBox, fitsIn, grown, moved, overlaps } from "../../src/stage/ensemble/geometry";
-import { keyItem } from "../../src/stage/ensemble/legend-strip";
+import { keyEntries, stripItem } from "../../src/stage/ensemble/legend-strip";
 import { isStranded } from "../../src/stage/ensemble/message-forms";
 import { boxAt, placeAt, progressIn } from "../../src/stage/ensemble/message-journeys";
 import { planJourneys } from "../../src/stage/ensemble/moving-messages";
@@ -168,7 +168,8 @@ export function stageDefects(shown: StepPicture, stage: StageSize): string[] {
   const messages = planJourneys(scene, picture.flights);
   const tokens = messages.filter(({ form }) => form === "token");
   const corners = layout.reserved.filter((box) => box !== layout.key);
-  const key = keyItem(scene, picture, statusOf(picture, [], true), true);
+  const entries = keyEntries(scene, picture, true, false);
+  const key = stripItem(scene.layout.key, entries, statusOf(picture, [], true), false);
   const parts = [
     ...hosts,
     ...notes,

@@ -135,7 +135,9 @@ function nearest(tokens: Tokens, names: string[]): { distance: number; pair: str
 }
 
 const ROLES = ["looking", "following", "leading", "observing", "down"];
-const FAMILIES = ["election", "sync", "broadcast", "client", "heartbeat", "lost"];
+const FAMILIES = ["election", "sync", "broadcast", "client", "heartbeat"];
+/** A lost message has a color too, but no text is drawn on it. */
+const MESSAGE_COLORS = [...FAMILIES, "lost"];
 const epochInks = Array.from({ length: 40 }, (_, index) => epochLook(index + 1).fill);
 const EPOCHS = [...new Set(epochInks)];
 const VALUES = ["cyan", "pink", "lime"];
@@ -251,7 +253,7 @@ describe("tokens", () => {
       for (const role of ROLES) expect(against(role, "board"), role).toBeGreaterThanOrEqual(3);
       for (const epoch of EPOCHS)
         expect(against(`line-${epoch}`, "board"), epoch).toBeGreaterThanOrEqual(3);
-      for (const family of FAMILIES)
+      for (const family of MESSAGE_COLORS)
         expect(against(`m-${family}`, "board"), family).toBeGreaterThanOrEqual(3);
       for (const ground of ["board", "surface", "bg"]) {
         expect(against("ring", ground), `ring on ${ground}`).toBeGreaterThanOrEqual(3);
@@ -267,7 +269,7 @@ describe("tokens", () => {
     it(`distinguish packets and epochs under color blindness in the ${name} theme`, () => {
       const families = nearest(
         theme,
-        FAMILIES.map((family) => `m-${family}`),
+        MESSAGE_COLORS.map((family) => `m-${family}`),
       );
       expect(families.distance, families.pair).toBeGreaterThanOrEqual(
         name === "light" ? 0.118 : 0.147,

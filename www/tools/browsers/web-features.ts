@@ -38,7 +38,7 @@ export const SUPPORTED_FEATURES: string[] = PARTS.filter(({ parts }) => {
 }).map(({ id }) => id);
 
 /** The support of every part, by its key. */
-export const SUPPORT: ReadonlyMap<string, Support> = new Map(
+const SUPPORT: ReadonlyMap<string, Support> = new Map(
   PARTS.flatMap(({ parts }) => Object.entries(parts).map(([key, part]) => [key, part.support])),
 );
 

@@ -32,7 +32,7 @@ export const idOf = (path: string): string =>
 export const pageAt = (sources: Sources, path: string): string | undefined =>
   [posix.join(path, "README.md"), path].find((candidate) => sources.has(candidate));
 
-export const titleOf = (page: Markdown | undefined): string =>
+const titleOf = (page: Markdown | undefined): string =>
   [...(page?.headings.values() ?? [])][0]?.text ?? "";
 
 const escapeMarkdown = (text: string): string => text.replace(/[\\`*_[\]<]/g, "\\$&");

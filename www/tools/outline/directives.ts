@@ -7,7 +7,7 @@ export const SCENARIO_DIRECTIVE = /^@(row|merged|lesson|after|opens|obsolete)( |
 export type Placed = { id: string; place: number };
 
 /** Entries without a number come last. */
-export const UNPLACED = Number.MAX_SAFE_INTEGER;
+const UNPLACED = Number.MAX_SAFE_INTEGER;
 
 export const inOrder = <Entry extends Placed>(entries: readonly Entry[]): Entry[] =>
   [...entries].sort((a, b) => a.place - b.place);

@@ -7,7 +7,7 @@ import { GLOSSARY_FORMS } from "./glossary-forms";
 /** A story's first screen has at most 20 controls. */
 export const FIRST_LINKS_MAX = 3;
 /** Zxids are not counted here, because their tiles stand out anyway. */
-export const TERMS_MAX = 4;
+const TERMS_MAX = 4;
 
 type Use = { term: string; text: string; index: number };
 type Link = Extract<RichPart, { is: "link" }>;

@@ -40,7 +40,7 @@ async function answersOf(client: WorkerClient, template: string, seed: number): 
  * Returns the first candidate that is not a near repeat, or else the one that repeats the oldest
  * problem. `recent` has the latest seed last. `client` is called only if answers must be compared.
  */
-export async function leastRepeated(
+async function leastRepeated(
   template: string,
   candidates: readonly number[],
   recent: readonly number[],

@@ -85,11 +85,7 @@ function levelOf(isWeak: boolean, tries: number): Standing["level"] {
  * Chooses a weak topic if one is due, and otherwise the topic that has waited longest. Among topics
  * that were never asked, those of finished lessons come first. `asked` has the latest last.
  */
-export function chooseTopic(
-  topics: readonly Standing[],
-  asked: readonly Asked[],
-  random = Math.random,
-): Standing | undefined {
+function chooseTopic(topics: readonly Standing[], asked: readonly Asked[]): Standing | undefined {
   const lastAsked = ({ topic }: Standing): number => asked.findIndex((one) => one.topic === topic);
   const queue = [...topics].sort((a, b) => lastAsked(a) - lastAsked(b));
   const due = queue.filter((one) => lastAsked(one) < Math.max(0, asked.length - SPACING));
@@ -100,7 +96,7 @@ export function chooseTopic(
   const unasked = others.filter((one) => lastAsked(one) < 0);
   const taught = unasked.filter(({ isTaught }) => isTaught);
   const pool = taught.length > 0 ? taught : unasked;
-  return pool[Math.floor(random() * pool.length)] ?? others[0] ?? queue[0];
+  return pool[Math.floor(Math.random() * pool.length)] ?? others[0] ?? queue[0];
 }
 
 /** Chooses the next topic of a scope, and records it. Returns undefined if the scope is empty. */

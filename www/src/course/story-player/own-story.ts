@@ -37,7 +37,7 @@ function screenOf(position: number, heading: () => string, text: string): Screen
 }
 
 /** If the script continues after its last text, its end is a further screen. */
-export function ownScreensOf({
+function ownScreensOf({
   moments: marks,
   end,
 }: StoryView): { text: ScreenText; position: number }[] {

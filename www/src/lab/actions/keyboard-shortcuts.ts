@@ -1,7 +1,7 @@
 // Maps keys to commands. key-commands.ts executes them.
 
 /** The commands that the page executes, because they concern its layout or dialogs. */
-export const PAGE_COMMANDS = [
+const PAGE_COMMANDS = [
   "events",
   "server",
   "message",
@@ -96,7 +96,7 @@ export type Command = { [G in KeyGroup]: keyof (typeof BINDINGS)[G] }[KeyGroup];
 const bindingsOf = (group: KeyGroup) =>
   Object.entries(BINDINGS[group]) as [Command, readonly string[]][];
 
-export const KEY_GROUPS = Object.keys(BINDINGS) as KeyGroup[];
+const KEY_GROUPS = Object.keys(BINDINGS) as KeyGroup[];
 
 const COMMAND_BY_KEY = new Map(
   KEY_GROUPS.flatMap(bindingsOf).flatMap(([command, keys]) =>

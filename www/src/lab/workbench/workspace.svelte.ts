@@ -115,13 +115,6 @@ export class Workspace {
     return { current, min: PANEL_WIDTH_MIN, max };
   });
 
-  /** True while the diagram shows two runs or branches side by side. */
-  get sideBySide(): boolean {
-    return (
-      this.view === "diagram" && (this.diagramMode === "compare" || this.diagramMode === "twin")
-    );
-  }
-
   /** True while the inspector takes the lower part of a phone's screen. */
   get sheetOpen(): boolean {
     return viewport.phone && this.inspectorOpen;

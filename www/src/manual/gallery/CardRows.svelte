@@ -8,14 +8,13 @@
 
   type Props = Omit<ComponentProps<typeof StoryCard>, "card"> & {
     rows: readonly CardRow[];
-    heading?: "h2" | "h3" | "h4";
   };
-  let { rows, heading = "h2", ...options }: Props = $props();
+  let { rows, ...options }: Props = $props();
 </script>
 
 <div>
   {#each rows as row (row)}
-    <svelte:element this={heading} class="title">{row.title[currentLanguage()]}</svelte:element>
+    <h2 class="title">{row.title[currentLanguage()]}</h2>
     <ul class="plain-list" class:five={row.cards.length === 5}>
       {#each row.cards as card (card)}<li><StoryCard {card} {...options} /></li>{/each}
     </ul>

@@ -14,7 +14,7 @@ const FONT_SIZE = 12.5;
 /** `Labels` sets `--label-ink` to the color of the message. */
 export const NAME_STYLE: TextStyle = { size: FONT_SIZE, weight: 700, fill: "label-ink" };
 export const TALLY_STYLE: TextStyle = { size: FONT_SIZE, weight: 500, fill: "text" };
-export const DECISION_HEIGHT = 20;
+const DECISION_HEIGHT = 20;
 
 const LINE_HEIGHT = 14;
 const TILE = { size: FONT_SIZE, height: 18 };

@@ -6,7 +6,7 @@ import { textWidth } from "../pieces/text";
 import type { Extent } from "./box";
 import { CUT_BAR_HEIGHT, DECISION_BAR_HEIGHT, type LaneLayout } from "./layout";
 
-export const CUT_FONT = { size: 12, weight: 700 };
+const CUT_FONT = { size: 12, weight: 700 };
 const PADDING = 6;
 
 /** Returns the names of a period, from the longest to the shortest. */

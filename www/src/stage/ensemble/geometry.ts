@@ -79,7 +79,7 @@ export function distanceToBox({ x, y }: Point, box: Box): number {
   return Math.sqrt(dx * dx + dy * dy);
 }
 
-export function distanceToSegment(point: Point, a: Point, b: Point): number {
+function distanceToSegment(point: Point, a: Point, b: Point): number {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const projected = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);

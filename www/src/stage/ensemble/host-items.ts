@@ -51,7 +51,7 @@ export type CellContext = {
 const cachedFigure = memoized(serverFigure);
 const cachedLog = memoized(drawLog);
 
-export const styleOf = ({ metrics }: Layout, { notes, align }: Cell): FigureStyle => ({
+const styleOf = ({ metrics }: Layout, { notes, align }: Cell): FigureStyle => ({
   metrics,
   width: notes.width,
   align,

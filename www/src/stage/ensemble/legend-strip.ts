@@ -148,18 +148,6 @@ export function unitedEntries(earlier: readonly Entry[], current: readonly Entry
   return [...kept, ...current.filter(({ id }) => kept.every((entry) => entry.id !== id))];
 }
 
-/** The key of a picture at rest. */
-export function keyItem(
-  scene: Scene,
-  picture: Picture,
-  status: Status | null,
-  hasRings: boolean,
-  { isBrief = false, explainsNumbers = false } = {},
-): Item | null {
-  const entries = keyEntries(scene, picture, hasRings, explainsNumbers);
-  return stripItem(scene.layout.key, entries, status, isBrief);
-}
-
 /** The status is at the right. */
 export function stripItem(
   area: Box | null,

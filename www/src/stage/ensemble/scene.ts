@@ -24,7 +24,7 @@ import { voteArrows } from "./vote-arrows";
 import { showsVoteCards, voteFormOf } from "./vote-notes";
 
 /** Returns null if there is nothing to draw, or no room for it. */
-export function layoutOf(picture: Picture, options: SceneOptions): Layout | null {
+function layoutOf(picture: Picture, options: SceneOptions): Layout | null {
   const { servers } = picture;
   const { width, height, corners, present, buttons, hidden = [], viewpoint, subject } = options;
   if (servers.length === 0) return null;

@@ -52,7 +52,7 @@ export const emptyScene = (vertical: boolean, hasCompactCards = vertical): Scene
   arrows: [],
 });
 
-export const WATCHER_WIDTH = 40;
+const WATCHER_WIDTH = 40;
 export const WATCHER_HEIGHT = 46;
 const WATCHERS_MAX = 4;
 

@@ -15,7 +15,7 @@ const REPLY_STEPS_MAX = 60;
 export const canSend = ({ paused, state, server }: ClientFrame): boolean =>
   !paused && state === "Connected" && server !== null;
 
-export function writeLine(client: string, write: Write): string {
+function writeLine(client: string, write: Write): string {
   const words = [`${client}:`, write.op, quoted(write.path)];
   if (write.op !== "delete") words.push(quoted(write.data));
   if (write.op === "create" && write.ephemeral) words.push("ephemeral");

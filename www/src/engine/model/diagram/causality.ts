@@ -39,7 +39,7 @@ export function causesOf(record: BranchRecord, point: Point): Set<MessageId> {
  * The chain of messages from one point to a later one. Empty on the same host, null if there is
  * none.
  */
-export function wayBetween(record: BranchRecord, from: Point, to: Point): Life[] | null {
+function wayBetween(record: BranchRecord, from: Point, to: Point): Life[] | null {
   const { led, known } = pastOf(record, to);
   const host = known.get(from.host);
   if (!host || host.until < from.position) return null;

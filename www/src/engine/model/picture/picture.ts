@@ -146,7 +146,7 @@ export type Selection =
   | null;
 
 /** How long a lost message stays visible, in display ms. */
-export const LOST_MS = 400;
+const LOST_MS = 400;
 /** The travel time assumed for a message whose end is not recorded. */
 const EXPECTED_MS = gapMs(10_000);
 /** Such a message moves evenly up to `EVEN`, and then only approaches `NEAREST`. */
@@ -389,7 +389,7 @@ function flightsAt(
  * A message's progress: linear from sending to arrival, and constant while it is held. A blocked
  * message keeps moving, because only the stage knows where the partition is drawn.
  */
-export function progressOf(life: Life, timeMap: TimeMap, position: number, now: number): number {
+function progressOf(life: Life, timeMap: TimeMap, position: number, now: number): number {
   let start = 0;
   let since = timeMap.at(life.sent);
   const after = (display_ms: number): number =>

@@ -504,8 +504,8 @@ export class BranchRecord {
   }
 
   /** Like `append`, for steps that directly follow the record and may include idle periods. */
-  appendSteps({ frames, periods }: Steps, lead: Lead | null = null): void {
-    if (periods.length === 0) return this.append(frames, lead);
+  appendSteps({ frames, periods }: Steps): void {
+    if (periods.length === 0) return this.append(frames);
     let next = 0;
     for (const frame of frames) {
       const period = periods[next];

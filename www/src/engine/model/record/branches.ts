@@ -5,7 +5,7 @@ import { BranchRecord } from "./branch-record";
 import type { Place } from "./time-map";
 
 /** The number of branches that are listed. Older ones are omitted. */
-export const BRANCHES_MAX = 32;
+const BRANCHES_MAX = 32;
 
 /** What identifies a branch to the user. */
 export type BranchLabel = {

@@ -27,7 +27,7 @@ export type SearchState =
  */
 export const AUTOMATIC_SEARCH_STEPS_MAX = 20_000;
 
-export const isCause = ({ verdict }: Suspect): boolean =>
+const isCause = ({ verdict }: Suspect): boolean =>
   verdict === "needed" || verdict === "alternative";
 
 /** A constant, so that what is derived from it is not computed again at every step. */

@@ -1,7 +1,7 @@
 // Suggests the next proposal number.
 import type { ServerFrame } from "../../../engine/types";
 
-export const ROUND_MAX = 2 ** 32 - 1;
+const ROUND_MAX = 2 ** 32 - 1;
 
 /** The lowest round above all that a running process has used or promised. */
 export function nextRound(servers: readonly ServerFrame[]): number {

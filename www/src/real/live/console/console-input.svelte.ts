@@ -6,7 +6,7 @@ import type { PageSession } from "../gateway/page-session.svelte";
 
 const HISTORY_MAX = 1000;
 
-export class ConsoleInput {
+class ConsoleInput {
   /** The text at the prompt. */
   draft = $state("");
   /** The entered lines, oldest first. */

@@ -37,7 +37,7 @@ export type Facing = { side: "left" | "right" | "across"; flow: Cell["flow"] };
 /** The size of a cell's slots. A height of 0 means that there is no such slot. */
 export type SlotSizes = { width: number; column: number; notes: number; buttons?: Size | null };
 
-export const TEXT_GAP = 4;
+const TEXT_GAP = 4;
 
 export const zoneAt = (anchor: Point, { zone }: Metrics): Box =>
   centered(anchor, { width: zone, height: zone });

@@ -9,7 +9,7 @@ import { BLOCKED, HELD } from "./message-progress";
 import type { Instant, Segment, Trip } from "./segment";
 import { plainWaitCaption, waitCaption } from "./wait-caption";
 
-export const HOP_MS = 900;
+const HOP_MS = 900;
 /** The time between two tokens on the same link. */
 const QUEUE_MS = 350;
 /** Further causes on one link stay dots. */
