@@ -1,7 +1,7 @@
 // Maps keys to commands. key-commands.ts executes them.
 
 /** The commands that the page executes, because they concern its layout or dialogs. */
-const PAGE_COMMANDS = [
+export const PAGE_COMMANDS = [
   "events",
   "server",
   "message",
