@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 use zablab_core::tree::QuotaViolation;
+use zablab_core::view::Stats;
 
 /// The driver's metrics for one server process.
 #[derive(Debug)]
@@ -19,6 +20,10 @@ pub struct Counters {
     pub bytes_received: AtomicU64,
     /// Bytes sent to clients, excluding length prefixes.
     pub response_bytes: AtomicU64,
+    /// The four-letter words received, which the core does not count as packets.
+    words_received: AtomicU64,
+    /// The packets that answered four-letter words.
+    word_packets_sent: AtomicU64,
     /// The size of the last client response, or -1 if none has been sent.
     response_last: AtomicI64,
     /// The size of the smallest client response, or -1 if none has been sent.
@@ -60,6 +65,9 @@ pub struct Mean(f64);
 
 /// The size of the length prefix of each client response.
 const LENGTH_PREFIX_SIZE: usize = 4;
+/// ZooKeeper answers a four-letter word through a `BufferedWriter` of this many UTF-16 code units,
+/// and counts each flush as a packet.
+const WORD_PACKET_LEN: usize = 8192;
 
 impl Counters {
     /// Creates counters with no samples.
@@ -67,6 +75,8 @@ impl Counters {
         Counters {
             bytes_received: AtomicU64::new(0),
             response_bytes: AtomicU64::new(0),
+            words_received: AtomicU64::new(0),
+            word_packets_sent: AtomicU64::new(0),
             response_last: AtomicI64::new(-1),
             response_min: AtomicI64::new(-1),
             response_max: AtomicI64::new(-1),
@@ -103,11 +113,30 @@ impl Counters {
         }
     }
 
-    /// Resets the response size statistics.
-    pub fn reset_response_sizes(&self) {
+    /// Resets the counters that belong to ZooKeeper's `ServerStats`: response sizes and packets.
+    pub fn reset_server_stats(&self) {
         for size in [&self.response_last, &self.response_min, &self.response_max] {
             size.store(-1, Relaxed);
         }
+        self.words_received.store(0, Relaxed);
+        self.word_packets_sent.store(0, Relaxed);
+    }
+
+    /// Records a four-letter word, whether or not it is in the whitelist.
+    pub fn record_word(&self) {
+        self.words_received.fetch_add(1, Relaxed);
+    }
+
+    /// Records the response to a four-letter word.
+    pub fn record_word_response(&self, text: &str) {
+        let packets = text.encode_utf16().count().div_ceil(WORD_PACKET_LEN);
+        self.word_packets_sent.fetch_add(packets as u64, Relaxed);
+    }
+
+    /// Adds the packets of four-letter words to those that the core has counted.
+    pub fn add_word_packets(&self, stats: &mut Stats) {
+        stats.packets_received += self.words_received.load(Relaxed);
+        stats.packets_sent += self.word_packets_sent.load(Relaxed);
     }
 
     /// Records bytes received from a client.

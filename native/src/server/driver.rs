@@ -383,7 +383,9 @@ impl Driver {
         self.event_logger.before_input(self.now.mono, &input, &self.endpoint);
 
         let had_tree = !self.endpoint.is_tree_released();
+        let was_serving = self.endpoint.is_serving();
         self.endpoint.handle(self.now, input, &mut self.out);
+        self.reset_stats_if_service_began(was_serving);
         if had_tree && self.endpoint.is_tree_released() {
             self.jobs.push(Job::CancelSnapshot);
         }
@@ -475,23 +477,20 @@ impl Driver {
     /// Responds to a four-letter command and closes the connection. The response is rendered on
     /// another thread because it may read files.
     fn handle_four_letter_command(&mut self, conn: ConnId, word: [u8; 4], argument: i64) {
-        let Some(ConnectionSlot::Open { mut connection, .. }) = self.connections.remove(&conn)
-        else {
+        let Some(ConnectionSlot::Open { connection, .. }) = self.connections.remove(&conn) else {
             return;
         };
+        self.counters.record_word();
+
         let word = match four_letter::resolve_command(word, &self.config.four_letter_whitelist) {
             Dispatch::Query(word) => word,
-            Dispatch::Text(text) => {
-                connection.send(Bytes::from(text));
-                return connection.close();
-            }
+            Dispatch::Text(text) => return answer_word(*connection, text, &self.counters),
             Dispatch::Unknown => return connection.close(),
         };
         let status = self.status(word.query(argument));
         spawn_blocking(move || {
-            let requester = connection.remote().to_string();
-            connection.send(Bytes::from(four_letter::render(word, &status, &requester)));
-            connection.close();
+            let text = four_letter::render(word, &status, &connection.remote().to_string());
+            answer_word(*connection, text, &status.counters);
         });
     }
 
@@ -539,4 +538,12 @@ impl Driver {
         self.standby.stop();
         exit_reason
     }
+}
+
+/// Sends the response to a four-letter word, and closes the connection.
+fn answer_word(mut connection: Connection, text: String, counters: &Counters) {
+    // The client's next word must find this response counted.
+    counters.record_word_response(&text);
+    connection.send(Bytes::from(text));
+    connection.close();
 }

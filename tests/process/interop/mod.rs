@@ -17,6 +17,7 @@ mod failover;
 mod membership;
 mod mixed_ensemble;
 mod netty;
+mod packet_counters;
 mod recipes;
 mod sasl;
 mod sessions;

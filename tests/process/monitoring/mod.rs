@@ -3,3 +3,4 @@
 mod agents;
 mod guards;
 pub mod http;
+pub mod packets;

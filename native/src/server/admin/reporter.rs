@@ -63,6 +63,12 @@ impl Reporter {
         self.role = (role, now);
     }
 
+    /// Resets the statistics that ZooKeeper keeps in `ServerStats`, as `srst` does.
+    pub fn reset_stats(&self, endpoint: &mut Endpoint) {
+        endpoint.reset_stats();
+        self.counters.reset_server_stats();
+    }
+
     /// Executes a status query and returns the resulting status.
     pub fn handle_query(
         &mut self,
@@ -88,10 +94,7 @@ impl Reporter {
             StatusQuery::Digests => details.digests = recent_digests(endpoint),
             StatusQuery::ResetClients | StatusQuery::ResetStats if !is_serving(endpoint) => {}
             StatusQuery::ResetClients => endpoint.reset_connection_stats(),
-            StatusQuery::ResetStats => {
-                endpoint.reset_stats();
-                self.counters.reset_response_sizes();
-            }
+            StatusQuery::ResetStats => self.reset_stats(endpoint),
             StatusQuery::SetTraceMask(mask) => self.trace_mask = mask,
         }
 
@@ -99,8 +102,10 @@ impl Reporter {
             (Role::Leading, since) => Some(now.mono.as_ms() - since.as_ms()),
             _ => None,
         };
+        let mut view = endpoint.view();
+        self.counters.add_word_packets(&mut view.stats);
         Status {
-            view: endpoint.view(),
+            view,
             membership: endpoint.membership().clone(),
             pending_syncs: endpoint.pending_syncs(),
             config: Arc::clone(&self.config),

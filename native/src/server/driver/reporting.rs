@@ -28,6 +28,15 @@ impl Driver {
         }
     }
 
+    /// Resets the statistics if the last input made the server serve clients, also read-only ones.
+    /// ZooKeeper creates a new `ZooKeeperServer` for each role, and the statistics belong to that.
+    pub(super) fn reset_stats_if_service_began(&mut self, was_serving: bool) {
+        let is_read_only = self.out.events.iter().any(|it| matches!(it, Event::ReadOnlyBegan));
+        if is_read_only || (self.endpoint.is_serving() && !was_serving) {
+            self.reporter.reset_stats(&mut self.endpoint);
+        }
+    }
+
     /// Reports the events of the last input. Must be called before its effects close connections.
     pub(super) fn report_events(&mut self) {
         for refusal in self.endpoint.take_refusals() {
