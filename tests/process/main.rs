@@ -11,6 +11,7 @@ mod console;
 mod container;
 mod control;
 mod descriptor_limits;
+mod directories;
 mod disk_faults;
 mod disk_space;
 mod explore;

@@ -174,7 +174,7 @@ fn every_check_loads_what_serve_loads() {
     let file = write(&server, "file", "");
     for (line, code, reason) in [
         (format!("secureClientPort={}\n", taken.0), 1, "cannot listen on"),
-        (format!("dataLogDir={}/logs\n", file.display()), 3, "cannot write"),
+        (format!("dataLogDir={}/logs\n", file.display()), 3, "/file is not a directory"),
         (format!("ssl.keyStore.location={}.pem\n", file.display()), 2, "file.pem"),
     ] {
         write(&server, "zoo.cfg", &(valid.clone() + &line));

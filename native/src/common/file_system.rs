@@ -1,4 +1,4 @@
-//! File locks, directory syncs, and opening files that someone else may have planted.
+//! File locks, directory syncs, access checks, and opening files that someone else may have planted.
 //!
 //! Some file systems lack locks or directory syncs, such as NFS without a lock service and the
 //! shared folders of virtual machines. ZooKeeper uses neither, so a missing feature causes one
@@ -7,10 +7,10 @@
 use std::fs::{File, TryLockError};
 use std::io;
 use std::os::unix::fs::MetadataExt;
-use std::path::Path;
+use std::path::{self, Path, PathBuf};
 use std::sync::Once;
 
-use rustix::fs::{Mode, OFlags};
+use rustix::fs::{Access, AtFlags, CWD, Mode, OFlags, accessat};
 use rustix::io::Errno;
 use rustix::process::geteuid;
 use tracing::warn;
@@ -77,6 +77,54 @@ pub fn sync_dir(dir: &File, path: &Path) -> io::Result<()> {
             Ok(())
         }
         result => result,
+    }
+}
+
+/// Returns `path` if it is a directory, or else the nearest directory in which it can be created.
+///
+/// # Errors
+/// Names the part of the path that is in the way: a file, a broken link, or a directory that this
+/// user cannot enter.
+pub fn nearest_dir(path: &Path) -> io::Result<PathBuf> {
+    let path = path::absolute(path)?;
+    // A broken link counts as existing, because nothing can be created at its path.
+    let existing = path.ancestors().find(|dir| dir.symlink_metadata().is_ok()).unwrap_or(&path);
+    let name = existing.display();
+
+    let found = existing.metadata().map_err(|error| match existing.read_link() {
+        Ok(target) => {
+            let why = format!("{name} is a broken link to {}: {error}", target.display());
+            io::Error::new(error.kind(), why)
+        }
+        Err(_) => error,
+    })?;
+    if !found.is_dir() {
+        let why = format!("{name} is not a directory");
+        return Err(io::Error::new(io::ErrorKind::NotADirectory, why));
+    }
+    require_access(existing, Access::EXEC_OK)?;
+    Ok(existing.to_owned())
+}
+
+/// Checks that this process has `access` to an existing path.
+///
+/// # Errors
+/// If the permission is missing, the error names the path, its owner and its mode.
+pub fn require_access(path: &Path, access: Access) -> io::Result<()> {
+    let Err(errno) = accessat(CWD, path, access, AtFlags::EACCESS) else { return Ok(()) };
+    let error = io::Error::from(errno);
+    match path.metadata() {
+        Ok(found) if errno == Errno::ACCESS => {
+            let why = format!(
+                "{error}; {} has the owner {} and the mode {:03o}, and this process runs as user {}",
+                path.display(),
+                found.uid(),
+                found.mode() & 0o777,
+                geteuid().as_raw()
+            );
+            Err(io::Error::new(error.kind(), why))
+        }
+        Ok(_) | Err(_) => Err(error),
     }
 }
 

@@ -7,6 +7,7 @@ pub mod initial_list;
 mod jaas_path;
 mod java_options;
 mod links;
+mod myid;
 pub mod proposed;
 mod shell_words;
 
@@ -45,7 +46,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
 
     // A missing `dataDir` is reported below, together with the warnings that explain it.
     let myid = match ServerConfig::data_dir_of(&zoo_cfg) {
-        Ok(data_dir) => read_optional(&Path::new(&data_dir).join("myid"))?,
+        Ok(data_dir) => myid::read(Path::new(&data_dir))?,
         Err(_) => None,
     };
     let named = dynamic::dynamic_file_path(&zoo_cfg).map_err(|error| config_error(path, error))?;
@@ -60,6 +61,11 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     let sources = Sources { zoo_cfg, myid, dynamic, options, addresses: Vec::new() };
     let mut config = parse_with_host_lookup(sources).map_err(|mut refusal| {
         refusal.warnings.extend_from_slice(&warnings);
+        if matches!(*refusal.error, ConfigError::MyIdMissing { .. })
+            && let Some(cause) = myid::missing_cause(path)
+        {
+            return config_error(path, format_args!("{refusal}\n  hint: {cause}"));
+        }
         config_error(path, refusal)
     })?;
     config.warnings.extend(warnings);

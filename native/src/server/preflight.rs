@@ -7,7 +7,7 @@ use std::io::{self, ErrorKind};
 use std::os::unix::fs::MetadataExt;
 use std::path::{self, Path};
 
-use rustix::fs::{Access, AtFlags, CWD, accessat};
+use rustix::fs::Access;
 use rustix::process::geteuid;
 use tokio::runtime::{Builder, Handle};
 use tracing::subscriber::{NoSubscriber, with_default};
@@ -16,6 +16,7 @@ use zablab_core::config::ServerConfig;
 
 use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::file_system::{nearest_dir, require_access};
 use crate::server::config_file::{self, config_error};
 use crate::server::logging::AuditLog;
 use crate::server::net::{self, Acceptor, Network};
@@ -73,17 +74,25 @@ pub fn run(path: &Path, purpose: Purpose, handshakes: Handle) -> Result<Prefligh
         require_valid_certificates(path, &config)?;
     }
 
-    if !config.creates_dirs {
-        data_dirs(&config).into_iter().try_for_each(require_initialized)?;
-    }
     let [data_dir, log_dir] = data_dirs(&config);
     let owner = data_dir.metadata().map(|dir| dir.uid());
     let is_other_user = owner.is_ok_and(|owner| owner != geteuid().as_raw());
-    if purpose != Purpose::Report || !is_other_user {
+    let has_server_permissions = purpose != Purpose::Report || !is_other_user;
+
+    let disk = Disk::at(data_dir, log_dir);
+    if let Err(error) = storage::check_layout(&disk)
+        && (has_server_permissions || error.source.kind() != ErrorKind::PermissionDenied)
+    {
+        return Err(Failure::data(error));
+    }
+    if !config.creates_dirs {
+        data_dirs(&config).into_iter().try_for_each(require_initialized)?;
+    }
+    if has_server_permissions {
         check_destinations(&config, &variables, purpose)?;
     }
     if purpose == Purpose::Start {
-        Disk::at(data_dir, log_dir).list_without_creating().map_err(Failure::data)?;
+        disk.list_without_creating().map_err(Failure::data)?;
     }
 
     Ok(Preflight { config, network, variables })
@@ -141,6 +150,9 @@ fn require_initialized(dir: &Path) -> Result<(), Failure> {
     if dir.is_dir() {
         return Ok(());
     }
+    if let Some(cause) = storage::missing_dir_cause(&dir) {
+        return Err(Failure::data(format!("cannot find {}: {cause}", dir.display())));
+    }
     let cause = "datadir.autocreate=false or ZOO_DATADIR_AUTOCREATE_DISABLE forbids creating it";
     Err(Failure::data(format!("{} is missing, and {cause}", dir.display())))
 }
@@ -178,7 +190,7 @@ fn check_destinations(
 /// Checks that the file can be written, or created together with its directories.
 fn check_file(path: &Path) -> io::Result<()> {
     let path = path::absolute(path)?;
-    match (check_access(&path, Access::WRITE_OK), path.parent()) {
+    match (require_access(&path, Access::WRITE_OK), path.parent()) {
         (Err(error), Some(parent)) if error.kind() == ErrorKind::NotFound => check_dir(parent),
         (Ok(()), _) if path.is_dir() => Err(ErrorKind::IsADirectory.into()),
         (outcome, _) => outcome,
@@ -187,15 +199,5 @@ fn check_file(path: &Path) -> io::Result<()> {
 
 /// Checks that files can be created in the directory, which may itself have to be created.
 fn check_dir(path: &Path) -> io::Result<()> {
-    let path = path::absolute(path)?;
-    // A dangling symlink counts as existing, because no file can be created at its path.
-    let existing = path.ancestors().find(|dir| dir.symlink_metadata().is_ok()).unwrap_or(&path);
-    if !existing.metadata()?.is_dir() {
-        return Err(ErrorKind::NotADirectory.into());
-    }
-    check_access(existing, Access::WRITE_OK | Access::EXEC_OK)
-}
-
-fn check_access(path: &Path, access: Access) -> io::Result<()> {
-    Ok(accessat(CWD, path, access, AtFlags::EACCESS)?)
+    require_access(&nearest_dir(path)?, Access::WRITE_OK)
 }

@@ -1,5 +1,6 @@
 //! Resolves a command-line path, either a `zoo.cfg` or a directory, to a server's data directories.
 
+use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::FilesConfig;
@@ -81,6 +82,24 @@ impl DataDir {
         }
     }
 
+    /// Checks that both directories can be listed. Unlike a server, a tool accepts files in the wrong
+    /// one.
+    ///
+    /// # Errors
+    /// Fails with the cause for which a server would refuse the directories, if there is one.
+    pub fn require_readable(&self) -> Result<(), Failure> {
+        let disk = Disk::at(&self.data, &self.logs);
+        let Err(error) = disk.list() else { return Ok(()) };
+        storage::check_layout(&disk).map_err(Failure::data)?;
+
+        if error.source.kind() == ErrorKind::NotFound
+            && let Some(cause) = storage::missing_dir_cause(&error.path)
+        {
+            return Err(Failure::data(format!("cannot find {}: {cause}", error.path.display())));
+        }
+        Err(Failure::data(error))
+    }
+
     /// Returns a [`Disk`] for these directories, which reads the logs as a starting server would.
     pub fn disk(&self) -> Disk {
         storage::hide_interrupted_move(Disk::at(&self.data, &self.logs))
@@ -94,8 +113,13 @@ fn find_data_dir(path: &Path) -> Result<PathBuf, Failure> {
     match path.parent() {
         Some(parent) if path.ends_with(VERSION_DIR) => Ok(parent.to_owned()),
         Some(_) | None => {
-            let path = path.display();
-            Err(Failure::data(format!("{path} is not a data directory: missing {VERSION_DIR}")))
+            let dir = path.join(VERSION_DIR);
+            Err(Failure::data(match storage::missing_dir_cause(&dir) {
+                Some(cause) => format!("cannot find {}: {cause}", dir.display()),
+                None => {
+                    format!("{} is not a data directory: missing {VERSION_DIR}", path.display())
+                }
+            }))
         }
     }
 }

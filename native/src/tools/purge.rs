@@ -54,6 +54,7 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
         dir.require_unused()?;
     }
 
+    dir.require_readable()?;
     let mut disk = dir.disk();
     let name = dir.data.display();
     let planned = PlannedPurge::new(&disk, keep).map_err(Failure::data)?;

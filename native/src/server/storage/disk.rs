@@ -23,6 +23,7 @@ use self::spare_log::{RenamedLog, SpareLog};
 use super::compression::Compressor;
 use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
+use super::layout::check_layout;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
 use crate::common::file_system::sync_dir;
@@ -69,30 +70,14 @@ impl Disk {
     /// Opens `version-2` in both directories, creating missing directories and their ancestors.
     ///
     /// # Errors
-    /// Fails if a directory cannot be created or the log directory has disappeared.
+    /// Fails like [`check_layout`], or if a directory cannot be created.
     pub fn new(data_dir: &Path, data_log_dir: &Path) -> Result<Disk, DiskError> {
         let disk = Disk::at(data_dir, data_log_dir);
-        disk.require_log_dir()?;
+        check_layout(&disk)?;
         for dir in [&disk.data, &disk.log] {
             create_dirs(dir).map_err(disk_error("create the directory", dir.clone()))?;
         }
         Ok(disk)
-    }
-
-    /// Fails if previously used snapshots exist but their log directory has disappeared, for
-    /// example because a volume is not mounted. The server would lose all writes since the last
-    /// snapshot.
-    fn require_log_dir(&self) -> Result<(), DiskError> {
-        if self.log.exists() || !self.data.with_file_name(FILES_LOCK).exists() {
-            return Ok(());
-        }
-        let files = Disk::for_dir(&self.data).list().unwrap_or_default();
-        if !files.iter().any(|file| file.snapshot_end().is_some()) {
-            return Ok(());
-        }
-        let why = "dataDir has snapshots, so logs must exist; mount or move the logs, or \
-                   create the directory to start without them";
-        Err(disk_error("find", self.log.clone())(io::Error::other(why)))
     }
 
     /// Sets the path of the configuration file. The dynamic configuration files are stored next to
@@ -154,9 +139,9 @@ impl Disk {
     /// Lists the files that startup would find, without creating any directory.
     ///
     /// # Errors
-    /// Fails like [`Disk::list`], or if the log directory has disappeared.
+    /// Fails like [`check_layout`] and [`Disk::list`].
     pub fn list_without_creating(&self) -> Result<Vec<FileId>, DiskError> {
-        self.require_log_dir()?;
+        check_layout(self)?;
         self.list_with(|dir| if dir.exists() { list_file_names(dir) } else { Ok(Vec::new()) })
     }
 
@@ -379,8 +364,13 @@ impl Disk {
     /// # Errors
     /// Fails if the lock file cannot be opened or locked.
     pub fn lock_files(&self) -> Result<FilesLock, DiskError> {
-        let path = self.data.with_file_name(FILES_LOCK);
+        let path = self.files_lock_path();
         FilesLock::acquire(&path).map_err(disk_error("lock", path))
+    }
+
+    /// Returns the path of the file that [`Disk::lock_files`] creates.
+    pub(super) fn files_lock_path(&self) -> PathBuf {
+        self.data.with_file_name(FILES_LOCK)
     }
 
     /// Returns the disk space used by `files`, in bytes. A preallocated log is a sparse file,
@@ -632,7 +622,7 @@ mod tests {
         let taken = dir.path().join("taken");
         fs::write(&taken, "").expect("write failed");
         let error = Disk::new(&taken, &taken).expect_err("the path is a file");
-        assert!(error.to_string().starts_with("cannot create the directory "), "{error}");
+        assert!(error.to_string().ends_with("/taken is not a directory"), "{error}");
         let error = disk(&dir).run([FileOp::Sync(log("log.7"))]).expect_err("no such file");
         assert!(error.to_string().contains("log.7"), "{error}");
     }

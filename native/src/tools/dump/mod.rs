@@ -122,6 +122,7 @@ fn run_on_dir(dir: &DataDir, args: &DumpArgs, out: &mut Output) -> Result<(), Fa
     if args.repair_to.is_some() {
         dir.require_unused()?;
     }
+    dir.require_readable()?;
     if let Some(pid) = storage::holder_pid(&dir.data) {
         eprintln!("in use by process {pid}: the newest log may end with a partial record");
     }
