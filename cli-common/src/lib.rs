@@ -3,7 +3,9 @@
 
 mod duration;
 mod overview;
+mod size;
 pub mod testing;
 
 pub use duration::{DurationParser, Unit, format_duration};
 pub use overview::{Example, Group, Overview, WithOverview};
+pub use size::SizeParser;

@@ -145,6 +145,7 @@ mod tests {
             ("up --tick-time 50_", "ms"),
             ("cli --timeout 2147483647_", "ms"),
             ("bench get --timeout 1_", "ms"),
+            ("bench get --size 1024_", "B"),
             ("bench get --duration 0.5_ --warmup 2_", "s"),
             ("bench failover --before 2_ --duration 604800_", "s"),
             ("fault --timeout 4294967295_ wait", "s"),

@@ -1,4 +1,4 @@
-//! Checks the defaults and the durations among a program's options and positional arguments.
+//! Checks the defaults, durations and sizes among a program's options and positional arguments.
 
 use std::any::TypeId;
 use std::time::Duration;
@@ -6,6 +6,7 @@ use std::time::Duration;
 use clap::{Arg, ArgMatches, Command};
 
 use crate::duration::{DurationParser, Unit};
+use crate::size;
 
 /// The words that reveal a duration in the name of an argument or of its value.
 const NAMES_OF_DURATIONS: &str = "time timeout duration delay interval period deadline wait ttl \
@@ -13,9 +14,25 @@ const NAMES_OF_DURATIONS: &str = "time timeout duration delay interval period de
 /// The phrases that reveal a duration in an argument's help.
 const HELP_OF_DURATIONS: [&str; 6] =
     ["seconds", "minutes", "hours", " in ms", "how long", "duration of"];
+/// The words that reveal a size in the name of an argument or of its value.
+const NAMES_OF_SIZES: &str = "size byte bytes len length memory heap buffer capacity space \
+                              kb mb gb kib mib gib";
+/// The phrases that reveal a size in an argument's help.
+const HELP_OF_SIZES: [&str; 9] = [
+    "bytes",
+    "size of",
+    "how large",
+    " in kb",
+    " in mb",
+    " in gb",
+    " in kib",
+    " in mib",
+    " in gib",
+];
 
-/// Checks that every argument of the command and its subcommands accepts its default, and that
-/// every duration uses [`DurationParser`] and states the unit of a bare number.
+/// Checks that every argument of the command and its subcommands accepts its default, that every
+/// duration uses [`DurationParser`] and every size [`crate::SizeParser`], and that both state the
+/// unit of a bare number.
 pub fn check_options(command: &Command) {
     for arg in command.get_arguments().filter(|arg| arg.get_action().takes_values()) {
         if let Err(problem) = check_argument(arg) {
@@ -31,34 +48,52 @@ fn check_argument(arg: &Arg) -> Result<(), String> {
     }
     if is_duration(arg) {
         check_duration(arg)?;
+    } else if mentions(arg, NAMES_OF_SIZES, &HELP_OF_SIZES) {
+        check_size(arg)?;
     }
     Ok(())
 }
 
 /// Also recognizes a duration that is declared as a number or a string.
 fn is_duration(arg: &Arg) -> bool {
+    arg.get_value_parser().type_id() == TypeId::of::<Duration>()
+        || mentions(arg, NAMES_OF_DURATIONS, &HELP_OF_DURATIONS)
+}
+
+/// Returns whether the argument's names have one of `words`, or its help one of `phrases`.
+fn mentions(arg: &Arg, words: &str, phrases: &[&str]) -> bool {
     let long = arg.get_long().unwrap_or_default();
     let names = format!("{} {long} {}", arg.get_id(), value_name(arg)).to_lowercase();
-    let words: Vec<&str> = names.split([' ', '-', '_']).collect();
+    let names: Vec<&str> = names.split([' ', '-', '_']).collect();
     let help = help(arg).to_lowercase();
 
-    arg.get_value_parser().type_id() == TypeId::of::<Duration>()
-        || NAMES_OF_DURATIONS.split(' ').any(|name| words.contains(&name))
-        || HELP_OF_DURATIONS.iter().any(|phrase| help.contains(phrase))
+    words.split(' ').any(|word| names.contains(&word))
+        || phrases.iter().any(|phrase| help.contains(phrase))
 }
 
 fn check_duration(arg: &Arg) -> Result<(), String> {
     let unit = bare_unit(arg).ok_or("a duration needs a `DurationParser` as its `value_parser`")?;
+    check_quantity(arg, "DURATION", unit.name())
+}
 
+fn check_size(arg: &Arg) -> Result<(), String> {
+    if !parse(arg, "large").is_err_and(|error| error.contains(size::SYNTAX_ERROR)) {
+        return Err("a size needs a `SizeParser` as its `value_parser`".into());
+    }
+    check_quantity(arg, "SIZE", "bytes")
+}
+
+/// Checks how a duration or a size is declared and described.
+fn check_quantity(arg: &Arg, expected_name: &str, bare_unit: &str) -> Result<(), String> {
     let help = help(arg);
-    let statement = format!("A bare number means {}", unit.name());
+    let statement = format!("A bare number means {bare_unit}");
     if !help.contains(&statement) {
         return Err(format!("the help must say \"{statement}\""));
     }
-    if value_name(arg) != "DURATION" {
-        return Err("expected `value_name = \"DURATION\"`".into());
+    if value_name(arg) != expected_name {
+        return Err(format!("expected `value_name = \"{expected_name}\"`"));
     }
-    // Otherwise, clap reports a negative duration as an unknown option.
+    // Otherwise, clap reports a negative value as an unknown option.
     if !arg.is_allow_hyphen_values_set() {
         return Err("expected `allow_hyphen_values = true`".into());
     }
@@ -96,6 +131,7 @@ fn value_name(arg: &Arg) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::SizeParser;
 
     #[test]
     fn rejects_each_deviation() {
@@ -116,6 +152,29 @@ mod tests {
             (valid.clone().default_value("0"), "at least"),
             (valid.clone().value_name("N"), "value_name"),
             (valid.allow_hyphen_values(false), "allow_hyphen_values"),
+        ] {
+            let error = check_argument(&arg).expect_err(problem);
+            assert!(error.contains(problem), "{error}");
+        }
+    }
+
+    #[test]
+    fn rejects_a_size_that_bypasses_the_shared_parser() {
+        let valid = Arg::new("limit")
+            .value_name("SIZE")
+            .allow_hyphen_values(true)
+            .value_parser(SizeParser::at_most(1000))
+            .help("A bare number means bytes");
+        assert_eq!(check_argument(&valid), Ok(()));
+
+        for (arg, problem) in [
+            (Arg::new("max_size"), "needs a `SizeParser`"),
+            (Arg::new("limit").value_name("BYTES"), "needs a `SizeParser`"),
+            (Arg::new("limit").help("The limit, in MB"), "needs a `SizeParser`"),
+            (valid.clone().value_parser(clap::value_parser!(u32)), "needs a `SizeParser`"),
+            (valid.clone().help("The limit"), "means bytes"),
+            (valid.clone().default_value("2KB"), "at most"),
+            (valid.value_name("N"), "value_name"),
         ] {
             let error = check_argument(&arg).expect_err(problem);
             assert!(error.contains(problem), "{error}");

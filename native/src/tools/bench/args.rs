@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use clap::{Args, Subcommand, value_parser};
-use zablab_cli::{DurationParser, Unit};
+use zablab_cli::{DurationParser, SizeParser, Unit};
 use zablab_core::limits::JUTE_MAX_BUFFER_MAX;
 
 use crate::common::session_timeout;
@@ -35,10 +35,10 @@ pub struct BenchArgs {
     #[arg(long, global = true, value_name = "N", default_value_t = 16)]
     #[arg(value_parser = value_parser!(u32).range(1..=CONNECTIONS_MAX))]
     pub connections: u32,
-    /// Size of each znode's data.
-    #[arg(long, global = true, value_name = "BYTES", default_value_t = 128)]
-    #[arg(value_parser = value_parser!(u32).range(0..=JUTE_MAX_BUFFER_MAX as i64))]
-    pub size: u32,
+    /// Size of each znode's data, such as 1KB or 4KiB. A bare number means bytes.
+    #[arg(long, global = true, value_name = "SIZE", allow_hyphen_values = true)]
+    #[arg(default_value = "128", value_parser = SizeParser::at_most(JUTE_MAX_BUFFER_MAX))]
+    pub size: usize,
     /// Requested session timeout. A bare number means milliseconds.
     #[arg(long, global = true, value_name = "DURATION", allow_hyphen_values = true)]
     #[arg(default_value = "30s", value_parser = session_timeout::PARSER)]

@@ -39,7 +39,7 @@ pub struct Znodes {
 impl Znodes {
     /// Creates a layout with `children` znodes per parent, or with all znodes under the root if
     /// `None`.
-    pub fn new(root: Path, children: Option<u32>, size: u32) -> Znodes {
+    pub fn new(root: Path, children: Option<u32>, size: usize) -> Znodes {
         // Use random data so that compression gives a server no advantage.
         let mut prng = Prng::new(0);
         let data = (0..size).map(|_| prng.below(256) as u8).collect();
