@@ -17,6 +17,7 @@ use crate::request::clients::RefusalCause;
 use crate::server::Context;
 use crate::sorted::SortedSet;
 use crate::storage::snapshot::{SnapStreamDecoder, SnapshotError};
+use crate::text::shorten;
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::ConnId;
@@ -327,7 +328,7 @@ impl Stream {
                 to_decoded(initial, Decoded::InitialMessage, |error| {
                     // Truncate the message, because it may quote an address from an unauthenticated
                     // peer.
-                    Decoded::Malformed(format!("{error}").chars().take(100).collect())
+                    Decoded::Malformed(shorten(&format!("{error}"), 100))
                 })
             }
             Stream::Election { buffer, has_initial_message: true } => {

@@ -6,6 +6,7 @@
 pub mod pasted;
 pub mod quantity;
 
+use alloc::format;
 use alloc::string::String;
 use alloc::vec::Vec;
 
@@ -40,6 +41,15 @@ pub fn ascii_compatible(bytes: &[u8]) -> Vec<u8> {
 /// Returns whether the text is in UTF-16 or UTF-32.
 pub fn is_utf16_or_utf32(bytes: &[u8]) -> bool {
     decode_utf16_or_utf32(bytes).is_some()
+}
+
+/// Returns the first `chars_max` characters of a text, and an ellipsis if it has more.
+#[doc(hidden)]
+pub fn shorten(text: &str, chars_max: usize) -> String {
+    match text.char_indices().nth(chars_max) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.into(),
+    }
 }
 
 fn lines(bytes: &[u8]) -> impl Iterator<Item = &[u8]> {
@@ -100,5 +110,18 @@ mod tests {
     #[test]
     fn strips_all_boms_from_concatenated_files() {
         assert_eq!(decode("\u{feff}a=1\n\u{feff}b=2\n\x1a".as_bytes()), "a=1\nb=2\n");
+    }
+
+    #[test]
+    fn marks_a_text_exactly_if_it_was_shortened() {
+        for (text, shortened) in [
+            ("", ""),
+            ("abc", "abc"),
+            ("abcd", "abc…"),
+            ("心跳🦓", "心跳🦓"),
+            ("心跳🦓a", "心跳🦓…"),
+        ] {
+            assert_eq!(shorten(text, 3), shortened);
+        }
     }
 }

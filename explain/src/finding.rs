@@ -80,8 +80,12 @@ impl Arg {
     }
 
     pub(crate) fn servers(ids: impl IntoIterator<Item = Sid>) -> Arg {
-        let names: Vec<String> =
-            ids.into_iter().take(NAMES_MAX).map(|id| format!("S{id}")).collect();
+        let mut ids = ids.into_iter();
+        let mut names: Vec<String> =
+            ids.by_ref().take(NAMES_MAX).map(|id| format!("S{id}")).collect();
+        if ids.next().is_some() {
+            names.push("…".into());
+        }
         if names.is_empty() { Arg::server(None) } else { Arg::List(names) }
     }
 

@@ -11,6 +11,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use crate::config::Ensemble;
+use crate::text::shorten;
 use crate::types::Epoch;
 
 #[doc(hidden)]
@@ -64,9 +65,9 @@ pub fn decode(file: &[u8]) -> Result<Epoch, EpochError> {
     let all_digits = !digits.is_empty() && digits.iter().all(u8::is_ascii_digit);
     let text = if all_digits { core::str::from_utf8(digits).ok() } else { None };
     let epoch = text.and_then(|text| text.parse().ok()).map(Epoch);
-    epoch.filter(|epoch| *epoch <= Epoch::MAX).ok_or_else(|| EpochError {
-        text: String::from_utf8_lossy(&file[..file.len().min(32)]).into_owned(),
-    })
+    epoch
+        .filter(|epoch| *epoch <= Epoch::MAX)
+        .ok_or_else(|| EpochError { text: shorten(&String::from_utf8_lossy(file), 32) })
 }
 
 #[cfg(test)]
@@ -87,5 +88,12 @@ mod tests {
         for bad in [&b""[..], b"\n", b"-1", b"+1", b"1 2", b"2147483648", b"99999999999", b"\xff"] {
             assert!(decode(bad).is_err(), "{bad:?}");
         }
+    }
+
+    #[test]
+    fn the_error_marks_a_shortened_file() {
+        let quoted = |file: &str| decode(file.as_bytes()).expect_err("not a number").text;
+        assert_eq!(quoted(&"锁".repeat(32)), "锁".repeat(32));
+        assert_eq!(quoted(&"锁".repeat(33)), "锁".repeat(32) + "…");
     }
 }

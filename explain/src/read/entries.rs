@@ -12,6 +12,7 @@ use super::layout;
 use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
 use super::senders;
 use super::servers::{DISORDER_MS, MIXED_LOG};
+use super::text::shorten;
 use super::unrecognized::{Counter, kind_of};
 use crate::captures::{Captures, Field};
 use crate::client::{ClientLine, Sign};
@@ -350,7 +351,7 @@ impl Entries {
     fn quote(&mut self, text: &str) -> Captures {
         let line = text.split('\n').next().unwrap_or_default();
         let line = line.strip_prefix("zablab:").unwrap_or(line).trim_ascii();
-        let line = &line[..line.floor_char_boundary(QUOTE_LEN_MAX)];
+        let line = &*shorten(line, QUOTE_LEN_MAX);
         let mut captures = Captures::of(Field::Hash, kind_of(line));
         captures.set(Field::Message, self.intern(line).into());
         captures

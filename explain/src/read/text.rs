@@ -30,7 +30,7 @@ struct Part {
 
 impl Lines {
     pub fn push(&mut self, line: &str) {
-        self.open.push_str(&line[..line.floor_char_boundary(STORED_LEN_MAX)]);
+        self.open.push_str(&shorten(line, STORED_LEN_MAX));
         self.open.push('\n');
         self.count += 1;
         if (self.count as usize).is_multiple_of(BLOCK_LINES) {
@@ -157,4 +157,27 @@ pub(super) fn clean(bytes: &[u8]) -> Cow<'_, str> {
         }
     }
     text.into()
+}
+
+/// Returns the characters in the first `len_max` bytes of a text, and an ellipsis if it has more.
+pub(super) fn shorten(text: &str, len_max: usize) -> Cow<'_, str> {
+    if text.len() <= len_max {
+        return Cow::Borrowed(text);
+    }
+    Cow::Owned(format!("{}…", &text[..text.floor_char_boundary(len_max)]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn marks_a_shortened_line() {
+        let longest = "x".repeat(STORED_LEN_MAX);
+        let mut lines = Lines::default();
+        lines.push(&longest);
+        lines.push(&format!("{}锁", &longest[1..]));
+        assert_eq!(lines.get(0), longest);
+        assert_eq!(lines.get(1), format!("{}…", &longest[1..]));
+    }
 }

@@ -1,10 +1,28 @@
 //! The texts of a recording, which may come from anyone.
 
+use zablab_core::text::shorten;
+
 /// The maximum number of characters that are shown of a text from the file.
 const TEXT_MAX: usize = 200;
 
 /// Shortens a text from the file, and makes it safe to print to a terminal.
 pub(super) fn printable(text: &str) -> String {
     let chars = text.trim().chars().map(|c| if c.is_whitespace() { ' ' } else { c });
-    chars.filter(|c| !c.is_control()).take(TEXT_MAX).collect()
+    let safe: String = chars.filter(|c| !c.is_control()).collect();
+    shorten(&safe, TEXT_MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn marks_a_shortened_text_once() {
+        let longest = "锁".repeat(TEXT_MAX);
+        assert_eq!(printable(&format!("{longest}\x1b")), longest);
+
+        let shortened = printable(&format!("{longest}xy"));
+        assert_eq!(shortened, format!("{longest}…"));
+        assert_eq!(printable(&shortened), shortened);
+    }
 }

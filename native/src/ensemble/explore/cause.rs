@@ -12,6 +12,7 @@ use std::path::Path;
 use std::process::ExitStatus;
 
 use serde::Serialize;
+use zablab_core::text;
 
 use error::Error;
 
@@ -165,7 +166,7 @@ fn find_error<'a>(lines: &[&'a str]) -> Option<Error<'a>> {
 }
 
 fn shorten(message: &str) -> String {
-    message.trim().chars().take(MESSAGE_CHARS_MAX).collect()
+    text::shorten(message.trim(), MESSAGE_CHARS_MAX)
 }
 
 fn letters(message: &str) -> String {

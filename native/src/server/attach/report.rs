@@ -5,6 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::process::Process;
+use zablab_core::text;
 use zablab_core::tree::Watch;
 use zablab_core::txn::{LogRecord, Txn};
 use zablab_core::types::{SessionId, Zxid};
@@ -275,8 +276,5 @@ fn watch_entry((session, watch): (SessionId, Watch)) -> WatchEntry {
 }
 
 fn shorten(path: &str) -> String {
-    match path.char_indices().nth(PATH_CHARS_MAX) {
-        Some((end, _)) => format!("{}…", &path[..end]),
-        None => path.to_owned(),
-    }
+    text::shorten(path, PATH_CHARS_MAX)
 }

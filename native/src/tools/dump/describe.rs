@@ -16,7 +16,7 @@ use zablab_core::zkcli::output::push_stat;
 use crate::common::date::format_date;
 use crate::tools::shell::json::{acl_json, data_json, stat_json};
 
-/// The maximum length of a value in text output.
+/// How much of a value the text output shows: characters of a text, or bytes of other data.
 const PREVIEW_LEN: usize = 80;
 
 /// Formats the transaction header that starts each line.
@@ -168,22 +168,23 @@ fn put_data(data: Option<&[u8]>, put: &mut impl FnMut(&str, Value)) {
     put("encoding", json!(encoding));
 }
 
-/// Formats a preview of a value: quoted if it is text, otherwise base64-encoded.
+/// Formats a preview of a value: quoted if it is text, otherwise base64-encoded. A shortened value
+/// is followed by its size.
 pub fn data_text(data: Option<&[u8]>) -> String {
     let Some(data) = data else { return "null".into() };
-    let is_text = str::from_utf8(data).is_ok_and(|text| !text.contains(char::is_control));
-    let shown = if is_text {
-        let escaped = String::from_utf8_lossy(data).escape_debug().to_string();
-        format!("\"{}\"", preview(&escaped))
-    } else {
-        let encoded = STANDARD.encode(&data[..data.len().min(PREVIEW_LEN)]);
-        format!("base64:{}", preview(&encoded))
-    };
-    if data.len() > PREVIEW_LEN { format!("{shown}... ({} bytes)", data.len()) } else { shown }
-}
 
-fn preview(text: &str) -> String {
-    text.chars().take(PREVIEW_LEN).collect()
+    // The value is cut before it is encoded, so that no escape sequence is split.
+    let (shown, shown_len) = match str::from_utf8(data) {
+        Ok(text) if !text.contains(char::is_control) => {
+            let end = text.char_indices().nth(PREVIEW_LEN).map_or(text.len(), |(at, _)| at);
+            (format!("\"{}\"", text[..end].escape_debug()), end)
+        }
+        Ok(_) | Err(_) => {
+            let end = data.len().min(PREVIEW_LEN);
+            (format!("base64:{}", STANDARD.encode(&data[..end])), end)
+        }
+    };
+    if shown_len < data.len() { format!("{shown}... ({} bytes)", data.len()) } else { shown }
 }
 
 fn error_text(code: i32) -> String {
@@ -249,5 +250,42 @@ mod tests {
         let long = data_text(Some(&[b'x'; 100]));
         assert_eq!(long, format!("\"{}\"... (100 bytes)", "x".repeat(PREVIEW_LEN)));
         assert_eq!(time_text(WallMs(1500)), "1970-01-01T00:00:01.500Z");
+    }
+
+    #[test]
+    fn a_text_is_either_complete_or_marked() {
+        for (unit, printed) in
+            [("x", "x"), ("\"", "\\\""), ("\\", "\\\\"), ("锁", "锁"), ("\u{200b}", "\\u{200b}")]
+        {
+            let shown = |count| data_text(Some(unit.repeat(count).as_bytes()));
+            let complete = format!("\"{}\"", printed.repeat(80));
+            assert_eq!(shown(80), complete);
+            assert_eq!(shown(81), format!("{complete}... ({} bytes)", 81 * unit.len()));
+        }
+    }
+
+    #[test]
+    fn binary_data_is_either_complete_or_marked() {
+        for len in 1..=100 {
+            let data: Vec<u8> = (0..len).collect();
+            let shown = data_text(Some(&data));
+            let unmarked = shown.strip_suffix(&format!("... ({len} bytes)"));
+            let encoded = unmarked.unwrap_or(&shown).strip_prefix("base64:").expect("not text");
+            let decoded = STANDARD.decode(encoded).expect("valid base64");
+            assert!(data.starts_with(&decoded), "{shown}");
+            assert_eq!(unmarked.is_some(), decoded != data, "{shown}");
+        }
+    }
+
+    #[test]
+    fn json_has_the_whole_value() {
+        let text = "锁\"".repeat(1000);
+        let mut data = Value::Null;
+        put_data(Some(text.as_bytes()), &mut |name, value| {
+            if name == "data" {
+                data = value;
+            }
+        });
+        assert_eq!(data, text);
     }
 }

@@ -34,8 +34,10 @@ file and byte offset, and does not stop the output.
   zablab dump /data --path /a --at 0x200000005           print /a as of that transaction
   zablab dump /data --repair-to /new                     write a copy without the corrupt parts
 
-With --json, each item is a one-line object. Zxids and session ids are hexadecimal strings,
-and non-UTF-8 data is base64-encoded, as indicated by \"encoding\".
+A value of more than 80 characters is shortened, and followed by \"...\" and its size.
+
+With --json, each item is a one-line object with whole values. Zxids and session ids are
+hexadecimal strings, and non-UTF-8 data is base64-encoded, as indicated by \"encoding\".
 
 Exit codes: 0 success, nothing is corrupt or missing; 1 data is corrupt, a transaction may be
 missing (including from a repaired copy), or the znode did not exist; 2 invalid arguments; 3 a file

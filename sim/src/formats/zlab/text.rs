@@ -2,6 +2,8 @@
 
 use std::fmt::Write as _;
 
+use zablab_core::text::shorten;
+
 use super::given_ballots;
 use super::moves::Move;
 use super::run::{Branch, BranchPosition, RecordedRun};
@@ -116,7 +118,7 @@ impl<'a> Lines<'a> {
     fn error_at_previous<T>(&self, expected: &str) -> Result<T, ParseError> {
         let found = self.lines.get(self.at.saturating_sub(1));
         let found = found.map_or("the end of the file".to_owned(), |line| {
-            format!("\"{}\"", line.chars().take(LINE_LEN_MAX).collect::<String>())
+            format!("\"{}\"", shorten(line, LINE_LEN_MAX))
         });
         let line = u32::try_from(self.at).unwrap_or(u32::MAX);
         Err(ParseError { line, column: 1, expected: expected.to_owned(), found })

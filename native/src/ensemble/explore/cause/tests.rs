@@ -195,3 +195,10 @@ fn quotes_the_error_and_its_source_line() {
         assert_eq!(found, (message, location), "{output}");
     }
 }
+
+#[test]
+fn marks_a_shortened_message() {
+    let longest = "锁".repeat(MESSAGE_CHARS_MAX);
+    assert_eq!(cause(&longest).message, longest);
+    assert_eq!(cause(&format!("{longest}x")).message, format!("{longest}…"));
+}

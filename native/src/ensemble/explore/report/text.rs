@@ -227,6 +227,11 @@ impl WithoutFaults {
             details.write_trace(text);
             details.write_references(text);
         }
+        let omitted = (1 + self.others.len()).saturating_sub(TRACES_MAX);
+        if omitted > 0 {
+            text.line("");
+            text.line(format_args!("  and {omitted} more (see --json)"));
+        }
     }
 }
 

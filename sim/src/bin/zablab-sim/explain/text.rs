@@ -90,8 +90,12 @@ fn print_incident(wording: &Wording, incident: &Incident, has_details: bool) {
         }
         return;
     }
-    for finding in findings.filter(|it| it.severity != Severity::Detail).take(SHOWN) {
+    let listed: Vec<&Finding> = findings.filter(|it| it.severity != Severity::Detail).collect();
+    for finding in listed.iter().take(SHOWN) {
         print_line!("  - {}", wording.title(finding));
+    }
+    if listed.len() > SHOWN {
+        print_line!("  --details prints {}.", further(listed.len() - SHOWN, "finding"));
     }
 }
 
