@@ -1,4 +1,5 @@
-//! File locks, directory syncs, access checks, and opening files that someone else may have planted.
+//! File locks, directory syncs, access checks, and opening files that someone else may have
+//! planted.
 //!
 //! Some file systems lack locks or directory syncs, such as NFS without a lock service and the
 //! shared folders of virtual machines. ZooKeeper uses neither, so a missing feature causes one
@@ -116,7 +117,7 @@ pub fn require_access(path: &Path, access: Access) -> io::Result<()> {
     match path.metadata() {
         Ok(found) if errno == Errno::ACCESS => {
             let why = format!(
-                "{error}; {} has the owner {} and the mode {:03o}, and this process runs as user {}",
+                "{error}; {} has the owner {} and the mode {:03o}, and the process runs as {}",
                 path.display(),
                 found.uid(),
                 found.mode() & 0o777,

@@ -82,8 +82,8 @@ impl DataDir {
         }
     }
 
-    /// Checks that both directories can be listed. Unlike a server, a tool accepts files in the wrong
-    /// one.
+    /// Checks that both directories can be listed. Unlike a server, a tool accepts files in the
+    /// wrong one.
     ///
     /// # Errors
     /// Fails with the cause for which a server would refuse the directories, if there is one.

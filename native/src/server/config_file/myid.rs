@@ -21,7 +21,7 @@ pub fn read(data_dir: &Path) -> Result<Option<String>, Failure> {
     })
 }
 
-/// Explains why the `dataDir` of this configuration has no `myid`, if the file system shows a cause.
+/// Explains why this configuration's `dataDir` has no `myid`, if the file system shows a cause.
 pub fn missing_cause(config_path: &Path) -> Option<String> {
     let config = load_data_config(config_path).ok()?;
     let data_dir = Path::new(&config.data_dir);
