@@ -65,4 +65,10 @@ impl ProtocolConfig {
         let core = Config { election: election.unwrap_or_default(), ..core };
         Ok(ProtocolConfig { core, ensemble, keys })
     }
+
+    /// Returns the name of the `-D` option that also sets a key, if ZooKeeper reads one.
+    #[doc(hidden)]
+    pub fn system_property(key: &str) -> Option<String> {
+        table::find(key)?.option(key)
+    }
 }

@@ -3,6 +3,7 @@
 
 mod environment;
 mod image;
+mod jvm_option;
 mod nesting;
 mod variable;
 
@@ -13,6 +14,7 @@ use zablab_core::text::pasted::{
 
 use crate::script::syntax::ast::Given;
 use image::Image;
+use jvm_option::JvmOption;
 
 type ToSetting = fn(&Config) -> Given;
 
@@ -57,7 +59,7 @@ pub(crate) struct PastedConfig {
 }
 
 /// A difference between the pasted text and a file that ZooKeeper reads.
-#[derive(Debug)]
+#[derive(PartialEq, Debug)]
 pub(crate) enum Remark {
     /// This line is the first in which a character was replaced or removed.
     Character(u32, char),
@@ -69,8 +71,12 @@ pub(crate) enum Remark {
     Environment,
     /// The settings come from the variables of this image, and from these of its defaults.
     Image(Image, Vec<&'static str>),
-    /// The image does not read this variable.
+    /// The image does not read this variable or option.
     Unread(String),
+    /// The image does not read this variable, because the container mounts a `zoo.cfg`.
+    Mounted(String),
+    /// This `-D` option is outside the variables from which the JVM takes options.
+    StrayOption(String),
     /// Several containers give this variable different values.
     Conflict(String),
     /// The simulator uses this variable, but the text does not give its value.
@@ -92,10 +98,12 @@ impl PastedConfig {
         let mut config = environment::read(&written, &code);
         // An image's defaults have no line number.
         if config.lines.iter().all(|(number, _)| *number == 0) {
-            let file = PastedConfig::read_file(&written, &code);
+            let mut file = PastedConfig::read_file(&written, &code);
             let has_setting = file.properties().any(|(key, _)| known_key(key).is_some());
             if has_setting || !config.has_unapplied_variables() {
-                config = file;
+                let is_source = |it: &Remark| matches!(it, Remark::Environment | Remark::Image(..));
+                file.remarks.extend(config.remarks.into_iter().filter(|it| !is_source(it)));
+                config = PastedConfig { ignored: config.ignored, ..file };
             }
         }
 
@@ -118,7 +126,8 @@ impl PastedConfig {
 
     /// Returns true if the text sets a variable of a ZooKeeper image that yields no line.
     pub(crate) fn has_unapplied_variables(&self) -> bool {
-        !self.ignored.is_empty() || self.remarks.iter().any(|it| matches!(it, Remark::NoValue(_)))
+        let is_unapplied = |it: &Remark| matches!(it, Remark::NoValue(_) | Remark::Mounted(_));
+        !self.ignored.is_empty() || self.remarks.iter().any(is_unapplied)
     }
 
     /// Returns true for a whole `zoo.cfg`, which is recognized by its `dataDir`. In another format,
@@ -219,10 +228,25 @@ fn strip_line_number(line: &str) -> Option<&str> {
     Some(rest.trim_start_matches(|c: char| c.is_whitespace() || ":：|│.、)-".contains(c)))
 }
 
-/// No value that the simulator uses contains `#` or `//`.
+/// No value that the simulator uses contains `#` or `//`. Another value can, such as a URL or a
+/// password, and settings may follow it in the same line.
 fn strip_comment(line: &str) -> &str {
-    let mut starts = line.char_indices().map(|(at, _)| at);
-    &line[..starts.find(|at| starts_comment(&line[*at..])).unwrap_or(line.len())]
+    let mut end = 0;
+    for word in line.split_inclusive(char::is_whitespace) {
+        let start = word.char_indices().map(|(at, _)| at).find(|at| starts_comment(&word[*at..]));
+        match start {
+            Some(start) if !ends_in_unused_value(&word[..start]) => return &line[..end + start],
+            _ => end += word.len(),
+        }
+    }
+    line
+}
+
+/// Returns true if a word ends with `KEY=VALUE`, and the simulator does not use that key.
+fn ends_in_unused_value(word: &str) -> bool {
+    let Some(key) = word.rsplit('=').nth(1).map(unquote) else { return false };
+    let is_option = JvmOption::parse(key).is_some_and(JvmOption::resembles_setting);
+    !is_option && known_key(key).is_none() && !key.starts_with("ZOO")
 }
 
 /// Splits a line as Java does: at `=`, `:` or whitespace.

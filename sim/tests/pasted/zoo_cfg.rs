@@ -231,7 +231,7 @@ fn every_ignored_variable_is_named_without_its_value() {
     assert_eq!(report.applied, ["tickTime", "initLimit", "syncLimit"]);
     assert_eq!(
         report.ignored.join(" "),
-        "ZOO_MY_ID ZOO_CLIENT_PASSWORD ZOOKEEPER_PEER_TYPE forceSync JVMFLAGS"
+        "ZOO_MY_ID ZOO_CLIENT_PASSWORD ZOOKEEPER_PEER_TYPE forceSync -Xmx1g"
     );
     assert_eq!(apply(text).1, "zoo-cfg-image-defaults zoo-cfg-no-value");
 
@@ -239,6 +239,111 @@ fn every_ignored_variable_is_named_without_its_value() {
     assert_eq!(apply(nothing_to_apply).1, "zoo-cfg-image-defaults");
     let report = paste(nothing_to_apply).zoo_cfg.expect("a report");
     assert_eq!(report.ignored, ["ZOOKEEPER_CLIENT_PORT"]);
+}
+
+/// Returns a Compose file for the official image with these lines in its environment.
+fn compose(lines: &[&str]) -> String {
+    let environment: String = lines.iter().map(|line| format!("      {line}\n")).collect();
+    format!("services:\n  zk:\n    image: zookeeper:3.9\n    environment:\n{environment}")
+}
+
+#[test]
+fn no_option_hides_the_ones_after_it() {
+    let wanted = "-Dzookeeper.snapCount=500 -Dreadonlymode.enabled=true";
+    for (option, named) in [
+        ("-Xmx1g", "-Xmx1g"),
+        ("-verbose:gc", "-verbose:gc"),
+        ("-ea", "-ea"),
+        ("--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens"),
+        ("-Dlogback.configurationFile=file:///conf/logback.xml", "logback.configurationFile"),
+        ("-Dzookeeper.ssl.keyStore.password=a#b", "ssl.keyStore.password"),
+        ("-Dzookeeper.4lw.commands.whitelist=mntr,conf", "4lw.commands.whitelist"),
+        ("-Dznode.container.checkIntervalMs=10", "znode.container.checkIntervalMs"),
+        ("${MORE}", "${MORE}"),
+    ] {
+        let options = format!("{option} {wanted}");
+        for text in [
+            compose(&[&format!("JVMFLAGS: {options}")]),
+            compose(&[&format!("SERVER_JVMFLAGS: '{options}'")]),
+            compose(&[&format!("- JAVA_TOOL_OPTIONS={options}")]),
+            compose(&[&format!("- \"JVMFLAGS={options}\"")]),
+            compose(&["JVMFLAGS: >-", &format!("  {option}"), &format!("  {wanted}")]),
+            format!("docker run -e JVMFLAGS=\"{options}\" -p 2181:2181 zookeeper:3.9"),
+            format!("export JVMFLAGS=\"{options}\" # heap"),
+        ] {
+            let (script, _) = apply(&text);
+            assert!(script.contains("snap-count 500\n"), "{text}");
+            assert!(script.contains("read-only-mode on\n"), "{text}");
+            assert_eq!(paste(&text).zoo_cfg.expect("a report").ignored, [named], "{text}");
+        }
+    }
+
+    for variable in [
+        "JVMFLAGS: -Dname=\"a\" -Dzookeeper.snapCount=500",
+        "JVMFLAGS: \"-Dname=\\\"a\\\" -Dzookeeper.snapCount=500\"",
+        "ZOO_CFG_EXTRA: name=http://a/#b snapCount=500",
+        "ZOO_CFG_EXTRA: name=a,b zookeeper.snapCount=500",
+    ] {
+        let report = paste(&compose(&[variable])).zoo_cfg.expect("a report");
+        assert!(report.applied.contains(&"snapCount".into()), "{variable}");
+        assert_eq!(report.ignored, ["name"], "{variable}");
+    }
+}
+
+#[test]
+fn an_option_that_would_not_reach_zookeeper_gets_a_note() {
+    let (unchanged, _) = apply(&compose(&["ZOO_MY_ID: 1"]));
+    for (line, note, named) in [
+        ("JVMFLAGS: -DsnapCount=5", "zoo-cfg-unread", "-DsnapCount"),
+        ("JVMFLAGS: -Dzookeeper.snapcount=5", "zoo-cfg-unread", "-Dzookeeper.snapcount"),
+        ("JVMFLAGS: -Dzookeeper.tickTime=5", "zoo-cfg-unread", "-Dzookeeper.tickTime"),
+        ("JAVA_OPTS: -Dzookeeper.snapCount=5", "zoo-cfg-stray-option", "-Dzookeeper.snapCount"),
+        ("KAFKA_OPTS: -Dreadonlymode.enabled=1", "zoo-cfg-stray-option", "-Dreadonlymode.enabled"),
+    ] {
+        let text = compose(&["ZOO_MY_ID: 1", line]);
+        assert_eq!(apply(&text).0, unchanged, "{line}");
+        let notes = paste(&text).zoo_cfg.expect("a report").notes;
+        assert_eq!((&*case(&notes[1]), &*notes[1].args["key"]), (note, named));
+    }
+
+    let beside_a_file = paste(&format!("{CLEAN}export JVMFLAGS=-Xmx1g\n")).zoo_cfg;
+    assert_eq!(beside_a_file.expect("a report").ignored, ["-Xmx1g"]);
+}
+
+#[test]
+fn the_order_of_the_variables_does_not_decide_which_one_wins() {
+    for (winner, loser, expected) in [
+        ("ZOO_CFG_EXTRA: tickTime=700", "ZOO_TICK_TIME: 500", "tick 700ms"),
+        ("ZOO_CFG_EXTRA: snapCount=7", "JVMFLAGS: -Dzookeeper.snapCount=5", "snap-count 7"),
+        (
+            "JVMFLAGS: -Dzookeeper.snapCount=7",
+            "SERVER_JVMFLAGS: -Dzookeeper.snapCount=5",
+            "snap-count 7",
+        ),
+        (
+            "JVMFLAGS: -Dreadonlymode.enabled=true",
+            "ZOO_CFG_EXTRA: readonlymode.enabled=false",
+            "read-only-mode on",
+        ),
+    ] {
+        for lines in [[winner, loser], [loser, winner]] {
+            assert!(apply(&compose(&lines)).0.contains(&format!("{expected}\n")), "{lines:?}");
+        }
+    }
+}
+
+#[test]
+fn a_mounted_file_replaces_the_variables_of_the_official_image() {
+    let variables = compose(&["ZOO_TICK_TIME: 500", "JVMFLAGS: -Dzookeeper.snapCount=7"]);
+    for mount in ["./zoo.cfg:/conf/zoo.cfg:ro", "target: /conf/zoo.cfg"] {
+        let (script, notes) = apply(&format!("{variables}    volumes:\n      - {mount}\n"));
+        assert_eq!(script, apply("snapCount=7").0);
+        assert_eq!(notes, "zoo-cfg-environment zoo-cfg-mounted");
+    }
+    for mount in ["./conf/zoo.cfg:/tmp/zoo.cfg", "./members:/conf/zoo.cfg.dynamic"] {
+        let text = format!("{variables}    volumes:\n      - {mount}\n");
+        assert_eq!(apply(&text), apply(&variables), "{mount}");
+    }
 }
 
 #[test]

@@ -1,10 +1,11 @@
 //! Reads the environment variables of the official, Bitnami and Confluent images from a Compose
 //! file, a Kubernetes manifest, an `.env` file or a `docker run` command.
 
-use zablab_core::text::pasted::normalize;
+use zablab_core::text::pasted::{closing_quotes, normalize};
 
 use super::image::Image;
-use super::variable::Variable;
+use super::jvm_option::JvmOption;
+use super::variable::{Precedence, Variable};
 use super::{Line, PastedConfig, Remark, known_key, split_property};
 
 /// The most lines that the value of one variable spans.
@@ -17,21 +18,23 @@ pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
     let mut config = PastedConfig::default();
     let mut settings: Vec<(String, Vec<Line>)> = Vec::new();
     let mut is_in_value = vec![false; code.len()];
+    let is_mounted = image == Some(Image::Official) && code.iter().any(|it| mounts_zoo_cfg(it));
 
     for (index, line) in code.iter().enumerate() {
         let line = normalize(line);
-        for (name, variable, rest) in variables(&line, image) {
-            let (value, more_lines) = value(rest, &written[index..], &code[index..]);
+        for (name, variable, around) in variables(&line, image) {
+            let (value, more_lines) = value(around, &written[index..], &code[index..]);
             is_in_value[index..=index + more_lines].fill(true);
 
-            for ignored in variable.ignored(name, &value) {
-                if config.ignored.contains(&ignored) {
-                    continue;
-                }
-                if variable == Variable::Unread {
-                    config.remarks.push(Remark::Unread(ignored.clone()));
-                }
-                config.ignored.push(ignored);
+            if is_mounted && variable.is_written_to_file() {
+                add_once(&mut config.remarks, Remark::Mounted(name.to_owned()));
+                continue;
+            }
+            for key in variable.ignored(name, &value) {
+                add_once(&mut config.ignored, key);
+            }
+            for key in variable.unread(name, &value) {
+                add_once(&mut config.remarks, Remark::Unread(key));
             }
 
             let lines = variable.to_lines(&value).into_iter().map(|it| (index as u32 + 1, it));
@@ -42,27 +45,54 @@ pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
         }
     }
 
+    let mut ordered: Vec<(Precedence, Line)> = Vec::new();
     for (name, lines) in settings {
         if lines.is_empty() {
-            config.remarks.push(Remark::NoValue(name));
+            config.remarks.push(Remark::NoValue(name.clone()));
         }
-        config.lines.extend(lines);
+        ordered.extend(lines.into_iter().map(|line| (Precedence::of(&name, &line.1), line)));
     }
-    let mut file = Vec::new();
-    if !config.lines.is_empty() {
-        file = embedded_file(written, code, &is_in_value);
-    }
+    let has_lines = is_mounted || !ordered.is_empty();
+    let file = if has_lines { embedded_file(written, code, &is_in_value) } else { Vec::new() };
+    let has_file = is_mounted || !file.is_empty();
+    ordered.extend(file.into_iter().map(|line| (Precedence::File, line)));
+    ordered.sort_by_key(|(precedence, _)| *precedence);
+    config.lines = ordered.into_iter().map(|(_, line)| line).collect();
 
     // An image generates a `zoo.cfg`, with its defaults, only if none is mounted.
     let remark = match image {
-        Some(image) if file.is_empty() && !config.is_empty() => {
+        Some(image) if !has_file && !config.is_empty() => {
             Remark::Image(image, add_defaults(&mut config, image))
         }
         _ => Remark::Environment,
     };
     config.remarks.insert(0, remark);
-    config.lines.extend(file);
+
+    let others = code.iter().zip(is_in_value).filter(|(_, is_in_value)| !is_in_value);
+    for option in others.flat_map(|(line, _)| stray_options(line)) {
+        add_once(&mut config.remarks, Remark::StrayOption(option.name.to_owned()));
+    }
     config
+}
+
+fn add_once<T: PartialEq>(list: &mut Vec<T>, item: T) {
+    if !list.contains(&item) {
+        list.push(item);
+    }
+}
+
+/// Returns whether a line names the official image's `zoo.cfg` as the target of a mount.
+fn mounts_zoo_cfg(line: &str) -> bool {
+    let before = line.rsplit_once("/conf/zoo.cfg").map(|(before, after)| {
+        if after.starts_with('.') { "" } else { before.trim_end_matches([' ', '"', '\'']) }
+    });
+    before.is_some_and(|it| it.ends_with([':', '=']))
+}
+
+/// Iterates over the settings among the `-D` options of a command or of an unknown variable.
+fn stray_options(line: &str) -> impl Iterator<Item = JvmOption<'_>> {
+    let options = line.split(' ').filter_map(|word| JvmOption::parse(&word[word.find("-D")?..]));
+    options.filter(|it| it.resembles_setting())
 }
 
 /// Adds the image's defaults for the keys that no variable sets, and returns them.
@@ -89,9 +119,8 @@ fn set(
         return;
     }
 
-    let is_reported = remarks.iter().any(|it| matches!(it, Remark::Conflict(it) if it == name));
-    if !earlier.is_empty() && effect(earlier) != effect(&lines) && !is_reported {
-        remarks.push(Remark::Conflict(name.to_owned()));
+    if !earlier.is_empty() && effect(earlier) != effect(&lines) {
+        add_once(remarks, Remark::Conflict(name.to_owned()));
     }
     *earlier = lines;
 }
@@ -114,8 +143,14 @@ fn embedded_file(written: &[&str], code: &[&str], is_in_value: &[bool]) -> Vec<L
     if is_zoo_cfg { lines } else { Vec::new() }
 }
 
-/// Iterates over the variables that a line sets, each with the text after its name.
-fn variables(line: &str, image: Option<Image>) -> impl Iterator<Item = (&str, Variable, &str)> {
+/// The text of a line before and after the name of a variable.
+type Around<'a> = (&'a str, &'a str);
+
+/// Iterates over the variables that a line sets.
+fn variables(
+    line: &str,
+    image: Option<Image>,
+) -> impl Iterator<Item = (&str, Variable, Around<'_>)> {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '_';
     line.char_indices().filter_map(move |(at, _)| {
         let (before, rest) = line.split_at(at);
@@ -127,7 +162,7 @@ fn variables(line: &str, image: Option<Image>) -> impl Iterator<Item = (&str, Va
 
         let (name, rest) = rest.split_at(rest.find(|c| !is_name(c)).unwrap_or(rest.len()));
         let variable = Variable::from_name(name, image)?;
-        if is_assignment(before, rest) { Some((name, variable, rest)) } else { None }
+        if is_assignment(before, rest) { Some((name, variable, (before, rest))) } else { None }
     })
 }
 
@@ -144,9 +179,11 @@ fn is_assignment(before: &str, rest: &str) -> bool {
 
 /// Returns the value that starts in `rest`, the end of the first line, and the number of further
 /// lines that it spans.
-fn value(rest: &str, written: &[&str], code: &[&str]) -> (String, usize) {
+fn value((before, rest): Around<'_>, written: &[&str], code: &[&str]) -> (String, usize) {
     let column = |line: &str| line.len() - line.trim_start_matches([' ', '\t', '-']).len();
     let indent = |line: &str| line.len() - line.trim_start().len();
+    let is_quote = |c: char| closing_quotes(c).is_some();
+    let quote_before = before.chars().last().filter(|c| is_quote(*c) && rest.starts_with('='));
     let rest = rest.trim_start_matches(['"', '\'']).trim();
 
     // YAML continues a value on lines that are indented further. Kubernetes has `value:` there.
@@ -176,16 +213,31 @@ fn value(rest: &str, written: &[&str], code: &[&str]) -> (String, usize) {
     {
         return (String::new(), more_lines);
     }
-    let text = text.trim_start_matches([' ', '"', '\'', '“']);
-    let text = text.split(['"', '\'', '”']).next().unwrap_or_default().replace('\\', " ");
+    (up_to_end(before, text.trim_start(), quote_before), more_lines)
+}
 
-    // In a `docker run` command, other options follow. Those of the JVM belong to the value.
-    let is_docker_option = |word: &str| {
-        word.starts_with("--")
-            || ["-e", "-p", "-v", "-d", "-h"].iter().any(|it| word.starts_with(it))
+/// Returns the start of `text` that is the value, without quotes. `before` precedes the variable's
+/// name, and `quote_before` is the quote that encloses both the name and the value.
+fn up_to_end(before: &str, text: &str, quote_before: Option<char>) -> String {
+    let text = text.replace("\\\"", "").replace('\\', " ");
+    let is_quote = |c: char| closing_quotes(c).is_some();
+    let opening = text.chars().next().filter(|c| is_quote(*c)).or(quote_before);
+    let text = text.trim_start_matches(|c| c == ' ' || is_quote(c));
+
+    let is_argument = ["-e", "--env", "--env="].iter().any(|it| before.trim_end().ends_with(it));
+    let words: Vec<&str> = match opening.and_then(closing_quotes) {
+        Some(closing) => text.split(|c| closing.contains(c)).take(1).collect(),
+        // Other arguments of `docker run` follow.
+        None if is_argument => text.split(' ').take_while(|it| !is_docker_option(it)).collect(),
+        // Other entries of a YAML mapping or list follow.
+        None if before.contains(['{', '[']) => text.split(", ").take(1).collect(),
+        None => vec![text],
     };
-    let words: Vec<&str> = text.split_whitespace().take_while(|it| !is_docker_option(it)).collect();
-    (words.join(" "), more_lines)
+    words.join(" ").replace(is_quote, "").split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn is_docker_option(word: &str) -> bool {
+    ["--", "-e", "-p", "-v", "-d", "-h"].iter().any(|it| word.starts_with(it))
 }
 
 /// Omits addresses, because each container lists itself as `0.0.0.0`.

@@ -7,6 +7,7 @@
 /// A container image of ZooKeeper.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum Image {
+    /// Zablab's own image reads the same variables.
     Official,
     Bitnami,
     Confluent,
@@ -41,6 +42,7 @@ impl Image {
                     let is_path = registry.contains(":/") || registry.starts_with('/');
                     (!is_path).then_some(Image::Bitnami)
                 }
+                (_, "zablab") if line.contains("image:") => Some(Image::Official),
                 (Some("" | "library" | "docker.io"), "zookeeper") if !word.starts_with('/') => {
                     (has_tag || (is_reference && is_last)).then_some(Image::Official)
                 }

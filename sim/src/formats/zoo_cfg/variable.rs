@@ -1,20 +1,37 @@
 //! Turns one environment variable of a ZooKeeper image into `zoo.cfg` lines.
 
 use super::image::{COMMON_KEYS, Image};
+use super::jvm_option::{self, JvmOption};
 use super::{KEYS, known_key, split_property, unquote};
 
 const PREFIXES: [&str; 3] = ["ZOO_CFG_", "ZOO_", "ZOOKEEPER_"];
 
-/// The keys of the simulator that ZooKeeper also reads from an option such as `-Dzookeeper.KEY`.
-const SYSTEM_PROPERTIES: [&str; 7] = [
-    "snapCount",
-    "commitLogCount",
-    "snapshotSizeFactor",
-    "db.autocreate",
-    "skipACL",
-    "extendedTypesEnabled",
-    "enforceQuota",
-];
+/// The order in which lines take effect. A later one overrides an earlier one.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Precedence {
+    /// An option in the variable with this index in [`jvm_option::VARIABLES`].
+    Option(usize),
+    Variable,
+    /// The entry point writes `ZOO_CFG_EXTRA` last.
+    Extra,
+    File,
+    /// An option that `zoo.cfg` cannot override.
+    OverridingOption(usize),
+}
+
+impl Precedence {
+    /// Returns the precedence of a line that comes from the variable `name`.
+    pub(super) fn of(name: &str, line: &str) -> Precedence {
+        match jvm_option::VARIABLES.iter().position(|it| *it == name) {
+            Some(index) if jvm_option::overrides_file(split_property(line).0) => {
+                Precedence::OverridingOption(index)
+            }
+            Some(index) => Precedence::Option(index),
+            None if name == "ZOO_CFG_EXTRA" => Precedence::Extra,
+            None => Precedence::Variable,
+        }
+    }
+}
 
 /// How the value of a variable becomes `zoo.cfg` lines.
 #[derive(Clone, PartialEq)]
@@ -25,7 +42,7 @@ pub(super) enum Variable {
     List(&'static str),
     /// Whole lines, separated by spaces.
     Properties,
-    /// Options of the JVM, of which those with `-Dzookeeper.` are settings.
+    /// Options of the JVM.
     JvmOptions,
     Key(String),
     /// A variable of the image that the simulator has no use for.
@@ -56,6 +73,9 @@ impl Variable {
             ("KAFKA_OPTS", Some(Image::Confluent) | None) => return Some(Variable::JvmOptions),
             ("JVMFLAGS" | "SERVER_JVMFLAGS" | "ZOO_CFG_EXTRA", _) => return Some(Variable::Unread),
             ("ALLOW_ANONYMOUS_LOGIN", _) => return Some(Variable::Unused),
+            _ if name.contains("JAVA") && jvm_option::VARIABLES.contains(&name) => {
+                return Some(Variable::JvmOptions);
+            }
             _ => {}
         }
 
@@ -105,51 +125,69 @@ impl Variable {
                 entries.map(|(number, entry): (u32, _)| format!("{key}.{number}={entry}")).collect()
             }
             Variable::Servers if !value.contains('=') => server_lines(&value),
-            Variable::Servers | Variable::Properties | Variable::JvmOptions => {
-                self.properties(&value).into_iter().filter(|it| self.is_used(it)).collect()
-            }
+            Variable::Servers | Variable::Properties => self
+                .properties(&value)
+                .into_iter()
+                .filter(|it| is_used(it))
+                .map(String::from)
+                .collect(),
+            Variable::JvmOptions => options(&value).filter_map(JvmOption::to_line).collect(),
             Variable::Unused | Variable::Unread => Vec::new(),
         }
     }
 
+    /// Returns true if the image writes the value into the `zoo.cfg` that it generates.
+    pub(super) fn is_written_to_file(&self) -> bool {
+        self.is_setting() || *self == Variable::Properties
+    }
+
     /// Returns what the import leaves out: the variable's name, or some keys in its value.
     pub(super) fn ignored(&self, name: &str, value: &str) -> Vec<String> {
-        if matches!(self, Variable::Unused | Variable::Unread) {
-            return vec![name.to_owned()];
-        }
-
-        let properties = self.properties(&without_substitution(value));
-        // `KAFKA_OPTS` may belong to a broker.
-        if properties.is_empty() && *self == Variable::JvmOptions && name != "KAFKA_OPTS" {
-            return vec![name.to_owned()];
-        }
-        let unused = properties.iter().filter(|it| !self.is_used(it));
-        unused.map(|it| split_property(it).0.to_owned()).collect()
-    }
-
-    /// Returns the `KEY=VALUE` settings in a value.
-    fn properties(&self, value: &str) -> Vec<String> {
-        let mut properties = Vec::new();
-        for word in words(value).filter(|word| word.contains('=')) {
-            match (self, word.strip_prefix("-Dzookeeper.")) {
-                (Variable::JvmOptions | Variable::Properties, Some(line)) => properties.push(line),
-                (Variable::JvmOptions, None) if word.starts_with("-Djute.") => {
-                    properties.push(&word["-D".len()..]);
-                }
-                (Variable::Servers | Variable::Properties, None) => properties.push(word),
-                _ => {}
+        let value = without_substitution(value);
+        let keys: Vec<&str> = match self {
+            Variable::Unused | Variable::Unread => vec![name],
+            Variable::JvmOptions => {
+                options(&value).filter(|it| it.to_line().is_none()).map(JvmOption::key).collect()
             }
-        }
-        properties.into_iter().map(String::from).collect()
+            Variable::Servers | Variable::Properties => {
+                let unused = self.properties(&value).into_iter().filter(|it| !is_used(it));
+                unused.map(|it| split_property(it).0).collect()
+            }
+            Variable::List(_) | Variable::Key(_) => Vec::new(),
+        };
+        keys.into_iter().map(String::from).collect()
     }
 
-    fn is_used(&self, property: &str) -> bool {
-        let (key, _) = split_property(property);
+    /// Returns what looks like a setting of the simulator, but has no effect in the image.
+    pub(super) fn unread(&self, name: &str, value: &str) -> Vec<String> {
         match self {
-            Variable::JvmOptions => SYSTEM_PROPERTIES.contains(&key),
-            _ => known_key(key).is_some(),
+            Variable::Unread => vec![name.to_owned()],
+            Variable::JvmOptions => options(&without_substitution(value))
+                .filter(|it| it.resembles_setting() && it.to_line().is_none())
+                .map(|it| it.name.to_owned())
+                .collect(),
+            _ => Vec::new(),
         }
     }
+
+    /// Returns the `zoo.cfg` lines in a value.
+    fn properties<'a>(&self, value: &'a str) -> Vec<&'a str> {
+        if *self == Variable::Servers {
+            return words(value).filter(|word| word.contains('=')).collect();
+        }
+        // The name of an image may follow the value.
+        let is_line = |word: &&str| word.contains(['=', '$']) || is_used(word);
+        let lines = arguments(value).map(|word| word.strip_prefix("zookeeper.").unwrap_or(word));
+        lines.filter(is_line).collect()
+    }
+}
+
+fn is_used(line: &str) -> bool {
+    known_key(split_property(line).0).is_some()
+}
+
+fn options(value: &str) -> impl Iterator<Item = JvmOption<'_>> {
+    arguments(value).filter_map(JvmOption::parse)
 }
 
 /// Returns whether a variable's name, in upper case and without its prefix, suggests a setting.
@@ -161,10 +199,15 @@ fn resembles_setting(name: &str) -> bool {
         || KEYS.iter().any(|(key, _)| letters(key) == letters(name))
 }
 
-/// Splits a value, and drops the end of a YAML mapping or list that is written in one line.
-fn words(value: &str) -> impl Iterator<Item = &str> {
+/// Splits a value at spaces, and drops the punctuation of a YAML mapping or list in one line.
+fn arguments(value: &str) -> impl Iterator<Item = &str> {
     let value = if value.contains(['{', '[']) { value } else { value.trim_end_matches(['}', ']']) };
-    value.split([' ', ',']).filter(|word| !word.is_empty())
+    value.split(' ').map(|word| word.trim_end_matches(',')).filter(|word| !word.is_empty())
+}
+
+/// Splits a value at spaces and commas.
+fn words(value: &str) -> impl Iterator<Item = &str> {
+    arguments(value).flat_map(|it| it.split(',')).filter(|word| !word.is_empty())
 }
 
 /// Replaces `${NAME:-default}` with the default, as Compose does if `NAME` is not set.

@@ -198,6 +198,8 @@ fn describe_remark(remark: &Remark) -> Issue {
         Remark::Image(image, defaults) => IssueCase::ZooCfgImageDefaults
             .with(&[("image", &image.name()), ("defaults", &defaults.join(", "))]),
         Remark::Unread(key) => IssueCase::ZooCfgUnread.with(&[("key", key)]),
+        Remark::Mounted(key) => IssueCase::ZooCfgMounted.with(&[("key", key)]),
+        Remark::StrayOption(key) => IssueCase::ZooCfgStrayOption.with(&[("key", key)]),
         Remark::Conflict(key) => IssueCase::ZooCfgConflict.with(&[("key", key)]),
         Remark::NoValue(key) => IssueCase::ZooCfgNoValue.with(&[("key", key)]),
     }
