@@ -45,7 +45,8 @@ jobs:
     # The tests install the browsers from Debian's packages.
     container:
       image: rust:1.95-bookworm
-      options: --init --shm-size 2g
+      # The layer `containers` runs Podman inside this container.
+      options: --init --shm-size 2g --privileged
     timeout-minutes: 300
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

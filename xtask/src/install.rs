@@ -122,6 +122,24 @@ pub fn install_webkit() -> Result {
     apt_install(&["webkit2gtk-driver", "xvfb"], "WebKitGTK's WebDriver and Xvfb")
 }
 
+/// Installs Podman with its networking, and debootstrap.
+pub fn install_podman() -> Result {
+    let programs = [
+        ("/usr/bin/podman", "podman"),
+        ("/usr/bin/podman-compose", "podman-compose"),
+        ("/usr/sbin/runc", "runc"),
+        ("/usr/lib/podman/netavark", "netavark"),
+        ("/usr/lib/podman/aardvark-dns", "aardvark-dns"),
+        ("/usr/sbin/iptables", "iptables"),
+        ("/usr/sbin/ip", "iproute2"),
+        ("/usr/sbin/debootstrap", "debootstrap"),
+    ];
+    if all_exist(&programs.map(|(path, _)| path)) {
+        return Ok(());
+    }
+    apt_install(&programs.map(|(_, package)| package), "Podman with debootstrap")
+}
+
 fn has_recent_firefox() -> bool {
     let printed = output(Command::new(page::FIREFOX).arg("--version")).unwrap_or_default();
     major_version(&printed).is_some_and(|version| version >= FIREFOX_VERSION_MIN)

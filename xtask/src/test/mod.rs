@@ -4,6 +4,7 @@
 //! stops only the tasks that depend on it.
 
 mod artifacts;
+mod containers;
 mod counts;
 mod directories;
 mod named;

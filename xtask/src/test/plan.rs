@@ -5,12 +5,12 @@ use std::process::Command;
 use super::directories::{MANUAL_TESTS, ZOOKEEPER_TESTS};
 use super::part::Part;
 use super::task::{Context, Task};
-use super::{python, readme, rust, rustdoc};
+use super::{containers, python, readme, rust, rustdoc};
 use crate::shell::{Result, cargo, root};
 use crate::{bindgen, install, page, tidy, upgrade, wasm};
 
 /// The name and description of each layer.
-pub const LAYERS: [(&str, &str); 12] = [
+pub const LAYERS: [(&str, &str); 13] = [
     ("unit", "Rust tests of the core, the server and the tools; doctests and examples"),
     ("sim", "simulator tests, scenario scripts and the fuzzer"),
     ("wasm", "the WebAssembly bindings and the page's model, in Node"),
@@ -23,11 +23,12 @@ pub const LAYERS: [(&str, &str); 12] = [
     ("interop", "ZooKeeper, Curator, kazoo and the C and Rust clients"),
     ("upgrade", "a rolling upgrade from the previous release, which is built from the history"),
     ("zookeeper", "what the manual says about ZooKeeper 3.9.5"),
+    ("containers", "the image and Compose files under Podman; needs root"),
 ];
 /// How many of the first [`LAYERS`] run by default.
 pub const DEFAULT_LAYERS: usize = 5;
 /// The layers that are too long for CI. `all` includes them.
-pub const LONG_LAYERS: [&str; 2] = ["upgrade", "zookeeper"];
+pub const LONG_LAYERS: [&str; 3] = ["upgrade", "zookeeper", "containers"];
 
 /// Every task, after its prerequisites. Earlier tasks start first, so the longest ones lead.
 pub const TASKS: &[Task] = &[
@@ -60,6 +61,7 @@ pub const TASKS: &[Task] = &[
         Part::Sample | Part::Rest => Ok(()),
         Part::Whole => install::rust_client(),
     }),
+    setup("podman", &[], |_| containers::set_up()),
     task("readme", "up", &["curl"], readme::up),
     after_up(setup("npm", &[], |_| {
         page::require_node_and_npm().and_then(|()| page::ensure_npm_packages())
@@ -91,6 +93,12 @@ pub const TASKS: &[Task] = &[
     after_interop(task("upgrade", "upgrade", &["build"], |it| {
         it.run_tests([upgrade::test_command(&[])?])
     })),
+    after_interop(task(
+        "containers",
+        "containers",
+        &["build", "bundle", "podman"],
+        containers::test,
+    )),
     after_interop(sampled(task(
         "browser",
         "browser",
