@@ -8,7 +8,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 COMMAND_TIMEOUT_S = 600
-WAIT_LIMIT_S = 90
+WAIT_LIMIT_S = 60
 # Containers inherit the host's name servers, and each lookup would wait for one that cannot be
 # reached. Nothing listens on this address, so it refuses at once.
 NAME_SERVER = "10.99.0.53"

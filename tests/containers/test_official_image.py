@@ -33,6 +33,24 @@ def test_an_ensemble_serves_and_is_healthy(name: str, image: str, tmp_path: Path
     assert [created_paths(port) for port in ports] == [["/kept"]] * 3
 
 
+def test_an_ensemble_that_mounts_only_data_starts_again(image: str, tmp_path: Path) -> None:
+    project = start("3.5-only-data", image, tmp_path)
+    ports = [2181, 2182, 2183]
+    create(wait_for_leader(ports), "/before")
+
+    # One server recovers from the others.
+    podman("rm", "--force", project.container("zoo1"))
+    project.compose("up", "--detach")
+    wait_for_leader(ports)
+    assert created_paths(2181) == ["/before"]
+    assert "mount /datalog too" in run("podman", "logs", project.container("zoo1")).stderr
+
+    project.compose("down")
+    project.compose("up", "--detach")
+    create(wait_for_leader(ports), "/after")
+    assert all("/after" in created_paths(port) for port in ports)
+
+
 def test_servers_of_3_4_share_the_network_of_the_host(image: str) -> None:
     servers = " ".join(f"server.{id}=127.0.0.1:288{id}:388{id}" for id in (1, 2, 3))
     for id in (1, 2, 3):
@@ -75,7 +93,7 @@ def test_the_four_letter_words_follow_the_version(variable: str, allowed: set, i
         (
             "--user 12345:0",
             "cannot write /conf/zoo.cfg as user 12345: Permission denied",
-            "--env ZOO_CONF_DIR=/tmp/conf --env ZOO_DATA_DIR=/tmp/data --tmpfs /datalog:mode=1777",
+            "--env ZOO_CONF_DIR=/tmp/conf --env ZOO_DATA_DIR=/tmp/data --env ZOO_DATA_LOG_DIR=/tmp/l",
         ),
         (
             "--read-only",
@@ -83,15 +101,18 @@ def test_the_four_letter_words_follow_the_version(variable: str, allowed: set, i
             "--tmpfs /conf",
         ),
         (
-            "--user 12345:0 --tmpfs /conf:mode=1777",
+            "--user 12345:0 --volume {host}/conf:/conf",
             "cannot write /data/myid as user 12345: Permission denied",
-            "--tmpfs /data:mode=1777 --tmpfs /datalog:mode=1777",
+            "--volume {host}/data:/data --volume {host}/datalog:/datalog",
         ),
     ],
+    ids=["another user", "read-only", "volumes of another user"],
 )
 def test_a_container_that_cannot_write_says_what_to_do(
-    options: str, message: str, remedy: str, image: str
+    options: str, message: str, remedy: str, image: str, tmp_path: Path
 ) -> None:
+    run("install", "-d", "--owner=12345", *(tmp_path / it for it in ("conf", "data", "datalog")))
+    options, remedy = options.format(host=tmp_path), remedy.format(host=tmp_path)
     refused = run("podman", "run", *options.split(), image, check=False)
     assert refused.returncode != 0 and message in refused.stderr
     assert "mount a directory" in refused.stderr and "set ZOO_" in refused.stderr

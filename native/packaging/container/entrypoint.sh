@@ -91,12 +91,28 @@ create() {
     [ "$(id -u)" != 0 ] || chown zookeeper "$directory" "$file" 2>/dev/null || true
 }
 
+# Many Compose files mount only /data, so a recreated container has no transaction logs. ZooKeeper
+# then starts from its snapshots. Zablab does that only if the logs' directory exists.
+accept_lost_logs() {
+    [ -d "$ZOO_DATA_DIR/version-2" ] && [ ! -e "$ZOO_DATA_LOG_DIR/version-2" ] || return 0
+    grep -Fqsx "dataLogDir=$ZOO_DATA_LOG_DIR" "$zoo_cfg" || return 0
+    mkdir "$ZOO_DATA_LOG_DIR/version-2" 2>/dev/null || return 0
+    echo "warning: $ZOO_DATA_LOG_DIR has no transaction logs, so this server lacks the writes" \
+        "after its last snapshot. To keep them in the future, mount $ZOO_DATA_LOG_DIR too." >&2
+}
+
 # The lab is static files, and needs no configuration.
 if [ "${1:-}" != zablab-lab ]; then
     status=0
     create "$zoo_cfg" ZOO_CONF_DIR "$(settings)" || status=2
     create "$myid" ZOO_DATA_DIR "${ZOO_MY_ID:-1}" || status=3
-    [ $status = 0 ] || exit $status
+    if [ $status != 0 ]; then
+        [ -w "$ZOO_DATA_LOG_DIR" ] ||
+            echo "note: $ZOO_DATA_LOG_DIR (ZOO_DATA_LOG_DIR) must be writable too." >&2
+        exit $status
+    fi
+
+    [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] || accept_lost_logs
 
     # zoo.cfg and the user's options take precedence over this one.
     words=$(default_words)
