@@ -36,7 +36,7 @@ async function watchFailover(tab: Tab): Promise<void> {
   await tab.choose("recording.replay.election.label");
   await tab.control("recording.backToNow").waitFor();
   const decidingVote = tab.message("step.vote.adopted.Sid", { host: "S1", leader: "S2" });
-  await tab.pressUntil("ArrowRight", decidingVote);
+  await tab.pressUntil("PageDown", decidingVote);
   await tab.save("ensemble-election");
 
   await tab.host("s2").click();

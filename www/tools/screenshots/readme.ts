@@ -1,34 +1,33 @@
-// Records the README's loop: the leader crashes, the others elect a new one, and a write commits.
+// Records the README's loop: in free play, the leader crashes, and the others elect a new one.
 import { join } from "node:path";
 
+import { watchUntil } from "./lab.ts";
 import { ANIMATIONS } from "./paths.ts";
 import { Recorder } from "./recorder.ts";
-import type { LabWindow, OpenTab } from "./tab.ts";
+import type { OpenTab } from "./tab.ts";
 
-declare const window: LabWindow;
-
-const WINDOW = { width: 1040, height: 720 };
-const STORY = "#/scenario/leader-crashes";
-/** The screens to which the recorded clips lead. */
-const SCREENS = ["looking", "vote", "established", "point"];
-const REST_MS = 2000;
+const WINDOW = { width: 1040, height: 680 };
+const REST_MS = 1500;
 
 export async function readme(open: OpenTab): Promise<void> {
-  const { page, language } = await open(STORY, { hasMotion: true });
+  const tab = await open("", { hasMotion: true });
+  const { page, language } = tab;
   await page.setViewportSize(WINDOW);
-  await page.waitForFunction(() => window.zablab?.lab.status === "ready");
-  await page.waitForLoadState("networkidle");
+  await tab.choose("header.lab");
+  await page.getByRole("button", { name: tab.text("scenario.label", { title: "" }) }).click();
+  await tab.choose("example.election");
+  await watchUntil(tab, tab.message("step.state.all", { host: "S3", epoch: 1, count: 3 }));
+  await tab.host("s3").click();
+  await tab.settle();
 
   const area = await page.locator("main").boundingBox();
-  if (!area) throw new Error(`${STORY} shows no story`);
+  if (!area) throw new Error("free play shows nothing");
   const recorder = new Recorder(page, area);
   await recorder.start();
   await recorder.recordFor(REST_MS);
 
-  for (const screen of SCREENS) {
-    await page.locator("[data-next-moment]").dispatchEvent("click");
-    await recorder.recordUntil(page.locator(`[data-moment=${screen}]`));
-    await recorder.recordFor(REST_MS);
-  }
+  await tab.control("action.crash").dispatchEvent("click");
+  await recorder.recordUntil(tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
+  await recorder.recordFor(2 * REST_MS);
   await recorder.save(join(ANIMATIONS, `lab.${language}.webp`));
 }

@@ -9,7 +9,7 @@ type Frame = { png: Buffer; delay: number };
 type Area = { x: number; y: number; width: number; height: number };
 
 const FRAME_MS = 60;
-const CLIP_MS_MAX = 20_000;
+const CLIP_MS_MAX = 60_000;
 const COLORS = 128;
 /** Each version stays in the repository's history. */
 const MAX_BYTES = 800_000;
