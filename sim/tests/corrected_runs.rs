@@ -57,11 +57,13 @@ fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
 
 #[test]
 fn after_the_cursor_the_version_tells_an_old_run_from_a_new_one() {
-    for (name, stored, is_affected) in runs("1ab33d82") {
-        let today = rerun::convert_run(&stored).unwrap_or(stored);
-        let new = rewind(today.clone(), env!("CARGO_PKG_VERSION"));
-        assert_eq!(rerun::convert_run(&new), None, "{name}");
-        assert_eq!(says_rerun(&open_link(&rewind(today, "0.1.0")).1), is_affected, "{name}");
+    for (release, version) in [("1ab33d82", "0.1.0"), ("4fcefbd7", "0.5.0")] {
+        for (name, stored, is_affected) in runs(release) {
+            let today = rerun::convert_run(&stored).unwrap_or(stored);
+            let new = rewind(today.clone(), env!("CARGO_PKG_VERSION"));
+            assert_eq!(rerun::convert_run(&new), None, "{name}");
+            assert_eq!(says_rerun(&open_link(&rewind(today, version)).1), is_affected, "{name}");
+        }
     }
 }
 

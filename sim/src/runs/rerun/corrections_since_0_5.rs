@@ -19,8 +19,7 @@ const OUTSTANDING_MIN: u64 = 100;
 
 /// Returns whether a stored run with this version certainly lacks the corrections.
 pub(super) fn is_uncorrected(version: &str) -> bool {
-    // Until the next release, today's runs have the version of the last one.
-    UNCORRECTED_VERSIONS.contains(&version) && version != env!("CARGO_PKG_VERSION")
+    UNCORRECTED_VERSIONS.contains(&version)
 }
 
 /// Examines the world after a step.
