@@ -3,6 +3,7 @@
 use serde::Serialize;
 use zablab_core::client::acl_text;
 use zablab_core::sorted::SortedMap;
+use zablab_core::text::shorten;
 use zablab_core::tree::data_tree::DataTree;
 use zablab_core::tree::path;
 use zablab_core::tree::znode::{Owner, Znode};
@@ -121,9 +122,9 @@ pub(super) fn diff_changed(world: &World, trees: &mut Trees) -> Vec<TreeFrame> {
     servers.filter_map(|sid| diff_server(world, sid, trees)).collect()
 }
 
-/// Converts data to text, truncated for display.
+/// Converts data to text for display, with an ellipsis if it is shortened.
 pub(super) fn display_text(data: &[u8]) -> String {
-    String::from_utf8_lossy(data).chars().take(DATA_MAX).collect()
+    shorten(&String::from_utf8_lossy(data), DATA_MAX)
 }
 
 /// Returns the changes to the committed tree since `shown`, and updates `shown`.
@@ -221,5 +222,17 @@ fn znode_frame(world: &World, tree: &DataTree, path: &str, znode: &Znode) -> Zno
             .collect(),
         owner: owning_client(world, znode),
         sequence: sequence_number(path),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_shortened_data_is_marked() {
+        let longest = "é".repeat(DATA_MAX);
+        assert_eq!(display_text(longest.as_bytes()), longest);
+        assert_eq!(display_text(format!("{longest}a").as_bytes()), format!("{longest}…"));
     }
 }
