@@ -88,12 +88,6 @@ export class Tab {
     return this.page.locator(`button[data-host=${name}]:visible`);
   }
 
-  /** Chooses a control that opens the file dialog, and selects the files. */
-  async upload(key: Key, files: string[]): Promise<void> {
-    const [chooser] = await Promise.all([this.page.waitForEvent("filechooser"), this.choose(key)]);
-    await chooser.setFiles(files);
-  }
-
   /** Chooses a control that saves a file, and returns the file's path. */
   async download(key: Key, directory: string): Promise<string> {
     const [file] = await Promise.all([this.page.waitForEvent("download"), this.choose(key)]);
