@@ -5,9 +5,9 @@ import type { LabWindow, OpenTab, Tab } from "./tab.ts";
 
 declare const window: LabWindow;
 
-/** Lets the playing run reach a caption and stop, at the highest speed. */
+/** Lets the playing run reach a caption and stop. At a higher speed, a caption can be missed. */
 export async function watchUntil({ page }: Tab, caption: Locator): Promise<void> {
-  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+  await page.evaluate(() => window.zablab.lab.player.setSpeed(2));
   await caption.waitFor();
   await page.waitForFunction(() => !window.zablab.lab.playing);
   await page.evaluate(() => window.zablab.lab.player.setSpeed(1));
