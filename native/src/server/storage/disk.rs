@@ -3,6 +3,7 @@
 pub(super) mod copy;
 pub(super) mod free_space;
 pub(super) mod hard_links;
+pub(super) mod layout;
 mod spare_log;
 
 use std::fs::{self, File, OpenOptions};
@@ -19,11 +20,11 @@ use zablab_core::storage::txnlog::BATCH_MAX;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 
 use self::hard_links::{has_other_links, unshare_before_cut, unshare_mark};
+use self::layout::check_layout;
 use self::spare_log::{RenamedLog, SpareLog};
 use super::compression::Compressor;
 use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
-use super::layout::check_layout;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
 use crate::common::file_system::sync_dir;

@@ -13,7 +13,6 @@ mod durable_mark;
 mod earlier_releases;
 mod files_lock;
 mod job;
-mod layout;
 mod lock;
 mod log;
 mod log_thread;
@@ -30,8 +29,8 @@ mod testing;
 
 pub use crate::common::version::VERSION_DIR;
 pub use disk::Disk;
+pub use disk::layout::{check_layout, missing_dir_cause};
 pub use earlier_releases::ignored_data_warnings;
-pub use layout::{check_layout, missing_dir_cause};
 pub use lock::{holder_pid, is_free, lock_path, wait_for_release};
 pub use owner::{copy_owner, create_dirs, create_new};
 pub use purge::PlannedPurge;

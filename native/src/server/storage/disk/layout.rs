@@ -10,10 +10,10 @@ use std::{fs, io};
 use zablab_core::storage::mark::DURABLE_ZXID;
 use zablab_core::storage::{FileId, StorageDir};
 
-use super::VERSION_DIR;
-use super::disk::{Disk, DiskError, disk_error};
+use super::{Disk, DiskError, disk_error};
 use crate::common::file_system::nearest_dir;
 use crate::common::process::is_same_file;
+use crate::common::version::VERSION_DIR;
 
 /// The data files in one `version-2` directory.
 struct Contents<'a> {
