@@ -6,6 +6,7 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import ActiveFaults from "./ActiveFaults.svelte";
   import ConsoleButton from "./ConsoleButton.svelte";
+  import ElectionResult from "./ElectionResult.svelte";
   import type { ActionController } from "./action-controller.svelte";
   import { isPaxos } from "./action-conditions";
   import UndoRedo from "./UndoRedo.svelte";
@@ -25,6 +26,7 @@
       <Icon name="undo" size={16} /><span>{t("size.return")}</span>
     </button>
   {/if}
+  {#if !lab.stepPicture?.real}<ElectionResult {lab} />{/if}
   <UndoRedo {lab} />
   {#if !lab.stepPicture?.real}<WritePhases {lab} />{/if}
   {#if !viewport.phone && !(lab.stepPicture && isPaxos(lab.stepPicture))}<ConsoleButton />{/if}
