@@ -45,8 +45,11 @@ const traceAtCursor = (page: Page) =>
 
 test("the last election plays on the stage", async ({ lab }) => {
   const { page, close } = await lab.open(ensemble.live);
+  await page.locator("button[data-host=s1]").click();
   await press(page, "Replay the last election");
   await page.locator('[aria-label^="Server "][aria-label*="LOOKING"]').first().waitFor();
+  // The actions of a server that stayed selected would cover the replay.
+  expect(await page.getByRole("button", { name: "Crash", exact: true }).count()).toBe(0);
   await close();
 });
 

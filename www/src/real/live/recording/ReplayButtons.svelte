@@ -14,6 +14,7 @@
   });
 
   function play(position: number): void {
+    lab.select(null);
     lab.player.playFrom(position);
     onplay();
   }
