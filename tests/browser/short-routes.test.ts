@@ -89,6 +89,8 @@ test("the tour leads to the hour, and that to Review and the lessons", async ({ 
   const { page, close } = await lab.open({ calm: true, route: "#/start" });
   const main = page.locator("main a[data-continue]");
   await page.getByRole("link", { name: "Start the course" }).click();
+  await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
+  await page.locator("nav a[aria-current]", { hasText: "Course" }).waitFor();
   await finishStops(page, [TOUR]);
   await page.getByRole("heading", { name: "Zab in one hour", level: 1 }).waitFor();
   await main.click();

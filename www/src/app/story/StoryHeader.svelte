@@ -77,7 +77,7 @@
     {/if}
   </header>
 {:else}
-  <SiteHeader {settings} page="stories">
+  <SiteHeader {settings} page={route ? "map" : "stories"}>
     {#if story}
       <h1 class="page-title ellipsis">{title}</h1>
       <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>
