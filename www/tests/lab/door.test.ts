@@ -38,7 +38,7 @@ test("draws no link to a crashed server", async () => {
 
 test("opens at a write, which is safe before all servers have it", async () => {
   expect(await openingCaptions()).toEqual([
-    "You asked for pink. Your client is waiting for an answer.",
+    "Your client asks to save pink, and waits for an answer.",
     "The leader, with the crown, asks the others to store pink.",
     "At least two of three servers have stored pink, so the write is safe.",
     "All three servers have pink.",
