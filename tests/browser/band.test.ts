@@ -160,7 +160,7 @@ test("a laptop shows the servers, all logs, the tally and its rule together", as
   // The election's evidence stays with the caption that announces its winner.
   await reach(page, "role(4) == LEADING");
   await page
-    .locator("[data-pane=tally]", { hasText: "Votes for S4 at S4 in its last election" })
+    .locator("[data-pane=tally]", { hasText: "Votes for S4, counted by S4 in its last election" })
     .waitFor();
 
   // Once the election is over, its card has gone, and the rule is still open after a reload.

@@ -117,7 +117,7 @@ describe("a count", () => {
         servers[3]?.up?.tray?.have === 2,
     );
     const scene = sceneOf(defined(agreed));
-    expect(textsAt(scene, "seats")).toEqual({ s4: ["4", "1", "2 of 5 votes for S4"] });
+    expect(textsAt(scene, "seats")).toEqual({ s4: ["4", "1", "quorum 3", "2 of 5 votes for S4"] });
     expect(scene.hosts.flatMap(({ statements = [] }) => statements)).toEqual([
       "S4 counts 2 of 5 votes for S4: 3 are needed",
     ]);
@@ -233,10 +233,11 @@ test("a server shows an epoch that it has accepted before that is its currentEpo
   const chips = pictures.map((picture) =>
     textsOf(sceneOf(picture).hosts.flatMap(({ marks }) => marks))
       .map(({ text }) => text)
-      .filter((text) => /^(epoch \d|\d → \d)$/.test(text))
+      .filter((text) => /^(epoch \d|\d → [\d?])$/.test(text))
       .sort()
       .join(", "),
   );
+  expect(chips).toContain("1 → ?, epoch 1, epoch 1");
   expect(chips).toContain("1 → 2, 1 → 2, epoch 1");
   expect(chips.at(-1)).toBe("epoch 1, epoch 2, epoch 2");
 });

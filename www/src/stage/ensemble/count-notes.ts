@@ -19,6 +19,7 @@ export type SeatedCount = Count & {
 };
 
 const SMALLEST = { font: 12, seats: 20 };
+const MUTED = { size: 12, weight: 500, fill: "muted" };
 /** A label's line is this much higher than its text. */
 const LEADING = 2;
 
@@ -83,12 +84,15 @@ export function countNote(count: SeatedCount, metrics: Metrics, cell: Cell): Not
   const under = (row: Piece) => (line: Piece) => inColumn([row, line], align, 1);
   // The seats stay at the edge to which the slot aligns its lines.
   const beside = (row: Piece) => (line: Piece) => inRow(align === 1 ? [line, row] : [row, line], 3);
+  // The label counts all servers, so the number of seats needs a word of its own.
+  const quorum = textLine(t("stage.count.quorum", { need: tray.need }), MUTED);
+  const rows = isBySize ? [beside(large)(quorum), large] : [large];
   return {
     topic: "seats",
     name: sentence,
     isProminent: true,
     forms: [
-      ...usual.map(under(large)),
+      ...usual.flatMap((line) => rows.map((row) => under(row)(line))),
       ...usual.map(beside(large)),
       ...smallest.map(under(small)),
       ...smallest.map(beside(small)),

@@ -22,8 +22,11 @@ export type FigureContent = {
   observer: boolean;
   paused: boolean;
   epoch: number;
-  /** The epoch of a leader or learner that has accepted one, which can be ahead of `epoch`. */
-  acceptedEpoch: number | undefined;
+  /**
+   * The epoch of a leader or learner that has accepted one, which can be ahead of `epoch`.
+   * It is "?" while a new leader has yet to choose its own.
+   */
+  acceptedEpoch: number | "?" | undefined;
   /** The znode in the server's tree. `data` is null without one. */
   read: { path: string; data: string | null; refused: boolean } | null;
   /** The value of a logged write to that znode whose commit the server has not applied. */
@@ -39,6 +42,12 @@ export type Figure = { piece: Mark[]; status: Note | null; notes: Note[] };
 
 const ACTIVE_ROLES = ["Leading", "Following", "Observing"];
 const MUTED = { size: 12, weight: 600, fill: "muted" };
+
+function acceptedEpochOf({ up }: ServerFrame): FigureContent["acceptedEpoch"] {
+  if (!up || !ACTIVE_ROLES.includes(up.role)) return undefined;
+  const isChoosing = up.role === "Leading" && up.phase === "Discovery" && !up.tray?.epoch;
+  return isChoosing ? "?" : up.epochs.accepted;
+}
 
 export function figureContent(
   server: ServerFrame,
@@ -61,7 +70,7 @@ export function figureContent(
     observer,
     paused,
     epoch: up?.epochs.current ?? server.current_epoch ?? 0,
-    acceptedEpoch: up && ACTIVE_ROLES.includes(up.role) ? up.epochs.accepted : undefined,
+    acceptedEpoch: acceptedEpochOf(server),
     read: up &&
       read && {
         path: read.path,

@@ -8,7 +8,7 @@ import { box } from "./outlines";
 import { label, textWidth } from "./text";
 
 /** "epoch 2", or "2 → 3" once a later epoch is accepted. The term is the same in all languages. */
-export function epochChip(epoch: number, size = 14, accepted = epoch): Piece {
+export function epochChip(epoch: number, size = 14, accepted: number | "?" = epoch): Piece {
   const text = `epoch ${epoch}`;
   // The chip keeps its width, so that nothing beside it moves.
   const shown = accepted === epoch ? text : `${epoch} → ${accepted}`;
