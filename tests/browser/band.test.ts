@@ -50,10 +50,10 @@ function disagreements(): string[] {
   if (cards.length > 1) found.push(`the band has ${cards.length} cards`);
   const isLeaderWaiting = trays.some(({ up }) => up?.role === "Leading");
   if (isLeaderWaiting && cards.length === 0) found.push("the band has no card");
-  const tray = trays.find(({ sid }) => new RegExp(`(at|with) S${sid}`).test(tally))?.up?.tray;
+  const tray = trays.find(({ sid }) => new RegExp(`(at|by|with) S${sid}`).test(tally))?.up?.tray;
   if (tally && !tray) found.push(`no server has the tally ${tally}`);
   if (tray) expectIn("[data-pane=tally]", `has ${tray.have}, needs ${tray.need}`);
-  if (tray?.candidate) expectIn("[data-pane=tally]", `Votes for S${tray.candidate} `);
+  if (tray?.candidate) expectIn("[data-pane=tally]", `Votes for S${tray.candidate},`);
   return found.map(atStep);
 }
 
