@@ -93,7 +93,7 @@ def test_the_four_letter_words_follow_the_version(variable: str, allowed: set, i
         (
             "--user 12345:0",
             "cannot write /conf/zoo.cfg as user 12345: Permission denied",
-            "--env ZOO_CONF_DIR=/tmp/conf --env ZOO_DATA_DIR=/tmp/data --env ZOO_DATA_LOG_DIR=/tmp/l",
+            "-e ZOO_CONF_DIR=/tmp/conf -e ZOO_DATA_DIR=/tmp/data -e ZOO_DATA_LOG_DIR=/tmp/datalog",
         ),
         (
             "--read-only",
