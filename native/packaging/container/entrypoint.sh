@@ -96,6 +96,8 @@ create() {
 accept_lost_logs() {
     [ -d "$ZOO_DATA_DIR/version-2" ] && [ ! -e "$ZOO_DATA_LOG_DIR/version-2" ] || return 0
     grep -Fqsx "dataLogDir=$ZOO_DATA_LOG_DIR" "$zoo_cfg" || return 0
+    # If the logs are beside the snapshots, the server says how to move them.
+    [ -z "$(find "$ZOO_DATA_DIR/version-2" -name 'log.*')" ] || return 0
     mkdir "$ZOO_DATA_LOG_DIR/version-2" 2>/dev/null || return 0
     echo "warning: $ZOO_DATA_LOG_DIR has no transaction logs, so this server lacks the writes" \
         "after its last snapshot. To keep them in the future, mount $ZOO_DATA_LOG_DIR too." >&2
