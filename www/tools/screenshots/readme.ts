@@ -6,13 +6,11 @@ import { ANIMATIONS } from "./paths.ts";
 import { Recorder } from "./recorder.ts";
 import type { OpenTab } from "./tab.ts";
 
-const WINDOW = { width: 1040, height: 680 };
 const REST_MS = 1500;
 
 export async function readme(open: OpenTab): Promise<void> {
   const tab = await open("", { hasMotion: true });
   const { page, language } = tab;
-  await page.setViewportSize(WINDOW);
   await tab.choose("header.lab");
   await page.getByRole("button", { name: tab.text("scenario.label", { title: "" }) }).click();
   await tab.choose("example.election");

@@ -12,7 +12,7 @@ const FRAME_MS = 60;
 const CLIP_MS_MAX = 60_000;
 const COLORS = 128;
 /** Each version stays in the repository's history. */
-const MAX_BYTES = 800_000;
+const MAX_BYTES = 1_000_000;
 /** The clock can be paused only at a time that it has not reached yet. */
 const PAUSE_DELAY_MS = 60_000;
 
