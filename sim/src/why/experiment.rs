@@ -85,7 +85,7 @@ impl Experiment {
             let is_over = self.check_at.at_us >= plan.end.at_us + question.patience_us;
             if is_over || progress == Progress::Abandoned {
                 let later_by = frames.postponement(&world, &question.harm);
-                let other = frames.harms().next().filter(|_| later_by.is_none());
+                let other = if later_by.is_none() { frames.harms().next() } else { None };
                 return Some(Outcome::Gone {
                     instead: other.map(|ending| Box::new(ending.harm.clone())),
                     later_by,

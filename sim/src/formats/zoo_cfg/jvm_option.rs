@@ -23,10 +23,13 @@ pub(super) struct JvmOption<'a> {
 }
 
 impl<'a> JvmOption<'a> {
-    /// Returns `None` for a word that is no option, such as the name of an image.
+    /// Returns `None` for a word that is not an option, such as the name of an image.
     pub(super) fn parse(word: &'a str) -> Option<JvmOption<'a>> {
         let (name, value) = word.split_once('=').unwrap_or((word, ""));
-        (name.len() > 1 && name.starts_with(['-', '$'])).then_some(JvmOption { name, value })
+        if name.len() < 2 || !name.starts_with(['-', '$']) {
+            return None;
+        }
+        Some(JvmOption { name, value })
     }
 
     /// Returns the name as a `zoo.cfg` would spell it.
@@ -44,8 +47,10 @@ impl<'a> JvmOption<'a> {
     /// Returns the `zoo.cfg` line with the same effect on the simulator, if there is one.
     pub(super) fn to_line(self) -> Option<String> {
         let property = ProtocolConfig::system_property(self.key())?;
-        let is_read = self.name.strip_prefix("-D") == Some(&property) && self.resembles_setting();
-        is_read.then(|| format!("{}={}", self.key(), self.value))
+        if self.name.strip_prefix("-D") != Some(&property) || !self.resembles_setting() {
+            return None;
+        }
+        Some(format!("{}={}", self.key(), self.value))
     }
 }
 

@@ -26,8 +26,10 @@ pub(in crate::frames) fn decide(
 ) -> Option<(Decision, Vec<Statement>)> {
     let it = NarratedStep { scene, step, narration, ensemble, discards };
     let is_by_timer = matches!(step, Step::Tick { .. });
-    if let Some(kind) = action_kind(step).filter(|_| !narration.is_empty()) {
-        let host = narration.first()?.host;
+    if let Some(kind) = action_kind(step)
+        && let Some(first) = narration.first()
+    {
+        let host = first.host;
         let decision = Decision { kind, about: About::Anything, host, is_by_timer };
         return Some((decision, captions::of_action(&it)));
     }

@@ -70,7 +70,9 @@ impl BeatFinder {
         let beat = decision_of(frame).and_then(|(decision, caption)| {
             Arc::make_mut(&mut self.0).add_decision(frame, decision, caption)
         });
-        if let Some(arrival) = frame.arrival.as_ref().filter(|_| beat.is_none()) {
+        if beat.is_none()
+            && let Some(arrival) = &frame.arrival
+        {
             Arc::make_mut(&mut self.0).add_arrival(frame.position, arrival);
         }
         if beat.is_none() && self.begins_wait(frame.at_us) {
