@@ -69,6 +69,22 @@ fn entrypoint_adds_a_client_port_only_if_the_server_has_none() {
 }
 
 #[test]
+fn entrypoint_lets_a_server_start_without_logs_only_if_there_are_none() {
+    for (file, is_created) in [("snapshot.0", true), ("log.1", false)] {
+        let folder = TempDir::new();
+        for directory in ["version-2", "logs"] {
+            fs::create_dir(folder.path().join(directory)).expect("directory is writable");
+        }
+        fs::write(folder.path().join("version-2").join(file), "").expect("directory is writable");
+
+        let mut start = entry(&folder, &["true"]);
+        start.env("ZOO_DATA_LOG_DIR", "logs");
+        finish(start, "", STARTUP_TIMEOUT);
+        assert_eq!(folder.path().join("logs/version-2").exists(), is_created, "{file}");
+    }
+}
+
+#[test]
 fn the_lab_reads_the_variables_as_the_entrypoint_does() {
     let servers = "server.1=0.0.0.0:1:2 server.2=b:1:2 server.3=c:1:2 server.4=d:1:2:observer";
     let groups = format!("{servers} group.1=1 group.2=2:3 weight.3=0");
