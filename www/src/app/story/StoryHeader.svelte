@@ -21,12 +21,23 @@
     lesson: Scenario["lesson"] | undefined;
     /** The link to the short route that the user follows. */
     route: { label: string; href: string } | undefined;
+    /** Whether the story is a stop of the course. */
+    isOnRoute: boolean;
     isCompact: boolean;
     onlookcloser: () => void;
     onwhatif: () => void;
   };
-  let { settings, workspace, story, lesson, route, isCompact, onlookcloser, onwhatif }: Props =
-    $props();
+  let {
+    settings,
+    workspace,
+    story,
+    lesson,
+    route,
+    isOnRoute,
+    isCompact,
+    onlookcloser,
+    onwhatif,
+  }: Props = $props();
 
   type Command = { label: string; icon: IconName; onselect: () => void };
 
@@ -77,7 +88,7 @@
     {/if}
   </header>
 {:else}
-  <SiteHeader {settings} page={route ? "map" : "stories"}>
+  <SiteHeader {settings} page={isOnRoute ? "map" : "stories"}>
     {#if story}
       <h1 class="page-title ellipsis">{title}</h1>
       <p class="question ellipsis">{story.text.question?.[currentLanguage()]}</p>

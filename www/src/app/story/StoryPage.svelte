@@ -113,6 +113,7 @@
       {story}
       lesson={scenario?.lesson}
       {route}
+      {isOnRoute}
       isCompact={!roomy.current}
       {onlookcloser}
       {onwhatif}
