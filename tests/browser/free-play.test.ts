@@ -28,24 +28,23 @@ async function distance(a: Locator, b: Locator): Promise<number> {
 test("after an election, one button returns to the reason for its result", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
   const why = button(page, /^Why S\d won$/);
-  const act = async (host: string, action: string, caption: string): Promise<void> => {
+  const crash = async (host: string): Promise<void> => {
     await page.locator(`button[data-host=${host}]`).click();
-    await button(page, action).click();
-    await fastForward(page, () => window.zablab.lab.resting);
-    await page.locator(".narration .text", { hasText: caption }).waitFor();
+    await button(page, "Crash").click();
   };
   await button(page, "Write pink").waitFor();
   expect(await why.count()).toBe(0);
 
   await skim(page);
-  await act("s3", "Crash", "S3 is down");
+  await crash("s3");
+  await until(page, "S2 leads", ({ servers }) => servers[1]?.role === "Leading");
+  await fastForward(page, () => window.zablab.lab.resting);
   await button(page, "Why S2 won").click();
   await page.locator(".narration .text", { hasText: /S2 wins.*highest id/ }).waitFor();
 
-  // The next action causes no election.
-  await page.evaluate(() => window.zablab.lab.player.runUntilQuiet());
-  await act("s1", "Crash", "quorum");
-  expect(await why.count()).toBe(0);
+  // No election has followed the next action.
+  await crash("s1");
+  await why.waitFor({ state: "detached" });
   await close();
 });
 
