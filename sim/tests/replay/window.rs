@@ -130,7 +130,7 @@ fn a_mark_is_printable_text_and_takes_no_step() {
     }
     let (marked, _) = replay(&encode(&records));
     let texts: Vec<&str> = marked.markers.iter().map(|marker| &*marker.text).collect();
-    assert_eq!(texts, ["<b>[2J a 0x1 `b`", "0x1", &long[..600]]);
+    assert_eq!(texts, ["<b>[2J a 0x1 `b`", "0x1", &format!("{}…", &long[..600])]);
     assert_eq!(marked.hash, unmarked.hash);
 }
 
