@@ -380,3 +380,18 @@ fn nearby_key(similar: &BTreeMap<Key, Finding>, own: Key) -> Key {
         _ => own,
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_shortened_list_of_servers_is_marked() {
+        let last_name = |count: Sid| match Arg::servers(1..=count) {
+            Arg::List(mut names) => names.pop(),
+            _ => None,
+        };
+        assert_eq!(last_name(20).as_deref(), Some("S20"));
+        assert_eq!(last_name(21).as_deref(), Some("…"));
+    }
+}

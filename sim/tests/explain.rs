@@ -130,3 +130,16 @@ fn other_input_exits_with_2_and_the_reason() {
         assert!(String::from_utf8_lossy(&output.stderr).contains(reason));
     }
 }
+
+#[test]
+fn text_counts_the_lines_that_it_omits() {
+    let example = "../../../www/src/real/logs/example.log";
+    let report: Value =
+        serde_json::from_slice(&explain(&["--json", example], "").stdout).expect("JSON");
+    let findings = report["findings"].as_array().expect("a list");
+    let lines = findings.iter().map(|finding| finding["lines"].as_array().expect("a list").len());
+    let omitted = lines.max().expect("a finding") - 3;
+
+    let text = String::from_utf8(explain(&["--details", example], "").stdout).expect("UTF-8");
+    assert!(text.contains(&format!("    --json prints {omitted} further lines.\n")), "{text}");
+}

@@ -113,8 +113,12 @@ fn print_finding(wording: &Wording, finding: &Finding, indent: &str) {
 }
 
 fn print_lines(wording: &Wording, positions: &BTreeSet<u32>, limit: usize, indent: &str) {
-    for row in wording.rows(positions).into_iter().take(limit) {
+    let rows = wording.rows(positions);
+    for row in rows.iter().take(limit) {
         let text = row.text.replace('\n', &format!("\n{indent}      "));
-        print_line!("{indent}    {}:{}: {text}", wording.file_name(&row), row.number);
+        print_line!("{indent}    {}:{}: {text}", wording.file_name(row), row.number);
+    }
+    if rows.len() > limit {
+        print_line!("{indent}    --json prints {}.", further(rows.len() - limit, "line"));
     }
 }
