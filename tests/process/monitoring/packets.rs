@@ -30,6 +30,14 @@ fn the_packet_counters_restart_after_an_election() {
 }
 
 #[test]
+fn the_packet_counters_restart_in_read_only_mode() {
+    check_read_only(&mut Ensemble::configured(
+        3,
+        &format!("{SETTINGS}readonlymode.enabled=true\n"),
+    ));
+}
+
+#[test]
 fn every_interface_reports_the_same_packet_counters() {
     let admin = free_ports(1);
     let metrics = free_ports(1);
@@ -120,6 +128,23 @@ pub fn check_election(ensemble: &mut Ensemble) {
         let (received, sent) = counters(ensemble.port(id));
         assert!(received < 1000 && sent < 1000, "server {id}: {received}, {sent}");
     }
+}
+
+/// Checks that the packets of a follower no longer count once it serves without a leader.
+fn check_read_only(ensemble: &mut Ensemble) {
+    ensemble.wait_until_all_serve();
+    let left = ensemble.follower();
+    let port = ensemble.port(left);
+    ensemble.connect(left).pipeline(&vec![Request::Ping; 1000]).expect("the server replies");
+    assert!(counters(port).0 > 1000);
+
+    let others: Vec<u16> = ensemble.ids().filter(|id| *id != left).collect();
+    for id in others {
+        ensemble.crash(id);
+    }
+    assert!(wait_until(STARTUP_TIMEOUT, || ask(port, "srvr").contains("Mode: read-only")));
+    let (received, sent) = counters(port);
+    assert!(received < 1000 && sent < 1000, "{received}, {sent}");
 }
 
 /// Asserts how many packets `action` makes the server receive and send, and returns its result.
