@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use zablab_harness::{
-    Ensemble, STARTUP_TIMEOUT, is_running, mode, run_to_failure, signal, wait_for, wait_until,
+    Ensemble, STARTUP_TIMEOUT, Up, is_running, mode, run_to_failure, signal, wait_for, wait_until,
 };
 
 use super::cli;
@@ -33,6 +33,26 @@ fn fault_command_controls_the_processes() {
     assert_eq!(cli(&ensemble.hosts([old]), "get /a"), "kept");
     control.expect_fault("resume all", 1, "server 1 is running");
     control.expect_fault("kill 4", 2, "there is no server 4");
+}
+
+#[test]
+fn up_says_what_each_exit_leads_to() {
+    let ensemble = Ensemble::stopped(3, "");
+    let mut up = Up::spawn(&mut ensemble.up_command(&[])).expect("the binary starts");
+    let mut skip_to = |part: &str| {
+        let mut lines = std::iter::from_fn(|| up.next_line().ok());
+        lines.find(|line| line.contains(part)).expect(part)
+    };
+    skip_to("ready http");
+    let control = ensemble.control();
+
+    signal("KILL", control.pid(control.leader()));
+    let line = skip_to(" leads ");
+    let leader = control.leader();
+    assert!(line.starts_with(&format!("server {leader} leads epoch 2;")), "{line}");
+
+    signal("KILL", control.pid(leader));
+    assert_eq!(skip_to("quorum"), "no quorum: 1 of 3 voters running, 2 required");
 }
 
 #[test]

@@ -19,7 +19,7 @@ pub mod recording;
 mod status;
 pub mod supervisor;
 pub mod test_scope;
-mod wait;
+pub(super) mod wait;
 
 use std::path::PathBuf;
 use std::sync::{Arc, MutexGuard, PoisonError};

@@ -30,7 +30,7 @@ use crate::common::{descriptors, shell_words};
 use crate::ensemble::fault::{CONTROL_VARIABLE, DEFAULT_DATA};
 use crate::ensemble::live::api::ApiError;
 use crate::ensemble::live::supervisor::ProcessEvent;
-use crate::ensemble::live::{HOST, Live, Options, ServerSpec, files};
+use crate::ensemble::live::{HOST, Live, Options, ServerSpec, files, wait};
 use crate::ensemble::web;
 use crate::ensemble::web::page::{self, Page};
 use crate::server::admin::client;
@@ -191,15 +191,32 @@ async fn report_processes(
 ) -> Infallible {
     // The first start of each server has been printed already.
     let mut first_starts = 0..live.servers().len();
-    while let Some(event) = events.recv().await {
+    let mut has_changed = false;
+    loop {
+        let event = tokio::select! {
+            biased;
+            Some(event) = events.recv() => event,
+            () = report_recovery(args, live), if has_changed => {
+                has_changed = false;
+                continue;
+            }
+            else => return std::future::pending().await,
+        };
         let (id, pid, what) = match event {
             ProcessEvent::Started { .. } if first_starts.next().is_some() => continue,
             ProcessEvent::Started { id, pid } => (id, pid, "started".into()),
             ProcessEvent::Ended(exit) => (exit.id, exit.pid, format!("ended: {}", exit.reason())),
         };
         print_line(args, format_args!("server {id} (pid {pid}) {what}"));
+        // A command or a program that reads JSON asks for the state itself.
+        has_changed = args.command.is_empty() && !args.json;
     }
-    std::future::pending().await
+}
+
+/// Prints which server leads once the ensemble has recovered, or why it does not recover.
+async fn report_recovery(args: &UpArgs, live: &Live) {
+    let outcome = wait::wait(live, Instant::now() + START_TIMEOUT).await;
+    print_line(args, format_args!("{}", outcome.unwrap_or_else(|error| error.message)));
 }
 
 /// Omits the reference to a server's log if the log is deleted before the user can read it.
