@@ -41,7 +41,7 @@ function pinEntries(table: Table): LegendEntry[] {
 
 /** A narrow key omits the last entries, so the least obvious symbols come first. */
 export function legendOf(table: Table): LegendEntry[] {
-  const eye = { symbol: flag("", "viewer"), text: t("logs.viewer"), isSpoiler: true };
+  const eye = { symbol: flag("", "viewer"), text: t("stage.key.viewer"), isSpoiler: true };
   const hasEye = table.columnOf(table.committed) >= 0;
   return [
     ...pinEntries(table),
