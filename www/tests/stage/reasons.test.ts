@@ -57,6 +57,15 @@ test("a leader that is cut off shows its ACKs, and its followers what they will 
   for (const host of ["s1", "s2"]) expect(note(picture, `${host} ring`)).toBe("drops leader");
 });
 
+test("of two timers that are running out, only the earlier one shows its time", async () => {
+  const picture = await after("isolate 1", "advance 2s", "isolate 2", "advance 6s");
+  expect(deadlines(picture)).toMatch(/S1: drops leader.*S2: drops leader/);
+  const timed = sceneOf(picture).hosts.filter(({ marks }) =>
+    marks.some((mark) => isGroup(mark) && mark.topic?.name === "ring"),
+  );
+  expect(timed.map(({ key }) => key)).toEqual(["s1"]);
+});
+
 test.each([200, 240, 400])("a viewpoint's light covers no other host: %i px", async (height) => {
   const picture = await after("c1: create /a", "advance 5s");
   for (const viewpoint of ["s1", "s2", "s3", "c1"]) {

@@ -24,6 +24,8 @@ export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): No
   if (!deadline || !(deadline.pinned ?? isRunningOut(deadline, picture.at_us))) return [];
   // On a paused server, a bare time would be taken for the rest of the pause.
   if (deadline.frozen && deadline.kind !== "session") return [];
+  // A later timer may never fire, and its time alone would say nothing. Its ring is enough.
+  if (hasEffect && !(deadline.pinned ?? imminentDeadlines(picture).includes(deadline))) return [];
 
   const form = (text: string): Piece => {
     const { height } = TIME_SLOT;
@@ -34,8 +36,7 @@ export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): No
       ...(text ? [label(text, TIME_SLOT.width, height / 2, TEXT)] : []),
     ]);
   };
-  const isNext = hasEffect && (deadline.pinned ?? imminentDeadlines(picture).includes(deadline));
-  const forms = [...(isNext ? [form(deadlineEffect(deadline))] : []), form("")];
+  const forms = [...(hasEffect ? [form(deadlineEffect(deadline))] : []), form("")];
   // Every election ends with this wait, and the votes matter more.
   return [{ topic: "ring", forms, isOptional: deadline.kind === "decide" }];
 }
