@@ -59,6 +59,8 @@ test("the lab works with only the built-ins of the oldest supported browsers", a
   await page.getByRole("menu").waitFor({ state: "detached" });
 
   await prepare(page, ...SERVING, "c1: create /a", "run for 100ms", "crash 3", "run for 1s");
+  // The tooltips load after the stage, and bring this live region.
+  await page.locator("[data-stage] [aria-live]").waitFor({ state: "attached" });
   await page.locator("[data-host=s1]").hover();
   await page.locator("body > [role=tooltip]").waitFor();
   await page.locator("[data-host=s1]").click();
