@@ -10,7 +10,6 @@ use zablab_core::text::quantity;
 
 /// A unit of time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Unit {
     /// `us`
     Microseconds,

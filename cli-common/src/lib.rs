@@ -1,5 +1,6 @@
 //! What the command lines of Zablab's programs share. This crate has no stable API.
 #![forbid(unsafe_code)]
+#![warn(unreachable_pub)]
 
 mod duration;
 mod overview;

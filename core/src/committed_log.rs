@@ -8,7 +8,7 @@ use crate::types::Zxid;
 
 /// The most recent transactions, oldest first. The newest one is always kept.
 #[derive(Clone, Debug, Hash)]
-pub struct CommittedLog {
+pub(crate) struct CommittedLog {
     records: VecDeque<LogRecord>,
     count_max: usize,
     bytes: usize,
@@ -16,22 +16,22 @@ pub struct CommittedLog {
 
 impl CommittedLog {
     /// Creates an empty log that keeps at most `count_max` transactions.
-    pub fn new(count_max: usize) -> CommittedLog {
+    pub(crate) fn new(count_max: usize) -> CommittedLog {
         CommittedLog { records: VecDeque::new(), count_max: count_max.max(1), bytes: 0 }
     }
 
     /// Sets the maximum number of transactions. It takes effect on the next push.
-    pub fn set_count_max(&mut self, count_max: usize) {
+    pub(crate) fn set_count_max(&mut self, count_max: usize) {
         self.count_max = count_max.max(1);
     }
 
     /// Returns the transactions, oldest first.
-    pub fn records(&self) -> &VecDeque<LogRecord> {
+    pub(crate) fn records(&self) -> &VecDeque<LogRecord> {
         &self.records
     }
 
     /// Appends a transaction, evicting the oldest ones if a limit is exceeded.
-    pub fn push(&mut self, record: LogRecord) {
+    pub(crate) fn push(&mut self, record: LogRecord) {
         self.bytes += record.encoded.len();
         self.records.push_back(record);
         while self.records.len() > self.count_max
@@ -43,13 +43,13 @@ impl CommittedLog {
     }
 
     /// Removes all transactions.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.records.clear();
         self.bytes = 0;
     }
 
     /// Removes the transactions after `zxid`.
-    pub fn truncate_after(&mut self, zxid: Zxid) {
+    pub(crate) fn truncate_after(&mut self, zxid: Zxid) {
         while let Some(last) = self.records.pop_back_if(|last| last.zxid() > zxid) {
             self.bytes -= last.encoded.len();
         }

@@ -10,7 +10,6 @@ macro_rules! departures {
     ($($name:ident = $anchor:literal,)*) => {
         /// A section of decision 15 whose rule a simulated run can show.
         #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-        #[non_exhaustive]
         pub enum Departure {
             $(#[doc = concat!("`#", $anchor, "`")] $name,)*
         }

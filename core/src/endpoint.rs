@@ -10,12 +10,11 @@ use alloc::format;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use crate::config::{Config, HostPort, LoadLimits, Membership, Whitelist};
+use crate::config::{Config, HostPort, Membership, Whitelist};
 use crate::departure::{Departure, DepartureSet};
-use crate::injected_bugs::{ActiveBugs, Bug, Bugs, InjectedBugs, Safeguard};
+use crate::injected_bugs::{Bugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
-use crate::reason::Reason;
 use crate::request::clients::Refusal;
 use crate::server::history::History;
 use crate::server::{Context, Server};
@@ -42,7 +41,7 @@ impl Endpoint {
         recovered: Recovered,
         seed: u64,
     ) -> Endpoint {
-        Endpoint::with_injected_bugs(membership, config, recovered, seed, InjectedBugs::CORRECT)
+        Endpoint::with_bugs(membership, config, recovered, seed, Bugs::NONE)
     }
 
     /// Creates a server that has `bugs` and lacks the safeguards that would hide them, for
@@ -54,30 +53,8 @@ impl Endpoint {
         seed: u64,
         bugs: Bugs,
     ) -> Endpoint {
-        let mut endpoint =
-            Endpoint::with_injected_bugs(membership, config, recovered, seed, bugs.into());
-        endpoint.set_bugs(bugs);
-        endpoint.set_disabled_safeguards(bugs.iter().flat_map(Bug::disabled_safeguards).copied());
-        endpoint
-    }
-
-    /// Creates a server with the bugs that these switches select, for simulations.
-    pub fn with_injected_bugs(
-        membership: Membership,
-        config: Config,
-        recovered: Recovered,
-        seed: u64,
-        bugs: InjectedBugs,
-    ) -> Endpoint {
         let server = Server::new(membership, config, recovered, seed, bugs);
         Endpoint { peer: Peer::new(&server), server, streams: Streams::default() }
-    }
-
-    /// Injects `bugs` in addition to those that the server's [`InjectedBugs`] select.
-    pub(crate) fn set_bugs(&mut self, bugs: Bugs) {
-        let active = ActiveBugs::new(self.server.policy, bugs);
-        self.server.store.bugs = active;
-        self.server.members.bugs = active;
     }
 
     /// Disables the given safeguards and enables all others, for simulations. Must be called before
@@ -90,19 +67,6 @@ impl Endpoint {
     /// transactions toward `snapCount`. Must be called before [`Input::Start`].
     pub fn set_recovery_summary(&mut self, summary: RecoverySummary) {
         self.server.store.count_replayed(summary.replayed);
-    }
-
-    /// Replaces the defaults of `globalOutstandingLimit` and `maxBatchSize`. Must be called before
-    /// [`Input::Start`].
-    pub fn set_load_limits(&mut self, limits: LoadLimits) {
-        self.set_recorded_load_limits(Some(limits));
-    }
-
-    /// Sets the limits that [`crate::recording::load_limits`] has found, for a replay.
-    #[doc(hidden)]
-    pub fn set_recorded_load_limits(&mut self, limits: Option<LoadLimits>) {
-        self.server.clients.load_limits = limits;
-        self.server.clients.update_outstanding_limit(self.server.members.membership());
     }
 
     /// Enables SASL for clients. `key` is the secret from which nonces are derived: 32 bytes from
@@ -156,7 +120,6 @@ impl Endpoint {
 
     /// Returns all election addresses that a peer has advertised together with `first`, which is
     /// the only one that an [`Effect::Connect`] names. Empty unless there are several.
-    #[doc(hidden)]
     pub fn advertised_with(&self, first: &HostPort) -> &[HostPort] {
         self.peer.advertised_with(first)
     }
@@ -188,20 +151,9 @@ impl Endpoint {
         self.server.clients.take_refusals()
     }
 
-    /// Returns the code of an [`Event::ClientRefused`] of the last input, if it has one.
-    /// `event_index` is the event's position in [`Output::events`].
-    pub fn refusal_reason(&self, event_index: usize) -> Option<Reason> {
-        self.server.clients.refusal_reasons.get(event_index)
-    }
-
     /// Returns the departures from ZooKeeper in the last input that its events do not reveal.
     pub fn departures(&self) -> impl Iterator<Item = Departure> + use<> {
         self.server.handover.departures.iter()
-    }
-
-    /// Returns the code of this server's [`Event::Halted`]. A violated invariant has none.
-    pub fn halt_reason(&self) -> Option<Reason> {
-        self.peer.halt_reason
     }
 
     /// Returns the connected learners, if this server is the leader.
@@ -240,11 +192,6 @@ impl Endpoint {
     /// Returns the number of learner sync requests that are waiting for a commit.
     pub fn pending_syncs(&self) -> usize {
         self.peer.pending_syncs()
-    }
-
-    /// Returns the injected-bug settings.
-    pub fn injected_bugs(&self) -> &InjectedBugs {
-        &self.server.policy
     }
 
     /// Returns the recent transactions, both applied and pending.
@@ -288,7 +235,6 @@ impl Endpoint {
     }
 
     /// Returns the zxid that this server reports in its vote and in ACKEPOCH.
-    #[doc(hidden)]
     pub fn last_zxid(&self) -> Zxid {
         self.server.store.last_zxid()
     }
@@ -296,7 +242,6 @@ impl Endpoint {
     /// Returns the [`Event::SyncChosen`] that would follow if `learner` reported `peer_last` now.
     /// Returns `None` unless this server leads and has yet to choose. `read_log` executes an
     /// [`Effect::ReadLog`].
-    #[doc(hidden)]
     pub fn forecast_sync(
         &self,
         learner: ServerId,
@@ -319,7 +264,6 @@ impl Endpoint {
         let seen = out.effects.len();
         let Endpoint { server, peer, streams } = self;
         let ctx = &mut server.context(now, out);
-        ctx.clients.refusal_reasons.clear();
         ctx.handover.departures = DepartureSet::default();
 
         // A server that was paused must notice what has timed out before it handles anything.
@@ -338,7 +282,7 @@ impl Endpoint {
         if let Some(what) = ctx.store.take_violation() {
             // Discard all effects of the input that caused the violation.
             ctx.out.effects.truncate(seen);
-            peer.halt(ctx, format!("internal invariant violated: {what}"));
+            peer.halt(ctx, format!("internal invariant violated: {what}").into());
         }
     }
 }
@@ -358,7 +302,7 @@ fn dispatch(
         Input::ConnUp { conn, port, remote, subject } => {
             streams.on_connected(peer, ctx, conn, port, (remote, subject));
         }
-        Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => peer.on_listen_failed(ctx),
+        Input::ListenFailed => peer.on_listen_failed(ctx),
         Input::ConnDown { conn } => streams.on_disconnected(peer, ctx, conn),
         Input::Bytes { conn, chunk } => return Some(streams.on_bytes(peer, ctx, conn, chunk)),
         Input::Drained { conn, through } => peer.on_drained(ctx, conn, through),

@@ -12,7 +12,7 @@ use crate::types::{ConnId, ElectionEpoch, Epoch, SessionId, Tag, WriteSeq, Zxid}
 
 /// A zxid split into epoch and counter.
 #[derive(Serialize, Deserialize)]
-pub struct ZxidPair {
+pub(crate) struct ZxidPair {
     epoch: u32,
     counter: u32,
 }
@@ -47,27 +47,9 @@ impl<'de> Deserialize<'de> for Hex {
     }
 }
 
-/// Serializes a `u64` field as a hex string, for use with `serde(with)`.
-pub mod hex {
-    use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-    use super::Hex;
-
-    /// Serializes `number` as [`Hex`].
-    ///
-    /// # Errors
-    /// Propagates the serializer's errors.
-    pub fn serialize<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
-        Hex(*number).serialize(serializer)
-    }
-
-    /// Deserializes a hex string written by [`serialize`].
-    ///
-    /// # Errors
-    /// Fails unless the input is a `0x`-prefixed hex string that fits in 64 bits.
-    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
-        Hex::deserialize(deserializer).map(|hex| hex.0)
-    }
+/// Serializes a `u64` field as a hex string.
+pub(crate) fn serialize_hex<S: Serializer>(number: &u64, serializer: S) -> Result<S::Ok, S::Error> {
+    Hex(*number).serialize(serializer)
 }
 
 macro_rules! as_hex {

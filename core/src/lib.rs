@@ -73,13 +73,13 @@
 //! On a first reading, skip `has_bug`, `inject_*`, `old_revisions` and `*_before_revision_4`. They
 //! serve the lab's known bugs and stored runs, and have no effect in a real server.
 #![cfg_attr(not(any(test, feature = "ts")), no_std)]
+#![warn(unreachable_pub)]
 #![forbid(unsafe_code)]
 
 extern crate alloc;
 
 pub mod client;
 mod committed_log;
-mod compat;
 pub mod config;
 mod conn_map;
 pub mod departure;
@@ -87,31 +87,23 @@ pub mod election;
 pub mod endpoint;
 pub mod injected_bugs;
 #[cfg(feature = "serde")]
-#[doc(hidden)]
 pub mod json;
 pub mod limits;
 pub mod paxos;
-#[doc(hidden)]
 pub mod peer;
-#[doc(hidden)]
 pub mod prng;
 pub mod process;
 pub mod quorum;
 pub mod quorum_auth;
 pub mod reason;
 pub mod recipes;
-#[doc(hidden)]
 pub mod recording;
-#[doc(hidden)]
 pub mod request;
-#[doc(hidden)]
 pub mod server;
 pub mod sorted;
-#[doc(hidden)]
 pub mod standalone;
 pub mod storage;
 mod streams;
-#[doc(hidden)]
 pub mod text;
 pub mod trace;
 pub mod tree;
@@ -120,12 +112,7 @@ pub mod types;
 pub mod view;
 pub mod wire;
 pub mod zab;
-#[doc(hidden)]
 pub mod zkcli;
-
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use compat::policy;
 
 /// The compatible Apache ZooKeeper release, followed by the Zablab version.
 pub const VERSION: &str = concat!("3.9.0-zablab-", env!("CARGO_PKG_VERSION"));

@@ -1,17 +1,14 @@
 //! All limits of the core, each with its rationale. Every queue and buffer is bounded.
 
-#[doc(hidden)]
-pub use crate::compat::limits::*;
-
 /// Transactions kept in memory for DIFF (`commitLogCount`, Java's default).
 ///
 /// Runtime limit (servers): Transactions that a leader keeps in memory for learners
 /// (`commitLogCount`). A learner that is further behind is synchronized from the log or a snapshot.
 pub const COMMITTED_LOG_LEN: usize = 500;
 /// The length of `committedLog` while a learner catches up: about one second of small writes.
-pub const CATCH_UP_LOG_LEN: usize = 50_000;
+pub(crate) const CATCH_UP_LOG_LEN: usize = 50_000;
 /// The maximum size of `committedLog`, in bytes. With large values it holds fewer transactions.
-pub const COMMITTED_LOG_BYTES_MAX: usize = 64 << 20;
+pub(crate) const COMMITTED_LOG_BYTES_MAX: usize = 64 << 20;
 
 /// The size limit of a DIFF from the log, in percent of a snapshot's estimated size (Java's 0.33).
 ///
@@ -23,9 +20,9 @@ pub const LOG_DIFF_PERCENT: u32 = 33;
 /// responsive during a long synchronization.
 pub const HISTORY_CHUNK_BYTES: u64 = 4 << 20;
 /// The number of history chunks that may wait for a learner's disk before it pauses reading.
-pub const HISTORY_CHUNKS_MAX: usize = 8;
+pub(crate) const HISTORY_CHUNKS_MAX: usize = 8;
 /// The smallest DIFF size limit, in bytes, for which revisions 1 to 3 read the log.
-pub const LOG_DIFF_BYTES_MIN: u64 = 1024;
+pub(crate) const LOG_DIFF_BYTES_MIN: u64 = 1024;
 /// The default maximum size of a client frame (`jute.maxbuffer`, Java's default).
 ///
 /// Runtime limit (clients, bytes): Size of a request (`jute.maxbuffer`). The server closes the
@@ -40,77 +37,77 @@ pub const JUTE_MAX_BUFFER_MAX: usize = 48 << 20;
 /// It does not depend on `jute.maxbuffer`, so that accepted data always stays readable.
 pub const JUTE_MAX_BUFFER_PEER: usize = 2 * JUTE_MAX_BUFFER_MAX;
 /// The maximum size of a quorum packet, including its data and authentication info.
-pub const QUORUM_PACKET_MAX: usize = 2 * JUTE_MAX_BUFFER_PEER;
+pub(crate) const QUORUM_PACKET_MAX: usize = 2 * JUTE_MAX_BUFFER_PEER;
 /// The maximum message size before a handshake completes. A client's connect request has 49 bytes,
 /// and an unsynchronized learner sends at most 40.
 pub const HANDSHAKE_MESSAGE_MAX: usize = 512;
 /// The maximum total size of the paths in a closeSession transaction, in bytes. Peers could not
 /// read a larger packet (ZOOKEEPER-4306).
-pub const CLOSE_SESSION_PATHS_BYTES_MAX: usize = JUTE_MAX_BUFFER;
+pub(crate) const CLOSE_SESSION_PATHS_BYTES_MAX: usize = JUTE_MAX_BUFFER;
 /// The highest server id that supports TTL nodes. The top byte of a session id is the server id,
 /// and 0xff marks a TTL node (Java's `EphemeralType.MAX_EXTENDED_SERVER_ID`).
-pub const EXTENDED_SERVER_ID_MAX: i64 = 0xfe;
+pub(crate) const EXTENDED_SERVER_ID_MAX: i64 = 0xfe;
 /// The maximum number of identities in one REQUEST. Each `addauth` adds one to the connection.
 ///
 /// Runtime limit (clients): Identities per connection. The next `addauth` is rejected.
-pub const AUTH_IDS_MAX: usize = 1024;
+pub(crate) const AUTH_IDS_MAX: usize = 1024;
 /// The maximum total size of a connection's identities, which every write carries to the leader.
 ///
 /// Runtime limit (clients, bytes): Total size of a connection's identities. The next `addauth` is
 /// rejected.
-pub const AUTH_BYTES_MAX: usize = 128 << 10;
+pub(crate) const AUTH_BYTES_MAX: usize = 128 << 10;
 /// The maximum size of the ACLs that the `auth` scheme may expand to in one write. Without this
 /// limit, a short request could produce an arbitrarily large transaction.
 ///
 /// Runtime limit (clients, bytes): Size of the ACLs that the `auth` scheme expands to in one write.
 /// The request fails with `InvalidACL`.
-pub const AUTH_ACL_BYTES_MAX: usize = 16 << 20;
+pub(crate) const AUTH_ACL_BYTES_MAX: usize = 16 << 20;
 /// The maximum size of an election notification (Java's `PACKETMAXSIZE`).
 pub const NOTIFICATION_MAX: usize = 524_288;
 /// The maximum length of the address list in the election port's initial message.
-pub const ELECTION_ADDR_MAX: usize = 2048;
+pub(crate) const ELECTION_ADDR_MAX: usize = 2048;
 /// The capacity of the notification queue, which drops its oldest entry (Java's `RECV_CAPACITY`).
-pub const NOTIFICATION_QUEUE_LEN: usize = 100;
+pub(crate) const NOTIFICATION_QUEUE_LEN: usize = 100;
 /// The initial notification timeout, in ms (`zookeeper.fastleader.minNotificationInterval`).
-pub const NOTIFICATION_INTERVAL_MIN_MS: u64 = 200;
+pub(crate) const NOTIFICATION_INTERVAL_MIN_MS: u64 = 200;
 /// The maximum notification timeout, in ms (`zookeeper.fastleader.maxNotificationInterval`).
 pub const NOTIFICATION_INTERVAL_MAX_MS: u64 = 60_000;
 /// How long to wait for a better vote after a quorum agrees, in ms (`finalizeWait`).
 pub const FINALIZE_WAIT_MS: u64 = 200;
 /// The timeout for one poll response, in ms (`LeaderElection`).
-pub const POLL_WAIT_MS: u64 = 200;
+pub(crate) const POLL_WAIT_MS: u64 = 200;
 /// The interval between two polls, in ms (`LeaderElection`).
-pub const POLL_PAUSE_MS: u64 = 1_000;
+pub(crate) const POLL_PAUSE_MS: u64 = 1_000;
 /// `finalizeWait` of `AuthFastLeaderElection`, in ms. Its other timeouts are multiples of this.
-pub const PUSH_FINALIZE_WAIT_MS: u64 = 100;
+pub(crate) const PUSH_FINALIZE_WAIT_MS: u64 = 100;
 /// The number of times a vote is sent before the sender starts over (`AuthFastLeaderElection`).
-pub const PUSH_ATTEMPTS: u32 = 3;
+pub(crate) const PUSH_ATTEMPTS: u32 = 3;
 /// The number of challenges kept per peer. The oldest is evicted first.
-pub const CHALLENGES_KEPT: usize = 100;
+pub(crate) const CHALLENGES_KEPT: usize = 100;
 /// How long a server stays in LOOKING before it enters read-only mode, in ms, or one tick if that
 /// is longer (`readonlymode.enabled`).
-pub const READ_ONLY_WAIT_MS: u64 = 2_000;
+pub(crate) const READ_ONLY_WAIT_MS: u64 = 2_000;
 /// The connect timeout for election connections, in ms (`zookeeper.cnxTimeout`).
 pub const ELECTION_CONNECT_MS: u64 = 5_000;
 /// The delay between a learner's attempts to connect to the leader, in ms.
-pub const LEARNER_RETRY_MS: u64 = 100;
+pub(crate) const LEARNER_RETRY_MS: u64 = 100;
 /// The number of times a learner tries to connect to the leader (Java's `connectToLeader`).
-pub const LEARNER_CONNECT_TRIES: u32 = 5;
+pub(crate) const LEARNER_CONNECT_TRIES: u32 = 5;
 /// The delay before synchronizing again with a leader that violated the protocol, in ms. It doubles
 /// with each further violation.
-pub const BACKOFF_MIN_MS: u64 = 250;
+pub(crate) const BACKOFF_MIN_MS: u64 = 250;
 /// The maximum backoff after a protocol violation, in ms.
-pub const BACKOFF_MAX_MS: u64 = 4_000;
+pub(crate) const BACKOFF_MAX_MS: u64 = 4_000;
 /// The time without a violation after which the backoff resets to its minimum, in ms.
-pub const BACKOFF_RESET_MS: u64 = 60_000;
+pub(crate) const BACKOFF_RESET_MS: u64 = 60_000;
 /// Failed synchronizations with one leader after which a learner asks for a snapshot.
-pub const FAILED_SYNCS_MAX: u32 = 2;
+pub(crate) const FAILED_SYNCS_MAX: u32 = 2;
 /// How long a new connection may be idle before it has a session, in ms (Java's
 /// `nio.sessionlessCnxnTimeout`).
 ///
 /// Runtime limit (clients, ms): Idle time of a connection without a session
 /// (`nio.sessionlessCnxnTimeout`). The connection is closed.
-pub const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
+pub(crate) const SESSIONLESS_TIMEOUT_MS: u64 = 10_000;
 /// The default of `globalOutstandingLimit`, as in Java.
 ///
 /// Runtime limit (clients): Outstanding requests per server (`globalOutstandingLimit`), which a
@@ -122,14 +119,14 @@ pub(crate) const GLOBAL_OUTSTANDING_LIMIT: usize = 1000;
 /// Runtime limit (disks): Transactions per fsync (`maxBatchSize`). The rest wait for the next one.
 pub(crate) const MAX_BATCH_SIZE: usize = 1000;
 /// The number of outstanding requests at which revisions 1 to 3 throttle a connection.
-pub const CLIENT_OUTSTANDING_MAX: usize = 1000;
+pub(crate) const CLIENT_OUTSTANDING_MAX: usize = 1000;
 /// The total number of outstanding requests at which connections take turns in revisions 1 to 3.
-pub const OUTSTANDING_MAX: usize = 10_000;
+pub(crate) const OUTSTANDING_MAX: usize = 10_000;
 /// The total size of outstanding requests at which a connection is throttled.
 ///
 /// Runtime limit (clients, bytes): Size of outstanding requests per connection. The connection is
 /// throttled until some complete.
-pub const CLIENT_WAITING_BYTES_MAX: u64 = 4 << 20;
+pub(crate) const CLIENT_WAITING_BYTES_MAX: u64 = 4 << 20;
 /// The total size of outstanding requests at which connections take turns. Heartbeats and ACKs
 /// queue behind the writes of all servers, so a link must carry that backlog within syncLimit.
 ///
@@ -149,7 +146,7 @@ pub(crate) const SMALL_REQUEST_BYTES_MAX: usize = 4 << 10;
 pub const CLIENT_UNREAD_MAX: u64 = 1 << 20;
 /// The work budget of one client before the server yields to others, measured in reply bytes. It
 /// corresponds to a few milliseconds.
-pub const CLIENT_WORK_BUDGET: u64 = 1 << 20;
+pub(crate) const CLIENT_WORK_BUDGET: u64 = 1 << 20;
 /// The work budget for costly reads that have waited behind a write. It is much smaller,
 /// because one input can commit the writes of a thousand clients.
 pub(crate) const UNBLOCKED_READS_BUDGET: u64 = 16 << 10;
@@ -157,9 +154,9 @@ pub(crate) const UNBLOCKED_READS_BUDGET: u64 = 16 << 10;
 /// client reads.
 pub(crate) const IMMEDIATE_EVENTS_MAX: usize = 16 << 10;
 /// The fixed cost of one message in a client's work budget, in addition to its size.
-pub const MESSAGE_WORK: u64 = 256;
+pub(crate) const MESSAGE_WORK: u64 = 256;
 /// The cost in a client's work budget of a znode that is visited but not returned.
-pub const ZNODE_WORK: u64 = 16;
+pub(crate) const ZNODE_WORK: u64 = 16;
 /// The maximum size of a reply, in bytes; enough for the names of 4 million children. A larger
 /// reply becomes `MarshallingError`, as in Java when serialization fails.
 ///
@@ -204,9 +201,9 @@ pub(crate) const ZNODE_OVERHEAD: u64 = 200;
 ///
 /// Runtime limit (clients): Connections from one address (`maxClientCnxns`). Additional connections
 /// are closed.
-pub const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
+pub(crate) const CLIENT_CONNECTIONS_PER_ADDRESS: u32 = 60;
 /// The minimum size, in bytes, at which a packet or reply shares its data instead of copying it.
-pub const ZERO_COPY_BYTES_MIN: usize = 1024;
+pub(crate) const ZERO_COPY_BYTES_MIN: usize = 1024;
 /// Values up to this size, in bytes, are copied when applied, so that no znode keeps a receive
 /// buffer alive. A larger transaction has an allocation of its own, which its only value can share.
 pub const COPY_OUT_MAX: usize = 32 << 10;
@@ -229,7 +226,7 @@ pub const SNAP_COUNT: u64 = 100_000;
 ///
 /// Runtime limit (disks, bytes): Size of the transactions between two snapshots
 /// (`snapSizeLimitInKb`). The server writes a snapshot and starts a new log.
-pub const SNAP_BYTES: u64 = 4 << 30;
+pub(crate) const SNAP_BYTES: u64 = 4 << 30;
 /// The minimum number of snapshots that a purge retains (`snapRetainCount` in Java's
 /// `DatadirCleanupManager`).
 ///
@@ -240,39 +237,39 @@ pub const SNAPSHOTS_KEPT_MIN: usize = 3;
 ///
 /// Runtime limit (disks): Histories that a leader's snapshot has replaced (`replaced.*`). The
 /// oldest one is removed; the discarded ends of logs are never removed.
-pub const REPLACED_KEPT: usize = 2;
+pub(crate) const REPLACED_KEPT: usize = 2;
 /// The interval between two scans for znodes to reap, in ms (`znode.container.checkIntervalMs`).
 ///
 /// Runtime limit (servers, ms): Interval between scans for empty containers and expired TTL nodes
 /// (`znode.container.checkIntervalMs`). They remain until the next scan.
-pub const REAP_INTERVAL_MS: u64 = 60_000;
+pub(crate) const REAP_INTERVAL_MS: u64 = 60_000;
 /// The maximum number of znodes reaped per minute (`znode.container.maxPerMinute`).
 ///
 /// Runtime limit (servers): Containers and TTL nodes deleted per minute
 /// (`znode.container.maxPerMinute`). The rest are deleted later.
-pub const REAPED_PER_MINUTE: u32 = 10_000;
+pub(crate) const REAPED_PER_MINUTE: u32 = 10_000;
 /// The number of znodes that the reaper scans before yielding; this takes under a millisecond.
-pub const REAP_BATCH_SIZE: usize = 500;
+pub(crate) const REAP_BATCH_SIZE: usize = 500;
 /// The pause between two batches of a reaper scan, in ms.
-pub const REAP_PAUSE_MS: u64 = 5;
+pub(crate) const REAP_PAUSE_MS: u64 = 5;
 /// The maximum number of servers in a configuration.
 ///
 /// Runtime limit (servers): Servers in one configuration. The configuration is rejected.
 pub const SERVERS_MAX: usize = 255;
 /// The maximum number of queued and in-flight requests of a client session.
-pub const CLIENT_CALLS_MAX: usize = 100_000;
+pub(crate) const CLIENT_CALLS_MAX: usize = 100_000;
 /// The maximum delay before a client retries after all servers failed, in ms (Java's
 /// `HostProvider.next`).
-pub const CLIENT_RECONNECT_MS: u64 = 1_000;
+pub(crate) const CLIENT_RECONNECT_MS: u64 = 1_000;
 /// The maximum idle time before a client sends a ping, in ms (Java's `MAX_SEND_PING_INTERVAL`).
-pub const CLIENT_PING_MS: u64 = 10_000;
+pub(crate) const CLIENT_PING_MS: u64 = 10_000;
 /// The initial delay before a read-only client probes for a read-write server, in ms (Java's
 /// `minPingRwTimeout`).
-pub const CLIENT_SEARCH_MIN_MS: u64 = 100;
+pub(crate) const CLIENT_SEARCH_MIN_MS: u64 = 100;
 /// The maximum delay between probes for a read-write server, in ms (Java's `maxPingRwTimeout`).
-pub const CLIENT_SEARCH_MAX_MS: u64 = 60_000;
+pub(crate) const CLIENT_SEARCH_MAX_MS: u64 = 60_000;
 /// The timeout of one probe for a read-write server, in ms (Java's `pingRwServer`).
-pub const CLIENT_SEARCH_WAIT_MS: u64 = 1_000;
+pub(crate) const CLIENT_SEARCH_WAIT_MS: u64 = 1_000;
 /// The approximate total size of the paths in one setWatches request (Java's
 /// `SET_WATCHES_MAX_LENGTH`), which keeps it well below the server's frame limit.
-pub const SET_WATCHES_BYTES_MAX: usize = 128 * 1024;
+pub(crate) const SET_WATCHES_BYTES_MAX: usize = 128 * 1024;

@@ -17,14 +17,12 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use crate::config::HostPort;
+use crate::reason::Diagnostic;
 use crate::storage::{LogChunk, LogRequest, Recovered, Write};
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::{ConnId, MonoTime, Now, ServerId, WriteSeq, Zxid};
 use crate::wire::message::Message;
-
-#[doc(hidden)]
-pub use crate::compat::process::*;
 
 /// A deterministic state machine: the same inputs produce the same effects on every platform.
 pub trait Process: Clone {
@@ -66,7 +64,7 @@ impl<E> Output<E> {
     }
 
     /// Adds an effect.
-    pub fn push(&mut self, effect: E) {
+    pub(crate) fn push(&mut self, effect: E) {
         self.effects.push(effect);
     }
 
@@ -76,7 +74,7 @@ impl<E> Output<E> {
     }
 
     /// Records an event if tracing is enabled.
-    pub fn event(&mut self, make: impl FnOnce() -> Event) {
+    pub(crate) fn event(&mut self, make: impl FnOnce() -> Event) {
         if self.traced {
             self.events.push(make());
         }
@@ -110,12 +108,13 @@ pub enum Input {
         /// The subject of the client's verified certificate, in RFC 2253 format.
         subject: Option<String>,
     },
-    /// A connection closed or could not be opened. Never sent after [`Effect::Disconnect`]. With
-    /// [`ConnId::QUORUM_LISTENER`], the quorum port could not be opened.
+    /// A connection closed or could not be opened. Never sent after [`Effect::Disconnect`].
     ConnDown {
         /// The connection id.
         conn: ConnId,
     },
+    /// The quorum port could not be opened.
+    ListenFailed,
     /// Data arrived on a connection. It need not be aligned with message boundaries.
     Bytes {
         /// The connection id.
@@ -158,7 +157,7 @@ pub enum Input {
         /// The sequence number of the failed write.
         ticket: WriteSeq,
         /// The operating system's error message.
-        error: String,
+        error: Diagnostic,
     },
     /// The result of [`Effect::Reload`].
     Reloaded {
@@ -292,6 +291,6 @@ pub enum Effect {
     /// Stop the server permanently.
     Halt {
         /// A human-readable reason.
-        why: String,
+        why: Diagnostic,
     },
 }

@@ -8,18 +8,15 @@
 use alloc::boxed::Box;
 use alloc::vec::Vec;
 
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::{Bug, Bugs};
 use crate::sorted::{SortedMap, SortedSet, sort};
 use crate::types::ServerId;
-
-#[doc(hidden)]
-pub use crate::compat::quorum::*;
 
 /// A group id, the `N` of `group.N`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
 pub struct GroupId(pub i64);
 
-/// The quorum system of one configuration, or the joint quorum system of several.
+/// The quorum system of one configuration, or the joint quorum system of two.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Default)]
 pub struct Quorums {
     voter_weights: SortedMap<ServerId, VoterWeight>,
@@ -29,8 +26,6 @@ pub struct Quorums {
     voters: SortedSet<ServerId>,
     /// The quorums of the proposed configuration.
     next: Option<Box<Quorums>>,
-    /// The quorums of the configurations used in the most recent epochs, oldest first.
-    former: Vec<Quorums>,
 }
 
 /// A voter's group and weight.
@@ -58,23 +53,13 @@ impl Quorums {
             *whole += u64::from(member.weight);
         }
         let voters = voter_weights.keys().copied().collect();
-        Quorums { voter_weights, groups, voters, next: None, former: Vec::new() }
+        Quorums { voter_weights, groups, voters, next: None }
     }
 
     /// Additionally requires a quorum of the proposed configuration `next`.
     pub fn with_next(mut self, next: Quorums) -> Quorums {
         self.voters.extend(next.voters());
         self.next = Some(Box::new(next));
-        self
-    }
-
-    /// Additionally requires a quorum of the configuration `former`, whose voters also become
-    /// electable.
-    #[deprecated = "servers no longer record former configurations"]
-    #[doc(hidden)]
-    pub fn with_former(mut self, former: Quorums) -> Quorums {
-        self.voters.extend(former.voters());
-        self.former.push(former);
         self
     }
 
@@ -88,9 +73,9 @@ impl Quorums {
         self.voter_weights.iter().map(|(sid, member)| (*sid, *member))
     }
 
-    /// Returns the proposed and former configurations, each of which also requires a quorum.
-    pub fn joint_quorums(&self) -> impl Iterator<Item = &Quorums> {
-        self.next.as_deref().into_iter().chain(&self.former)
+    /// Returns the quorums of the proposed configuration, if any.
+    pub fn next(&self) -> Option<&Quorums> {
+        self.next.as_deref()
     }
 
     /// Returns whether `sid` is a voter in any included configuration.
@@ -98,39 +83,26 @@ impl Quorums {
         self.voters.contains(&sid)
     }
 
-    /// Returns whether `sid` is a voter in the active or the proposed configuration.
-    pub fn is_current_or_next_voter(&self, sid: ServerId) -> bool {
-        let next = self.next.iter().any(|next| next.is_current_or_next_voter(sid));
-        next || self.voter_weights.contains_key(&sid)
-    }
-
     /// Returns whether `sid` has nonzero weight in any included configuration.
     pub fn is_electable(&self, sid: ServerId) -> bool {
         self.voter_weights.get(&sid).is_some_and(|member| member.weight > 0)
-            || self.joint_quorums().any(|other| other.is_electable(sid))
+            || self.next().is_some_and(|next| next.is_electable(sid))
     }
 
     /// Returns whether `servers`, which must be distinct, form a quorum. Non-voters are ignored.
-    pub fn is_quorum(
-        &self,
-        bugs: &InjectedBugs,
-        servers: impl Iterator<Item = ServerId> + Clone,
-    ) -> bool {
+    pub fn is_quorum(&self, bugs: Bugs, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
         let is_next = |next: &Quorums| next.is_active_quorum(bugs, servers.clone());
-        if !self.former.iter().all(is_next) {
-            return false;
-        }
         match &self.next {
-            Some(next) if bugs.has_new_quorum_only() => is_next(next),
+            Some(next) if bugs.has(Bug::NewQuorumOnly) => is_next(next),
             next => next.as_deref().is_none_or(is_next) && self.is_active_quorum(bugs, servers),
         }
     }
 
     /// Returns whether `servers` form a quorum of the active configuration alone. This suffices for
     /// joining an established leader.
-    pub fn is_active_quorum(
+    pub(crate) fn is_active_quorum(
         &self,
-        bugs: &InjectedBugs,
+        bugs: Bugs,
         servers: impl Iterator<Item = ServerId> + Clone,
     ) -> bool {
         let has = |group: GroupId, whole: u64| {
@@ -146,12 +118,12 @@ impl Quorums {
 
     /// Returns the size of the smallest quorum that contains `counted`, or of the smallest quorum
     /// overall if `counted` already is one. For joint configurations the result is a lower bound.
-    pub fn quorum_size(&self, bugs: &InjectedBugs, counted: &[ServerId]) -> usize {
+    pub fn quorum_size(&self, bugs: Bugs, counted: &[ServerId]) -> usize {
         let counted: SortedSet<ServerId> =
             counted.iter().copied().filter(|sid| self.is_voter(*sid)).collect();
         let lacking = |counted: &SortedSet<ServerId>| {
-            let others = self.joint_quorums().map(|other| other.missing(bugs, counted)).max();
-            self.missing(bugs, counted).max(others.unwrap_or(0))
+            let in_next = self.next().map_or(0, |next| next.missing(bugs, counted));
+            self.missing(bugs, counted).max(in_next)
         };
         match lacking(&counted) {
             0 => lacking(&SortedSet::new()),
@@ -160,7 +132,7 @@ impl Quorums {
     }
 
     /// Returns the minimum number of additional servers needed for a quorum.
-    fn missing(&self, bugs: &InjectedBugs, counted: &SortedSet<ServerId>) -> usize {
+    fn missing(&self, bugs: Bugs, counted: &SortedSet<ServerId>) -> usize {
         let mut lacking: Vec<usize> = self
             .groups
             .iter()
@@ -205,7 +177,6 @@ impl Quorums {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::injected_bugs::InjectedBugs;
 
     fn ids(sids: &[i64]) -> impl Iterator<Item = ServerId> + Clone {
         sids.iter().copied().map(ServerId)
@@ -225,7 +196,7 @@ mod tests {
     }
 
     fn is_quorum(quorums: &Quorums, sids: &[i64]) -> bool {
-        quorums.is_quorum(&InjectedBugs::CORRECT, ids(sids))
+        quorums.is_quorum(Bugs::NONE, ids(sids))
     }
 
     #[test]
@@ -235,10 +206,10 @@ mod tests {
         assert!(is_quorum(&quorums, &[1, 2, 4]));
         assert!(!is_quorum(&quorums, &[1, 2, 8, 9]), "non-voters must not count");
         assert!(!is_quorum(&Quorums::default(), &[]), "without voters there is no quorum");
-        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[]), 3);
-        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[ServerId(1), ServerId(2)]), 3);
+        assert_eq!(quorums.quorum_size(Bugs::NONE, &[]), 3);
+        assert_eq!(quorums.quorum_size(Bugs::NONE, &[ServerId(1), ServerId(2)]), 3);
         let all: Vec<ServerId> = ids(&[1, 2, 3, 4]).collect();
-        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &all), 3);
+        assert_eq!(quorums.quorum_size(Bugs::NONE, &all), 3);
     }
 
     #[test]
@@ -249,9 +220,9 @@ mod tests {
             "only one group has a majority"
         );
         assert!(!is_quorum(&three_groups_of_three(), &[1, 4, 7]));
-        assert_eq!(three_groups_of_three().quorum_size(&InjectedBugs::CORRECT, &[]), 4);
+        assert_eq!(three_groups_of_three().quorum_size(Bugs::NONE, &[]), 4);
         let scattered: Vec<ServerId> = ids(&[1, 4, 7]).collect();
-        assert_eq!(three_groups_of_three().quorum_size(&InjectedBugs::CORRECT, &scattered), 5);
+        assert_eq!(three_groups_of_three().quorum_size(Bugs::NONE, &scattered), 5);
     }
 
     #[test]
@@ -259,8 +230,8 @@ mod tests {
         let quorums = grouped(&[(1, 0, 3), (2, 0, 1), (3, 0, 1)]);
         assert!(is_quorum(&quorums, &[1]));
         assert!(!is_quorum(&quorums, &[2, 3]));
-        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[]), 1);
-        assert_eq!(quorums.quorum_size(&InjectedBugs::CORRECT, &[ServerId(2)]), 2);
+        assert_eq!(quorums.quorum_size(Bugs::NONE, &[]), 1);
+        assert_eq!(quorums.quorum_size(Bugs::NONE, &[ServerId(2)]), 2);
     }
 
     #[test]
@@ -281,12 +252,8 @@ mod tests {
         assert!(!is_quorum(&joint, &[1, 2, 3]), "quorum of the old configuration only");
         assert!(!is_quorum(&joint, &[3, 4, 5]), "quorum of the new configuration only");
         assert!(is_quorum(&joint, &[1, 3, 5]), "server 3 counts in both configurations");
-        assert_eq!(
-            joint.quorum_size(&InjectedBugs::CORRECT, &[]),
-            2,
-            "the joint quorum size is a lower bound"
-        );
-        assert_eq!(joint.quorum_size(&InjectedBugs::CORRECT, &[ServerId(3), ServerId(1)]), 3);
+        assert_eq!(joint.quorum_size(Bugs::NONE, &[]), 2, "the joint quorum size is a lower bound");
+        assert_eq!(joint.quorum_size(Bugs::NONE, &[ServerId(3), ServerId(1)]), 3);
     }
 
     #[test]
@@ -301,20 +268,16 @@ mod tests {
                 |bits: u32| (1..=9).filter(move |sid| bits & (1 << sid) != 0).map(ServerId);
             for bits in (0..1024_u32).step_by(2) {
                 let (some, others) = (subset(bits), subset(!bits));
-                let both = quorums.is_quorum(&InjectedBugs::CORRECT, some.clone())
-                    && quorums.is_quorum(&InjectedBugs::CORRECT, others);
+                let both = quorums.is_quorum(Bugs::NONE, some.clone())
+                    && quorums.is_quorum(Bugs::NONE, others);
                 assert!(
                     !both,
                     "{:?} and its complement are both quorums",
                     some.collect::<Vec<_>>()
                 );
                 let counted: Vec<ServerId> = some.clone().collect();
-                let needs_more =
-                    quorums.quorum_size(&InjectedBugs::CORRECT, &counted) > counted.len();
-                assert!(
-                    needs_more <= !quorums.is_quorum(&InjectedBugs::CORRECT, some),
-                    "{counted:?}"
-                );
+                let needs_more = quorums.quorum_size(Bugs::NONE, &counted) > counted.len();
+                assert!(needs_more <= !quorums.is_quorum(Bugs::NONE, some), "{counted:?}");
             }
         }
     }

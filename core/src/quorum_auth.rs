@@ -18,9 +18,6 @@ use crate::wire::election::{ElectionError, InitialMessage};
 use crate::wire::frame::FrameBuffer;
 use crate::wire::quorum_auth::{AuthPacketError, AuthStatus, QuorumAuthPacket};
 
-#[doc(hidden)]
-pub use crate::compat::quorum_auth::*;
-
 const SERVICE: Service =
     Service { realm: "zk-quorum-sasl-md5", uri: "zookeeper-quorum/zk-quorum-sasl-md5" };
 

@@ -1,20 +1,18 @@
 //! Codes for the reasons that the lab explains, and their English messages.
 //!
-//! An event has only the message, which is for the log. Code that depends on its meaning gets the
-//! code from the source of the message: the `Endpoint` for a refusal or a halt, and the
-//! `RecoverySummary` for a damaged file.
+//! A [`Diagnostic`] has both. Its text is for people, and code that depends on its meaning reads its
+//! [`Reason`].
 //!
 //! A message can be reworded here, as long as its values keep their order.
 
 use alloc::string::{String, ToString};
-use core::fmt::Display;
+use core::fmt::{self, Display};
 
 /// Defines [`Reason`] from each code and its message. `{}` stands for a value.
 macro_rules! reasons {
     ($($code:ident = $template:literal,)*) => {
         /// Why a server refused a client, halted, or repaired its storage.
         #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-        #[non_exhaustive]
         pub enum Reason {
             $(#[doc = concat!("`", $template, "`")] $code,)*
         }
@@ -28,7 +26,8 @@ macro_rules! reasons {
                 match self { $(Reason::$code => stringify!($code),)* }
             }
 
-            pub(crate) fn template(self) -> &'static str {
+            /// Returns the message, in which `{}` stands for a value.
+            pub fn template(self) -> &'static str {
                 match self { $(Reason::$code => $template,)* }
             }
         }
@@ -63,9 +62,47 @@ reasons! {
 
 impl Reason {
     /// Returns the message with these values.
-    pub fn message(self, values: &[&dyn Display]) -> String {
+    pub fn message(self, values: &[&dyn Display]) -> Diagnostic {
         let mut parts = self.template().split("{}");
         let first = parts.next().unwrap_or_default().to_string();
-        parts.zip(values).fold(first, |text, (part, value)| text + &value.to_string() + part)
+        let text =
+            parts.zip(values).fold(first, |text, (part, value)| text + &value.to_string() + part);
+        Diagnostic { reason: Some(self), text }
+    }
+
+    /// Returns the message that `subject` has failed with `cause`. It takes the code of the cause,
+    /// if that has one.
+    pub fn caused_by(self, subject: &dyn Display, cause: &Diagnostic) -> Diagnostic {
+        let Diagnostic { reason, text } = self.message(&[subject, cause]);
+        Diagnostic { reason: cause.reason.or(reason), text }
+    }
+}
+
+/// An English message, with its code if it has one. It is displayed and serialized as its text.
+#[derive(Clone, PartialEq, Eq, Debug, Hash)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize), serde(transparent))]
+pub struct Diagnostic {
+    /// The code of the message.
+    #[cfg_attr(feature = "serde", serde(skip))]
+    pub reason: Option<Reason>,
+    /// The message.
+    pub text: String,
+}
+
+impl From<String> for Diagnostic {
+    fn from(text: String) -> Diagnostic {
+        Diagnostic { reason: None, text }
+    }
+}
+
+impl From<&str> for Diagnostic {
+    fn from(text: &str) -> Diagnostic {
+        Diagnostic::from(text.to_string())
+    }
+}
+
+impl Display for Diagnostic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
     }
 }

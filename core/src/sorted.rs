@@ -81,7 +81,7 @@ impl<K, V> SortedMap<K, V> {
     }
 
     /// Consumes the map and returns its keys, in sorted order.
-    pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
+    pub(crate) fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.entries.into_iter().map(|(key, _)| key)
     }
 
@@ -91,7 +91,7 @@ impl<K, V> SortedMap<K, V> {
     }
 
     /// Removes and returns the entry with the smallest key.
-    pub fn pop_first(&mut self) -> Option<(K, V)> {
+    pub(crate) fn pop_first(&mut self) -> Option<(K, V)> {
         if self.entries.is_empty() { None } else { Some(self.entries.remove(0)) }
     }
 
@@ -369,7 +369,7 @@ impl<T> SortedSet<T> {
     }
 
     /// Retains only the items for which `keep` returns true.
-    pub fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
+    pub(crate) fn retain(&mut self, keep: impl FnMut(&T) -> bool) {
         self.items.retain(keep);
     }
 }

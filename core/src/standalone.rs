@@ -27,14 +27,14 @@ pub struct Standalone {
 
 impl Standalone {
     /// Starts serving clients immediately.
-    pub fn start(ctx: &mut Context) -> Standalone {
+    pub(crate) fn start(ctx: &mut Context) -> Standalone {
         let database = ctx.store.database();
         let config = ctx.config;
         let known = database.sessions.iter().map(|(session, timeout)| (*session, *timeout));
         let sessions = SessionTracker::new(config.tick_time_ms, known, ctx.now.mono);
-        let reaper = Reaper::new(config.reaping, ctx.now.mono);
+        let reaper = Reaper::new(config.reaper, ctx.now.mono);
         let last = database.last_zxid;
-        let pipeline = Pipeline::new(database.clone(), last, sessions, config.rules, reaper);
+        let pipeline = Pipeline::new(database.clone(), last, sessions, config.features, reaper);
         ctx.clients.start_serving();
         Standalone { pipeline, syncs: PendingSyncs::default(), overflow: None }
     }
@@ -43,7 +43,11 @@ impl Standalone {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn submit(&mut self, ctx: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
+    pub(crate) fn submit(
+        &mut self,
+        ctx: &mut Context,
+        request: &Request,
+    ) -> Result<(), RoleExitReason> {
         if request.op == OpCode::Sync {
             let after_zxid = self.pipeline.last_proposed();
             self.syncs.push(after_zxid, request.session, request.cxid);
@@ -79,7 +83,7 @@ impl Standalone {
     }
 
     /// Applies durable transactions and answers the sync requests that waited for them.
-    pub fn apply_durable(&mut self, ctx: &mut Context) {
+    pub(crate) fn apply_durable(&mut self, ctx: &mut Context) {
         let durable = ctx.store.last_durable();
         if let Some(zxid) = self.overflow.take_if(|zxid| *zxid <= durable)
             && ctx.store.epochs().current < zxid.epoch()
@@ -91,7 +95,7 @@ impl Standalone {
     }
 
     /// Returns when the next session may expire or the next znode may be reaped.
-    pub fn deadline(&self) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         self.pipeline.deadline()
     }
 
@@ -99,7 +103,7 @@ impl Standalone {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxids of all epochs are exhausted.
-    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+    pub(crate) fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         for session in self.pipeline.sessions.expire(ctx.now.mono) {
             ctx.milestone(Event::SessionExpired { session });
             ctx.clients.on_expired(session);

@@ -238,13 +238,12 @@ impl Streams {
             Decoded::TooLong(error) => {
                 let FrameError::BadLength { length, max } = error;
                 ctx.clients.record_refusal(conn, RefusalCause::FrameLength { length, max });
-                if self.unidentified.contains(&conn) {
-                    let why = format!("{error} (until a session is established)");
-                    ctx.milestone(Event::ClientRefused { conn, why });
+                let why = if self.unidentified.contains(&conn) {
+                    format!("{error} (until a session is established)").into()
                 } else {
-                    let reason = Reason::RequestTooLarge;
-                    ctx.clients.emit_refusal(conn, reason, &[&length, &max], ctx.out);
-                }
+                    Reason::RequestTooLarge.message(&[&length, &max])
+                };
+                ctx.milestone(Event::ClientRefused { conn, why });
                 self.disconnect(peer, ctx, conn);
                 return false;
             }

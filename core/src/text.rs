@@ -44,7 +44,6 @@ pub fn is_utf16_or_utf32(bytes: &[u8]) -> bool {
 }
 
 /// Returns the first `chars_max` characters of a text, and an ellipsis if it has more.
-#[doc(hidden)]
 pub fn shorten(text: &str, chars_max: usize) -> String {
     match text.char_indices().nth(chars_max) {
         Some((end, _)) => format!("{}…", &text[..end]),

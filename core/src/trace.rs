@@ -7,6 +7,7 @@ use alloc::string::String;
 use alloc::vec::Vec;
 
 use crate::paxos::{Ballot, Proposal, Value};
+use crate::reason::Diagnostic;
 use crate::tree::QuotaViolation;
 use crate::types::{
     ConnId, ElectionEpoch, Epoch, Path, ServerId, SessionId, Tag, WriteSeq, Xid, Zxid,
@@ -14,15 +15,11 @@ use crate::types::{
 use crate::wire::election::{PeerState, Vote};
 use crate::wire::quorum::PacketKind;
 
-#[doc(hidden)]
-pub use crate::compat::trace::*;
-
 /// An action or observation of a server.
 #[allow(missing_docs, reason = "the types of the fields are documented where they are defined")]
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "serde", serde(tag = "event"))]
-#[non_exhaustive]
 pub enum Event {
     // Election.
     /// A vote was queued for a peer.
@@ -51,12 +48,6 @@ pub enum Event {
     /// The configuration of `peer` has other voters, groups or weights than this server's. This is
     /// only a warning: it is normal during a rolling restart.
     MemberListDiffers { peer: ServerId, peer_voters: Vec<ServerId>, own_voters: Vec<ServerId> },
-    #[deprecated = "never emitted: a damaged log does not restrict the vote"]
-    #[doc(hidden)]
-    VoteWithheld { last: Zxid, discarded: Zxid },
-    #[deprecated = "never emitted: see `MemberListDiffers`"]
-    #[doc(hidden)]
-    PeerIgnored { peer: ServerId, peer_voters: Vec<ServerId>, own_voters: Vec<ServerId> },
     // Roles.
     /// The server entered a role.
     RoleChanged { role: Role, leader: Option<ServerId> },
@@ -71,7 +62,6 @@ pub enum Event {
     /// committed them. The oldest unapplied commit had waited `waited_ms`, which is at least twice
     /// syncLimit unless these commits took too much memory (`is_overfull`). This event replaces
     /// `RoleLeft`.
-    #[non_exhaustive]
     DiskFellBehind { role: Role, waited_ms: u64, is_overfull: bool },
     /// The server left a role because its process had not run for `paused_ms`, which is at least
     /// syncLimit (`limit_ms`). This event replaces `RoleLeft`.
@@ -123,7 +113,7 @@ pub enum Event {
     PacketReceived { from: ServerId, kind: PacketKind, zxid: Zxid },
     /// A peer violated the protocol. `why` describes the packet and the consequence, and contains
     /// no client data.
-    UnexpectedPacket { from: ServerId, phase: Phase, why: String },
+    UnexpectedPacket { from: ServerId, phase: Phase, why: Diagnostic },
     // Broadcast.
     /// A request exceeded a subtree's quota with `enforceQuota` enabled. It is rejected if the
     /// quota is a hard limit.
@@ -144,7 +134,7 @@ pub enum Event {
     /// A client connection was attached to a session.
     SessionAttached { session: SessionId, conn: ConnId, timeout_ms: i32, renewed: bool },
     /// A client connection was rejected.
-    ClientRefused { conn: ConnId, why: String },
+    ClientRefused { conn: ConnId, why: Diagnostic },
     /// The server entered read-only mode.
     ReadOnlyBegan,
     /// The server left read-only mode because an election ended.
@@ -164,7 +154,7 @@ pub enum Event {
     /// A watch event was sent to a client.
     WatchFired { session: SessionId, kind: i32, path: Path, zxid: Zxid },
     /// The server stopped permanently.
-    Halted { why: String },
+    Halted { why: Diagnostic },
     // Single-decree Paxos.
     /// A proposer persisted its ballot number and requested promises.
     BallotBegun { ballot: Ballot },

@@ -5,9 +5,6 @@
 use alloc::sync::Arc;
 use core::fmt;
 
-#[doc(hidden)]
-pub use crate::compat::types::*;
-
 /// A znode path, shared between the transaction, the tree and watch events.
 pub type Path = Arc<str>;
 
@@ -30,7 +27,7 @@ impl Zxid {
     /// The zxid before the first transaction.
     pub const ZERO: Zxid = Zxid(0);
     /// The highest counter that a leader proposes before it steps down (ZOOKEEPER-1277).
-    pub const COUNTER_MAX: u32 = 0xffff_fffe;
+    pub(crate) const COUNTER_MAX: u32 = 0xffff_fffe;
 
     /// Creates a zxid from an epoch and a counter.
     pub const fn new(epoch: Epoch, counter: u32) -> Zxid {
@@ -183,7 +180,7 @@ impl ConnId {
 
 impl WriteSeq {
     /// Returns the next sequence number.
-    pub fn next(self) -> WriteSeq {
+    pub(crate) fn next(self) -> WriteSeq {
         WriteSeq(self.0 + 1)
     }
 }
@@ -210,7 +207,7 @@ pub struct SessionId(pub i64);
 
 impl SessionId {
     /// Returns whether `server` created this session.
-    pub fn is_created_by(self, server: ServerId) -> bool {
+    pub(crate) fn is_created_by(self, server: ServerId) -> bool {
         self.0 >> 56 & 0xff == server.0 & 0xff
     }
 }

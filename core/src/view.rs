@@ -12,12 +12,9 @@ use crate::types::{
 };
 use crate::wire::election::{PeerState, Vote};
 
-#[doc(hidden)]
-pub use crate::compat::view::*;
-
 /// A view of one server's state.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct ServerView {
     /// The server id, or 0 when standalone.
     pub me: ServerId,
@@ -74,7 +71,7 @@ pub struct ServerView {
     /// The total size of all paths and data, in bytes.
     pub data_size: u64,
     /// The digest of the tree.
-    #[cfg_attr(feature = "serde", serde(with = "crate::json::hex"))]
+    #[cfg_attr(feature = "serde", serde(serialize_with = "crate::json::serialize_hex"))]
     pub digest: u64,
     /// Statistics since startup.
     pub stats: Stats,
@@ -93,7 +90,7 @@ impl ServerView {
 
 /// A vote that a server has counted.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct TallyView {
     /// The voter's server id.
     pub voter: ServerId,
@@ -105,7 +102,7 @@ pub struct TallyView {
 
 /// An outstanding proposal.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct ProposalView {
     /// The proposal's zxid.
     pub zxid: Zxid,
@@ -115,7 +112,7 @@ pub struct ProposalView {
 
 /// The progress toward a quorum that a server is waiting for.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct PendingQuorumView {
     /// The kind of message being counted.
     pub what: PendingQuorum,
@@ -127,7 +124,7 @@ pub struct PendingQuorumView {
 
 /// The kind of message of which a server needs a quorum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub enum PendingQuorum {
     /// Votes in this round that match the server's proposal.
     Votes {
@@ -180,7 +177,7 @@ pub enum TimerKind {
 
 /// The leader's view of a learner.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct LearnerView {
     /// The learner's server id.
     pub sid: ServerId,
@@ -194,7 +191,7 @@ pub struct LearnerView {
 
 /// A view of a client connection.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct ClientView {
     /// The connection id.
     pub conn: ConnId,
@@ -243,7 +240,7 @@ pub struct ConnectionStats {
 
 impl ConnectionStats {
     /// Records a reply and its latency.
-    pub fn record_reply(&mut self, xid: Xid, op: i32, now: MonoTime, took_us: u64) {
+    pub(crate) fn record_reply(&mut self, xid: Xid, op: i32, now: MonoTime, took_us: u64) {
         self.last_op = Some(op);
         self.last_cxid = if xid.0 >= 0 { Some(xid) } else { self.last_cxid };
         self.last_reply_ms = now.as_ms();
@@ -257,7 +254,7 @@ impl ConnectionStats {
 
 /// A view of a global session.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct SessionView {
     /// The session id.
     pub id: SessionId,
@@ -271,7 +268,7 @@ pub struct SessionView {
 
 /// Server statistics since startup.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Stats {
     /// Client frames received.
     pub packets_received: u64,

@@ -2,7 +2,7 @@
 
 use zablab_core::election::fast::FastElection;
 use zablab_core::election::{ElectionEffect, PeerVote};
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::limits::FINALIZE_WAIT_MS;
 use zablab_core::process::Output;
 use zablab_core::quorum::{GroupId, Quorums, VoterWeight};
@@ -38,7 +38,7 @@ fn receive_at(
     ballot: PeerVote,
 ) -> Vec<ElectionEffect> {
     let out = &mut Output::new(false);
-    election.on_notification(&InjectedBugs::CORRECT, now, ServerId(from), ballot, out)
+    election.on_notification(Bugs::NONE, now, ServerId(from), ballot, out)
 }
 
 #[test]

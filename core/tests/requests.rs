@@ -62,17 +62,17 @@ fn check(path: &str, version: i32) -> CheckVersionRequest {
 struct Server {
     database: Database,
     session: SessionId,
-    rules: FeatureFlags,
+    features: FeatureFlags,
 }
 
 impl Server {
     fn new() -> Server {
         let mut database = Database::initial();
         database.sessions.insert(SESSION, 4000);
-        let rules =
+        let features =
             FeatureFlags { extended_types: true, names_sasl: true, ..FeatureFlags::default() };
-        let rules = FeatureFlags { names_x509: true, ..rules };
-        Server { database, session: SESSION, rules }
+        let features = FeatureFlags { names_x509: true, ..features };
+        Server { database, session: SESSION, features }
     }
 
     /// Creates a server with the given znodes, created in order.
@@ -90,8 +90,8 @@ impl Server {
     }
 
     fn prep_as(&self, request: &Request, auth: &[Id]) -> Txn {
-        let (header, rules) = (self.header(), self.rules);
-        let context = PrepContext { header, auth, rules, is_local: false, members: None };
+        let (header, features) = (self.header(), self.features);
+        let context = PrepContext { header, auth, features, is_local: false, members: None };
         prep(request, &context, &self.database, &mut Vec::new())
     }
 
@@ -110,7 +110,7 @@ impl Server {
     }
 
     fn read_as(&self, request: &Request, auth: &[Id]) -> ReadOutcome {
-        let context = ReadContext { session: self.session, auth, rules: self.rules };
+        let context = ReadContext { session: self.session, auth, features: self.features };
         read(request, &context, &self.database)
     }
 }
@@ -426,7 +426,7 @@ fn validates_opcode_and_flags_of_container_and_ttl_creates() {
     ];
     let Ok(Response::Multi(results)) = server.write(Request::Multi(multi)) else { panic!() };
     assert!(results.iter().all(|result| matches!(result, MultiResult::Create2 { .. })));
-    server.rules.extended_types = false;
+    server.features.extended_types = false;
     for request in
         [ttl(5, 1), ttl(0, -1), container(6), Request::Create(create("/t", PERSISTENT_WITH_TTL))]
     {

@@ -39,16 +39,16 @@ impl Server {
         Server::with_auth(AuthConfig::default())
     }
 
-    fn with_auth(proofs: AuthConfig) -> Server {
-        Server::with_auth_and_max_buffer(proofs, zablab_core::limits::JUTE_MAX_BUFFER)
+    fn with_auth(auth: AuthConfig) -> Server {
+        Server::with_auth_and_max_buffer(auth, zablab_core::limits::JUTE_MAX_BUFFER)
     }
 
-    fn with_auth_and_max_buffer(proofs: AuthConfig, jute_max_buffer: usize) -> Server {
+    fn with_auth_and_max_buffer(auth: AuthConfig, jute_max_buffer: usize) -> Server {
         Server::with_config(Config {
             jute_max_buffer,
-            rules: FeatureFlags { extended_types: true, ..FeatureFlags::default() },
+            features: FeatureFlags { extended_types: true, ..FeatureFlags::default() },
             super_digest: Some(String::from("super:xQJmxLMiHGwaqBvst5y6rkB6HQs=")),
-            proofs,
+            auth,
             ..Config::default()
         })
     }
@@ -294,10 +294,12 @@ fn a_failed_write_stops_the_server() {
     let mut server = Server::start();
     server.connect();
     server.bytes(CLIENT, encode_request(Xid(1), &create("/a")));
-    let error = String::from("No space left on device");
+    let error = "No space left on device".into();
     let halted = server.handle_input(Input::PersistFailed { ticket: WriteSeq(2), error });
     assert!(is_disconnected(&halted, CLIENT));
-    assert!(matches!(&halted[..], [.., Effect::Halt { why }] if why.contains("No space left")));
+    assert!(
+        matches!(&halted[..], [.., Effect::Halt { why }] if why.text.contains("No space left"))
+    );
     assert!(replies(&halted, CLIENT).is_empty());
 }
 

@@ -6,7 +6,7 @@ mod marks;
 use std::collections::BTreeMap;
 
 use bytes::Bytes;
-use zablab_core::config::{Ensemble, FilesConfig, Revision};
+use zablab_core::config::{FilesConfig, Revision};
 use zablab_core::storage::mark::HistoryMark;
 use zablab_core::storage::txnlog::{encode_header, encode_record};
 use zablab_core::storage::{
@@ -231,7 +231,6 @@ fn a_hole_that_zookeeper_left_before_a_new_epoch_ends_the_older_log() {
 }
 
 #[test]
-#[allow(deprecated)]
 fn member_lists_in_current_epoch_are_neither_read_nor_written() {
     let list = "server.1=10.0.0.1:2888:3888:participant\nversion=0";
     for rest in [list.as_bytes(), b"server.1=10.0.0.1:28", b"\xff\0\n7"] {
@@ -239,8 +238,7 @@ fn member_lists_in_current_epoch_are_neither_read_nor_written() {
         let dir = dir.with("currentEpoch", &[b"2\n", rest].concat());
         let VerifiedRecovery { mut recovery, warnings, .. } = dir.recover().unwrap();
         assert_eq!((recovery.recovered.epochs.current, warnings), (Epoch(2), Vec::new()));
-        assert_eq!(recovery.recovered.led_by, []);
-        let write = Write::SetCurrentEpoch(Epoch(3), vec![Ensemble::parse(list).unwrap()]);
+        let write = Write::SetCurrentEpoch(Epoch(3));
         let mut ops = Vec::new();
         recovery.files.plan(&write, &mut dir.reader(), &mut ops).unwrap();
         assert!(ops.contains(&FileOp::WriteAt(id("currentEpoch.tmp"), 0, "3".into())), "{ops:?}");

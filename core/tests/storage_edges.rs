@@ -93,7 +93,7 @@ fn syncs_log_before_writing_current_epoch() {
     let mut files = recover_files(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(1))).unwrap();
     plan(&mut files, &disk, &append(Zxid::new(Epoch(1), 1))).unwrap();
-    let ops = plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(1), Vec::new())).unwrap();
+    let ops = plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(1))).unwrap();
     let tmp = id("currentEpoch.tmp");
     let mark = HistoryMark::new(Epoch(1), Zxid::new(Epoch(1), 1));
     let want = [
@@ -143,11 +143,11 @@ fn rejects_decreasing_or_inconsistent_epochs() {
     let disk = genesis();
     let mut files = recover_files(&disk);
     plan(&mut files, &disk, &Write::SetAcceptedEpoch(Epoch(5))).unwrap();
-    plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(4), Vec::new())).unwrap();
+    plan(&mut files, &disk, &Write::SetCurrentEpoch(Epoch(4))).unwrap();
     let bad = [
         Write::SetAcceptedEpoch(Epoch(4)),
-        Write::SetCurrentEpoch(Epoch(3), Vec::new()),
-        Write::SetCurrentEpoch(Epoch(6), Vec::new()),
+        Write::SetCurrentEpoch(Epoch(3)),
+        Write::SetCurrentEpoch(Epoch(6)),
     ];
     for write in bad {
         let error = plan(&mut files, &disk, &write).unwrap_err();

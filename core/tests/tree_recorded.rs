@@ -181,7 +181,7 @@ fn requests_produce_recorded_transactions_and_replies() {
         };
         let made = prep(
             &request,
-            &PrepContext { header, auth: &auth, rules: RULES, is_local: false, members: None },
+            &PrepContext { header, auth: &auth, features: RULES, is_local: false, members: None },
             &database,
             &mut Vec::new(),
         );
@@ -225,7 +225,7 @@ fn replies_match_recorded_session() {
         let context = PrepContext {
             header: txn_header,
             auth: &[],
-            rules: RULES,
+            features: RULES,
             is_local: false,
             members: None,
         };
@@ -236,7 +236,7 @@ fn replies_match_recorded_session() {
             Ok(Request::Sync { .. }) => continue,
             Ok(request) if header.zxid == database.last_zxid => {
                 let result =
-                    read(&request, &ReadContext { session, auth: &[], rules: RULES }, &database)
+                    read(&request, &ReadContext { session, auth: &[], features: RULES }, &database)
                         .result;
                 let error = result.as_ref().err().map_or(0, |error| error.to_wire());
                 (error, result.unwrap_or(Response::Empty))

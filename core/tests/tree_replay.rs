@@ -118,7 +118,7 @@ fn history(requests: &[(i64, Request)]) -> History {
         };
         let txn = prep(
             request,
-            &PrepContext { header, auth: &[], rules: RULES, is_local: false, members: None },
+            &PrepContext { header, auth: &[], features: RULES, is_local: false, members: None },
             &database,
             &mut Vec::new(),
         );
@@ -255,8 +255,8 @@ proptest! {
         let create = CreateRequest { path: path.clone(), data: None, acl: acl(1), flags: 0 };
         let mut tree = Database::initial();
         tree.sessions.insert(SessionId(1), 1);
-        let (rules, members) = (RULES, None);
-        let context = PrepContext { header, auth: &[], rules, is_local: false, members };
+        let (features, members) = (RULES, None);
+        let context = PrepContext { header, auth: &[], features, is_local: false, members };
         let made = prep(&Request::Create(create), &context, &tree, &mut Vec::new());
         prop_assert_eq!(matches!(made, Txn::Create(_)), path::is_valid(&path)
             && tree.tree.get(path::split(&path).map_or("-", |(parent, _)| parent)).is_some());

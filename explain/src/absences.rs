@@ -33,12 +33,12 @@ enum Sign {
 
 impl Absence {
     /// Whether the absence begins with a new process, rather than with the loss of a leader.
-    pub fn is_start(&self, history: &History) -> bool {
+    pub(crate) fn is_start(&self, history: &History) -> bool {
         history.events[self.first].fact == Fact::Started
     }
 
     /// Returns the line before a restart.
-    pub fn previous_line<'a>(&self, history: &'a History) -> Option<&'a Event> {
+    pub(crate) fn previous_line<'a>(&self, history: &'a History) -> Option<&'a Event> {
         let previous = &history.events[self.first.checked_sub(1)?];
         let first = &history.events[self.first];
         // If the clock was set back, a later part of the file is sorted before this one.

@@ -29,20 +29,20 @@ macro_rules! fields {
         }
 
         impl Field {
-            pub fn named(name: &str) -> Option<Field> {
+            pub(crate) fn named(name: &str) -> Option<Field> {
                 match name {
                     $($name => Some(Field::$field),)*
                     _ => None,
                 }
             }
 
-            pub fn name(self) -> &'static str {
+            pub(crate) fn name(self) -> &'static str {
                 match self {
                     $(Field::$field => $name,)*
                 }
             }
 
-            pub fn format(self) -> Format {
+            pub(crate) fn format(self) -> Format {
                 match self {
                     $(Field::$field => Format::$format,)*
                 }
@@ -96,38 +96,38 @@ pub(crate) struct Captures {
 }
 
 impl Captures {
-    pub fn of(field: Field, value: u64) -> Captures {
+    pub(crate) fn of(field: Field, value: u64) -> Captures {
         let mut captures = Captures::default();
         captures.set(field, value);
         captures
     }
 
-    pub fn set(&mut self, field: Field, value: u64) {
+    pub(crate) fn set(&mut self, field: Field, value: u64) {
         let slot = self.fields.iter().position(|it| it.is_none_or(|it| it == field));
         let slot = slot.expect("no pattern has more than CAPTURES_MAX captures");
         self.fields[slot] = Some(field);
         self.values[slot] = value;
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = (Field, u64)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Field, u64)> {
         self.fields.into_iter().flatten().zip(self.values)
     }
 
-    pub fn get(&self, field: Field) -> Option<u64> {
+    pub(crate) fn get(&self, field: Field) -> Option<u64> {
         self.iter().find(|it| it.0 == field).map(|it| it.1)
     }
 
     /// Returns an id, an epoch, a word or a decimal number.
-    pub fn get_u32(&self, field: Field) -> Option<u32> {
+    pub(crate) fn get_u32(&self, field: Field) -> Option<u32> {
         self.get(field).map(|value| value as u32)
     }
 
     /// Returns a value that the caller's pattern always captures.
-    pub fn u64(&self, field: Field) -> u64 {
+    pub(crate) fn u64(&self, field: Field) -> u64 {
         self.get(field).expect("the pattern has this capture")
     }
 
-    pub fn u32(&self, field: Field) -> u32 {
+    pub(crate) fn u32(&self, field: Field) -> u32 {
         self.u64(field) as u32
     }
 }

@@ -75,7 +75,7 @@ pub(crate) fn known_terms(history: &History) -> impl Iterator<Item = &Term> {
 
 impl Plotter<'_> {
     /// Returns the part of the chart that has this position.
-    pub fn chart(&self, position: u32, incident: Option<&Incident>) -> Chart {
+    pub(crate) fn chart(&self, position: u32, incident: Option<&Incident>) -> Chart {
         let whole = incident.map_or(0..u32::MAX, |it| self.surroundings(it, position));
         let starts = known_terms(self.history).map(|term| extent(self.history, term).start);
         let mut starts: Vec<u32> = starts.filter(|it| whole.contains(it)).collect();

@@ -67,7 +67,7 @@ pub(crate) enum Sign {
 }
 
 impl Sign {
-    pub fn state(self) -> Option<SessionState> {
+    pub(crate) fn state(self) -> Option<SessionState> {
         use Sign::*;
         match self {
             Connected => Some(SessionState::Connected),
@@ -81,7 +81,7 @@ impl Sign {
         }
     }
 
-    pub fn is_routine(self) -> bool {
+    pub(crate) fn is_routine(self) -> bool {
         matches!(self, Sign::Routine | Sign::Created | Sign::Attempt | Sign::AttemptWithoutSasl)
     }
 }
@@ -107,7 +107,7 @@ pub(crate) struct ClientLine {
 }
 
 impl ClientLine {
-    pub fn new(sign: Sign) -> ClientLine {
+    pub(crate) fn new(sign: Sign) -> ClientLine {
         ClientLine {
             sign,
             state: sign.state(),

@@ -16,7 +16,10 @@ pub(crate) struct Election<'a> {
 
 impl<'a> Election<'a> {
     /// Returns the elections that ended, or only the one with the given outcome.
-    pub fn all(history: &'a History, only: Option<Outcome>) -> impl Iterator<Item = Election<'a>> {
+    pub(crate) fn all(
+        history: &'a History,
+        only: Option<Outcome>,
+    ) -> impl Iterator<Item = Election<'a>> {
         let mut groups: BTreeMap<(Vote, u32), Vec<&Term>> = BTreeMap::new();
         for term in history.terms.iter().filter(|it| only.is_none() || it.outcome == only) {
             if let Some(Outcome::Elected { round, vote }) = term.outcome {
@@ -30,7 +33,7 @@ impl<'a> Election<'a> {
         })
     }
 
-    pub fn runner_up(&self) -> Option<Vote> {
+    pub(crate) fn runner_up(&self) -> Option<Vote> {
         self.voters.values().flatten().copied().filter(|vote| *vote != self.winner).max()
     }
 }

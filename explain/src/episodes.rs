@@ -36,7 +36,7 @@ pub(crate) struct Episodes<'a> {
 }
 
 impl<'a> Episodes<'a> {
-    pub fn new(history: &'a History, order: &'a Order) -> Episodes<'a> {
+    pub(crate) fn new(history: &'a History, order: &'a Order) -> Episodes<'a> {
         let mut episodes = Episodes {
             history,
             order,
@@ -132,7 +132,7 @@ impl<'a> Episodes<'a> {
     }
 
     /// Returns the episode in which a line's server was absent, or else the one that it is about.
-    pub fn of(&self, event: &Event, subject: Option<Sid>) -> Option<usize> {
+    pub(crate) fn of(&self, event: &Event, subject: Option<Sid>) -> Option<usize> {
         let interruption = match event.fact {
             Fact::Client(_) => self.interruption_of(event),
             Fact::Notice(notice, captures) if notice.is_joined => {

@@ -14,7 +14,6 @@ pub(crate) type Word = u32;
 /// A candidate and its history. The fields are in the order of `totalOrderPredicate`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Vote {
     /// The candidate's `currentEpoch`.
     #[serde(rename = "peer_epoch")]
@@ -202,7 +201,7 @@ pub(crate) enum Fact {
 }
 
 impl Fact {
-    pub fn notice(&self) -> Option<&'static Notice> {
+    pub(crate) fn notice(&self) -> Option<&'static Notice> {
         match self {
             Fact::Notice(notice, _) => Some(notice),
             _ => None,
@@ -210,11 +209,11 @@ impl Fact {
     }
 
     /// Whether this is a notice of that kind.
-    pub fn is(&self, kind: Kind) -> bool {
+    pub(crate) fn is(&self, kind: Kind) -> bool {
         self.notice().is_some_and(|it| it.topic.kind() == kind)
     }
 
-    pub fn has_topic(&self, topic: Topic) -> bool {
+    pub(crate) fn has_topic(&self, topic: Topic) -> bool {
         self.notice().is_some_and(|it| it.topic == topic)
     }
 }
@@ -253,22 +252,22 @@ pub(crate) struct Event {
 }
 
 impl Event {
-    pub fn include_line(&mut self, index: u32) {
+    pub(crate) fn include_line(&mut self, index: u32) {
         self.extra_lines |= 1_u32.checked_shl(index - self.line).unwrap_or(0);
     }
 
     /// Both events must be from the same log.
-    pub fn ms_since(&self, earlier: &Event) -> Option<i64> {
+    pub(crate) fn ms_since(&self, earlier: &Event) -> Option<i64> {
         Some(self.time? - earlier.time?)
     }
 
     /// Whether the line ends a role before its broadcast phase.
-    pub fn is_early_failure(&self) -> bool {
+    pub(crate) fn is_early_failure(&self) -> bool {
         self.stage.is_some_and(|stage| stage != Stage::Broadcast)
             || self.fact.is(Kind::NotEstablished)
     }
 
-    pub fn notification(&self) -> Option<Notification> {
+    pub(crate) fn notification(&self) -> Option<Notification> {
         match self.fact {
             Fact::Notification(notification) => Some(notification),
             _ => None,

@@ -43,7 +43,6 @@ pub type Args = BTreeMap<&'static str, Arg>;
 /// A sentence of the message catalog.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Message {
     /// The key in the catalog.
     pub key: String,
@@ -102,7 +101,6 @@ impl Arg {
 /// A conclusion from the logs.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Finding {
     /// Such as `leader-stopped`.
     pub kind: &'static str,
@@ -289,7 +287,7 @@ pub(crate) struct Findings<'a> {
 }
 
 impl<'a> Findings<'a> {
-    pub fn new(episodes: &'a Episodes<'a>, order: &'a Order) -> Findings<'a> {
+    pub(crate) fn new(episodes: &'a Episodes<'a>, order: &'a Order) -> Findings<'a> {
         Findings {
             episodes,
             order,
@@ -299,11 +297,11 @@ impl<'a> Findings<'a> {
         }
     }
 
-    pub fn add(&mut self, topic: Topic, server: Option<Sid>, event: &Event) -> &mut Finding {
+    pub(crate) fn add(&mut self, topic: Topic, server: Option<Sid>, event: &Event) -> &mut Finding {
         self.add_distinct(topic, server, Distinction::None, event)
     }
 
-    pub fn add_distinct(
+    pub(crate) fn add_distinct(
         &mut self,
         topic: Topic,
         server: Option<Sid>,
@@ -340,7 +338,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Whether the episode of this line has such a finding.
-    pub fn has(&self, topic: Topic, server: Option<Sid>, event: &Event) -> bool {
+    pub(crate) fn has(&self, topic: Topic, server: Option<Sid>, event: &Event) -> bool {
         let episode = self.episodes.of(event, server);
         let Some(similar) = self.by_topic.get(&topic) else { return false };
         let later = similar.range((server, Distinction::None, None, i64::MIN)..);
@@ -348,7 +346,7 @@ impl<'a> Findings<'a> {
     }
 
     /// Returns the findings in the order of the logs, and whether some were left out.
-    pub fn finish(self, events: &[Event]) -> (Vec<Finding>, bool) {
+    pub(crate) fn finish(self, events: &[Event]) -> (Vec<Finding>, bool) {
         let time = |position: u32| events[self.order.events[position as usize] as usize].time;
         let mut all: Vec<Finding> =
             self.by_topic.into_values().flat_map(BTreeMap::into_values).collect();

@@ -8,7 +8,6 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Severity {
     /// Something failed.
     Problem,
@@ -56,34 +55,34 @@ struct Definition {
 }
 
 impl Kind {
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         KINDS[self as usize].name
     }
 }
 
 impl Topic {
-    pub fn named(name: &str) -> Option<Topic> {
+    pub(crate) fn named(name: &str) -> Option<Topic> {
         TOPICS.iter().find(|it| it.name == name).map(|it| it.topic)
     }
 
     /// Returns `KIND` or `KIND.CASE`.
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         TOPICS[self as usize].name
     }
 
-    pub fn kind(self) -> Kind {
+    pub(crate) fn kind(self) -> Kind {
         TOPICS[self as usize].kind
     }
 
-    pub fn severity(self) -> Severity {
+    pub(crate) fn severity(self) -> Severity {
         TOPICS[self as usize].severity
     }
 
-    pub fn part(self) -> Part {
+    pub(crate) fn part(self) -> Part {
         TOPICS[self as usize].part
     }
 
-    pub fn lesson(self) -> &'static str {
+    pub(crate) fn lesson(self) -> &'static str {
         TOPICS[self as usize].lesson
     }
 }

@@ -9,6 +9,7 @@
 //!
 //! The results hold message keys and arguments. Their wording is in the page's `findings.json`.
 //! This crate serves `zablab-sim explain` and the page, and has no stable API.
+#![warn(unreachable_pub)]
 
 mod absences;
 mod captures;

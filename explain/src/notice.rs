@@ -28,7 +28,7 @@ pub(crate) struct Notice {
 
 impl Notice {
     /// Returns a notice without a pattern or flags.
-    pub const fn new(topic: Topic) -> Notice {
+    pub(crate) const fn new(topic: Topic) -> Notice {
         Notice {
             topic,
             pattern: "",

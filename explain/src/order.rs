@@ -28,17 +28,17 @@ pub(crate) struct Order {
 
 impl Order {
     /// Returns the time of an event on a clock that all logs share, as far as their causes show.
-    pub fn time(&self, event: &Event) -> Option<i64> {
+    pub(crate) fn time(&self, event: &Event) -> Option<i64> {
         Some(event.time? + self.offsets[event.log as usize])
     }
 
     /// Returns a number that the logs with aligned clocks share.
-    pub fn clock(&self, log: u32) -> usize {
+    pub(crate) fn clock(&self, log: u32) -> usize {
         self.clocks[log as usize]
     }
 
     /// Whether messages in both directions fix the difference between the clocks of two logs.
-    pub fn is_aligned(&self, a: u32, b: u32) -> bool {
+    pub(crate) fn is_aligned(&self, a: u32, b: u32) -> bool {
         self.clock(a) == self.clock(b)
     }
 }

@@ -16,7 +16,6 @@ const RECORDS_MAX: u32 = 500;
 /// A simulation of a logged election.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Replay {
     /// Sets up the servers, and starts those that took part.
     pub script: String,

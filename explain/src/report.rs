@@ -4,25 +4,22 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::InsertAll;
 use crate::elections::{Election, known_voters};
 use crate::episodes::Episodes;
 use crate::event::{Fact, Sid};
 use crate::finding::{Arg, Finding, Findings, Message};
-use crate::headline;
 use crate::incidents::{self, Impact, Incident};
 use crate::order::{self, Order};
 use crate::read::{Error, Input, Lines, Reader, Skipped, Unrecognized};
 use crate::replay::Replay;
-use crate::rules;
 use crate::settings::Settings;
 use crate::terms::History;
 use crate::time::timestamp;
+use crate::{InsertAll, headline, rules};
 
 /// An epoch that a quorum established.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Epoch {
     /// The epoch's number.
     pub epoch: u32,
@@ -33,7 +30,6 @@ pub struct Epoch {
 /// The conclusions.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Summary {
     /// Who led, and how the logs end.
     pub headline: Vec<Message>,

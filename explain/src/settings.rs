@@ -20,7 +20,7 @@ pub(crate) struct Settings<'a> {
 }
 
 impl<'a> Settings<'a> {
-    pub fn new(history: &'a History) -> Settings<'a> {
+    pub(crate) fn new(history: &'a History) -> Settings<'a> {
         let mut lines = BTreeMap::new();
         let mut logs = BTreeMap::new();
         for event in &history.events {
@@ -39,11 +39,11 @@ impl<'a> Settings<'a> {
     }
 
     /// Returns the value that the process of a line had logged, with the line that states it.
-    pub fn at(&self, setting: Setting, event: &Event) -> Option<(u32, &'a Event)> {
+    pub(crate) fn at(&self, setting: Setting, event: &Event) -> Option<(u32, &'a Event)> {
         self.in_log(setting, event.log, event.position)
     }
 
-    pub fn of_server(
+    pub(crate) fn of_server(
         &self,
         setting: Setting,
         server: Sid,
@@ -62,14 +62,14 @@ impl<'a> Settings<'a> {
     }
 
     /// Returns `initLimit` or `syncLimit` in milliseconds.
-    pub fn limit_ms(&self, limit: Setting, event: &Event) -> Option<i64> {
+    pub(crate) fn limit_ms(&self, limit: Setting, event: &Event) -> Option<i64> {
         let (tick_ms, _) = self.at(Setting::TickTime, event)?;
         let (ticks, _) = self.at(limit, event)?;
         Some(i64::from(tick_ms).saturating_mul(ticks.into()))
     }
 
     /// Returns a sentence for each setting in which the servers differed.
-    pub fn differences(&self, position: u32) -> Vec<Message> {
+    pub(crate) fn differences(&self, position: u32) -> Vec<Message> {
         let mut messages = Vec::new();
         for (setting, name) in NAMES {
             let value_of = |id: &Sid| Some((*id, self.of_server(setting, *id, position)?.0));

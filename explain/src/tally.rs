@@ -38,7 +38,7 @@ pub(crate) fn counted(event: &Event) -> Option<Notification> {
 
 impl Tally {
     /// Starts with the server's own vote, which it may log after the votes of others.
-    pub fn start(events: &[Event]) -> Tally {
+    pub(crate) fn start(events: &[Event]) -> Tally {
         let me = events.first().and_then(|event| event.server);
         let first = events.iter().find_map(|event| match event.fact {
             Fact::NewElection { zxid, round_and_epoch: Some((round, epoch)) } => {
@@ -54,7 +54,7 @@ impl Tally {
         Tally { me, own, round: round.unwrap_or(0), proposal: own, ..Tally::default() }
     }
 
-    pub fn of(events: &[Event]) -> Tally {
+    pub(crate) fn of(events: &[Event]) -> Tally {
         let mut tally = Tally::start(events);
         for event in events {
             tally.count(event);
@@ -63,7 +63,7 @@ impl Tally {
     }
 
     /// Returns the verdict and the vote that the received one is compared with, if that is known.
-    pub fn count(&mut self, event: &Event) -> Option<(Verdict, Vote)> {
+    pub(crate) fn count(&mut self, event: &Event) -> Option<(Verdict, Vote)> {
         let received = counted(event)?;
         self.latest.insert(received.from, received);
         if received.state != Role::Looking {
@@ -99,12 +99,12 @@ impl Tally {
         Some((verdict, held))
     }
 
-    pub fn others(&self) -> impl Iterator<Item = &Notification> {
+    pub(crate) fn others(&self) -> impl Iterator<Item = &Notification> {
         self.latest.values().filter(|it| Some(it.from) != self.me)
     }
 
     /// Returns how the server came to its role, unless the votes allow more than one answer.
-    pub fn outcome(&self, role: Role) -> Option<Outcome> {
+    pub(crate) fn outcome(&self, role: Role) -> Option<Outcome> {
         let round = self.round;
         if role == Role::Leading {
             let vote = self.proposal.filter(|it| self.me.is_none_or(|me| me == it.leader))?;

@@ -32,7 +32,7 @@ pub(crate) struct Term {
 }
 
 impl Term {
-    pub fn is_learner(&self) -> bool {
+    pub(crate) fn is_learner(&self) -> bool {
         matches!(self.role, Some(Role::Following | Role::Observing))
     }
 }
@@ -48,7 +48,7 @@ pub(crate) struct History {
 }
 
 impl History {
-    pub fn new(events: Vec<Event>, words: Vec<String>, file_starts: Vec<u32>) -> History {
+    pub(crate) fn new(events: Vec<Event>, words: Vec<String>, file_starts: Vec<u32>) -> History {
         let mut history =
             History { terms: divide(&events), events, words, file_starts, epochs: BTreeSet::new() };
         for index in 0..history.terms.len() {
@@ -74,20 +74,20 @@ impl History {
         history
     }
 
-    pub fn events_of(&self, term: &Term) -> &[Event] {
+    pub(crate) fn events_of(&self, term: &Term) -> &[Event] {
         &self.events[term.events.clone()]
     }
 
-    pub fn find(&self, term: &Term, wanted: impl Fn(&Fact) -> bool) -> Option<&Event> {
+    pub(crate) fn find(&self, term: &Term, wanted: impl Fn(&Fact) -> bool) -> Option<&Event> {
         self.events_of(term).iter().find(|event| wanted(&event.fact))
     }
 
-    pub fn term_of(&self, event: usize) -> &Term {
+    pub(crate) fn term_of(&self, event: usize) -> &Term {
         &self.terms[self.terms.partition_point(|term| term.events.end <= event)]
     }
 
     /// Returns the next term of the same process.
-    pub fn next(&self, term: &Term) -> Option<&Term> {
+    pub(crate) fn next(&self, term: &Term) -> Option<&Term> {
         let end = term.events.end;
         if end >= self.events.len() {
             return None;
@@ -95,23 +95,23 @@ impl History {
         Some(self.term_of(end)).filter(|next| next.continues)
     }
 
-    pub fn is_same_file(&self, a: &Event, b: &Event) -> bool {
+    pub(crate) fn is_same_file(&self, a: &Event, b: &Event) -> bool {
         let file = |event: &Event| self.file_starts.partition_point(|start| *start <= event.line);
         file(a) == file(b)
     }
 
     /// Whether the log ends in this term.
-    pub fn is_last(&self, term: &Term) -> bool {
+    pub(crate) fn is_last(&self, term: &Term) -> bool {
         self.events.get(term.events.end).is_none_or(|next| next.log != term.log)
     }
 
     /// Returns the previous term of the same process.
-    pub fn previous(&self, term: &Term) -> Option<&Term> {
+    pub(crate) fn previous(&self, term: &Term) -> Option<&Term> {
         if term.continues { Some(self.term_of(term.events.start - 1)) } else { None }
     }
 
     /// Returns an address as `host:port`. Java prints `name/IP:port`.
-    pub fn address(&self, word: Word) -> String {
+    pub(crate) fn address(&self, word: Word) -> String {
         let text = self.words[word as usize].trim_start_matches('/');
         text.replace("/<unresolved>", "")
     }

@@ -24,7 +24,6 @@ const SERVERS_SHOWN: usize = 12;
 /// A line of the input, without control characters.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Row {
     /// The index of the file, in the order of reading.
     pub file: usize,
@@ -214,13 +213,9 @@ impl Report {
         Message { key: format!("reader.line.{key}"), args }
     }
 
-    /// Returns the state at a position of the merged order.
-    pub fn moment(&self, position: u32) -> Option<Moment> {
-        self.moment_in(position, None)
-    }
-
-    /// Like [`Report::moment`], but the chart shows only the incident with this index.
-    pub fn moment_in(&self, position: u32, incident: Option<usize>) -> Option<Moment> {
+    /// Returns the state at a position of the merged order. If an `incident` is given, the chart
+    /// shows only that one.
+    pub fn moment(&self, position: u32, incident: Option<usize>) -> Option<Moment> {
         let event = self.event(position)?;
         let history = &self.history;
         let term = history.term_of(self.order.events[position as usize] as usize);

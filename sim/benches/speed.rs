@@ -11,16 +11,15 @@ use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use mimalloc::MiMalloc;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::trace::Event;
 use zablab_core::tree::acl_cache::{self, world_anyone};
 use zablab_core::types::{Path, ServerId};
 use zablab_core::wire::client::{CreateMode, CreateRequest, Request};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::{EventKind, Step, TraceEvent, script};
-use zablab_sim::ids::ClientId;
-use zablab_sim::op::ClientOp;
-use zablab_sim::scheduler::Fifo;
-use zablab_sim::{SimConfig, World};
+use zablab_sim::simulation::ids::ClientId;
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::simulation::scheduler::Fifo;
+use zablab_sim::{EventKind, SimConfig, Step, TraceEvent, World, runs, script};
 
 /// Uses the same allocator as `zablab-sim`.
 #[global_allocator]
@@ -46,7 +45,7 @@ fn cpu_time() -> Duration {
 
 /// Creates a world as the fuzzer does: with all invariants, and without the lab's committed tree.
 fn world(seed: u64) -> World {
-    World::new(Arc::new(SimConfig::with_voters(VOTERS, seed)), BugSet::default())
+    World::new(Arc::new(SimConfig::with_voters(VOTERS, seed)), Bugs::default())
         .expect("empty disks are valid")
         .without_committed_tree()
 }
@@ -158,7 +157,7 @@ fn bench_data_size() {
         let began = cpu_time();
         let mut runs = 0_u32;
         while cpu_time() - began < BENCH_DURATION {
-            script::play(&scenario, false).expect("the script passes");
+            runs::play(&scenario, false).expect("the script passes");
             runs += 1;
         }
         println!("data-size {size}: {:?} per run", (cpu_time() - began) / runs);

@@ -7,9 +7,9 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
-use zablab_sim::World;
-use zablab_sim::current::{Timeline, script, zlab};
+use zablab_sim::formats::zlab;
 use zablab_sim::lab::Lab;
+use zablab_sim::{Timeline, World, runs};
 
 const ROUNDS: u32 = 50;
 const WRITE: &str =
@@ -18,7 +18,7 @@ const WRITE: &str =
 fn ask(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = 1.into();
     request["id"] = 1.into();
-    serde_json::from_str(&lab.respond_as_text(&request)).expect("a response is JSON")
+    serde_json::from_str(&lab.respond(&request).encode()).expect("a response is JSON")
 }
 
 fn data(response: &Value) -> Value {
@@ -28,7 +28,7 @@ fn data(response: &Value) -> Value {
 fn timeline_of(lab: &mut Lab, point: u64) -> Timeline {
     let other = data(&ask(lab, json!({ "do": "variant", "point": point, "as": "link" })));
     let run = zlab::from_text(other["link"].as_str().expect("a link")).expect("the link is valid");
-    script::open(&run).expect("the link opens").played.timeline
+    runs::open(&run).expect("the link opens").played.timeline
 }
 
 fn simulate(timeline: &Timeline) {
@@ -40,7 +40,7 @@ fn simulate(timeline: &Timeline) {
 }
 
 fn compare(fault: &str, topic: &Value) {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let opened = ask(&mut lab, json!({ "do": "open", "played": format!("{WRITE}{fault}\n") }));
     let mut request = topic.clone();
     request["do"] = "vary".into();

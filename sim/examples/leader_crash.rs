@@ -5,12 +5,11 @@
 use std::error::Error;
 use std::sync::Arc;
 
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::{Fault, Step};
-use zablab_sim::scheduler::Fifo;
-use zablab_sim::{CrashOutcome, SimConfig, World};
+use zablab_sim::simulation::scheduler::Fifo;
+use zablab_sim::{CrashOutcome, Fault, SimConfig, Step, World};
 
 /// The simulated time that the ensemble gets to recover from each fault.
 const RECOVERY_MS: u64 = 10_000;
@@ -31,7 +30,7 @@ fn await_leader(world: &mut World) -> Result<ServerId, &'static str> {
 fn main() -> Result<(), Box<dyn Error>> {
     let servers = 3;
     let seed = 1;
-    let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), BugSet::default())?;
+    let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), Bugs::default())?;
     let old = await_leader(&mut world)?;
     println!("server {} is the leader", old.0);
 

@@ -6,21 +6,21 @@
 //!
 //! # Stepping a world
 //!
-//! A [`scheduler`] picks the next [`Step`](current::Step) from the world's event queue, and
-//! [`World::execute`] runs it and checks the [`invariants`]. A [`Fault`](current::Fault) is also a
-//! step.
+//! A [scheduler](simulation::scheduler) picks the next [`Step`] from the world's event queue, and
+//! [`World::execute`] runs it and checks the [`invariants`]. A [`Fault`] is also a step.
 //!
 //! ```
 //! use std::sync::Arc;
+//! use zablab_core::injected_bugs::Bugs;
 //! use zablab_core::trace::Role;
 //! use zablab_core::types::ServerId;
-//! use zablab_sim::bugs::BugSet;
+//! use zablab_sim::bugs::Bugs;
 //! use zablab_sim::scheduler::Fifo;
 //! use zablab_sim::{SimConfig, World};
 //!
 //! let servers = 3;
 //! let seed = 1;
-//! let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), BugSet::default())?;
+//! let mut world = World::new(Arc::new(SimConfig::with_voters(servers, seed)), Bugs::NONE)?;
 //! while world.now().as_ms() < 5_000 {
 //!     let Some(step) = Fifo.next_step(world.event_queue()) else { break };
 //!     world.execute(&step);
@@ -49,7 +49,7 @@
 //!      start 1,2\n\
 //!      run for 1s\n",
 //! )?;
-//! let hash = |seed| script::trace_hash(&scenario, seed);
+//! let hash = |seed| runs::trace_hash(&scenario, seed);
 //!
 //! // The seed determines the schedule, and therefore the trace.
 //! assert_eq!(hash(1)?, hash(1)?);
@@ -64,58 +64,34 @@
 //!
 //! | Task | Modules |
 //! | --- | --- |
-//! | Inject faults and known bugs | [`fault`], [`bugs`] |
-//! | Inspect a run | [`trace`], [`node`], [`client`], [`invariants`] |
-//! | Rewind, branch and save a run | [`timeline`], [`formats`], [`rerun`] |
+//! | Step a world, inject faults, rewind and branch | [`simulation`], [`invariants`] |
+//! | Play a script, or save and open a run | [`script`], [`runs`], [`formats`] |
 //! | Replay a recording of real servers | [`recorded`] |
 //! | Search for violations | [`fuzz`] (random schedules), [`check`] (all schedules within bounds) |
-//!
-//! Take steps, faults, events, scripts and stored runs from [`current`]. The types of the same
-//! names in the other modules are exhaustive, so they stay as they were in version 0.3.0.
-//!
-//! Modules that this documentation omits are implementation details.
+//! | Explain a run | [`frames`], [`why`] |
 #![forbid(unsafe_code)]
+#![warn(unreachable_pub)]
 
 pub mod check;
-mod compat;
-pub mod current;
 pub mod formats;
-mod frames;
+pub mod frames;
 pub mod fuzz;
 pub mod invariants;
-#[doc(hidden)]
 pub mod lab;
-mod legacy;
+pub mod legacy;
 pub mod recorded;
-mod runs;
+pub mod runs;
 pub mod script;
-mod simulation;
-mod trace_json;
+pub mod simulation;
+pub mod trace_json;
 #[cfg(feature = "ts")]
-#[doc(hidden)]
 pub mod typescript;
-#[doc(hidden)]
 pub mod why;
 
-pub use compat::released::{fault, rerun, scheduler, step, timeline, trace};
-pub use simulation::{
-    bugs, client, clock, console, disk, event_queue, ids, link, node, op, sim_config, sites, world,
-};
-pub(crate) use simulation::{datagram, io, old_revisions};
-#[doc(hidden)]
-pub use simulation::{fingerprint, paxos};
-
-pub use fault::{CrashOutcome, Fault};
-pub use ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
-pub use io::InitialDiskError;
-pub use sim_config::{InitialDisk, InitialServer, Preset, SimConfig, Timing};
-pub use step::Step;
-pub use timeline::Timeline;
-pub use trace::{EventKind, TraceEvent};
-pub use world::World;
-
-#[doc(hidden)]
-pub use crate::compat::root::*;
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use compat::reel;
+pub use simulation::fault::{CrashOutcome, Fault};
+pub use simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+pub use simulation::sim_config::{InitialServer, SimConfig, Timing};
+pub use simulation::step::Step;
+pub use simulation::timeline::Timeline;
+pub use simulation::trace::{EventKind, TraceEvent};
+pub use simulation::world::World;

@@ -13,7 +13,6 @@ use zablab_core::view::TimerKind;
 use zablab_core::wire::client::ErrorCode;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use crate::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use crate::formats::input::TextKind;
 use crate::frames::beats::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
@@ -29,20 +28,21 @@ use crate::frames::{
     ViolationMessage, VoteComparison, VoteDecision, VoteField, WaitFrame, WatchFrame, WatchType,
     ZnodeFrame, ZnodeKind, action_details, error_name,
 };
-use crate::ids::Host;
 use crate::invariants::Invariant;
 use crate::lab::editor::messages as editor;
-use crate::lab::messages::request;
 use crate::lab::messages::{
     BranchView, DoneForm, ExportFormat, Parent, Problem, ProblemKind, RecordingOutline,
     RecordingView, ServerShort, Short, Source, StepSelection, TaskRange, View, WindowRequest,
+    request,
 };
 use crate::recorded::{Marker, MarkerKind, MarkerPhrase, Stop, StopReason};
 use crate::script::completion::{ScriptWord, ScriptWordKind};
 use crate::script::syntax::actions::CAPTION_KEYS;
 use crate::script::syntax::actions::traits::ActionCategory;
 use crate::script::{Allowance, ForReader, Milestone};
+use crate::simulation::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::ids::Host;
 use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
 
 /// The header of the generated file.

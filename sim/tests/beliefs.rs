@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 
 use zablab_core::trace::Role;
 use zablab_core::types::{Epoch, MonoTime, ServerId};
-use zablab_sim::ids::Host;
-use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::{
-    ClientFrame, EnsembleFrame, EnsemblePhase, Frame, LogEntryState, Narration, NarrationArg,
-    NarrationItem, ServerFrame, VoteField, ZnodeFrame,
+use zablab_sim::frames::sentence::{SentenceArg, Statement};
+use zablab_sim::frames::{
+    ClientFrame, EnsembleFrame, EnsemblePhase, Frame, LogEntryState, ServerFrame, VoteField,
+    ZnodeFrame,
 };
-use zablab_sim::lab::messages::{Request, Source};
+use zablab_sim::lab::Lab;
+use zablab_sim::lab::messages::{FramesRequest, Request, Source};
+use zablab_sim::simulation::ids::Host;
 
 /// Three servers with S3 as leader, and client `cN` connected to server `N`.
 const RUNNING: &str = "given servers 3
@@ -31,7 +32,7 @@ impl Frames {
         let mut lab = Lab::new();
         let mut handle = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}"));
         let opened = handle(Request::Open(Source::Played(format!("zablab script 2\n{script}"))));
-        let rest = handle(Request::Frames { branch: 0, from: 0, to: opened.view.length });
+        let rest = handle(Request::Frames(FramesRequest::new(0, 0, opened.view.length)));
         Frames(opened.frames.into_iter().chain(rest.frames).collect())
     }
 
@@ -76,17 +77,14 @@ impl Frames {
         tree
     }
 
-    /// The narration items whose key starts with `prefix`.
-    fn narrated(&self, prefix: &str) -> Vec<&NarrationItem> {
-        let items = self.0.iter().flat_map(|frame| &frame.told).filter_map(|item| match item {
-            Narration::Beat(item) => Some(item),
-            Narration::Event(_) => None,
-        });
-        items.filter(|item| item.tells.starts_with(prefix)).collect()
+    /// The statements whose key starts with `prefix`.
+    fn narrated(&self, prefix: &str) -> Vec<&Statement> {
+        let statements = self.0.iter().flat_map(|frame| &frame.narration);
+        statements.filter(|item| item.sentence.key().starts_with(prefix)).collect()
     }
 
     fn keys(&self, prefix: &str) -> Vec<&str> {
-        self.narrated(prefix).iter().map(|item| &*item.tells).collect()
+        self.narrated(prefix).iter().map(|item| item.sentence.key()).collect()
     }
 }
 
@@ -104,7 +102,7 @@ fn paused_leader_is_deposed_by_its_successor() {
     assert_eq!((old.paused, old.current_epoch), (true, Some(Epoch(1))));
     assert_eq!(frames.server(2).deposed, None);
     let narrated = frames.narrated("leader.deposed");
-    assert_eq!(narrated.iter().map(|item| item.host).collect::<Vec<_>>(), [server_host(2)]);
+    assert_eq!(narrated.iter().filter_map(|item| item.host).collect::<Vec<_>>(), [server_host(2)]);
     assert_eq!(
         frames.phases(),
         [NoQuorum, Election, Sync, Broadcast, LeaderSilent, Election, Sync, Broadcast]
@@ -170,13 +168,13 @@ fn stale_read_is_narrated_with_its_reason() {
         ));
         assert_eq!(frames.keys("read.stale"), [key]);
         let item = frames.narrated("read.stale")[0];
-        assert_eq!(item.host, server_host(2));
+        assert_eq!(item.host, Some(server_host(2)));
         assert_eq!((frames.server(1).behind, frames.server(2).behind), (false, true));
         assert!(frames.server(3).log.iter().any(|entry| entry.value.as_deref() == Some("new")));
         assert_eq!(frames.committed()["/a"].data.as_deref(), Some("new"));
         assert_eq!(frames.0.iter().rev().find_map(|it| it.subject.as_deref()), Some(path));
         if path == "/a" {
-            assert!(item.args.contains(&("value", NarrationArg::Text("old".into()))));
+            assert!(item.sentence.args().0.contains(&("value", SentenceArg::Text("old".into()))));
             let mut sent = frames.0.iter().flat_map(|frame| &frame.sent);
             let reply = sent.rfind(|message| message.kind == "reply").expect("a reply");
             assert_eq!(reply.value.as_deref(), Some("old"));
@@ -273,8 +271,8 @@ fn paused_holder_keeps_a_stale_belief_until_it_resumes() {
         assert!(!new.expired_unaware && new.claims[0].held && !new.claims[0].lost);
         assert!(old.claims[0].token.is_some() && old.claims[0].token < new.claims[0].token);
         assert_eq!(
-            frames.narrated("session.expired")[0].args,
-            [("client", NarrationArg::Hosts(vec![old.host]))]
+            frames.narrated("session.expired")[0].sentence.args().0,
+            [("client", SentenceArg::Hosts(vec![old.host]))]
         );
         assert_eq!([frames.keys("lock."), frames.keys("master.")].concat(), keys);
         let resumed = Frames::after_election(&format!("{script}c1: resume\nrun for 10s\n"));
@@ -428,7 +426,9 @@ fn narration_does_not_state_the_usual_reason_where_it_is_false() {
     let start = |given| Frames::of(&format!("given servers 3\n{given}\nstart all\nrun for 1s\n"));
 
     let observed = start("given observers 3");
-    assert!(observed.narrated("vote.candidate").iter().any(|item| item.host == server_host(3)));
+    assert!(
+        observed.narrated("vote.candidate").iter().any(|item| item.host == Some(server_host(3)))
+    );
     let older = start("given election-alg 1");
     assert!(older.keys("vote.adopted").iter().all(|key| key.ends_with("outdated")));
     assert!(older.keys("elected").is_empty());
@@ -456,9 +456,13 @@ fn narration_shows_an_ignored_truncation_and_no_vote_from_a_duplicate_id() {
 fn a_shortened_value_ends_with_an_ellipsis() {
     for (len, end) in [(40, ""), (41, "…")] {
         let script = format!("c1: create /a \"{}\"\nc1: get /a\nrun for 1s", "值".repeat(len));
-        let expected = ("value", NarrationArg::Text("值".repeat(40) + end));
+        let expected = ("value", SentenceArg::Text("值".repeat(40) + end));
         assert!(
-            Frames::after_election(&script).narrated("client.value")[0].args.contains(&expected)
+            Frames::after_election(&script).narrated("client.value")[0]
+                .sentence
+                .args()
+                .0
+                .contains(&expected)
         );
     }
 }

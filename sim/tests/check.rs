@@ -1,7 +1,7 @@
 //! Tests of the model checker on small state spaces: complete exploration, and detection of
 //! injected bugs.
 
-use zablab_sim::bugs::{Bug, BugSet};
+use zablab_core::injected_bugs::{Bug, Bugs};
 use zablab_sim::check::{Bounds, search};
 use zablab_sim::fuzz::Failure;
 use zablab_sim::invariants::Invariant;
@@ -54,18 +54,18 @@ fn stops_at_state_limit() {
 #[test]
 fn finds_injected_bugs() {
     let found = |bug| {
-        let bounds = Bounds { bugs: BugSet::default().with(bug), ..two_servers() };
+        let bounds = Bounds { bugs: Bugs::default().with(bug), ..two_servers() };
         match search(&bounds, |_| {}).failure {
             Some((Failure::Broken(violation), steps)) => {
                 assert!(!steps.is_empty());
                 violation.invariant
             }
-            other => panic!("{bug}: {other:?}"),
+            other => panic!("{bug:?}: {other:?}"),
         }
     };
-    assert_eq!(found(Bug::M01), Invariant::L3);
-    assert_eq!(found(Bug::M02), Invariant::L2);
-    assert_eq!(found(Bug::M13), Invariant::L1);
-    assert_eq!(found(Bug::M14), Invariant::L2);
-    assert_eq!(found(Bug::M32), Invariant::L4);
+    assert_eq!(found(Bug::EpochBeforeHistory), Invariant::L3);
+    assert_eq!(found(Bug::NewLeaderAckBeforeFsync), Invariant::L2);
+    assert_eq!(found(Bug::EpochSentBeforeFsync), Invariant::L1);
+    assert_eq!(found(Bug::EpochAtUpToDate), Invariant::L2);
+    assert_eq!(found(Bug::AckBeforeFsync), Invariant::L4);
 }

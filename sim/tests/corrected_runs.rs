@@ -5,11 +5,12 @@ use std::fs;
 use std::path::PathBuf;
 
 use zablab_core::config::Revision;
-use zablab_sim::formats::trace_json::TraceHash;
 use zablab_sim::formats::zlab::{BranchPosition, RecordedRun};
 use zablab_sim::lab::messages::{Payload, Source};
 use zablab_sim::recorded::{self, StopReason};
-use zablab_sim::{rerun, script};
+use zablab_sim::runs::rerun;
+use zablab_sim::trace_json::TraceHash;
+use zablab_sim::{runs, script};
 
 use crate::rerun::{
     export, links, open, open_link, outline, repository, says_rerun, schedule, text,
@@ -33,8 +34,8 @@ fn runs(release: &str) -> Vec<(String, RecordedRun, bool)> {
 /// Moves the cursor to the start, so that the hash covers no step.
 fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
     let mut start = RecordedRun { cursor: BranchPosition { branch: 0, position: 0 }, ..run };
-    let events = script::open(&start).expect("the run opens").played.events;
-    start.hash = TraceHash::new(Revision::LATEST).with(&events).value();
+    let events = runs::open(&start).expect("the run opens").played.events;
+    start.hash = TraceHash::new(Revision::LATEST).with_events(&events).value();
     RecordedRun { core: core.to_owned(), ..start }
 }
 
@@ -42,7 +43,7 @@ fn rewind(run: RecordedRun, core: &str) -> RecordedRun {
 fn a_link_is_rerun_only_if_it_meets_a_corrected_fault() {
     let releases = ["1ab33d82", "56064f86", "ba346efe", "4fcefbd7"];
     for (name, stored, is_affected) in releases.map(runs).concat() {
-        assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
+        assert_eq!(runs::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
 
@@ -90,7 +91,7 @@ fn a_script_is_rerun_only_if_a_line_fails_after_a_corrected_fault() {
 fn a_schedule_with_a_power_failure_is_rerun_and_violates_nothing() {
     let stored = schedule(released("new-voter-in-later-round.zlab"));
     let converted = rerun::convert_run(&stored).expect("a server without power has sent");
-    let replay = script::open(&converted).expect("the run opens");
+    let replay = runs::open(&converted).expect("the run opens");
     assert!(replay.same);
     assert_eq!(replay.played.timeline.world().clone().finish(), []);
 }

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 #[test]
 fn every_counterexample_holds_and_its_texts_state_the_condition() {
@@ -13,7 +13,7 @@ fn every_counterexample_holds_and_its_texts_state_the_condition() {
         let name = path.display();
         let text = fs::read_to_string(&path).expect("the file is UTF-8");
         let parsed = script::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        script::play(&parsed, true).unwrap_or_else(|error| panic!("{name}: {error}"));
+        runs::play(&parsed, true).unwrap_or_else(|error| panic!("{name}: {error}"));
 
         let conditions: Vec<(&str, &str)> = text.lines().filter_map(condition).collect();
         assert!(!conditions.is_empty(), "{name} names no text");

@@ -1,6 +1,6 @@
 //! Snapshots take time where ZooKeeper 3.9.5 spends it, and race the same timeouts.
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 /// With the default initLimit of 20 s, a snapshot of 200 MB fits the link.
 const SPEEDS: &str = "given link-speed 80Mbit/s; given disk-speed 100MB/s";
@@ -10,9 +10,13 @@ const FAILOVER: &str = "given established 2,3; crash 3; start 1";
 fn play(size: &str, lines: &str) {
     let text = format!("zablab script 2; given data-size {size}; {SPEEDS}; {lines}");
     let text = text.replace("; ", "\n");
-    if let Err(error) = script::play(&script::parse(&text).expect("script parses"), true) {
+    if let Err(error) = runs::play(&script::parse(&text).expect("script parses"), true) {
         panic!("{error}\n{text}");
     }
+}
+
+fn commands(script: &script::Script) -> Vec<String> {
+    script.lines.iter().map(|line| line.command.to_string()).collect()
 }
 
 #[test]
@@ -123,7 +127,7 @@ fn settings_print_as_they_are_read() {
         "disk-speed 2GB/s",
     ] {
         let parsed = script::parse(&format!("zablab script 2\ngiven {line}")).expect(line);
-        assert!(parsed.to_string().contains(&format!("given {line}\n")), "{parsed}");
+        assert_eq!(commands(&parsed).last(), Some(&format!("given {line}")));
     }
 }
 
@@ -140,7 +144,7 @@ fn everyday_spellings_are_read() {
         ("slow-disk 1,2 5,980 ms", "slow-disk 1,2 5980ms"),
     ] {
         let parse = |line: &str| script::parse(&format!("zablab script 2\n{line}")).expect(line);
-        assert_eq!(parse(written).to_string(), parse(printed).to_string());
+        assert_eq!(commands(&parse(written)), commands(&parse(printed)));
     }
 }
 

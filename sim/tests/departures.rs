@@ -1,10 +1,10 @@
 //! Tests that captions and endings name the departures from ZooKeeper that they depend on.
 
 use zablab_core::departure::Departure;
-use zablab_sim::current::script;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Request, Source};
+use zablab_sim::lab::messages::{FramesRequest, Request, Source};
 use zablab_sim::lab::transcript::{Outcome, Transcript};
+use zablab_sim::script;
 
 const DECISION: &str = include_str!("../../docs/develop/decisions/0015-departures.md");
 const MESSAGES: &str = include_str!("../../messages/en/endings.json");
@@ -40,7 +40,7 @@ fn in_frames(script: &str) -> Vec<&'static str> {
     let mut lab = Lab::new();
     let mut handle = |request| lab.handle(request).unwrap_or_else(|error| panic!("{error:?}"));
     let opened = handle(Request::Open(Source::Played(script.to_owned())));
-    let rest = handle(Request::Frames { branch: 0, from: 0, to: opened.view.length });
+    let rest = handle(Request::Frames(FramesRequest::new(0, 0, opened.view.length)));
     let json = serde_json::to_string(&rest.frames).expect("frames can be serialized");
     Departure::ALL.iter().map(|it| it.anchor()).filter(|it| json.contains(it)).collect()
 }

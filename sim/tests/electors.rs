@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use zablab_core::config::ElectionAlg;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::prng::Prng;
 use zablab_core::trace::Role;
 use zablab_core::types::{MonoTime, ServerId};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::ids::{HalfConnectionId, Side};
-use zablab_sim::scheduler::{Fifo, Scheduler};
+use zablab_sim::simulation::ids::{HalfConnectionId, Side};
+use zablab_sim::simulation::scheduler::Fifo;
 use zablab_sim::{CrashOutcome, Fault, SimConfig, World};
 
 /// One in this many datagrams is dropped, and the same fraction is duplicated.
@@ -27,7 +27,7 @@ impl Run {
         let mut given = SimConfig::with_voters(3, seed);
         given.timing.election = election;
         given.timing.jitter_us = 30_000;
-        let world = World::new(Arc::new(given), BugSet::default()).expect("empty disks");
+        let world = World::new(Arc::new(given), Bugs::default()).expect("empty disks");
         Run { world, prng: Prng::new(seed), seen_datagrams: Vec::new() }
     }
 
@@ -45,7 +45,7 @@ impl Run {
         for (lane, seq) in fresh {
             self.seen_datagrams.push((lane, seq));
             match self.prng.below(FAULT_ONE_IN) {
-                0 => self.fault(Fault::Lose { lane, seq }),
+                0 => self.fault(Fault::Drop { lane, seq }),
                 1 => self.fault(Fault::Duplicate { lane, seq }),
                 _ => {}
             }
@@ -53,7 +53,7 @@ impl Run {
     }
 
     fn fault(&mut self, fault: Fault) {
-        self.world.apply(&zablab_sim::Step::Fault(fault));
+        self.world.execute(&zablab_sim::Step::Fault(fault));
     }
 
     /// Runs until there is a leader and all running servers are serving.
@@ -64,8 +64,8 @@ impl Run {
                 return leader;
             }
             self.inject_datagram_faults();
-            let step = Fifo.choose(self.world.event_queue()).expect("a timer is always pending");
-            self.world.apply(&step);
+            let step = Fifo.next_step(self.world.event_queue()).expect("a timer is always pending");
+            self.world.execute(&step);
             assert_eq!(self.world.violations(), [], "{why}");
             assert!(self.world.now() < end, "{why}: no leader after two minutes");
         }

@@ -7,7 +7,8 @@ use std::process::{Command, Output, Stdio};
 
 use serde_json::{Value, json};
 use zablab_explain::{Reader, Report};
-use zablab_sim::current::script::{parse, play};
+use zablab_sim::runs::play;
+use zablab_sim::script::parse;
 
 const RUNS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../explain/tests/runs");
 

@@ -9,18 +9,20 @@ use std::path::Path;
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::ServerId;
-use zablab_sim::current::script::{InitialState, parse, play};
-use zablab_sim::current::{Step, step_text, trace_json, zlab};
-use zablab_sim::ids::{ClientId, HalfConnectionId, Host, Side};
-use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::sentence::Statement;
-use zablab_sim::lab::frames::{
+use zablab_sim::formats::zlab;
+use zablab_sim::frames::sentence::Statement;
+use zablab_sim::frames::{
     Frame, FrameBuilder, LogEntryState, MessageCategory, MessageId, MessageOutcome, QuorumKind,
-    QuorumSlotState, TimelineMark, ZnodeFrame,
+    QuorumSlotState, TimelineMark, ZnodeFrame, step_text,
 };
+use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
-use zablab_sim::link::Segment;
-use zablab_sim::world::World;
+use zablab_sim::runs::play;
+use zablab_sim::script::{InitialState, parse};
+use zablab_sim::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
+use zablab_sim::simulation::link::Segment;
+use zablab_sim::simulation::world::World;
+use zablab_sim::{Step, trace_json};
 
 /// A script with an initial election, a late joiner, a write and a leader crash.
 const ELECTION: &str = "zablab script 2
@@ -129,8 +131,7 @@ pub fn steps_of(text: &str) -> Vec<Step> {
         panic!("the export has no link");
     };
 
-    let replay =
-        zablab_sim::current::script::open(&zlab::from_text(&link).expect("the link is valid"));
+    let replay = zablab_sim::runs::open(&zlab::from_text(&link).expect("the link is valid"));
     let timeline = replay.expect("the link opens").played.timeline;
     timeline.steps(timeline.branch()).cloned().collect()
 }
@@ -151,7 +152,7 @@ fn record_steps(text: &str, steps: Vec<Step>) -> RecordedRun {
 #[derive(Default)]
 struct AccumulatedState {
     last: Option<Frame>,
-    flights: BTreeMap<MessageId, zablab_sim::lab::frames::MessageFrame>,
+    flights: BTreeMap<MessageId, zablab_sim::frames::MessageFrame>,
     stored: BTreeMap<(ServerId, String), ZnodeFrame>,
 }
 
@@ -314,7 +315,7 @@ fn frames_include_election_messages_and_quorums() {
     for of in [QuorumKind::Votes, QuorumKind::Promises, QuorumKind::Synced, QuorumKind::Acks] {
         assert!(trays.iter().any(|(_, tray)| tray.of == of && tray.need == 2), "{of:?}");
     }
-    let down = |tray: &zablab_sim::lab::frames::QuorumProgress| {
+    let down = |tray: &zablab_sim::frames::QuorumProgress| {
         tray.slots.iter().any(|slot| slot.state == QuorumSlotState::Down)
     };
     assert!(trays.iter().any(|(_, tray)| down(tray)));

@@ -1,13 +1,14 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
-use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::current::fuzz::{self, Failure, FaultSet, FuzzParams, FuzzReport, Kind};
-use zablab_sim::current::{script, zlab};
+use zablab_core::injected_bugs::{Bug, Bugs};
+use zablab_sim::formats::zlab;
+use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams, FuzzReport, Kind};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Payload, Request, RequestEnvelope, Source};
+use zablab_sim::lab::messages::{Payload, Request, Source};
+use zablab_sim::{fuzz, runs};
 
 fn plan(servers: u32, seed: u64) -> FuzzParams {
-    FuzzParams { servers, seed, bugs: BugSet::default(), faults: FaultSet::ALL }
+    FuzzParams { servers, seed, bugs: Bugs::default(), faults: FaultSet::ALL }
 }
 
 #[test]
@@ -30,7 +31,7 @@ fn correct_ensemble_survives_site_faults_and_durations() {
         assert_eq!(report.failure, None, "seed {seed}");
         coverage.merge(&report.coverage);
         let file = report.schedule.to_zlab().expect("schedule exports");
-        assert!(seed > 1 || script::open(&file).expect("run opens").same);
+        assert!(seed > 1 || runs::open(&file).expect("run opens").same);
     }
     assert!(coverage.hits(Kind::Sites) > 0 && coverage.hits(Kind::Durations) > 0);
 }
@@ -79,7 +80,7 @@ fn correct_ensemble_survives_incidents() {
             coverage.merge(&report.coverage);
             if seed <= 2 {
                 let file = report.schedule.to_zlab().expect("schedule exports");
-                let opened = script::open(&file).expect("run opens");
+                let opened = runs::open(&file).expect("run opens");
                 assert!(opened.same, "{name}: seed {seed}");
                 assert_eq!(opened.played.timeline.world().violations(), []);
             }
@@ -114,7 +115,7 @@ fn schedule_replays_deterministically() {
 /// Returns the failures that `bug` causes in 300 schedules. Config file changes are disabled
 /// because schedules that contain them cannot be shrunk.
 fn failures(bug: Bug, servers: u32) -> impl Iterator<Item = (FuzzReport, Failure)> {
-    let (bugs, faults) = (BugSet::default().with(bug), FaultSet::ALL.without(Kind::ZooCfg));
+    let (bugs, faults) = (Bugs::default().with(bug), FaultSet::ALL.without(Kind::ZooCfg));
     (1..=300).filter_map(move |seed| {
         let report = fuzz::run(FuzzParams { bugs, faults, ..plan(servers, seed) });
         let failure = report.failure.clone()?;
@@ -130,35 +131,37 @@ fn first_failure(bug: Bug, servers: u32) -> Option<(FuzzReport, Failure)> {
 #[test]
 fn every_simple_bug_is_caught() {
     let caught = |bug, servers| first_failure(bug, servers).map(|(_, failure)| failure.name());
-    assert_eq!(caught(Bug::M32, 3), Some("L4"));
-    assert_eq!(caught(Bug::M02, 3), Some("L2"));
-    assert_eq!(caught(Bug::M13, 3), Some("L1"));
-    assert!(caught(Bug::M30, 4).is_some());
+    assert_eq!(caught(Bug::AckBeforeFsync, 3), Some("L4"));
+    assert_eq!(caught(Bug::NewLeaderAckBeforeFsync, 3), Some("L2"));
+    assert_eq!(caught(Bug::EpochSentBeforeFsync, 3), Some("L1"));
+    assert!(caught(Bug::HalfIsQuorum, 4).is_some());
 }
 
 /// Random faults alone almost never produce the orders that these bugs need.
 #[test]
 fn incidents_find_rare_bugs() {
     for (incident, bug, invariant) in [
-        ("long-outage", Bug::M48, "E5"),
-        ("catch-up", Bug::M12, "Z17"),
-        ("client-races", Bug::M51, "K9"),
-        ("boundaries", Bug::M52, "Q1"),
-        ("boundaries", Bug::M53, "E2"),
+        ("long-outage", Bug::VoteResetsTimer, "E5"),
+        ("catch-up", Bug::OldLogKeptAfterSnap, "Z17"),
+        ("client-races", Bug::TouchesWaitForPing, "K9"),
+        ("boundaries", Bug::NoPauseDetection, "Q1"),
+        ("boundaries", Bug::ZxidOutranksEpoch, "E2"),
     ] {
         let faults = FaultSet::NONE.with(Kind::Drawn(incident));
-        let bugs = BugSet::default().with(bug);
+        let bugs = Bugs::default().with(bug);
         let mut failures = (1..=1000)
             .filter_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
-        assert!(failures.any(|failure| failure.name() == invariant), "{bug}");
+        assert!(failures.any(|failure| failure.name() == invariant), "{bug:?}");
     }
 }
 
 /// After an ignored failure, a server may use a file that its failed batch would have created.
 #[test]
 fn an_ignored_disk_failure_is_a_violation_and_not_a_panic() {
-    let (bugs, faults) =
-        (BugSet::default().with(Bug::M17), FaultSet::ALL.with(Kind::Drawn("boundaries")));
+    let (bugs, faults) = (
+        Bugs::default().with(Bug::FsyncErrorIgnored),
+        FaultSet::ALL.with(Kind::Drawn("boundaries")),
+    );
     let failure = (200_001..200_040)
         .find_map(|seed| fuzz::run(FuzzParams { bugs, faults, ..plan(3, seed) }).failure);
     assert_eq!(failure.map(|failure| failure.name()), Some("L4"));
@@ -166,32 +169,30 @@ fn an_ignored_disk_failure_is_a_violation_and_not_a_panic() {
 
 #[test]
 fn shrunk_failure_replays_in_cli_and_lab() {
-    for bug in [Bug::M01, Bug::M32, Bug::M03] {
+    for bug in [Bug::EpochBeforeHistory, Bug::AckBeforeFsync, Bug::CommitAtNewLeader] {
         let (report, failure) = first_failure(bug, 3).expect("bug is detected");
         let short = fuzz::shrink(&report).expect("report has a failure").schedule;
         let (before, after) = (report.schedule.steps.len(), short.steps.len());
-        assert!(after * 2 < before, "{bug}: {after} of {before} steps");
+        assert!(after * 2 < before, "{bug:?}: {after} of {before} steps");
         let (again, at) = short.replay().expect("shrunk schedule still fails");
-        assert_eq!((again.name(), at), (failure.name(), after), "{bug}");
+        assert_eq!((again.name(), at), (failure.name(), after), "{bug:?}");
         // Replay the file as the command line does.
         let file = zlab::encode(&short.to_zlab().expect("schedule exports")).expect("encodes");
-        let opened = script::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
-        assert!(opened.same, "{bug}");
+        let opened = runs::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
+        assert!(opened.same, "{bug:?}");
         let broken = opened.played.timeline.world().violations();
         assert_eq!(broken.first().map(|violation| violation.invariant.id()), Some(failure.name()));
         // Replay the link as the web UI does.
         let link = zlab::to_link(&short.to_zlab().expect("schedule exports")).expect("encodes");
-        let request = RequestEnvelope { id: 1, ask: Request::Open(Source::Zlab(link)) };
-        let answer = Lab::new().respond(request);
-        let done = answer.result.expect("run opens");
-        assert_eq!(done.more, Payload::Value(true), "{bug}");
+        let done = Lab::new().handle(Request::Open(Source::Zlab(link))).expect("run opens");
+        assert_eq!(done.more, Payload::Value(true), "{bug:?}");
         assert_eq!(done.view.position, after as u64);
     }
 }
 
 #[test]
 fn shrinks_failure_that_appears_after_healing() {
-    let found = failures(Bug::M04, 3).find_map(|(report, failure)| {
+    let found = failures(Bug::AcksBeforeNewLeaderAck, 3).find_map(|(report, failure)| {
         let short = fuzz::shrink(&report).filter(|short| short.healing > 0)?;
         Some((report, failure, short))
     });
@@ -206,7 +207,7 @@ fn shrinks_failure_that_appears_after_healing() {
 /// Replays a schedule that the fuzzer once generated. No invariant may be violated, and all running
 /// servers must end with the same state.
 fn assert_converges(file: &[u8]) {
-    let opened = script::open(&zlab::decode(file).expect("decodes")).expect("run opens");
+    let opened = runs::open(&zlab::decode(file).expect("decodes")).expect("run opens");
     assert!(opened.same, "the trace differs from the stored one");
     let mut world = opened.played.timeline.world().clone();
     assert_eq!(world.finish(), []);
@@ -240,7 +241,7 @@ fn expiry_may_race_with_report_of_follower() {
 #[test]
 fn a_write_through_a_wrong_myid_is_not_taken_for_a_lost_one() {
     let run = zlab::decode(include_bytes!("wrong-myid-reuses-xid.zlab")).expect("decodes");
-    let opened = script::open(&run).expect("run opens");
+    let opened = runs::open(&run).expect("run opens");
     assert!(opened.same);
     assert_eq!(opened.played.timeline.world().violations(), []);
 }

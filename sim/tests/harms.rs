@@ -9,9 +9,9 @@ mod scope;
 
 use serde_json::{Value, json};
 use zablab_core::prng::Prng;
-use zablab_sim::ids::{ClientId, Host};
-use zablab_sim::lab::frames::EndingFrame;
-use zablab_sim::lab::frames::sentence::{Decimal, Sentence};
+use zablab_sim::frames::EndingFrame;
+use zablab_sim::frames::sentence::{Decimal, Sentence};
+use zablab_sim::simulation::ids::{ClientId, Host};
 use zablab_sim::why;
 
 use crate::frames::{initial_world, steps_of};

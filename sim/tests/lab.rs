@@ -12,13 +12,13 @@ mod story;
 
 use zablab_core::types::MonoTime;
 use zablab_sim::formats::zlab::ExactStep;
-use zablab_sim::ids::HalfConnectionId;
+use zablab_sim::frames::{Frame, TimelineMark};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::{Frame, TimelineMark};
 use zablab_sim::lab::messages::{
-    Done, ExportFormat, Payload, Problem, ProblemKind, Request, RequestEnvelope, Response, Source,
+    Done, ExportFormat, FramesRequest, Payload, ProblemKind, Request, Response, Source,
     StepSelection, TaskRange,
 };
+use zablab_sim::simulation::ids::HalfConnectionId;
 
 const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven clients c1 c2\n";
 
@@ -29,14 +29,8 @@ fn open_lab(script: &str) -> Lab {
     lab
 }
 
-fn try_request(lab: &mut Lab, ask: Request) -> Result<Done, Problem> {
-    let answer = lab.respond(RequestEnvelope { id: 7, ask });
-    assert_eq!(answer.id, Some(7));
-    answer.result
-}
-
 fn ask(lab: &mut Lab, ask: Request) -> Done {
-    try_request(lab, ask).unwrap_or_else(|problem| panic!("{problem:?}"))
+    lab.handle(ask).unwrap_or_else(|problem| panic!("{problem:?}"))
 }
 
 fn act(lab: &mut Lab, line: &str) -> Done {
@@ -45,7 +39,7 @@ fn act(lab: &mut Lab, line: &str) -> Done {
 
 fn run_for(lab: &mut Lab, ms: u64) -> Done {
     let now = ask(lab, Request::View { server: None }).view.now_us;
-    ask(lab, Request::Advance { until_us: now.plus_ms(ms), max_steps: 10_000 })
+    ask(lab, Request::Advance { until_us: now.plus_ms(ms), max_steps: 10_000, abridge_from: None })
 }
 
 fn seek(lab: &mut Lab, branch: u64, position: u64) -> Done {
@@ -53,7 +47,7 @@ fn seek(lab: &mut Lab, branch: u64, position: u64) -> Done {
 }
 
 fn frames(lab: &mut Lab, branch: u64, from: u64, to: u64) -> Vec<Frame> {
-    ask(lab, Request::Frames { branch, from, to }).frames
+    ask(lab, Request::Frames(FramesRequest::new(branch, from, to))).frames
 }
 
 fn predicate_holds(lab: &mut Lab, predicate: &str) -> bool {
@@ -141,7 +135,7 @@ fn action_between_steps_uses_requested_time() {
     let acted = ask(&mut lab, Request::Act { line: "crash 3".into(), at_us: Some(middle) });
     assert_eq!(acted.frames.iter().map(|frame| frame.at_us).collect::<Vec<_>>(), [middle; 2]);
     // Advancing time is not an action, so it has no narration and does not label the branch.
-    assert!(acted.frames[0].told.is_empty() && !acted.frames[1].told.is_empty());
+    assert!(acted.frames[0].narration.is_empty() && !acted.frames[1].narration.is_empty());
     assert_eq!(acted.view.branches[1].step.as_deref(), Some("crash 3"));
     // The time of an action is clamped between the current time and the next step.
     seek(&mut lab, 0, before.position);
@@ -177,7 +171,7 @@ fn seek_can_discard_later_steps() {
     seek(&mut lab, 0, end - 30);
     act(&mut lab, "crash 2");
     let before = ask(&mut lab, Request::View { server: None }).view;
-    let refused = try_request(&mut lab, Request::Seek { branch: 0, position: 10, forget: true });
+    let refused = lab.handle(Request::Seek { branch: 0, position: 10, forget: true });
     assert_eq!(refused.expect_err("a branch needs these steps").kind, ProblemKind::Run);
     assert_eq!(ask(&mut lab, Request::View { server: None }).view, before);
 }
@@ -195,7 +189,7 @@ fn holds_releases_and_delivers_message_by_id() {
     };
     let seq = proposal.id.0.rsplit('.').next().expect("id has a sequence number");
     let (lane, seq): (HalfConnectionId, u64) = (proposal.lane, seq.parse().expect("valid number"));
-    let mut exact = |exact| try_request(&mut lab, Request::Step(StepSelection::Step(exact)));
+    let mut exact = |exact| lab.handle(Request::Step(StepSelection::Step(exact)));
     let held = exact(ExactStep::Hold { lane, seq }).expect("message is in flight");
     assert_eq!(held.frames[0].held.as_deref(), Some(&[proposal.id.clone()][..]));
     assert_eq!(held.frames[0].step.as_deref(), Some(&*format!("hold {}", proposal.id.0)));
@@ -205,7 +199,7 @@ fn holds_releases_and_delivers_message_by_id() {
     assert_eq!(free.frames[0].held.as_deref(), Some(&[][..]));
     let came = exact(ExactStep::Deliver { lane, seq }).expect("message is next in line");
     assert_eq!(came.frames[0].ended[0].id, proposal.id);
-    exact(ExactStep::Lose { lane, seq }).expect_err("message was already delivered");
+    exact(ExactStep::Drop { lane, seq }).expect_err("message was already delivered");
 }
 
 #[test]
@@ -214,8 +208,8 @@ fn failed_request_leaves_state_unchanged() {
     let before = export(&mut lab, ExportFormat::Jsonl);
     let view = ask(&mut lab, Request::View { server: None }).view;
     let fails = |lab: &mut Lab, ask: Request, kind| {
-        let problem = try_request(lab, ask.clone()).expect_err("request should fail");
-        assert_eq!(problem.kind, kind, "{ask:?}");
+        let shown = format!("{ask:?}");
+        assert_eq!(lab.handle(ask).expect_err(&shown).kind, kind, "{shown}");
     };
     let (run, syntax) = (ProblemKind::Run, ProblemKind::Syntax);
     for (line, kind) in [
@@ -311,10 +305,10 @@ fn exported_script_reproduces_run() {
     let script = export(&mut lab, ExportFormat::Script);
     let events = export(&mut lab, ExportFormat::Jsonl);
     let parsed = zablab_sim::script::parse(&script).expect("script parses");
-    let played = zablab_sim::script::play(&parsed, true).expect("script passes");
-    let lines: Vec<_> = played.events.iter().map(zablab_sim::formats::trace_json::encode).collect();
+    let played = zablab_sim::runs::play(&parsed, true).expect("script passes");
+    let lines: Vec<_> = played.events.iter().map(zablab_sim::trace_json::encode).collect();
     assert_eq!(events.lines().collect::<Vec<_>>(), lines);
-    let far = Request::Advance { until_us: MonoTime(0), max_steps: 5 };
+    let far = Request::Advance { until_us: MonoTime(0), max_steps: 5, abridge_from: None };
     assert_eq!(ask(&mut lab, far).frames, []);
 }
 
@@ -331,8 +325,7 @@ fn played_script_opens_at_position_zero() {
     assert!(frames.iter().any(|frame| frame.step.as_deref() == Some("crash 3")));
 
     let wrong = text.replace("crash 3", "run until leads(2) within 1ms");
-    let problem =
-        try_request(&mut lab, Request::Open(Source::Played(wrong))).expect_err("S3 leads");
+    let problem = lab.handle(Request::Open(Source::Played(wrong))).expect_err("S3 leads");
     assert_eq!((problem.kind, problem.line), (ProblemKind::Run, Some(7)));
     // The previous run is kept.
     assert_eq!(ask(&mut lab, Request::View { server: None }).view.length, end);
@@ -343,8 +336,9 @@ fn failed_multi_is_narrated_as_failure() {
     let mut lab = lab_with_leader(SCRIPT);
     act(&mut lab, "c1: multi { check /a version 9; set /a \"y\" }");
     let frames = run_for(&mut lab, 200).frames;
-    let last = frames.iter().rev().find(|frame| !frame.noise && !frame.told.is_empty());
-    let narration = serde_json::to_string(&last.expect("a reply").told).expect("JSON");
+    let last = frames.iter().rev().find(|frame| !frame.noise && !frame.narration.is_empty());
+    let narration =
+        serde_json::to_value(last.expect("a reply")).expect("JSON")["narration"].to_string();
     assert!(
         narration.contains("client.multi.failed") && narration.contains("BADVERSION"),
         "{narration}"

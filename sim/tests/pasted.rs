@@ -22,5 +22,7 @@ fn edit(script: &str, change: Option<Change>) -> Scenario {
 
 /// Returns the name of the message that the page shows.
 fn case(issue: &Issue) -> String {
-    issue.args.get("case").cloned().unwrap_or_else(|| format!("{:?}", issue.code))
+    let code = serde_json::to_value(issue.code).expect("a code is JSON");
+    let code = code.as_str().expect("a code is a string");
+    issue.variant.as_ref().map_or(code.to_owned(), |variant| format!("{code}.{variant}"))
 }

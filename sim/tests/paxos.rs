@@ -3,15 +3,15 @@
 
 use std::sync::Arc;
 
+use zablab_core::injected_bugs::{Bug, Bugs};
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
-use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::ids::Side;
 use zablab_sim::invariants::Invariant;
-use zablab_sim::paxos::parse_process_name;
-use zablab_sim::scheduler::{Random, Scheduler};
 use zablab_sim::script::{self, InitialState};
+use zablab_sim::simulation::ids::Side;
+use zablab_sim::simulation::paxos::parse_process_name;
+use zablab_sim::simulation::scheduler::Random;
 use zablab_sim::{CrashOutcome, Fault, HalfConnectionId, Host, Step, World};
 
 /// The number of schedules for the correct protocol, enough to trigger each injected bug many
@@ -32,11 +32,11 @@ fn sid(name: &str) -> ServerId {
 }
 
 impl Run {
-    fn new(seed: u64, bugs: BugSet) -> Run {
+    fn new(seed: u64, bugs: Bugs) -> Run {
         let text = "zablab script 2\ngiven paxos acceptors 3\ngiven paxos proposers 2\n\
                     given paxos learners 1\ngiven jitter 20ms\ngiven fsync-jitter 5ms\n";
         let script = script::parse(text).expect("script parses");
-        let mut start = InitialState::from_script(&script).expect("valid setup");
+        let mut start = InitialState::new(&script).expect("valid setup");
         Arc::make_mut(&mut start.given).seed = seed;
         let world = World::new(start.given, bugs).expect("empty disks are valid");
         Run { world, prng: Prng::new(seed), chooser: Random::new(seed) }
@@ -48,7 +48,7 @@ impl Run {
     }
 
     fn ask(&mut self, name: &str, ask: PaxosCommand) {
-        self.world.apply(&Step::Ask { server: sid(name), ask: Arc::new(ask) });
+        self.world.execute(&Step::Ask { server: sid(name), ask: Arc::new(ask) });
     }
 
     fn message(&mut self) -> Option<(HalfConnectionId, u64)> {
@@ -72,18 +72,18 @@ impl Run {
             1 => {
                 Fault::Crash { server, keep: CrashOutcome { reached: 3, ..CrashOutcome::NOTHING } }
             }
-            2 => Fault::Cut { a, b },
-            3 => Fault::CutOneWay { from: a, to: b },
+            2 => Fault::Partition { a, b },
+            3 => Fault::PartitionOneWay { from: a, to: b },
             4 | 5 => Fault::HealAll,
             6 => self.message().map(|(lane, seq)| Fault::Hold { lane, seq })?,
             7 => self.message().map(|(lane, seq)| Fault::Duplicate { lane, seq })?,
-            _ => self.message().map(|(lane, seq)| Fault::Lose { lane, seq })?,
+            _ => self.message().map(|(lane, seq)| Fault::Drop { lane, seq })?,
         })
     }
 
     fn start_all(&mut self) {
         for name in ["A1", "A2", "A3", "P1", "P2", "L1"] {
-            self.world.apply(&Step::Fault(Fault::Start { server: sid(name) }));
+            self.world.execute(&Step::Fault(Fault::Start { server: sid(name) }));
         }
     }
 
@@ -98,13 +98,13 @@ impl Run {
                 }
                 4 | 5 => {
                     if let Some(fault) = self.fault() {
-                        self.world.apply(&Step::Fault(fault));
+                        self.world.execute(&Step::Fault(fault));
                     }
                 }
                 6 => self.start_all(),
                 _ => {
-                    if let Some(step) = self.chooser.choose(self.world.event_queue()) {
-                        self.world.apply(&step);
+                    if let Some(step) = self.chooser.next_step(self.world.event_queue()) {
+                        self.world.execute(&step);
                     }
                 }
             }
@@ -113,7 +113,7 @@ impl Run {
 
     /// Clears all faults. Returns true if both proposers then learn a chosen value.
     fn heal(&mut self) -> bool {
-        self.world.apply(&Step::Fault(Fault::HealAll));
+        self.world.execute(&Step::Fault(Fault::HealAll));
         self.start_all();
         self.ask("P1", PaxosCommand::Propose { value: "a".into() });
         self.ask("P2", PaxosCommand::Propose { value: "b".into() });
@@ -122,10 +122,10 @@ impl Run {
             if learned("P1") && learned("P2") {
                 return true;
             }
-            let Some(step) = self.world.event_queue().first().map(|entry| entry.step()) else {
+            let Some(step) = self.world.event_queue().first().map(Step::from) else {
                 break;
             };
-            self.world.apply(&step);
+            self.world.execute(&step);
         }
         false
     }
@@ -134,7 +134,7 @@ impl Run {
 #[test]
 fn correct_protocol_is_safe_and_terminates() {
     for seed in 0..SEEDS {
-        let mut run = Run::new(seed, BugSet::default());
+        let mut run = Run::new(seed, Bugs::default());
         run.play();
         let ended = run.heal();
         assert_eq!(run.world.violations(), [], "seed {seed}");
@@ -144,22 +144,24 @@ fn correct_protocol_is_safe_and_terminates() {
 
 #[test]
 fn detects_every_injected_bug() {
-    for (bug, invariant) in
-        [(Bug::M44, Invariant::X5), (Bug::M45, Invariant::X1), (Bug::M46, Invariant::X4)]
-    {
+    for (bug, invariant) in [
+        (Bug::PaxosReadByValue, Invariant::X5),
+        (Bug::PaxosPromiseBeforeFsync, Invariant::X1),
+        (Bug::PaxosBallotReused, Invariant::X4),
+    ] {
         let found = (0..BUG_SEEDS).any(|seed| {
-            let mut run = Run::new(seed, BugSet::default().with(bug));
+            let mut run = Run::new(seed, Bugs::default().with(bug));
             run.play();
             run.world.violations().iter().any(|violation| violation.invariant == invariant)
         });
-        assert!(found, "{bug} does not violate {invariant}");
+        assert!(found, "{bug:?} does not violate {invariant}");
     }
 }
 
 #[test]
 fn same_seed_gives_same_run() {
     let play = || {
-        let mut run = Run::new(5, BugSet::default());
+        let mut run = Run::new(5, Bugs::default());
         run.play();
         run.world.fingerprint()
     };

@@ -2,7 +2,7 @@
 
 use zablab_core::types::ServerId;
 use zablab_sim::Host;
-use zablab_sim::lab::frames::sentence::Sentence;
+use zablab_sim::frames::sentence::Sentence;
 
 use crate::frames::record_run;
 

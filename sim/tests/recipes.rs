@@ -10,9 +10,8 @@ use std::fmt::Write as _;
 
 use zablab_core::recipes::Notice;
 use zablab_core::types::ServerId;
-use zablab_sim::Host;
-use zablab_sim::current::script::{self, CompletedRun};
-use zablab_sim::current::{EventKind, Fault};
+use zablab_sim::runs::CompletedRun;
+use zablab_sim::{EventKind, Fault, Host, runs, script};
 
 const CLIENTS: u32 = 50;
 /// How long a lock is held, in ms.
@@ -39,7 +38,7 @@ fn play(act: impl Fn(u32) -> String, rest: &str) -> CompletedRun {
              run for 2s\ncrash 3\nrun for 8s\nstart 3\nrun for 5s\n";
     text += rest;
     let script = script::parse(&text).unwrap_or_else(|error| panic!("{error}"));
-    script::play(&script, true).unwrap_or_else(|error| panic!("{error}"))
+    runs::play(&script, true).unwrap_or_else(|error| panic!("{error}"))
 }
 
 /// Returns the recipe notices as (time in ms, client, notice).
@@ -56,7 +55,7 @@ fn notices(played: &CompletedRun) -> Vec<(u64, u32, Notice)> {
 /// Returns the crash time in ms of each crashed client.
 fn crash_times(played: &CompletedRun) -> BTreeMap<u32, u64> {
     let crashes = played.events.iter().filter_map(|event| match event.what {
-        EventKind::FaultInjected(Fault::DropClient { client }) => {
+        EventKind::FaultInjected(Fault::CrashClient { client }) => {
             Some((client.0, event.at.as_ms()))
         }
         _ => None,
@@ -344,6 +343,6 @@ fn a_waiter_that_reconnects_gets_the_lock_unless_its_watch_is_dropped_silently()
              expect count(RecipeTold notice=Held) == {holders} and state(b) == CONNECTED"
         );
         let script = script::parse(&text).expect("the script is valid");
-        script::play(&script, true).unwrap_or_else(|error| panic!("{added}: {error}"));
+        runs::play(&script, true).unwrap_or_else(|error| panic!("{added}: {error}"));
     }
 }

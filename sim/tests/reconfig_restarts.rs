@@ -1,7 +1,7 @@
 //! Interrupts the scripts for the rules of decision 11 with restarts. The invariants then report a
 //! lost write or a second leader.
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 const FIVE_SERVERS: [&str; 5] = [
     include_str!("scripts/departure-early-activation.txt"),
@@ -34,7 +34,7 @@ fn check(prefix: &str, restarted: &str, others: &str) {
          run for 2s\nheal\nrun for 15s\ncrash all\nstart all\nrun for 15s\n"
     );
     let parsed = script::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
-    if let Err(error) = script::play(&parsed, false) {
+    if let Err(error) = runs::play(&parsed, false) {
         panic!("{error}\n{text}");
     }
 }

@@ -16,12 +16,11 @@ use zablab_core::process::Input;
 use zablab_core::recording::{Content, FILE_HEADER, Reader, Record, RecordedInput};
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
-use zablab_sim::client::Client;
-use zablab_sim::current::recorded::{self, Replay, StopReason};
-use zablab_sim::current::{EventKind, Fault, Step, TraceEvent};
-use zablab_sim::scheduler::Fifo;
-use zablab_sim::timeline::BranchId;
-use zablab_sim::{Host, World};
+use zablab_sim::recorded::{Replay, StopReason};
+use zablab_sim::simulation::client::Client;
+use zablab_sim::simulation::scheduler::Fifo;
+use zablab_sim::simulation::timeline::BranchId;
+use zablab_sim::{EventKind, Fault, Host, Step, TraceEvent, World, recorded};
 
 fn directory() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/recordings")

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use zablab_sim::current::script::spelling::current_keyword;
+use zablab_sim::legacy::keywords::current_keyword;
 
 const SCRIPT_DIRECTORIES: [&str; 8] = [
     "docs",

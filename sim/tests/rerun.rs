@@ -8,14 +8,14 @@ use std::process::Command;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_core::config::Revision;
-use zablab_sim::formats::trace_json::TraceHash;
 use zablab_sim::formats::zlab::{self, BranchPosition, Move, RecordedRun};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::Narration;
 use zablab_sim::lab::messages::{Done, ExportFormat, Payload, Request, Source, StepSelection};
 use zablab_sim::recorded::StopReason;
+use zablab_sim::runs::rerun;
 use zablab_sim::script::ast::{Action, Given};
-use zablab_sim::{rerun, script};
+use zablab_sim::trace_json::TraceHash;
+use zablab_sim::{runs, script};
 
 pub fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(path)
@@ -58,7 +58,7 @@ pub fn open_link(run: &RecordedRun) -> (Lab, Done) {
 }
 
 pub fn says_rerun(done: &Done) -> bool {
-    matches!(done.frames[0].told.first(), Some(Narration::Beat(item)) if item.tells == "rerun")
+    done.frames[0].narration.first().is_some_and(|it| it.sentence.key() == "rerun")
 }
 
 pub fn export(lab: &mut Lab) -> RecordedRun {
@@ -78,7 +78,7 @@ fn ends_with(lab: &mut Lab, done: &Done, branch: usize, predicate: &str) -> bool
 /// Returns the parent and the actions of each branch, except for waits and faults of one message.
 pub fn outline(run: &RecordedRun) -> Vec<(Option<usize>, Vec<String>)> {
     let action = |it: &Move| match it {
-        Move::Act(Action::Wait(_) | Action::Hold(..) | Action::Lose(..) | Action::Release(_)) => {
+        Move::Act(Action::Wait(_) | Action::Hold(..) | Action::Drop(..) | Action::Release(_)) => {
             None
         }
         Move::Act(action) => Some(action.to_string()),
@@ -108,7 +108,7 @@ fn ordinary_schedules_keep_their_trace_hashes() {
     let files: Vec<PathBuf> = files.map(|it| it.expect("the entry is readable").path()).collect();
     assert_eq!(files.len(), 8);
     for file in files {
-        assert!(script::open(&schedule(file.clone())).expect("the run opens").same, "{file:?}");
+        assert!(runs::open(&schedule(file.clone())).expect("the run opens").same, "{file:?}");
     }
 }
 
@@ -122,7 +122,7 @@ fn embedded_scenarios_keep_their_steps_unless_they_showed_a_deleted_rule() {
     ];
     let mut changed = Vec::new();
     for (name, run) in tables.into_iter().flat_map(|table| links(repository(table))) {
-        if !script::open(&run).expect("the run opens").same {
+        if !runs::open(&run).expect("the run opens").same {
             assert!(rerun::convert_run(&run).is_some(), "{name}");
             changed.push(name);
         }
@@ -200,7 +200,7 @@ fn runs_with_a_joiner_are_rerun_only_if_a_deleted_rule_changed_them() {
     assert_eq!(runs.len(), 7);
     for (name, stored) in runs {
         let is_affected = name.starts_with("restarted") || name.starts_with("discarded");
-        assert_eq!(script::open(&stored).expect("the run opens").same, !is_affected, "{name}");
+        assert_eq!(runs::open(&stored).expect("the run opens").same, !is_affected, "{name}");
         let (mut lab, done) = open_link(&stored);
         assert_eq!(says_rerun(&done), is_affected, "{name}");
         assert_eq!(rerun::convert_run(&export(&mut lab)), None, "{name}");
@@ -226,7 +226,7 @@ fn a_limited_disk_causes_a_rerun_only_if_the_member_list_did_not_fit() {
         let parsed = script::parse(&text).expect("the script is valid");
         let rewound = RecordedRun {
             cursor: BranchPosition { branch: 0, position: 0 },
-            ..script::record(&parsed, &script::play(&parsed, false).expect("the script runs"))
+            ..runs::record(&parsed, &runs::play(&parsed, false).expect("the script runs"))
         };
         assert_eq!(rerun::convert_run(&rewound).is_some(), is_rerun, "{free} bytes");
     }

@@ -102,11 +102,10 @@ fn scripts_as_people_save_them_give_the_same_run() {
 
 #[test]
 fn a_link_opens_from_a_wrapped_and_quoted_email() {
-    let script = zablab_sim::current::script::parse("zablab script 2\nstart all\nstep 20")
-        .expect("a valid script");
-    let played = zablab_sim::current::script::play(&script, true).expect("the script runs");
-    let link =
-        zablab_sim::current::zlab::to_link(&zablab_sim::current::script::record(&script, &played));
+    let script =
+        zablab_sim::script::parse("zablab script 2\nstart all\nstep 20").expect("a valid script");
+    let played = zablab_sim::runs::play(&script, true).expect("the script runs");
+    let link = zablab_sim::formats::zlab::to_link(&zablab_sim::runs::record(&script, &played));
     let link = link.expect("a short run");
     let (first, second) = link.split_at(30);
     for end in [").", "。", "\r\n\r\nBest regards", " a", " ab", "==", "%29"] {
@@ -126,7 +125,7 @@ fn a_link_keeps_the_story_of_its_script() {
     let mut command = Command::new(env!("CARGO_BIN_EXE_zablab-sim"));
     let output = command.args(["run", "--link"]).arg(&path).output().expect("the simulator starts");
 
-    let run = zablab_sim::current::zlab::from_text(&String::from_utf8_lossy(&output.stdout));
+    let run = zablab_sim::formats::zlab::from_text(&String::from_utf8_lossy(&output.stdout));
     let story = format!("{:?}", run.expect("the output has a link"));
     assert!(story.contains("My outage") && story.contains("The survivors carry on"), "{story}");
 }

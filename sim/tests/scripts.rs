@@ -1,10 +1,10 @@
 //! Scripted regression tests for failures found by fuzzing and for options that no lesson covers.
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 fn play(text: &str) {
     let script = script::parse(text).expect("script parses");
-    if let Err(error) = script::play(&script, true) {
+    if let Err(error) = runs::play(&script, true) {
         panic!("{error}");
     }
 }
@@ -319,7 +319,7 @@ fn unidentified_learner_is_printed_as_none_and_stored_output_still_matches() {
     let text = "zablab script 2\ngiven established 2,3\nhold 1->3 FOLLOWERINFO\nstart 1\n\
                 run until event LearnerRefused learner=none within 25s\n----\n\n";
     let script = script::parse(text).expect("script parses");
-    let text = script::rewrite(text, &script, &script::play(&script, false).expect("script runs"));
+    let text = runs::rewrite(text, &script, &runs::play(&script, false).expect("script runs"));
     assert!(text.contains("S3 LearnerRefused learner=none "), "{text}");
     play(&text.replace("=none", &format!("={}", i64::MIN)));
 }

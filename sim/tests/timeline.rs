@@ -2,18 +2,18 @@
 
 use std::sync::Arc;
 
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
-use zablab_sim::bugs::BugSet;
-use zablab_sim::scheduler::{Fifo, Random, Recorded, Scheduler};
-use zablab_sim::timeline::BranchId;
+use zablab_sim::simulation::scheduler::{Fifo, Random};
+use zablab_sim::simulation::timeline::BranchId;
 use zablab_sim::{CrashOutcome, Fault, Host, SimConfig, Step, Timeline, World};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
 
 fn new_timeline(seed: u64) -> Timeline {
-    Timeline::new(Arc::new(SimConfig::with_voters(3, seed)), BugSet::default())
+    Timeline::new(Arc::new(SimConfig::with_voters(3, seed)), Bugs::default())
         .expect("empty disks are valid")
 }
 
@@ -23,7 +23,7 @@ fn run_scenario(run: &mut Timeline, steps: usize) -> Vec<u64> {
     let keep = CrashOutcome::NOTHING;
     let faults = [
         (300, Fault::Crash { server: ServerId(3), keep }),
-        (500, Fault::CutOneWay { from: Host::Server(S1), to: Host::Server(S2) }),
+        (500, Fault::PartitionOneWay { from: Host::Server(S1), to: Host::Server(S2) }),
         (700, Fault::Start { server: ServerId(3) }),
         (800, Fault::HealAll),
     ];
@@ -33,7 +33,9 @@ fn run_scenario(run: &mut Timeline, steps: usize) -> Vec<u64> {
         let fault = faults.iter().find(|(at, _)| *at == number).map(|(_, fault)| *fault);
         let step = match fault {
             Some(fault) => Step::Fault(fault),
-            None => chooser.choose(run.world().event_queue()).expect("a timer is always pending"),
+            None => {
+                chooser.next_step(run.world().event_queue()).expect("a timer is always pending")
+            }
         };
         run.apply(&step);
         prints.push(run.world().fingerprint());
@@ -84,10 +86,9 @@ fn the_same_steps_give_the_same_world() {
     let mut run = new_timeline(4);
     run_scenario(&mut run, 600);
     let mut again =
-        World::new(Arc::new(SimConfig::with_voters(3, 4)), BugSet::default()).expect("valid setup");
-    let mut recorded = Recorded::new(run.steps(BranchId(0)).cloned());
-    while let Some(step) = recorded.choose(again.event_queue()) {
-        again.apply(&step);
+        World::new(Arc::new(SimConfig::with_voters(3, 4)), Bugs::default()).expect("valid setup");
+    for step in run.steps(BranchId(0)) {
+        again.execute(step);
     }
     assert_eq!(again.fingerprint(), run.world().fingerprint());
     assert!(again.violations().is_empty());
@@ -96,10 +97,10 @@ fn the_same_steps_give_the_same_world() {
 #[test]
 fn disabled_step_is_no_op() {
     let mut world =
-        World::new(Arc::new(SimConfig::with_voters(3, 5)), BugSet::default()).expect("valid setup");
-    let step = Fifo.choose(world.event_queue()).expect("a step is pending");
-    world.apply(&step);
+        World::new(Arc::new(SimConfig::with_voters(3, 5)), Bugs::default()).expect("valid setup");
+    let step = Fifo.next_step(world.event_queue()).expect("a step is pending");
+    world.execute(&step);
     let before = world.fingerprint();
-    let events = world.apply(&step);
+    let events = world.execute(&step);
     assert_eq!((world.fingerprint(), events.len()), (before, 0));
 }

@@ -23,9 +23,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use zablab_core::types::ServerId;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::sentence::{Sentence, SentenceArg, Statement};
-use zablab_sim::lab::frames::{EndingFrame, Frame, SituationFrame, merge_compound_actions};
+use zablab_sim::frames::sentence::{Sentence, SentenceArg, Statement};
+use zablab_sim::frames::{EndingFrame, Frame, SituationFrame, merge_compound_actions};
+use zablab_sim::simulation::ids::Host;
 
 use crate::frames::{RecordedRun, initial_world, lessons, messages_in, record_any_run, record_run};
 use facts::{Facts, Past, is_durable, process};

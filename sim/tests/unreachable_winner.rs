@@ -1,6 +1,6 @@
 //! Followers that are a quorum by themselves escape a winner whose quorum port is blocked.
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 /// tickTime in ms and initLimit.
 const TIMINGS: [(u64, u64); 4] = [(2000, 10), (2000, 2), (500, 8), (100, 10)];
@@ -17,7 +17,7 @@ fn escape(servers: u32, (tick_ms, init_limit): (u64, u64), late_ms: u64, seed: u
          run until all(s in {quorum}: serving(s)) within {limit_ms}ms\n"
     );
     let parsed = script::parse(&text).expect("the script is valid");
-    if let Err(error) = script::play(&parsed, true) {
+    if let Err(error) = runs::play(&parsed, true) {
         panic!("{error}\n{text}");
     }
 }

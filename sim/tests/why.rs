@@ -7,11 +7,11 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::fuzz::{self, Failure, FaultSet, FuzzParams};
-use zablab_sim::current::script;
+use zablab_core::injected_bugs::Bugs;
+use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams};
 use zablab_sim::lab::Lab;
 use zablab_sim::why::{self, Verdict};
+use zablab_sim::{fuzz, script};
 
 use crate::frames::lessons;
 use zablab_sim::why::Source;
@@ -65,7 +65,7 @@ pub fn lines_in<'a>(text: &'a str, suspects: &Value) -> Vec<&'a str> {
 pub fn ask(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = 1.into();
     request["id"] = 1.into();
-    serde_json::from_str(&lab.respond_to_json(&request).encode()).expect("JSON")
+    serde_json::from_str(&lab.respond(&request).encode()).expect("JSON")
 }
 
 /// Searches in small parts, as the page does.
@@ -252,7 +252,7 @@ fn bad_runs_have_their_endings_and_causes() {
 fn the_lab_finds_the_same_causes() {
     for (parts, kind, _, _) in BAD_RUNS {
         let text = script_of(parts);
-        let mut lab = Lab::for_page();
+        let mut lab = Lab::new();
         let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
         let explanation = search_in_lab(&mut lab, 0, &length);
         assert_eq!(explanation["ending"]["kind"], *kind, "{text}");
@@ -275,7 +275,7 @@ fn the_lab_finds_the_same_causes() {
 fn the_lab_separates_simultaneous_faults_of_which_only_some_matter() {
     let text = script_of(&["zablab script 2; given servers 4; given observers 4; \
         given established; crash 4; crash 1; crash 2; advance 2s"]);
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let suspects = search_in_lab(&mut lab, 0, &length)["suspects"].clone();
     let of = |index: usize| {
@@ -367,7 +367,7 @@ fn another_harm_does_not_hide_a_cause() {
 fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
     let mut reported = 0;
     for (bug, seed) in [("M13", 1), ("M07", 1)] {
-        let bugs: BugSet = bug.parse().expect("a bug");
+        let bugs: Bugs = bug.parse().expect("a bug");
         let runs = (seed..)
             .map(|seed| fuzz::run(FuzzParams { servers: 3, seed, bugs, faults: FaultSet::ALL }));
         let report = runs.take(200).find(|it| matches!(it.failure, Some(Failure::Broken(_))));
@@ -428,7 +428,7 @@ fn every_demo_of_a_bug_is_blamed_on_its_bug() {
 
 #[test]
 fn a_run_without_a_cause_is_a_branch_that_can_be_shared() {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let opened = ask(&mut lab, json!({"do": "open", "played": script_of(&[THREE, LOST_WRITE])}));
     let length = &opened["view"]["length"];
     let explanation = search_in_lab(&mut lab, 0, length);
@@ -449,14 +449,14 @@ fn a_run_without_a_cause_is_a_branch_that_can_be_shared() {
     }
 
     let link = ask(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
-    assert_eq!(ask(&mut Lab::for_page(), json!({"do": "open", "link": link}))["value"], true);
+    assert_eq!(ask(&mut Lab::new(), json!({"do": "open", "link": link}))["value"], true);
     let unknown = json!({"do": "without", "branch": 0, "position": length, "omit": [99]});
     assert_eq!(ask(&mut lab, unknown)["ok"], false);
 }
 
 #[test]
 fn a_run_without_a_bug_is_a_link() {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let text = script_of(&["given bug M32", THREE, "c1: create /a; advance 1s"]);
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let omit = search_in_lab(&mut lab, 0, &length)["suspects"][0]["omit"].clone();
@@ -471,11 +471,8 @@ fn a_run_without_a_bug_is_a_link() {
 #[test]
 fn the_command_reads_links_and_reports_bad_input() {
     let text = script_of(&[THREE, LOST_WRITE]);
-    let parsed = script::parse(&text).expect("valid");
-    let mut lab = Lab::for_page();
-    let length =
-        ask(&mut lab, json!({"do": "open", "played": parsed.to_string()}))["view"]["length"]
-            .clone();
+    let mut lab = Lab::new();
+    let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     ask(&mut lab, json!({"do": "seek", "branch": 0, "position": length}));
     let link = ask(&mut lab, json!({"do": "export", "as": "zlab"}))["data"].clone();
 

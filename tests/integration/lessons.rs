@@ -26,9 +26,9 @@ use zablab_core::process::Process;
 use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
 use zablab_core::wire::client::OpCode;
-use zablab_sim::Host;
-use zablab_sim::current::script::{self, CompletedRun};
-use zablab_sim::current::{EventKind, zlab};
+use zablab_sim::formats::zlab;
+use zablab_sim::runs::CompletedRun;
+use zablab_sim::{EventKind, Host, runs, script};
 
 /// The system's allocator would take a fifth of the tests' time.
 #[global_allocator]
@@ -75,10 +75,10 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
 
 fn play(path: &Path, text: &str, check_output: bool) -> Result<CompletedRun, String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
-    let played = script::play_with_fingerprints(&script, check_output);
+    let played = runs::play_with_fingerprints(&script, check_output);
     let played = played.map_err(|error| error.to_string())?;
     if !check_output {
-        let rewritten = script::rewrite(text, &script, &played);
+        let rewritten = runs::rewrite(text, &script, &played);
         // Other tests read the scripts at the same time.
         if rewritten != text {
             fs::write(path, rewritten).map_err(|error| error.to_string())?;
@@ -90,9 +90,9 @@ fn play(path: &Path, text: &str, check_output: bool) -> Result<CompletedRun, Str
 /// Checks that a run round-trips through a link of acceptable length.
 fn check_link_round_trip(text: &str, played: &CompletedRun) -> Result<(), String> {
     let script = script::parse(text).map_err(|error| error.to_string())?;
-    let link = zlab::to_link(&script::record(&script, played)).map_err(|e| e.to_string())?;
+    let link = zlab::to_link(&runs::record(&script, played)).map_err(|e| e.to_string())?;
     let run = zlab::from_link(&link).map_err(|error| error.to_string())?;
-    let opened = script::open(&run).map_err(|failure| failure.to_string())?;
+    let opened = runs::open(&run).map_err(|failure| failure.to_string())?;
     let world = |played: &CompletedRun| played.timeline.world().fingerprint();
     if !opened.same || world(&opened.played) != world(played) {
         return Err("the link does not reproduce the run".to_owned());
@@ -112,7 +112,7 @@ fn check_run_json(path: &Path, played: &CompletedRun, check: bool) -> Result<(),
     // Line numbers and answers are those of the script with its current output.
     let text = fs::read_to_string(path).map_err(|error| error.to_string())?;
     let script = script::parse(&text).map_err(|error| error.to_string())?;
-    let link = zlab::to_link(&script::record(&script, played)).map_err(|e| e.to_string())?;
+    let link = zlab::to_link(&runs::record(&script, played)).map_err(|e| e.to_string())?;
     let mut prepared = script_facts::script_facts(&script);
     prepared.insert("link".to_owned(), link.into());
     prepared.insert("steps".to_owned(), played.timeline.position().into());
@@ -273,7 +273,7 @@ fn concurrent_writes_interleave_in_many_orders() {
         .map(|seed| {
             let text = text.replace("given seed 1\n", &format!("given seed {seed}\n"));
             let script = script::parse(&text).expect("script parses");
-            let played = script::play(&script, true).unwrap_or_else(|error| panic!("{error}"));
+            let played = runs::play(&script, true).unwrap_or_else(|error| panic!("{error}"));
             let senders = senders(&played);
             assert_eq!(senders.len(), 6, "seed {seed}");
             let first = senders.iter().min().copied();

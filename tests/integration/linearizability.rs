@@ -4,21 +4,22 @@
 use std::sync::Arc;
 
 use zablab_core::client::{CallError, CallId};
+use zablab_core::injected_bugs::{Bug, Bugs};
 use zablab_core::types::{MonoTime, Path, SessionId};
 use zablab_core::wire::client::{
     CreateMode, CreateRequest, DeleteRequest, ErrorCode, MultiOp, MultiResult, Request, Response,
     SetDataRequest,
 };
 use zablab_core::wire::records::Stat;
-use zablab_sim::bugs::{Bug, BugSet};
-use zablab_sim::client::{Call, Outcome};
 use zablab_sim::fuzz::{self, FuzzParams};
-use zablab_sim::op::ClientOp;
-use zablab_sim::scheduler::{Fifo, Scheduler};
+use zablab_sim::runs::play;
 use zablab_sim::script::ast::Given;
-use zablab_sim::script::{parse, play};
-use zablab_sim::step::Step;
-use zablab_sim::world::World;
+use zablab_sim::script::parse;
+use zablab_sim::simulation::client::{Call, Outcome};
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::simulation::scheduler::Fifo;
+use zablab_sim::simulation::step::Step;
+use zablab_sim::simulation::world::World;
 use zablab_tests::linearizability::{
     REGISTER_KINDS, STEPS_MAX, Totals, Verdict, check, next_request, register_path, twin_path,
 };
@@ -43,7 +44,7 @@ fn check_world(world: &World) -> Verdict {
 
 /// Runs a random schedule and reads every register once more. Returns the verdict, and whether the
 /// final reads were checked.
-fn check_schedule(seed: u64, bugs: BugSet, sync_quorum: bool) -> (Verdict, bool) {
+fn check_schedule(seed: u64, bugs: Bugs, sync_quorum: bool) -> (Verdict, bool) {
     let servers = if seed.is_multiple_of(10) { 5 } else { 3 };
     let plan = FuzzParams { servers, seed, bugs, faults: FAULTS.parse().expect("valid names") };
     let settings = [Given::SyncQuorum(sync_quorum)];
@@ -57,12 +58,12 @@ fn check_schedule(seed: u64, bugs: BugSet, sync_quorum: bool) -> (Verdict, bool)
         (0..REGISTERS).map(register_path).chain((0..REGISTERS).filter_map(twin_path)).collect();
     let reads = paths.iter().map(|path| Request::GetData { path: path.clone(), watch: false });
     for request in [Request::Sync { path: register_path(0) }].into_iter().chain(reads) {
-        world.apply(&Step::Act { client, op: Arc::new(ClientOp::Request(request)) });
+        world.execute(&Step::Act { client, op: Arc::new(ClientOp::Request(request)) });
     }
     for _ in 0..FINAL_STEPS {
         let is_pending = world.client(client).is_some_and(|client| client.pending() > 0);
-        let Some(step) = Fifo.choose(world.event_queue()).filter(|_| is_pending) else { break };
-        world.apply(&step);
+        let Some(step) = Fifo.next_step(world.event_queue()).filter(|_| is_pending) else { break };
+        world.execute(&step);
     }
     let history = world.client(client).expect("the client exists").history();
     let is_answered = |call: &Call| {
@@ -79,7 +80,7 @@ fn accepts_fuzzed_histories() {
     let (first, count) = (number("ZABLAB_SEED", 1), number("ZABLAB_HISTORIES", 40));
     let (mut totals, mut unread, mut failed) = (Totals::default(), 0, Vec::new());
     for seed in first..first + count {
-        let (verdict, has_final_reads) = check_schedule(seed, BugSet::default(), true);
+        let (verdict, has_final_reads) = check_schedule(seed, Bugs::default(), true);
         if let Some(failure) = verdict.failures().first() {
             println!("seed {seed}: {failure}");
             failed.push(seed);
@@ -100,12 +101,12 @@ fn accepts_fuzzed_histories() {
 
 #[test]
 fn rejects_a_lost_write() {
-    let with_bug = |seed| check_schedule(seed, BugSet::default().with(Bug::M32), true).0;
+    let with_bug = |seed| check_schedule(seed, Bugs::default().with(Bug::AckBeforeFsync), true).0;
     // The search begins at a seed that is known to lose a write, because few seeds do.
     let seed = (364..=1364).find(|seed| !with_bug(*seed).rejected.is_empty());
     let seed = seed.expect("M32 loses a write");
     println!("M32 is rejected at seed {seed}");
-    assert_eq!(check_schedule(seed, BugSet::default(), true).0.failures(), [""; 0]);
+    assert_eq!(check_schedule(seed, Bugs::default(), true).0.failures(), [""; 0]);
 }
 
 /// A client of an isolated leader syncs and reads, after the new leader has committed a write.

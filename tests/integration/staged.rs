@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 use zablab_tests::outcomes::stored::{self, FIREWALL, STAGED, SYNC_SIZES};
 
 /// Every script of this topic must have been staged.
@@ -31,7 +31,7 @@ fn commands(text: &str) -> Vec<&str> {
 
 pub fn play(text: &str) -> Result<(), String> {
     let script = script::parse(text).expect("script is valid");
-    script::play(&script, false).map(drop).map_err(|error| error.to_string())
+    runs::play(&script, false).map(drop).map_err(|error| error.to_string())
 }
 
 /// A transcript is its script, with what ZooKeeper did in place of the script's own assertions.

@@ -286,7 +286,7 @@ fn recovers_standalone_data_dir() {
     assert_eq!(database.last_zxid, Zxid(0x1f));
     assert_eq!(database.tree.digest(), 0x8_e20f_d3ca);
     assert_eq!(recovered.epochs, Epochs::default());
-    assert_eq!(recovered.notes, Vec::<String>::new());
+    assert_eq!(recovered.notes, []);
     let recent: Vec<u64> = recovered.recent.iter().map(|record| record.zxid().0).collect();
     assert_eq!(recent, [0x1d, 0x1e, 0x1f]);
     assert_eq!(files.last_zxid(), Zxid(0x1f));
@@ -319,7 +319,7 @@ fn recovers_ensemble_member_data_dir() {
     assert_eq!(recovered.database.last_zxid, Zxid(0x3_0000_0002));
     assert_eq!(recovered.epochs, Epochs { accepted: Epoch(3), current: Epoch(3) });
     assert_eq!(recovered.database.tree.digest(), 0x4_d6df_47c3);
-    assert_eq!(recovered.notes, Vec::<String>::new());
+    assert_eq!(recovered.notes, []);
     // Replay from the older snapshots crosses a TRUNC and two epoch changes.
     for newest in ["snapshot.200000006", "snapshot.100000016"] {
         let mut older = data_dir.clone();
@@ -371,11 +371,15 @@ fn assert_drops_last_record(mut data_dir: DataDir, end: u64) {
     assert_eq!(recovered.database.last_zxid, Zxid(0x1e));
     assert_eq!(recovered.database.tree.digest(), 0x8_d759_4dcd);
     assert_eq!(recovered.notes.len(), 2, "{:?}", recovered.notes);
-    assert!(recovered.notes[1].contains("is kept as replaced.1e.tail-"), "{:?}", recovered.notes);
+    assert!(
+        recovered.notes[1].text.contains("is kept as replaced.1e.tail-"),
+        "{:?}",
+        recovered.notes
+    );
     assert!(repairs.contains(&FileOp::SetLen(id("log.1d"), end)));
     data_dir.run(&repairs);
     assert_eq!(data_dir.get("log.1d").len() as u64, end);
-    assert_eq!(data_dir.recover().unwrap().recovered.notes, Vec::<String>::new());
+    assert_eq!(data_dir.recover().unwrap().recovered.notes, []);
     assert_eq!(data_dir.state(), recovered.database);
 }
 
@@ -446,7 +450,7 @@ fn skips_corrupt_snapshot_covered_by_log() {
     assert_eq!(recovered.database.tree.digest(), want.tree.digest());
     assert_eq!(recovered.database.last_zxid, want.last_zxid);
     let skipped = Reason::SnapshotSkipped.message(&[&"snapshot.1c", &""]);
-    assert!(recovered.notes[0].starts_with(&skipped), "{:?}", recovered.notes);
+    assert!(recovered.notes[0].text.starts_with(&skipped.text), "{:?}", recovered.notes);
 }
 
 #[test]

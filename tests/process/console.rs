@@ -4,10 +4,10 @@ use std::io::{self, Read, Write};
 use std::process::{Command, Stdio};
 
 use zablab_harness::{Ensemble, zablab};
-use zablab_sim::console::ConsoleEntryKind;
+use zablab_sim::frames::Frame;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::Frame;
 use zablab_sim::lab::messages::{Request, Source, StepSelection};
+use zablab_sim::simulation::console::ConsoleEntryKind;
 
 /// The commands, one per line. `SERVERS` stands for the connect string.
 const COMMANDS: &str = include_str!("console_commands.txt");

@@ -10,9 +10,9 @@ use zablab_harness::{
     STARTUP_TIMEOUT, TempDir, Up, free_ports, is_running, run_to_failure, signal, wait_until,
     zablab,
 };
-use zablab_sim::fault::Fault;
 use zablab_sim::recorded::{self, StopReason};
-use zablab_sim::trace::EventKind;
+use zablab_sim::simulation::fault::Fault;
+use zablab_sim::simulation::trace::EventKind;
 
 /// Prints the pid of the only server.
 const PRINT_SERVER_PID: &str = r#"grep . "${ZABLAB_CONTROL%/*}/server-1/data/zablab.lock""#;
@@ -144,7 +144,7 @@ fn failed_command_leaves_only_its_recording() {
     assert_eq!(saved.metadata().expect("it exists").permissions().mode() & 0o777, 0o600);
     let mut losses = 0;
     let replay = recorded::replay(&fs::read(saved).expect("read failed"), |event| {
-        losses += usize::from(matches!(event.what, EventKind::FaultInjected(Fault::Lose { .. })));
+        losses += usize::from(matches!(event.what, EventKind::FaultInjected(Fault::Drop { .. })));
     });
     assert_eq!((replay.expect("a recording").stop.reason, losses), (StopReason::End, 1));
 }

@@ -25,7 +25,7 @@ use zablab_core::wire::quorum::{
     RevalidateRequest,
 };
 use zablab_core::wire::txn;
-use zablab_sim::formats::{trace_json, zlab};
+use zablab_sim::formats::zlab;
 use zablab_sim::lab::messages;
 use zablab_sim::{recorded, script};
 
@@ -180,18 +180,16 @@ pub fn config(bytes: &[u8]) {
     let _ = ServerConfig::parse(zoo_cfg, myid);
 }
 
-/// Fuzzes the decoders for the simulator's formats: runs, events, messages and scripts.
+/// Fuzzes the decoders for the simulator's formats: runs, messages and scripts.
 pub fn trace(bytes: &[u8]) {
     let _ = zlab::decode(bytes);
     let text = String::from_utf8_lossy(bytes);
     let _ = zlab::from_link(&text);
-    let _ = messages::RequestEnvelope::decode(&text);
+    if let Ok(request) = serde_json::from_str(&text) {
+        let _ = messages::decode_request(&request);
+    }
 
     for line in text.lines() {
-        if let Ok(event) = trace_json::decode(line) {
-            let again = trace_json::decode(&trace_json::encode(&event));
-            assert_eq!(again.ok(), Some(event));
-        }
         if let Ok(act) = script::parse_action(line) {
             assert_eq!(script::parse_action(&act.to_string()), Ok(act));
         }
@@ -252,7 +250,7 @@ pub fn server_log(mut bytes: &[u8]) {
     let read = reader.add(&mut bytes);
     let Ok(report) = read.and_then(|()| zablab_explain::Report::new(reader)) else { return };
     for position in report.summary.findings.iter().flat_map(|finding| &finding.evidence) {
-        assert!(report.moment(*position).is_some());
+        assert!(report.moment(*position, None).is_some());
     }
     for row in report.rows(0..100) {
         assert!(!row.text.contains(|c: char| c.is_control() && c != '\t'));

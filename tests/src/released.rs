@@ -5,8 +5,8 @@ use std::path::PathBuf;
 
 use zablab_sim::formats::zlab;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Done, ExportFormat, Request, RequestEnvelope, Source, View};
-use zablab_sim::script;
+use zablab_sim::lab::messages::{Done, Request, Source, View};
+use zablab_sim::{runs, script};
 
 /// Returns the directory with the files of the release at `commit`.
 fn folder(commit: &str) -> PathBuf {
@@ -63,7 +63,7 @@ fn counterexample_violates_same_invariant() {
 fn an_exported_script_runs() {
     let script =
         script::parse(&(text("paxos.txt") + "# default revision\n")).expect("script parses");
-    script::play(&script, true).expect("script passes");
+    runs::play(&script, true).expect("script passes");
 }
 
 /// Later fixes would change both runs: one delays a learner's timeout, and one logs a failed login.
@@ -72,25 +72,6 @@ fn runs_keep_their_trace_hashes() {
     let read = |file| fs::read(folder("3e6f5fc").join(file)).expect("fixture exists");
     let link = String::from_utf8(read("failed-login.txt")).expect("link is text");
     for run in [zlab::decode(&read("slow-learner.zlab")), zlab::from_link(link.trim())] {
-        assert!(script::open(&run.expect("run decodes")).expect("run opens").same);
+        assert!(runs::open(&run.expect("run decodes")).expect("run opens").same);
     }
-}
-
-#[test]
-fn worker_responses_keep_the_legacy_keywords_unless_asked() {
-    let respond = |mut lab: Lab| {
-        let script =
-            "zablab script 2\ngiven servers 3\ngiven scheduler random\npartition 1 from 2,3\n";
-        let requests = [
-            Request::Open(Source::Played(script.into())),
-            Request::Frames { branch: 0, from: 0, to: 2 },
-            Request::Export { r#as: ExportFormat::Schedule },
-        ];
-        requests.map(|ask| lab.respond(RequestEnvelope { id: 1, ask }).encode()).concat()
-    };
-    let legacy = respond(Lab::new());
-    let current = respond(Lab::with_current_keywords());
-    assert!(current.contains("partition 1 from 2,3") && current.contains("scheduler random"));
-    let converted = current.replace("\"partition ", "\"cut ").replace("scheduler r", "chooser r");
-    assert_eq!(legacy, converted);
 }

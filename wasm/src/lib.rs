@@ -1,7 +1,7 @@
 //! WebAssembly bindings for the lab. Requests and responses are JavaScript objects.
 //!
-//! A [`Core`] runs in a web worker. The message formats are defined in `docs/reference/formats.md`
-//! and `www/src/engine/types.ts`, and [`zablab_sim::lab`] executes the requests.
+//! A [`Core`] runs in a web worker. The message formats are defined by [`zablab_sim::lab`], which
+//! executes the requests. They are internal to Zablab.
 
 use std::cell::RefCell;
 use std::panic::PanicHookInfo;
@@ -11,9 +11,9 @@ use js_sys::{Array, JSON, Map, Object, Reflect};
 use serde_json::Value;
 use wasm_bindgen::prelude::{JsCast, JsError, JsValue, wasm_bindgen};
 use web_sys::Performance;
-use zablab_sim::current::script;
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{MessageError, Response};
+use zablab_sim::{runs, script};
 
 /// The deepest nesting of a request, as in `serde_json`.
 const DEPTH_MAX: u32 = 128;
@@ -30,7 +30,7 @@ thread_local! {
 
 /// The simulator instance exported to JavaScript.
 #[wasm_bindgen]
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub struct Core {
     lab: Lab,
 }
@@ -38,21 +38,12 @@ pub struct Core {
 #[wasm_bindgen]
 impl Core {
     /// Creates a simulator with no open run, and installs a panic hook that logs to the console.
-    #[wasm_bindgen(constructor)]
-    pub fn new() -> Core {
-        Core::start(Lab::new())
-    }
-
-    /// Creates a simulator whose responses have today's script keywords instead of the legacy ones.
-    #[wasm_bindgen(js_name = withCurrentKeywords)]
-    pub fn with_current_keywords() -> Core {
-        Core::start(Lab::with_current_keywords())
-    }
-
-    /// Like `withCurrentKeywords`, but frames have only their typed narration, and `told` is empty.
     #[wasm_bindgen(js_name = forPage)]
     pub fn for_page() -> Core {
-        Core::start(Lab::for_page())
+        std::panic::set_hook(Box::new(record_panic));
+        Core {
+            lab: Lab::new().with_clock(read_clock),
+        }
     }
 
     /// Executes `request` and returns the response as a JavaScript object.
@@ -69,17 +60,10 @@ impl Core {
     /// faster to build than objects, and cheaper to post to another thread.
     pub fn answer(&mut self, request: JsValue) -> String {
         match to_json(request) {
-            Ok(request) => self.lab.respond_as_text(&request),
+            Ok(request) => self.lab.respond(&request).encode(),
             Err(why) => {
                 Response::from_decode_error(&MessageError::Syntax { why, id: None }).encode()
             }
-        }
-    }
-
-    fn start(lab: Lab) -> Core {
-        std::panic::set_hook(Box::new(record_panic));
-        Core {
-            lab: lab.with_clock(read_clock),
         }
     }
 }
@@ -98,7 +82,7 @@ pub fn last_panic() -> Option<String> {
 #[wasm_bindgen(js_name = traceHash)]
 pub fn trace_hash(script: &str, seed: u64) -> Result<String, JsError> {
     let script = script::parse(script)?;
-    let hash = script::trace_hash(&script, seed)?;
+    let hash = runs::trace_hash(&script, seed)?;
     Ok(format!("{hash:016x}"))
 }
 

@@ -47,7 +47,7 @@ fn ask(core: &mut Core, mut request: Value) -> Value {
 
 #[cfg_attr(target_family = "wasm", wasm_bindgen_test)]
 fn opens_advances_and_rewinds_a_run() {
-    let core = &mut Core::new();
+    let core = &mut Core::for_page();
     let script = "zablab script 2\ngiven servers 3\ngiven observers 3\n";
     let opened = ask(core, json!({ "do": "open", "script": script }));
     assert_eq!(opened["frames"][0]["position"], 0);
@@ -74,14 +74,14 @@ fn opens_advances_and_rewinds_a_run() {
 #[cfg_attr(target_family = "wasm", wasm_bindgen_test)]
 fn a_request_may_have_maps_big_integers_and_undefined_fields() {
     let request = "{ v: 1n, id: 2n, do: 'editor', task: new Map([['is', 'words']]), x: undefined }";
-    let response = handle(&mut Core::new(), js(request));
+    let response = handle(&mut Core::for_page(), js(request));
     assert_eq!(response["ok"], true);
     assert_eq!(response["id"], 2);
 }
 
 #[cfg_attr(target_family = "wasm", wasm_bindgen_test)]
 fn an_invalid_request_gets_an_error_that_names_the_cause() {
-    let core = &mut Core::new();
+    let core = &mut Core::for_page();
     for (request, cause) in [
         ("'x'", "expected a JSON object"),
         ("null", "expected a JSON object"),
@@ -154,7 +154,7 @@ fn a_panic_is_logged_to_the_console_and_kept() {
         return logged;
     }")
     .into();
-    let _core = Core::new();
+    let _core = Core::for_page();
     let panics = Closure::<dyn Fn()>::new(|| panic!("on purpose"));
 
     let logged = logged_by

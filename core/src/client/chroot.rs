@@ -20,7 +20,7 @@ pub struct Chroot(Option<Path>);
 impl Chroot {
     /// Creates a chroot at `path`, where `/` means no chroot. Returns `None` if the path is
     /// invalid.
-    pub fn new(path: &str) -> Option<Chroot> {
+    pub(crate) fn new(path: &str) -> Option<Chroot> {
         if !is_valid(path) {
             return None;
         }

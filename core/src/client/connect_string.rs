@@ -26,7 +26,6 @@ pub struct ConnectString {
 
 /// An error from parsing a connect string.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ConnectStringError {
     /// A server is not of the form `host` or `host:port`. An IPv6 address needs brackets or a port.
     #[error("invalid server \"{server}\": expected host or host:port")]

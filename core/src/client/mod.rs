@@ -16,7 +16,7 @@ mod watches;
 
 pub use acl_text::{acl_text, parse_acl};
 pub use chroot::Chroot;
-pub use connect_string::{CLIENT_PORT, ConnectString, ConnectStringError};
+pub use connect_string::{CLIENT_PORT, ConnectString};
 pub use session::{Session, Settings};
 pub use traits::ReconnectTrait;
 
@@ -162,7 +162,6 @@ pub enum SessionState {
 /// The reason that a request failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[non_exhaustive]
 pub enum CallError {
     /// The server returned an error.
     #[error("the server returned error {code}")]

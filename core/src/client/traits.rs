@@ -6,8 +6,7 @@
 
 /// One deviation from the default behavior of a [`Session`](super::Session). Traits are
 /// independent, and can be combined.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 pub enum ReconnectTrait {
     /// The xids of each connection start at 1, as in kazoo.
     RestartXids,

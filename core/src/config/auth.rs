@@ -40,9 +40,9 @@ impl ServerConfig {
             auth.add_credentials(&file)?;
         }
 
-        let is_required = self.core.proofs.required_schemes.contains("sasl");
+        let is_required = self.core.auth.required_schemes.contains("sasl");
         match file.client_users(section) {
-            Ok(users) => self.core.proofs.sasl_users = Some(users),
+            Ok(users) => self.core.auth.sasl_users = Some(users),
             Err(ConfigError::NoSection { .. }) if !is_required && self.quorum_auth.is_some() => {}
             Err(error @ ConfigError::NoSection { .. }) if !is_required => {
                 self.warnings.push(format!("{error}: clients cannot authenticate with SASL"));
@@ -50,7 +50,7 @@ impl ServerConfig {
             Err(error) => return Err(error),
         }
 
-        if self.core.proofs.sasl_users.is_some() && !self.core.rules.names_sasl {
+        if self.core.auth.sasl_users.is_some() && !self.core.features.names_sasl {
             self.warnings.push(String::from(
                 "ACLs cannot use the sasl scheme: no authProvider is SASLAuthenticationProvider",
             ));
@@ -212,7 +212,7 @@ mod tests {
 
     fn required(lines: &str) -> Option<String> {
         let text = format!("dataDir=/d\nclientPort=1\nenforce.auth.enabled=true\n{lines}");
-        let schemes = ServerConfig::parse(&text, None).ok()?.core.proofs.required_schemes;
+        let schemes = ServerConfig::parse(&text, None).ok()?.core.auth.required_schemes;
         Some(schemes.iter().cloned().collect::<Vec<_>>().join(" "))
     }
 
@@ -235,7 +235,7 @@ mod tests {
             let line = format!("authProvider.1={package}.SASLAuthenticationProvider");
             let config = ServerConfig::parse(&format!("dataDir=/d\nclientPort=1\n{line}"), None);
             let config = config.expect("valid configuration");
-            assert_eq!(config.core.rules.names_sasl, is_built_in, "{package}");
+            assert_eq!(config.core.features.names_sasl, is_built_in, "{package}");
             assert_eq!(config.warnings.is_empty(), is_built_in, "{package}");
         }
     }

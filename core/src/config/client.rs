@@ -26,7 +26,6 @@ const IGNORED: [&str; 2] = ["request.timeout", "disableAutoWatchReset"];
 
 /// A client's TLS and SASL configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ClientConfig {
     /// The TLS settings, if `zookeeper.client.secure=true`.
     pub tls: Option<ClientTls>,
@@ -43,7 +42,6 @@ pub struct ClientConfig {
 
 /// The TLS settings of a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ClientTls {
     /// The values of `zookeeper.ssl.*`.
     pub context: TlsContext,

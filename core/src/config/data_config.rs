@@ -7,7 +7,6 @@ use super::{ConfigError, FilesConfig, JavaOption};
 
 /// The location and file settings of a server's data.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DataConfig {
     /// `dataDir`.
     pub data_dir: String,

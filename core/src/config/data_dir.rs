@@ -55,14 +55,14 @@ mod tests {
     #[test]
     fn nothing_is_purged_unless_an_interval_is_given() {
         let usual = parse("");
-        assert_eq!(usual.purging, PurgeConfig { keep: 3, interval_hours: None });
+        assert_eq!(usual.purge, PurgeConfig { keep: 3, interval_hours: None });
         assert!(usual.creates_dirs);
         for off in ["0", "-1"] {
             let off = parse(&alloc::format!("autopurge.purgeInterval={off}\n"));
-            assert_eq!(off.purging.interval_hours, None);
+            assert_eq!(off.purge.interval_hours, None);
         }
         let own = parse("autopurge.purgeInterval=24\nautopurge.snapRetainCount=10\n");
-        assert_eq!(own.purging, PurgeConfig { keep: 10, interval_hours: Some(24) });
+        assert_eq!(own.purge, PurgeConfig { keep: 10, interval_hours: Some(24) });
         assert_eq!(own.warnings, [""; 0]);
         assert!(!parse("zookeeper.datadir.autocreate=false\n").creates_dirs);
     }
@@ -71,7 +71,7 @@ mod tests {
     fn retains_at_least_three_snapshots() {
         for few in ["2", "0", "-5"] {
             let few = parse(&alloc::format!("autopurge.snapRetainCount={few}\n"));
-            assert_eq!(few.purging.keep, 3);
+            assert_eq!(few.purge.keep, 3);
             assert_eq!(few.warnings, ["autopurge.snapRetainCount was raised to 3"]);
         }
     }

@@ -42,7 +42,7 @@ impl DigestAlg {
     pub const SHA1: DigestAlg = DigestAlg(None);
 
     /// Computes the hash of `bytes`.
-    pub fn digest(self, bytes: &[u8]) -> Vec<u8> {
+    pub(crate) fn digest(self, bytes: &[u8]) -> Vec<u8> {
         match self.0 {
             Some((_, hash)) => hash(bytes),
             None => hash::<sha1::Sha1>(bytes),

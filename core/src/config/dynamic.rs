@@ -14,9 +14,6 @@ use super::{ConfigError, Ensemble};
 use crate::sorted::sort;
 use crate::types::ServerId;
 
-#[doc(hidden)]
-pub use crate::compat::config_dynamic::*;
-
 /// The default name of the static configuration file. A driver may use a different one.
 pub const STATIC_FILE: &str = "zoo.cfg";
 /// The file name suffix of the proposed configuration.
@@ -89,7 +86,7 @@ pub fn text(ensemble: &Ensemble, with_version: bool) -> String {
 ///
 /// # Errors
 /// Fails if the text is not a valid properties file.
-pub fn rewrite_static_config(
+pub(crate) fn rewrite_static_config(
     zoo_cfg: &[u8],
     path: &str,
     me: ServerId,

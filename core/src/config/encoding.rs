@@ -19,7 +19,6 @@ const AFTER_BOM: &str = "ZooKeeper ignores a line that begins with a byte-order 
 
 /// The differences between how ZooKeeper and this server decode a `zoo.cfg`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Comparison {
     /// A warning for each line that differs.
     pub warnings: Vec<String>,
@@ -29,7 +28,6 @@ pub struct Comparison {
 
 /// A data directory path as decoded by this server and by ZooKeeper.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DecodedDataPath {
     /// `dataDir` or `dataLogDir`.
     pub key: String,

@@ -3,7 +3,7 @@
 //!
 //! Source: Java's `QuorumPeer.QuorumServer`, `QuorumMaj` and `QuorumHierarchical`.
 
-use alloc::string::{String, ToString};
+use alloc::string::String;
 use alloc::vec::Vec;
 use core::fmt::{self, Write};
 
@@ -28,7 +28,7 @@ type ParseEntry = fn(&str) -> Result<ServerEntry, EntryError>;
 impl Ensemble {
     /// Returns a server's entry in this configuration, or else in the proposed one, whose quorum
     /// may depend on that server.
-    pub fn server_entry<'a>(
+    pub(crate) fn server_entry<'a>(
         &'a self,
         next: Option<&'a Ensemble>,
         sid: ServerId,
@@ -107,7 +107,7 @@ impl Ensemble {
     }
 
     /// Returns the first server that has more than one address, if any.
-    pub fn first_multi_address_server(&self) -> Option<ServerId> {
+    pub(crate) fn first_multi_address_server(&self) -> Option<ServerId> {
         self.servers.iter().find(|(_, entry)| !entry.more.is_empty()).map(|(sid, _)| *sid)
     }
 
@@ -253,12 +253,6 @@ impl HostPort {
         self.host == ANY_ADDRESS
             || (self.host.contains(':') && self.host.bytes().all(|byte| b"0:".contains(&byte)))
     }
-
-    /// Parses `host:port`, with an IPv6 address in brackets. Returns `None` if the text is invalid.
-    pub fn parse(text: &str) -> Option<HostPort> {
-        let (host, port) = split_host(text)?;
-        Some(HostPort { host: host.to_string(), port: parse_port(port)? })
-    }
 }
 
 /// Parses a server id as written in `myid` and `server.N`: decimal digits only.
@@ -393,25 +387,9 @@ fn host_port(host: &str, port: &str) -> Result<HostPort, EntryError> {
     Ok(HostPort { host: host::normalize(host).ok_or(EntryError::Form)?, port })
 }
 
-/// Splits `host:rest` or `[address]:rest`.
-fn split_host(text: &str) -> Option<(&str, &str)> {
-    let (host, rest) = match text.strip_prefix('[') {
-        Some(bracketed) => bracketed.split_once("]:")?,
-        None => text.split_once(':')?,
-    };
-    let host = host.trim();
-    if is_host(host) { Some((host, rest)) } else { None }
-}
-
 /// Returns whether the host is non-empty and has no whitespace or closing bracket.
 fn is_host(host: &str) -> bool {
     !host.is_empty() && !host.contains(|c: char| c.is_whitespace() || c == ']')
-}
-
-/// Parses a port from 1 to 65535.
-pub(super) fn parse_port(text: &str) -> Option<u16> {
-    let digits = text.bytes().all(|b| b.is_ascii_digit());
-    text.parse().ok().filter(|&port| digits && port > 0)
 }
 
 #[cfg(test)]
@@ -529,10 +507,7 @@ mod tests {
         );
         let quorums = ensemble.quorums();
         let is_quorum = |sids: &[i64]| {
-            quorums.is_quorum(
-                &crate::injected_bugs::InjectedBugs::CORRECT,
-                sids.iter().copied().map(ServerId),
-            )
+            quorums.is_quorum(crate::injected_bugs::Bugs::NONE, sids.iter().copied().map(ServerId))
         };
         assert!(is_quorum(&[1, 2]) && !is_quorum(&[1, 3]));
     }

@@ -7,7 +7,7 @@ use alloc::format;
 use alloc::string::String;
 
 use super::keys::ConfigReader;
-use super::{ConfigError, JavaOption, Membership};
+use super::{ConfigError, Membership};
 use crate::limits::{GLOBAL_OUTSTANDING_LIMIT, MAX_BATCH_SIZE};
 
 const OUTSTANDING_KEY: &str = "globalOutstandingLimit";
@@ -31,18 +31,48 @@ impl Default for LoadLimits {
     }
 }
 
+/// How a server limits the work that it takes on at once.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
+pub enum LoadControl {
+    /// The server applies these limits, and divides long work among its inputs.
+    Limited(LoadLimits),
+    /// The variant of the protocol up to release 0.4.0, which only stored runs and recordings use.
+    /// The server has fixed limits, does all the work that they admit at once, and keeps its old
+    /// tree until a SNAP is complete.
+    Eager,
+}
+
+impl Default for LoadControl {
+    fn default() -> LoadControl {
+        LoadControl::Limited(LoadLimits::default())
+    }
+}
+
+impl LoadControl {
+    /// Returns the limits of `zoo.cfg`, unless the server ignores them.
+    pub fn limits(self) -> Option<LoadLimits> {
+        match self {
+            LoadControl::Limited(limits) => Some(limits),
+            LoadControl::Eager => None,
+        }
+    }
+}
+
 impl LoadLimits {
-    /// Reads the limits from a `zoo.cfg` and the `-D` options. An invalid value selects the
-    /// default, and [`super::ServerConfig`] has the warning about it.
-    ///
-    /// # Errors
-    /// Fails if the text is not a valid properties file.
-    pub fn read(zoo_cfg: &str, options: &[JavaOption]) -> Result<LoadLimits, ConfigError> {
-        ConfigReader::with_options(zoo_cfg, options)?.load_limits()
+    /// Creates the limits of `globalOutstandingLimit` and `maxBatchSize`. `None` selects a default.
+    pub fn new(outstanding: Option<i64>, batch_size: Option<i64>) -> LoadLimits {
+        let mut limits = LoadLimits::default();
+        if let Some(limit) = outstanding {
+            limits.global_outstanding_limit = usize::try_from(limit).unwrap_or(0);
+        }
+        if let Some(size) = batch_size {
+            limits.max_batch_size = if size > 0 { size as usize } else { UNLIMITED };
+        }
+        limits
     }
 
     /// Returns the lines of a `zoo.cfg` that select these limits.
-    pub fn to_lines(self) -> String {
+    pub(crate) fn to_lines(self) -> String {
         let LoadLimits { global_outstanding_limit, max_batch_size } = self;
         format!("{OUTSTANDING_KEY}={global_outstanding_limit}\n{BATCH_KEY}={max_batch_size}\n")
     }
@@ -65,14 +95,9 @@ impl LoadLimits {
 
 impl ConfigReader {
     pub(super) fn load_limits(&mut self) -> Result<LoadLimits, ConfigError> {
-        let mut limits = LoadLimits::default();
-        if let Some(limit) = self.read_integer(OUTSTANDING_KEY, i64::MIN..=i64::MAX)? {
-            limits.global_outstanding_limit = usize::try_from(limit).unwrap_or(0);
-        }
-        if let Some(size) = self.read_integer(BATCH_KEY, i64::MIN..=i64::MAX)? {
-            limits.max_batch_size = if size > 0 { size as usize } else { UNLIMITED };
-        }
-        Ok(limits)
+        let outstanding = self.read_integer(OUTSTANDING_KEY, i64::MIN..=i64::MAX)?;
+        let batch_size = self.read_integer(BATCH_KEY, i64::MIN..=i64::MAX)?;
+        Ok(LoadLimits::new(outstanding, batch_size))
     }
 }
 
@@ -82,7 +107,8 @@ mod tests {
     use crate::config::ServerConfig;
 
     fn read(lines: &str) -> LoadLimits {
-        LoadLimits::read(lines, &[]).expect("valid lines")
+        let mut reader = ConfigReader::with_options(lines, &[]).expect("valid lines");
+        reader.load_limits().expect("valid values")
     }
 
     /// Returns the share of server `me`. Server 9 is an observer.

@@ -38,11 +38,12 @@ mod zoo_cfg;
 pub use admin::{AdminServer, Https, Monitoring};
 pub use client::{ClientConfig, ClientTls};
 pub use data_config::DataConfig;
-pub use data_dir::PurgeConfig;
+pub(crate) use data_dir::PurgeConfig;
 pub use digest_alg::DigestAlg;
-pub use ensemble::EntryError;
-pub use jaas::{JaasSettings, Login, Password};
-pub use load_limits::LoadLimits;
+pub(crate) use ensemble::EntryError;
+pub(crate) use jaas::JaasSettings;
+pub use jaas::{Login, Password};
+pub use load_limits::{LoadControl, LoadLimits};
 pub use membership::Membership;
 pub use protocol::{KeyUsage, ProtocolConfig};
 pub use quorum_auth::QuorumAuth;
@@ -60,9 +61,6 @@ use crate::limits;
 use crate::quorum::GroupId;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::types::ServerId;
-
-#[doc(hidden)]
-pub use crate::compat::config::*;
 
 /// A host name or IP address with a port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
@@ -161,21 +159,23 @@ pub struct Config {
     pub sync_quorum: bool,
     /// The protocol fixes to apply. Only simulations use an earlier revision than the latest.
     pub revision: Revision,
+    /// The limits on outstanding requests and on the batches of the log.
+    pub load: LoadControl,
     /// The leader election algorithm.
     pub election: ElectionAlg,
     /// The feature flags for request processing.
-    pub rules: FeatureFlags,
+    pub features: FeatureFlags,
     /// The settings for local and read-only sessions.
     pub sessions: SessionConfig,
     /// The super user's `digest` id, if configured (`DigestAuthenticationProvider.superDigest`).
     pub super_digest: Option<String>,
     /// The SASL and X.509 authentication settings.
-    pub proofs: AuthConfig,
+    pub auth: AuthConfig,
     /// The names that `addauth ensemble` accepts (`ensembleAuthName`); an empty set accepts any.
     /// `None` if no `authProvider.N` adds that scheme.
     pub ensemble_names: Option<SortedSet<String>>,
     /// The settings for deleting expired container and TTL znodes.
-    pub reaping: ReaperConfig,
+    pub reaper: ReaperConfig,
 }
 
 /// Feature flags for request processing. Must be the same on all servers.
@@ -313,13 +313,14 @@ impl Default for Config {
             cross_epoch: CrossEpochSync::default(),
             sync_quorum: false,
             revision: Revision::LATEST,
+            load: LoadControl::default(),
             election: ElectionAlg::default(),
-            rules: FeatureFlags::default(),
+            features: FeatureFlags::default(),
             sessions: SessionConfig::default(),
             super_digest: None,
-            proofs: AuthConfig::default(),
+            auth: AuthConfig::default(),
             ensemble_names: None,
-            reaping: ReaperConfig::default(),
+            reaper: ReaperConfig::default(),
         }
     }
 }
@@ -339,13 +340,13 @@ impl Config {
 
     /// Returns how long a server looks for a leader before entering read-only mode, in
     /// milliseconds.
-    pub fn read_only_wait_ms(&self) -> u64 {
+    pub(crate) fn read_only_wait_ms(&self) -> u64 {
         u64::from(self.tick_time_ms).max(limits::READ_ONLY_WAIT_MS)
     }
 
     /// Returns the maximum delay of a session touch on its way to the leader, in milliseconds. The
     /// leader extends session timeouts by this much.
-    pub fn touch_delay_ms(&self) -> u64 {
+    pub(crate) fn touch_delay_ms(&self) -> u64 {
         u64::from(self.tick_time_ms / 8).max(1)
     }
 
@@ -372,7 +373,7 @@ pub struct ServerConfig {
     /// Whether missing data directories are created (`datadir.autocreate`).
     pub creates_dirs: bool,
     /// The autopurge settings.
-    pub purging: PurgeConfig,
+    pub purge: PurgeConfig,
     /// How long a new client connection may stay idle before its first byte, in milliseconds.
     pub silence_max_ms: u64,
     /// The path of the JAAS file and its section for client users; see [`ServerConfig::add_users`].
@@ -427,7 +428,6 @@ impl Whitelist {
 
 /// An error in the configuration.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ConfigError {
     /// A `\u` without four hexadecimal digits, or half of a surrogate pair.
     #[error("line {line}: invalid \\u escape: expected four hexadecimal digits")]

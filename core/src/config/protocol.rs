@@ -11,7 +11,6 @@ use super::{Config, ConfigError, ElectionAlg, Ensemble, dynamic, properties};
 
 /// The part of a `zoo.cfg` that does not depend on the machine.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct ProtocolConfig {
     /// The settings, with defaults for missing keys. A missing `initLimit` or `syncLimit` is 0.
     pub core: Config,
@@ -23,7 +22,6 @@ pub struct ProtocolConfig {
 
 /// A key of a `zoo.cfg` and whether it was read.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct KeyUsage {
     /// The key, without the `zookeeper.` prefix.
     pub key: String,
@@ -67,7 +65,6 @@ impl ProtocolConfig {
     }
 
     /// Returns the name of the `-D` option that also sets a key, if ZooKeeper reads one.
-    #[doc(hidden)]
     pub fn system_property(key: &str) -> Option<String> {
         table::find(key)?.option(key)
     }

@@ -110,7 +110,7 @@ mod tests {
     #[test]
     fn quorum_sasl_needs_no_client_section() {
         let config = load(ALL, JAAS).expect("valid configuration");
-        assert_eq!((config.core.proofs.sasl_users, config.warnings), (None, Vec::new()));
+        assert_eq!((config.core.auth.sasl_users, config.warnings), (None, Vec::new()));
         let auth = config.quorum_auth.expect("SASL is on");
         let login = Login { username: "zk".into(), password: Password::new("secret") };
         assert_eq!(auth.users.get("zk"), Some(&login.password));

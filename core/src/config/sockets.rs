@@ -61,10 +61,10 @@ impl ConfigReader {
 /// them without it.
 pub(super) fn check_addresses(
     membership: &Membership,
-    rules: FeatureFlags,
+    features: FeatureFlags,
 ) -> Result<(), ConfigError> {
     match membership.ensemble.as_ref().and_then(|ensemble| ensemble.first_multi_address_server()) {
-        Some(sid) if !rules.multi_address => Err(ConfigError::SeveralAddresses { sid }),
+        Some(sid) if !features.multi_address => Err(ConfigError::SeveralAddresses { sid }),
         Some(_) | None => Ok(()),
     }
 }

@@ -44,7 +44,7 @@ impl Compression {
     }
 
     /// Returns the file extension, including the dot.
-    pub fn suffix(self) -> &'static str {
+    pub(crate) fn suffix(self) -> &'static str {
         match self {
             Compression::Gzip => ".gz",
             Compression::Snappy => ".snappy",

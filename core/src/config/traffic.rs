@@ -45,8 +45,8 @@ mod tests {
     #[test]
     fn supports_multiple_sasl_super_users() {
         let config = parse("superUser=a\nsuperUser.1=b\nsuperUser.x=c\n");
-        let supers: Vec<&String> = config.core.proofs.sasl_supers.iter().collect();
+        let supers: Vec<&String> = config.core.auth.sasl_supers.iter().collect();
         assert_eq!(supers, ["a", "b", "c"]);
-        assert!(parse("DigestAuthenticationProvider.enabled=false\n").core.rules.without_digest);
+        assert!(parse("DigestAuthenticationProvider.enabled=false\n").core.features.without_digest);
     }
 }

@@ -17,8 +17,8 @@ use super::sockets::check_addresses;
 use super::table::JAAS_FILE;
 use super::{
     Config, ConfigError, ConfigLoadError, CrossEpochSync, DynamicConfig, ElectionAlg, Ensemble,
-    FeatureFlags, HostPort, Membership, PeerRole, PlainPort, ReaperConfig, Revision, ServerConfig,
-    ServerEntry, SessionConfig, Sources, dynamic,
+    FeatureFlags, HostPort, LoadControl, Membership, PeerRole, PlainPort, ReaperConfig, Revision,
+    ServerConfig, ServerEntry, SessionConfig, Sources, dynamic,
 };
 use crate::limits;
 use crate::types::ServerId;
@@ -68,14 +68,12 @@ impl ServerConfig {
         let data_log_dir = keys.data_log_dir().unwrap_or_else(|| data_dir.clone());
         let files = keys.files()?;
         let silence_max_ms = keys.sessionless_timeout_ms()?;
-        let rules = keys.feature_flags()?;
+        let features = keys.feature_flags()?;
         let plain_client = keys.port_and_address("clientPort", "clientPortAddress")?;
         keys.check_election_alg()?;
-        // Only for the warnings. `LoadLimits::read` returns the values.
-        keys.load_limits()?;
 
         let place =
-            keys.membership_info(sources.myid, &data_dir, rules, sources.dynamic.clone())?;
+            keys.membership_info(sources.myid, &data_dir, features, sources.dynamic.clone())?;
         let MembershipInfo { me, ensemble, next, own, client: entry_client } = place;
 
         let x509_trust_store = keys.x509_trust_store();
@@ -87,27 +85,27 @@ impl ServerConfig {
         };
         let client_addr = resolve_client_addr(me, fixed_client, entry_client, &sources.addresses)?;
 
-        let mut core = keys.core_config(rules, ensemble.is_some())?;
+        let mut core = keys.core_config(features, ensemble.is_some())?;
         let membership = Membership {
             me,
             ensemble,
-            next: if rules.reconfig { next } else { None },
+            next: if features.reconfig { next } else { None },
             own,
             client_addr,
             file: String::from(dynamic::STATIC_FILE),
         };
-        if core.rules.extended_types && me.0 > limits::EXTENDED_SERVER_ID_MAX {
+        if core.features.extended_types && me.0 > limits::EXTENDED_SERVER_ID_MAX {
             return Err(ConfigError::ServerIdTooLarge { me, max: limits::EXTENDED_SERVER_ID_MAX });
         }
-        core.rules.names_x509 |= tls.is_some();
+        core.features.names_x509 |= tls.is_some();
 
         let jaas = keys.jaas();
-        if jaas.is_none() && core.proofs.required_schemes.contains("sasl") {
+        if jaas.is_none() && core.auth.required_schemes.contains("sasl") {
             keys.warn(format!("{JAAS_FILE} is missing: clients cannot authenticate with SASL"));
         }
 
         let has_ensemble = membership.ensemble.is_some();
-        check_addresses(&membership, rules)?;
+        check_addresses(&membership, features)?;
         let four_letter_whitelist = keys.whitelist(core.sessions.read_only_mode);
         let monitoring = keys.monitoring(&membership, tls.as_ref(), x509_trust_store);
         let quorum_tls = keys.quorum_tls(has_ensemble)?;
@@ -123,7 +121,7 @@ impl ServerConfig {
             data_log_dir,
             files,
             creates_dirs: keys.autocreate_dirs()?,
-            purging: keys.purge_config()?,
+            purge: keys.purge_config()?,
             silence_max_ms,
             quorum_auth: keys.quorum_auth(has_ensemble, jaas.is_some())?,
             jaas_settings: keys.jaas_settings(sources, jaas.is_some())?,
@@ -174,10 +172,10 @@ impl ConfigReader {
         &mut self,
         myid: Option<&str>,
         data_dir: &str,
-        rules: FeatureFlags,
+        features: FeatureFlags,
         dynamic: Option<DynamicConfig>,
     ) -> Result<MembershipInfo, ConfigError> {
-        let standalone_enabled = !rules.lone_voter;
+        let standalone_enabled = !features.lone_voter;
         let peer_role = match self.take("peerType") {
             Some(property) => {
                 let role = parse_role(&property.value);
@@ -198,7 +196,7 @@ impl ConfigReader {
                 (current, next)
             }
             (Some(property), None) => return Err(property.unsupported("the file was not loaded")),
-            (None, Some(dynamic)) if rules.reconfig => (self.ensemble()?, dynamic.next),
+            (None, Some(dynamic)) if features.reconfig => (self.ensemble()?, dynamic.next),
             (None, _) => (self.ensemble()?, None),
         };
 
@@ -309,7 +307,7 @@ impl ConfigReader {
     /// Reads the core settings. `quorum` is whether the server is part of an ensemble.
     pub(super) fn core_config(
         &mut self,
-        rules: FeatureFlags,
+        features: FeatureFlags,
         quorum: bool,
     ) -> Result<Config, ConfigError> {
         let tick_time_ms =
@@ -357,13 +355,14 @@ impl ConfigReader {
             cross_epoch,
             sync_quorum,
             revision: Revision::LATEST,
+            load: LoadControl::Limited(self.load_limits()?),
             election: ElectionAlg::Fast,
-            rules,
+            features,
             sessions: self.session_rules()?,
             super_digest: self.super_digest(),
             ensemble_names: self.ensemble_names(),
-            proofs: self.auth_config()?,
-            reaping: self.reaper_config()?,
+            auth: self.auth_config()?,
+            reaper: self.reaper_config()?,
         })
     }
 
@@ -519,7 +518,7 @@ pub(super) mod tests {
         ServerConfig::parse(text, myid).expect("valid configuration")
     }
 
-    pub fn parse_standalone(more: &str) -> ServerConfig {
+    pub(crate) fn parse_standalone(more: &str) -> ServerConfig {
         parse(&format!("dataDir=/d\nclientPort=2181\n{more}"), None)
     }
 
@@ -596,18 +595,18 @@ pub(super) mod tests {
 
         let classic = parse("dataDir=/d\nclientPort=1\nsync.cross_epoch=trunc_diff", None);
         assert_eq!(classic.core.cross_epoch, CrossEpochSync::TruncDiff);
-        assert_eq!(config.core.rules, FeatureFlags::default());
+        assert_eq!(config.core.features, FeatureFlags::default());
 
         let extended = "dataDir=/d\nclientPort=1\nzookeeper.extendedTypesEnabled=true";
-        assert!(parse(extended, None).core.rules.extended_types);
+        assert!(parse(extended, None).core.features.extended_types);
 
         let reaping = "dataDir=/d\nclientPort=1\nznode.container.checkIntervalMs=500\n\
                        zookeeper.znode.container.maxPerMinute=60\nenforceQuota=true";
         let reaping = parse(reaping, None).core;
         let expected =
             ReaperConfig { check_interval_ms: 500, max_per_minute: 60, max_never_used_ms: 0 };
-        assert_eq!((reaping.reaping, reaping.rules.enforce_quota), (expected, true));
-        assert_eq!(config.core.reaping.check_interval_ms, 60_000);
+        assert_eq!((reaping.reaper, reaping.features.enforce_quota), (expected, true));
+        assert_eq!(config.core.reaper.check_interval_ms, 60_000);
         assert_eq!(config.core.sessions, SessionConfig::default());
 
         let sasl = "dataDir=/d\nclientPort=1\njava.security.auth.login.config=/e/jaas.conf\n\
@@ -617,11 +616,11 @@ pub(super) mod tests {
         let mut sasl = parse(sasl, None);
         assert_eq!(sasl.warnings, Vec::<String>::new());
         assert_eq!(sasl.jaas, Some(("/e/jaas.conf".into(), "Server".into())));
-        let required: Vec<&String> = sasl.core.proofs.required_schemes.iter().collect();
+        let required: Vec<&String> = sasl.core.auth.required_schemes.iter().collect();
         assert_eq!(required, ["sasl"]);
         let users = "Server { x.DigestLoginModule required user_boss=secret; };";
         sasl.add_users(users).expect("valid JAAS file");
-        assert_eq!(sasl.core.proofs.sasl_users.map(|users| users.len()), Some(1));
+        assert_eq!(sasl.core.auth.sasl_users.map(|users| users.len()), Some(1));
 
         let no_users = "dataDir=/d\nclientPort=1\nsessionRequireClientSASLAuth=true";
         let missing =
@@ -640,7 +639,7 @@ pub(super) mod tests {
                       DigestAuthenticationProvider.superDigest=super:x=";
         let access = parse(access, None).core;
         assert_eq!(
-            (access.rules.skip_acl, access.super_digest.as_deref()),
+            (access.features.skip_acl, access.super_digest.as_deref()),
             (true, Some("super:x="))
         );
 

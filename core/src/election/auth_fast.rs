@@ -12,7 +12,7 @@ use alloc::vec::Vec;
 use super::vote_order::compare_without_epoch;
 use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::ActiveBugs;
+use crate::injected_bugs::Bugs;
 use crate::limits::PUSH_FINALIZE_WAIT_MS;
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -20,9 +20,6 @@ use crate::sorted::SortedMap;
 use crate::trace::{VoteOutcome, VoteReason};
 use crate::types::{MonoTime, ServerId};
 use crate::wire::election::{PeerState, Vote};
-
-#[doc(hidden)]
-pub use crate::compat::election_auth_fast::*;
 
 /// One server's state in an ongoing `AuthFastLeaderElection`.
 #[derive(Clone, Debug, Hash)]
@@ -34,7 +31,7 @@ pub struct AuthFastElection {
 impl AuthFastElection {
     /// Starts a round. `own` holds this server's id and last logged zxid. An observer proposes no
     /// candidate.
-    pub fn start(
+    pub(crate) fn start(
         quorums: Quorums,
         own: Vote,
         now: MonoTime,
@@ -44,18 +41,18 @@ impl AuthFastElection {
     }
 
     /// Returns the votes received so far.
-    pub fn votes(&self) -> &Votes {
+    pub(crate) fn votes(&self) -> &Votes {
         &self.votes
     }
 
     /// Returns the voters that vote for the proposed candidate in this round.
-    pub fn agreeing_voters(&self) -> Vec<ServerId> {
+    pub(crate) fn agreeing_voters(&self) -> Vec<ServerId> {
         voters_for(&self.votes.received, &self.votes.proposal).collect()
     }
 
     /// Ends the election or resends the proposal when the deadline expires. A server that has
     /// received no peer's vote does not resend.
-    pub fn on_timer(&mut self, now: MonoTime) -> Option<ElectionEffect> {
+    pub(crate) fn on_timer(&mut self, now: MonoTime) -> Option<ElectionEffect> {
         match self.votes.wait {
             Wait::Gathering { until } if now >= until => {
                 self.votes.wait_for_votes(next_deadline(now));
@@ -70,9 +67,9 @@ impl AuthFastElection {
     }
 
     /// Processes a vote from `from`, which may be this server.
-    pub(crate) fn on_vote(
+    pub(crate) fn on_notification(
         &mut self,
-        bugs: &ActiveBugs,
+        bugs: Bugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -164,7 +161,7 @@ fn voters_for<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::injected_bugs::InjectedBugs;
+    use crate::injected_bugs::Bugs;
     use crate::types::{ElectionEpoch, Epoch, Zxid};
 
     fn vote(leader: i64, round: u64, zxid: (u32, u32)) -> Vote {
@@ -191,7 +188,7 @@ mod tests {
         ballot: PeerVote,
     ) -> Vec<ElectionEffect> {
         let out = &mut Output::new(false);
-        election.on_notification(&InjectedBugs::CORRECT, MonoTime(1), ServerId(from), ballot, out)
+        election.on_notification(Bugs::NONE, MonoTime(1), ServerId(from), ballot, out)
     }
 
     #[test]

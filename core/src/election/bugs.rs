@@ -5,13 +5,13 @@
 use core::cmp::Ordering;
 
 use super::vote_order::first_difference;
-use crate::injected_bugs::{ActiveBugs, Bug};
+use crate::injected_bugs::{Bug, Bugs};
 use crate::trace::VoteReason;
 use crate::wire::election::Vote;
 
 /// M53 to M56: replaces `correct`, the result of comparing `a` with `b`, by a wrong result.
 pub(super) fn inject_wrong_order(
-    bugs: &ActiveBugs,
+    bugs: Bugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
@@ -22,7 +22,7 @@ pub(super) fn inject_wrong_order(
 /// M53 to M55: replaces `correct`, the result of comparing `a` with `b`, by the result under a
 /// wrong order of the fields. A candidate's eligibility still comes first.
 fn inject_vote_order(
-    bugs: &ActiveBugs,
+    bugs: Bugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),
@@ -50,7 +50,7 @@ fn inject_vote_order(
 /// M56: lets the received vote `a` beat `b` by its server id whenever the zxids are equal, even if
 /// `correct` says that its epoch is lower.
 fn inject_cyclic_order(
-    bugs: &ActiveBugs,
+    bugs: Bugs,
     a: &Vote,
     b: &Vote,
     correct: (Ordering, VoteReason),

@@ -15,12 +15,9 @@ use crate::sorted::SortedMap;
 use crate::types::{ConnId, ServerId};
 use crate::wire::election::InitialMessage;
 
-#[doc(hidden)]
-pub use crate::compat::election_connections::*;
-
 /// One server's election connections to all its peers.
 #[derive(Clone, Debug, Hash)]
-pub struct ElectionConnections {
+pub(crate) struct ElectionConnections {
     me: ServerId,
     initial_message: Bytes,
     links: SortedMap<ServerId, PeerLink>,
@@ -57,7 +54,7 @@ enum LinkState {
 
 impl ElectionConnections {
     /// Creates a disconnected link for each peer in the configurations.
-    pub fn new(
+    pub(crate) fn new(
         me: ServerId,
         own: &ServerEntry,
         current: &Ensemble,
@@ -76,13 +73,13 @@ impl ElectionConnections {
     }
 
     /// Returns the versions of the active and the proposed configuration.
-    pub fn config_versions(&self) -> (u64, Option<u64>) {
+    pub(crate) fn config_versions(&self) -> (u64, Option<u64>) {
         self.config_versions
     }
 
     /// Applies a configuration change: connects to new peers, and disconnects peers that were
     /// removed or whose address changed.
-    pub fn reconfigure(
+    pub(crate) fn reconfigure(
         &mut self,
         own: &ServerEntry,
         current: &Ensemble,
@@ -111,7 +108,7 @@ impl ElectionConnections {
     }
 
     /// Queues a message for `to`, replacing any queued one, and connects if necessary.
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         to: ServerId,
         message: Bytes,
@@ -125,19 +122,19 @@ impl ElectionConnections {
     }
 
     /// Connects to every disconnected peer.
-    pub fn connect_all(&mut self, next_conn: &mut u64, out: &mut Output<Effect>) {
+    pub(crate) fn connect_all(&mut self, next_conn: &mut u64, out: &mut Output<Effect>) {
         for link in self.links.values_mut() {
             link.dial(next_conn, out);
         }
     }
 
     /// Returns whether at least one peer's send queue is empty (`haveDelivered`).
-    pub fn has_delivered(&self) -> bool {
+    pub(crate) fn has_delivered(&self) -> bool {
         self.links.values().any(|link| link.waiting.is_none())
     }
 
     /// Handles an established outgoing connection by sending the initial message.
-    pub fn on_connected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
+    pub(crate) fn on_connected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
         let Some((sid, link)) =
             self.links.iter_mut().find(|(_, link)| link.state == LinkState::Dialing(conn))
         else {
@@ -162,7 +159,7 @@ impl ElectionConnections {
 
     /// Handles a peer's initial message. Returns the peer's id if the connection is kept. With
     /// `allow_unknown`, servers outside the configuration are accepted too.
-    pub fn on_initial_message(
+    pub(crate) fn on_initial_message(
         &mut self,
         conn: ConnId,
         initial_message: &InitialMessage,
@@ -222,7 +219,7 @@ impl ElectionConnections {
     }
 
     /// Records flushed bytes and sends the queued message, if any.
-    pub fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Output<Effect>) {
+    pub(crate) fn on_drained(&mut self, conn: ConnId, through: u64, out: &mut Output<Effect>) {
         let Some(link) = self.links.values_mut().find(|link| link.conn() == Some(conn)) else {
             return;
         };
@@ -234,7 +231,7 @@ impl ElectionConnections {
 
     /// Handles a failed or closed connection and returns the peer's id. The next message
     /// reconnects.
-    pub fn on_disconnected(&mut self, conn: ConnId) -> Option<ServerId> {
+    pub(crate) fn on_disconnected(&mut self, conn: ConnId) -> Option<ServerId> {
         let mut links = self.links.iter_mut();
         let (sid, link) = links.find(|(_, link)| link.conn() == Some(conn))?;
         link.state = LinkState::Down;
@@ -242,7 +239,7 @@ impl ElectionConnections {
     }
 
     /// Returns the id of the peer on `conn`.
-    pub fn peer_of(&self, conn: ConnId) -> Option<ServerId> {
+    pub(crate) fn peer_of(&self, conn: ConnId) -> Option<ServerId> {
         let mut links = self.links.iter();
         links.find(|(_, link)| link.conn() == Some(conn)).map(|(sid, _)| *sid)
     }

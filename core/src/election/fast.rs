@@ -26,7 +26,7 @@ use super::bugs::inject_wrong_order;
 use super::vote_order::compare_votes;
 use super::votes::{VoteContext, Votes, Wait};
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::{ActiveBugs, Bug};
+use crate::injected_bugs::{Bug, Bugs};
 use crate::limits::{FINALIZE_WAIT_MS, NOTIFICATION_INTERVAL_MAX_MS, NOTIFICATION_INTERVAL_MIN_MS};
 use crate::process::{Effect, Output};
 use crate::quorum::Quorums;
@@ -67,9 +67,9 @@ impl FastElection {
     }
 
     /// Processes a notification from `from`, which may be this server.
-    pub(crate) fn on_vote(
+    pub fn on_notification(
         &mut self,
-        bugs: &ActiveBugs,
+        bugs: Bugs,
         now: MonoTime,
         from: ServerId,
         ballot: PeerVote,
@@ -203,7 +203,7 @@ impl FastElection {
 
     /// Returns whether a quorum of `votes` supports the leader in `claim`, and that leader confirms
     /// it.
-    fn can_join(&self, bugs: &ActiveBugs, votes: &PeerVotes, claim: &PeerVote) -> bool {
+    fn can_join(&self, bugs: Bugs, votes: &PeerVotes, claim: &PeerVote) -> bool {
         let supporters = votes.iter().filter(|(_, ballot)| is_same_leader(bugs, ballot, claim));
 
         // During a reconfiguration, the active configuration's quorum is enough here. Joining
@@ -214,7 +214,7 @@ impl FastElection {
 
     /// Returns whether the leader in `vote` itself says that it leads (`checkLeader`). Followers
     /// keep naming a crashed leader until they time out, so their votes alone are not enough.
-    fn leader_confirms(&self, bugs: &ActiveBugs, votes: &PeerVotes, vote: &Vote) -> bool {
+    fn leader_confirms(&self, bugs: Bugs, votes: &PeerVotes, vote: &Vote) -> bool {
         if bugs.has(Bug::NoLeaderCheck) {
             return true;
         }
@@ -269,12 +269,12 @@ impl FastElection {
     }
 
     /// Returns the current election round (`logicalclock`).
-    pub fn round(&self) -> ElectionEpoch {
+    pub(crate) fn round(&self) -> ElectionEpoch {
         self.votes.proposal.election_epoch
     }
 
     /// Returns the voters whose vote in this round equals the proposal.
-    pub fn agreeing_voters(&self) -> Vec<ServerId> {
+    pub(crate) fn agreeing_voters(&self) -> Vec<ServerId> {
         let agreeing = self.votes.received.iter().filter(|(_, it)| it.vote == self.votes.proposal);
         agreeing.map(|(sid, _)| *sid).filter(|sid| self.quorums.is_voter(*sid)).collect()
     }
@@ -299,7 +299,7 @@ impl FastElection {
     ///
     /// Equally recent candidates are equally safe; the id only makes all servers choose the same
     /// one. A server is electable if it is a voter with a nonzero weight.
-    fn compare(&self, bugs: &ActiveBugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
+    fn compare(&self, bugs: Bugs, a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
         let result = compare_votes(|sid| self.quorums.is_electable(sid), a, b);
         inject_wrong_order(bugs, a, b, result)
     }
@@ -313,7 +313,7 @@ impl FastElection {
 ///
 /// A LOOKING server supports only a candidacy: one history, in one round. Its vote must therefore
 /// be equal in every field, as in ZooKeeper's `Vote.equals`.
-fn is_same_leader(bugs: &ActiveBugs, a: &PeerVote, b: &PeerVote) -> bool {
+fn is_same_leader(bugs: Bugs, a: &PeerVote, b: &PeerVote) -> bool {
     let is_looking = a.state == PeerState::Looking || b.state == PeerState::Looking;
     if is_looking || bugs.has(Bug::FullVoteComparison) {
         a.vote == b.vote

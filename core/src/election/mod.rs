@@ -13,13 +13,13 @@
 //! | End the election | `fast.rs` | `start_finalize_wait_if_quorum`, `restart_timer`, `on_timer` |
 //! | Join an established leader | `fast.rs` | `on_established_vote`, `can_join` |
 
-pub mod auth_fast;
+pub(crate) mod auth_fast;
 mod bugs;
 pub mod connections;
 pub mod fast;
-pub mod polling;
-pub mod udp_messenger;
-pub mod vote_order;
+pub(crate) mod polling;
+pub(crate) mod udp_messenger;
+pub(crate) mod vote_order;
 mod votes;
 
 use alloc::vec::Vec;
@@ -32,9 +32,6 @@ use auth_fast::AuthFastElection;
 use fast::FastElection;
 use polling::PollingElection;
 use votes::Votes;
-
-#[doc(hidden)]
-pub use crate::compat::election::*;
 
 /// A vote together with the state of the server that sent it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
@@ -88,7 +85,7 @@ impl Election {
     }
 
     /// Returns the vote that this server currently proposes.
-    pub fn proposal(&self) -> Vote {
+    pub(crate) fn proposal(&self) -> Vote {
         match self {
             Election::Fast(election) => election.votes().proposal,
             Election::Polling(election) => election.proposal(),
@@ -97,7 +94,7 @@ impl Election {
     }
 
     /// Returns each voter's latest vote in this round or poll.
-    pub fn received(&self) -> SortedMap<ServerId, PeerVote> {
+    pub(crate) fn received(&self) -> SortedMap<ServerId, PeerVote> {
         match self {
             Election::Fast(election) => election.votes().received.clone(),
             Election::Polling(election) => {
@@ -110,12 +107,12 @@ impl Election {
 
     /// Returns the latest votes of servers that already lead or follow. Empty for the polling
     /// algorithm, whose responses do not include the sender's state.
-    pub fn out_of_election(&self) -> SortedMap<ServerId, PeerVote> {
+    pub(crate) fn out_of_election(&self) -> SortedMap<ServerId, PeerVote> {
         self.votes().map(|votes| votes.out_of_election.clone()).unwrap_or_default()
     }
 
     /// Returns the voters whose latest vote equals the proposal.
-    pub fn agreeing_voters(&self) -> Vec<ServerId> {
+    pub(crate) fn agreeing_voters(&self) -> Vec<ServerId> {
         match self {
             Election::Fast(election) => election.agreeing_voters(),
             Election::Polling(election) => {
@@ -128,12 +125,12 @@ impl Election {
     }
 
     /// Returns whether a quorum agrees, so that only a better vote could change the outcome.
-    pub fn is_deciding(&self) -> bool {
+    pub(crate) fn is_deciding(&self) -> bool {
         self.votes().is_some_and(Votes::is_deciding)
     }
 
     /// Returns when [`Election::on_timer`] must be called next.
-    pub fn deadline(&self) -> MonoTime {
+    pub(crate) fn deadline(&self) -> MonoTime {
         match self {
             Election::Fast(election) => election.votes().deadline(),
             Election::Polling(election) => election.deadline(),
@@ -142,7 +139,11 @@ impl Election {
     }
 
     /// Handles the expiry of the election's deadline.
-    pub fn on_timer(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<ElectionEffect> {
+    pub(crate) fn on_timer(
+        &mut self,
+        now: MonoTime,
+        out: &mut Output<Effect>,
+    ) -> Vec<ElectionEffect> {
         match self {
             Election::Fast(election) => election.on_timer(now).into_iter().collect(),
             Election::Polling(election) => election.on_timer(now, out),

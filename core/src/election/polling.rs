@@ -18,7 +18,7 @@ use crate::wire::election::{PeerState, Vote};
 
 /// A candidate and its last zxid.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-pub struct Candidate {
+pub(crate) struct Candidate {
     /// The candidate's last zxid. The highest wins.
     pub zxid: Zxid,
     /// The candidate's server id. The highest breaks a tie.
@@ -61,7 +61,7 @@ struct PollResult {
 impl PollingElection {
     /// Starts polling. `own` holds this server's id and last logged zxid; an observer is never
     /// polled and proposes no candidate. `xid` must be random.
-    pub fn start(
+    pub(crate) fn start(
         me: ServerId,
         voters: SortedSet<ServerId>,
         own: Vote,
@@ -78,24 +78,28 @@ impl PollingElection {
     }
 
     /// Returns the vote that this server reports when polled.
-    pub fn proposal(&self) -> Vote {
+    pub(crate) fn proposal(&self) -> Vote {
         self.proposal
     }
 
     /// Returns the votes received in the current poll.
-    pub fn responses(&self) -> impl Iterator<Item = (ServerId, Vote)> {
+    pub(crate) fn responses(&self) -> impl Iterator<Item = (ServerId, Vote)> {
         self.responses.iter().map(|(sid, candidate)| (*sid, self.vote_for(*candidate)))
     }
 
     /// Returns when [`PollingElection::on_timer`] must be called next.
-    pub fn deadline(&self) -> MonoTime {
+    pub(crate) fn deadline(&self) -> MonoTime {
         match self.stage {
             Stage::Asking { until, .. } | Stage::Pausing { until } => until,
         }
     }
 
     /// Skips a voter that did not respond in time, or starts the next poll.
-    pub fn on_timer(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<ElectionEffect> {
+    pub(crate) fn on_timer(
+        &mut self,
+        now: MonoTime,
+        out: &mut Output<Effect>,
+    ) -> Vec<ElectionEffect> {
         if now < self.deadline() {
             return Vec::new();
         }
@@ -109,7 +113,7 @@ impl PollingElection {
     }
 
     /// Handles a poll response. This server's own vote is counted the same way.
-    pub fn on_response(
+    pub(crate) fn on_response(
         &mut self,
         now: MonoTime,
         from: ServerId,

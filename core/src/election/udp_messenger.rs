@@ -19,12 +19,9 @@ use crate::types::{ElectionEpoch, MonoTime, ServerId, Tag};
 use crate::wire::datagram::AuthFastMessage;
 use crate::wire::election::PeerState;
 
-#[doc(hidden)]
-pub use crate::compat::election_udp_messenger::*;
-
 /// One server's unacknowledged votes and the challenges that it has issued.
 #[derive(Clone, Debug, Hash)]
-pub struct UdpMessenger {
+pub(crate) struct UdpMessenger {
     with_challenge: bool,
     /// The number of message ids (tags) assigned so far.
     tags: u64,
@@ -46,7 +43,7 @@ struct PendingVote {
 
 impl UdpMessenger {
     /// Creates a messenger with no pending votes.
-    pub fn new(with_challenge: bool) -> UdpMessenger {
+    pub(crate) fn new(with_challenge: bool) -> UdpMessenger {
         UdpMessenger {
             with_challenge,
             tags: 0,
@@ -57,7 +54,7 @@ impl UdpMessenger {
     }
 
     /// Sends a vote to a peer, replacing any vote that is still pending for it.
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         to: ServerId,
         ballot: PeerVote,
@@ -72,12 +69,17 @@ impl UdpMessenger {
     }
 
     /// Returns when [`UdpMessenger::on_timer`] must be called next.
-    pub fn deadline(&self) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         self.pending.values().map(|pending_vote| pending_vote.until).min()
     }
 
     /// Retransmits overdue votes. A vote from an earlier round is dropped after its last attempt.
-    pub fn on_timer(&mut self, now: MonoTime, round: ElectionEpoch, out: &mut Output<Effect>) {
+    pub(crate) fn on_timer(
+        &mut self,
+        now: MonoTime,
+        round: ElectionEpoch,
+        out: &mut Output<Effect>,
+    ) {
         let late = self.pending.iter().filter(|(_, pending_vote)| now >= pending_vote.until);
         for to in late.map(|(to, _)| *to).collect::<Vec<_>>() {
             let Some(pending_vote) = self.pending.get_mut(&to) else { continue };
@@ -97,7 +99,7 @@ impl UdpMessenger {
     /// Handles a datagram. `own_vote` is this server's state and vote, used in the reply. Returns
     /// the vote to process, if any: that of a notification, or of an ACK from a peer that is no
     /// longer LOOKING.
-    pub fn on_datagram(
+    pub(crate) fn on_datagram(
         &mut self,
         now: MonoTime,
         from: ServerId,

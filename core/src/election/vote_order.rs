@@ -35,16 +35,6 @@ pub(super) fn first_difference(fields: &[(Ordering, VoteReason)]) -> (Ordering, 
     first.unwrap_or((Ordering::Equal, VoteReason::Equal))
 }
 
-/// Returns the deciding field if vote `a` beats vote `b` in the order of `compare_votes`.
-pub fn supersedes(
-    is_electable: impl Fn(ServerId) -> bool,
-    a: &Vote,
-    b: &Vote,
-) -> Option<VoteReason> {
-    let (order, reason) = compare_votes(is_electable, a, b);
-    if order.is_gt() { Some(reason) } else { None }
-}
-
 /// Compares votes by zxid, then server id, for the older algorithms whose votes have no epoch.
 pub(super) fn compare_without_epoch(a: &Vote, b: &Vote) -> (Ordering, VoteReason) {
     // A vote without a candidate always loses, but the reason names only a field that differs.
@@ -76,14 +66,12 @@ mod tests {
         let order = [vote(1, 1, 3), vote(3, 1, 3), vote(2, 1, 9), vote(1, 2, 1)];
         for (low, a) in order.iter().enumerate() {
             for b in &order[low + 1..] {
-                assert!(supersedes(is_electable, b, a).is_some());
-                assert_eq!(supersedes(is_electable, a, b), None);
+                assert!(compare_votes(is_electable, b, a).0.is_gt());
+                assert!(compare_votes(is_electable, a, b).0.is_lt());
             }
         }
-        assert!(
-            supersedes(is_electable, &order[0], &Vote::without_candidate(ElectionEpoch(1)))
-                .is_some()
-        );
+        let empty = Vote::without_candidate(ElectionEpoch(1));
+        assert!(compare_votes(is_electable, &order[0], &empty).0.is_gt());
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{ElectionEffect, PeerVote};
-use crate::injected_bugs::ActiveBugs;
+use crate::injected_bugs::Bugs;
 use crate::process::{Effect, Output};
 use crate::sorted::SortedMap;
 use crate::trace::{Event, VoteOutcome, VoteReason};
@@ -33,7 +33,7 @@ pub(super) enum Wait {
 
 /// The state that the handlers need to process one notification.
 pub(super) struct VoteContext<'a> {
-    pub(super) bugs: &'a ActiveBugs,
+    pub(super) bugs: Bugs,
     pub(super) now: MonoTime,
     pub(super) effects: Vec<ElectionEffect>,
     pub(super) out: &'a mut Output<Effect>,

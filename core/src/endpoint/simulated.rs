@@ -7,7 +7,6 @@ use crate::trace::Role;
 use crate::types::{MonoTime, ServerId};
 use crate::zab::leader::FollowerDeadlines;
 
-#[doc(hidden)]
 impl Endpoint {
     /// Stalls the request pipeline until it is resumed or the leadership ends. Has no effect unless
     /// this server is a serving leader.

@@ -4,7 +4,6 @@ use super::safeguard::Safeguard;
 
 /// A bug's row in the table.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct Definition {
     /// The wrong behavior in English, as the lab and `zablab-sim` describe it.
     pub en: &'static str,
@@ -93,7 +92,6 @@ impl Definition {
 
 /// The part of the system that a bug affects. The lab lists the subjects in this order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Subject {
     /// Synchronization with a leader.
     Sync,
@@ -111,7 +109,6 @@ pub enum Subject {
 
 /// Where a bug comes from.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Origin {
     /// These issues in Apache ZooKeeper's tracker. The lab links to the first.
     Reported(&'static [u32]),
@@ -123,7 +120,6 @@ pub enum Origin {
 
 /// When the invariants detect a bug in a run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Detection {
     /// At a step of the run, where the lab stops playback.
     Immediately,
@@ -135,7 +131,6 @@ pub enum Detection {
 
 /// A line of the lab's pseudo-code, as a server with the bug executes it.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct WrongLine {
     /// The id of the correct line, whose text is `rule.ID` in the lab's `rules.json`.
     pub id: &'static str,

@@ -3,7 +3,6 @@
 /// A defense against faulty or older peers. One that would hide the consequences of an injected bug
 /// is disabled together with that bug.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-#[non_exhaustive]
 pub enum Safeguard {
     /// The leader limits a transaction to the size that a ZooKeeper follower can read.
     TxnSizeLimit,

@@ -1,6 +1,9 @@
 //! A set of known bugs, whose size follows the table's.
 
+use alloc::string::String;
+use alloc::vec::Vec;
 use core::fmt;
+use core::str::FromStr;
 
 use super::table::Bug;
 
@@ -37,6 +40,41 @@ impl Bugs {
     pub fn iter(self) -> impl Iterator<Item = Bug> {
         Bug::ALL.iter().copied().filter(move |bug| self.has(*bug))
     }
+
+    /// Iterates over the ids of the bugs in the set, in order.
+    pub fn names(self) -> impl Iterator<Item = &'static str> {
+        self.iter().map(Bug::id)
+    }
+
+    /// Returns whether these bugs change the order in which votes are compared.
+    pub fn reorders_votes(self) -> bool {
+        self.iter().any(Bug::reorders_votes)
+    }
+
+    /// Returns the smallest majority of `total` voters or weight, as these bugs compute it.
+    pub(crate) fn majority(self, total: u64) -> u64 {
+        if self.has(Bug::HalfIsQuorum) { total / 2 } else { total / 2 + 1 }
+    }
+}
+
+/// Parses the id of a bug, such as `M56`, as the set of only that bug.
+impl FromStr for Bugs {
+    type Err = UnknownBug;
+
+    fn from_str(name: &str) -> Result<Bugs, UnknownBug> {
+        match Bug::from_id(name) {
+            Some(bug) => Ok(Bugs::NONE.with(bug)),
+            None => Err(UnknownBug { name: name.into() }),
+        }
+    }
+}
+
+/// The error returned when parsing an unknown bug id.
+#[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
+#[error("unknown bug {name:?}; expected one of {}", Vec::from_iter(Bugs::ALL.names()).join(", "))]
+pub struct UnknownBug {
+    /// The unknown id.
+    pub name: String,
 }
 
 impl Default for Bugs {
@@ -47,7 +85,7 @@ impl Default for Bugs {
 
 impl fmt::Debug for Bugs {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_list().entries(self.iter().map(Bug::id)).finish()
+        f.debug_list().entries(self.names()).finish()
     }
 }
 

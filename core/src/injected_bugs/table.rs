@@ -22,7 +22,6 @@ macro_rules! bugs {
     })*) => {
         /// A known bug, named after the wrong behavior.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-        #[non_exhaustive]
         pub enum Bug {
             $(#[doc = concat!(stringify!($id), ": ", $en)] $name,)*
         }
@@ -52,14 +51,14 @@ macro_rules! bugs {
             }
 
             /// Returns [`Definition::disables`], without linking the rest of the table.
-            pub const fn disabled_safeguards(self) -> &'static [Safeguard] {
+            pub(crate) const fn disabled_safeguards(self) -> &'static [Safeguard] {
                 match self {
                     $(Bug::$name => const { Bug::$name.definition().disables },)*
                 }
             }
 
             /// Returns [`Definition::reorders_votes`], without linking the rest of the table.
-            pub const fn reorders_votes(self) -> bool {
+            pub(crate) const fn reorders_votes(self) -> bool {
                 match self {
                     $(Bug::$name => const { Bug::$name.definition().reorders_votes },)*
                 }

@@ -66,7 +66,6 @@ pub enum Message {
 
 /// An error from decoding a Paxos message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum MessageError {
     /// The message header is invalid.
     #[error("invalid header: expected a Paxos message of version {VERSION}")]

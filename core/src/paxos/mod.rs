@@ -31,20 +31,16 @@ pub mod record;
 #[cfg(test)]
 mod tests;
 
-use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 
+use crate::reason::Diagnostic;
 use crate::types::{ServerId, WriteSeq};
 
-pub use crate::compat::bug_switches::PaxosRules;
 pub use node::Paxos;
 pub use proposal::{Ballot, Proposal, Value};
 pub use proposer::Stage;
 pub use reader::ReadStatus;
-
-#[doc(hidden)]
-pub use crate::compat::paxos::*;
 
 /// The Paxos roles that a process performs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default, Debug)]
@@ -107,7 +103,7 @@ pub enum Input {
         /// The sequence number of the failed write.
         ticket: WriteSeq,
         /// The operating system's error message.
-        error: String,
+        error: Diagnostic,
     },
     /// The process's deadline has been reached.
     Tick,
@@ -159,7 +155,7 @@ pub enum Effect {
     /// Stop the process permanently.
     Halt {
         /// A description of the cause.
-        why: String,
+        why: Diagnostic,
     },
 }
 

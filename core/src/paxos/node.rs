@@ -5,7 +5,6 @@
 //! Messages to the local process bypass the network but wait in the same way.
 
 use alloc::collections::VecDeque;
-use alloc::string::String;
 use alloc::vec::Vec;
 use bytes::Bytes;
 use core::hash::{Hash, Hasher};
@@ -22,7 +21,7 @@ use super::{
 use crate::injected_bugs::{Bug, Bugs};
 use crate::prng::Prng;
 use crate::process::{Output, Process};
-use crate::reason::Reason;
+use crate::reason::{Diagnostic, Reason};
 use crate::trace::Event;
 use crate::types::{MonoTime, Now, ServerId, WriteSeq};
 
@@ -61,7 +60,7 @@ enum DeferredAction {
 
 impl Paxos {
     /// Creates a process from its persisted state.
-    pub fn with_bugs(config: PaxosConfig, state: DurableState, seed: u64, bugs: Bugs) -> Paxos {
+    pub fn new(config: PaxosConfig, state: DurableState, seed: u64, bugs: Bugs) -> Paxos {
         Paxos {
             bugs,
             config,
@@ -77,11 +76,6 @@ impl Paxos {
             inbox: VecDeque::new(),
             halted: false,
         }
-    }
-
-    /// Returns the configuration of the process.
-    pub fn config(&self) -> &PaxosConfig {
-        &self.config
     }
 
     fn quorum_size(&self) -> usize {
@@ -502,10 +496,9 @@ impl Paxos {
         }
     }
 
-    fn halt(&mut self, why: String, out: &mut Output<Effect>) {
+    fn halt(&mut self, why: Diagnostic, out: &mut Output<Effect>) {
         self.halted = true;
-        let reason = why.clone();
-        out.milestone(Event::Halted { why: reason });
+        out.milestone(Event::Halted { why: why.clone() });
         out.push(Effect::Halt { why });
     }
 
@@ -538,7 +531,7 @@ impl Process for Paxos {
             Input::Datagram { from, bytes } => self.on_datagram(now, from, &bytes, out),
             Input::Persisted { through } => self.on_persisted(now, through, out),
             Input::PersistFailed { ticket, error } => {
-                self.halt(Reason::PaxosWriteFailed.message(&[&ticket, &error]), out);
+                self.halt(Reason::PaxosWriteFailed.caused_by(&ticket, &error), out);
             }
             Input::Tick => self.tick(now, out),
             Input::Ask(on_command) => self.on_command(now, on_command, out),

@@ -7,9 +7,10 @@ use proptest::prelude::*;
 
 use super::message::Message;
 use super::{
-    Ballot, DurableState, Effect, Input, Paxos, PaxosCommand, PaxosConfig, PaxosRules, PaxosView,
-    Proposal, ReadStatus, Roles, Stage,
+    Ballot, DurableState, Effect, Input, Paxos, PaxosCommand, PaxosConfig, PaxosView, Proposal,
+    ReadStatus, Roles, Stage,
 };
+use crate::injected_bugs::{Bug, Bugs};
 use crate::prng::Prng;
 use crate::process::{Output, Process};
 use crate::trace::Event;
@@ -17,7 +18,7 @@ use crate::types::{MonoTime, Now, ServerId, WallMs, WriteSeq};
 
 /// A test cluster: acceptors and readers 1 to 3, proposers 11 and 12, and learner 21.
 struct Cluster {
-    rules: PaxosRules,
+    bugs: Bugs,
     nodes: BTreeMap<i64, Paxos>,
     disks: BTreeMap<i64, DurableState>,
     unsynced: BTreeMap<i64, Vec<(WriteSeq, DurableState, bool)>>,
@@ -40,9 +41,9 @@ fn config(me: i64) -> PaxosConfig {
 }
 
 impl Cluster {
-    fn new(rules: PaxosRules) -> Cluster {
+    fn new(bugs: Bugs) -> Cluster {
         let mut group = Cluster {
-            rules,
+            bugs,
             nodes: BTreeMap::new(),
             disks: BTreeMap::new(),
             unsynced: BTreeMap::new(),
@@ -58,7 +59,7 @@ impl Cluster {
         let state = self.disks.get(&me).cloned().unwrap_or_default();
         self.unsynced.remove(&me);
         let seed = me as u64 + self.now;
-        self.nodes.insert(me, Paxos::new(config(me), state, seed, self.rules));
+        self.nodes.insert(me, Paxos::new(config(me), state, seed, self.bugs));
     }
 
     fn input(&mut self, me: i64, input: Input) {
@@ -123,7 +124,7 @@ fn deliver_all(_: i64, _: i64, _: &Message) -> bool {
 
 #[test]
 fn a_value_is_chosen_learned_and_kept_by_a_later_proposer() {
-    let mut group = Cluster::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(Bugs::NONE);
     group.ask(12, prepare(1, "one"));
     group.deliver(deliver_all);
     assert_eq!(group.view(12).stage, Stage::Ready);
@@ -141,7 +142,7 @@ fn a_value_is_chosen_learned_and_kept_by_a_later_proposer() {
 
 #[test]
 fn proposer_adopts_highest_accepted_proposal() {
-    let mut group = Cluster::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(Bugs::NONE);
     // 12 cannot reach 3, and 11 cannot reach 1.
     let passes = |from: i64, to: i64, _: &Message| {
         !matches!((from, to), (12, 3) | (3, 12) | (11, 1) | (1, 11))
@@ -166,7 +167,7 @@ fn proposer_adopts_highest_accepted_proposal() {
 
 #[test]
 fn messages_wait_for_durable_state() {
-    let mut group = Cluster::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(Bugs::NONE);
     let ballot = Ballot { round: 1, proposer: ServerId(11) };
     let from = ServerId(11);
     let mut datagram = |message: Message| {
@@ -190,8 +191,8 @@ fn messages_wait_for_durable_state() {
 
 #[test]
 fn ballots_are_not_reused_after_restart() {
-    fn rounds(rules: PaxosRules) -> Vec<u32> {
-        let mut group = Cluster::new(rules);
+    fn rounds(bugs: Bugs) -> Vec<u32> {
+        let mut group = Cluster::new(bugs);
         for value in ["a", "b"] {
             group.ask(11, PaxosCommand::Prepare { round: None, value: value.into() });
             group.in_flight.clear();
@@ -203,8 +204,8 @@ fn ballots_are_not_reused_after_restart() {
         });
         begun.collect()
     }
-    assert_eq!(rounds(PaxosRules::CORRECT), [1, 2]);
-    assert_eq!(rounds(PaxosRules { number_is_durable: false, ..PaxosRules::CORRECT }), [1, 1]);
+    assert_eq!(rounds(Bugs::NONE), [1, 2]);
+    assert_eq!(rounds(Bugs::NONE.with(Bug::PaxosBallotReused)), [1, 1]);
 }
 
 #[test]
@@ -214,7 +215,7 @@ fn read_finds_majority_value_and_repairs() {
         let accepted = Some(Proposal { ballot, value: value.into() });
         DurableState { round: 0, promised: Some(ballot), accepted }
     };
-    let mut group = Cluster::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(Bugs::NONE);
     for (me, state) in [(1, accepted(1, "v1")), (2, accepted(2, "v2")), (3, accepted(2, "v2"))] {
         group.disks.insert(me, state);
         group.start(me);
@@ -244,7 +245,7 @@ fn a_process_may_play_all_roles() {
     let roles = Roles { proposer: true, acceptor: true, learner: true, reader: true };
     let me = ServerId(1);
     let config = PaxosConfig { me, roles, acceptors: [me].into(), learners: [me].into() };
-    let mut node = Paxos::new(config, DurableState::default(), 1, PaxosRules::CORRECT);
+    let mut node = Paxos::new(config, DurableState::default(), 1, Bugs::NONE);
     let mut out = Output::new(true);
     node.handle(Now::default(), Input::Ask(PaxosCommand::Propose { value: "x".into() }), &mut out);
     for ticket in 1..=3 {
@@ -258,7 +259,7 @@ fn a_process_may_play_all_roles() {
 
 #[test]
 fn ignores_non_acceptors_and_invalid_commands() {
-    let mut group = Cluster::new(PaxosRules::CORRECT);
+    let mut group = Cluster::new(Bugs::NONE);
     group.ask(11, prepare(1, "x"));
     group.in_flight.clear();
     let ballot = Ballot { round: 1, proposer: ServerId(11) };
@@ -279,7 +280,7 @@ proptest! {
     #[test]
     fn at_most_one_value_is_chosen(seed in any::<u64>()) {
         let mut prng = Prng::new(seed);
-        let mut group = Cluster::new(PaxosRules::CORRECT);
+        let mut group = Cluster::new(Bugs::NONE);
         for _ in 0..300 {
             group.now += prng.below(100_000);
             let me = ALL[prng.below(6) as usize];

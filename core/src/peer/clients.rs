@@ -6,26 +6,26 @@ use bytes::Bytes;
 use super::{Peer, RoleState};
 use crate::request::Request;
 use crate::request::clients::UpstreamAction;
-use crate::request::sessions::SessionTracker;
+use crate::request::sessions::{SessionOwner, SessionTracker};
 use crate::server::Context;
 use crate::types::{ConnId, SessionId};
 use crate::wire::quorum::{RevalidateReply, RevalidateRequest};
 
 impl Peer {
     /// Returns whether the client's next frame must wait because of backpressure.
-    pub fn is_throttled(&self, ctx: &Context, conn: ConnId) -> bool {
+    pub(crate) fn is_throttled(&self, ctx: &Context, conn: ConnId) -> bool {
         ctx.clients.is_throttled(conn)
             || (self.holds_requests_before_revision_4(ctx) && ctx.clients.has_global_session(conn))
     }
 
     /// Stops reading from a throttled client.
-    pub fn pause(&self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn pause(&self, ctx: &mut Context, conn: ConnId) {
         let with_all = self.holds_requests_before_revision_4(ctx);
         ctx.clients.pause(conn, with_all, ctx.out);
     }
 
     /// Handles a complete frame from a client.
-    pub fn on_client_frame(&mut self, ctx: &mut Context, conn: ConnId, frame: Bytes) {
+    pub(crate) fn on_client_frame(&mut self, ctx: &mut Context, conn: ConnId, frame: Bytes) {
         let (clients, mut client_ctx) = ctx.client_context();
         for upstream in clients.on_frame(&mut client_ctx, conn, frame) {
             self.handle_upstream(ctx, upstream);
@@ -85,7 +85,8 @@ impl Peer {
         }
 
         let Some(sessions) = self.session_tracker() else { return };
-        let valid = sessions.revalidate(request, ctx.members.me(), ctx.now.mono);
+        let owner = SessionOwner { server: ctx.members.me(), via: None };
+        let valid = sessions.revalidate(request, owner, ctx.now.mono);
         ctx.on_revalidated(&RevalidateReply { session: request.session, valid });
     }
 

@@ -116,10 +116,10 @@ impl Peer {
                 if ballot.state == PeerState::Leading {
                     ctx.handover.leader_retries.record_reply(now, from);
                 }
-                election.on_vote(&ctx.store.bugs, now, from, ballot, ctx.out)
+                election.on_notification(ctx.store.bugs, now, from, ballot, ctx.out)
             }
             RoleState::Looking(Election::Pushing(election)) => {
-                election.on_vote(&ctx.store.bugs, now, from, ballot, ctx.out)
+                election.on_notification(ctx.store.bugs, now, from, ballot, ctx.out)
             }
             RoleState::Leading(_)
             | RoleState::Learning(_)

@@ -75,14 +75,14 @@ impl Peer {
 /// Input from the election port.
 impl Peer {
     /// Handles an established outgoing election connection.
-    pub fn on_election_connected(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_election_connected(&mut self, ctx: &mut Context, conn: ConnId) {
         if let ElectionTransport::Tcp(connections) = &mut self.transport {
             connections.on_connected(conn, ctx.out);
         }
     }
 
     /// Handles the initial message on an incoming election connection.
-    pub fn on_initial_message(
+    pub(crate) fn on_initial_message(
         &mut self,
         ctx: &mut Context,
         conn: ConnId,
@@ -99,14 +99,20 @@ impl Peer {
     }
 
     /// Handles a closed election connection.
-    pub fn on_election_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_election_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
         let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Some(sid) = connections.on_disconnected(conn) else { return };
         ctx.members.forget_peer_config(sid);
     }
 
     /// Reports undecodable input on an election connection.
-    pub fn on_election_error(&self, ctx: &mut Context, conn: ConnId, what: &str, is_fatal: bool) {
+    pub(crate) fn on_election_error(
+        &self,
+        ctx: &mut Context,
+        conn: ConnId,
+        what: &str,
+        is_fatal: bool,
+    ) {
         let ElectionTransport::Tcp(connections) = &self.transport else { return };
         let from = connections.peer_of(conn).unwrap_or(ServerId::NONE);
         if is_fatal {
@@ -117,7 +123,7 @@ impl Peer {
     }
 
     /// Handles a notification from a peer.
-    pub fn on_notification(
+    pub(crate) fn on_notification(
         &mut self,
         ctx: &mut Context,
         conn: ConnId,
@@ -144,7 +150,7 @@ impl Peer {
     /// Adopts a newer configuration from a notification while LOOKING, and restarts the election. A
     /// configuration that is active on any server is committed.
     fn adopt_newer_configs(&mut self, ctx: &mut Context, notification: &Notification) {
-        if !ctx.config.rules.reconfig || !matches!(self.role, RoleState::Looking(_)) {
+        if !ctx.config.features.reconfig || !matches!(self.role, RoleState::Looking(_)) {
             return;
         }
 
@@ -188,7 +194,7 @@ impl Peer {
     }
 
     /// Handles an election datagram. Invalid datagrams are dropped silently.
-    pub fn on_datagram(&mut self, ctx: &mut Context, from: ServerId, bytes: &Bytes) {
+    pub(crate) fn on_datagram(&mut self, ctx: &mut Context, from: ServerId, bytes: &Bytes) {
         // Datagrams are dropped while a server waits for its previous role's writes.
         let Some(vote) = *ctx.vote else { return };
         let own_vote = PeerVote { state: self.state(), vote };
@@ -283,7 +289,7 @@ impl Peer {
         let ElectionTransport::Tcp(connections) = &mut self.transport else { return };
         let Membership { ensemble, next, own, .. } = ctx.members.membership();
         if let (Some(current), Some(own)) = (ensemble, own)
-            && ctx.config.rules.reconfig
+            && ctx.config.features.reconfig
             && connections.config_versions()
                 != (current.version, next.as_ref().map(|next| next.version))
         {

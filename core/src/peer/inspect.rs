@@ -3,8 +3,7 @@
 use alloc::vec::Vec;
 
 use super::{Peer, RoleState};
-use crate::config::Config;
-use crate::config::PeerRole;
+use crate::config::{Config, PeerRole};
 use crate::election::PeerVote;
 use crate::request::sessions::SessionTracker;
 use crate::server::Server;
@@ -21,7 +20,7 @@ use crate::zab::leader::broadcast::Broadcast;
 
 impl Peer {
     /// Returns a view of the server's state.
-    pub fn view(&self, server: &Server) -> ServerView {
+    pub(crate) fn view(&self, server: &Server) -> ServerView {
         let store = &server.store;
         let clients = &server.clients;
         let committed_log = store.history().applied();
@@ -64,7 +63,7 @@ impl Peer {
     }
 
     /// Returns the server's current role.
-    pub fn role(&self) -> Role {
+    pub(crate) fn role(&self) -> Role {
         match &self.role {
             RoleState::Settling { .. } => Role::Settling,
             RoleState::Looking(_) => Role::Looking,
@@ -79,7 +78,7 @@ impl Peer {
     }
 
     /// Returns the current Zab phase.
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         match &self.role {
             RoleState::Leading(leader) => leader.phase(),
             RoleState::Learning(learner) => learner.phase(),
@@ -91,7 +90,7 @@ impl Peer {
     }
 
     /// Returns the id of the current leader, which is `me` if this server leads.
-    pub fn leader(&self, me: ServerId) -> Option<ServerId> {
+    pub(crate) fn leader(&self, me: ServerId) -> Option<ServerId> {
         match &self.role {
             RoleState::Leading(_) => Some(me),
             RoleState::Learning(learner) => Some(learner.leader()),
@@ -105,7 +104,7 @@ impl Peer {
     /// Returns whether the next timer advances the server's state, by ending an election,
     /// reconnecting to the leader or ending a role after a pause. All other timers only retransmit
     /// or time out.
-    pub fn advances_on_timer(&self) -> bool {
+    pub(crate) fn advances_on_timer(&self) -> bool {
         match &self.role {
             _ if self.is_leaving_role() => true,
             RoleState::Looking(election) => election.is_deciding(),
@@ -118,7 +117,7 @@ impl Peer {
     }
 
     /// Returns the active timers, in no particular order.
-    pub fn timers(&self, server: &Server) -> Vec<(TimerKind, MonoTime)> {
+    pub(crate) fn timers(&self, server: &Server) -> Vec<(TimerKind, MonoTime)> {
         let mut timers = Vec::new();
         let mut set = |kind, due: Option<MonoTime>| timers.extend(due.map(|due| (kind, due)));
         match &self.role {
@@ -151,7 +150,7 @@ impl Peer {
     }
 
     /// Returns the last zxid known to be committed, while the server is serving.
-    pub fn committed(&self, server: &Server) -> Option<Zxid> {
+    pub(crate) fn committed(&self, server: &Server) -> Option<Zxid> {
         match &self.role {
             RoleState::Leading(leader) => leader.broadcast().map(Broadcast::last_committed),
             RoleState::Learning(learner) => learner.committed(),
@@ -173,7 +172,7 @@ impl Peer {
     }
 
     /// Returns the number of learner sync requests waiting for a commit, or 0 unless leading.
-    pub fn pending_syncs(&self) -> usize {
+    pub(crate) fn pending_syncs(&self) -> usize {
         self.as_leader().and_then(Leader::broadcast).map_or(0, Broadcast::pending_syncs)
     }
 
@@ -189,7 +188,7 @@ impl Peer {
     }
 
     fn pending_quorum(&self, server: &Server) -> Option<PendingQuorumView> {
-        let Server { members, config, policy, .. } = server;
+        let Server { members, config, .. } = server;
         let (what, counted): (PendingQuorum, Vec<ServerId>) = match &self.role {
             RoleState::Looking(election) => {
                 let candidate = election.proposal().leader;
@@ -206,8 +205,8 @@ impl Peer {
             PendingQuorum::Acks { zxid } => members.quorums_before_reconfig(zxid, config.revision),
             _ => None,
         };
-        let need =
-            earlier.as_ref().unwrap_or(members.quorums()).quorum_size(policy, &counted) as u32;
+        let need = earlier.as_ref().unwrap_or(members.quorums()).quorum_size(members.bugs, &counted)
+            as u32;
         Some(PendingQuorumView { what, counted, need })
     }
 

@@ -22,8 +22,6 @@ mod read_only;
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
-use alloc::string::String;
-use core::fmt::Display;
 
 use self::disk_timeout::DiskWaits;
 use self::election_port::ElectionTransport;
@@ -33,7 +31,7 @@ use crate::config::Config;
 use crate::election::{Election, PeerVote};
 use crate::injected_bugs::Bug;
 use crate::process::{Effect, PortKind};
-use crate::reason::Reason;
+use crate::reason::{Diagnostic, Reason};
 use crate::server::{Context, Server};
 use crate::standalone::Standalone;
 use crate::storage::Recovered;
@@ -62,8 +60,6 @@ pub struct Peer {
     resumption: Resumption,
     /// How long this server has been waiting for its disk.
     disk_waits: DiskWaits,
-    /// Why this server has halted, if the reason has a code.
-    pub(crate) halt_reason: Option<Reason>,
 }
 
 /// The server's current role and its state.
@@ -91,7 +87,7 @@ enum RoleState {
 /// Role transitions.
 impl Peer {
     /// Creates a peer, which is inactive until [`Peer::start`] is called.
-    pub fn new(server: &Server) -> Peer {
+    pub(crate) fn new(server: &Server) -> Peer {
         Peer {
             role: RoleState::Settling { through: server.store.last_issued(), previous: None },
             transport: ElectionTransport::new(&server.config, server.members.membership()),
@@ -102,12 +98,11 @@ impl Peer {
             last_input_at: MonoTime(0),
             resumption: Resumption::default(),
             disk_waits: DiskWaits::default(),
-            halt_reason: None,
         }
     }
 
     /// Opens the ports, and starts an election or standalone mode.
-    pub fn start(&mut self, ctx: &mut Context) {
+    pub(crate) fn start(&mut self, ctx: &mut Context) {
         ctx.update_config_znode();
         let addr = ctx.members.membership().client_addr.clone();
         ctx.push(Effect::Listen { port: PortKind::Client, addr });
@@ -126,19 +121,13 @@ impl Peer {
     }
 
     /// Stops the server permanently, because its memory may differ from its disk (ZOOKEEPER-4882).
-    pub fn halt(&mut self, ctx: &mut Context, why: String) {
+    pub(crate) fn halt(&mut self, ctx: &mut Context, why: Diagnostic) {
         self.read_only_at = None;
         self.resumption = Resumption::default();
         ctx.clients.stop_serving(ctx.out);
         ctx.milestone(Event::Halted { why: why.clone() });
         self.role = RoleState::Halted;
         ctx.push(Effect::Halt { why });
-    }
-
-    /// Halts for a reason that has a code. `values` complete its message.
-    fn halt_for(&mut self, ctx: &mut Context, reason: Reason, values: &[&dyn Display]) {
-        self.halt_reason = Some(reason);
-        self.halt(ctx, reason.message(values));
     }
 
     /// Leaves the current role if `outcome` is an error.
@@ -182,7 +171,9 @@ impl Peer {
             RoleState::Leading(leader) => leader.stop(ctx),
             RoleState::Learning(learner) => learner.stop(ctx),
             // A standalone server ends its role only when it has used every zxid.
-            RoleState::Standalone(_) => return self.halt_for(ctx, Reason::CounterExhausted, &[]),
+            RoleState::Standalone(_) => {
+                return self.halt(ctx, Reason::CounterExhausted.message(&[]));
+            }
             RoleState::Settling { .. } | RoleState::Looking(_) | RoleState::Halted => {}
         }
 
@@ -224,7 +215,7 @@ impl Peer {
 /// Timers, and completed writes to the disk or a socket.
 impl Peer {
     /// Returns the earliest timer deadline.
-    pub fn deadline(&self, server: &Server) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self, server: &Server) -> Option<MonoTime> {
         let config = &server.config;
         let in_role = self.resumption.exit_deadline().or_else(|| {
             earlier(self.role_deadline(config), self.disk_waits.apply_deadline(config))
@@ -255,7 +246,7 @@ impl Peer {
     }
 
     /// Runs the timers that are due.
-    pub fn on_tick(&mut self, ctx: &mut Context) {
+    pub(crate) fn on_tick(&mut self, ctx: &mut Context) {
         if let ElectionTransport::Udp(messenger) = &mut self.transport {
             messenger.on_timer(ctx.now.mono, self.round, ctx.out);
         }
@@ -284,7 +275,7 @@ impl Peer {
     }
 
     /// Handles the completion of all writes up to `through`.
-    pub fn on_persisted(&mut self, ctx: &mut Context, through: WriteSeq) {
+    pub(crate) fn on_persisted(&mut self, ctx: &mut Context, through: WriteSeq) {
         if ctx.store.is_durable(through) {
             return self.disk_waits.on_extra_sync(ctx);
         }
@@ -309,7 +300,7 @@ impl Peer {
     }
 
     /// Handles a flush of the first `through` bytes of a connection on any port.
-    pub fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
+    pub(crate) fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_drained(ctx, conn, through);
         }
@@ -322,12 +313,22 @@ impl Peer {
     }
 
     /// Halts after a failed write, because the state of the disk is unknown.
-    pub fn on_persist_failed(&mut self, ctx: &mut Context, ticket: WriteSeq, error: &str) {
-        self.halt_for(ctx, Reason::WriteFailed, &[&ticket, &error]);
+    pub(crate) fn on_persist_failed(
+        &mut self,
+        ctx: &mut Context,
+        ticket: WriteSeq,
+        error: &Diagnostic,
+    ) {
+        self.halt(ctx, Reason::WriteFailed.caused_by(&ticket, error));
     }
 
     /// Handles a completed reload, which also marks all earlier writes as durable.
-    pub fn on_reloaded(&mut self, ctx: &mut Context, ticket: WriteSeq, recovered: Recovered) {
+    pub(crate) fn on_reloaded(
+        &mut self,
+        ctx: &mut Context,
+        ticket: WriteSeq,
+        recovered: Recovered,
+    ) {
         let was_released = ctx.store.is_tree_released();
         ctx.store.on_reloaded(recovered);
         if was_released && matches!(self.role, RoleState::Settling { .. }) {

@@ -38,7 +38,7 @@ impl Resumption {
 impl Peer {
     /// Notices a pause, and leaves the current role after a long one. Must be called before every
     /// input, so that the server answers no request from a tree that has gone stale.
-    pub fn detect_pause(&mut self, ctx: &mut Context) {
+    pub(crate) fn detect_pause(&mut self, ctx: &mut Context) {
         let paused_ms = elapsed_ms(self.last_input_at, ctx);
         self.last_input_at = ctx.now.mono;
 

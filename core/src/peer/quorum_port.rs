@@ -13,7 +13,7 @@ use crate::zab::learner::Learner;
 
 impl Peer {
     /// Handles an established incoming or outgoing quorum connection.
-    pub fn on_quorum_connected(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_quorum_connected(&mut self, ctx: &mut Context, conn: ConnId) {
         if let RoleState::Leading(leader) = &mut self.role
             && !conn.is_outgoing()
         {
@@ -26,7 +26,7 @@ impl Peer {
     }
 
     /// Records that data arrived on a quorum connection, even if it is only part of a snapshot.
-    pub fn on_quorum_activity(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_quorum_activity(&mut self, ctx: &mut Context, conn: ConnId) {
         if let Some(learner) = self.learner_for_connection(conn) {
             learner.on_leader_activity(ctx.now.mono);
             ctx.clients.resume_all(ctx.out);
@@ -34,12 +34,17 @@ impl Peer {
     }
 
     /// Returns the maximum size of the next packet on `conn`.
-    pub fn max_packet_len(&self, conn: ConnId) -> usize {
+    pub(crate) fn max_packet_len(&self, conn: ConnId) -> usize {
         self.as_leader().map_or(QUORUM_PACKET_MAX, |leader| leader.max_packet_len(conn))
     }
 
     /// Dispatches a quorum packet to the current role.
-    pub fn on_quorum_packet(&mut self, ctx: &mut Context, conn: ConnId, packet: &QuorumPacket) {
+    pub(crate) fn on_quorum_packet(
+        &mut self,
+        ctx: &mut Context,
+        conn: ConnId,
+        packet: &QuorumPacket,
+    ) {
         if packet.kind == PacketKind::Ping && self.learner_for_connection(conn).is_some() {
             self.touch_paused_sessions(ctx);
         }
@@ -68,7 +73,7 @@ impl Peer {
     }
 
     /// Handles the snapshot that follows a SNAP packet.
-    pub fn on_snapshot(&mut self, ctx: &mut Context, conn: ConnId, database: Database) {
+    pub(crate) fn on_snapshot(&mut self, ctx: &mut Context, conn: ConnId, database: Database) {
         if let Some(learner) = self.learner_for_connection(conn) {
             let outcome = learner.on_snapshot(ctx, database);
             self.leave_on_error(ctx, outcome);
@@ -76,14 +81,14 @@ impl Peer {
     }
 
     /// Handles a flushed chunk of a snapshot. `whole` is true for the last chunk.
-    pub fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, whole: bool) {
+    pub(crate) fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, whole: bool) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_snapshot_sent(ctx, conn, whole);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
-    pub fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, part: Option<LogChunk>) {
+    pub(crate) fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, part: Option<LogChunk>) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_log_read(ctx, conn, part);
         }
@@ -91,7 +96,7 @@ impl Peer {
 
     /// Returns the id of the peer on `conn` once its handshake has progressed far enough that
     /// unknown packet types are skipped, as in ZooKeeper.
-    pub fn established_peer(&self, conn: ConnId) -> Option<ServerId> {
+    pub(crate) fn established_peer(&self, conn: ConnId) -> Option<ServerId> {
         match &self.role {
             RoleState::Leading(leader) => leader.ready_learner(conn),
             RoleState::Learning(learner)
@@ -104,7 +109,7 @@ impl Peer {
     }
 
     /// Handles undecodable input on a quorum connection. The caller must close the connection.
-    pub fn on_quorum_error(&mut self, ctx: &mut Context, conn: ConnId, what: &str) {
+    pub(crate) fn on_quorum_error(&mut self, ctx: &mut Context, conn: ConnId, what: &str) {
         if let RoleState::Leading(leader) = &self.role {
             leader.report_protocol_error(ctx, conn, what);
         } else if let Some(learner) = self.learner_for_connection(conn) {
@@ -114,7 +119,7 @@ impl Peer {
     }
 
     /// Handles a closed quorum connection.
-    pub fn on_quorum_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_quorum_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
         if let RoleState::Leading(leader) = &mut self.role {
             leader.on_disconnected(ctx, conn);
         } else if let Some(learner) = self.learner_for_connection(conn) {

@@ -36,9 +36,6 @@ use sequential_lock::{LockKind, SequentialLock};
 use simple_lock::SimpleLock;
 use watcher::Watcher;
 
-#[doc(hidden)]
-pub use crate::compat::recipes::*;
-
 macro_rules! verbs {
     ($($(#[$doc:meta])* $verb:ident $name:literal $recipe:ident,)*) => {
         /// An operation on a recipe.

@@ -68,7 +68,7 @@ impl Check {
             Write::Append { zxid, record } => (1, zxid.0, record),
             Write::Truncate { after } => (2, after.0, &[]),
             Write::SetAcceptedEpoch(epoch) => (3, epoch.0.into(), &[]),
-            Write::SetCurrentEpoch(epoch, _) => (4, epoch.0.into(), &[]),
+            Write::SetCurrentEpoch(epoch) => (4, epoch.0.into(), &[]),
             Write::InstallSnapshot { state } => (5, state.last_zxid.0, &[]),
             // Servers that can be reconfigured do not record.
             Write::SetNextConfig(_) | Write::SetConfig(_) => return,

@@ -6,7 +6,8 @@ use alloc::vec::Vec;
 use bytes::{Buf, Bytes};
 
 use super::{
-    Batch, Content, EndReason, ExitCause, Record, RecordedInput, SERVERS_MAX, Start, kind, tag,
+    Batch, Content, EndReason, ExitCause, QUORUM_LISTENER, Record, RecordedInput, SERVERS_MAX,
+    Start, kind, tag,
 };
 use crate::config::Revision;
 use crate::process::{Input, PortKind};
@@ -144,16 +145,20 @@ impl Decoder {
                 };
                 Input::ConnUp { conn, port, remote: self.text()?, subject: None }
             }
-            tag::CONN_DOWN => Input::ConnDown { conn: self.conn()? },
+            tag::CONN_DOWN => match self.conn()? {
+                QUORUM_LISTENER => Input::ListenFailed,
+                conn => Input::ConnDown { conn },
+            },
             tag::BYTES => Input::Bytes { conn: self.conn()?, chunk: self.bytes()? },
             tag::DRAINED => Input::Drained { conn: self.conn()?, through: self.number()? },
             tag::SNAPSHOT_SENT => Input::SnapshotSent { conn: self.conn()?, whole: self.flag()? },
             tag::DATAGRAM => Input::Datagram { from: self.server()?, bytes: self.bytes()? },
             tag::TICK => Input::Tick,
             tag::PERSISTED => Input::Persisted { through: WriteSeq(self.number()?) },
-            tag::PERSIST_FAILED => {
-                Input::PersistFailed { ticket: WriteSeq(self.number()?), error: self.text()? }
-            }
+            tag::PERSIST_FAILED => Input::PersistFailed {
+                ticket: WriteSeq(self.number()?),
+                error: self.text()?.into(),
+            },
             tag::LOG_READ => {
                 let conn = self.conn()?;
                 let records = self.list(|it| txn::decode(it.bytes()?).ok())?;

@@ -2,7 +2,9 @@
 
 use alloc::vec::Vec;
 
-use super::{Batch, Content, ExitCause, Record, RecordedInput, Start, framing, kind, tag};
+use super::{
+    Batch, Content, ExitCause, QUORUM_LISTENER, Record, RecordedInput, Start, framing, kind, tag,
+};
 use crate::process::{Input, PortKind};
 use crate::storage::{LogChunk, StorageDir};
 use crate::types::ConnId;
@@ -146,6 +148,7 @@ impl Encoder {
                 self.bytes(remote.as_bytes());
             }
             Input::ConnDown { conn } => self.on_conn(tag::CONN_DOWN, *conn),
+            Input::ListenFailed => self.on_conn(tag::CONN_DOWN, QUORUM_LISTENER),
             Input::Bytes { conn, chunk } => {
                 self.on_conn(tag::BYTES, *conn);
                 self.bytes(chunk);
@@ -166,7 +169,7 @@ impl Encoder {
             Input::Persisted { through } => self.numbers(&[tag::PERSISTED, through.0]),
             Input::PersistFailed { ticket, error } => {
                 self.numbers(&[tag::PERSIST_FAILED, ticket.0]);
-                self.bytes(error.as_bytes());
+                self.bytes(error.text.as_bytes());
             }
             Input::Reloaded { ticket, recovered: _ } => self.numbers(&[tag::RELOADED, ticket.0]),
             Input::LogRead { conn, part } => {

@@ -30,7 +30,7 @@ use crate::storage::FileId;
 use crate::types::{ConnId, Now, ServerId, WriteSeq, Xid};
 
 /// The version of the encoding.
-pub const FORMAT_VERSION: u8 = 1;
+pub(crate) const FORMAT_VERSION: u8 = 1;
 /// The first bytes of a recording.
 pub const FILE_HEADER: [u8; 5] = [b'Z', b'R', b'E', b'C', FORMAT_VERSION];
 /// The [`Record::server`] of a record that concerns the whole ensemble.
@@ -38,7 +38,7 @@ pub const ENSEMBLE: ServerId = ServerId(0);
 /// The maximum number of servers in a recording.
 pub const SERVERS_MAX: usize = 9;
 /// The maximum size of one encoded record, in bytes.
-pub const RECORD_BYTES_MAX: usize = 64 << 20;
+pub(crate) const RECORD_BYTES_MAX: usize = 64 << 20;
 /// Precedes the limits that a server appends to its recorded `zoo.cfg`. The empty line ends a
 /// continued one.
 const LOAD_LIMITS_HEADING: &str = "\n\n# Effective load limits\n";
@@ -119,7 +119,7 @@ pub struct Start {
     pub pid: u32,
     /// The seed of the server's random numbers.
     pub seed: u64,
-    /// The `zoo.cfg` that the process read; see [`server_config`] and [`load_limits`].
+    /// The `zoo.cfg` that the process read; see [`server_config`] and [`has_load_limits`].
     pub zoo_cfg: String,
     /// The data files before recovery repaired them. Logs lack their preallocated zeros.
     pub files: Vec<(FileId, Bytes)>,
@@ -235,45 +235,48 @@ pub fn with_load_limits(zoo_cfg: &str, limits: LoadLimits) -> String {
     format!("{zoo_cfg}{LOAD_LIMITS_HEADING}{}", limits.to_lines())
 }
 
-/// Returns the limits that a recorded server applied. Returns `None` for release 0.4.0 and earlier,
-/// whose limits were fixed, whatever `zoo.cfg` said.
-pub fn load_limits(zoo_cfg: &str) -> Option<LoadLimits> {
-    let (_, lines) = zoo_cfg.rsplit_once(LOAD_LIMITS_HEADING)?;
-    LoadLimits::read(lines, &[]).ok()
+/// Returns whether a recorded server applied the load limits of its [`Start::zoo_cfg`]. Releases up
+/// to 0.4.0 did not, and did not record them.
+pub fn has_load_limits(zoo_cfg: &str) -> bool {
+    zoo_cfg.contains(LOAD_LIMITS_HEADING)
 }
 
 /// The stored codes of [`Content`].
 mod kind {
-    pub const ENSEMBLE: u64 = 1;
-    pub const START: u64 = 2;
-    pub const DIAL: u64 = 3;
-    pub const BATCH: u64 = 4;
-    pub const EXIT: u64 = 5;
-    pub const ACTION: u64 = 6;
-    pub const PAUSED: u64 = 7;
-    pub const RESUMED: u64 = 8;
-    pub const LINKS: u64 = 9;
-    pub const END: u64 = 10;
-    pub const BRANCHES: u64 = 11;
+    pub(crate) const ENSEMBLE: u64 = 1;
+    pub(crate) const START: u64 = 2;
+    pub(crate) const DIAL: u64 = 3;
+    pub(crate) const BATCH: u64 = 4;
+    pub(crate) const EXIT: u64 = 5;
+    pub(crate) const ACTION: u64 = 6;
+    pub(crate) const PAUSED: u64 = 7;
+    pub(crate) const RESUMED: u64 = 8;
+    pub(crate) const LINKS: u64 = 9;
+    pub(crate) const END: u64 = 10;
+    pub(crate) const BRANCHES: u64 = 11;
 }
+
+/// [`Input::ListenFailed`] is stored as the closing of this connection. No real one has the id,
+/// because outgoing connections are numbered from 1.
+const QUORUM_LISTENER: ConnId = ConnId::outgoing(0);
 
 /// The stored codes of [`RecordedInput`].
 mod tag {
-    pub const START: u64 = 1;
-    pub const CONN_UP: u64 = 2;
-    pub const CONN_DOWN: u64 = 3;
-    pub const BYTES: u64 = 4;
-    pub const PEER_BYTES: u64 = 5;
-    pub const DRAINED: u64 = 6;
-    pub const SNAPSHOT_SENT: u64 = 7;
-    pub const DATAGRAM: u64 = 8;
-    pub const TICK: u64 = 9;
-    pub const PERSISTED: u64 = 10;
-    pub const PERSIST_FAILED: u64 = 11;
-    pub const RELOADED: u64 = 12;
-    pub const LOG_READ: u64 = 13;
-    pub const SNAPSHOT_DONE: u64 = 14;
-    pub const SNAPSHOT_FAILED: u64 = 15;
-    pub const LOST_REQUEST: u64 = 16;
-    pub const LOST_REPLY: u64 = 17;
+    pub(crate) const START: u64 = 1;
+    pub(crate) const CONN_UP: u64 = 2;
+    pub(crate) const CONN_DOWN: u64 = 3;
+    pub(crate) const BYTES: u64 = 4;
+    pub(crate) const PEER_BYTES: u64 = 5;
+    pub(crate) const DRAINED: u64 = 6;
+    pub(crate) const SNAPSHOT_SENT: u64 = 7;
+    pub(crate) const DATAGRAM: u64 = 8;
+    pub(crate) const TICK: u64 = 9;
+    pub(crate) const PERSISTED: u64 = 10;
+    pub(crate) const PERSIST_FAILED: u64 = 11;
+    pub(crate) const RELOADED: u64 = 12;
+    pub(crate) const LOG_READ: u64 = 13;
+    pub(crate) const SNAPSHOT_DONE: u64 = 14;
+    pub(crate) const SNAPSHOT_FAILED: u64 = 15;
+    pub(crate) const LOST_REQUEST: u64 = 16;
+    pub(crate) const LOST_REPLY: u64 = 17;
 }

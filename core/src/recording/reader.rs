@@ -73,11 +73,6 @@ impl Reader {
         self.buffer.extend_from_slice(chunk);
     }
 
-    /// Returns the file offset after the last record that was read.
-    pub fn offset(&self) -> u64 {
-        self.offset
-    }
-
     /// Returns the next record, or `None` if more bytes are needed.
     ///
     /// # Errors

@@ -25,16 +25,13 @@ use crate::tree::{AclKey, DataTree, Znode};
 use crate::txn::{Acl, Id};
 use crate::wire::client::{AuthRequest, ClientInfo, ErrorCode};
 
-#[doc(hidden)]
-pub use crate::compat::request_acl::*;
-
 /// Checks ACLs against the identities of one connection.
 #[derive(Clone, Copy, Debug)]
 pub struct AclChecker<'a> {
     /// The identities of the connection.
     pub auth: &'a [Id],
     /// The server's request processing settings.
-    pub rules: FeatureFlags,
+    pub features: FeatureFlags,
 }
 
 impl AclChecker<'_> {
@@ -43,7 +40,7 @@ impl AclChecker<'_> {
     /// # Errors
     /// Returns `NoAuth` if the permission is not granted.
     pub fn check(&self, tree: &DataTree, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
-        if znode.acl == AclKey::OPEN || self.rules.skip_acl {
+        if znode.acl == AclKey::OPEN || self.features.skip_acl {
             return Ok(());
         }
         // The ACL can be missing only if the log ended before replay repaired a fuzzy snapshot.
@@ -55,10 +52,10 @@ impl AclChecker<'_> {
     ///
     /// # Errors
     /// Returns `NoAuth` if the permission is not granted.
-    pub fn check_acl(&self, list: &[Acl], perms: i32) -> Result<(), ErrorCode> {
+    pub(crate) fn check_acl(&self, list: &[Acl], perms: i32) -> Result<(), ErrorCode> {
         let is_super = self.auth.iter().any(|id| id.scheme == "super");
         let gives = |acl: &Acl| acl.perms & perms != 0 && self.matches_id(&acl.id);
-        if self.rules.skip_acl || list.is_empty() || is_super || list.iter().any(gives) {
+        if self.features.skip_acl || list.is_empty() || is_super || list.iter().any(gives) {
             Ok(())
         } else {
             Err(ErrorCode::NoAuth)
@@ -70,7 +67,11 @@ impl AclChecker<'_> {
     ///
     /// # Errors
     /// Returns `NoAuth` if the connection has neither READ nor ADMIN permission.
-    pub fn visible_acl(&self, tree: &DataTree, znode: &Znode) -> Result<Vec<Acl>, ErrorCode> {
+    pub(crate) fn visible_acl(
+        &self,
+        tree: &DataTree,
+        znode: &Znode,
+    ) -> Result<Vec<Acl>, ErrorCode> {
         self.check(tree, znode, READ | ADMIN)?;
         let mut list = tree.acls().client_acl(znode.acl).ok_or(ErrorCode::SystemError)?;
         if self.check(tree, znode, ADMIN).is_err() {
@@ -88,8 +89,10 @@ impl AclChecker<'_> {
             "world" => named.id == "anyone",
             "ip" => same.any(|id| is_in_network(&id.id, &named.id)),
             // As in ZooKeeper, the SASL user `super` matches every `sasl` entry.
-            "sasl" if self.rules.names_sasl => same.any(|id| id.id == named.id || id.id == "super"),
-            scheme if is_authenticated_scheme(scheme, self.rules) => {
+            "sasl" if self.features.names_sasl => {
+                same.any(|id| id.id == named.id || id.id == "super")
+            }
+            scheme if is_authenticated_scheme(scheme, self.features) => {
                 same.any(|id| id.id == named.id)
             }
             _ => false,
@@ -124,13 +127,13 @@ pub fn initial_identities(
 pub fn authenticate(
     request: &AuthRequest,
     super_digest: Option<&str>,
-    rules: FeatureFlags,
+    features: FeatureFlags,
 ) -> Option<Vec<Id>> {
     match request.scheme.as_str() {
         "ip" => Some(Vec::new()), // the connection already has its IP identity
-        "digest" if !rules.without_digest => {
+        "digest" if !features.without_digest => {
             let secret = decode_as_java(request.auth.as_deref()?);
-            let id = digest_id_with(rules.digest_alg, &secret);
+            let id = digest_id_with(features.digest_alg, &secret);
             let is_super = super_digest == Some(&*id);
             let mut proved = Vec::from([Id { scheme: "digest".into(), id: id.into() }]);
             if is_super {
@@ -183,14 +186,18 @@ pub fn client_info(id: &Id) -> ClientInfo {
 /// # Errors
 /// Returns `InvalidAcl` if the result is empty, an id is invalid for its scheme, or the expanded
 /// `auth` entries exceed the size limit.
-pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: FeatureFlags) -> Result<Vec<Acl>, ErrorCode> {
+pub fn fix_up_acl(
+    list: &[Acl],
+    auth: &[Id],
+    features: FeatureFlags,
+) -> Result<Vec<Acl>, ErrorCode> {
     let mut seen = BTreeSet::new();
     let mut fixed = Vec::with_capacity(list.len());
     let mut remaining = AUTH_ACL_BYTES_MAX;
     for acl in list.iter().filter(|acl| list.len() == 1 || seen.insert(*acl)) {
         match acl.id.scheme.as_str() {
             "auth" => {
-                let mine = auth.iter().filter(|id| is_authenticated_scheme(&id.scheme, rules));
+                let mine = auth.iter().filter(|id| is_authenticated_scheme(&id.scheme, features));
                 let before = fixed.len();
                 fixed.extend(mine.map(|id| Acl { perms: acl.perms, id: id.clone() }));
                 if fixed.len() == before {
@@ -200,7 +207,7 @@ pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: FeatureFlags) -> Result<Vec<
                     .checked_sub(Acl::list_len(&fixed[before..]))
                     .ok_or(ErrorCode::InvalidAcl)?;
             }
-            scheme if is_valid_id(scheme, &acl.id.id, rules) => fixed.push(acl.clone()),
+            scheme if is_valid_id(scheme, &acl.id.id, features) => fixed.push(acl.clone()),
             _ => return Err(ErrorCode::InvalidAcl),
         }
     }
@@ -208,23 +215,23 @@ pub fn fix_up_acl(list: &[Acl], auth: &[Id], rules: FeatureFlags) -> Result<Vec<
 }
 
 /// Returns whether the scheme is enabled and requires authentication, which `ip` does not.
-fn is_authenticated_scheme(scheme: &str, rules: FeatureFlags) -> bool {
+fn is_authenticated_scheme(scheme: &str, features: FeatureFlags) -> bool {
     match scheme {
-        "digest" => !rules.without_digest,
-        "sasl" => rules.names_sasl,
-        "x509" => rules.names_x509,
+        "digest" => !features.without_digest,
+        "sasl" => features.names_sasl,
+        "x509" => features.names_x509,
         _ => false,
     }
 }
 
-fn is_valid_id(scheme: &str, id: &str, rules: FeatureFlags) -> bool {
+fn is_valid_id(scheme: &str, id: &str, features: FeatureFlags) -> bool {
     match scheme {
         "world" => id == "anyone",
         "ip" => parse_network(id).is_some(),
         // Java's `String.split` drops trailing empty fields.
-        "digest" => !rules.without_digest && id.trim_end_matches(':').split(':').count() == 2,
-        "sasl" => rules.names_sasl && is_principal(id),
-        "x509" => rules.names_x509 && is_distinguished_name(id),
+        "digest" => !features.without_digest && id.trim_end_matches(':').split(':').count() == 2,
+        "sasl" => features.names_sasl && is_principal(id),
+        "x509" => features.names_x509 && is_distinguished_name(id),
         _ => false,
     }
 }
@@ -350,7 +357,7 @@ mod tests {
             let config =
                 crate::config::ServerConfig::parse(&text, None).expect("supported algorithm");
             let proved =
-                authenticate(&request, None, config.core.rules).expect("valid credentials");
+                authenticate(&request, None, config.core.features).expect("valid credentials");
             assert!(proved[0].id.starts_with(&format!("bob:{hash}")), "{alg}: {proved:?}");
         }
     }
@@ -385,9 +392,9 @@ mod tests {
     fn acls_accept_only_enabled_schemes() {
         let auth = [id("digest", "bob:hash"), id("sasl", "eve"), id("x509", "CN=eve")];
         let made = |named: Id, names_sasl, names_x509| {
-            let rules = FeatureFlags { names_sasl, names_x509, ..FeatureFlags::default() };
+            let features = FeatureFlags { names_sasl, names_x509, ..FeatureFlags::default() };
             let list = [Acl { perms: READ, id: named }];
-            let made = fix_up_acl(&list, &auth, rules)?;
+            let made = fix_up_acl(&list, &auth, features)?;
             Ok(made.into_iter().map(|acl| acl.id).collect::<Vec<Id>>())
         };
         for (number, (sasl, x509)) in [(1, (true, false)), (2, (false, true))] {
@@ -404,10 +411,10 @@ mod tests {
     /// Like Java's `KerberosName`, accepts `name[/instance]@realm` and any name without a realm.
     #[test]
     fn sasl_ids_must_be_valid_principals() {
-        let rules = FeatureFlags { names_sasl: true, ..FeatureFlags::default() };
+        let features = FeatureFlags { names_sasl: true, ..FeatureFlags::default() };
         let made = |name: &str| {
             let list = [Acl { perms: READ, id: id("sasl", name) }];
-            fix_up_acl(&list, &[], rules)
+            fix_up_acl(&list, &[], features)
                 .map(|list| list == [Acl { perms: READ, id: id("sasl", name) }])
         };
         let right =
@@ -483,7 +490,7 @@ mod tests {
         let lists = |perms, named: Id| [Acl { perms, id: named }];
         let all = FeatureFlags { names_sasl: true, names_x509: true, ..FeatureFlags::default() };
         let may = |auth: &[Id], list: &[Acl], perms| {
-            AclChecker { auth, rules: all }.check_acl(list, perms).is_ok()
+            AclChecker { auth, features: all }.check_acl(list, perms).is_ok()
         };
         let bob = [id("digest", "bob:h"), id("ip", "10.0.0.1")];
         assert!(may(&[], &[], READ), "an empty ACL grants all permissions");
@@ -498,7 +505,8 @@ mod tests {
         for scheme in ["x509", "sasl"] {
             assert!(may(&[id(scheme, "CN=bob")], &lists(READ, id(scheme, "CN=bob")), READ));
             assert!(!may(&[id(scheme, "CN=bob")], &lists(READ, id(scheme, "CN=eve")), READ));
-            let none = AclChecker { auth: &[id(scheme, "CN=bob")], rules: FeatureFlags::default() };
+            let none =
+                AclChecker { auth: &[id(scheme, "CN=bob")], features: FeatureFlags::default() };
             let list = lists(READ, id(scheme, "CN=bob"));
             assert_eq!(none.check_acl(&list, READ), Err(ErrorCode::NoAuth), "scheme is disabled");
         }
@@ -507,7 +515,7 @@ mod tests {
         assert!(!may(&[id("sasl", "super")], &lists(READ, id("digest", "bob:h")), READ));
         let off = FeatureFlags { without_digest: true, ..all };
         let of_bob = lists(READ, id("digest", "bob:h"));
-        assert!(AclChecker { auth: &bob, rules: off }.check_acl(&of_bob, READ).is_err());
+        assert!(AclChecker { auth: &bob, features: off }.check_acl(&of_bob, READ).is_err());
         assert_eq!(fix_up_acl(&of_bob, &bob, off), Err(ErrorCode::InvalidAcl));
         assert_eq!(fix_up_acl(&lists(READ, id("auth", "")), &bob, off), Err(ErrorCode::InvalidAcl));
         assert_eq!(fix_up_acl(&lists(READ, id("", "")), &bob, all), Err(ErrorCode::InvalidAcl));
@@ -515,7 +523,7 @@ mod tests {
         assert!(may(&[id("super", "")], &lists(0, id("digest", "eve:h")), ADMIN));
         let skip = AclChecker {
             auth: &[],
-            rules: FeatureFlags { skip_acl: true, ..FeatureFlags::default() },
+            features: FeatureFlags { skip_acl: true, ..FeatureFlags::default() },
         };
         assert!(skip.check_acl(&lists(0, id("digest", "eve:h")), ADMIN).is_ok());
     }

@@ -37,12 +37,11 @@ use self::auth::NonceGenerator;
 use self::backpressure::Backpressure;
 use self::deferred::DeferredOutput;
 use self::large_writes::{Rank, RecentBytes};
-use self::refusals::RefusalReasons;
 pub use self::refusals::{Refusal, RefusalCause};
 pub(crate) use self::stall::Stall;
 use self::turns::{Load, Turns};
 use crate::config::{
-    AuthConfig, Config, FeatureFlags, LoadLimits, Membership, Revision, SessionConfig,
+    AuthConfig, Config, FeatureFlags, LoadControl, Membership, Revision, SessionConfig,
 };
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
@@ -60,9 +59,6 @@ use crate::view::{ClientView, ConnectionStats, Stats};
 use crate::wire::client::{self, ErrorCode, Response};
 use crate::wire::message::Message;
 use crate::wire::quorum::RevalidateRequest;
-
-#[doc(hidden)]
-pub use crate::compat::request_clients::*;
 
 /// The zxid (-1) sent in replies and notifications that have no zxid.
 const NO_ZXID: Zxid = Zxid(u64::MAX);
@@ -96,7 +92,7 @@ pub struct ClientRules {
 
 /// An action that the server's current role must take for a client.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum UpstreamAction {
+pub(crate) enum UpstreamAction {
     /// Forward a write or sync to the leader.
     Submit(Request),
     /// Ask the leader whether an existing session is still valid.
@@ -139,8 +135,7 @@ pub struct Clients {
     watches: WatchTable,
     /// The number of unanswered requests, including abandoned ones.
     outstanding: usize,
-    /// `None` in a replay of a server that had fixed limits; see [`old_revisions::load_limits`].
-    pub(crate) load_limits: Option<LoadLimits>,
+    load: LoadControl,
     turns: Turns,
     /// The connection to which the current input belongs, if any.
     pub(crate) input_conn: Option<ConnId>,
@@ -151,7 +146,6 @@ pub struct Clients {
     last_session: Option<SessionId>,
     /// The refusals that the driver has not taken yet, or `None` if it does not take them.
     refusals: Option<Vec<Refusal>>,
-    pub(crate) refusal_reasons: RefusalReasons,
     #[cfg(feature = "audit")]
     pub(crate) audit: super::audit::Audit,
 }
@@ -256,20 +250,20 @@ enum WaitReason {
 
 impl Clients {
     /// Creates an empty connection table.
-    pub fn new(config: &Config, membership: &Membership) -> Clients {
+    pub(crate) fn new(config: &Config, membership: &Membership) -> Clients {
         let mut clients = Clients {
             me: membership.me,
             revision: config.revision,
             min_timeout_ms: config.min_session_timeout_ms,
             max_timeout_ms: config.max_session_timeout_ms,
             max_per_address: config.max_client_cnxns,
-            features: config.rules,
+            features: config.features,
             sessions: SessionConfig {
                 local: config.sessions.local && membership.ensemble.is_some(),
                 ..config.sessions
             },
             super_digest: config.super_digest.clone(),
-            auth_config: config.proofs.clone(),
+            auth_config: config.auth.clone(),
             ensemble_names: config.ensemble_names.clone(),
             nonces: None,
             service: ServiceLevel::None,
@@ -283,14 +277,13 @@ impl Clients {
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
-            load_limits: old_revisions::load_limits(config.revision),
+            load: config.load,
             turns: Turns::default(),
             input_conn: None,
             stall: Stall::None,
             awaits_leader: false,
             last_session: None,
             refusals: None,
-            refusal_reasons: RefusalReasons::default(),
             #[cfg(feature = "audit")]
             audit: super::audit::Audit::default(),
         };
@@ -299,17 +292,17 @@ impl Clients {
     }
 
     /// Returns whether the server is serving both reads and writes.
-    pub fn is_serving(&self) -> bool {
+    pub(crate) fn is_serving(&self) -> bool {
         self.service == ServiceLevel::Full
     }
 
     /// Starts serving reads and writes.
-    pub fn start_serving(&mut self) {
+    pub(crate) fn start_serving(&mut self) {
         self.service = ServiceLevel::Full;
     }
 
     /// Stops serving and disconnects all clients, which then reconnect to any available server.
-    pub fn stop_serving(&mut self, out: &mut Output<Effect>) {
+    pub(crate) fn stop_serving(&mut self, out: &mut Output<Effect>) {
         self.service = ServiceLevel::None;
         #[cfg(feature = "audit")]
         self.audit.abandon_pending();
@@ -333,17 +326,17 @@ impl Clients {
     }
 
     /// Returns the number of registered watches.
-    pub fn watch_count(&self) -> u64 {
+    pub(crate) fn watch_count(&self) -> u64 {
         self.watches.count()
     }
 
     /// Returns the number of unanswered requests.
-    pub fn outstanding(&self) -> u64 {
+    pub(crate) fn outstanding(&self) -> u64 {
         self.outstanding as u64
     }
 
     /// Returns a summary of each connection for monitoring.
-    pub fn view(&self) -> Vec<ClientView> {
+    pub(crate) fn view(&self) -> Vec<ClientView> {
         self.connections
             .iter()
             .map(|(conn, connection)| self.connection_view(*conn, connection))
@@ -351,7 +344,7 @@ impl Clients {
     }
 
     /// Registers a new client connection. `subject` is the subject of its TLS certificate.
-    pub fn on_connected(
+    pub(crate) fn on_connected(
         &mut self,
         conn: ConnId,
         remote: String,
@@ -375,7 +368,7 @@ impl Clients {
             session_state: SessionState::New,
             waiting: VecDeque::new(),
             deferred: DeferredOutput::default(),
-            backpressure: Backpressure::new(old_revisions::connection_limit(self.load_limits)),
+            backpressure: Backpressure::new(old_revisions::connection_limit(self.load)),
             is_expired: false,
             awaits_turn: false,
             large_write: None,
@@ -390,7 +383,7 @@ impl Clients {
     }
 
     /// Removes a closed connection. Its session stays alive until it times out.
-    pub fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
+    pub(crate) fn on_disconnected(&mut self, conn: ConnId, out: &mut Output<Effect>) {
         let Some(mut connection) = self.connections.remove(&conn) else { return };
         self.turns.forget_large_write(&mut connection);
         self.closing.remove(&conn);
@@ -429,7 +422,7 @@ impl Clients {
     }
 
     /// Handles a complete frame from a client.
-    pub fn on_frame(
+    pub(crate) fn on_frame(
         &mut self,
         ctx: &mut ClientContext,
         conn: ConnId,
@@ -494,7 +487,7 @@ impl Clients {
     /// Returns the ACL checker for the connection's identities.
     fn acl_checker(&self, conn: ConnId) -> AclChecker<'_> {
         let auth = self.connections.get(&conn).map_or(&[][..], |connection| &connection.auth);
-        AclChecker { auth, rules: self.features }
+        AclChecker { auth, features: self.features }
     }
 
     fn session_of(&self, conn: ConnId) -> SessionId {

@@ -31,7 +31,7 @@ const ATTRIBUTE_KEYWORDS: [&str; 21] = [
 const ESCAPABLE: &str = ",+=<>#;\\\" \n";
 
 /// Returns whether `name` is a valid distinguished name. The empty string is valid.
-pub fn is_distinguished_name(name: &str) -> bool {
+pub(crate) fn is_distinguished_name(name: &str) -> bool {
     if name.is_empty() {
         return true;
     }

@@ -27,9 +27,6 @@ use crate::wire::client::{self, OpCode};
 use crate::wire::message::Message;
 use crate::wire::quorum::{PacketKind, QuorumPacket, RequestData};
 
-#[doc(hidden)]
-pub use crate::compat::request::*;
-
 /// A request for the leader, with its body still encoded as the client sent it.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
 pub struct Request {
@@ -60,7 +57,7 @@ pub enum Origin {
 
 impl Request {
     /// Creates the request that closes an expired session.
-    pub fn expire_session(session: SessionId) -> Request {
+    pub(crate) fn expire_session(session: SessionId) -> Request {
         Request {
             session,
             cxid: Xid(0),
@@ -72,7 +69,7 @@ impl Request {
     }
 
     /// Creates the request that deletes an expired container or TTL znode.
-    pub fn delete_container(path: Path) -> Request {
+    pub(crate) fn delete_container(path: Path) -> Request {
         Request {
             session: SessionId(0),
             cxid: Xid(0),
@@ -85,7 +82,7 @@ impl Request {
 
     /// Decodes a REQUEST packet from learner `sid`, or returns `None` if it is malformed. An
     /// unknown operation becomes [`OpCode::Error`], which fails with `Unimplemented`.
-    pub fn from_packet(packet: &QuorumPacket, sid: ServerId) -> Option<Request> {
+    pub(crate) fn from_packet(packet: &QuorumPacket, sid: ServerId) -> Option<Request> {
         let data = packet.require_data().and_then(RequestData::decode).ok()?;
         Some(Request {
             session: data.session,

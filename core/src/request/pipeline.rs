@@ -10,7 +10,7 @@ mod bugs;
 use alloc::vec::Vec;
 
 use crate::config::FeatureFlags;
-use crate::injected_bugs::{ActiveBugs, Bug};
+use crate::injected_bugs::{Bug, Bugs};
 use crate::limits::CLOSE_SESSION_PATHS_BYTES_MAX;
 use crate::process::{Effect, Output};
 use crate::request::prep::{PrepContext, prep};
@@ -70,7 +70,7 @@ pub struct Pipeline {
 impl Pipeline {
     /// Creates a pipeline that continues after zxid `last`. `database` must contain all
     /// transactions up to `last`.
-    pub fn new(
+    pub(crate) fn new(
         mut database: Database,
         last: Zxid,
         sessions: SessionTracker,
@@ -93,43 +93,45 @@ impl Pipeline {
     }
 
     /// Enables support for local sessions. `me` is the leader's server id.
-    pub fn with_local_sessions(mut self, me: ServerId) -> Pipeline {
+    pub(crate) fn with_local_sessions(mut self, me: ServerId) -> Pipeline {
         self.local_sessions = Some(me);
         self
     }
 
     /// Limits transactions to what a ZooKeeper follower with this `jute.maxbuffer` can read.
-    pub fn with_jute_max_buffer(mut self, jute_max_buffer: usize) -> Pipeline {
+    pub(crate) fn with_jute_max_buffer(mut self, jute_max_buffer: usize) -> Pipeline {
         self.jute_max_buffer = Some(jute_max_buffer);
         self
     }
 
     /// Injects those of the server's bugs that affect the pipeline.
-    pub(crate) fn with_bugs(mut self, bugs: &ActiveBugs) -> Pipeline {
-        self.max_close_session_bytes = bugs.closing_list_max;
+    pub(crate) fn with_bugs(mut self, bugs: Bugs) -> Pipeline {
+        if bugs.has(Bug::OversizedCloseSession) {
+            self.max_close_session_bytes = usize::MAX;
+        }
         self.next_sequence = if bugs.has(Bug::LocalSequenceCounter) { Some(0) } else { None };
         self
     }
 
     /// Returns the zxid of the last proposed transaction.
-    pub fn last_proposed(&self) -> Zxid {
+    pub(crate) fn last_proposed(&self) -> Zxid {
         self.last_proposed
     }
 
     /// Returns whether the epoch's zxid counter is exhausted (ZOOKEEPER-1277).
-    pub fn is_zxid_exhausted(&self) -> bool {
+    pub(crate) fn is_zxid_exhausted(&self) -> bool {
         self.last_proposed.counter() >= Zxid::COUNTER_MAX
     }
 
     /// Returns the earliest time at which a session, container or TTL znode may expire.
-    pub fn deadline(&self) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         let reaping = self.reaper.deadline(&self.prepared.tree);
         self.sessions.deadline().into_iter().chain(reaping).min()
     }
 
     /// Returns the delete request for the next expired container or TTL znode. Call this
     /// repeatedly, submitting each request, until it returns `None`.
-    pub fn next_reap_request(&mut self, now: Now, applied: &Database) -> Option<Request> {
+    pub(crate) fn next_reap_request(&mut self, now: Now, applied: &Database) -> Option<Request> {
         let due = self.with_overlay(applied, |it| it.reaper.take_due(now, &it.prepared.tree));
         due.map(Request::delete_container)
     }
@@ -143,7 +145,7 @@ impl Pipeline {
 
     /// Converts a request into a transaction. A failed request also consumes a zxid. Must not be
     /// called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
-    pub fn prepare(
+    pub(crate) fn prepare(
         &mut self,
         now: Now,
         request: &Request,
@@ -234,7 +236,7 @@ impl Pipeline {
 
     /// Creates a no-op transaction, whose commit confirms that this server is still the leader.
     /// Must not be called once the counter [is exhausted](Pipeline::is_zxid_exhausted).
-    pub fn prepare_noop(&mut self, now: Now) -> LogRecord {
+    pub(crate) fn prepare_noop(&mut self, now: Now) -> LogRecord {
         let zxid = Zxid(self.last_proposed.0 + 1);
         let header = TxnHeader { session: SessionId(0), cxid: Xid(0), zxid, time: now.wall };
         self.record(header, Txn::Error(ErrorCode::Ok.to_wire()))
@@ -274,7 +276,7 @@ impl Pipeline {
         let context = PrepContext {
             header: *header,
             auth: &request.auth,
-            rules: self.features,
+            features: self.features,
             is_local: kind == SessionKind::Local,
             members,
         };
@@ -312,7 +314,7 @@ impl Pipeline {
         if may_be && *op != OpCode::CloseSession && !self.sessions.contains(*session) {
             return Ok(SessionKind::Local);
         }
-        self.sessions.check_for(*session, owner).map(|()| SessionKind::Global)
+        self.sessions.check(*session, owner).map(|()| SessionKind::Global)
     }
 }
 
@@ -325,7 +327,6 @@ mod tests {
     use alloc::format;
 
     use super::*;
-    use crate::injected_bugs::InjectedBugs;
     use crate::limits::JUTE_MAX_BUFFER;
     use crate::tree::{AclKey, Znode};
     use crate::types::{Epoch, MonoTime, WallMs};
@@ -333,8 +334,6 @@ mod tests {
     use crate::wire::quorum::{PacketKind, QuorumPacket};
 
     /// The bug injection settings for mutation M42.
-    const UNLIMITED: InjectedBugs =
-        InjectedBugs { closing_list_max: usize::MAX, ..InjectedBugs::CORRECT };
 
     const SESSION: SessionId = SessionId(7);
     const NOW: Now = Now { mono: MonoTime(0), wall: WallMs(0) };
@@ -353,14 +352,14 @@ mod tests {
 
     /// Expires the session. Returns the PROPOSAL as a follower decodes it, and the number of
     /// remaining ephemerals.
-    fn end_session(bugs: &InjectedBugs) -> (Option<QuorumPacket>, u64) {
+    fn end_session(bugs: Bugs) -> (Option<QuorumPacket>, u64) {
         let sessions = SessionTracker::new(2000, [(SESSION, 4000)].into_iter(), NOW.mono);
         let last = Zxid::new(Epoch(1), 1);
         let reaper = Reaper::new(crate::config::ReaperConfig::default(), MonoTime(0));
         let applied = with_long_ephemerals();
         let pipeline =
             Pipeline::new(applied.clone(), last, sessions, FeatureFlags::default(), reaper);
-        let mut pipeline = pipeline.with_injected_bugs(bugs);
+        let mut pipeline = pipeline.with_bugs(bugs);
         let record = pipeline.prepare(
             NOW,
             &Request::expire_session(SESSION),
@@ -380,12 +379,12 @@ mod tests {
     /// restart, unless its `jute.maxbuffer` was raised.
     #[test]
     fn close_session_txn_fits_in_a_packet() {
-        let (read, left) = end_session(&InjectedBugs::CORRECT);
+        let (read, left) = end_session(Bugs::NONE);
         let read = read.expect("the packet is decodable");
         let record =
             txn::decode(read.data.expect("a PROPOSAL has a record")).expect("valid record");
         assert_eq!((record.txn, left), (Txn::CloseSession { paths: None }, 0));
-        let (read, left) = end_session(&UNLIMITED);
+        let (read, left) = end_session(Bugs::NONE.with(Bug::OversizedCloseSession));
         let data = read.and_then(|read| read.data).expect("Zablab can decode the packet");
         assert!(data.len() > 2 * JUTE_MAX_BUFFER && left == 0, "{} bytes", data.len());
     }

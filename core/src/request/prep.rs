@@ -30,7 +30,7 @@ pub struct PrepContext<'a> {
     /// The identities of the connection.
     pub auth: &'a [Id],
     /// The server's request processing settings.
-    pub rules: FeatureFlags,
+    pub features: FeatureFlags,
     /// Whether the request comes from a local session.
     pub is_local: bool,
     /// The ensemble's membership, or `None` on a standalone server.
@@ -40,7 +40,7 @@ pub struct PrepContext<'a> {
 impl PrepContext<'_> {
     /// Checks that the connection has one of `perms` on the znode.
     fn check(&self, prepared: &Database, znode: &Znode, perms: i32) -> Result<(), ErrorCode> {
-        AclChecker { auth: self.auth, rules: self.rules }.check(&prepared.tree, znode, perms)
+        AclChecker { auth: self.auth, features: self.features }.check(&prepared.tree, znode, perms)
     }
 }
 
@@ -191,7 +191,7 @@ fn prep_create(
     prepared: &Database,
     quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<Txn, ErrorCode> {
-    let mode = create_mode(request.flags, kind, context.rules)?;
+    let mode = create_mode(request.flags, kind, context.features)?;
     if context.is_local && mode.is_ephemeral() {
         return Err(ErrorCode::SessionExpired);
     }
@@ -201,7 +201,7 @@ fn prep_create(
     if request.path.contains('\0') {
         return Err(ErrorCode::BadArguments);
     }
-    let acl = fix_up_acl(&request.acl, context.auth, context.rules)?;
+    let acl = fix_up_acl(&request.acl, context.auth, context.features)?;
     let parent = find(prepared, parent)?;
     context.check(prepared, parent, CREATE)?;
 
@@ -236,9 +236,13 @@ fn prep_create(
 /// Decodes the create flags and checks that they are valid for the operation.
 ///
 /// ZooKeeper accepts a createTTL with non-TTL flags and then crashes.
-fn create_mode(flags: i32, kind: CreateKind, rules: FeatureFlags) -> Result<CreateMode, ErrorCode> {
+fn create_mode(
+    flags: i32,
+    kind: CreateKind,
+    features: FeatureFlags,
+) -> Result<CreateMode, ErrorCode> {
     let mode = CreateMode::from_wire(flags).ok_or(ErrorCode::BadArguments)?;
-    if (mode.is_ttl() || matches!(kind, CreateKind::Ttl(_))) && !rules.extended_types {
+    if (mode.is_ttl() || matches!(kind, CreateKind::Ttl(_))) && !features.extended_types {
         return Err(ErrorCode::Unimplemented);
     }
     let fits = match kind {
@@ -313,8 +317,8 @@ fn prep_reconfig(
     context: &PrepContext<'_>,
     prepared: &Database,
 ) -> Result<Txn, ErrorCode> {
-    let PrepContext { header, rules, members, .. } = *context;
-    let next = next_ensemble(request, header.zxid, rules, members)?;
+    let PrepContext { header, features, members, .. } = *context;
+    let next = next_ensemble(request, header.zxid, features, members)?;
     context.check(prepared, find(prepared, path::CONFIG)?, WRITE)?;
     let data = Some(config_znode_data(&next));
     Ok(Txn::SetData { path: path::CONFIG.into(), data, version: -1, reconfig: true })
@@ -329,7 +333,7 @@ fn prep_set_acl(
     if !path::is_valid(&request.path) {
         return Err(ErrorCode::BadArguments);
     }
-    let acl = fix_up_acl(&request.acl, context.auth, context.rules)?;
+    let acl = fix_up_acl(&request.acl, context.auth, context.features)?;
     let znode = find(prepared, &request.path)?;
     context.check(prepared, znode, ADMIN)?;
     let version = next_version(znode.aversion, request.version)?;
@@ -358,7 +362,7 @@ fn check_quota(
     (count, bytes): (i64, i64),
     quota_violations: &mut Vec<QuotaViolation>,
 ) -> Result<(), ErrorCode> {
-    if !context.rules.enforce_quota {
+    if !context.features.enforce_quota {
         return Ok(());
     }
     for exceeded in prepared.tree.check_quota(path, count, bytes) {

@@ -17,10 +17,7 @@ use crate::txn::Id;
 use crate::types::{Path, SessionId};
 use crate::wire::client::{ErrorCode, ReadOp, ReadResult, Request, Response};
 
-#[doc(hidden)]
-pub use self::old_revisions::estimate_reply_size;
-#[doc(hidden)]
-pub use crate::compat::request_read::*;
+pub(crate) use self::old_revisions::estimate_reply_size;
 
 /// The session and identities of the client that issued a read.
 #[derive(Clone, Copy, Debug)]
@@ -30,12 +27,12 @@ pub struct ReadContext<'a> {
     /// The identities of the connection, with the IP address last.
     pub auth: &'a [Id],
     /// The server's request processing settings.
-    pub rules: FeatureFlags,
+    pub features: FeatureFlags,
 }
 
 impl ReadContext<'_> {
     fn acl_checker(&self) -> AclChecker<'_> {
-        AclChecker { auth: self.auth, rules: self.rules }
+        AclChecker { auth: self.auth, features: self.features }
     }
 
     /// Returns the znode if it exists and the connection has READ permission.
@@ -237,7 +234,7 @@ pub(crate) fn child_watch(
 
 /// Returns the cost of a read in addition to its reply size; see
 /// [`CLIENT_WORK_BUDGET`](crate::limits::CLIENT_WORK_BUDGET).
-pub fn read_cost(request: &Request, database: &Database) -> u64 {
+pub(crate) fn read_cost(request: &Request, database: &Database) -> u64 {
     let looked_at = match request {
         Request::GetAllChildrenNumber { .. } => database.tree.node_count(),
         Request::GetEphemerals { .. } => database.tree.ephemeral_count(),

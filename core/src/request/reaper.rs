@@ -11,7 +11,7 @@ use crate::types::{MonoTime, Now, Path, WallMs};
 
 /// Schedules the deletion of container and TTL znodes on a leader or standalone server.
 #[derive(Clone, Debug, Hash)]
-pub struct Reaper {
+pub(crate) struct Reaper {
     config: ReaperConfig,
     /// The time at which the next scan starts or the current scan continues.
     next: MonoTime,
@@ -29,18 +29,18 @@ struct Scan {
 
 impl Reaper {
     /// Creates a reaper whose first scan starts after one check interval.
-    pub fn new(config: ReaperConfig, now: MonoTime) -> Reaper {
+    pub(crate) fn new(config: ReaperConfig, now: MonoTime) -> Reaper {
         Reaper { config, next: now.plus_ms(config.check_interval_ms), scan: None }
     }
 
     /// Returns the time of the next check, or `None` if the tree has no container or TTL znodes.
-    pub fn deadline(&self, tree: &DataTree) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self, tree: &DataTree) -> Option<MonoTime> {
         if tree.has_reapable() { Some(self.next) } else { None }
     }
 
     /// Returns the next znode to delete, if one is due. Returns at most one per rate limit
     /// interval.
-    pub fn take_due(&mut self, now: Now, tree: &DataTree) -> Option<Path> {
+    pub(crate) fn take_due(&mut self, now: Now, tree: &DataTree) -> Option<Path> {
         if now.mono < self.next {
             return None;
         }

@@ -11,12 +11,9 @@ use core::net::IpAddr;
 use crate::config::{
     ConfigError, Ensemble, EntryError, FeatureFlags, HostPort, ServerEntry, dynamic,
 };
-use crate::injected_bugs::InjectedBugs;
+use crate::injected_bugs::Bugs;
 use crate::types::{ServerId, Zxid};
 use crate::wire::client::{ErrorCode, ReconfigRequest};
-
-#[doc(hidden)]
-pub use crate::compat::request_reconfig::*;
 
 /// The leader's view of the ensemble when it receives a reconfig request.
 #[derive(Clone, Copy, Debug)]
@@ -34,13 +31,13 @@ pub struct EnsembleState<'a> {
 ///
 /// # Errors
 /// Returns the error code for the client. The caller checks the config znode's ACL afterwards.
-pub fn next_ensemble(
+pub(crate) fn next_ensemble(
     request: &ReconfigRequest,
     zxid: Zxid,
-    rules: FeatureFlags,
+    features: FeatureFlags,
     members: Option<EnsembleState<'_>>,
 ) -> Result<Ensemble, ErrorCode> {
-    if !rules.reconfig {
+    if !features.reconfig {
         return Err(ErrorCode::ReconfigDisabled);
     }
     let EnsembleState { current, next, synced } = members.ok_or(ErrorCode::Unimplemented)?;
@@ -57,30 +54,30 @@ pub fn next_ensemble(
     }
 
     let mut ensemble = match &request.new_members {
-        Some(members) => parse_new_members(members, rules)?,
+        Some(members) => parse_new_members(members, features)?,
         None => apply_incremental(current, request)?,
     };
-    if !rules.multi_address && ensemble.first_multi_address_server().is_some() {
+    if !features.multi_address && ensemble.first_multi_address_server().is_some() {
         return Err(ErrorCode::BadArguments);
     }
     ensemble.version = zxid.0;
 
     let voters = ensemble.voters().count();
-    if voters < if rules.lone_voter { 1 } else { 2 } {
+    if voters < if features.lone_voter { 1 } else { 2 } {
         return Err(ErrorCode::BadArguments);
     }
-    if !ensemble.quorums().is_quorum(&InjectedBugs::CORRECT, synced.iter().copied()) {
+    if !ensemble.quorums().is_quorum(Bugs::NONE, synced.iter().copied()) {
         return Err(ErrorCode::NewConfigNoQuorum);
     }
     Ok(ensemble)
 }
 
 /// Serializes the configuration as the data of `/zookeeper/config`.
-pub fn config_znode_data(ensemble: &Ensemble) -> Bytes {
+pub(crate) fn config_znode_data(ensemble: &Ensemble) -> Bytes {
     Bytes::from(ensemble.to_text())
 }
 
-fn parse_new_members(members: &str, rules: FeatureFlags) -> Result<Ensemble, ErrorCode> {
+fn parse_new_members(members: &str, features: FeatureFlags) -> Result<Ensemble, ErrorCode> {
     let text = members.replace(',', "\n");
     let ensemble = dynamic::parse_members(&text).map_err(|error| match error {
         ConfigError::NoNumber { .. }
@@ -93,8 +90,8 @@ fn parse_new_members(members: &str, rules: FeatureFlags) -> Result<Ensemble, Err
     let has_observers = ensemble.servers.len() > voters;
     // ZooKeeper rejects these cases with an unhandled exception.
     let is_invalid = match voters {
-        0 => rules.lone_voter || has_observers,
-        1 => !rules.lone_voter && has_observers,
+        0 => features.lone_voter || has_observers,
+        1 => !features.lone_voter && has_observers,
         _ => false,
     };
     if is_invalid { Err(ErrorCode::MarshallingError) } else { Ok(ensemble) }
@@ -235,9 +232,14 @@ mod tests {
         let (current, synced) = (current(), [1, 2, 3].map(ServerId));
         let joins = |line, multi_address| {
             let members = EnsembleState { current: &current, next: None, synced: &synced };
-            let rules = FeatureFlags { multi_address, ..RECONFIG_ENABLED };
-            next_ensemble(&incremental_request(line, ""), Zxid(0x1_0000_0007), rules, Some(members))
-                .map(drop)
+            let features = FeatureFlags { multi_address, ..RECONFIG_ENABLED };
+            next_ensemble(
+                &incremental_request(line, ""),
+                Zxid(0x1_0000_0007),
+                features,
+                Some(members),
+            )
+            .map(drop)
         };
         assert_eq!(joins("server.4=d:1:2|e:1:2;3", true), Ok(()));
         assert_eq!(joins("server.4=d:1:2|e:1:2;3", false), Err(ErrorCode::BadArguments));
@@ -296,7 +298,7 @@ mod tests {
         let (current, all) = (current(), [1, 2, 3].map(ServerId));
         let request = incremental_request("", "1");
         let under_way = EnsembleState { current: &current, next: Some(&current), synced: &all };
-        let tried = |rules, members| next_ensemble(&request, Zxid(9), rules, members);
+        let tried = |features, members| next_ensemble(&request, Zxid(9), features, members);
         assert_eq!(tried(RECONFIG_ENABLED, Some(under_way)), Err(ErrorCode::ReconfigInProgress));
         assert_eq!(
             tried(FeatureFlags::default(), Some(under_way)),

@@ -22,9 +22,6 @@ use self::directives::Directives;
 use crate::config::Password;
 use crate::sorted::SortedMap;
 
-#[doc(hidden)]
-pub use crate::compat::request_sasl::*;
-
 /// The realm and digest URI that ZooKeeper uses on the client port.
 const CLIENT_SERVICE: Service = Service { realm: "zk-sasl-md5", uri: "zookeeper/zk-sasl-md5" };
 
@@ -42,7 +39,6 @@ pub struct Service {
 
 /// The reason that a SASL token was rejected.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum SaslError {
     /// The server has no SASL users configured.
     #[error("this server has no SASL users")]
@@ -99,7 +95,7 @@ impl Exchange {
     ///
     /// # Errors
     /// Returns the reason that authentication failed, which ends the exchange.
-    pub fn evaluate(
+    pub(crate) fn evaluate(
         &mut self,
         users: &SortedMap<String, Password>,
         token: &[u8],
@@ -112,7 +108,7 @@ impl Exchange {
     ///
     /// # Errors
     /// See [`Exchange::evaluate`].
-    pub fn evaluate_for(
+    pub(crate) fn evaluate_for(
         &mut self,
         service: &Service,
         users: &SortedMap<String, Password>,
@@ -136,7 +132,7 @@ impl Exchange {
 }
 
 /// Derives a nonce from a secret key and a counter value, which must not be reused.
-pub fn derive_nonce(secret: &[u8; 32], number: u64) -> String {
+pub(crate) fn derive_nonce(secret: &[u8; 32], number: u64) -> String {
     STANDARD
         .encode(sha1::Sha1::new_with_prefix(secret).chain_update(number.to_be_bytes()).finalize())
 }

@@ -45,7 +45,7 @@ pub(crate) struct SessionOwner {
 impl SessionTracker {
     /// Creates a tracker in which every known session gets its full timeout, so that an election
     /// does not cause sessions to expire.
-    pub fn new(
+    pub(crate) fn new(
         tick_ms: u32,
         known: impl Iterator<Item = (SessionId, i32)>,
         now: MonoTime,
@@ -54,7 +54,7 @@ impl SessionTracker {
     }
 
     /// Creates a tracker for session touches that other servers report up to `grace_ms` late.
-    pub fn with_grace_period(
+    pub(crate) fn with_grace_period(
         tick_ms: u32,
         grace_ms: u64,
         known: impl Iterator<Item = (SessionId, i32)>,
@@ -73,7 +73,7 @@ impl SessionTracker {
     }
 
     /// Starts tracking a new session.
-    pub fn add(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
+    pub(crate) fn add(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         self.remove(session);
         let bucket = self.expiry_bucket(timeout_ms, now);
         let tracked = TrackedSession { timeout_ms, bucket, owner: None, closing: false };
@@ -82,7 +82,7 @@ impl SessionTracker {
     }
 
     /// Extends a session's expiry time and sets its timeout to `timeout_ms`.
-    pub fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
+    pub(crate) fn touch(&mut self, session: SessionId, timeout_ms: i32, now: MonoTime) {
         let bucket = self.expiry_bucket(timeout_ms, now);
         let Some(tracked) = self.sessions.get_mut(&session) else { return };
         if tracked.closing {
@@ -101,59 +101,42 @@ impl SessionTracker {
     }
 
     /// Extends a session's expiry time using its current timeout.
-    pub fn refresh(&mut self, session: SessionId, now: MonoTime) {
+    pub(crate) fn refresh(&mut self, session: SessionId, now: MonoTime) {
         if let Some(timeout_ms) = self.sessions.get(&session).map(|tracked| tracked.timeout_ms) {
             self.touch(session, timeout_ms, now);
         }
     }
 
     /// Stops tracking a session.
-    pub fn remove(&mut self, session: SessionId) {
+    pub(crate) fn remove(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.remove(&session) {
             self.remove_from_bucket(session, tracked.bucket);
         }
     }
 
     /// Removes all sessions.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         self.sessions.clear();
         self.buckets.clear();
     }
 
     /// Returns whether the session is tracked, even if it is closing.
-    pub fn contains(&self, session: SessionId) -> bool {
+    pub(crate) fn contains(&self, session: SessionId) -> bool {
         self.sessions.contains_key(&session)
     }
 
     /// Returns the number of tracked sessions.
-    pub fn count(&self) -> usize {
+    pub(crate) fn count(&self) -> usize {
         self.sessions.len()
     }
 
     /// Returns whether the session is tracked and not closing.
-    pub fn is_alive(&self, session: SessionId) -> bool {
+    pub(crate) fn is_alive(&self, session: SessionId) -> bool {
         self.sessions.get(&session).is_some_and(|tracked| !tracked.closing)
     }
 
-    /// Sets the session's owner. Requests through any other server are then rejected.
-    pub fn set_owner(&mut self, session: SessionId, owner: ServerId) {
-        if let Some(tracked) = self.sessions.get_mut(&session) {
-            tracked.owner = Some(SessionOwner { server: owner, via: None });
-        }
-    }
-
     /// Touches a session whose client reconnected to `owner`. Returns whether the session is alive.
-    pub fn revalidate(
-        &mut self,
-        request: &RevalidateRequest,
-        owner: ServerId,
-        now: MonoTime,
-    ) -> bool {
-        self.revalidate_for(request, SessionOwner { server: owner, via: None }, now)
-    }
-
-    /// Like [`SessionTracker::revalidate`], for an owner that may be a learner.
-    pub(crate) fn revalidate_for(
+    pub(crate) fn revalidate(
         &mut self,
         request: &RevalidateRequest,
         owner: SessionOwner,
@@ -171,12 +154,7 @@ impl SessionTracker {
     /// # Errors
     /// Returns `SessionExpired` if the session is not alive, or `SessionMoved` if another server
     /// owns it.
-    pub fn check(&mut self, session: SessionId, owner: ServerId) -> Result<(), ErrorCode> {
-        self.check_for(session, SessionOwner { server: owner, via: None })
-    }
-
-    /// Like [`SessionTracker::check`], for an owner that may be a learner.
-    pub(crate) fn check_for(
+    pub(crate) fn check(
         &mut self,
         session: SessionId,
         owner: SessionOwner,
@@ -191,7 +169,7 @@ impl SessionTracker {
     }
 
     /// Marks a session as closing once its closeSession has been proposed.
-    pub fn set_closing(&mut self, session: SessionId) {
+    pub(crate) fn set_closing(&mut self, session: SessionId) {
         if let Some(tracked) = self.sessions.get_mut(&session) {
             tracked.closing = true;
             let bucket = tracked.bucket;
@@ -200,12 +178,12 @@ impl SessionTracker {
     }
 
     /// Returns the earliest time at which a session may expire.
-    pub fn deadline(&self) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         self.buckets.keys().next().map(|ms| MonoTime(ms * 1000))
     }
 
     /// Returns the expired sessions. They remain tracked as closing until the close is committed.
-    pub fn expire(&mut self, now: MonoTime) -> Vec<SessionId> {
+    pub(crate) fn expire(&mut self, now: MonoTime) -> Vec<SessionId> {
         let mut expired = Vec::new();
         while self.deadline().is_some_and(|first| first <= now)
             && let Some((_, due)) = self.buckets.pop_first()
@@ -221,7 +199,7 @@ impl SessionTracker {
     }
 
     /// Returns the session's expiry time, in milliseconds since startup.
-    pub fn expires_at_ms(&self, session: SessionId) -> Option<u64> {
+    pub(crate) fn expires_at_ms(&self, session: SessionId) -> Option<u64> {
         self.sessions.get(&session).filter(|tracked| !tracked.closing).map(|t| t.bucket)
     }
 
@@ -247,6 +225,10 @@ mod tests {
     const S: SessionId = SessionId(7);
     const ONE: ServerId = ServerId(1);
     const TWO: ServerId = ServerId(2);
+
+    fn owner(server: ServerId) -> SessionOwner {
+        SessionOwner { server, via: None }
+    }
 
     fn at_ms(ms: u64) -> MonoTime {
         MonoTime(ms * 1000)
@@ -275,17 +257,18 @@ mod tests {
     #[test]
     fn a_moved_session_is_refused_through_its_old_server() {
         let mut tracker = SessionTracker::new(2000, [(S, 4000)].into_iter(), at_ms(0));
-        assert_eq!(tracker.check(S, ONE), Ok(()));
-        tracker.set_owner(S, TWO);
-        assert_eq!(tracker.check(S, ONE), Err(ErrorCode::SessionMoved));
-        assert_eq!(tracker.check(S, TWO), Ok(()));
+        assert_eq!(tracker.check(S, owner(ONE)), Ok(()));
+        let moved = RevalidateRequest { session: S, timeout_ms: 4000 };
+        assert!(tracker.revalidate(&moved, owner(TWO), at_ms(0)));
+        assert_eq!(tracker.check(S, owner(ONE)), Err(ErrorCode::SessionMoved));
+        assert_eq!(tracker.check(S, owner(TWO)), Ok(()));
     }
 
     #[test]
     fn closing_session_rejects_requests() {
         let mut tracker = SessionTracker::new(2000, [(S, 4000)].into_iter(), at_ms(0));
         tracker.set_closing(S);
-        assert_eq!(tracker.check(S, ONE), Err(ErrorCode::SessionExpired));
+        assert_eq!(tracker.check(S, owner(ONE)), Err(ErrorCode::SessionExpired));
         tracker.touch(S, 4000, at_ms(1000));
         assert_eq!(tracker.deadline(), None);
     }

@@ -9,7 +9,7 @@ use crate::types::{MonoTime, ServerId};
 
 /// The current backoff of each server that recently violated the protocol.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Backoff {
+pub(crate) struct Backoff {
     delays: SortedMap<ServerId, Delay>,
 }
 
@@ -21,7 +21,7 @@ struct Delay {
 
 impl Backoff {
     /// Records a protocol error of `sid` and returns the delay in ms, which doubles each time.
-    pub fn record(&mut self, sid: ServerId, now: MonoTime, config: &Config) -> u64 {
+    pub(crate) fn record(&mut self, sid: ServerId, now: MonoTime, config: &Config) -> u64 {
         self.delays.retain(|_, delay| now < delay.until.plus_ms(BACKOFF_RESET_MS));
         let previous = self.delays.get(&sid).map(|delay| delay.ms);
         if previous.is_none() && self.delays.len() >= SERVERS_MAX {
@@ -36,7 +36,7 @@ impl Backoff {
     }
 
     /// Returns when the backoff for `sid` ends, or `None` if there is none.
-    pub fn until(&self, sid: ServerId, now: MonoTime) -> Option<MonoTime> {
+    pub(crate) fn until(&self, sid: ServerId, now: MonoTime) -> Option<MonoTime> {
         self.delays.get(&sid).map(|delay| delay.until).filter(|until| now < *until)
     }
 }

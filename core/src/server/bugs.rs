@@ -4,15 +4,15 @@
 
 use super::Context;
 use super::store::AppliedTxn;
-use crate::injected_bugs::{ActiveBugs, Bug, Safeguard};
+use crate::injected_bugs::{Bug, Bugs, Safeguard};
 use crate::quorum::Quorums;
 use crate::tree::Database;
 use crate::types::{ServerId, Zxid};
 
 impl Context<'_> {
     /// Returns the injected bugs.
-    pub(crate) fn bugs(&self) -> &ActiveBugs {
-        &self.store.bugs
+    pub(crate) fn bugs(&self) -> Bugs {
+        self.store.bugs
     }
 
     /// Returns whether `bug` is injected.
@@ -52,7 +52,7 @@ impl Quorums {
     /// M29: returns whether `servers` are a majority when observers count as voters.
     pub(super) fn inject_observer_votes(
         &self,
-        bugs: &ActiveBugs,
+        bugs: Bugs,
         servers: impl Iterator<Item = ServerId>,
     ) -> bool {
         servers.count() as u64 >= bugs.majority(self.voters().len() as u64)

@@ -12,7 +12,7 @@ use crate::types::{Epoch, Epochs, WriteSeq, Zxid};
 
 /// The progress of a server's ordered disk writes.
 #[derive(Clone, Debug, Hash)]
-pub struct Durability {
+pub(crate) struct Durability {
     last_issued: WriteSeq,
     durable: WriteSeq,
     /// The effect of each write that is not durable yet.
@@ -35,7 +35,7 @@ enum Change {
 
 impl Durability {
     /// Creates the tracker from the recovered state.
-    pub fn new(epochs: Epochs, last_logged: Zxid) -> Durability {
+    pub(crate) fn new(epochs: Epochs, last_logged: Zxid) -> Durability {
         Durability {
             last_issued: WriteSeq(0),
             durable: WriteSeq(0),
@@ -47,27 +47,27 @@ impl Durability {
     }
 
     /// Returns the durable acceptedEpoch and currentEpoch.
-    pub fn epochs(&self) -> Epochs {
+    pub(crate) fn epochs(&self) -> Epochs {
         self.epochs
     }
 
     /// Returns the last zxid submitted to the log.
-    pub fn last_logged(&self) -> Zxid {
+    pub(crate) fn last_logged(&self) -> Zxid {
         self.last_logged
     }
 
     /// Returns the last durable zxid.
-    pub fn last_durable(&self) -> Zxid {
+    pub(crate) fn last_durable(&self) -> Zxid {
         self.last_durable
     }
 
     /// Overrides the last logged zxid without writing anything. Used by injected bugs.
-    pub fn set_last_logged(&mut self, zxid: Zxid) {
+    pub(crate) fn set_last_logged(&mut self, zxid: Zxid) {
         self.last_logged = zxid;
     }
 
     /// Resets the end of the log to `zxid`, the position that a reload found on disk.
-    pub fn reset_log_end(&mut self, zxid: Zxid) {
+    pub(crate) fn reset_log_end(&mut self, zxid: Zxid) {
         self.last_logged = zxid;
         self.last_durable = zxid;
         for (_, change) in &mut self.pending {
@@ -78,23 +78,23 @@ impl Durability {
     }
 
     /// Returns the sequence number of the most recent write.
-    pub fn last_issued(&self) -> WriteSeq {
+    pub(crate) fn last_issued(&self) -> WriteSeq {
         self.last_issued
     }
 
     /// Returns whether all writes up to `ticket` are durable.
-    pub fn is_durable(&self, ticket: WriteSeq) -> bool {
+    pub(crate) fn is_durable(&self, ticket: WriteSeq) -> bool {
         ticket <= self.durable
     }
 
     /// Submits a write to the driver and returns its sequence number.
-    pub fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
+    pub(crate) fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
         let change = match &write {
             Write::Append { zxid, .. } => Change::Log(*zxid),
             Write::Truncate { after } => Change::Log(*after),
             Write::InstallSnapshot { state } => Change::Log(state.last_zxid),
             Write::SetAcceptedEpoch(epoch) => Change::Accepted(*epoch),
-            Write::SetCurrentEpoch(epoch, _) => Change::Current(*epoch),
+            Write::SetCurrentEpoch(epoch) => Change::Current(*epoch),
             Write::SetNextConfig(_) | Write::SetConfig(_) => Change::Barrier,
         };
         let ticket = self.next_seq(change);
@@ -103,14 +103,14 @@ impl Durability {
     }
 
     /// Requests a reload from disk after all earlier writes.
-    pub fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
+    pub(crate) fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
         let ticket = self.next_seq(Change::Barrier);
         out.push(Effect::Reload { ticket });
         ticket
     }
 
     /// Marks all writes up to `through` as durable.
-    pub fn on_persisted(&mut self, through: WriteSeq) {
+    pub(crate) fn on_persisted(&mut self, through: WriteSeq) {
         assert!(through <= self.last_issued, "the driver reported a write that was never issued");
         self.durable = self.durable.max(through);
 

@@ -7,11 +7,8 @@ use crate::sorted::SortedMap;
 use crate::tree::PageMap;
 use crate::types::{Epoch, MonoTime, ServerId, SessionId, Zxid};
 
-#[doc(hidden)]
-pub use crate::compat::server_handover::*;
-
 /// Recently touched sessions, with their timeouts in ms.
-pub type TouchedSessions = PageMap<SessionId, i32>;
+pub(crate) type TouchedSessions = PageMap<SessionId, i32>;
 
 /// Session touches that may have been lost with the connection to the leader.
 #[derive(Clone, Debug, Default, Hash)]
@@ -25,7 +22,7 @@ pub struct UnsentTouches {
 impl UnsentTouches {
     /// Returns the session touches unless they are older than one tick. Stale session touches would
     /// only prolong the sessions of dead clients.
-    pub fn into_unexpired(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
+    pub(crate) fn into_unexpired(self, now: MonoTime, tick_time_ms: u32) -> TouchedSessions {
         let is_recent = now < self.since.plus_ms(tick_time_ms.into());
         if is_recent { self.signs } else { TouchedSessions::new() }
     }

@@ -24,7 +24,7 @@ pub struct History {
 impl History {
     /// Creates the history from the transactions that recovery replayed. `applied_max` is the
     /// maximum number of applied transactions to keep.
-    pub fn new(recent: Vec<LogRecord>, applied_max: usize) -> History {
+    pub(crate) fn new(recent: Vec<LogRecord>, applied_max: usize) -> History {
         let mut applied = CommittedLog::new(applied_max);
         for record in recent {
             applied.push(record);
@@ -38,7 +38,7 @@ impl History {
     }
 
     /// Switches between the normal and the larger catch-up capacity of `committedLog`.
-    pub fn set_catch_up_capacity(&mut self, enabled: bool) {
+    pub(crate) fn set_catch_up_capacity(&mut self, enabled: bool) {
         let least = if enabled { CATCH_UP_LOG_LEN } else { 0 };
         self.applied.set_count_max(self.applied_max.max(least));
     }
@@ -49,13 +49,12 @@ impl History {
     }
 
     /// Returns the total size of the pending transactions, in bytes.
-    #[doc(hidden)]
     pub fn pending_bytes(&self) -> u64 {
         self.pending_bytes
     }
 
     /// Returns the number of pending transactions up to and including `zxid`.
-    pub fn count_through(&self, zxid: Zxid) -> usize {
+    pub(crate) fn count_through(&self, zxid: Zxid) -> usize {
         let Some(first) = self.pending.front().filter(|it| it.zxid() <= zxid) else { return 0 };
         // Zxids are consecutive within an epoch, so the index can usually be computed.
         let at = (zxid.0 - first.zxid().0) as usize;
@@ -76,14 +75,14 @@ impl History {
     }
 
     /// Adds a transaction that was submitted to the log.
-    pub fn push(&mut self, record: LogRecord) {
+    pub(crate) fn push(&mut self, record: LogRecord) {
         self.pending_bytes += record.encoded.len() as u64;
         self.pending.push_back(record);
     }
 
     /// Moves the next pending transaction into `committedLog` and returns it, unless it is after
     /// `limit`. If `contiguous` is set, a gap clears `committedLog` first.
-    pub fn pop_pending(&mut self, limit: Zxid, contiguous: bool) -> Option<&LogRecord> {
+    pub(crate) fn pop_pending(&mut self, limit: Zxid, contiguous: bool) -> Option<&LogRecord> {
         let record = self.pending.pop_front_if(|record| record.zxid() <= limit)?;
         self.pending_bytes -= record.encoded.len() as u64;
         if let Some(last) = self.applied.records().back()
@@ -100,18 +99,18 @@ impl History {
     }
 
     /// Discards the transactions that are logged but not applied.
-    pub fn clear_pending(&mut self) {
+    pub(crate) fn clear_pending(&mut self) {
         self.pending.clear();
         self.pending_bytes = 0;
     }
 
     /// Removes the transactions after `zxid` from `committedLog`.
-    pub fn truncate_after(&mut self, zxid: Zxid) {
+    pub(crate) fn truncate_after(&mut self, zxid: Zxid) {
         self.applied.truncate_after(zxid);
     }
 
     /// Replaces the history, after SNAP or after the reload that follows TRUNC.
-    pub fn replace(&mut self, recent: Vec<LogRecord>) {
+    pub(crate) fn replace(&mut self, recent: Vec<LogRecord>) {
         *self = History::new(recent, self.applied_max);
     }
 }

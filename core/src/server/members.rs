@@ -8,22 +8,18 @@
 //! [`crate::request::reconfig`] and [`crate::zab`].
 
 use alloc::boxed::Box;
-use alloc::vec::Vec;
 use bytes::Bytes;
 
 use super::peer_configs::PeerConfigs;
 use super::{Context, old_revisions};
 use crate::config::{Ensemble, Membership, PeerRole, Revision, ServerEntry};
-use crate::injected_bugs::{ActiveBugs, Bug, InjectedBugs};
+use crate::injected_bugs::{Bug, Bugs};
 use crate::process::{Effect, PortKind};
 use crate::quorum::Quorums;
 use crate::storage::{ActiveConfig, Write};
 use crate::trace::Event;
 use crate::txn::{LogRecord, Txn};
 use crate::types::{ServerId, Zxid};
-
-#[doc(hidden)]
-pub use crate::compat::server_members::*;
 
 /// The ensemble's membership and quorum system, as this server knows them.
 #[derive(Clone, Debug, Hash)]
@@ -37,24 +33,19 @@ pub struct Members {
     peer_configs: PeerConfigs,
     /// Whether dynamic reconfiguration is enabled (`reconfigEnabled`).
     reconfig_enabled: bool,
-    pub(crate) bugs: ActiveBugs,
+    pub(crate) bugs: Bugs,
 }
 
 /// Returns the configuration in a transaction, if it is a reconfiguration.
-pub fn reconfig_of(record: &LogRecord) -> Option<Ensemble> {
+pub(crate) fn reconfig_of(record: &LogRecord) -> Option<Ensemble> {
     let Txn::SetData { data, reconfig: true, .. } = &record.txn else { return None };
     let text = core::str::from_utf8(data.as_deref()?).ok()?;
     Ensemble::parse_received(text).ok()
 }
 
 impl Members {
-    /// Creates the membership state from the configuration files. The last argument is ignored.
-    pub fn new(
-        membership: Membership,
-        reconfig_enabled: bool,
-        bugs: InjectedBugs,
-        _led_by: Vec<Ensemble>,
-    ) -> Members {
+    /// Creates the membership state from the configuration files.
+    pub(crate) fn new(membership: Membership, reconfig_enabled: bool, bugs: Bugs) -> Members {
         let ensemble_text = membership.ensemble.as_ref().map(Ensemble::to_text);
         Members {
             quorums: membership.quorums(),
@@ -62,22 +53,22 @@ impl Members {
             membership,
             peer_configs: PeerConfigs::default(),
             reconfig_enabled,
-            bugs: bugs.into(),
+            bugs,
         }
     }
 
     /// Returns the current membership.
-    pub fn membership(&self) -> &Membership {
+    pub(crate) fn membership(&self) -> &Membership {
         &self.membership
     }
 
     /// Returns this server's id.
-    pub fn me(&self) -> ServerId {
+    pub(crate) fn me(&self) -> ServerId {
         self.membership.me
     }
 
     /// Returns the active configuration.
-    pub fn ensemble(&self) -> &Ensemble {
+    pub(crate) fn ensemble(&self) -> &Ensemble {
         let ensemble = self.membership.ensemble.as_ref();
         ensemble.expect("only a standalone server has no ensemble configuration")
     }
@@ -88,48 +79,48 @@ impl Members {
     }
 
     /// Returns the proposed configuration, if any.
-    pub fn next(&self) -> Option<&Ensemble> {
+    pub(crate) fn next(&self) -> Option<&Ensemble> {
         self.membership.next.as_ref()
     }
 
     /// Returns the proposed configuration, or the active one if none is proposed.
-    pub fn last_seen(&self) -> &Ensemble {
+    pub(crate) fn last_seen(&self) -> &Ensemble {
         self.next().unwrap_or_else(|| self.ensemble())
     }
 
     /// Returns this server's entry in the configuration, or its last entry if it was removed.
-    pub fn my_entry(&self) -> &ServerEntry {
+    pub(crate) fn my_entry(&self) -> &ServerEntry {
         let own = self.membership.own.as_ref();
         own.expect("only a standalone server has no ensemble configuration")
     }
 
     /// Looks up a server's entry in the active or the proposed configuration.
-    pub fn entry_of(&self, sid: ServerId) -> Option<&ServerEntry> {
+    pub(crate) fn entry_of(&self, sid: ServerId) -> Option<&ServerEntry> {
         self.ensemble().server_entry(self.next(), sid)
     }
 
     /// Returns whether this server is a voter in the active configuration.
-    pub fn is_voter(&self) -> bool {
+    pub(crate) fn is_voter(&self) -> bool {
         self.ensemble().is_voter(self.me())
     }
 
     /// Returns whether this server is a voter in the active or the proposed configuration.
-    pub fn has_vote(&self) -> bool {
+    pub(crate) fn has_vote(&self) -> bool {
         let me = self.me();
         self.is_voter() || self.next().is_some_and(|next| next.is_voter(me))
     }
 
     /// Returns the quorum system that this server uses.
-    pub fn quorums(&self) -> &Quorums {
+    pub(crate) fn quorums(&self) -> &Quorums {
         &self.quorums
     }
 
     /// Returns whether the voters among `servers`, which must be distinct, form a quorum.
-    pub fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
+    pub(crate) fn is_quorum(&self, servers: impl Iterator<Item = ServerId> + Clone) -> bool {
         if self.bugs.has(Bug::ObserversCounted) {
-            return self.quorums.inject_observer_votes(&self.bugs, servers);
+            return self.quorums.inject_observer_votes(self.bugs, servers);
         }
-        self.quorums.is_quorum(&self.bugs, servers)
+        self.quorums.is_quorum(self.bugs, servers)
     }
 
     /// Returns the active quorums if they suffice, because `zxid` precedes a proposed reconfig.
@@ -152,28 +143,27 @@ impl Members {
 
 /// Peers with a different configuration.
 impl Members {
-    /// Returns the configurations of peers that differ from the local one.
-    pub fn peer_configs(&self) -> &PeerConfigs {
-        &self.peer_configs
-    }
-
     /// Returns whether servers outside the local configuration are accepted.
-    pub fn accepts_unknown_peers(&self) -> bool {
+    pub(crate) fn accepts_unknown_peers(&self) -> bool {
         self.reconfig_enabled || !self.bugs.has(Bug::UnlistedPeersRejected)
     }
 
     /// Records the configuration that a peer reported, and returns whether anything changed.
     /// Ignored with dynamic reconfiguration, where the higher version wins.
-    pub fn record_peer_config(&mut self, from: ServerId, reported: Option<Ensemble>) -> bool {
+    pub(crate) fn record_peer_config(
+        &mut self,
+        from: ServerId,
+        reported: Option<Ensemble>,
+    ) -> bool {
         if self.reconfig_enabled {
             return false;
         }
         let Some(own) = &self.membership.ensemble else { return false };
-        self.peer_configs.record(&self.bugs, from, own, reported)
+        self.peer_configs.record(from, own, reported)
     }
 
     /// Forgets the configuration of a disconnected peer.
-    pub fn forget_peer_config(&mut self, sid: ServerId) {
+    pub(crate) fn forget_peer_config(&mut self, sid: ServerId) {
         self.peer_configs.forget(sid);
     }
 }
@@ -183,7 +173,7 @@ impl Context<'_> {
     /// Returns whether this voter started with an empty data directory and may have lost its data
     /// ([`crate::config::Config::autocreate`]). Such a server does not vote until it has
     /// synchronized with an established leader.
-    pub fn may_have_lost_data(&self) -> bool {
+    pub(crate) fn may_have_lost_data(&self) -> bool {
         !self.config.autocreate && self.store.is_empty() && self.members.is_voter()
     }
 
@@ -202,7 +192,7 @@ impl Context<'_> {
 
     /// Returns the role in which this server currently participates. A server that votes only in
     /// the proposed configuration is already needed for its quorum (decision 11).
-    pub fn effective_role(&self) -> PeerRole {
+    pub(crate) fn effective_role(&self) -> PeerRole {
         if self.may_have_lost_data() {
             PeerRole::Observer
         } else if self.members.has_vote() {
@@ -224,7 +214,7 @@ impl Context<'_> {
     }
 
     /// Records a proposed configuration and persists it before any write that depends on it.
-    pub fn set_last_seen_config(&mut self, seen: Ensemble) {
+    pub(crate) fn set_last_seen_config(&mut self, seen: Ensemble) {
         if !self.members.reconfig_enabled || *self.members.last_seen() == seen {
             return;
         }
@@ -242,14 +232,14 @@ impl Context<'_> {
     }
 
     /// Records the proposed configuration in `record`, if any, before the record is logged.
-    pub fn record_proposed_config(&mut self, record: &LogRecord) {
+    pub(crate) fn record_proposed_config(&mut self, record: &LogRecord) {
         if let Some(seen) = reconfig_of(record) {
             self.set_last_seen_config(seen);
         }
     }
 
     /// Activates a configuration. Returns whether the membership changed, not just the version.
-    pub fn activate(&mut self, config: Ensemble) -> bool {
+    pub(crate) fn activate(&mut self, config: Ensemble) -> bool {
         if !self.members.reconfig_enabled || config.version <= self.members.ensemble().version {
             return false;
         }
@@ -281,7 +271,7 @@ impl Context<'_> {
 
     /// Writes the active configuration to `/zookeeper/config`. No transaction does this for the
     /// initial configuration, or for one learned during an election.
-    pub fn update_config_znode(&mut self) {
+    pub(crate) fn update_config_znode(&mut self) {
         if let Some(ensemble) = &self.members.membership.ensemble {
             self.store.update_config_znode(ensemble.to_text(), Zxid(ensemble.version));
         }

@@ -13,18 +13,17 @@ pub mod history;
 pub(crate) mod leader_retries;
 pub mod members;
 mod old_revisions;
-pub mod peer_configs;
+pub(crate) mod peer_configs;
 mod snapshot_schedule;
 pub mod store;
 
 use alloc::boxed::Box;
 use alloc::format;
 use alloc::string::String;
-use alloc::vec::Vec;
 
 use crate::config::{Config, Membership};
 use crate::departure::Departure;
-use crate::injected_bugs::{Bug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{Bug, Bugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::request::clients::{ClientContext, ClientRules, Clients};
@@ -42,16 +41,11 @@ use handover::Handover;
 use members::Members;
 use store::{AppliedTxn, Store};
 
-#[doc(hidden)]
-pub use crate::compat::server::*;
-
 /// The server state that persists across role changes.
 #[derive(Clone, Debug, Hash)]
 pub struct Server {
     /// The static configuration.
     pub config: Config,
-    /// The injected-bug settings.
-    pub policy: InjectedBugs,
     /// The ensemble's membership.
     pub members: Members,
     /// The log, recent history and tree.
@@ -75,8 +69,6 @@ pub struct Context<'a> {
     pub now: Now,
     /// The static configuration.
     pub config: &'a Config,
-    /// The injected-bug settings.
-    pub policy: &'a InjectedBugs,
     /// The ensemble's membership.
     pub members: &'a mut Members,
     /// The log, recent history and tree.
@@ -99,12 +91,12 @@ pub struct Context<'a> {
 
 impl Server {
     /// Creates a server from the recovered state.
-    pub fn new(
+    pub(crate) fn new(
         membership: Membership,
         config: Config,
         recovered: Recovered,
         seed: u64,
-        bugs: InjectedBugs,
+        bugs: Bugs,
     ) -> Server {
         let mut prng = Prng::new(seed);
         let clients = Clients::new(&config, &membership);
@@ -117,9 +109,8 @@ impl Server {
         };
 
         Server {
-            members: Members::new(membership, config.rules.reconfig, bugs, Vec::new()),
+            members: Members::new(membership, config.features.reconfig, bugs),
             config,
-            policy: bugs,
             store,
             clients,
             handover: Handover::default(),
@@ -131,11 +122,10 @@ impl Server {
     }
 
     /// Returns the context for processing one input.
-    pub fn context<'a>(&'a mut self, now: Now, out: &'a mut Output<Effect>) -> Context<'a> {
+    pub(crate) fn context<'a>(&'a mut self, now: Now, out: &'a mut Output<Effect>) -> Context<'a> {
         Context {
             now,
             config: &self.config,
-            policy: &self.policy,
             members: &mut self.members,
             store: &mut self.store,
             clients: &mut self.clients,
@@ -152,17 +142,17 @@ impl Server {
 /// Effects and trace events.
 impl Context<'_> {
     /// Emits an effect.
-    pub fn push(&mut self, effect: Effect) {
+    pub(crate) fn push(&mut self, effect: Effect) {
         self.out.push(effect);
     }
 
     /// Records an event that is always logged, see [`Output::milestone`].
-    pub fn milestone(&mut self, event: Event) {
+    pub(crate) fn milestone(&mut self, event: Event) {
         self.out.milestone(event);
     }
 
     /// Records an event if tracing is enabled, see [`Output::event`].
-    pub fn event(&mut self, make: impl FnOnce() -> Event) {
+    pub(crate) fn event(&mut self, make: impl FnOnce() -> Event) {
         self.out.event(make);
     }
 
@@ -172,18 +162,18 @@ impl Context<'_> {
     }
 
     /// Persists a write after all earlier ones, and returns its sequence number.
-    pub fn persist(&mut self, write: Write) -> WriteSeq {
+    pub(crate) fn persist(&mut self, write: Write) -> WriteSeq {
         self.store.persist(write, self.out)
     }
 
     /// Allocates an id for an outgoing connection.
-    pub fn next_conn_id(&mut self) -> ConnId {
+    pub(crate) fn next_conn_id(&mut self) -> ConnId {
         *self.opened += 1;
         ConnId::outgoing(*self.opened)
     }
 
     /// Checks an invariant. On a violation the server discards this input's effects and halts.
-    pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
+    pub(crate) fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
         self.store.check_invariant(holds, describe);
     }
 }
@@ -192,7 +182,8 @@ impl Context<'_> {
 impl Context<'_> {
     /// Logs a packet that is ignored.
     pub(crate) fn report_ignored(&mut self, from: ServerId, phase: Phase, what: &str) {
-        self.milestone(Event::UnexpectedPacket { from, phase, why: format!("{what}; ignored") });
+        let why = format!("{what}; ignored").into();
+        self.milestone(Event::UnexpectedPacket { from, phase, why });
     }
 
     /// Logs a packet that closes its connection. With `backs_off`, also delays the next
@@ -212,14 +203,14 @@ impl Context<'_> {
             let ms = self.handover.backoff.record(from, self.now.mono, self.config);
             why = format!("{why}; delaying the next synchronization by {ms} ms");
         }
-        self.milestone(Event::UnexpectedPacket { from, phase, why });
+        self.milestone(Event::UnexpectedPacket { from, phase, why: why.into() });
     }
 }
 
 /// Log and tree operations shared by all roles.
 impl Context<'_> {
     /// Starts serving clients in `epoch`.
-    pub fn enter_epoch(&mut self, epoch: Epoch) {
+    pub(crate) fn enter_epoch(&mut self, epoch: Epoch) {
         if old_revisions::learners_report_epoch_start(self.config.revision) {
             self.store.advance_last_processed(Zxid::new(epoch, 0));
         }
@@ -234,16 +225,16 @@ impl Context<'_> {
 
     /// Persists currentEpoch after all earlier writes.
     pub(crate) fn set_current_epoch(&mut self, epoch: Epoch) -> WriteSeq {
-        self.persist(Write::SetCurrentEpoch(epoch, Vec::new()))
+        self.persist(Write::SetCurrentEpoch(epoch))
     }
 
     /// Appends a transaction to the log.
-    pub fn append(&mut self, record: LogRecord) -> WriteSeq {
+    pub(crate) fn append(&mut self, record: LogRecord) -> WriteSeq {
         self.store.append(record, self.out)
     }
 
     /// Replaces the database with a snapshot, on disk and in memory.
-    pub fn install_snapshot(&mut self, state: Database) {
+    pub(crate) fn install_snapshot(&mut self, state: Database) {
         self.persist(Write::InstallSnapshot { state: Box::new(state.clone()) });
         self.store.replace(state);
     }
@@ -260,7 +251,7 @@ impl Context<'_> {
 
     /// Applies committed transactions that are durable locally (ZOOKEEPER-4882). Each sync request
     /// is answered at its position among them, to preserve FIFO client order.
-    pub fn apply_through(
+    pub(crate) fn apply_through(
         &mut self,
         committed: Zxid,
         mut tracker: Option<&mut SessionTracker>,
@@ -296,7 +287,7 @@ impl Context<'_> {
 
     /// Answers the local sync requests whose preceding transactions are all applied. A committed
     /// transaction that is not yet durable locally still blocks them.
-    pub fn answer_syncs(&mut self, syncs: &mut PendingSyncs) {
+    pub(crate) fn answer_syncs(&mut self, syncs: &mut PendingSyncs) {
         let open = self.store.pending().front().map(LogRecord::zxid);
         while let Some((session, cxid)) = syncs.pop_before(open) {
             let (clients, mut client_ctx) = self.client_context();
@@ -306,12 +297,12 @@ impl Context<'_> {
 
     /// Requests a background snapshot if one is due. Must be called only when all applied
     /// transactions are committed.
-    pub fn maybe_snapshot(&mut self) {
+    pub(crate) fn maybe_snapshot(&mut self) {
         self.store.take_snapshot_if_due(Database::clone, self.config, self.prng, self.out);
     }
 
     /// Records a proposal of `size` bytes in the statistics.
-    pub fn count_proposal(&mut self, size: usize) {
+    pub(crate) fn count_proposal(&mut self, size: usize) {
         let size = i64::try_from(size).unwrap_or(i64::MAX);
         let stats = &mut self.stats;
         stats.proposals += 1;
@@ -326,7 +317,7 @@ impl Context<'_> {
 /// Access to the client connections.
 impl Context<'_> {
     /// Returns the client connections and the context needed to serve them.
-    pub fn client_context(&mut self) -> (&mut Clients, ClientContext<'_>) {
+    pub(crate) fn client_context(&mut self) -> (&mut Clients, ClientContext<'_>) {
         let client_ctx = ClientContext {
             now: self.now,
             database: self.store.database(),
@@ -343,7 +334,7 @@ impl Context<'_> {
     }
 
     /// Handles the leader's reply to a session revalidation.
-    pub fn on_revalidated(&mut self, reply: &RevalidateReply) {
+    pub(crate) fn on_revalidated(&mut self, reply: &RevalidateReply) {
         let (clients, mut client_ctx) = self.client_context();
         clients.on_revalidated(&mut client_ctx, reply);
     }

@@ -4,24 +4,19 @@
 //! As in ZooKeeper, each server then counts only the voters in its own file.
 
 use crate::config::Ensemble;
-use crate::injected_bugs::InjectedBugs;
 use crate::sorted::SortedMap;
 use crate::types::ServerId;
 
-#[doc(hidden)]
-pub use crate::compat::server_peer_configs::*;
-
 /// The configurations of connected peers that have other voters, groups or weights.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct PeerConfigs {
+pub(crate) struct PeerConfigs {
     pub(crate) by_server: SortedMap<ServerId, Ensemble>,
 }
 
 impl PeerConfigs {
     /// Records the configuration that a peer reported. Returns whether anything changed.
-    pub fn record(
+    pub(crate) fn record(
         &mut self,
-        _bugs: &InjectedBugs,
         from: ServerId,
         own: &Ensemble,
         peer_config: Option<Ensemble>,
@@ -33,12 +28,12 @@ impl PeerConfigs {
     }
 
     /// Forgets a peer's configuration. Returns whether one was recorded.
-    pub fn forget(&mut self, from: ServerId) -> bool {
+    pub(crate) fn forget(&mut self, from: ServerId) -> bool {
         self.by_server.remove(&from).is_some()
     }
 
     /// Returns the configuration of `sid`, if it differs from the local one.
-    pub fn config_of(&self, sid: ServerId) -> Option<&Ensemble> {
+    pub(crate) fn config_of(&self, sid: ServerId) -> Option<&Ensemble> {
         self.by_server.get(&sid)
     }
 }

@@ -17,7 +17,7 @@ use super::history::History;
 use super::old_revisions;
 use super::snapshot_schedule::{LogVolume, SnapshotSchedule};
 use crate::config::{Config, Revision};
-use crate::injected_bugs::{ActiveBugs, Bug, InjectedBugs, Safeguard};
+use crate::injected_bugs::{Bug, Bugs, Safeguard};
 use crate::prng::Prng;
 use crate::process::{Effect, Output};
 use crate::storage::{Recovered, Write};
@@ -26,9 +26,6 @@ use crate::tree::{Applied, Database};
 use crate::txn::{LogRecord, Txn, TxnHeader};
 use crate::types::{Epoch, Epochs, WriteSeq, Zxid};
 use crate::wire::txn::without_create2_parts;
-
-#[doc(hidden)]
-pub use crate::compat::server_store::*;
 
 /// The log, recent history and tree of one server.
 #[derive(Clone, Debug, Hash)]
@@ -44,7 +41,7 @@ pub struct Store {
     epoch_start: Zxid,
     revision: Revision,
     snapshots: SnapshotSchedule,
-    pub(crate) bugs: ActiveBugs,
+    pub(crate) bugs: Bugs,
     /// The safeguards that would hide the injected bugs.
     pub(crate) disabled_safeguards: Vec<Safeguard>,
     /// The first invariant violation since the last input.
@@ -78,16 +75,10 @@ pub struct AppliedTxn {
 
 impl Store {
     /// Creates the store from the recovered state.
-    pub fn new(
-        config: &Config,
-        bugs: InjectedBugs,
-        recovered: Recovered,
-        prng: &mut Prng,
-    ) -> Store {
+    pub(crate) fn new(config: &Config, bugs: Bugs, recovered: Recovered, prng: &mut Prng) -> Store {
         let Recovered { database, epochs, recent, oldest: oldest_snapshot, .. } = recovered;
         let snapshots = SnapshotSchedule::new(config, prng, snapshot_zxid(&database, &recent));
-        let disabled_safeguards =
-            if bugs.checks_itself { Vec::new() } else { Safeguard::ALL.to_vec() };
+        let disabled_safeguards = bugs.iter().flat_map(Bug::disabled_safeguards).copied().collect();
 
         Store {
             disk: Durability::new(epochs, database.last_zxid),
@@ -98,65 +89,65 @@ impl Store {
             epoch_start: Zxid::ZERO,
             revision: config.revision,
             snapshots,
-            bugs: bugs.into(),
+            bugs,
             disabled_safeguards,
             violation: None,
         }
     }
 
     /// Returns the tree and sessions as of the last applied transaction.
-    pub fn database(&self) -> &Database {
+    pub(crate) fn database(&self) -> &Database {
         &self.database
     }
 
     /// Returns the recent transactions, both applied and pending.
-    pub fn history(&self) -> &History {
+    pub(crate) fn history(&self) -> &History {
         &self.history
     }
 
     /// Returns the transactions that are logged but not applied, oldest first.
-    pub fn pending(&self) -> &VecDeque<LogRecord> {
+    pub(crate) fn pending(&self) -> &VecDeque<LogRecord> {
         self.history.pending()
     }
 
     /// Returns the zxid of the oldest snapshot on disk, which is the limit for truncation.
-    pub fn oldest_snapshot(&self) -> Zxid {
+    pub(crate) fn oldest_snapshot(&self) -> Zxid {
         self.oldest_snapshot
     }
 
     /// Returns the durable acceptedEpoch and currentEpoch.
-    pub fn epochs(&self) -> Epochs {
+    pub(crate) fn epochs(&self) -> Epochs {
         self.disk.epochs()
     }
 
     /// Returns the last zxid submitted to the log.
-    pub fn last_logged(&self) -> Zxid {
+    pub(crate) fn last_logged(&self) -> Zxid {
         self.disk.last_logged()
     }
 
     /// Returns the last durable zxid.
-    pub fn last_durable(&self) -> Zxid {
+    pub(crate) fn last_durable(&self) -> Zxid {
         self.disk.last_durable()
     }
 
     /// Returns the sequence number of the most recent write.
-    pub fn last_issued(&self) -> WriteSeq {
+    pub(crate) fn last_issued(&self) -> WriteSeq {
         self.disk.last_issued()
     }
 
     /// Returns whether all writes up to `ticket` are durable.
-    pub fn is_durable(&self, ticket: WriteSeq) -> bool {
+    pub(crate) fn is_durable(&self, ticket: WriteSeq) -> bool {
         self.disk.is_durable(ticket)
     }
 
     /// Returns whether this server has never logged a transaction or joined an epoch.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.last_logged() == Zxid::ZERO && self.epochs().current == Epoch(0)
     }
 
     /// Returns the zxid that clients see (`lastProcessedZxid`): that of the last applied
     /// transaction, or `(e,0)` on the server that established epoch `e`.
-    pub fn last_processed(&self) -> Zxid {
+    pub(crate) fn last_processed(&self) -> Zxid {
         self.database.last_zxid.max(self.epoch_start)
     }
 
@@ -180,7 +171,7 @@ impl Store {
     }
 
     /// Switches between the normal and the larger catch-up capacity of `committedLog`.
-    pub fn set_catch_up_capacity(&mut self, enabled: bool) {
+    pub(crate) fn set_catch_up_capacity(&mut self, enabled: bool) {
         self.history.set_catch_up_capacity(enabled);
     }
 }
@@ -188,13 +179,13 @@ impl Store {
 /// Disk writes.
 impl Store {
     /// Persists a write after all earlier ones, and returns its sequence number.
-    pub fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
+    pub(crate) fn persist(&mut self, write: Write, out: &mut Output<Effect>) -> WriteSeq {
         self.check_write(&write);
         self.disk.persist(write, out)
     }
 
     /// Appends a transaction to the log.
-    pub fn append(&mut self, record: LogRecord, out: &mut Output<Effect>) -> WriteSeq {
+    pub(crate) fn append(&mut self, record: LogRecord, out: &mut Output<Effect>) -> WriteSeq {
         let zxid = record.zxid();
         let last = self.last_logged();
         self.check_invariant(zxid.follows(last), || {
@@ -213,7 +204,7 @@ impl Store {
     }
 
     /// Requests a reload from disk after all earlier writes.
-    pub fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
+    pub(crate) fn reload(&mut self, out: &mut Output<Effect>) -> WriteSeq {
         if self.tree_state == TreeState::Released {
             self.tree_state = TreeState::Reloading;
         }
@@ -243,12 +234,12 @@ impl Store {
     }
 
     /// Marks all writes up to `through` as durable.
-    pub fn on_persisted(&mut self, through: WriteSeq) {
+    pub(crate) fn on_persisted(&mut self, through: WriteSeq) {
         self.disk.on_persisted(through);
     }
 
     /// Replaces the in-memory state with the state reloaded from disk.
-    pub fn on_reloaded(&mut self, recovered: Recovered) {
+    pub(crate) fn on_reloaded(&mut self, recovered: Recovered) {
         let found = recovered.database.last_zxid;
         let written = self.last_logged();
         if recovered.oldest > written || found < written {
@@ -276,7 +267,7 @@ impl Store {
     }
 
     /// Replaces the in-memory state without persisting it. Used by an injected bug.
-    pub fn replace_without_persisting(&mut self, state: Database) {
+    pub(crate) fn replace_without_persisting(&mut self, state: Database) {
         self.set_last_logged(state.last_zxid);
         self.replace_in_memory(state, Vec::new());
     }
@@ -294,7 +285,7 @@ impl Store {
     }
 
     /// Overrides the last logged zxid without writing anything. Used by injected bugs.
-    pub fn set_last_logged(&mut self, zxid: Zxid) {
+    pub(crate) fn set_last_logged(&mut self, zxid: Zxid) {
         self.disk.set_last_logged(zxid);
     }
 }
@@ -325,7 +316,7 @@ impl Store {
 
     /// Applies all logged transactions, committed or not, so that the zxid that this server reports
     /// matches its disk (ZOOKEEPER-2845). Must be called only between roles.
-    pub fn fast_forward(&mut self) {
+    pub(crate) fn fast_forward(&mut self) {
         self.set_catch_up_capacity(false);
         if self.bugs.has(Bug::NoFastForward) || self.bugs.has(Bug::ElectionBeforeFsync) {
             return self.inject_skipped_fast_forward();
@@ -339,7 +330,7 @@ impl Store {
 
     /// Applies all durable transactions, committed or not, while no clients are served. This does
     /// the work of [`Store::fast_forward`] early, to bound the pending queue.
-    pub fn apply_durable(&mut self) {
+    pub(crate) fn apply_durable(&mut self) {
         while let Some(record) = self.history.pop_pending(self.disk.last_durable(), true) {
             self.snapshots.on_applied(record);
             self.database.apply(&record.header, &record.txn);
@@ -384,7 +375,7 @@ impl Store {
 
     /// Records that the background snapshot finished. A failure loses nothing, as the log is
     /// intact.
-    pub fn on_snapshot_ended(&mut self) {
+    pub(crate) fn on_snapshot_ended(&mut self) {
         self.snapshots.on_ended();
     }
 }
@@ -392,8 +383,9 @@ impl Store {
 /// Invariant checks.
 impl Store {
     /// Records an invariant violation unless `holds` is true.
-    pub fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
-        if !holds && self.bugs.checks_itself && self.violation.is_none() {
+    pub(crate) fn check_invariant(&mut self, holds: bool, describe: impl FnOnce() -> String) {
+        // With an injected bug, the server continues so that the consequences can be observed.
+        if !holds && self.bugs == Bugs::NONE && self.violation.is_none() {
             self.violation = Some(describe());
         }
     }
@@ -406,7 +398,7 @@ impl Store {
             Write::SetAcceptedEpoch(epoch) => self.check_invariant(epoch > accepted, || {
                 format!("acceptedEpoch would not increase from {accepted} to {epoch}")
             }),
-            Write::SetCurrentEpoch(epoch, _) => {
+            Write::SetCurrentEpoch(epoch) => {
                 self.check_invariant(epoch <= accepted, || {
                     format!("currentEpoch {epoch} would exceed acceptedEpoch {accepted} if written")
                 });
@@ -431,7 +423,7 @@ impl Store {
     }
 
     /// Checks that a transaction is durable before it is acknowledged.
-    pub fn check_durable(&mut self, zxid: Zxid) {
+    pub(crate) fn check_durable(&mut self, zxid: Zxid) {
         let durable = self.last_durable();
         self.check_invariant(zxid <= durable, || {
             format!(
@@ -442,7 +434,7 @@ impl Store {
     }
 
     /// Takes the invariant violation recorded during the current input, if any.
-    pub fn take_violation(&mut self) -> Option<String> {
+    pub(crate) fn take_violation(&mut self) -> Option<String> {
         self.violation.take()
     }
 }

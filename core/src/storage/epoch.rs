@@ -5,17 +5,11 @@
 //! [`super::files`] for the write order.
 //! Source: ZooKeeper's `QuorumPeer.readLongFromFile` and `writeLongToFile`.
 
-use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec::Vec;
 use bytes::Bytes;
 
-use crate::config::Ensemble;
 use crate::text::shorten;
 use crate::types::Epoch;
-
-#[doc(hidden)]
-pub use crate::compat::storage_epoch::*;
 
 /// The name of the file that stores [`crate::types::Epochs::accepted`].
 pub const ACCEPTED_EPOCH: &str = "acceptedEpoch";
@@ -33,25 +27,6 @@ pub struct EpochError {
 /// Encodes an epoch file.
 pub fn encode(epoch: Epoch) -> Bytes {
     Bytes::from(epoch.to_string())
-}
-
-#[deprecated = "`currentEpoch` no longer records member lists; use `encode`"]
-#[doc(hidden)]
-pub fn encode_with_configs(epoch: Epoch, led_by: &[Ensemble]) -> Bytes {
-    let texts: Vec<String> = led_by.iter().map(Ensemble::to_text).collect();
-    match &texts[..] {
-        [] => encode(epoch),
-        texts => Bytes::from(format!("{epoch}\n{}", texts.join("\n\n"))),
-    }
-}
-
-#[deprecated = "`currentEpoch` no longer records member lists"]
-#[doc(hidden)]
-pub fn decode_leader_configs(file: &[u8]) -> Vec<Ensemble> {
-    let text = core::str::from_utf8(file).unwrap_or_default();
-    let texts = text.split_once('\n').map_or("", |(_, texts)| texts).split("\n\n");
-    let known = texts.filter_map(|text| Ensemble::parse_received(text).ok());
-    known.filter(|ensemble| !ensemble.servers.is_empty()).collect()
 }
 
 /// Decodes the epoch from an epoch file.

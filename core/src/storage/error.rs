@@ -10,7 +10,6 @@ use crate::wire::txn::TxnError;
 
 /// A storage problem that prevents the server from starting.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum RecoverError {
     /// A log is in the snapshot directory or vice versa, so the directories were probably swapped.
     #[error("{file} is in the wrong directory: check dataDir and dataLogDir")]
@@ -141,10 +140,6 @@ pub enum RecoverError {
         /// The last transaction that was replayed.
         last: Zxid,
     },
-    #[deprecated = "never returned: recovery ignores `discardedZxid`"]
-    #[doc(hidden)]
-    #[error("{file} is damaged")]
-    BadMark { file: FileId },
     /// The digests show that the end of an epoch is missing.
     #[error(
         "transactions between {last} and {file} are missing: the digest of {zxid} does not match \

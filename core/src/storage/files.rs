@@ -27,14 +27,10 @@ use crate::reason::Reason;
 use crate::tree::Database;
 use crate::types::{Epoch, Epochs, Zxid};
 
-#[doc(hidden)]
-pub use crate::compat::storage_files::*;
-
 /// The log is extended when fewer than this many preallocated bytes remain, as in ZooKeeper.
 const PREALLOCATE_MARGIN: u64 = 4096;
 /// An error from planning a write. The server must stop, because its memory and disk would diverge.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum WriteError {
     /// A record's zxid is not greater than the last logged zxid.
     #[error("{}", Reason::OutOfOrder.message(&[zxid, last]))]
@@ -149,7 +145,7 @@ impl StorageWriter {
             Write::SetAcceptedEpoch(accepted) => {
                 self.set_epochs(ACCEPTED_EPOCH, Epochs { accepted: *accepted, ..self.epochs }, ops)
             }
-            Write::SetCurrentEpoch(current, _) => {
+            Write::SetCurrentEpoch(current) => {
                 self.set_epochs(CURRENT_EPOCH, Epochs { current: *current, ..self.epochs }, ops)
             }
             Write::InstallSnapshot { state } => {

@@ -16,11 +16,8 @@ use crate::txn::LogRecord;
 use crate::types::Zxid;
 use crate::wire::txn;
 
-#[doc(hidden)]
-pub use crate::compat::storage_history::*;
-
 /// A callback that receives each replayed transaction and the state after applying it.
-pub type TxnCallback<'a> = dyn FnMut(&Database, &LogRecord) + 'a;
+pub(crate) type TxnCallback<'a> = dyn FnMut(&Database, &LogRecord) + 'a;
 
 /// The database state at a point in the history.
 #[derive(Clone, Debug)]

@@ -1,6 +1,6 @@
 //! The file that records how far a server's log was synced.
 //!
-//! A log alone cannot show whether a damaged record was ever synced. [`DURABLE_ZXID`] names a
+//! A log alone cannot show whether a damaged record was ever synced. `durableZxid` names a
 //! transaction that was, so recovery refuses a log that ends before it. ZooKeeper ignores the file.
 //! See `docs/develop/decisions/0014-damaged-logs.md`.
 
@@ -14,12 +14,8 @@ use super::ops::FileOp;
 use super::read::{ReadFile, read_to_end};
 use crate::types::{Epoch, Zxid};
 
-#[allow(deprecated)]
-pub use super::names::{DISCARDED_ZXID, DURABLE_ZXID};
-
 /// The end of a history. Marks are ordered like votes: by `currentEpoch`, then by zxid.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
-#[non_exhaustive]
 pub struct HistoryMark {
     /// The server's `currentEpoch`.
     pub epoch: Epoch,
@@ -59,7 +55,7 @@ impl HistoryMark {
         Some((mark, origin))
     }
 
-    /// Plans the update of an existing [`DURABLE_ZXID`] file. The line lies within one sector, so
+    /// Plans the update of an existing `durableZxid` file. The line lies within one sector, so
     /// a power failure leaves either the old or the new mark.
     pub(super) fn overwrite_durably(self, ops: &mut Vec<FileOp>) {
         ops.push(FileOp::WriteAt(FileId::durable_mark(), 0, self.encode(None)));
@@ -67,7 +63,7 @@ impl HistoryMark {
     }
 }
 
-/// The [`DURABLE_ZXID`] file as recovery finds it.
+/// The `durableZxid` file as recovery finds it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum StoredMark {
     Missing,

@@ -34,6 +34,7 @@ use alloc::vec::Vec;
 use bytes::Bytes;
 
 use crate::config::Ensemble;
+use crate::reason::Diagnostic;
 use crate::tree::Database;
 use crate::txn::LogRecord;
 use crate::types::{Epoch, Epochs, ServerId, Zxid};
@@ -41,17 +42,15 @@ use crate::types::{Epoch, Epochs, ServerId, Zxid};
 pub use digests::DigestCheck;
 pub use error::RecoverError;
 pub use files::{StorageWriter, WriteError};
-pub use log_reader::{LogChunk, LogPosition, LogRequest, read_log_chunk, read_log_for_diff};
+pub(crate) use log_reader::LogPosition;
+pub use log_reader::{LogChunk, LogRequest, read_log_chunk, read_log_for_diff};
 pub use names::{FileId, StorageDir};
 pub use ops::{FileOp, install_ops, snapshot_ops};
 pub use purge::PurgePlan;
-pub use read::{ReadError, ReadFile, in_memory, slice_at};
+pub use read::{ReadError, in_memory, slice_at};
 pub use recover::{
     Recovery, RecoverySummary, VerifiedRecovery, recover, recover_at_revision, recover_verified,
 };
-
-#[doc(hidden)]
-pub use crate::compat::storage::*;
 
 /// A change to persistent state. Writes are applied in sequence number order.
 #[derive(Clone, Debug)]
@@ -72,8 +71,8 @@ pub enum Write {
     },
     /// Writes `acceptedEpoch`.
     SetAcceptedEpoch(Epoch),
-    /// Writes `currentEpoch`. The list is ignored.
-    SetCurrentEpoch(Epoch, Vec<Ensemble>),
+    /// Writes `currentEpoch`.
+    SetCurrentEpoch(Epoch),
     /// Replaces all state with a snapshot received by SNAP, and atomically sets older logs and
     /// snapshots aside (ZOOKEEPER-2832).
     InstallSnapshot {
@@ -104,9 +103,6 @@ pub struct Recovered {
     pub database: Database,
     /// The accepted and current epochs.
     pub epochs: Epochs,
-    #[deprecated = "always empty: `currentEpoch` no longer records member lists"]
-    #[doc(hidden)]
-    pub led_by: Vec<Ensemble>,
     /// Up to [`crate::limits::COMMITTED_LOG_LEN`] of the last replayed transactions, oldest first
     /// and without gaps. A leader uses them for DIFF.
     pub recent: Vec<LogRecord>,
@@ -115,23 +111,15 @@ pub struct Recovered {
     pub oldest: Zxid,
     /// Log messages about recovery actions, such as truncating a torn tail or skipping a bad
     /// snapshot.
-    pub notes: Vec<alloc::string::String>,
+    pub notes: Vec<Diagnostic>,
 }
 
 impl Recovered {
     /// Returns the state that recovery would produce from a disk with only a snapshot of
     /// `database`.
-    #[allow(deprecated)]
     pub fn from_snapshot(database: Database) -> Recovered {
         let oldest = database.last_zxid;
         let epochs = Epochs { accepted: oldest.epoch(), current: oldest.epoch() };
-        Recovered {
-            database,
-            epochs,
-            led_by: Vec::new(),
-            recent: Vec::new(),
-            oldest,
-            notes: Vec::new(),
-        }
+        Recovered { database, epochs, recent: Vec::new(), oldest, notes: Vec::new() }
     }
 }

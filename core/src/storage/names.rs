@@ -10,14 +10,8 @@ use crate::config::Compression;
 use crate::config::dynamic::STATIC_FILE;
 use crate::types::Zxid;
 
-#[doc(hidden)]
-pub use crate::compat::storage_names::*;
-
 /// The name of the file in the log directory that records a synced transaction.
 pub const DURABLE_ZXID: &str = "durableZxid";
-#[deprecated = "the file is no longer written or read"]
-#[doc(hidden)]
-pub const DISCARDED_ZXID: &str = "discardedZxid";
 /// The name prefix of the marker file for a snapshot installation in progress.
 const SYNCING_PREFIX: &str = "syncing.";
 /// The name prefix of the marker file for a truncation in progress.
@@ -103,13 +97,6 @@ impl FileId {
     /// Returns the id of [`DURABLE_ZXID`].
     pub fn durable_mark() -> FileId {
         FileId { folder: StorageDir::Log, name: DURABLE_ZXID.into() }
-    }
-
-    #[deprecated = "the file is no longer written or read"]
-    #[doc(hidden)]
-    #[allow(deprecated)]
-    pub fn discarded_mark() -> FileId {
-        FileId::data(DISCARDED_ZXID)
     }
 
     /// Returns how ZooKeeper would classify a file with an unknown suffix, such as `log.5.bak`.

@@ -15,9 +15,6 @@ use crate::limits::REPLACED_KEPT;
 use crate::sorted::{sort, sort_by};
 use crate::types::Zxid;
 
-#[doc(hidden)]
-pub use crate::compat::storage_purge::*;
-
 /// The files that a purge will delete, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct PurgePlan {

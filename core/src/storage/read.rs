@@ -17,7 +17,7 @@ pub struct ReadError {
 
 /// A driver callback that reads `len` bytes at `offset`, or fewer at end of file. For `.gz` and
 /// `.snappy` files it returns the decompressed bytes.
-pub type ReadFile<'a> = dyn FnMut(&FileId, u64, usize) -> Result<Bytes, ReadError> + 'a;
+pub(crate) type ReadFile<'a> = dyn FnMut(&FileId, u64, usize) -> Result<Bytes, ReadError> + 'a;
 
 /// Returns up to `len` bytes at offset `at` of an in-memory file, like [`ReadFile`].
 pub fn slice_at(file: &Bytes, at: u64, len: usize) -> Bytes {

@@ -14,13 +14,12 @@ use super::error::RecoverError;
 use super::files::StorageWriter;
 use super::last_batch::LastBatch;
 use super::listing::Listing;
-use super::mark::{DURABLE_ZXID, HistoryMark, StoredMark};
-use super::names::{FileId, FileKind, StorageDir};
+use super::mark::{HistoryMark, StoredMark};
+use super::names::{DURABLE_ZXID, FileId, FileKind, StorageDir};
 use super::ops::{FileOp, epoch_ops, snapshot_ops};
 use super::read::{ReadFile, read_to_end};
 use super::replay::{DamagePolicy, Replay, ReplayLimit, ReplayResult, load};
-use super::txnlog::BATCH_MAX;
-use super::txnlog::{LogScanner, ScanError, ScanResult};
+use super::txnlog::{BATCH_MAX, LogScanner, ScanError, ScanResult};
 use super::{Recovered, discarded, old_revisions, snapshot};
 use crate::config::{Compression, FilesConfig, Revision};
 use crate::reason::Reason;
@@ -44,7 +43,6 @@ pub struct Recovery {
 
 /// The result of [`recover_verified`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct VerifiedRecovery {
     /// The state to start with.
     pub recovery: Recovery,
@@ -76,16 +74,9 @@ impl VerifiedRecovery {
 
 /// The findings of recovery, for the server and its driver.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
-#[non_exhaustive]
 pub struct RecoverySummary {
-    #[deprecated = "always `None`: recovery no longer restricts a server's vote"]
-    #[doc(hidden)]
-    pub discarded: Option<HistoryMark>,
     /// The number and total size of the transactions since the last snapshot.
     pub(crate) replayed: (u64, u64),
-    /// The first damage that recovery tolerated: a skipped snapshot, a torn record or a wrong
-    /// digest, in that order.
-    pub first_damage: Option<Reason>,
     /// True if `currentEpoch` was raised to the epoch of the log.
     pub has_raised_epoch: bool,
 }
@@ -202,9 +193,7 @@ fn recover_with(
         warnings: loaded.warnings,
         summary: RecoverySummary {
             replayed: loaded.replayed,
-            first_damage: loaded.first_damage,
             has_raised_epoch: current.is_some_and(|stored| stored < epochs.current),
-            ..RecoverySummary::default()
         },
         unconfirmed_log: if was_interrupted { None } else { loaded.unconfirmed_log },
         unconfirmed_from: last_batch.start(BATCH_MAX),
@@ -444,7 +433,7 @@ impl DataFiles {
             return Err(RecoverError::NoSnapshot { file: file.clone() });
         }
 
-        let mut replay = Replay::from_empty_tree(&match non_empty_log {
+        let mut replay = Replay::from_empty_tree(match non_empty_log {
             Some(_) => "no snapshot found; replaying all transaction logs".into(),
             None => Reason::EmptyDisk.message(&[]),
         });
@@ -501,7 +490,7 @@ impl DataFiles {
         }
         for (log, len) in &loaded.truncations {
             if let Some(copy) = discarded::copy_tail(log, *len, last, read, ops)? {
-                loaded.notes.push(format!("the discarded end of {log} is kept as {copy}"));
+                loaded.notes.push(format!("the discarded end of {log} is kept as {copy}").into());
             }
         }
         Ok(())
@@ -589,7 +578,9 @@ impl StoredEpoch {
     ) {
         if self == StoredEpoch::NoEpoch || epoch != self.epoch().unwrap_or_default() {
             let last = loaded.database.last_zxid;
-            loaded.notes.push(format!("{name} set to {epoch}, the epoch of transaction {last}"));
+            loaded
+                .notes
+                .push(format!("{name} set to {epoch}, the epoch of transaction {last}").into());
             epoch_ops(name, epoch, ops);
         }
     }

@@ -20,7 +20,7 @@ use super::txnlog::{
 };
 use crate::committed_log::CommittedLog;
 use crate::limits::COMMITTED_LOG_LEN;
-use crate::reason::Reason;
+use crate::reason::{Diagnostic, Reason};
 use crate::tree::Database;
 use crate::types::{Epoch, Zxid};
 use crate::wire::txn;
@@ -30,9 +30,7 @@ pub(super) struct ReplayResult {
     pub(super) database: Database,
     /// The most recently replayed transactions.
     pub(super) recent: CommittedLog,
-    pub(super) notes: Vec<String>,
-    /// See [`super::RecoverySummary::first_damage`].
-    pub(super) first_damage: Option<Reason>,
+    pub(super) notes: Vec<Diagnostic>,
     /// The lengths to truncate logs to, which remove torn tails and records past the limit.
     pub(super) truncations: Vec<(FileId, u64)>,
     /// See [`super::VerifiedRecovery::unconfirmed_log`].
@@ -124,7 +122,7 @@ struct LogFile<'a> {
 }
 
 impl Replay {
-    fn new(database: Database, digest: Option<(Zxid, u64)>, notes: Vec<String>) -> Replay {
+    fn new(database: Database, digest: Option<(Zxid, u64)>, notes: Vec<Diagnostic>) -> Replay {
         Replay {
             base: database.last_zxid,
             limit: ReplayLimit::None,
@@ -137,7 +135,6 @@ impl Replay {
                 database,
                 recent: CommittedLog::new(COMMITTED_LOG_LEN),
                 notes,
-                first_damage: None,
                 truncations: Vec::new(),
                 unconfirmed_log: None,
                 last_batch: LastBatch::default(),
@@ -156,7 +153,6 @@ impl Replay {
     ) -> Result<Replay, RecoverError> {
         let mut corrupt_snapshots = Vec::new();
         let mut notes = Vec::new();
-        let mut first_damage = None;
         for (base, file) in listing.snapshots.iter().rev().filter(|(zxid, _)| limit.includes(*zxid))
         {
             match snapshot::decode_file(|at, len| read(file, at, len)) {
@@ -165,12 +161,10 @@ impl Replay {
                     corrupt_snapshots.retain(|(zxid, _, _)| zxid > base);
                     let mut replay =
                         Replay { limit, corrupt_snapshots, ..Replay::new(state, digest, notes) };
-                    replay.loaded.first_damage = first_damage;
                     replay.loaded.files_read.push(file.clone());
                     return Ok(replay);
                 }
                 Err(error) => {
-                    first_damage = Some(Reason::SnapshotSkipped);
                     notes.push(Reason::SnapshotSkipped.message(&[file, &error]));
                     corrupt_snapshots.push((*base, file.clone(), error));
                 }
@@ -187,8 +181,8 @@ impl Replay {
     }
 
     /// Starts a replay from an empty tree.
-    pub(super) fn from_empty_tree(note: &str) -> Replay {
-        Replay::new(Database::initial(), None, [note.into()].into())
+    pub(super) fn from_empty_tree(note: Diagnostic) -> Replay {
+        Replay::new(Database::initial(), None, [note].into())
     }
 
     /// Replays the newest log that can contain the first record after the snapshot, and all later
@@ -398,7 +392,6 @@ impl Replay {
     }
 
     fn note_torn_tail(&mut self, file: &FileId, end: u64, damage: Damage) {
-        self.loaded.first_damage.get_or_insert(Reason::TornRecord);
         self.loaded.notes.push(Reason::TornRecord.message(&[file, &damage, &end]));
     }
 
@@ -483,7 +476,6 @@ impl Replay {
 
         // As in ZooKeeper, a mismatch does not prevent startup, because the digest may be wrong.
         if let Some(since) = digests.first_mismatch() {
-            loaded.first_damage.get_or_insert(Reason::DigestMismatch);
             loaded.notes.push(Reason::DigestMismatch.message(&[&last]));
             loaded.warnings.push(format!(
                 "the digests have not matched the tree since {since}: a transaction is missing, or \

@@ -17,9 +17,6 @@ use crate::types::{SessionId, WallMs, Zxid};
 use crate::wire::jute::{JuteError, Reader, Writer};
 use crate::wire::txn::DIGEST_VERSION;
 
-#[doc(hidden)]
-pub use crate::compat::storage_snapshot::*;
-
 /// The snapshot file header: magic `ZKSN`, version 2, database id -1.
 const HEADER: [u8; 16] = *b"ZKSN\0\0\0\x02\xff\xff\xff\xff\xff\xff\xff\xff";
 /// The path that terminates the znode list and each checksum.
@@ -95,7 +92,6 @@ pub struct Snapshot {
 
 /// An error from decoding a snapshot. Offsets are relative to the start of the file or body.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum SnapshotError {
     /// The header is not that of a version 2 snapshot.
     #[error("invalid snapshot header")]

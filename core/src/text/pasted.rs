@@ -87,7 +87,6 @@ pub fn is_fence(line: &str) -> bool {
 
 /// The part of a line inside its prompts and Markdown markup.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Content<'a> {
     /// The text, which is empty for a code fence.
     pub text: &'a str,

@@ -5,7 +5,6 @@
 
 /// The reason that a text does not begin with the expected quantity.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Error<'a> {
     /// The number or a known unit is missing.
     Malformed,

@@ -62,7 +62,7 @@ struct Entry {
 impl AclCache {
     /// Returns the ACL for `key`. Returns `None` for [`AclKey::OPEN`], and for a key from a fuzzy
     /// snapshot whose ACL has not been replayed yet.
-    pub fn get(&self, key: AclKey) -> Option<&[Acl]> {
+    pub(crate) fn get(&self, key: AclKey) -> Option<&[Acl]> {
         self.lists.get(&key).map(|entry| &*entry.list)
     }
 
@@ -85,7 +85,7 @@ impl AclCache {
     }
 
     /// Returns whether `key` is valid in a snapshot.
-    pub fn is_loadable(key: AclKey) -> bool {
+    pub(crate) fn is_loadable(key: AclKey) -> bool {
         key == AclKey::OPEN || (1..=LOADED_KEY_MAX).contains(&key.0)
     }
 
@@ -97,11 +97,6 @@ impl AclCache {
     /// Returns the number of stored ACLs.
     pub fn len(&self) -> usize {
         self.lists.len()
-    }
-
-    /// Returns whether the cache is empty.
-    pub fn is_empty(&self) -> bool {
-        self.lists.is_empty()
     }
 
     /// Inserts an ACL from a snapshot under its original key.
@@ -122,7 +117,7 @@ impl AclCache {
     }
 
     /// Removes the ACLs that no znode refers to, such as leftovers in a fuzzy snapshot.
-    pub fn drop_unused(&mut self) {
+    pub(crate) fn drop_unused(&mut self) {
         let unused: Vec<AclKey> = self
             .lists
             .iter()

@@ -49,7 +49,7 @@ impl DataTree {
     }
 
     /// Creates the initial tree, with the root and the built-in znodes.
-    pub fn initial() -> DataTree {
+    pub(crate) fn initial() -> DataTree {
         let mut tree = DataTree::empty();
         for path in ["", path::ZOOKEEPER, path::QUOTA] {
             let znode = built_in_znode(AclKey::OPEN);
@@ -90,7 +90,7 @@ impl DataTree {
     }
 
     /// Returns the number of descendants of `path`, in time linear in that number.
-    pub fn descendant_count(&self, path: &str) -> u64 {
+    pub(crate) fn descendant_count(&self, path: &str) -> u64 {
         self.iter_descendants(path).count() as u64
     }
 
@@ -113,7 +113,7 @@ impl DataTree {
     }
 
     /// Like [`DataTree::walk`], but without allocating the full paths.
-    pub fn entries(&self) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (PathKey<'_>, &Znode)> {
         self.nodes.iter_from("").map(|(key, node)| (key, &node.znode))
     }
 
@@ -155,7 +155,7 @@ impl DataTree {
     }
 
     /// Returns whether the tree has any container or TTL node.
-    pub fn has_reapable(&self) -> bool {
+    pub(crate) fn has_reapable(&self) -> bool {
         !self.reapable.is_empty()
     }
 
@@ -214,7 +214,7 @@ impl DataTree {
 
     /// Sets every ACL's reference count to one, to simulate a bug
     /// ([`crate::injected_bugs::Bug::WrongAclRefCounts`]).
-    pub fn corrupt_acl_ref_counts(&mut self) {
+    pub(crate) fn corrupt_acl_ref_counts(&mut self) {
         self.acls.corrupt_ref_counts();
     }
 
@@ -352,7 +352,7 @@ impl DataTree {
     /// newer one. The znode is initially empty, and a static configuration file may have been
     /// edited since it was written. The mtime is 0 because there is no transaction, so servers with
     /// equal files get equal znodes.
-    pub fn update_config_znode(&mut self, data: Bytes, version: Zxid) {
+    pub(crate) fn update_config_znode(&mut self, data: Bytes, version: Zxid) {
         let is_outdated = |znode: &Znode| {
             let says = znode.data.as_deref().unwrap_or_default();
             says.is_empty() || version > znode.mzxid || (version == znode.mzxid && says != data)

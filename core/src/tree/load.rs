@@ -4,7 +4,6 @@ use crate::types::Path;
 
 /// The reason why a snapshot does not contain a valid tree.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum LoadError {
     /// A znode's path is invalid.
     #[error("invalid znode path: {path:?}")]

@@ -10,7 +10,7 @@ mod load;
 mod name;
 mod node;
 mod overlay;
-pub mod page_map;
+pub(crate) mod page_map;
 pub mod path;
 mod path_map;
 pub mod quota;
@@ -21,18 +21,15 @@ use core::hash::{Hash, Hasher};
 
 use crate::types::{SessionId, Zxid};
 
-pub use acl_cache::{AclCache, AclKey};
+pub use acl_cache::AclKey;
 pub use apply::{Applied, Change, ChangeKind};
 pub use data_tree::DataTree;
-pub use load::LoadError;
+pub(crate) use load::LoadError;
 pub use page_map::PageMap;
-pub use path_map::PathKey;
-pub use quota::{QuotaResource, QuotaStats, QuotaViolation};
-pub use watch::{TriggeredWatch, Watch, WatchTable};
+pub(crate) use quota::QuotaStats;
+pub use quota::{QuotaResource, QuotaViolation};
+pub use watch::{Watch, WatchTable};
 pub use znode::{Owner, Znode};
-
-#[doc(hidden)]
-pub use crate::compat::tree::*;
 
 /// The tree and sessions as of one transaction. Cloning is cheap, because pages are copy-on-write.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

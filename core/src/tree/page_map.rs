@@ -8,9 +8,8 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 use core::borrow::Borrow;
 use core::cmp::Ordering;
-use core::fmt;
 use core::hash::{Hash, Hasher};
-use core::{mem, slice};
+use core::{fmt, mem, slice};
 
 /// The maximum number of entries per page. A page of znodes is about 8 KiB and copies in
 /// microseconds.
@@ -67,7 +66,7 @@ impl<K, V> PageMap<K, V> {
     }
 
     /// Removes all entries.
-    pub fn clear(&mut self) {
+    pub(crate) fn clear(&mut self) {
         *self = PageMap::new();
     }
 
@@ -77,7 +76,7 @@ impl<K, V> PageMap<K, V> {
     }
 
     /// Returns the stored key and the value for `key`.
-    pub fn get_key_value<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> Option<(&K, &V)> {
+    pub(crate) fn get_key_value<Q: SearchKey<K> + ?Sized>(&self, key: &Q) -> Option<(&K, &V)> {
         let mut page = self.root.as_deref()?;
         loop {
             match page {
@@ -105,7 +104,7 @@ impl<K, V> PageMap<K, V> {
     }
 
     /// Returns an iterator over the entries with keys at or after `start`.
-    pub fn iter_from<Q: SearchKey<K> + ?Sized>(&self, start: &Q) -> Iter<'_, K, V> {
+    pub(crate) fn iter_from<Q: SearchKey<K> + ?Sized>(&self, start: &Q) -> Iter<'_, K, V> {
         let mut iter = Iter::empty();
         let Some(mut page) = self.root.as_deref() else { return iter };
         loop {
@@ -176,7 +175,7 @@ pub(super) fn replace_or_take<V>(found: Option<&mut V>, value: &mut Option<V>) -
 
 impl<K: Clone, V: Clone> PageMap<K, V> {
     /// Returns a mutable reference to the value for `key`, copying any shared pages on its path.
-    pub fn get_mut<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<&mut V> {
+    pub(crate) fn get_mut<Q: SearchKey<K> + ?Sized>(&mut self, key: &Q) -> Option<&mut V> {
         let mut page = Arc::make_mut(self.root.as_mut()?);
         loop {
             match page {

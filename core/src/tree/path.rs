@@ -3,15 +3,12 @@
 //! The root is `/` for clients and the empty string in snapshots and digests; both forms are
 //! accepted here. Source: Java's `PathUtils.validatePath`.
 
-#[doc(hidden)]
-pub use crate::compat::tree_path::*;
-
 /// The path of the root as clients write it.
 pub const ROOT: &str = "/";
 /// The parent of the built-in znodes.
 pub const ZOOKEEPER: &str = "/zookeeper";
 /// The root of the quota subtree.
-pub const QUOTA: &str = "/zookeeper/quota";
+pub(crate) const QUOTA: &str = "/zookeeper/quota";
 /// The name of the znode that holds a subtree's limits, under [`QUOTA`] plus the subtree's path.
 pub(super) const LIMITS: &str = "/zookeeper_limits";
 /// The name of the znode that holds a subtree's quota usage, a sibling of the limits znode.
@@ -39,7 +36,7 @@ pub fn is_valid(path: &str) -> bool {
 }
 
 /// Returns whether `path` is one of the four built-in znodes, which cannot be deleted.
-pub fn is_special(path: &str) -> bool {
+pub(crate) fn is_special(path: &str) -> bool {
     matches!(path, ROOT | ZOOKEEPER | QUOTA | CONFIG)
 }
 

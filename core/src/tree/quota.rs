@@ -16,9 +16,6 @@ use super::data_tree::DataTree;
 use super::path::{self, LIMITS, STATS, quota_root_of_limits_node, quota_root_of_stats_node};
 use crate::types::Path;
 
-#[doc(hidden)]
-pub use crate::compat::tree_quota::*;
-
 /// The content of a limits or stats znode, such as `count=2,bytes=4`. The value -1 means no limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct QuotaStats {
@@ -38,7 +35,7 @@ impl QuotaStats {
 
     /// Parses the format that the CLI and the server write, ignoring unknown keys. Returns `None`
     /// if it is malformed.
-    pub fn parse(data: &[u8]) -> Option<QuotaStats> {
+    pub(crate) fn parse(data: &[u8]) -> Option<QuotaStats> {
         let mut figures = QuotaStats::UNLIMITED;
         let text = core::str::from_utf8(data).ok()?;
         for pair in text.split([',', ';']).filter(|pair| !pair.is_empty()) {
@@ -109,7 +106,7 @@ fn quota_path(subtree: &str, name: &str) -> String {
 impl DataTree {
     /// Returns the limits that adding `count` znodes and `bytes` bytes at `path` would exceed,
     /// count first. Only the innermost quota applies, and only if it has a stats znode.
-    pub fn check_quota(&self, path: &str, count: i64, bytes: i64) -> Vec<QuotaViolation> {
+    pub(crate) fn check_quota(&self, path: &str, count: i64, bytes: i64) -> Vec<QuotaViolation> {
         let Some(subtree) = self.find_quota_root(path) else { return Vec::new() };
         let figures = |name: &str| {
             let znode = self.get(&quota_path(subtree, name))?;

@@ -13,14 +13,10 @@ use core::hash::{Hash, Hasher};
 use core::num::NonZeroU8;
 
 use super::data_tree::DataTree;
-use super::path;
-use super::{Change, ChangeKind, PageMap};
+use super::{Change, ChangeKind, PageMap, path};
 use crate::txn::Acl;
 use crate::types::{ConnId, Path, Zxid};
 use crate::wire::client::{EventType, SetWatches, SetWatches2, WatcherType};
-
-#[doc(hidden)]
-pub use crate::compat::tree_watch::*;
 
 /// A watch that a client sets on a path.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
@@ -35,24 +31,12 @@ pub enum Watch {
     Recursive(Path),
 }
 
-/// A watch event for one connection.
-#[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct TriggeredWatch {
-    /// The connection to notify.
-    pub conn: ConnId,
-    /// The event type.
-    pub kind: EventType,
-    /// The path of the znode.
-    pub path: Path,
-    /// The ACL that must grant the client read access. `None` for the open ACL.
-    pub acl: Option<Arc<[Acl]>>,
-}
-
-/// A watch event with all its connections. The other fields are those of [`TriggeredWatch`].
+/// A watch event with all the connections to notify.
 pub(crate) struct FiredEvent {
     pub(crate) watchers: Vec<ConnId>,
     pub(crate) kind: EventType,
     pub(crate) path: Path,
+    /// The ACL that must grant the client read access. `None` for the open ACL.
     pub(crate) acl: Option<Arc<[Acl]>>,
 }
 
@@ -239,19 +223,9 @@ impl WatchTable {
     }
 
     /// Returns the events that `change` triggers and removes the one-shot watches that fired. The
-    /// znode's events precede its parent's, each sorted by connection. A connection gets one event
+    /// znode's events precede its parent's. The watchers are sorted. A connection gets one event
     /// per znode, however many of its watches match.
-    pub fn fire(&mut self, change: &Change) -> Vec<TriggeredWatch> {
-        let mut fired = Vec::new();
-        for FiredEvent { watchers, kind, path, acl } in self.fire_events(change) {
-            let event = |conn| TriggeredWatch { conn, kind, path: path.clone(), acl: acl.clone() };
-            fired.extend(watchers.into_iter().map(event));
-        }
-        fired
-    }
-
-    /// Like [`WatchTable::fire`], with one entry for all connections that get the same event.
-    pub(crate) fn fire_events(&mut self, change: &Change) -> Vec<FiredEvent> {
+    pub(crate) fn fire(&mut self, change: &Change) -> Vec<FiredEvent> {
         if self.by_path.is_empty() {
             return Vec::new();
         }
@@ -292,7 +266,7 @@ impl WatchTable {
 
     /// Restores a client's watches after a reconnect. Returns the missed events, which must be sent
     /// before the reply. A watch that fires immediately is not restored.
-    pub fn set_watches(
+    pub(crate) fn set_watches(
         &mut self,
         request: &SetWatches,
         tree: &DataTree,
@@ -333,7 +307,7 @@ impl WatchTable {
 
     /// Like [`WatchTable::set_watches`], but also restores persistent watches, whose missed events
     /// are not replayed.
-    pub fn set_watches2(
+    pub(crate) fn set_watches2(
         &mut self,
         request: &SetWatches2,
         tree: &DataTree,
@@ -350,7 +324,7 @@ impl WatchTable {
     }
 
     /// Restores watches without checking for missed events. Used by an injected bug.
-    pub fn set_watches_unchecked(&mut self, request: &SetWatches, conn: ConnId) {
+    pub(crate) fn set_watches_unchecked(&mut self, request: &SetWatches, conn: ConnId) {
         for path in request.data_watches.iter().chain(&request.exist_watches) {
             self.add(Watch::Data(path.clone()), conn);
         }
@@ -360,12 +334,12 @@ impl WatchTable {
     }
 
     /// Returns whether `conn` has a watch of this kind on `path`.
-    pub fn contains(&self, path: &str, kind: WatcherType, conn: ConnId) -> bool {
+    pub(crate) fn contains(&self, path: &str, kind: WatcherType, conn: ConnId) -> bool {
         self.kinds(path, conn).intersects(WatchKinds::of(kind))
     }
 
     /// Removes the connection's watches of this kind on `path`. Returns false if there were none.
-    pub fn remove(&mut self, path: &Path, kind: WatcherType, conn: ConnId) -> bool {
+    pub(crate) fn remove(&mut self, path: &Path, kind: WatcherType, conn: ConnId) -> bool {
         let before = self.kinds(path, conn);
         let after = before.without(WatchKinds::of(kind));
         self.set(path, conn, before, after);
@@ -378,7 +352,7 @@ impl WatchTable {
     }
 
     /// Removes all watches of a connection.
-    pub fn remove_conn(&mut self, conn: ConnId) {
+    pub(crate) fn remove_conn(&mut self, conn: ConnId) {
         let paths = self.by_conn.get(&conn).map(|of_conn| of_conn.paths.clone());
         for (path, ()) in paths.unwrap_or_default().iter() {
             self.set(path, conn, self.kinds(path, conn), WatchKinds::NONE);
@@ -403,7 +377,7 @@ impl WatchTable {
     }
 
     /// Returns the connections that watch the data of each path.
-    pub fn data_watchers(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
+    pub(crate) fn data_watchers(&self) -> impl Iterator<Item = (&Path, Vec<ConnId>)> {
         self.by_path.iter().filter_map(|(path, watchers)| {
             let matched = watchers
                 .as_slice()
@@ -420,7 +394,7 @@ impl WatchTable {
     }
 
     /// Returns every watch with its connection, sorted by path.
-    pub fn iter(&self) -> impl Iterator<Item = (ConnId, Watch)> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (ConnId, Watch)> {
         self.by_path.iter().flat_map(|(path, watchers)| {
             watchers.as_slice().iter().flat_map(move |&(conn, has)| {
                 let watch = |kind, new: fn(Path) -> Watch| {
@@ -535,7 +509,11 @@ mod tests {
 
     fn fire(table: &mut WatchTable, kind: ChangeKind, path: &str) -> Vec<(u64, i32, String)> {
         let fired = table.fire(&Change { kind, path: path.into(), acl: None, parent_acl: None });
-        fired.iter().map(|f| (f.conn.0, f.kind.to_wire(), f.path.to_string())).collect()
+        let mut events = Vec::new();
+        for FiredEvent { watchers, kind, path, .. } in fired {
+            events.extend(watchers.iter().map(|conn| (conn.0, kind.to_wire(), path.to_string())));
+        }
+        events
     }
 
     fn notified(events: &[(u64, i32, &str)]) -> Vec<(u64, i32, String)> {

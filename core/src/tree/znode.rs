@@ -58,7 +58,7 @@ const TTL_MARK: i64 = 0xff00_0000_0000_0000_u64 as i64;
 
 impl Owner {
     /// Decodes a stored `ephemeral_owner`.
-    pub const fn decode(raw: i64) -> Owner {
+    pub(crate) const fn decode(raw: i64) -> Owner {
         match raw {
             0 => Owner::Persistent,
             CONTAINER => Owner::Container,
@@ -68,7 +68,7 @@ impl Owner {
     }
 
     /// Encodes the owner. Returns `None` for a TTL outside 1..=[`TTL_MAX_MS`].
-    pub fn encode(self) -> Option<i64> {
+    pub(crate) fn encode(self) -> Option<i64> {
         match self {
             Owner::Persistent => Some(0),
             Owner::Container => Some(CONTAINER),
@@ -127,7 +127,7 @@ impl Znode {
     }
 
     /// Returns the length of the data in bytes, or 0 for null.
-    pub fn data_len(&self) -> usize {
+    pub(crate) fn data_len(&self) -> usize {
         self.data.as_ref().map_or(0, Bytes::len)
     }
 }

@@ -11,12 +11,8 @@ use super::election::{PeerState, Vote};
 use super::jute::{JuteError, Reader, Writer};
 use crate::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
-#[doc(hidden)]
-pub use crate::compat::wire_datagram::*;
-
 /// An error from decoding an election datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum DatagramError {
     /// The length matches no message type.
     #[error("invalid datagram length {length}")]
@@ -64,9 +60,9 @@ pub enum PollMessage {
 
 impl PollMessage {
     /// The length of a request, in bytes.
-    pub const ASK_LEN: usize = 4;
+    pub(crate) const ASK_LEN: usize = 4;
     /// The length of a response, in bytes.
-    pub const ANSWER_LEN: usize = 28;
+    pub(crate) const ANSWER_LEN: usize = 28;
 
     /// Encodes the message as a datagram.
     pub fn encode(&self) -> Bytes {

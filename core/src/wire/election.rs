@@ -59,7 +59,6 @@ impl Vote {
 
 /// An error from decoding a message on the election port.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum ElectionError {
     /// The initial message has an unknown protocol version.
     #[error("unsupported election protocol version {version}")]
@@ -127,9 +126,9 @@ pub enum InitialMessage {
 
 impl InitialMessage {
     /// The protocol version of the single-address format.
-    pub const VERSION_1: i64 = -65536;
+    pub(crate) const VERSION_1: i64 = -65536;
     /// The protocol version of the multi-address format.
-    pub const VERSION_2: i64 = -65535;
+    pub(crate) const VERSION_2: i64 = -65535;
 
     /// Creates the initial message for a server. Servers before 3.6 understand it only if the entry
     /// has a single address.
@@ -272,7 +271,7 @@ impl Notification {
     /// The format version that this server sends.
     pub const VERSION: i32 = 2;
     /// The minimum length of a notification, in bytes. Shorter frames are ignored.
-    pub const LEN_MIN: usize = 28;
+    pub(crate) const LEN_MIN: usize = 28;
 
     /// Creates a notification in the current format.
     pub fn new(state: PeerState, vote: Vote, config: Bytes) -> Notification {

@@ -7,9 +7,9 @@ const WORDS: [&[u8; 4]; 18] = [
 ];
 
 /// The `stmk` command, the only one with an argument (eight bytes).
-pub const SET_TRACE_MASK: &[u8; 4] = b"stmk";
+pub(crate) const SET_TRACE_MASK: &[u8; 4] = b"stmk";
 
 /// Returns whether the first four bytes of a connection are a four-letter word.
-pub fn is_four_letter_word(first: [u8; 4]) -> bool {
+pub(crate) fn is_four_letter_word(first: [u8; 4]) -> bool {
     WORDS.contains(&&first)
 }

@@ -11,7 +11,6 @@ use crate::limits::COPY_OUT_MAX;
 
 /// A framing error, after which the connection must be closed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum FrameError {
     /// A frame's length is negative or above the limit.
     #[error("invalid frame length {length}: the maximum is {max}")]
@@ -154,7 +153,7 @@ impl Hash for FrameBuffer {
 pub(super) mod tests {
     use super::*;
 
-    pub fn buffer(bytes: &[u8]) -> FrameBuffer {
+    pub(crate) fn buffer(bytes: &[u8]) -> FrameBuffer {
         let mut buffer = FrameBuffer::default();
         buffer.push(Bytes::copy_from_slice(bytes));
         buffer

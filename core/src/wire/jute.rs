@@ -15,7 +15,6 @@ use crate::limits::ZERO_COPY_BYTES_MIN;
 
 /// An error from decoding a jute record. Offsets are relative to the start of the record.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum JuteError {
     /// The input ends in the middle of a field.
     #[error("truncated field at byte {offset}: expected {need} bytes, only {have} remain")]
@@ -88,7 +87,7 @@ impl Reader {
     }
 
     /// Consumes the reader and returns the remaining bytes.
-    pub fn rest(mut self) -> Bytes {
+    pub(crate) fn rest(mut self) -> Bytes {
         self.bytes.advance(self.offset);
         self.bytes
     }
@@ -97,7 +96,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short` at the end of the input.
-    pub fn boolean(&mut self) -> Result<bool, JuteError> {
+    pub(crate) fn boolean(&mut self) -> Result<bool, JuteError> {
         Ok(self.array::<1>()? != [0])
     }
 
@@ -133,7 +132,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short`, `UnreasonableLength` or `BadUtf8`.
-    pub fn ustring(&mut self) -> Result<Option<&str>, JuteError> {
+    pub(crate) fn ustring(&mut self) -> Result<Option<&str>, JuteError> {
         let Some(length) = self.length()? else { return Ok(None) };
         let start = self.advance(length)?;
         core::str::from_utf8(&self.bytes[start..start + length])
@@ -155,7 +154,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short` or `UnreasonableLength`.
-    pub fn java_string(&mut self) -> Result<Option<Cow<'_, str>>, JuteError> {
+    pub(crate) fn java_string(&mut self) -> Result<Option<Cow<'_, str>>, JuteError> {
         Ok(self.slice()?.map(decode_java_string))
     }
 
@@ -171,7 +170,7 @@ impl Reader {
     ///
     /// # Errors
     /// `Short`, `UnreasonableLength` or `Null`.
-    pub fn non_null_java_string(&mut self) -> Result<Arc<str>, JuteError> {
+    pub(crate) fn non_null_java_string(&mut self) -> Result<Arc<str>, JuteError> {
         let offset = self.offset;
         self.java_string()?.map(Arc::from).ok_or(JuteError::Null { offset })
     }
@@ -287,12 +286,12 @@ pub struct Writer {
 
 impl Writer {
     /// Creates an empty writer with room for `capacity` bytes.
-    pub fn with_capacity(capacity: usize) -> Writer {
+    pub(crate) fn with_capacity(capacity: usize) -> Writer {
         Writer { own: Vec::with_capacity(capacity), shared: None }
     }
 
     /// Writes a boolean as one byte.
-    pub fn boolean(&mut self, value: bool) {
+    pub(crate) fn boolean(&mut self, value: bool) {
         self.own.push(u8::from(value));
     }
 
@@ -336,7 +335,7 @@ impl Writer {
     }
 
     /// Returns the capacity needed to write `value` with [`Writer::shared_buffer`].
-    pub fn capacity_for(value: Option<&Bytes>) -> usize {
+    pub(crate) fn capacity_for(value: Option<&Bytes>) -> usize {
         value.map(Bytes::len).filter(|len| *len < ZERO_COPY_BYTES_MIN).unwrap_or(0)
     }
 
@@ -381,7 +380,7 @@ impl Writer {
     ///
     /// # Panics
     /// If the writer was not created by [`Writer::frame`].
-    pub fn into_frame(mut self) -> Message {
+    pub(crate) fn into_frame(mut self) -> Message {
         let size = self.own.len() + self.shared.as_ref().map_or(0, |(_, value)| value.len());
         let length = size.checked_sub(4).expect("frame has a length prefix");
         let length = i32::try_from(length).expect("frame length fits in an i32");
@@ -398,7 +397,7 @@ impl Writer {
     }
 
     /// Writes the length prefix of a buffer whose contents are written separately.
-    pub fn length(&mut self, length: usize) {
+    pub(crate) fn length(&mut self, length: usize) {
         self.int(i32::try_from(length).expect("length fits in an i32"));
     }
 }

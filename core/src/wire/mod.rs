@@ -50,7 +50,4 @@ pub mod quorum_auth;
 pub mod records;
 pub mod txn;
 
-pub use four_letter::{SET_TRACE_MASK, is_four_letter_word};
-
-#[doc(hidden)]
-pub use crate::compat::wire::*;
+pub(crate) use four_letter::{SET_TRACE_MASK, is_four_letter_word};

@@ -80,7 +80,6 @@ pub struct QuorumPacket {
 
 /// An error from decoding a quorum packet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum QuorumError {
     /// The packet type is unknown.
     #[error("unknown quorum packet type {kind}")]
@@ -187,7 +186,7 @@ impl QuorumPacket {
     ///
     /// # Errors
     /// [`QuorumError`] if the packet is invalid. The connection must then be closed.
-    pub fn decode_within(
+    pub(crate) fn decode_within(
         buffer: &mut FrameBuffer,
         max: usize,
     ) -> Result<Option<QuorumPacket>, QuorumError> {
@@ -223,7 +222,7 @@ impl QuorumPacket {
     ///
     /// # Errors
     /// [`QuorumError`] if a length is invalid. The connection must then be closed.
-    pub fn skip(buffer: &mut FrameBuffer, max: usize) -> Result<bool, QuorumError> {
+    pub(crate) fn skip(buffer: &mut FrameBuffer, max: usize) -> Result<bool, QuorumError> {
         Ok(packet_len(buffer.peek(), max)?.map(|length| buffer.skip(length)).is_some())
     }
 
@@ -248,7 +247,7 @@ impl QuorumPacket {
     }
 
     /// Returns the type and zxid of the next packet without consuming it.
-    pub fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
+    pub(crate) fn peek_header(buffer: &FrameBuffer) -> Option<(i32, Zxid)> {
         let zxid = buffer.peek().get(4..)?.first_chunk::<8>()?;
         Some((read_i32_at(buffer.peek(), 0)?, Zxid(u64::from_be_bytes(*zxid))))
     }

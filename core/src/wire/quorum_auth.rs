@@ -12,7 +12,7 @@ const MAGIC: i64 = 0x5f24_3501_3501_edcc;
 /// The size of the header: magic number, status and token length.
 const HEADER_LEN: usize = 16;
 /// The maximum size of a DIGEST-MD5 token, in bytes (RFC 2831, section 2.1.2).
-pub const TOKEN_LEN_MAX: usize = 4096;
+pub(crate) const TOKEN_LEN_MAX: usize = 4096;
 
 wire_enum! {
     /// The status of a SASL exchange.
@@ -28,7 +28,7 @@ wire_enum! {
 
 /// One step of a SASL exchange. It has no length prefix.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct QuorumAuthPacket {
+pub(crate) struct QuorumAuthPacket {
     /// The status of the exchange.
     pub status: AuthStatus,
     /// The SASL token.
@@ -51,7 +51,7 @@ pub enum AuthPacketError {
 
 impl QuorumAuthPacket {
     /// Encodes the packet.
-    pub fn encode(&self) -> Bytes {
+    pub(crate) fn encode(&self) -> Bytes {
         let mut out = Writer::with_capacity(HEADER_LEN + self.token.len());
         out.long(MAGIC);
         out.int(self.status.to_wire());
@@ -63,7 +63,9 @@ impl QuorumAuthPacket {
     ///
     /// # Errors
     /// [`AuthPacketError`] if the header is invalid. The buffer is then left unchanged.
-    pub fn decode(buffer: &mut FrameBuffer) -> Result<Option<QuorumAuthPacket>, AuthPacketError> {
+    pub(crate) fn decode(
+        buffer: &mut FrameBuffer,
+    ) -> Result<Option<QuorumAuthPacket>, AuthPacketError> {
         if buffer.peek().iter().zip(MAGIC.to_be_bytes()).any(|(given, magic)| *given != magic) {
             return Err(AuthPacketError::NoMagic);
         }

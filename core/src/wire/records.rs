@@ -42,7 +42,7 @@ impl Stat {
     pub const LEN: usize = 68;
 
     /// Writes the stat to `out`.
-    pub fn write(&self, out: &mut Writer) {
+    pub(crate) fn write(&self, out: &mut Writer) {
         out.long(self.czxid.to_wire());
         out.long(self.mzxid.to_wire());
         out.long(self.ctime.0);
@@ -60,7 +60,7 @@ impl Stat {
     ///
     /// # Errors
     /// `Short` if the input is truncated.
-    pub fn read(input: &mut Reader) -> Result<Stat, JuteError> {
+    pub(crate) fn read(input: &mut Reader) -> Result<Stat, JuteError> {
         Ok(Stat {
             czxid: Zxid::from_wire(input.long()?),
             mzxid: Zxid::from_wire(input.long()?),
@@ -79,15 +79,15 @@ impl Stat {
 
 impl Id {
     /// The minimum encoded size in bytes.
-    pub const LEN_MIN: usize = 8;
+    pub(crate) const LEN_MIN: usize = 8;
 
     /// Returns the encoded size in bytes.
-    pub fn encoded_len(&self) -> usize {
+    pub(crate) fn encoded_len(&self) -> usize {
         Id::LEN_MIN + self.scheme.len() + self.id.len()
     }
 
     /// Writes the identity to `out`.
-    pub fn write(&self, out: &mut Writer) {
+    pub(crate) fn write(&self, out: &mut Writer) {
         out.ustring(&self.scheme);
         out.ustring(&self.id);
     }
@@ -96,7 +96,7 @@ impl Id {
     ///
     /// # Errors
     /// Any error of [`Reader::java_string`].
-    pub fn read(input: &mut Reader) -> Result<Id, JuteError> {
+    pub(crate) fn read(input: &mut Reader) -> Result<Id, JuteError> {
         Ok(Id { scheme: read_id_part(input)?, id: read_id_part(input)? })
     }
 }
@@ -115,15 +115,15 @@ fn read_id_part(input: &mut Reader) -> Result<SmolStr, JuteError> {
 
 impl Acl {
     /// The minimum encoded size in bytes.
-    pub const LEN_MIN: usize = 4 + Id::LEN_MIN;
+    pub(crate) const LEN_MIN: usize = 4 + Id::LEN_MIN;
 
     /// Returns the encoded size of an ACL, excluding its count.
-    pub fn list_len(list: &[Acl]) -> usize {
+    pub(crate) fn list_len(list: &[Acl]) -> usize {
         list.iter().map(|acl| 4 + acl.id.encoded_len()).sum()
     }
 
     /// Writes the ACL entry to `out`.
-    pub fn write(&self, out: &mut Writer) {
+    pub(crate) fn write(&self, out: &mut Writer) {
         out.int(self.perms);
         self.id.write(out);
     }
@@ -132,7 +132,7 @@ impl Acl {
     ///
     /// # Errors
     /// Any error of [`Reader::java_string`].
-    pub fn read(input: &mut Reader) -> Result<Acl, JuteError> {
+    pub(crate) fn read(input: &mut Reader) -> Result<Acl, JuteError> {
         Ok(Acl { perms: input.int()?, id: Id::read(input)? })
     }
 

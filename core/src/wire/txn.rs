@@ -23,7 +23,6 @@ const DIGEST_LEN: usize = 12;
 
 /// An error from decoding a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum TxnError {
     /// The transaction is malformed.
     #[error("malformed transaction: {0}")]
@@ -182,7 +181,7 @@ impl Txn {
     }
 
     /// Returns whether this transaction is allowed inside a multi.
-    pub fn is_multi_part(&self) -> bool {
+    pub(crate) fn is_multi_part(&self) -> bool {
         is_allowed_in_multi(self.op())
     }
 }

@@ -41,7 +41,7 @@ impl Context<'_> {
 }
 
 /// Formats a packet's type, zxid and size for the log.
-pub fn describe(packet: &QuorumPacket) -> String {
+pub(crate) fn describe(packet: &QuorumPacket) -> String {
     let kind = format!("{:?}", packet.kind).to_ascii_uppercase();
     let len = packet.data.as_ref().map_or(0, Bytes::len);
     format!("{kind} with zxid {} and {len} bytes of data", packet.zxid)
@@ -59,7 +59,7 @@ fn with_data(kind: PacketKind, zxid: Zxid, data: Bytes) -> QuorumPacket {
 ///
 /// The `authinfo` list is empty. ZooKeeper leaves it null and never reads it here, which
 /// [`is_from_zookeeper`] relies on.
-pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> QuorumPacket {
+pub(crate) fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> QuorumPacket {
     QuorumPacket {
         auth: Some(Vec::new()),
         ..with_data(kind, Zxid::new(accepted, 0), info.encode())
@@ -69,13 +69,13 @@ pub fn learner_info(kind: PacketKind, accepted: Epoch, info: &LearnerInfo) -> Qu
 /// Returns whether a FOLLOWERINFO or OBSERVERINFO may come from ZooKeeper. Its followers ignore
 /// INFORM, and 3.8.0 drops the connection if a proposal that preceded NEWLEADER is committed before
 /// UPTODATE (ZOOKEEPER-4394).
-pub fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
+pub(crate) fn is_from_zookeeper(learner_info: &QuorumPacket) -> bool {
     learner_info.auth.is_none()
 }
 
 /// Returns an encoding of `packet` that every ZooKeeper version applies correctly, or `None` if the
 /// packet needs no change.
-pub fn encode_for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
+pub(crate) fn encode_for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
     if !matches!(packet.kind, PacketKind::Proposal | PacketKind::Inform) {
         return None;
     }
@@ -84,7 +84,7 @@ pub fn encode_for_zookeeper(packet: &QuorumPacket) -> Option<QuorumPacket> {
 }
 
 /// Builds LEADERINFO, which proposes a new epoch.
-pub fn leader_info(epoch: Epoch) -> QuorumPacket {
+pub(crate) fn leader_info(epoch: Epoch) -> QuorumPacket {
     with_data(
         PacketKind::LeaderInfo,
         Zxid::new(epoch, 0),
@@ -94,12 +94,12 @@ pub fn leader_info(epoch: Epoch) -> QuorumPacket {
 
 /// Builds ACKEPOCH with the learner's last zxid and currentEpoch. `None` means that the learner had
 /// already accepted the epoch and must not be counted again.
-pub fn ack_epoch(current_epoch: Option<Epoch>, last_logged: Zxid) -> QuorumPacket {
+pub(crate) fn ack_epoch(current_epoch: Option<Epoch>, last_logged: Zxid) -> QuorumPacket {
     with_data(PacketKind::AckEpoch, last_logged, AckEpoch { current_epoch }.encode())
 }
 
 /// Builds DIFF, TRUNC or SNAP.
-pub fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
+pub(crate) fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
     let kind = match mode {
         SyncMode::Diff => PacketKind::Diff,
         SyncMode::Trunc => PacketKind::Trunc,
@@ -109,44 +109,48 @@ pub fn sync_header(mode: SyncMode, to: Zxid) -> QuorumPacket {
 }
 
 /// Builds NEWLEADER, which marks the end of the initial history.
-pub fn new_leader(epoch: Epoch, ensemble: &Ensemble) -> QuorumPacket {
+pub(crate) fn new_leader(epoch: Epoch, ensemble: &Ensemble) -> QuorumPacket {
     let config = Bytes::from(ensemble.to_text());
     with_data(PacketKind::NewLeader, Zxid::new(epoch, 0), config)
 }
 
 /// Builds UPTODATE, which allows the learner to serve clients.
-pub fn up_to_date() -> QuorumPacket {
+pub(crate) fn up_to_date() -> QuorumPacket {
     without_data(PacketKind::UpToDate, QuorumPacket::NO_ZXID)
 }
 
 /// Builds a PROPOSAL for a transaction.
-pub fn proposal(record: &LogRecord) -> QuorumPacket {
+pub(crate) fn proposal(record: &LogRecord) -> QuorumPacket {
     with_data(PacketKind::Proposal, record.zxid(), record.encoded.clone())
 }
 
 /// Builds INFORM, which delivers a committed transaction to observers.
-pub fn inform(zxid: Zxid, encoded: Bytes) -> QuorumPacket {
+pub(crate) fn inform(zxid: Zxid, encoded: Bytes) -> QuorumPacket {
     with_data(PacketKind::Inform, zxid, encoded)
 }
 
 /// Builds an ACK for a proposal, or with `(e,0)` for NEWLEADER and UPTODATE.
-pub fn ack(zxid: Zxid) -> QuorumPacket {
+pub(crate) fn ack(zxid: Zxid) -> QuorumPacket {
     without_data(PacketKind::Ack, zxid)
 }
 
 /// Builds a COMMIT for a proposal that a quorum has acknowledged.
-pub fn commit(zxid: Zxid) -> QuorumPacket {
+pub(crate) fn commit(zxid: Zxid) -> QuorumPacket {
     without_data(PacketKind::Commit, zxid)
 }
 
 /// Builds COMMITANDACTIVATE, which commits a reconfiguration and names the designated leader.
-pub fn commit_and_activate(zxid: Zxid, designated: ServerId) -> QuorumPacket {
+pub(crate) fn commit_and_activate(zxid: Zxid, designated: ServerId) -> QuorumPacket {
     let data = Bytes::copy_from_slice(&designated.0.to_be_bytes());
     with_data(PacketKind::CommitAndActivate, zxid, data)
 }
 
 /// Builds INFORMANDACTIVATE, which delivers a committed reconfiguration to observers.
-pub fn inform_and_activate(zxid: Zxid, encoded: &Bytes, designated: ServerId) -> QuorumPacket {
+pub(crate) fn inform_and_activate(
+    zxid: Zxid,
+    encoded: &Bytes,
+    designated: ServerId,
+) -> QuorumPacket {
     let data = [&designated.0.to_be_bytes()[..], encoded].concat();
     with_data(PacketKind::InformAndActivate, zxid, Bytes::from(data))
 }
@@ -155,7 +159,7 @@ pub fn inform_and_activate(zxid: Zxid, encoded: &Bytes, designated: ServerId) ->
 ///
 /// # Errors
 /// `ProtocolError` if the packet contains no server id.
-pub fn designated_leader(packet: &QuorumPacket) -> Result<ServerId, RoleExitReason> {
+pub(crate) fn designated_leader(packet: &QuorumPacket) -> Result<ServerId, RoleExitReason> {
     let data = packet.data.as_deref().unwrap_or_default();
     let sid = data.first_chunk::<8>().ok_or(RoleExitReason::ProtocolError)?;
     Ok(ServerId(i64::from_be_bytes(*sid)))
@@ -165,7 +169,9 @@ pub fn designated_leader(packet: &QuorumPacket) -> Result<ServerId, RoleExitReas
 ///
 /// # Errors
 /// `ProtocolError` if the packet is too short.
-pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), RoleExitReason> {
+pub(crate) fn split_inform(
+    packet: &QuorumPacket,
+) -> Result<(ServerId, QuorumPacket), RoleExitReason> {
     let designated = designated_leader(packet)?;
     let record = packet.data.as_ref().map(|data| data.slice(size_of::<i64>()..));
     let inform = QuorumPacket { kind: PacketKind::Inform, data: record, ..packet.clone() };
@@ -173,26 +179,26 @@ pub fn split_inform(packet: &QuorumPacket) -> Result<(ServerId, QuorumPacket), R
 }
 
 /// Builds the leader's PING.
-pub fn ping(last_proposed: Zxid) -> QuorumPacket {
+pub(crate) fn ping(last_proposed: Zxid) -> QuorumPacket {
     without_data(PacketKind::Ping, last_proposed)
 }
 
 /// Builds a learner's ping reply, which echoes the zxid and lists the touched sessions.
-pub fn ping_reply(zxid: Zxid, touched: PingData) -> QuorumPacket {
+pub(crate) fn ping_reply(zxid: Zxid, touched: PingData) -> QuorumPacket {
     with_data(PacketKind::Ping, zxid, touched.encode())
 }
 
 /// Builds REVALIDATE, which asks the leader whether a session is still valid.
-pub fn revalidate(request: &RevalidateRequest) -> QuorumPacket {
+pub(crate) fn revalidate(request: &RevalidateRequest) -> QuorumPacket {
     with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, request.encode())
 }
 
 /// Builds the leader's reply to REVALIDATE.
-pub fn revalidate_reply(reply: &RevalidateReply) -> QuorumPacket {
+pub(crate) fn revalidate_reply(reply: &RevalidateReply) -> QuorumPacket {
     with_data(PacketKind::Revalidate, QuorumPacket::NO_ZXID, reply.encode())
 }
 
 /// Builds SYNC, which the leader sends after all commits that preceded the sync request.
-pub fn sync() -> QuorumPacket {
+pub(crate) fn sync() -> QuorumPacket {
     without_data(PacketKind::Sync, Zxid::ZERO)
 }

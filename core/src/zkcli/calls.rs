@@ -158,11 +158,11 @@ pub trait CliSession {
 }
 
 /// Returns whether the error is `NoNode`.
-pub fn is_no_node(error: &CliError) -> bool {
+pub(crate) fn is_no_node(error: &CliError) -> bool {
     matches!(error, CliError::Refused { code, .. } if *code == ErrorCode::NoNode.to_wire())
 }
 
 /// Creates the error for a response whose type does not match the request.
-pub fn unexpected_response(response: &Response) -> CliError {
+pub(crate) fn unexpected_response(response: &Response) -> CliError {
     CliError::Failed(format!("unexpected response type: {response:?}"))
 }

@@ -70,7 +70,7 @@ const BUILTIN_SPECS: &[CommandSpec] = &[
 ];
 
 /// Returns all commands, sorted by name.
-pub fn all() -> Vec<&'static CommandSpec> {
+pub(crate) fn all() -> Vec<&'static CommandSpec> {
     let groups =
         [BUILTIN_SPECS, read::SPECS, write::SPECS, quota::SPECS, watch::SPECS, reconfig::SPECS];
     let mut all: Vec<&CommandSpec> = groups.into_iter().flatten().collect();
@@ -90,7 +90,7 @@ impl Command {
         };
         let all = all();
         let spec = all.iter().find(|spec| spec.name == deprecated::current_name(name));
-        let unknown = || CliError::unknown_command(name);
+        let unknown = || CliError::UnknownCommand(name.into());
         let spec = spec.ok_or_else(unknown)?;
 
         let mut arguments = parse_arguments(rest, spec.flags).map_err(CliError::Usage)?;

@@ -15,12 +15,12 @@ use super::words::Arguments;
 const RENAMED: [(&str, &str, &[&str]); 2] = [("ls2", "ls", &["s"]), ("rmr", "deleteall", &[])];
 
 /// Returns the current name of a possibly renamed command.
-pub fn current_name(name: &str) -> &str {
+pub(crate) fn current_name(name: &str) -> &str {
     RENAMED.iter().find(|(old, ..)| *old == name).map_or(name, |(_, new, _)| new)
 }
 
 /// Rewrites deprecated syntax as options, and returns a deprecation warning if it was used.
-pub fn rewrite_deprecated(
+pub(crate) fn rewrite_deprecated(
     typed: &str,
     spec: &CommandSpec,
     arguments: &mut Arguments,

@@ -13,7 +13,9 @@ use crate::wire::client::ErrorCode;
 /// The error of a failed shell command.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum CliError {
-    /// The command is unknown or its arguments are invalid.
+    /// There is no command of this name.
+    UnknownCommand(String),
+    /// The command's arguments are invalid.
     Usage(String),
     /// The server rejected the request.
     Refused {
@@ -58,7 +60,7 @@ impl CliError {
     pub fn exit_code(&self) -> u8 {
         match self {
             CliError::Refused { .. } | CliError::Failed(_) => 1,
-            CliError::Usage(_) => 2,
+            CliError::UnknownCommand(_) | CliError::Usage(_) => 2,
             CliError::Lost { .. } | CliError::NotConnected => 3,
         }
     }
@@ -67,6 +69,7 @@ impl CliError {
 impl fmt::Display for CliError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            CliError::UnknownCommand(name) => write!(f, "Command not found {name}"),
             CliError::Usage(message) | CliError::Failed(message) => f.write_str(message),
             CliError::NotConnected => f.write_str("Not connected"),
             CliError::Lost { code, path } => write_keeper_error(code.to_wire(), path.as_deref(), f),

@@ -97,7 +97,7 @@ impl History {
             }
             Builtin::Help(Some(name)) => {
                 let spec = all().into_iter().find(|spec| spec.name == name);
-                let unknown = || CliError::unknown_command(name);
+                let unknown = || CliError::UnknownCommand(name.into());
                 CommandOutput::Text("help", spec.ok_or_else(unknown)?.help())
             }
             Builtin::Redo(_)

@@ -17,7 +17,7 @@ use crate::types::{Path, WallMs, Zxid};
 use crate::wire::client::{ClientInfo, Stat};
 
 /// Formats a time as Java's `Date.toString` does. The caller supplies the time zone.
-pub type DateFormat = fn(WallMs) -> String;
+pub(crate) type DateFormat = fn(WallMs) -> String;
 
 /// The result of a successful command.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -157,7 +157,7 @@ impl CommandOutput {
 
 /// Serializes limits in the format of the quota znode. The extra `=` keeps it readable by servers
 /// that support only soft limits.
-pub fn limits_text(limits: &QuotaStats) -> String {
+pub(crate) fn limits_text(limits: &QuotaStats) -> String {
     let QuotaStats { count, bytes, count_hard, bytes_hard } = limits;
     format!("count={count},bytes={bytes}=;byteHardLimit={bytes_hard};countHardLimit={count_hard}")
 }

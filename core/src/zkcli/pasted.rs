@@ -26,7 +26,6 @@ const WORDS_MAX: usize = 32;
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct CommandLine {
     /// The command in zkCli's syntax.
     pub line: String,
@@ -39,7 +38,6 @@ pub struct CommandLine {
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "CommandNote"))]
 #[cfg_attr(feature = "serde", serde(tag = "is", content = "character", rename_all = "camelCase"))]
-#[non_exhaustive]
 pub enum Note {
     /// The line was invalid with this character, which was replaced or removed.
     Replaced(char),

@@ -5,10 +5,9 @@
 //! Based on `SetQuotaCommand`, `ListQuotaCommand` and `DelQuotaCommand`.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use bytes::Bytes;
 
 use crate::client::parse_acl;
@@ -57,7 +56,7 @@ pub enum QuotaCommand {
 const FLAGS: [&str; 4] = ["n", "b", "N", "B"];
 
 /// The syntax of the quota commands.
-pub const SPECS: &[CommandSpec] = &[
+pub(crate) const SPECS: &[CommandSpec] = &[
     CommandSpec {
         flags: &[
             Flag::with_value("n", "val", "soft limit on the number of znodes"),
@@ -85,7 +84,10 @@ pub const SPECS: &[CommandSpec] = &[
 ///
 /// # Errors
 /// Fails if a limit is missing or invalid.
-pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<QuotaCommand>, CliError> {
+pub(crate) fn parse(
+    spec: &CommandSpec,
+    arguments: &Arguments,
+) -> Result<Option<QuotaCommand>, CliError> {
     let path = Path::from(arguments.word(0));
     Ok(Some(match spec.name {
         "setquota" => {

@@ -2,18 +2,16 @@
 //! `getEphemerals`, `getAllChildrenNumber`.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 
 use super::calls::{CliSession, Root, is_no_node, unexpected_response};
 use super::error::CliError;
 use super::output::{CommandOutput, DataFormat};
 use super::spec::{CommandSpec, spec};
 use super::words::{Arguments, Flag};
-use crate::tree::path::child_path;
-use crate::tree::path::{CONFIG, ROOT};
+use crate::tree::path::{CONFIG, ROOT, child_path};
 use crate::types::Path;
 use crate::wire::client::{Request, Response, Stat};
 
@@ -93,7 +91,7 @@ const STAT: Flag = Flag::plain("s", "also print the stat");
 const WATCH: Flag = Flag::plain("w", "watch for changes");
 
 /// The syntax of the read commands.
-pub const SPECS: &[CommandSpec] = &[
+pub(crate) const SPECS: &[CommandSpec] = &[
     CommandSpec {
         flags: &[STAT, WATCH, Flag::plain("R", "list all descendants")],
         words: 1..=1,
@@ -139,7 +137,10 @@ pub const SPECS: &[CommandSpec] = &[
 ///
 /// # Errors
 /// Never fails; the signature matches the other command parsers.
-pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<ReadCommand>, CliError> {
+pub(crate) fn parse(
+    spec: &CommandSpec,
+    arguments: &Arguments,
+) -> Result<Option<ReadCommand>, CliError> {
     let path = || Path::from(arguments.word(0));
     let watch = arguments.has("w");
     let stat = arguments.has("s");
@@ -246,7 +247,7 @@ impl ReadCommand {
 ///
 /// # Errors
 /// Fails if the root znode does not exist or a request fails.
-pub async fn list_subtree(
+pub(crate) async fn list_subtree(
     connection: &impl CliSession,
     path: &Path,
     watch: bool,

@@ -44,7 +44,7 @@ const USAGE: &str = "[-s] [-v version] [[-file path] | [-members serverID=host:p
     [,...]*]] | [-add serverId=host:port1:port2;port3[,...]]* [-remove serverId[,...]*]";
 
 /// The syntax of the `reconfig` command.
-pub const SPECS: &[CommandSpec] = &[CommandSpec {
+pub(crate) const SPECS: &[CommandSpec] = &[CommandSpec {
     flags: &[
         Flag::plain("s", "print the stat of the new configuration"),
         Flag::with_value("v", "version", "expected version of the active configuration, in hex"),
@@ -60,7 +60,7 @@ pub const SPECS: &[CommandSpec] = &[CommandSpec {
 ///
 /// # Errors
 /// Fails if the options conflict or the version is invalid.
-pub fn parse(
+pub(crate) fn parse(
     spec: &CommandSpec,
     arguments: &Arguments,
 ) -> Result<Option<ReconfigCommand>, CliError> {

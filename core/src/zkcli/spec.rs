@@ -1,9 +1,8 @@
 //! Syntax descriptions of the shell's commands.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::String;
-use alloc::vec;
+use alloc::{format, vec};
 use core::ops::RangeInclusive;
 
 use super::error::CliError;
@@ -11,7 +10,7 @@ use super::words::Flag;
 
 /// The name, syntax and help text of a command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct CommandSpec {
+pub(crate) struct CommandSpec {
     /// The command name.
     pub name: &'static str,
     /// The argument synopsis, as `zkCli.sh` prints it.
@@ -25,23 +24,27 @@ pub struct CommandSpec {
 }
 
 /// Creates the spec of a command with no options or arguments.
-pub const fn spec(name: &'static str, usage: &'static str, about: &'static str) -> CommandSpec {
+pub(crate) const fn spec(
+    name: &'static str,
+    usage: &'static str,
+    about: &'static str,
+) -> CommandSpec {
     CommandSpec { name, usage, about, flags: &[], words: 0..=0 }
 }
 
 impl CommandSpec {
     /// Returns the one-line usage text.
-    pub fn usage_line(&self) -> String {
+    pub(crate) fn usage_line(&self) -> String {
         [self.name, " ", self.usage].concat().trim_end().to_owned()
     }
 
     /// Returns a usage error for this command.
-    pub fn usage_error(&self) -> CliError {
+    pub(crate) fn usage_error(&self) -> CliError {
         CliError::Usage(self.usage_line())
     }
 
     /// Returns the command's full help text.
-    pub fn help(&self) -> String {
+    pub(crate) fn help(&self) -> String {
         let mut lines = vec![self.usage_line(), format!("    {}", self.about)];
         lines.extend(self.flags.iter().map(|flag| {
             let name = match flag.value {
@@ -57,7 +60,7 @@ impl CommandSpec {
     ///
     /// # Errors
     /// Fails if `text` is not an integer or is out of range.
-    pub fn parse_number<N: core::str::FromStr>(
+    pub(crate) fn parse_number<N: core::str::FromStr>(
         &self,
         flag: &str,
         text: &str,

@@ -147,7 +147,7 @@ fn hint_for(error: &CliError, replaces_sessions: bool) -> Option<ConsoleHint> {
             ErrorCode::ReconfigDisabled => Some(ConsoleHint::ReconfigDisabled),
             _ => None,
         },
-        CliError::Usage(_) if error.is_unknown_command() => Some(ConsoleHint::UnknownCommand),
+        CliError::UnknownCommand(_) => Some(ConsoleHint::UnknownCommand),
         CliError::Usage(_) | CliError::Failed(_) => None,
     }
 }

@@ -34,7 +34,7 @@ pub enum WatchCommand {
 }
 
 /// The syntax of the watch commands.
-pub const SPECS: &[CommandSpec] = &[
+pub(crate) const SPECS: &[CommandSpec] = &[
     CommandSpec {
         flags: &[Flag::with_value("m", "mode", "PERSISTENT or PERSISTENT_RECURSIVE")],
         words: 1..=1,
@@ -63,7 +63,10 @@ pub const SPECS: &[CommandSpec] = &[
 ///
 /// # Errors
 /// Fails if the watch mode is invalid.
-pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<WatchCommand>, CliError> {
+pub(crate) fn parse(
+    spec: &CommandSpec,
+    arguments: &Arguments,
+) -> Result<Option<WatchCommand>, CliError> {
     let path = Path::from(arguments.word(0));
     Ok(Some(match spec.name {
         "addWatch" => {

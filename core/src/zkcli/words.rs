@@ -6,14 +6,13 @@
 //! on `ZooKeeperMain.MyCommandOptions` and Commons CLI's `DefaultParser`.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::String;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 
 /// The definition of a command option.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Flag {
+pub(crate) struct Flag {
     /// The option name, without the dash.
     pub name: &'static str,
     /// The placeholder for the option's value, if it takes one.
@@ -24,19 +23,23 @@ pub struct Flag {
 
 impl Flag {
     /// Creates an option that takes no value.
-    pub const fn plain(name: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn plain(name: &'static str, about: &'static str) -> Flag {
         Flag { name, value: None, about }
     }
 
     /// Creates an option that takes a value.
-    pub const fn with_value(name: &'static str, value: &'static str, about: &'static str) -> Flag {
+    pub(crate) const fn with_value(
+        name: &'static str,
+        value: &'static str,
+        about: &'static str,
+    ) -> Flag {
         Flag { name, value: Some(value), about }
     }
 }
 
 /// The parsed options and positional arguments of a command.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub struct Arguments {
+pub(crate) struct Arguments {
     flags: Vec<(&'static str, String)>,
     /// The positional arguments, excluding the command name.
     pub words: Vec<String>,
@@ -44,7 +47,7 @@ pub struct Arguments {
 
 /// The word being typed at the end of a line.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct LastWord {
+pub(crate) struct LastWord {
     /// The byte offset of the word, including any opening quote.
     pub start: usize,
     /// The text of the word, without the opening quote.
@@ -79,7 +82,7 @@ pub fn split(line: &str) -> Result<Vec<String>, String> {
 }
 
 /// Returns the word being typed at the end of a line, which is empty after a space.
-pub fn last_word(line: &str) -> LastWord {
+pub(crate) fn last_word(line: &str) -> LastWord {
     let mut start = line.len() - line.trim_start_matches(is_space).len();
     let mut is_first = true;
     loop {
@@ -107,7 +110,7 @@ pub fn last_word(line: &str) -> LastWord {
 ///
 /// # Errors
 /// Fails if an option is unknown or lacks its value.
-pub fn parse_arguments(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
+pub(crate) fn parse_arguments(words: &[String], known: &[Flag]) -> Result<Arguments, String> {
     let mut arguments = Arguments::default();
     let mut words = words.iter();
     while let Some(word) = words.next() {
@@ -165,28 +168,28 @@ pub fn parse_arguments(words: &[String], known: &[Flag]) -> Result<Arguments, St
 
 impl Arguments {
     /// Adds an option.
-    pub fn add(&mut self, name: &'static str, value: String) {
+    pub(crate) fn add(&mut self, name: &'static str, value: String) {
         self.flags.push((name, value));
     }
 
     /// Returns whether the option was given.
-    pub fn has(&self, name: &str) -> bool {
+    pub(crate) fn has(&self, name: &str) -> bool {
         self.value(name).is_some()
     }
 
     /// Returns the option's value, or its first value if it was given several times.
-    pub fn value(&self, name: &str) -> Option<&str> {
+    pub(crate) fn value(&self, name: &str) -> Option<&str> {
         self.flags.iter().find(|(flag, _)| *flag == name).map(|(_, value)| value.as_str())
     }
 
     /// Returns all values of the option, in order.
-    pub fn values(&self, name: &str) -> impl Iterator<Item = &str> {
+    pub(crate) fn values(&self, name: &str) -> impl Iterator<Item = &str> {
         let its = self.flags.iter().filter(move |(flag, _)| *flag == name);
         its.map(|(_, value)| value.as_str())
     }
 
     /// Returns the positional argument at index `at`, or an empty string if there is none.
-    pub fn word(&self, at: usize) -> &str {
+    pub(crate) fn word(&self, at: usize) -> &str {
         self.words.get(at).map_or("", String::as_str)
     }
 }

@@ -1,10 +1,9 @@
 //! Commands that change znodes: `create`, `set`, `delete`, `deleteall`, `setAcl`; and `addauth`.
 
 use alloc::borrow::ToOwned;
-use alloc::format;
 use alloc::string::{String, ToString};
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use base64::engine::{DecodePaddingMode, GeneralPurpose, GeneralPurposeConfig};
 use base64::{Engine, alphabet};
 use bytes::Bytes;
@@ -28,7 +27,7 @@ use super::spec::{CommandSpec, spec};
 use super::words::{Arguments, Flag};
 
 /// The expected version that matches any version.
-pub const ANY_VERSION: i32 = -1;
+pub(crate) const ANY_VERSION: i32 = -1;
 /// The default ACL of a new znode (`OPEN_ACL_UNSAFE`).
 const OPEN_ACL: &str = "world:anyone:cdrwa";
 /// The default number of znodes that `deleteall` deletes per transaction.
@@ -101,7 +100,7 @@ pub enum WriteCommand {
 }
 
 /// The syntax of the write commands.
-pub const SPECS: &[CommandSpec] = &[
+pub(crate) const SPECS: &[CommandSpec] = &[
     CommandSpec {
         flags: &[
             Flag::plain("s", "sequential: append a counter to the name"),
@@ -147,7 +146,10 @@ pub const SPECS: &[CommandSpec] = &[
 ///
 /// # Errors
 /// Fails if the options conflict or a value is invalid.
-pub fn parse(spec: &CommandSpec, arguments: &Arguments) -> Result<Option<WriteCommand>, CliError> {
+pub(crate) fn parse(
+    spec: &CommandSpec,
+    arguments: &Arguments,
+) -> Result<Option<WriteCommand>, CliError> {
     let path = || Path::from(arguments.word(0));
     let version = || match arguments.value("v") {
         Some(text) => spec.parse_number("v", text),

@@ -2,7 +2,7 @@
 
 use super::*;
 
-const LISTEN_FAILED: Input = Input::ConnDown { conn: ConnId::QUORUM_LISTENER };
+const LISTEN_FAILED: Input = Input::ListenFailed;
 
 #[test]
 fn a_leader_without_its_quorum_port_starts_an_election() {

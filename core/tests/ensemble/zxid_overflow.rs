@@ -16,7 +16,7 @@ fn writes(effects: &[Effect]) -> Vec<String> {
     let writes = effects.iter().filter_map(|effect| match effect {
         Effect::Persist { write: Write::Append { zxid, .. }, .. } => Some(zxid.to_string()),
         Effect::Persist { write: Write::SetAcceptedEpoch(it), .. } => Some(format!("accept {it}")),
-        Effect::Persist { write: Write::SetCurrentEpoch(it, _), .. } => Some(format!("adopt {it}")),
+        Effect::Persist { write: Write::SetCurrentEpoch(it), .. } => Some(format!("adopt {it}")),
         _ => None,
     });
     writes.collect()

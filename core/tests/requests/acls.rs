@@ -178,7 +178,7 @@ fn checks_permissions_in_zookeeper_order() {
     }
     let read = server.read(Request::GetData { path: "/zookeeper/config".into(), watch: false });
     assert!(read.result.is_ok());
-    server.rules.skip_acl = true;
+    server.features.skip_acl = true;
     assert!(matches!(server.prep(set_acl("/g", acl(), 0)), Txn::SetAcl { version: 1, .. }));
     assert!(server.read(Request::GetData { path: "/g".into(), watch: true }).result.is_ok());
 }

@@ -57,7 +57,7 @@ fn enforces_hard_quota_when_enabled() {
         ..set_data(path, version)
     };
     server.write(Request::SetData(big("/q", -1))).expect("hard limits are off");
-    server.rules.enforce_quota = true;
+    server.features.enforce_quota = true;
     assert_eq!(
         server.prep(Request::SetData(set_data("/q/a", 9))),
         error(exceeded),

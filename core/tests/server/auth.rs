@@ -18,7 +18,7 @@ fn send(server: &mut Server, chunk: Bytes) -> Outcome {
     let mut out = Output::new(false);
     server.endpoint.handle(server.now, Input::Bytes { conn: CLIENT, chunk }, &mut out);
     let reasons = out.events.iter().filter_map(|event| match event {
-        Event::ClientRefused { why, .. } => Some(why.clone()),
+        Event::ClientRefused { why, .. } => Some(why.text.clone()),
         _ => None,
     });
     Outcome {
@@ -168,14 +168,16 @@ fn a_wrong_session_password_is_a_failed_login_and_other_refusals_are_not() {
         let input = Input::Bytes { conn: CLIENT, chunk: request.encode() };
         server.endpoint.handle(server.now, input, &mut out);
         assert!(is_disconnected(&out.effects, CLIENT));
-        (out.events, server.endpoint.refusal_reason(0))
+        match &out.events[..] {
+            [Event::ClientRefused { conn: CLIENT, why }] => why.clone(),
+            other => panic!("not one refusal: {other:?}"),
+        }
     };
     let wrong = connect_request(SessionId(7), Some(Bytes::from_static(&[1; 16])));
-    let (events, reason) = refusals(wrong.clone());
-    let why = String::from("resuming session 0x7 from 10.0.0.5:41234 failed: wrong password");
-    assert_eq!(events, [Event::ClientRefused { conn: CLIENT, why }]);
-    assert_eq!(reason, Some(Reason::LoginFailed));
+    let why = refusals(wrong.clone());
+    assert_eq!(why.text, "resuming session 0x7 from 10.0.0.5:41234 failed: wrong password");
+    assert_eq!(why.reason, Some(Reason::LoginFailed));
 
-    let (_, reason) = refusals(ConnectRequest { last_zxid_seen: Zxid(9), ..wrong });
+    let reason = refusals(ConnectRequest { last_zxid_seen: Zxid(9), ..wrong }).reason;
     assert_eq!(reason, Some(Reason::ClientAhead));
 }

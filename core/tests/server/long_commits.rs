@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use zablab_core::config::LoadControl;
 use zablab_core::wire::client::MultiOp;
 
 use super::*;
@@ -18,10 +19,8 @@ fn clients() -> impl Iterator<Item = ConnId> {
 
 /// Returns a server with many clients. Without `defers`, it sends all output at each commit.
 fn start(defers: bool) -> Server {
-    let mut server = Server::start();
-    if !defers {
-        server.endpoint.set_recorded_load_limits(None);
-    }
+    let load = if defers { LoadControl::default() } else { LoadControl::Eager };
+    let mut server = Server::with_config(Config { load, ..Config::default() });
     for conn in clients() {
         let written = server.send_connect(conn, &connect_request(SessionId(0), None));
         server.sync_disk(&written);

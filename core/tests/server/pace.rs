@@ -169,5 +169,8 @@ fn reports_oversized_frame() {
     let [Event::ClientRefused { conn: CLIENT, why }] = &out.events[..] else {
         panic!("{:?}", out.events)
     };
-    assert_eq!(why, "invalid frame length 1048576: the maximum is 1048575 (see jute.maxbuffer)");
+    assert_eq!(
+        why.text,
+        "invalid frame length 1048576: the maximum is 1048575 (see jute.maxbuffer)"
+    );
 }

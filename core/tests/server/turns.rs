@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use zablab_core::config::LoadLimits;
+use zablab_core::config::{LoadControl, LoadLimits};
 use zablab_core::limits::OUTSTANDING_BYTES_MAX;
 use zablab_core::wire::client::MultiOp;
 
@@ -21,7 +21,12 @@ struct Crowd {
 
 impl Crowd {
     fn connect(count: u64) -> Crowd {
-        let server = Server::with_config(Config { max_client_cnxns: 0, ..Config::default() });
+        Crowd::connect_with(count, LoadLimits::default())
+    }
+
+    fn connect_with(count: u64, limits: LoadLimits) -> Crowd {
+        let load = LoadControl::Limited(limits);
+        let server = Server::with_config(Config { max_client_cnxns: 0, load, ..Config::default() });
         let mut crowd =
             Crowd { server, last_write: None, answered: BTreeMap::new(), closed: Vec::new() };
         for conn in 1..=count {
@@ -156,9 +161,7 @@ fn new_connections_do_not_starve_a_busy_one() {
 #[test]
 fn global_outstanding_limit_bounds_the_backlog() {
     for limit in [1, 7, 3000] {
-        let mut crowd = Crowd::connect(2);
-        let limits = LoadLimits::read(&format!("globalOutstandingLimit={limit}"), &[]);
-        crowd.server.endpoint.set_load_limits(limits.expect("a valid line"));
+        let mut crowd = Crowd::connect_with(2, LoadLimits::new(Some(limit as i64), None));
         (1..=2).for_each(|conn| crowd.send(conn, &write(1), 4000));
         assert_eq!(crowd.pending_writes(), limit + 2);
 

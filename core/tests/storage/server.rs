@@ -187,7 +187,7 @@ impl Server {
         };
         assert_eq!(files.last_zxid(), recovered.database.last_zxid);
         assert_eq!(files.epochs(), recovered.epochs);
-        let digests = recovered.notes.iter().find(|note| note.contains("digest"));
+        let digests = recovered.notes.iter().find(|note| note.text.contains("digest"));
         assert_eq!(digests, None);
         let recent: Vec<Zxid> = recovered.recent.iter().map(|record| record.zxid()).collect();
         assert!(recent.is_sorted_by(|a, b| b.follows(*a)));
@@ -229,7 +229,7 @@ impl Server {
             }
             Action::Adopt => {
                 let current = self.last().epochs.accepted;
-                let write = Write::SetCurrentEpoch(current, Vec::new());
+                let write = Write::SetCurrentEpoch(current);
                 self.write(write, |state| state.epochs.current = current)
             }
             Action::Install => {

@@ -91,9 +91,7 @@ fn adopting_an_epoch_marks_its_initial_history_as_synced() {
     let (dir, ops) = dir.planned(|files, dir, ops| {
         let log = hundred_records().files.remove("log.1").unwrap();
         let record = Bytes::copy_from_slice(&log[16 + 12..16 + record_len() - 1]);
-        for write in
-            [Write::Append { zxid: Zxid(1), record }, Write::SetCurrentEpoch(Epoch(1), Vec::new())]
-        {
+        for write in [Write::Append { zxid: Zxid(1), record }, Write::SetCurrentEpoch(Epoch(1))] {
             files.plan(&write, &mut dir.reader(), ops).unwrap();
         }
     });

@@ -34,7 +34,6 @@ const PER_TOPIC_MAX: usize = 50;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Impact {
     /// A guarantee of ZooKeeper did not hold.
     Violation,
@@ -80,7 +79,6 @@ impl Category {
 /// One event in the life of an ensemble or a client, with its cause and consequences.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Incident {
     /// `outage`, `failover`, `server-out`, `restart`, or the kind of the main finding.
     pub kind: &'static str,

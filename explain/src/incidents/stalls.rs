@@ -31,7 +31,12 @@ struct Presence {
 
 impl Stall {
     /// Returns the first stall of the outage between two positions.
-    pub fn find(context: &Context, absences: &[Absence], from: u32, to: u32) -> Option<Stall> {
+    pub(crate) fn find(
+        context: &Context,
+        absences: &[Absence],
+        from: u32,
+        to: u32,
+    ) -> Option<Stall> {
         let begin_ms = context.time(from)?;
         let end_ms = context.time(to)?;
         if end_ms - begin_ms < LASTING_MS {
@@ -76,7 +81,7 @@ impl Stall {
     }
 
     /// Whether a finding can explain why these servers had no leader.
-    pub fn is_explained_by(
+    pub(crate) fn is_explained_by(
         &self,
         context: &Context,
         finding: &Finding,

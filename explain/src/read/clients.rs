@@ -141,11 +141,11 @@ pub(super) struct Clients {
 }
 
 impl Clients {
-    pub fn has_lines(&self) -> bool {
+    pub(crate) fn has_lines(&self) -> bool {
         self.previous.is_some()
     }
 
-    pub fn read(&mut self, text: &str, sign: Sign, address: Option<Word>) -> ClientLine {
+    pub(crate) fn read(&mut self, text: &str, sign: Sign, address: Option<Word>) -> ClientLine {
         let stated = session_id(text);
         let amount = number(text, AMOUNTS);
         if let Some((previous_sign, previous)) = self.previous

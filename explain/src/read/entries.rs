@@ -7,13 +7,11 @@ use std::collections::BTreeMap;
 
 use super::clients::{self, Clients};
 use super::entry::{ENTRY_LEN_MAX, Entry};
-use super::forms;
-use super::layout;
 use super::notices::{OWN_ERROR, OWN_EXIT, OWN_WARNING};
-use super::senders;
 use super::servers::{DISORDER_MS, MIXED_LOG};
 use super::text::shorten;
 use super::unrecognized::{Counter, kind_of};
+use super::{forms, layout, senders};
 use crate::captures::{Captures, Field};
 use crate::client::{ClientLine, Sign};
 use crate::event::{Event, Fact, Sid, Word};
@@ -98,11 +96,11 @@ impl Source {
 }
 
 impl Entries {
-    pub fn is_zookeeper(&self) -> bool {
+    pub(crate) fn is_zookeeper(&self) -> bool {
         self.has_zookeeper_line || (self.has_shared_line && self.mentions_zookeeper)
     }
 
-    pub fn add_line(&mut self, index: u32, line: &str) {
+    pub(crate) fn add_line(&mut self, index: u32, line: &str) {
         let line = layout::unquote(line);
         self.mentions_zookeeper = self.mentions_zookeeper
             || self.has_zookeeper_line
@@ -144,7 +142,7 @@ impl Entries {
         }
     }
 
-    pub fn end_file(&mut self) {
+    pub(crate) fn end_file(&mut self) {
         let sources = std::mem::take(&mut self.sources);
         self.end_sources(sources);
     }

@@ -31,7 +31,7 @@ pub(super) struct Entry {
 }
 
 impl Entry {
-    pub fn add_line(&mut self, index: u32, line: &str) {
+    pub(crate) fn add_line(&mut self, index: u32, line: &str) {
         if !self.lines.is_empty() {
             self.text.push('\n');
         }
@@ -39,7 +39,7 @@ impl Entry {
         self.lines.push(index);
     }
 
-    pub fn add_frame(&mut self, index: u32, frame: &str) {
+    pub(crate) fn add_frame(&mut self, index: u32, frame: &str) {
         if self.lines.is_empty() {
             self.lines.push(index);
         }
@@ -55,7 +55,7 @@ impl Entry {
     }
 
     /// Whether a line without a level belongs to this entry.
-    pub fn is_continued_by(&self, line: &str) -> bool {
+    pub(crate) fn is_continued_by(&self, line: &str) -> bool {
         if self.text.len() > ENTRY_LEN_MAX {
             return false;
         }
@@ -86,41 +86,41 @@ impl Entry {
         self.is_warning() && !message.contains("] - ") && (is_in_thread_name || ends_with_header)
     }
 
-    pub fn is_from_client(&self) -> bool {
+    pub(crate) fn is_from_client(&self) -> bool {
         let signs = ["ClientCnxn", "SendThread(", "zookeeper.client."];
         self.has_client_frame || signs.iter().any(|sign| self.text.contains(sign))
     }
 
     /// Whether the stack or the thread is a client's, whatever the message says.
-    pub fn is_in_client_thread(&self) -> bool {
+    pub(crate) fn is_in_client_thread(&self) -> bool {
         !self.has_server_frame && (self.has_client_frame || self.text.contains("SendThread("))
     }
 
-    pub fn is_from_kafka(&self) -> bool {
+    pub(crate) fn is_from_kafka(&self) -> bool {
         self.text.contains("(kafka.")
     }
 
-    pub fn is_from_server(&self) -> bool {
+    pub(crate) fn is_from_server(&self) -> bool {
         // The layout that ZooKeeper ships gives a client's lines an empty `myid`.
         self.has_server_frame || layout::is_from_server(&self.text.replace("[myid:]", ""))
     }
 
     /// Returns the text from the level on.
-    pub fn message(&self) -> &str {
+    pub(crate) fn message(&self) -> &str {
         &self.text[self.level_offset..]
     }
 
-    pub fn is_error(&self) -> bool {
+    pub(crate) fn is_error(&self) -> bool {
         self.has_level && self.message().starts_with(['E', 'F'])
     }
 
     /// Whether the level is WARN or higher.
-    pub fn is_warning(&self) -> bool {
+    pub(crate) fn is_warning(&self) -> bool {
         self.has_level && self.message().starts_with(['W', 'E', 'F'])
     }
 
     /// Returns the notice of a warning, an error or an exception that matches no form.
-    pub fn unrecognized(&self) -> Option<&'static Notice> {
+    pub(crate) fn unrecognized(&self) -> Option<&'static Notice> {
         let is_trace = || self.has_frames && self.text.split('\n').any(layout::is_exception);
         if self.is_error() {
             Some(&UNRECOGNIZED)
@@ -132,7 +132,7 @@ impl Entry {
     }
 
     /// Returns the message of a warning or an error in Zablab's layout.
-    pub fn zablab_message(&self) -> Option<&str> {
+    pub(crate) fn zablab_message(&self) -> Option<&str> {
         if !self.is_warning() || !layout::is_zablab_header(&self.text[..self.level_offset]) {
             return None;
         }
@@ -140,7 +140,7 @@ impl Entry {
     }
 
     /// A role's name also ends comments, DEBUG lines and votes that were cut off.
-    pub fn is_role_at(&self, offset: usize) -> bool {
+    pub(crate) fn is_role_at(&self, offset: usize) -> bool {
         let before = self.text[..offset].trim_end();
         let has_header =
             self.has_level || before.ends_with("] -") || layout::time(before).is_some();
@@ -151,7 +151,7 @@ impl Entry {
     }
 
     /// Adds the thread, cause and lines of the message in `span`, and returns where the cause ends.
-    pub fn describe(&self, event: &mut Event, mut span: Range<usize>) -> usize {
+    pub(crate) fn describe(&self, event: &mut Event, mut span: Range<usize>) -> usize {
         use Fact::*;
         let fact = event.fact;
         let rest = &self.text[span.end..];

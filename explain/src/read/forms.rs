@@ -285,7 +285,7 @@ enum Meaning {
 }
 
 impl Form {
-    pub fn fact(&self, captures: Captures) -> Fact {
+    pub(crate) fn fact(&self, captures: Captures) -> Fact {
         match self.meaning {
             Meaning::Fact(build) => build(&captures),
             Meaning::Notice(notice) => Fact::Notice(notice, captures),
@@ -294,12 +294,12 @@ impl Form {
     }
 
     /// Whether the words before the pattern are part of the message, such as a file's name.
-    pub fn is_fragment(&self) -> bool {
+    pub(crate) fn is_fragment(&self) -> bool {
         self.is_inside() || self.is_shared()
     }
 
     /// Whether other programs write such lines too.
-    pub fn is_shared(&self) -> bool {
+    pub(crate) fn is_shared(&self) -> bool {
         match self.meaning {
             Meaning::Fact(_) => false,
             Meaning::Notice(notice) => notice.is_shared,

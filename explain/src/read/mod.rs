@@ -39,7 +39,6 @@ const SAMPLE_LINES: usize = 2000;
 
 /// The reason that the input cannot be explained.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Error {
     /// The input exceeds a limit.
     #[error(

@@ -65,11 +65,11 @@ pub(super) struct Reversed {
 }
 
 impl Reversed {
-    pub fn count(&self) -> u32 {
+    pub(crate) fn count(&self) -> u32 {
         self.lines.count
     }
 
-    pub fn push(&mut self, line: &str) {
+    pub(crate) fn push(&mut self, line: &str) {
         let current = kind(line);
         self.has_headers |= matches!(current, Kind::Header { .. });
         self.downwards += match (self.previous, current) {
@@ -84,7 +84,7 @@ impl Reversed {
     }
 
     /// Passes each line and its 1-based number to `read`, oldest first.
-    pub fn restore(self, read: &mut dyn FnMut(u32, &str)) {
+    pub(crate) fn restore(self, read: &mut dyn FnMut(u32, &str)) {
         let has_whole_entries = self.has_headers && self.downwards >= 0;
         let mut number = self.lines.count;
         // The lines below a header that has not been reached yet, last first.

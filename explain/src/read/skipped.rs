@@ -5,7 +5,6 @@ use serde::Serialize;
 /// A file or a member of an archive that was not read, or only in part.
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Skipped {
     /// The index of the file, in the order of reading.
     pub file: usize,
@@ -19,7 +18,6 @@ pub struct Skipped {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum SkipReason {
     /// It was read up to the damage.
     Damaged,

@@ -29,7 +29,7 @@ struct Part {
 }
 
 impl Lines {
-    pub fn push(&mut self, line: &str) {
+    pub(crate) fn push(&mut self, line: &str) {
         self.open.push_str(&shorten(line, STORED_LEN_MAX));
         self.open.push('\n');
         self.count += 1;
@@ -39,7 +39,7 @@ impl Lines {
         }
     }
 
-    pub fn get(&self, line: u32) -> &str {
+    pub(crate) fn get(&self, line: u32) -> &str {
         let block = self.blocks.get(line as usize / BLOCK_LINES).map_or(&*self.open, |it| it);
         block.split('\n').nth(line as usize % BLOCK_LINES).unwrap_or_default()
     }
@@ -63,7 +63,7 @@ impl Lines {
     }
 
     /// Returns the index of the first line of each file and of each member of an archive.
-    pub fn file_starts(&self) -> Vec<u32> {
+    pub(crate) fn file_starts(&self) -> Vec<u32> {
         self.parts.iter().map(|part| part.start).collect()
     }
 
@@ -72,14 +72,14 @@ impl Lines {
     }
 
     /// Returns the index of the file, and the 1-based number of the line in it or in its member.
-    pub fn locate(&self, line: u32) -> (usize, u32) {
+    pub(crate) fn locate(&self, line: u32) -> (usize, u32) {
         let part = self.part(line);
         let offset = line - part.start;
         (part.file, part.numbers.get(offset as usize).copied().unwrap_or(offset + 1))
     }
 
     /// Returns the line's file inside an archive.
-    pub fn member(&self, line: u32) -> Option<&str> {
+    pub(crate) fn member(&self, line: u32) -> Option<&str> {
         self.part(line).member.as_deref()
     }
 }

@@ -10,7 +10,6 @@ const KINDS_MAX: usize = 1000;
 /// The warnings and errors that no rule explains. While there are any, a failure may be missed.
 #[derive(Clone, Copy, Default, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Unrecognized {
     /// The number of entries. A stack trace belongs to the entry above it.
     pub lines: u32,
@@ -26,12 +25,12 @@ pub(super) struct Counter {
 
 impl Counter {
     /// Counts an entry, and returns whether it is the first of its kind.
-    pub fn add(&mut self, kind: u64) -> bool {
+    pub(crate) fn add(&mut self, kind: u64) -> bool {
         self.lines += 1;
         self.kinds.len() < KINDS_MAX && self.kinds.insert(kind)
     }
 
-    pub fn total(&self) -> Unrecognized {
+    pub(crate) fn total(&self) -> Unrecognized {
         Unrecognized { lines: self.lines, kinds: self.kinds.len() as u32 }
     }
 }

@@ -42,7 +42,7 @@ pub(super) fn members(bytes: &[u8], limit: usize) -> Option<Vec<Member<'_>>> {
 }
 
 impl Member<'_> {
-    pub fn open(&self) -> Result<impl Read, SkipReason> {
+    pub(crate) fn open(&self) -> Result<impl Read, SkipReason> {
         let data = self.data.ok_or(SkipReason::Damaged)?;
         let content: Box<dyn Read> = match self.method {
             _ if self.is_encrypted => return Err(SkipReason::Encrypted),

@@ -17,7 +17,7 @@ pub(super) struct Leadership<'a> {
 }
 
 impl<'a> Leadership<'a> {
-    pub fn new(history: &'a History, term: &'a Term) -> Option<Leadership<'a>> {
+    pub(crate) fn new(history: &'a History, term: &'a Term) -> Option<Leadership<'a>> {
         let established = history.find(term, |fact| matches!(fact, Fact::Established { .. }))?;
         let Fact::Established { epoch, quorum } = established.fact else { return None };
         let list = quorum.map_or("", |word| &history.words[word as usize]);
@@ -31,7 +31,10 @@ impl<'a> Leadership<'a> {
         })
     }
 
-    pub fn plans(&self, history: &'a History) -> impl Iterator<Item = (SyncPlan, &'a Event)> {
+    pub(crate) fn plans(
+        &self,
+        history: &'a History,
+    ) -> impl Iterator<Item = (SyncPlan, &'a Event)> {
         history.events_of(self.term).iter().filter_map(|event| match event.fact {
             Fact::SyncPlan(plan) => Some((plan, event)),
             _ => None,
@@ -39,7 +42,7 @@ impl<'a> Leadership<'a> {
     }
 
     /// Returns every server that the leader is known to have led.
-    pub fn members(&self, history: &History) -> BTreeSet<Sid> {
+    pub(crate) fn members(&self, history: &History) -> BTreeSet<Sid> {
         let mut members = self.quorum.clone();
         members.insert(self.leader);
         for event in history.events_of(self.term) {
@@ -54,7 +57,7 @@ impl<'a> Leadership<'a> {
     }
 
     /// Returns the vote with which the leader stood for election, and its line.
-    pub fn own_zxid(&self, history: &'a History) -> Option<(u64, &'a Event)> {
+    pub(crate) fn own_zxid(&self, history: &'a History) -> Option<(u64, &'a Event)> {
         // Without an outcome, the election before the term may be an earlier one.
         self.term.outcome?;
         let election = history.events_of(history.previous(self.term)?);
@@ -65,7 +68,7 @@ impl<'a> Leadership<'a> {
     }
 
     /// Returns the highest zxid that the leader's log shows to be committed, and its line.
-    pub fn committed(&self, history: &'a History) -> Option<(u64, &'a Event)> {
+    pub(crate) fn committed(&self, history: &'a History) -> Option<(u64, &'a Event)> {
         let logged = self.plans(history).map(|(plan, event)| (plan.max, event));
         // A zxid with the counter 0 only marks the beginning of an epoch.
         let transactions = logged.chain(self.own_zxid(history)).filter(|it| split_zxid(it.0).1 > 0);

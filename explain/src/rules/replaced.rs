@@ -19,7 +19,7 @@ pub(super) struct Replacements<'a> {
 }
 
 impl<'a> Replacements<'a> {
-    pub fn new(history: &'a History) -> Replacements<'a> {
+    pub(crate) fn new(history: &'a History) -> Replacements<'a> {
         let mut predecessors: BTreeMap<u32, Vec<&Term>> = BTreeMap::new();
         let mut previous: Option<&Term> = None;
         for term in
@@ -36,7 +36,7 @@ impl<'a> Replacements<'a> {
     }
 
     /// Returns whether this leader replaced the history.
-    pub fn check(&self, leadership: &Leadership, findings: &mut Findings) -> bool {
+    pub(crate) fn check(&self, leadership: &Leadership, findings: &mut Findings) -> bool {
         self.epoch_is_foreign(leadership, findings) || self.majority_diverges(leadership, findings)
     }
 

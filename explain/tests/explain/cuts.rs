@@ -139,7 +139,7 @@ impl<'a> Variant<'a> {
 
     /// Checks the beginning, the middle and the end of each bar in the chart.
     fn false_roles(&self) -> Vec<String> {
-        let moment = serde_json::to_value(self.report.moment(0)).expect("JSON");
+        let moment = serde_json::to_value(self.report.moment(0, None)).expect("JSON");
         let number = |value: &Value| value.as_u64().map(|it| it as u32);
         let mut errors = Vec::new();
         for span in moment["spans"].as_array().into_iter().flatten() {

@@ -177,7 +177,7 @@ fn a_role_does_not_continue_on_another_machine_with_the_same_id() {
     let first = log("[myid:1] INFO", &["00:00 LEADING"])
         + &log("[myid:2] INFO", &["00:10 Starting quorum peer"]);
     let second = log("[myid:1] INFO", &["00:20 LOOKING"]);
-    let moment = serde_json::to_value(explain(&[first, second]).moment(0)).expect("JSON");
+    let moment = serde_json::to_value(explain(&[first, second]).moment(0, None)).expect("JSON");
     let span = &moment["spans"][0];
     assert_eq!(span["role"], "Leading");
     assert_eq!(span["to"], span["from"]);

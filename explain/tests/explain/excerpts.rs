@@ -54,7 +54,7 @@ fn spliced_logs_cause_no_panic() {
             text.extend(source[below(source.len())..].iter().take(1 << below(12)));
         }
         let report = explain(&[text]);
-        assert_eq!((0..).map_while(|it| report.moment(it)).count(), report.summary.explained);
+        assert_eq!((0..).map_while(|it| report.moment(it, None)).count(), report.summary.explained);
     }
 }
 

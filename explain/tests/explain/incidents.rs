@@ -206,7 +206,7 @@ fn a_client_has_one_incident_and_one_lane_for_its_expired_session() {
     assert_eq!(kinds(&report, incident), ["client-expired", "client-paused"]);
     assert_eq!(times(&report), [("2031-03-04T10:05:00.000", Some(3000), false)]);
 
-    let moment = serde_json::to_value(report.moment_in(incident.position, Some(0))).expect("JSON");
+    let moment = serde_json::to_value(report.moment(incident.position, Some(0))).expect("JSON");
     let spans = moment["spans"].as_array().expect("spans").iter();
     let lanes = Vec::from_iter(
         spans.map(|it| format!("{} {}", it["session"], it["role"]).replace('"', "")),

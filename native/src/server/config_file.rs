@@ -19,8 +19,8 @@ use std::net::IpAddr;
 use std::path::{Path, PathBuf};
 
 use zablab_core::config::{
-    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, LoadLimits, ServerConfig,
-    Sources, dynamic, encoding,
+    ConfigError, ConfigLoadError, DataConfig, DynamicConfig, HostPort, ServerConfig, Sources,
+    dynamic, encoding,
 };
 
 pub use self::java_options::{Variable, script_variables};
@@ -78,7 +78,7 @@ pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
     }
 
     let rewritten = links::rewritten_name(&names);
-    if config.core.rules.reconfig && rewritten.is_symlink() {
+    if config.core.features.reconfig && rewritten.is_symlink() {
         let link = rewritten.display();
         config.warnings.push(format!(
             "{link} is a symbolic link, which the next configuration replaces with a file; always \
@@ -147,7 +147,7 @@ fn replace_file(path: &Path, content: &[u8], model: &Path) -> io::Result<()> {
 /// # Errors
 /// Fails if `zoo.cfg` is unreadable or invalid.
 pub fn needs_backup(config: &ServerConfig) -> Result<bool, Failure> {
-    if !config.core.rules.reconfig || config.membership.ensemble.is_none() {
+    if !config.core.features.reconfig || config.membership.ensemble.is_none() {
         return Ok(false);
     }
     let path = Path::new(&config.membership.file);
@@ -163,16 +163,6 @@ pub fn load_data_config(path: &Path) -> Result<DataConfig, Failure> {
     let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
     let (options, _) = java_options::server_options(path);
     DataConfig::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
-}
-
-/// Loads `globalOutstandingLimit` and `maxBatchSize`.
-///
-/// # Errors
-/// Fails if the file is unreadable or invalid.
-pub fn read_load_limits(path: &Path) -> Result<LoadLimits, Failure> {
-    let zoo_cfg = text::read(path).map_err(|error| config_error(path, error))?;
-    let (options, _) = java_options::server_options(path);
-    LoadLimits::read(&zoo_cfg, &options).map_err(|error| config_error(path, error))
 }
 
 /// Reads the dynamic configuration file that `zoo.cfg` names, and the file with the proposed

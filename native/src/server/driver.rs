@@ -297,7 +297,7 @@ impl Driver {
             Event::Listening(PortKind::Client | PortKind::Election) => self.port_opened(),
             Event::Listening(PortKind::Quorum) => {}
             Event::QuorumPortFailed => {
-                self.handle(Input::ConnDown { conn: ConnId::QUORUM_LISTENER });
+                self.handle(Input::ListenFailed);
             }
             // The requester may have dropped the receiver.
             Event::Query(query, reply) => drop(reply.send(self.status(query))),
@@ -364,6 +364,7 @@ impl Driver {
                 Some(ConnectionSlot::Open { .. } | ConnectionSlot::Opening(_)) | None => false,
             },
             Input::Start
+            | Input::ListenFailed
             | Input::ConnUp { .. }
             | Input::Datagram { .. }
             | Input::Tick
@@ -434,7 +435,7 @@ impl Driver {
             Effect::Command { conn, word, argument } => {
                 self.handle_four_letter_command(conn, word, argument)
             }
-            Effect::Halt { why } => self.request_exit(ExitReason::Failed(why)),
+            Effect::Halt { why } => self.request_exit(ExitReason::Failed(why.text)),
         }
     }
 

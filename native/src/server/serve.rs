@@ -1,12 +1,11 @@
 //! `serve`: runs a server in the foreground.
 
-use std::fs;
 use std::hash::{BuildHasher, Hasher, RandomState};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
-use std::thread;
 use std::time::{Duration, Instant};
+use std::{fs, thread};
 
 use tokio::runtime::{Builder, Runtime};
 use tokio::signal::unix::{SignalKind, signal};
@@ -85,7 +84,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let runtime = build_runtime()?;
     let Preflight { mut config, network, variables } =
         preflight::run(path, Purpose::Serve, runtime.handle().clone())?;
-    let limits = config_file::read_load_limits(path)?;
+    let limits = config.core.load.limits().unwrap_or_default();
     let nonce_key = random_key()?;
 
     // Nothing may change the data before this process is known to be its only user.
@@ -118,7 +117,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     counters.db_init.add(began.elapsed());
 
     config_file::initial_list::check(path, &config, &recovery.recovered.database)?;
-    if config.core.rules.reconfig {
+    if config.core.features.reconfig {
         let current_epoch = recovery.recovered.epochs.current;
         config_file::proposed::take_over(path, &mut config.membership, current_epoch)?;
     }
@@ -126,20 +125,19 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     remove_markers(&initialize)?;
 
     let seed = random_seed();
-    let recorder = pending_start.map(|start| start.record(seed, limits)).unwrap_or_default();
+    let recorder = pending_start.map(|start| start.record(seed)).unwrap_or_default();
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, seed);
     endpoint.set_recovery_summary(summary);
-    endpoint.set_load_limits(limits);
     endpoint.set_nonce_key(nonce_key);
     endpoint.set_whitelist(&config.four_letter_whitelist);
     let audit = if config.audits { Some(AuditLog::open(&variables.log_dir)?) } else { None };
 
     let (inbox, events) = inbox();
     let files = recovery.files;
-    if let Some(hours) = config.purging.interval_hours {
+    if let Some(hours) = config.purge.interval_hours {
         let interval = Duration::from_secs(u64::from(hours) * 3600);
-        storage::spawn_autopurge(interval, disk.clone_handle(), config.purging.keep);
+        storage::spawn_autopurge(interval, disk.clone_handle(), config.purge.keep);
     }
     let log = LogThread::start(disk, files, files_config, inbox.clone(), Arc::clone(&counters));
 
@@ -188,8 +186,8 @@ fn recover(disk: &mut Disk, config: &ServerConfig) -> Result<VerifiedRecovery, O
     let open =
         if config.membership.ensemble.is_some() { storage::open } else { storage::open_standalone };
     match open(disk, config.files) {
-        Err(OpenError::Space(_)) if config.purging.interval_hours.is_some() => {
-            storage::purge_and_log(disk, config.purging.keep);
+        Err(OpenError::Space(_)) if config.purge.interval_hours.is_some() => {
+            storage::purge_and_log(disk, config.purge.keep);
             open(disk, config.files)
         }
         outcome => outcome,

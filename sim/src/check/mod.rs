@@ -22,20 +22,16 @@ use zablab_core::process::PortKind;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{Epoch, ServerId};
 
-use crate::bugs::BugSet;
 use crate::fuzz::{Failure, unexpected_stop};
-use crate::ids::{ClientId, Host};
-use crate::link::Segment;
-use crate::op::ClientOp;
-use crate::sim_config::{SimConfig, Timing};
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::link::Segment;
+use crate::simulation::op::ClientOp;
+use crate::simulation::sim_config::{SimConfig, Timing};
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
-
-#[doc(hidden)]
-pub use crate::compat::check::*;
-pub use crate::compat::released::check::{SearchResult, search};
+use crate::simulation::world::World;
+use zablab_core::injected_bugs::Bugs;
 
 /// The bounds of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -53,7 +49,7 @@ pub struct Bounds {
     /// The maximum number of states to visit.
     pub states: u64,
     /// The bugs injected into the servers.
-    pub bugs: BugSet,
+    pub bugs: Bugs,
 }
 
 impl Default for Bounds {
@@ -65,22 +61,30 @@ impl Default for Bounds {
             writes: 2,
             coarse: true,
             states: u64::MAX,
-            bugs: BugSet::default(),
+            bugs: Bugs::default(),
         }
     }
 }
 
-/// The statistics and result of a search. [`SearchResult`] describes the fields.
-#[derive(Default)]
-pub(crate) struct Exploration {
-    pub(crate) states: u64,
-    pub(crate) transitions: u64,
-    pub(crate) known: u64,
-    pub(crate) cut: u64,
-    pub(crate) depth: usize,
-    pub(crate) ends: u64,
-    pub(crate) whole: bool,
-    pub(crate) failure: Option<(Failure, Vec<Step>)>,
+/// The statistics and result of a search.
+#[derive(Clone, Debug, Default)]
+pub struct SearchResult {
+    /// The number of distinct states visited.
+    pub states: u64,
+    /// The number of transitions taken.
+    pub transitions: u64,
+    /// The number of transitions that led to an already visited state.
+    pub known: u64,
+    /// The number of transitions pruned by the epoch bound.
+    pub cut: u64,
+    /// The length of the longest schedule.
+    pub depth: usize,
+    /// The number of terminal states.
+    pub ends: u64,
+    /// True if the bounded state space was explored completely.
+    pub whole: bool,
+    /// The first failure, and the schedule that reproduces it.
+    pub failure: Option<(Failure, Vec<Step>)>,
 }
 
 /// Returns the initial state of a search.
@@ -107,9 +111,10 @@ struct SearchNode {
     taken: usize,
 }
 
-/// See [`search`].
-pub(crate) fn explore(bounds: &Bounds, mut progress: impl FnMut(&Exploration)) -> Exploration {
-    let mut search = Exploration::default();
+/// Searches until the state space is exhausted, a failure is found, or the state limit is reached.
+/// Calls `progress` every 65,536 states.
+pub fn search(bounds: &Bounds, mut progress: impl FnMut(&SearchResult)) -> SearchResult {
+    let mut search = SearchResult::default();
     let mut seen = BTreeSet::new();
     let mut taken: Vec<Step> = Vec::new();
     let mut path = Vec::new();
@@ -156,7 +161,7 @@ pub(crate) fn explore(bounds: &Bounds, mut progress: impl FnMut(&Exploration)) -
 
 struct Explorer<'a> {
     bounds: &'a Bounds,
-    search: &'a mut Exploration,
+    search: &'a mut SearchResult,
     seen: &'a mut BTreeSet<u64>,
     taken: &'a mut Vec<Step>,
 }

@@ -8,8 +8,7 @@ use zablab_core::text::{ascii_compatible, decode};
 use super::zlab::LINK_PREFIX;
 use super::zoo_cfg::PastedConfig;
 use crate::script::SCRIPT_LEN_MAX;
-use crate::script::parsing::parse::split_comment;
-use crate::script::parsing::parse::{parse_line, skip_header};
+use crate::script::parsing::parse::{parse_line, skip_header, split_comment};
 
 /// The number of commands that are examined to recognize a script without a header.
 const SAMPLE_LINES: usize = 50;
@@ -75,7 +74,6 @@ fn is_zoo_cfg(text: &str) -> bool {
 
 /// The reason that a file cannot be read as text.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum DecodeError {
     /// The file contains control characters that no text has.
     #[error("not a text file")]

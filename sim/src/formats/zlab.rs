@@ -1,7 +1,7 @@
 //! The `.zlab` file format, which stores one run with its branches.
 //! See `docs/reference/formats.md`.
 //!
-//! [`crate::script::open`] replays a run.
+//! [`crate::runs::open`] replays a run.
 
 pub(crate) mod file;
 mod given_ballots;
@@ -11,17 +11,12 @@ pub(crate) mod share_link;
 pub(crate) mod story;
 mod text;
 
-pub use moves::{ExactStep, ParseStepError};
-pub use run::BranchPosition;
-pub use share_link::LINK_PREFIX;
+pub use file::{decode, encode};
+pub use moves::{ExactStep, Move};
+pub use run::{Branch, BranchPosition, RecordedRun};
+pub use share_link::{LINK_PREFIX, from_link, from_text, to_link};
 
 use crate::script::ParseError;
-
-#[doc(hidden)]
-pub use crate::compat::formats_zlab::*;
-pub use crate::compat::released::zlab::{
-    Branch, Move, RecordedRun, decode, encode, from_link, from_text, to_link,
-};
 
 /// The magic bytes at the start of a file.
 pub const MAGIC: [u8; 4] = *b"ZLAB";
@@ -30,17 +25,16 @@ pub const VERSION: u8 = 1;
 /// Maximum file size in bytes. A long lab session takes a few kilobytes.
 pub const FILE_LEN_MAX: usize = 1 << 20;
 /// Maximum size of the decompressed content in bytes.
-pub const CONTENT_LEN_MAX: usize = 8 << 20;
+pub(crate) const CONTENT_LEN_MAX: usize = 8 << 20;
 /// Maximum number of moves across all branches.
-pub const MOVES_MAX: usize = 200_000;
+pub(crate) const MOVES_MAX: usize = 200_000;
 /// Maximum number of branches in a run.
-pub const BRANCHES_MAX: usize = 256;
+pub(crate) const BRANCHES_MAX: usize = 256;
 /// Maximum number of steps across all `auto` moves.
-pub const AUTO_STEPS_MAX: u64 = 2_000_000;
+pub(crate) const AUTO_STEPS_MAX: u64 = 2_000_000;
 
 /// An error from encoding or decoding a `.zlab` file or share link.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum ZlabError {
     /// The data does not start with a `.zlab` header.
     #[error("not a .zlab file")]

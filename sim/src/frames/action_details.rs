@@ -6,17 +6,16 @@ use zablab_core::types::ServerId;
 use zablab_core::zkcli;
 
 use super::message_id::MessageId;
-use crate::ids::{HalfConnectionId, Host};
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::script::syntax::actions::{Action, ActionEffect, ClientNames, client_name};
 use crate::script::syntax::ast::{ClientAction, Direction, HostName, ServerSelector};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host};
 use crate::simulation::step::Step;
 
 /// An action or a step as data.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ActionDetails {
     /// The first word, or the operation of a client or a Paxos process. Empty for a step that
     /// scripts cannot express.
@@ -160,7 +159,7 @@ impl ActionDetails {
 fn on_connection(fault: Fault) -> Option<(&'static str, Target)> {
     Some(match fault {
         Fault::Hold { lane, seq } => ("hold", message(lane, seq)),
-        Fault::Lose { lane, seq } => ("drop", message(lane, seq)),
+        Fault::Drop { lane, seq } => ("drop", message(lane, seq)),
         Fault::Duplicate { lane, seq } => ("duplicate", message(lane, seq)),
         Fault::Retime { lane, seq, .. } => ("retime", message(lane, seq)),
         Fault::Release { lane } => ("release", Target::Lane { id: lane }),
@@ -178,7 +177,7 @@ fn target_of(action: &Action) -> Target {
     match action {
         Action::Client { client: name, op } => client_call(client(name), op),
         Action::Paxos { at, ask } | Action::PaxosPhase { at, ask, .. } => paxos_call(*at, ask),
-        Action::CutClient { client: name, servers: ServerSelector::All } => {
+        Action::PartitionClient { client: name, servers: ServerSelector::All } => {
             Target::Hosts { hosts: vec![client(name)] }
         }
         Action::BlockPort(at, port) | Action::UnblockPort(at, port) => {
@@ -193,7 +192,7 @@ fn target_of_effect(effect: ActionEffect<'_>) -> Target {
         ActionEffect::Each(at, _)
         | ActionEffect::EachNaming(at, ..)
         | ActionEffect::Isolate(at)
-        | ActionEffect::Tear(at) => Target::Hosts { hosts: servers(at) },
+        | ActionEffect::TornWrite(at) => Target::Hosts { hosts: servers(at) },
         ActionEffect::Client(who, _) => Target::Hosts { hosts: host(&who.0) },
 
         ActionEffect::Pairs(these, those, _) => {
@@ -228,7 +227,7 @@ fn target_of_effect(effect: ActionEffect<'_>) -> Target {
 
 fn client_call(host: NamedHosts, op: &ClientAction) -> Target {
     match op {
-        ClientAction::Cli(line) if op.added_trait().is_none() => {
+        ClientAction::Cli(line) => {
             let mut words = zkcli::split(line).unwrap_or_default().into_iter();
             let command = Some(words.next().unwrap_or_default());
             Target::Caller { host, command, operand: words.find(|word| word.starts_with('/')) }

@@ -5,8 +5,8 @@ use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::types::ServerId;
 
 use super::positions::Positions;
-use crate::world::World;
-use crate::world::history::ballot_records::BallotRecord;
+use crate::simulation::world::World;
+use crate::simulation::world::history::ballot_records::BallotRecord;
 
 /// What has become of a ballot.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

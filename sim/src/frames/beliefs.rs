@@ -9,7 +9,7 @@ use super::ensemble::is_quorum;
 use super::frame::ServerFrame;
 use super::overview::{DeposedFrame, VoteComparison};
 use super::votes;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The fields of a [`ServerFrame`] that depend on other servers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

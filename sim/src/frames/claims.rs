@@ -6,9 +6,9 @@ use zablab_core::wire::client::Response;
 
 use super::frame::{ClaimFrame, Resource};
 use super::znodes::{owning_client, sequence_number};
-use crate::client::{Client, RecipeClaim};
-use crate::world::World;
-use crate::world::claims::{ClaimZnode, Tenure, tenure};
+use crate::simulation::client::{Client, RecipeClaim};
+use crate::simulation::world::World;
+use crate::simulation::world::claims::{ClaimZnode, Tenure, tenure};
 
 impl Resource {
     fn of(verb: Verb) -> Resource {

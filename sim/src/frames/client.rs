@@ -6,17 +6,16 @@ use zablab_core::recipes::Verb;
 use zablab_core::types::{ServerId, SessionId};
 use zablab_core::wire::client::{CreateMode, Request, Response};
 
-use super::COMPLETED_CALLS_MAX;
 use super::frame::{CallFrame, ClientFrame, ClientState, NotificationFrame, WatchFrame, WatchType};
 use super::message_decoder::{error_name, op_name, written_data};
-use super::{api_calls, claims, znodes};
-use crate::client::{Call, Client, Notification};
-use crate::ids::{ClientId, Host};
-use crate::op::ClientOp;
+use super::{COMPLETED_CALLS_MAX, api_calls, claims, znodes};
 use crate::script::syntax::actions::{ClientNames, client_name};
+use crate::simulation::client::{Call, Client, Notification};
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// How many of the oldest pending calls a frame lists, and how many of the newest.
 const PENDING_CALLS_PER_END: usize = 8;

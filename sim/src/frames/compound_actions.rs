@@ -6,12 +6,12 @@ use zablab_core::types::ServerId;
 use super::action_details::ActionDetails;
 use super::frame::Frame;
 use super::sentence::{Decimal, Sentence, Sides, Statement};
-use crate::ids::Host;
 use crate::script::Action;
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::ast::{ServerSelector, SiteName};
-use crate::sim_config::SimConfig;
 use crate::simulation::fault::CrashOutcome;
+use crate::simulation::ids::Host;
+use crate::simulation::sim_config::SimConfig;
 
 /// Moves the narration, marker and action of each compound action to its last step.
 pub fn merge_compound_actions(frames: &mut [Frame], config: &SimConfig) {
@@ -43,7 +43,7 @@ pub fn merge_compound_actions(frames: &mut [Frame], config: &SimConfig) {
             continue;
         };
         for frame in rest.iter_mut().rev().take(count) {
-            frame.set_narration(Vec::new());
+            frame.narration = Vec::new();
             frame.mark = None;
             frame.action = None;
             frame.action_details = None;
@@ -93,7 +93,7 @@ fn name_partition(last: &mut Frame, has_parts: bool, config: &SimConfig) {
     let site = if is_complete { site_of(these, config).or(site_of(those, config)) } else { None };
     let action = match site {
         Some(name) => Action::Isolate(site_selector(name)),
-        None if has_parts => Action::Cut(server_list(these), server_list(those)),
+        None if has_parts => Action::Partition(server_list(these), server_list(those)),
         None => return,
     };
     if let Some((site, host)) = site.map(str::to_owned).zip(last.narration[0].host) {
@@ -101,7 +101,7 @@ fn name_partition(last: &mut Frame, has_parts: bool, config: &SimConfig) {
             (sides, Some(seconds)) => Sentence::SiteIsolatedFor { sides, seconds, site },
             (sides, None) => Sentence::SiteIsolated { sides, site },
         };
-        last.set_narration(vec![sentence.at(host)]);
+        last.narration = vec![sentence.at(host)];
     }
     // A random fault is not an action.
     if last.action.is_some() {
@@ -148,7 +148,7 @@ fn merge_heals(earlier: &[&Frame], last: &mut Frame) -> usize {
         set_action(last, Action::Heal(server_list(&these), server_list(&those)));
     }
     let host = these[0];
-    last.set_narration(vec![Sentence::Healed { sides: Sides { these, those } }.at(host)]);
+    last.narration = vec![Sentence::Healed { sides: Sides { these, those } }.at(host)];
     earlier.len()
 }
 
@@ -180,7 +180,7 @@ fn name_site_loss(earlier: &mut [Frame], last: &mut Frame, name: &str, servers: 
     let host = Host::Server(servers[0]);
     let servers = servers.iter().copied().map(Host::Server).collect();
     narration.push(Sentence::SiteLost { site: name.to_owned(), servers }.at(host));
-    last.set_narration(narration);
+    last.narration = narration;
     set_action(last, Action::PowerOff(site_selector(name), CrashOutcome::NOTHING));
 }
 

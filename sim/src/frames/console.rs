@@ -3,10 +3,10 @@
 use serde::Serialize;
 use zablab_core::sorted::SortedMap;
 
-use crate::client::Client;
-use crate::console::ConsoleEntry;
-use crate::ids::{ClientId, Host};
-use crate::world::World;
+use crate::simulation::client::Client;
+use crate::simulation::console::ConsoleEntry;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
 
 /// The change that a step made to a client's console.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -4,7 +4,7 @@ use serde::Serialize;
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::types::{ServerId, SessionId, Zxid};
 
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 
 macro_rules! facts {
     ($($(#[$attribute:meta])* $field:ident: $type:ty,)*) => {
@@ -17,7 +17,6 @@ macro_rules! facts {
 
         /// The facts that a step has changed.
         #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
-        #[non_exhaustive]
         #[allow(missing_docs, reason = "documented on Facts")]
         pub struct FactChanges {
             $(#[serde(skip_serializing_if = "Option::is_none")] pub $field: Option<$type>,)*
@@ -59,7 +58,6 @@ facts! {
 /// The columns of a table of all logs.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct LogColumns {
     /// The zxids in rising order. Null stands for any number of transactions that no frame lists.
     pub zxids: Vec<Option<Zxid>>,
@@ -72,7 +70,6 @@ pub struct LogColumns {
 /// The pairs of quorums that a run has, each about its latest election or ballot.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Overlaps {
     /// The ACKs of the last write that was committed before the election. The holdings are current.
     pub committed: Option<ZabOverlap>,
@@ -85,7 +82,6 @@ pub struct Overlaps {
 /// The servers that stored a write, and those that then elected a leader.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ZabOverlap {
     /// The zxid of the write.
     pub write: Zxid,
@@ -107,7 +103,6 @@ pub struct ZabOverlap {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Holding {
     /// It is in the server's log or snapshot.
     Stored,
@@ -122,7 +117,6 @@ pub enum Holding {
 /// The acceptors that chose a value, and those that then promised a higher ballot.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PaxosOverlap {
     /// The first proposal that a majority accepted.
     pub chosen: Proposal,
@@ -139,7 +133,6 @@ pub struct PaxosOverlap {
 /// The value that an acceptor last accepted.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct AcceptorValue {
     /// The acceptor.
     pub sid: ServerId,
@@ -152,7 +145,6 @@ pub struct AcceptorValue {
 /// A session, as an observer of all servers sees it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SessionStatus {
     /// The session id.
     pub id: SessionId,
@@ -176,7 +168,6 @@ pub struct SessionStatus {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum SessionState {
     /// The session exists.
     Active,
@@ -191,7 +182,6 @@ pub enum SessionState {
 /// A server's copy of a transaction.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "documented on the type")]
 pub struct WrongEntry {
     pub sid: ServerId,
@@ -201,7 +191,6 @@ pub struct WrongEntry {
 /// The number of writes that clients have submitted, and of those that were answered with OK.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 #[allow(missing_docs, reason = "documented on the type")]
 pub struct WriteCounts {
     pub submitted: u64,

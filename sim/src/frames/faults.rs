@@ -2,17 +2,16 @@
 
 use serde::Serialize;
 use zablab_core::config::ElectionAlg;
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::quorum::Quorums;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::ids::{Host, PeerPort};
 use crate::script::syntax::actions::{Action, ClientNames, FORMS};
 use crate::simulation::fault::{Fault, FaultEffect};
-use crate::simulation::port_hosts::port_host;
+use crate::simulation::ids::{Host, PeerPort};
 use crate::simulation::step::Step;
-use crate::world::World;
-pub(super) use crate::world::availability::{can_communicate, is_running};
+use crate::simulation::world::World;
+pub(super) use crate::simulation::world::availability::{can_communicate, is_running};
 
 /// The active faults and their effect on the quorum.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -54,21 +53,28 @@ pub struct FaultEndFrame {
     pub host: Host,
     /// The receiver on a blocked link.
     pub to: Option<Host>,
+    /// The blocked port of the host.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "\"quorum\" | \"election\""))]
+    pub port: Option<&'static str>,
     /// The time of the repair.
     pub at_us: MonoTime,
 }
 
 impl From<(FaultEffect, MonoTime)> for FaultEndFrame {
     fn from((effect, at_us): (FaultEffect, MonoTime)) -> Self {
-        let (state, host, to) = match effect {
-            FaultEffect::Paused(host) => ("paused", host, None),
-            FaultEffect::Down(server) => ("down", Host::Server(server), None),
-            FaultEffect::Blocked(from, to) => ("blocked", from, Some(to)),
-            FaultEffect::PortBlocked(server, port) => {
-                ("blocked", port_host(port), Some(Host::Server(server)))
+        let on_host = |state, host| FaultEndFrame { state, host, to: None, port: None, at_us };
+        match effect {
+            FaultEffect::Paused(host) => on_host("paused", host),
+            FaultEffect::Down(server) => on_host("down", Host::Server(server)),
+            FaultEffect::Blocked(from, to) => {
+                FaultEndFrame { to: Some(to), ..on_host("blocked", from) }
             }
-        };
-        FaultEndFrame { state, host, to, at_us }
+            FaultEffect::PortBlocked(server, port) => FaultEndFrame {
+                port: Some(port.keyword()),
+                ..on_host("blocked", Host::Server(server))
+            },
+        }
     }
 }
 
@@ -159,7 +165,7 @@ pub(super) fn faults_frame(world: &World, names: &ClientNames) -> FaultsFrame {
     let members = |set: u32| {
         (0..).zip(&voters).filter(move |(bit, _)| set >> bit & 1 == 1).map(|(_, sid)| *sid)
     };
-    let is_fatal = |set: u32| !quorums.is_quorum(&InjectedBugs::CORRECT, members(!set));
+    let is_fatal = |set: u32| !quorums.is_quorum(Bugs::NONE, members(!set));
     let all = (1 << voters.len()) - 1;
     let mut away: u32 = all;
     for (sid, given) in &world.config().servers {
@@ -190,7 +196,7 @@ pub(super) fn faults_frame(world: &World, names: &ClientNames) -> FaultsFrame {
 fn fault_ends(world: &World) -> Vec<FaultEndFrame> {
     let stalls = world.lasting_faults().iter().filter_map(|it| {
         let (host, to) = it.fault.hosts()?;
-        Some(FaultEndFrame { state: "stalled", host, to, at_us: it.end? })
+        Some(FaultEndFrame { state: "stalled", host, to, port: None, at_us: it.end? })
     });
     world.temporary_effects().iter().copied().map(FaultEndFrame::from).chain(stalls).collect()
 }
@@ -205,7 +211,7 @@ fn site_frames(world: &World, quorums: &Quorums) -> Vec<SiteFrame> {
         SiteFrame {
             name: name.clone(),
             latencies_us: config.sites.names().iter().map(latency).collect(),
-            dispensable: quorums.is_quorum(&InjectedBugs::CORRECT, others),
+            dispensable: quorums.is_quorum(Bugs::NONE, others),
             servers,
         }
     };
@@ -236,7 +242,7 @@ fn active_faults(world: &World, names: &ClientNames) -> Vec<ActiveFault> {
         note("ElectionPort", host, None, net.is_port_blocked(sid, PeerPort::Election).into(), 0);
         note("SlowDisk", host, None, node.sync_us as i64, timing.sync_us as i64);
         note("FillDisk", host, None, node.disk.is_limited().into(), 0);
-        note("CopyDisk", host, None, node.backup.is_some().into(), 0);
+        note("BackupDisk", host, None, node.backup.is_some().into(), 0);
         note("JumpClock", host, None, node.clock.ahead_ms(timing.wall).saturating_mul(1000), 0);
         note("DriftClock", host, None, node.clock.ppm().into(), 0);
     }
@@ -247,10 +253,10 @@ fn active_faults(world: &World, names: &ClientNames) -> Vec<ActiveFault> {
         let usual = net.configured_quality(from, to);
         note("Delay", from, Some(to), way.delay_us as i64, usual.delay_us as i64);
         note("Jitter", from, Some(to), way.jitter_us as i64, usual.jitter_us as i64);
-        note("Lossy", from, Some(to), way.loss_percent.into(), 0);
+        note("PacketLoss", from, Some(to), way.loss_percent.into(), 0);
     }
     for (from, to) in net.duplicating_links() {
-        note("Double", from, Some(to), 1, 0);
+        note("DuplicateAll", from, Some(to), 1, 0);
     }
 
     let lasting = world.lasting_faults().iter();

@@ -4,7 +4,7 @@ use serde::Serialize;
 use zablab_core::types::Zxid;
 use zablab_core::wire::client::EventType;
 
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// A watch notification that has reached its client.

@@ -19,9 +19,8 @@ use super::fired_watches::FiredWatch;
 use super::log_entry::LogStart;
 pub use super::log_entry::{LogEntry, LogEntryState};
 use super::message_frame::OldVote;
-pub use super::message_frame::{
-    MessageCategory, MessageEnd, MessageFrame, MessageOutcome, PacketField,
-};
+pub use super::message_frame::{MessageCategory, MessageFrame, MessageOutcome};
+pub(crate) use super::message_frame::{MessageEnd, PacketField};
 pub use super::message_id::MessageId;
 use super::overview::{
     DeposedFrame, EnsembleFrame, LinkDirection, ProcessFrame, SituationFrame, VoteComparison,
@@ -29,12 +28,11 @@ use super::overview::{
 };
 use super::sentence::{Statement, serialize_narration};
 use super::snapshot_work::SnapshotFrame;
-pub use super::sync_frame::SyncFrame;
+pub(crate) use super::sync_frame::SyncFrame;
 use super::sync_frame::{DiscardFrame, SyncProgress};
 use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};
-use crate::compat::released::narration::{self as released_narration, Narration};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// The changes made by one step. Frame 0 contains the full initial state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -50,10 +48,6 @@ pub struct Frame {
     #[serde(serialize_with = "serialize_narration")]
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub narration: Vec<Statement>,
-    /// The narration in its released, untyped form. Empty in the responses to the web UI.
-    #[doc(hidden)]
-    #[cfg_attr(feature = "ts", ts(skip))]
-    pub told: Vec<Narration>,
     /// True if the narration covers only routine events, such as heartbeats and failed attempts.
     pub noise: bool,
     /// The step's marker on the timeline, if any.
@@ -162,19 +156,6 @@ pub struct Frame {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", ts(as = "Option<Vec<FiredWatch>>", optional))]
     pub(crate) fired_watches: Vec<FiredWatch>,
-}
-
-impl Frame {
-    /// Returns the value of [`Frame::told`] for a narration.
-    pub(super) fn told_of(narration: &[Statement]) -> Vec<Narration> {
-        released_narration::convert(narration)
-    }
-
-    /// Replaces the narration in both of its forms.
-    pub(crate) fn set_narration(&mut self, narration: Vec<Statement>) {
-        self.told = Frame::told_of(&narration);
-        self.narration = narration;
-    }
 }
 
 /// The kind of a marker on the timeline.
@@ -679,7 +660,6 @@ pub struct ClaimFrame {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Resource {
     /// An exclusive or a shared lock.
     Lock,

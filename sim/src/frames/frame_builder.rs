@@ -15,8 +15,10 @@ use super::fact_frames::{FactChanges, Facts};
 use super::facts::Sources;
 use super::faults::{self, FaultsFrame};
 use super::fired_watches::fired_watches;
-use super::frame::{ClientFrame, ClientState, Frame, LogEntry, MessageId};
-use super::frame::{LogEntryState, MessageFrame, QuorumReached, ServerFrame, ViolationFrame};
+use super::frame::{
+    ClientFrame, ClientState, Frame, LogEntry, LogEntryState, MessageFrame, MessageId,
+    QuorumReached, ServerFrame, ViolationFrame,
+};
 use super::log_entries::{StoredLog, transactions};
 use super::messages::{held_messages, in_flight_messages, message_changes};
 use super::old_votes::VotesInFlight;
@@ -34,11 +36,11 @@ use super::{
     beats, client, ending, learner_sync, narration, server, step_context, tallies, timeline_marks,
     violations, votes,
 };
-use crate::ids::{ClientId, Host};
 use crate::script::syntax::actions::ClientNames;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Builds frames from the last observed state of a run. It must see every step, or be recreated.
 #[derive(Clone, Debug)]
@@ -133,7 +135,6 @@ impl FrameBuilder {
             position: self.position,
             at_us: world.now(),
             step: None,
-            told: Frame::told_of(&narration),
             narration,
             noise,
             mark: timeline_marks::mark_for_step(events, self.committed > 0, self.violations > 0),
@@ -182,7 +183,7 @@ impl FrameBuilder {
     }
 
     /// Sets a client's display name for subsequent frames.
-    pub fn name(&mut self, id: ClientId, name: &str) {
+    pub(crate) fn name(&mut self, id: ClientId, name: &str) {
         self.names.insert(id, name.to_owned());
     }
 
@@ -253,7 +254,6 @@ impl FrameBuilder {
             action,
             action_details,
             step: Some(text),
-            told: if self.is_abridged { Vec::new() } else { Frame::told_of(&narration) },
             narration,
             noise,
             mark: timeline_marks::mark_for_step(events, grew, !broken.is_empty()),

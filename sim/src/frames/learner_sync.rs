@@ -6,10 +6,10 @@ use zablab_core::wire::quorum::QuorumPacket;
 
 use super::frame::SyncFrame;
 use super::sentence::{Sentence, SyncRange};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
-use crate::world::history::logs::SyncChoice;
+use crate::simulation::world::World;
+use crate::simulation::world::history::logs::SyncChoice;
 
 /// Returns the synchronization choices made in a step, or `None` if there were none.
 pub(super) fn sync_frames(world: &World, events: &[TraceEvent]) -> Option<Vec<SyncFrame>> {

@@ -16,11 +16,11 @@ use zablab_core::wire::txn;
 use super::LOG_ENTRIES_MAX;
 use super::frame::{LogEntry, LogEntryState, ServerFrame};
 use super::message_decoder::{txn_name, txn_path, txn_value};
-use crate::disk::Disk;
-use crate::io::recoverable_database;
-use crate::node::Node;
-use crate::world::World;
-use crate::world::history::lineage::Lineage;
+use crate::simulation::disk::Disk;
+use crate::simulation::io::recoverable_database;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
+use crate::simulation::world::history::lineage::Lineage;
 
 /// The operation name shown for a snapshot entry.
 const SNAPSHOT_OP: &str = "snapshot";

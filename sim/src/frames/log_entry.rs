@@ -55,7 +55,6 @@ pub enum LogEntryState {
 /// What precedes the transactions in a server's `log`.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct LogStart {
     /// The snapshot that has everything before the first entry without `in_snapshot`.
     pub snapshot: Option<Zxid>,

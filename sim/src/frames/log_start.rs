@@ -6,10 +6,10 @@ use super::LOG_ENTRIES_MAX;
 use super::frame::{LogEntry, LogEntryState};
 use super::log_entries::{describe, older_entry_state};
 use super::log_entry::LogStart;
-use crate::disk::Disk;
-use crate::node::Node;
-use crate::world::World;
-use crate::world::history::lineage::Lineage;
+use crate::simulation::disk::Disk;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
+use crate::simulation::world::history::lineage::Lineage;
 
 /// Returns `None` if the entries in `log` begin the history, or are all that a frame has room for.
 pub(super) fn log_start(

@@ -26,9 +26,9 @@ use super::frame::{MessageCategory, PacketField};
 use super::paxos_message::PaxosContent;
 use super::tally_frame::TallyId;
 use super::znodes::display_text;
-use crate::datagram::DatagramPayload;
-use crate::ids::Side;
-use crate::paxos;
+use crate::simulation::datagram::DatagramPayload;
+use crate::simulation::ids::Side;
+use crate::simulation::paxos;
 
 /// The sequence number of a connection's first message. Number 0 is the handshake segment.
 const FIRST_MESSAGE_SEQ: u64 = 1;

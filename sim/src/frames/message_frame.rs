@@ -7,7 +7,7 @@ use zablab_core::wire::election::{PeerState, Vote};
 use super::message_id::MessageId;
 use super::paxos_message::PaxosContent;
 use super::tally_frame::TallyId;
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 
 /// A message in flight.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::ids::HalfConnectionId;
+use crate::simulation::ids::HalfConnectionId;
 
 /// A message id such as `12a.7`: the half-connection and the sequence number
 /// (docs/reference/formats.md, section 2).

@@ -6,10 +6,10 @@ use zablab_core::trace::Phase;
 use super::frame::{MessageEnd, MessageFrame, MessageId, MessageOutcome};
 use super::message_decoder::{describe, describe_datagram, read_data};
 use super::tally_frame::TallyId;
-use crate::ids::{HalfConnectionId, Host, Side};
-use crate::link::{Link, Segment};
+use crate::simulation::ids::{HalfConnectionId, Host, Side};
+use crate::simulation::link::{Link, Segment};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 pub(super) fn half_connections(world: &World) -> impl Iterator<Item = (HalfConnectionId, &Link)> {
     world.net().links().flat_map(|(id, link)| {

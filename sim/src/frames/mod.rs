@@ -59,40 +59,45 @@ mod violations;
 mod votes;
 mod znodes;
 
-pub use action_details::ActionDetails;
+pub(crate) use action_details::ActionDetails;
 pub use compound_actions::merge_compound_actions;
-pub use console::ConsoleFrame;
+pub(crate) use console::ConsoleFrame;
 pub(crate) use ending::HarmKind;
-pub use fact_frames::{
-    AcceptorValue, FactChanges, Holding, LogColumns, Overlaps, PaxosOverlap, SessionState,
-    SessionStatus, WriteCounts, WrongEntry, ZabOverlap,
-};
+pub(crate) use fact_frames::{AcceptorValue, PaxosOverlap, WriteCounts, WrongEntry, ZabOverlap};
+pub use fact_frames::{Holding, LogColumns, Overlaps, SessionState, SessionStatus};
+pub use faults::FaultsFrame;
 #[cfg(feature = "ts")]
 pub(crate) use faults::RepairFrame;
-pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
+pub(crate) use faults::{FaultEndFrame, SiteFrame};
 pub use frame::{
-    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
-    LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
-    MessageOutcome, NotificationFrame, PacketField, PaxosFrame, PaxosState, QuorumKind,
-    QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState, Resource, ServerFrame, ServerState,
-    SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, ViolationFrame, ViolationMessage,
-    WatchFrame, WatchType,
+    CallFrame, ClientFrame, ClientState, Frame, LogEntry, LogEntryState, MessageCategory,
+    MessageFrame, MessageId, MessageOutcome, PaxosState, QuorumKind, QuorumProgress, QuorumReached,
+    QuorumSlotState, Resource, ServerFrame, ServerState, TimelineMark,
+};
+pub(crate) use frame::{
+    ClaimFrame, DiskFrame, LearnerFrame, MembersFrame, MessageEnd, NotificationFrame, PacketField,
+    PaxosFrame, QuorumSlot, SessionFrame, SyncFrame, TallyVote, TimerFrame, ViolationFrame,
+    ViolationMessage, WatchFrame, WatchType,
 };
 pub use frame_builder::FrameBuilder;
 pub use log_entry::LogStart;
 pub(crate) use message_decoder::error_name;
 pub(crate) use messages::has_messages_in_flight;
 pub use overview::{
-    ClientFateFrame, DeposedFrame, EndingFrame, EnsembleFrame, EnsemblePhase, LinkDirection,
-    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, StageFrame, SyncForecast,
-    VoteComparison, VoteDecision, VoteField, WaitFrame,
+    ClientFateFrame, EndingFrame, EnsembleFrame, EnsemblePhase, Severity, SituationFrame,
+    StageFrame, VoteField,
 };
-pub use paxos_message::{NamedBallot, PaxosContent};
-pub use sync_frame::{DiscardFrame, SyncProgress};
-pub use tally_frame::{ChosenValue, TallyFrame, TallyId};
-pub use znodes::{
-    AclEntry, CommittedTreeFrame, DATA_MAX, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind,
+pub(crate) use overview::{
+    DeposedFrame, LinkDirection, OutageFrame, ProcessFrame, ReasonFrame, SyncForecast,
+    VoteComparison, VoteDecision, WaitFrame,
 };
+pub(crate) use paxos_message::{NamedBallot, PaxosContent};
+pub use step_syntax::step_text;
+pub use sync_frame::DiscardFrame;
+pub(crate) use sync_frame::SyncProgress;
+pub(crate) use tally_frame::{ChosenValue, TallyFrame};
+pub(crate) use znodes::{AclEntry, CommittedTreeFrame, TreeFrame, ZnodeKind};
+pub use znodes::{ZNODES_MAX, ZnodeFrame};
 #[cfg(feature = "ts")]
 pub(crate) use {
     ballots::{BallotFrame, BallotResponses},
@@ -101,13 +106,7 @@ pub(crate) use {
     message_frame::OldVote,
 };
 
-pub use crate::compat::released::narration::{Narration, NarrationArg, NarrationItem};
-pub use crate::compat::released::tools::step_text;
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{format_step, lab_frames::*};
-
 /// The maximum number of log entries per server in a frame.
-pub const LOG_ENTRIES_MAX: usize = 24;
+pub(crate) const LOG_ENTRIES_MAX: usize = 24;
 /// The maximum number of completed calls per client in a frame.
-pub const COMPLETED_CALLS_MAX: usize = 8;
+pub(crate) const COMPLETED_CALLS_MAX: usize = 8;

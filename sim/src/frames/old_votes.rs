@@ -10,8 +10,8 @@ use zablab_core::wire::election::{PeerState, Vote};
 
 use super::frame::{MessageEnd, MessageFrame, MessageId, ServerFrame};
 use super::message_frame::OldVote;
-use crate::ids::Host;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 
 #[derive(Clone, Debug)]
 struct SentVote {

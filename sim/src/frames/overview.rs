@@ -8,8 +8,8 @@ use zablab_core::wire::election::Vote;
 use super::ending::HarmKind;
 use super::occurrence::Occurrence;
 use super::sentence::Statement;
-use crate::ids::Host;
-use crate::world::history::Stage;
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::Stage;
 
 /// The state of the ensemble as a whole.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -157,7 +157,6 @@ pub struct ProcessFrame {
 /// How the leader would synchronize a server that joined it now.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SyncForecast {
     /// The server, which may be down.
     pub learner: ServerId,
@@ -171,7 +170,6 @@ pub struct SyncForecast {
 /// The state of the service, and the reasons for everything that does not work.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SituationFrame {
     /// Which servers serve, if any.
     #[cfg_attr(feature = "ts", ts(type = "Narration"))]
@@ -206,7 +204,6 @@ pub struct SituationFrame {
 /// A period in which no server can commit. The first election is one only if it takes 3 s.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OutageFrame {
     /// The position at which it began.
     pub from: u64,
@@ -230,7 +227,6 @@ impl SituationFrame {
 /// Whether a client's session and what depends on it have survived, and why.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ClientFateFrame {
     /// The client. With many clients, the last statement names those that have fared alike.
     pub host: Host,
@@ -244,7 +240,6 @@ pub struct ClientFateFrame {
 /// How a run has gone wrong.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct EndingFrame {
     /// The kind of harm, such as `write-lost`. docs/reference/formats.md lists the kinds.
     #[cfg_attr(feature = "ts", ts(type = "HarmKind"))]
@@ -300,7 +295,6 @@ pub struct EndingFrame {
 /// A part of an outage that had one cause.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct StageFrame {
     /// When it began.
     pub from_us: MonoTime,
@@ -315,7 +309,6 @@ pub struct StageFrame {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Severity {
     /// A guarantee is broken.
     Violation,
@@ -330,7 +323,6 @@ pub enum Severity {
 /// The answer to "why?" for one host.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct WaitFrame {
     /// The server or client.
     pub host: Host,
@@ -347,7 +339,6 @@ pub struct WaitFrame {
 /// A statement about the present state.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ReasonFrame {
     /// What is the case.
     #[cfg_attr(feature = "ts", ts(type = "Narration"))]

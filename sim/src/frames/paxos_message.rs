@@ -4,12 +4,11 @@ use serde::Serialize;
 use zablab_core::paxos::Ballot;
 use zablab_core::paxos::message::Message;
 
-use crate::paxos::process_name;
+use crate::simulation::paxos::process_name;
 
 /// The ballots and the value in a Paxos message.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct PaxosContent {
     /// The ballot that the message asks about or answers. A read has none.
     pub ballot: Option<NamedBallot>,
@@ -24,7 +23,6 @@ pub struct PaxosContent {
 /// A ballot, with the name of its proposer instead of the id.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct NamedBallot {
     /// The round, starting at 1.
     pub round: u32,

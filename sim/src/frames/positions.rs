@@ -1,6 +1,6 @@
 //! Converts the steps that the world's history names to positions in a run.
 
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The history also counts the steps before a run began, such as those of `given established`.
 #[derive(Clone, Copy, Debug)]

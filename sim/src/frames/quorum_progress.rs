@@ -9,9 +9,9 @@ use zablab_core::types::{ServerId, Zxid};
 use zablab_core::view::{PendingQuorum, ServerView};
 
 use super::frame::{QuorumKind, QuorumProgress, QuorumSlot, QuorumSlotState};
-use crate::ids::{Host, PeerPort};
-use crate::node::Node;
-use crate::world::World;
+use crate::simulation::ids::{Host, PeerPort};
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
 
 /// Returns the quorum that a server is waiting for, if any.
 pub(super) fn quorum_progress(

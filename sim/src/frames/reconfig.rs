@@ -7,7 +7,7 @@ use zablab_core::wire::client::OpCode;
 
 use super::sentence::Sentence;
 use super::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// Returns the sentences for a key event of server `sid`, if it belongs to a reconfiguration.
 pub(super) fn summarize(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> Vec<Sentence> {

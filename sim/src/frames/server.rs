@@ -17,11 +17,11 @@ use super::overview::ProcessFrame;
 use super::positions::Positions;
 use super::sync_progress::sync_progress;
 use super::{log_entries, quorum_progress, snapshot_work};
-use crate::disk::Disk;
-use crate::ids::Host;
-use crate::node::{DiskActivity, Node};
-use crate::paxos::{RecordIo, process_name};
-use crate::world::World;
+use crate::simulation::disk::Disk;
+use crate::simulation::ids::Host;
+use crate::simulation::node::{DiskActivity, Node};
+use crate::simulation::paxos::{RecordIo, process_name};
+use crate::simulation::world::World;
 
 /// Builds a server's frame, except for its [`super::beliefs::Beliefs`]. For a stopped server,
 /// `stored` has the contents of its disk.

@@ -6,10 +6,10 @@ use zablab_core::trace::Role;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::sentence::{Decimal, SnapshotTime};
-use crate::node::Node;
 use crate::script::syntax::sizes::Size;
 use crate::simulation::data_size::{Progress, SnapshotWork};
-use crate::world::World;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
 
 /// A server's work on a snapshot, in a run whose data has a size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

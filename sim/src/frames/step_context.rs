@@ -2,7 +2,6 @@
 
 use zablab_core::departure::Departure;
 use zablab_core::paxos::Stage;
-use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
@@ -16,9 +15,9 @@ use super::frame::{
 };
 use super::quorum_progress::proposed_voters;
 use super::sentence::{Decimal, Group, Quorum};
-use crate::ids::{ClientId, Host};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A disk or link counts as slow from this delay on, in µs.
 pub(super) const SLOW_US: u64 = 200_000;
@@ -87,11 +86,6 @@ impl PreviousState {
 }
 
 impl StepContext<'_> {
-    /// Returns the code of the message in the event at `index`, if it has one.
-    pub(super) fn reason(&self, index: usize) -> Option<Reason> {
-        self.world.history().codes.reason(&self.events[index])
-    }
-
     /// Returns the departure from ZooKeeper that has taken effect on the event's host in this step.
     pub(super) fn departure(&self, event: &TraceEvent) -> Option<Departure> {
         self.world.history().departures.in_step(event.host?)

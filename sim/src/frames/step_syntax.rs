@@ -23,7 +23,7 @@ pub(crate) fn to_exact_step(step: &Step) -> Option<ExactStep> {
         Step::CompleteSnapshot { server } => ExactStep::CompleteSnapshot { server },
         Step::Fault(fault) => match fault {
             Fault::Hold { lane, seq } => ExactStep::Hold { lane, seq },
-            Fault::Lose { lane, seq } => ExactStep::Lose { lane, seq },
+            Fault::Drop { lane, seq } => ExactStep::Drop { lane, seq },
             Fault::Release { lane } => ExactStep::Release { lane },
             Fault::Reset { link } => ExactStep::Reset { link },
             Fault::Duplicate { lane, seq } => ExactStep::Duplicate { lane, seq },

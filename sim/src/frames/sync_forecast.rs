@@ -7,9 +7,9 @@ use zablab_core::types::{ServerId, Zxid};
 use super::frame::ServerFrame;
 use super::learner_sync::mode_name;
 use super::overview::{EnsembleFrame, SyncForecast};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::io::{read_log, recoverable_database};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A forecast may read the leader's whole log after every commit, so longer runs have none.
 const COMMITS_MAX: usize = 2000;

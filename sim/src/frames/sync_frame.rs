@@ -38,7 +38,6 @@ pub struct SyncFrame {
 /// A learner's synchronization, from its ACKEPOCH to the first broadcast write after it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SyncProgress {
     /// The learner's leader.
     pub leader: ServerId,
@@ -67,7 +66,6 @@ pub struct SyncProgress {
 /// The transactions that TRUNC or SNAP has removed from a server.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct DiscardFrame {
     /// The server.
     pub sid: ServerId,

@@ -8,8 +8,8 @@ use super::learner_sync::{mode_name, sync_frame};
 use super::log_entries::describe;
 use super::positions::Positions;
 use super::sync_frame::{DiscardFrame, SyncProgress};
-use crate::world::World;
-use crate::world::history::logs::{Discard, SyncStage};
+use crate::simulation::world::World;
+use crate::simulation::world::history::logs::{Discard, SyncStage};
 
 pub(super) fn sync_progress(
     world: &World,

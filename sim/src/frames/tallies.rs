@@ -12,8 +12,8 @@ use super::frame::{
 };
 use super::situation::has_equal_votes;
 use super::tally_frame::{ChosenValue, TallyFrame, TallyId};
-use crate::ids::Host;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 
 /// Returns the tallies that can still change.
 pub(super) fn open_tallies(

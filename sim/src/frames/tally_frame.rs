@@ -6,7 +6,6 @@ use zablab_core::types::{ElectionEpoch, Epoch, ServerId, Zxid};
 
 /// What a server asks a quorum for. It distinguishes the tallies of one server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum TallyId {
     /// Votes for a candidate, in an election round.
     Votes(ServerId, ElectionEpoch),
@@ -39,7 +38,6 @@ impl Serialize for TallyId {
 /// The answers that a server has to one request for a quorum.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct TallyFrame {
     /// The server that has asked.
     pub sid: ServerId,
@@ -58,7 +56,6 @@ pub struct TallyFrame {
 /// A Paxos value, at the step in which it is first chosen.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct ChosenValue {
     /// The value, as text.
     pub value: String,

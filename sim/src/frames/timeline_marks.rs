@@ -3,9 +3,9 @@
 use zablab_core::trace::Event;
 
 use super::frame::TimelineMark;
-use crate::ids::Host;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// Returns a step's timeline marker. `grew` is true if the step committed a transaction.
@@ -47,8 +47,8 @@ fn event_mark(event: &TraceEvent) -> Option<TimelineMark> {
 
 fn fault_mark(fault: Fault) -> Option<TimelineMark> {
     Some(match fault {
-        Fault::Cut { .. }
-        | Fault::CutOneWay { .. }
+        Fault::Partition { .. }
+        | Fault::PartitionOneWay { .. }
         | Fault::Firewall { .. }
         | Fault::BlockPort { .. } => TimelineMark::Cut,
         Fault::Heal { .. }
@@ -57,7 +57,7 @@ fn fault_mark(fault: Fault) -> Option<TimelineMark> {
         | Fault::HealAll => TimelineMark::Healed,
         // The crash that follows has its own marker.
         Fault::Crash { .. } | Fault::PowerOff { .. } | Fault::LoseSectors { .. } => return None,
-        Fault::Trouble { .. } => TimelineMark::Disturbed,
+        Fault::Chaos { .. } => TimelineMark::Disturbed,
         _ if ActionTraits::of_fault(fault).category == ActionCategory::Repair => return None,
         _ => TimelineMark::Disturbed,
     })

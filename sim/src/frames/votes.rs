@@ -9,10 +9,10 @@ use zablab_core::wire::election::Vote;
 use super::frame::{ServerFrame, ServerState};
 use super::overview::{VoteComparison, VoteDecision, VoteField};
 use super::step_context::StepContext;
-use crate::ids::Host;
-use crate::old_revisions;
+use crate::simulation::ids::Host;
+use crate::simulation::old_revisions;
 use crate::simulation::trace::EventKind;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Compares a LOOKING server's vote with the best candidate that it beats, among the server itself
 /// and the running servers that it has heard from. Comparisons are drawn in the correct order of

@@ -10,13 +10,13 @@ use zablab_core::tree::znode::{Owner, Znode};
 use zablab_core::txn::Acl;
 use zablab_core::types::{ServerId, SessionId, Zxid};
 
-use crate::ids::Host;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 
 /// The maximum number of znodes shown per server. Frames contain every znode.
 pub const ZNODES_MAX: usize = usize::MAX;
 /// The maximum number of characters shown of a znode's data or a read result.
-pub const DATA_MAX: usize = 1_000;
+pub(crate) const DATA_MAX: usize = 1_000;
 /// The number of digits that a server appends to the name of a sequential znode.
 const SEQUENCE_DIGITS: usize = 10;
 

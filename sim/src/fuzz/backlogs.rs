@@ -18,13 +18,13 @@ use super::coverage::{BACKLOG, Coverage};
 use super::random::{one_in, pick};
 use super::reconnects::{reset_connection, server_of};
 use super::workload::{self, Workload};
-use crate::client::Client;
-use crate::ids::ClientId;
-use crate::op::ClientOp;
 use crate::script::syntax::ast::Given;
+use crate::simulation::client::Client;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::ClientId;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Separates this generator's sequence from that of the run's main generator.
 const SEED_MASK: u64 = 0xbac1_0bac_10ba_c10b;

@@ -10,14 +10,14 @@ use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::Failure;
-use crate::disk::Disk;
-use crate::ids::Host;
-use crate::node::Node;
 use crate::script::syntax::actions::{DRAWN, OPTIONAL};
-use crate::sim_config::SimConfig;
+use crate::simulation::disk::Disk;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
+use crate::simulation::node::Node;
+use crate::simulation::sim_config::SimConfig;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 macro_rules! kinds {
     (situations { $($name:ident $label:literal),* $(,)? }
@@ -76,18 +76,18 @@ kinds! {
     }
     faults {
         Crash "crash",
-        Cut "cut",
+        Partition "cut",
         Reset "reset",
-        Lose "lose",
+        Drop "lose",
         Hold "hold",
         SlowDisk "slow-disk",
         FailDisk "fail-disk",
         FillDisk "fill-disk",
         FlipByte "flip-byte",
         Pause "pause",
-        WipeDisk "wipe-disk",
+        Wipe "wipe-disk",
         SkewClock "skew-clock",
-        DropClient "drop-client",
+        CrashClient "drop-client",
         ZooCfg "zoo-cfg",
         PowerOff "power-off",
         LoseSectors "lose-sectors",
@@ -390,16 +390,16 @@ const SLOW_SYNC_US: u64 = 10_000;
 /// effect, and faults from the action table when they are generated. Repairs are not counted.
 fn coverage_point(fault: Fault) -> Option<Kind> {
     match fault {
-        Fault::Cut { .. } => Some(Kind::Cut),
+        Fault::Partition { .. } => Some(Kind::Partition),
         Fault::Reset { .. } => Some(Kind::Reset),
-        Fault::Lose { .. } => Some(Kind::Lose),
+        Fault::Drop { .. } => Some(Kind::Drop),
         Fault::Hold { .. } => Some(Kind::Hold),
         Fault::SlowDisk { sync_us, .. } if sync_us > SLOW_SYNC_US => Some(Kind::SlowDisk),
         Fault::FillDisk { .. } => Some(Kind::FillDisk),
         Fault::FlipByte { .. } => Some(Kind::FlipByte),
         Fault::Pause { .. } => Some(Kind::Pause),
-        Fault::WipeDisk { .. } => Some(Kind::WipeDisk),
-        Fault::DropClient { .. } => Some(Kind::DropClient),
+        Fault::Wipe { .. } => Some(Kind::Wipe),
+        Fault::CrashClient { .. } => Some(Kind::CrashClient),
         Fault::ZooCfg { .. } => Some(Kind::ZooCfg),
         _ => None,
     }
@@ -414,10 +414,10 @@ pub(crate) fn unexpected_stop(world: &World, events: &[TraceEvent]) -> Option<Fa
     }
     events.iter().find_map(|event| match (&event.what, event.host) {
         (
-            EventKind::StartRefused { why } | EventKind::Stopped { why },
+            EventKind::StartRefused { why } | EventKind::Stopped { why, .. },
             Some(Host::Server(server)),
         ) if world.checker().is_disk_trusted(server) && !is_allowed_to_stop(world, server) => {
-            Some(Failure::Gone { server, why: why.clone() })
+            Some(Failure::Gone { server, why: why.text.clone() })
         }
         _ => None,
     })

@@ -4,7 +4,7 @@ use super::coverage::{self, Coverage};
 use super::{Failure, schedule};
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A world, with the steps executed so far and their coverage.
 pub(super) struct Execution {

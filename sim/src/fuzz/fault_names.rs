@@ -16,7 +16,6 @@ pub struct UnknownFault {
 }
 
 /// Iterates over the script keywords that select faults of another name, each with those faults.
-#[doc(hidden)]
 pub fn fault_aliases() -> impl Iterator<Item = (&'static str, &'static str)> {
     PART_OF.iter().copied()
 }

@@ -18,11 +18,10 @@ use crate::script::syntax::ast::Given;
 use crate::simulation::fault::Fault;
 use crate::simulation::scheduler::{Fifo, Random};
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The result of a fuzzer run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FuzzReport {
     /// The parameters of the run.
     pub plan: FuzzParams,

@@ -14,7 +14,7 @@ use crate::invariants::{NON_VOTER_JOIN_MS, TimeLimits};
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The number of steps between two recovery checks.
 const CHECK_INTERVAL: u64 = 64;
@@ -115,7 +115,7 @@ impl Healer<'_> {
     fn expire_sessions(&mut self) -> Result<(), Failure> {
         self.is_writing = false;
         for client in self.execution.world.clients().map(|(id, _)| id).collect::<Vec<_>>() {
-            self.execution.apply(Step::from(Fault::DropClient { client }))?;
+            self.execution.apply(Step::from(Fault::CrashClient { client }))?;
         }
         let is_clean = |healer: &Healer| {
             let running = healer.execution.world.nodes().filter_map(|(_, node)| node.process());
@@ -133,7 +133,7 @@ impl Healer<'_> {
             if targets::observers(&self.execution.world).any(|sid| sid == server)
                 && !self.execution.world.checker().is_disk_trusted(server)
             {
-                self.execution.apply(Step::from(Fault::WipeDisk { server }))?;
+                self.execution.apply(Step::from(Fault::Wipe { server }))?;
             }
             self.remedies.on_start(&self.execution.world, server);
             self.execution.apply(Step::from(Fault::Start { server }))?;
@@ -323,19 +323,18 @@ mod tests {
     use zablab_core::prng::Prng;
 
     use super::*;
-    use crate::bugs::BugSet;
     use crate::fuzz::{Coverage, FaultSet, FuzzParams};
     use crate::script;
+    use zablab_core::injected_bugs::Bugs;
 
     #[test]
     fn restarts_a_server_in_an_election_livelock() {
         let text = include_str!("../../tests/scripts/finalize-wait-livelock.txt");
         let (livelock, _) = text.split_once("# S2 joins once").expect("the script has two parts");
         let script = script::parse(livelock).expect("the script is valid");
-        let world = script::play(&script, false).expect("it passes").timeline.world().clone();
+        let world = crate::runs::play(&script, false).expect("it passes").timeline.world().clone();
         let coverage = Coverage::new(world.config());
-        let plan =
-            FuzzParams { servers: 3, seed: 1, bugs: BugSet::default(), faults: FaultSet::ALL };
+        let plan = FuzzParams { servers: 3, seed: 1, bugs: Bugs::default(), faults: FaultSet::ALL };
         let mut healer = Healer {
             execution: &mut Execution::new(world, coverage),
             steps_max: usize::MAX,

@@ -22,12 +22,12 @@ use super::coverage::{
 };
 use super::random::{one_in, pick};
 use super::{FuzzParams, targets};
-use crate::ids::{ClientId, Host};
 use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
+use crate::simulation::world::World;
 use boundaries::{Aim, Boundaries};
 use mistakes::Mistake;
 
@@ -481,6 +481,7 @@ fn start(server: ServerId) -> Stage {
 }
 
 fn cut_off(server: ServerId, peers: &[ServerId]) -> Vec<Stage> {
-    let cut = |peer: &ServerId| Fault::Cut { a: Host::Server(server), b: Host::Server(*peer) };
+    let cut =
+        |peer: &ServerId| Fault::Partition { a: Host::Server(server), b: Host::Server(*peer) };
     peers.iter().map(cut).map(Stage::Inject).collect()
 }

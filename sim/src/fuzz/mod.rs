@@ -32,22 +32,16 @@ use std::fmt;
 
 use zablab_core::types::ServerId;
 
-pub(crate) use coverage::DATA_SIZE;
-pub(crate) use coverage::unexpected_stop;
 pub use coverage::{Coverage, FaultSet, Kind};
-pub use fault_names::{UnknownFault, fault_aliases};
+pub(crate) use coverage::{DATA_SIZE, unexpected_stop};
+pub use fault_names::fault_aliases;
+pub use fault_phase::{FuzzReport, run, run_with_requests};
 pub(crate) use portable_step::PortableStep;
-pub use schedule::UnrepresentableStep;
-pub use workload::RequestSource;
+pub use schedule::Schedule;
+pub use shrink::{ShrinkResult, shrink};
 
-use crate::bugs::BugSet;
 use crate::invariants::Violation;
-
-#[doc(hidden)]
-pub use crate::compat::fuzz::*;
-pub use crate::compat::released::fuzz::{
-    FuzzReport, Schedule, ShrinkResult, run, run_with_requests, shrink,
-};
+use zablab_core::injected_bugs::Bugs;
 
 /// The parameters of a fuzzer run. Equal parameters produce identical runs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -57,7 +51,7 @@ pub struct FuzzParams {
     /// The seed for all random choices.
     pub seed: u64,
     /// The bugs injected into the servers.
-    pub bugs: BugSet,
+    pub bugs: Bugs,
     /// The enabled faults.
     pub faults: FaultSet,
 }

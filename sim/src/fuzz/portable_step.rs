@@ -6,11 +6,11 @@
 use zablab_core::process::PortKind;
 use zablab_core::types::ServerId;
 
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
-use crate::link::Link;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::link::Link;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A step that does not depend on connection ids or sequence numbers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,7 +41,7 @@ pub(crate) struct Route {
 pub(crate) enum RouteOp {
     Deliver { position: usize },
     GiveUp,
-    Lose { position: usize },
+    Drop { position: usize },
     Hold { position: usize },
     Duplicate { position: usize },
     Release,
@@ -102,8 +102,8 @@ impl PortableStep {
                 }
                 Step::GiveUp { lane } => on(lane, RouteOp::GiveUp),
                 Step::Fault(fault) => match fault {
-                    Fault::Lose { lane, seq } => position(lane, seq)
-                        .and_then(|position| on(lane, RouteOp::Lose { position })),
+                    Fault::Drop { lane, seq } => position(lane, seq)
+                        .and_then(|position| on(lane, RouteOp::Drop { position })),
                     Fault::Hold { lane, seq } => position(lane, seq)
                         .and_then(|position| on(lane, RouteOp::Hold { position })),
                     Fault::Duplicate { lane, seq } => position(lane, seq)
@@ -146,7 +146,7 @@ impl PortableStep {
         let step = match *what {
             RouteOp::Deliver { position } => Step::Deliver { lane, seq: seq(position)? },
             RouteOp::GiveUp => Step::GiveUp { lane },
-            RouteOp::Lose { position } => Step::from(Fault::Lose { lane, seq: seq(position)? }),
+            RouteOp::Drop { position } => Step::from(Fault::Drop { lane, seq: seq(position)? }),
             RouteOp::Hold { position } => Step::from(Fault::Hold { lane, seq: seq(position)? }),
             RouteOp::Duplicate { position } => {
                 Step::from(Fault::Duplicate { lane, seq: seq(position)? })
@@ -169,7 +169,7 @@ impl PortableStep {
                 }
                 Step::Act { client, .. } => host == Host::Client(*client),
                 _ => match step.fault() {
-                    Some(Fault::Cut { a, b }) => a == host || b == host,
+                    Some(Fault::Partition { a, b }) => a == host || b == host,
                     Some(
                         Fault::Crash { server, .. }
                         | Fault::PowerOff { server, .. }

@@ -16,11 +16,11 @@ use super::FuzzParams;
 use super::coverage::Kind;
 use super::random::{one_in, pick};
 use super::workload::Workload;
-use crate::ids::{ClientId, Host};
-use crate::op::ClientOp;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Separates this generator's sequence from that of the run's main generator.
 const SEED_MASK: u64 = 0x7ec0_77ec_7ec0_77ec;
@@ -86,7 +86,7 @@ impl Reconnects {
                 // Reused xids ask the most of a server.
                 let odds = if *added == ReconnectTrait::RestartXids { 2 } else { 4 };
                 if one_in(&mut self.prng, odds) {
-                    steps.push(Step::Act { client, op: Arc::new(ClientOp::on_reconnect(*added)) });
+                    steps.push(Step::Act { client, op: Arc::new(ClientOp::OnReconnect(*added)) });
                 }
             }
         }
@@ -183,12 +183,13 @@ mod tests {
     use zablab_core::sorted::SortedSet;
     use zablab_core::trace::Role;
 
-    use crate::bugs::BugSet;
-    use crate::current::{fuzz, script, zlab};
+    use crate::formats::zlab;
+    use crate::fuzz;
     use crate::fuzz::fault_phase::{FuzzReport, run_with_filter};
     use crate::fuzz::{Failure, FaultSet, FuzzParams};
     use crate::invariants::Invariant;
     use crate::script::syntax::ast::Given;
+    use zablab_core::injected_bugs::Bugs;
 
     /// These seeds have failed, so trying them first shortens the search.
     const LIKELY_SEEDS: [u64; 5] = [18, 16, 43, 50, 139];
@@ -198,7 +199,7 @@ mod tests {
     fn wrong_replies(servers: u32) -> impl Iterator<Item = FuzzReport> {
         let settings = [Given::Revision(Revision::from_number(3).expect("a known revision"))];
         let faults: FaultSet = "reset,slow-disk".parse().expect("the fault names are valid");
-        let bugs = BugSet::default();
+        let bugs = Bugs::default();
         let seeds = LIKELY_SEEDS.into_iter().chain(1..=400);
         let plans = seeds.map(move |seed| FuzzParams { servers, seed, bugs, faults });
         plans.map(move |plan| run_with_filter(plan, &settings, |_| true)).filter(|report| {
@@ -237,7 +238,7 @@ mod tests {
         assert!(short.steps.len() * 2 < report.schedule.steps.len());
 
         let file = zlab::encode(&short.to_zlab().expect("schedule exports")).expect("encodes");
-        let opened = script::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
+        let opened = crate::runs::open(&zlab::decode(&file).expect("decodes")).expect("run opens");
         assert!(opened.same);
         assert_eq!(opened.played.timeline.world().violations()[0].invariant, Invariant::K7);
     }

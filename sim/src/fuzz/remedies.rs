@@ -9,7 +9,7 @@ use zablab_core::types::ServerId;
 use super::targets;
 use crate::invariants::Exclusion;
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The operator's progress during the healing phase.
 #[derive(Debug, Default)]
@@ -59,7 +59,7 @@ impl Remedies {
         let mut faults = Vec::new();
         for server in broken {
             self.attempted.remove(&server);
-            faults.extend([crash(server), Fault::WipeDisk { server }]);
+            faults.extend([crash(server), Fault::Wipe { server }]);
             if world.checker().exclusion(server).is_some() {
                 faults.push(Fault::ZooCfg { server, names });
             }

@@ -11,7 +11,7 @@ use super::incidents::shuffled;
 use super::random::one_in;
 use super::targets;
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Stability is checked with probability 1/N per step, because the check costs more than a step.
 const CHECK_ONE_IN: u64 = 16;

@@ -6,23 +6,20 @@ use super::Failure;
 use super::coverage::unexpected_stop;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
-use crate::formats::zlab::run::Branch;
-use crate::formats::zlab::run::RecordedRun;
+use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::frames::step_syntax;
-use crate::ids::ClientId;
-use crate::op::ClientOp;
 use crate::script::InitialState;
 use crate::script::syntax::actions::{Action, ClientNames, client_name};
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Script};
+use crate::script::syntax::ast::{Command, Given, Script};
+use crate::simulation::ids::ClientId;
+use crate::simulation::op::ClientOp;
 use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
+use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
-use crate::world::World;
 
 /// An initial configuration and the steps to execute from it.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Schedule {
     /// The initial configuration as `given` script lines, including injected bugs.
     pub given: Vec<Given>,

@@ -14,11 +14,11 @@ use super::fault_phase::FuzzReport;
 use super::healing::Healing;
 use super::portable_step::PortableStep;
 use super::schedule::{Schedule, first_violation};
-use crate::ids::Host;
 use crate::script::syntax::ast::Given;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The maximum number of replays while shrinking one schedule.
 const REPLAYS_MAX: u64 = 20_000;
@@ -31,7 +31,6 @@ const CHECKPOINTS: usize = 32;
 
 /// A minimized failing schedule.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ShrinkResult {
     /// The shortest schedule found whose failure has the same name as the original.
     pub schedule: Schedule,

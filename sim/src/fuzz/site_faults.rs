@@ -9,13 +9,12 @@ use zablab_core::types::ServerId;
 use super::FuzzParams;
 use super::coverage::{Coverage, Kind};
 use super::random::one_in;
-use crate::script::Action;
-use crate::script::faults_of;
 use crate::script::syntax::actions::traits::ActionTraits;
 use crate::script::syntax::ast::{Given, ServerSelector, SiteName};
+use crate::script::{Action, faults_of};
 use crate::simulation::fault::{CrashOutcome, Fault};
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Separates this generator's sequence from that of the run's main generator.
 const SEED_MASK: u64 = 0x5173_5173_5173_5173;

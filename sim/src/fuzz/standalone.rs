@@ -8,8 +8,15 @@ use super::coverage::{FaultSet, Kind};
 use crate::script::syntax::ast::Given;
 
 /// The faults that leave the server running.
-const FAULTS: [Kind; 7] =
-    [Kind::Cut, Kind::Reset, Kind::Lose, Kind::Hold, Kind::SlowDisk, Kind::Pause, Kind::DropClient];
+const FAULTS: [Kind; 7] = [
+    Kind::Partition,
+    Kind::Reset,
+    Kind::Drop,
+    Kind::Hold,
+    Kind::SlowDisk,
+    Kind::Pause,
+    Kind::CrashClient,
+];
 
 /// Returns true if the run's server is standalone, instead of an ensemble of one voter.
 pub(super) fn is_chosen(plan: &FuzzParams) -> bool {

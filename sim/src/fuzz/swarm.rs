@@ -19,7 +19,7 @@ use super::coverage::{Coverage, Kind};
 use super::random::one_in;
 use super::rolling_restart::RollingRestart;
 use crate::simulation::fault::Fault;
-use crate::world::World;
+use crate::simulation::world::World;
 use fault_builder::{FaultBuilder, lose_sectors};
 use fault_mix::{FaultKind, FaultMix};
 
@@ -181,7 +181,7 @@ fn generate_rolling_restart(prng: &mut Prng, params: &FuzzParams) -> Option<Roll
     }
 
     // M50 shows only while the servers' member lists differ.
-    if params.bugs.has_bug(Bug::UnlistedPeersRejected) || one_in(prng, ROLLING_RESTART_ONE_IN) {
+    if params.bugs.has(Bug::UnlistedPeersRejected) || one_in(prng, ROLLING_RESTART_ONE_IN) {
         Some(RollingRestart::generate(prng, params.servers))
     } else {
         None

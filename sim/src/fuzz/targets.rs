@@ -3,9 +3,9 @@
 use zablab_core::config::PeerRole;
 use zablab_core::types::ServerId;
 
-use crate::ids::Host;
-use crate::node::Node;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
 
 /// Returns the servers that never vote.
 pub(super) fn observers(world: &World) -> impl Iterator<Item = ServerId> + '_ {

@@ -16,13 +16,13 @@ use zablab_core::wire::client::{
 use super::coverage::Kind;
 use super::random::one_in;
 use super::{Failure, FuzzParams, targets};
-use crate::client::{Call, Client};
-use crate::ids::ClientId;
-use crate::op::ClientOp;
 use crate::script::syntax::ast::Reconfig;
+use crate::simulation::client::{Call, Client};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::ClientId;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Znodes with this prefix are created once and never deleted.
 const PERMANENT_PREFIX: &str = "/kept-";
@@ -43,7 +43,7 @@ const BURST_ONE_IN: u64 = 3;
 const BURST_PENDING_MAX: usize = 24;
 
 /// Generates a client's next request from its earlier calls and a number that is unique in the run.
-pub type RequestSource = fn(&mut Prng, &[Call], u64) -> Request;
+pub(crate) type RequestSource = fn(&mut Prng, &[Call], u64) -> Request;
 
 /// The client workload of one run.
 #[derive(Clone, Debug)]
@@ -72,7 +72,7 @@ impl Workload {
         Workload {
             clients: 1 + prng.below(4) as u32,
             servers: (1..=i64::from(plan.servers)).map(ServerId).collect(),
-            may_kill_clients: plan.faults.contains(Kind::DropClient),
+            may_kill_clients: plan.faults.contains(Kind::CrashClient),
             operation_one_in: [4, 10, 30, 100][prng.below(4) as usize],
             session_one_in: [10, 40, 200][prng.below(3) as usize],
             timeout_ticks: 2 + prng.below(6) as u32,
@@ -142,7 +142,7 @@ impl Workload {
             return Some(self.next_request(prng, world, client));
         }
         match prng.below(4) {
-            0 if self.may_kill_clients => Some(Step::from(Fault::DropClient { client })),
+            0 if self.may_kill_clients => Some(Step::from(Fault::CrashClient { client })),
             1 => Some(disconnect(client)),
             2 => Some(Step::Act { client, op: Arc::new(ClientOp::Close) }),
             _ => Some(self.connect(prng, world, client)),

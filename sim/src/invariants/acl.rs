@@ -19,9 +19,9 @@ use zablab_core::wire::client::{
 };
 
 use super::{Invariant, ViolationLog, oracle};
-use crate::client::Call;
-use crate::ids::ClientId;
-use crate::sim_config::client_address;
+use crate::simulation::client::Call;
+use crate::simulation::ids::ClientId;
+use crate::simulation::sim_config::client_address;
 
 /// The ACLs of each znode, keyed by the zxid that set them. `None` marks a deletion.
 #[derive(Default)]

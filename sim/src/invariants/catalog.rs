@@ -30,7 +30,7 @@ macro_rules! invariants {
 
             /// Returns true if the invariant is checked only at the end of a run, from the client
             /// histories.
-            pub fn is_checked_at_end(self) -> bool {
+            pub(crate) fn is_checked_at_end(self) -> bool {
                 matches!(self, Invariant::K3 | Invariant::K10 | Invariant::K12 | Invariant::W4)
             }
 
@@ -44,12 +44,6 @@ macro_rules! invariants {
                 )
             }
 
-            /// Returns a one-sentence description of the invariant.
-            pub fn description(self) -> &'static str {
-                match self {
-                    $(Invariant::$name => $text,)*
-                }
-            }
         }
     };
 }

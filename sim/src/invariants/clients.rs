@@ -19,8 +19,8 @@ use super::origins::{OriginTracker, RequestId};
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
-use crate::client::Outcome;
-use crate::ids::ClientId;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::ClientId;
 
 /// The number of digits in the suffix of a sequential znode.
 const SEQUENCE_DIGITS: usize = 10;

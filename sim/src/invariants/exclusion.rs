@@ -16,7 +16,7 @@ use zablab_core::trace::Event;
 use zablab_core::types::ServerId;
 
 use super::Checker;
-use crate::ids::LinkId;
+use crate::simulation::ids::LinkId;
 
 /// The reason why the invariants do not apply to a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]

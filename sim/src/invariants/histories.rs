@@ -12,7 +12,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::txn::LogRecord;
 use zablab_core::types::{Epoch, Zxid};
 
-use crate::fingerprint::Fnv;
+use crate::simulation::fingerprint::Fnv;
 
 /// A sequence of transactions from the beginning, represented as an index into [`HistoryTree`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Default)]

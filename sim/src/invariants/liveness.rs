@@ -15,7 +15,7 @@ use super::livelock::LivelockDetector;
 use super::pending_map::PendingMap;
 use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
-use crate::sim_config::Timing;
+use crate::simulation::sim_config::Timing;
 
 /// The factor applied to all time limits, in percent. It allows for 10% clock drift in either
 /// direction, and for tick granularity.
@@ -30,7 +30,7 @@ pub(crate) const NON_VOTER_JOIN_MS: u64 = NOTIFICATION_INTERVAL_MAX_MS * SLACK_P
 
 /// The server timeouts that the time-based invariants depend on.
 #[derive(Clone, Copy, Debug)]
-pub struct TimeLimits {
+pub(crate) struct TimeLimits {
     /// tickTime, in ms.
     pub tick_ms: u64,
     /// initLimit.
@@ -41,7 +41,7 @@ pub struct TimeLimits {
 
 impl TimeLimits {
     /// Extracts the timeouts from the simulation's timing settings.
-    pub fn from_timing(timing: &Timing) -> TimeLimits {
+    pub(crate) fn from_timing(timing: &Timing) -> TimeLimits {
         TimeLimits {
             tick_ms: u64::from(timing.tick_time_ms),
             init_ticks: u64::from(timing.init_limit),
@@ -50,7 +50,7 @@ impl TimeLimits {
     }
 
     /// Returns the time in ms within which all servers of an undisturbed ensemble must be serving.
-    pub fn recovery_limit_ms(&self) -> u64 {
+    pub(crate) fn recovery_limit_ms(&self) -> u64 {
         let ticks = 2 * (2 * self.init_ticks + self.sync_ticks);
         let waits = ELECTION_WAITS * NOTIFICATION_INTERVAL_MAX_MS;
         (waits + ticks * self.tick_ms) * SLACK_PERCENT / 100

@@ -63,9 +63,9 @@ use zablab_core::tree::Database;
 use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{Request, WatcherType};
 
-use crate::client::{Call, Outcome};
-use crate::disk::DeletedRecord;
-use crate::ids::ClientId;
+use crate::simulation::client::{Call, Outcome};
+use crate::simulation::disk::DeletedRecord;
+use crate::simulation::ids::ClientId;
 use applying::ApplyChecker;
 use broadcast::BroadcastChecker;
 use clients::ClientChecker;
@@ -86,11 +86,7 @@ use watches::WatchChecker;
 pub use catalog::Invariant;
 pub(crate) use copies::TransactionId;
 pub(crate) use exclusion::Exclusion;
-pub(crate) use liveness::NON_VOTER_JOIN_MS;
-pub use liveness::TimeLimits;
-
-#[doc(hidden)]
-pub use crate::compat::invariants::*;
+pub(crate) use liveness::{NON_VOTER_JOIN_MS, TimeLimits};
 
 /// A violation of an invariant.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -108,6 +104,8 @@ pub struct Violation {
     pub shown_by: Option<Box<(ServerId, Event)>>,
     /// The missing or misplaced transaction, if the event does not identify it.
     pub record: Option<Zxid>,
+    /// How an acceptor violated X1.
+    pub(crate) acceptor_fault: Option<AcceptorFault>,
 }
 
 impl fmt::Display for Violation {
@@ -121,8 +119,6 @@ impl fmt::Display for Violation {
 struct ViolationLog {
     step: u64,
     found: Vec<Violation>,
-    /// How X1 was violated. The released [`Violation`] has no field for it.
-    acceptor_fault: Option<AcceptorFault>,
     /// True in a run that began with a recording of real servers.
     is_recording: bool,
     /// True during an event of a server that is catching up on transactions from before the
@@ -171,10 +167,15 @@ impl ViolationLog {
             _ => !self.is_recording || invariant.is_checked_in_recordings(),
         };
         if is_checked && self.found.iter().all(|violation| violation.invariant != invariant) {
-            let step = self.step;
-            let servers = servers.to_vec();
-            let shown_by = None;
-            self.found.push(Violation { invariant, step, servers, explanation, shown_by, record });
+            self.found.push(Violation {
+                invariant,
+                step: self.step,
+                servers: servers.to_vec(),
+                explanation,
+                shown_by: None,
+                record,
+                acceptor_fault: None,
+            });
         }
     }
 
@@ -222,7 +223,7 @@ pub struct Checker {
 
 impl Checker {
     /// Creates a checker for an ensemble with these voters. Any other server is an observer.
-    pub fn new(quorums: Quorums, limits: TimeLimits) -> Self {
+    pub(crate) fn new(quorums: Quorums, limits: TimeLimits) -> Self {
         Checker {
             shadow_state: ShadowState::new(quorums),
             broadcast: BroadcastChecker::default(),
@@ -250,14 +251,14 @@ impl Checker {
 
     /// Sets the ensemble's election algorithm.
     #[must_use]
-    pub fn with_election(mut self, election: ElectionAlg) -> Self {
+    pub(crate) fn with_election(mut self, election: ElectionAlg) -> Self {
         self.shadow_state.election = election;
         self
     }
 
     /// Sets whether a leader confirms its leadership with a quorum before answering a sync.
     #[must_use]
-    pub fn with_sync_quorum(mut self, sync_quorum: bool) -> Self {
+    pub(crate) fn with_sync_quorum(mut self, sync_quorum: bool) -> Self {
         self.clients.set_sync_quorum(sync_quorum);
         self
     }
@@ -284,7 +285,7 @@ impl Checker {
 
     /// Sets the Paxos acceptors.
     #[must_use]
-    pub fn with_acceptors(mut self, acceptors: impl Iterator<Item = ServerId>) -> Self {
+    pub(crate) fn with_acceptors(mut self, acceptors: impl Iterator<Item = ServerId>) -> Self {
         self.paxos.set_acceptors(acceptors);
         self
     }
@@ -298,11 +299,6 @@ impl Checker {
     /// Returns true if majorities of Paxos acceptors have accepted different values.
     pub(crate) fn has_chosen_two_values(&self) -> bool {
         self.paxos.has_chosen_two_values()
-    }
-
-    /// Returns how an acceptor has violated X1, if one has.
-    pub(crate) fn acceptor_fault(&self) -> Option<AcceptorFault> {
-        self.report.acceptor_fault
     }
 
     /// Iterates over the ballots that a majority of Paxos acceptors has accepted, oldest first.
@@ -321,7 +317,7 @@ impl Checker {
     }
 
     /// Returns the first violation of each invariant, in order of detection.
-    pub fn violations(&self) -> &[Violation] {
+    pub(crate) fn violations(&self) -> &[Violation] {
         &self.report.found
     }
 
@@ -360,7 +356,7 @@ impl Checker {
     }
 
     /// Returns the number of known transactions before `zxid` in a server's log.
-    pub fn count_before(&self, server: ServerId, zxid: Zxid) -> usize {
+    pub(crate) fn count_before(&self, server: ServerId, zxid: Zxid) -> usize {
         let history = self.log_prefix_through(server, zxid);
         history.map_or(0, |history| self.shadow_state.histories.len(history).saturating_sub(1))
     }
@@ -395,13 +391,13 @@ impl Checker {
     }
 
     /// Returns true if the servers in `up` can elect a leader without any others.
-    pub fn can_lead(&self, up: &[ServerId]) -> bool {
+    pub(crate) fn can_lead(&self, up: &[ServerId]) -> bool {
         self.shadow_state.can_lead(up.iter().copied())
     }
 
     /// Returns true if the server's recovery must match its recorded writes. This is false before
     /// its first start, and after its disk was tampered with.
-    pub fn is_disk_trusted(&self, server: ServerId) -> bool {
+    pub(crate) fn is_disk_trusted(&self, server: ServerId) -> bool {
         self.shadow_state.has_server(server) && self.shadow_state.server(server).known
     }
 
@@ -412,13 +408,13 @@ impl Checker {
     }
 
     /// Sets the step number for violations that the following hooks report.
-    pub fn begin_step(&mut self, step: u64) {
+    pub(crate) fn begin_step(&mut self, step: u64) {
         self.report.step = step;
     }
 
     /// Reports the current time, and the time since which no step has run significantly late. The
     /// latter matters because a paused server cannot notice its timeouts.
-    pub fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
+    pub(crate) fn on_time(&mut self, now: MonoTime, on_time_since: MonoTime) {
         self.liveness.on_time(now, on_time_since);
         self.applying.on_time(now, on_time_since);
         self.pauses.on_time(now);
@@ -442,13 +438,13 @@ impl Checker {
     }
 
     /// Called periodically while communication between servers is disrupted.
-    pub fn on_disruption(&mut self) {
+    pub(crate) fn on_disruption(&mut self) {
         self.liveness.on_disruption();
     }
 
     /// Called periodically with the start of the current stable period, in which all messages
     /// arrive promptly and no server starts or stops.
-    pub fn on_stable(&mut self, since: MonoTime) {
+    pub(crate) fn on_stable(&mut self, since: MonoTime) {
         self.applying.check(&self.shadow_state, &mut self.report);
         // A server with a wrong id can keep the id's owner out of the ensemble.
         if self.shadow_state.excluded.values().all(|why| *why != Exclusion::Myid) {
@@ -463,7 +459,7 @@ impl Checker {
 
     /// Called when a server starts, with its recovered state. Any state is valid at the first
     /// start. Later it must be consistent with the writes before the crash (Z17).
-    pub fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
+    pub(crate) fn on_start(&mut self, server: ServerId, recovered: &Recovered) {
         if self.is_excluded(server) {
             return;
         }
@@ -482,14 +478,19 @@ impl Checker {
     }
 
     /// Called with the configuration that a server starts with.
-    pub fn on_config(&mut self, server: ServerId, membership: &Membership, may_change: bool) {
+    pub(crate) fn on_config(
+        &mut self,
+        server: ServerId,
+        membership: &Membership,
+        may_change: bool,
+    ) {
         if !self.is_excluded(server) {
             self.shadow_state.on_config(server, membership, may_change);
         }
     }
 
     /// Called when a running server receives the result of a `Reload`.
-    pub fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
+    pub(crate) fn on_reload(&mut self, server: ServerId, recovered: &Recovered) {
         if self.is_excluded(server) {
             return;
         }
@@ -505,7 +506,7 @@ impl Checker {
     }
 
     /// Called when a server issues a write (`Effect::Persist`).
-    pub fn on_persist_issued(&mut self, server: ServerId, ticket: WriteSeq, write: &Write) {
+    pub(crate) fn on_persist_issued(&mut self, server: ServerId, ticket: WriteSeq, write: &Write) {
         if self.is_excluded(server) {
             return;
         }
@@ -526,7 +527,7 @@ impl Checker {
     }
 
     /// Called when a server's writes up to `through` have become durable.
-    pub fn on_durable(&mut self, server: ServerId, through: WriteSeq) {
+    pub(crate) fn on_durable(&mut self, server: ServerId, through: WriteSeq) {
         if self.is_excluded(server) {
             return;
         }
@@ -538,20 +539,20 @@ impl Checker {
 
     /// Called when a server continues after its writes up to `through` failed, which only an
     /// injected bug does.
-    pub fn on_failed(&mut self, server: ServerId, through: WriteSeq) {
+    pub(crate) fn on_failed(&mut self, server: ServerId, through: WriteSeq) {
         self.shadow_state.fail(server, through);
     }
 
     /// Called when a server process ends. The next [`Checker::on_start`] reveals which writes
     /// survived.
-    pub fn on_crash(&mut self, server: ServerId) {
+    pub(crate) fn on_crash(&mut self, server: ServerId) {
         self.liveness.on_down(server);
         self.shadow_state.crash(server);
     }
 
     /// Called when a stopped server's disk is wiped. This is outside Zab's fault model, so the lost
     /// transactions still count as stored.
-    pub fn on_wiped(&mut self, server: ServerId) {
+    pub(crate) fn on_wiped(&mut self, server: ServerId) {
         let is_remedy = self.is_excluded(server) || self.is_disk_damaged(server);
         self.shadow_state.end_exclusion(server);
         self.shadow_state.wipe(server);
@@ -569,18 +570,18 @@ impl Checker {
 
     /// Called when a byte on a disk is corrupted. Recovery may then find less than was durable, and
     /// the lost transactions still count as stored. The recovered data must still be intact.
-    pub fn on_damaged(&mut self, server: ServerId) {
+    pub(crate) fn on_damaged(&mut self, server: ServerId) {
         self.shadow_state.damage(server);
     }
 
     /// Called when a stopped server's disk is restored from a backup. This is outside Zab's fault
     /// model, so the lost transactions and promises still count as stored.
-    pub fn on_replaced(&mut self, server: ServerId) {
+    pub(crate) fn on_replaced(&mut self, server: ServerId) {
         self.shadow_state.replace(server);
     }
 
     /// Called for each trace event of a server.
-    pub fn on_event(&mut self, server: ServerId, event: &Event) {
+    pub(crate) fn on_event(&mut self, server: ServerId, event: &Event) {
         if self.is_excluded(server) {
             return self.on_excluded_event(server, event);
         }
@@ -629,42 +630,47 @@ impl Checker {
     }
 
     /// Called when a Paxos process starts, with its durable state.
-    pub fn on_paxos_start(&mut self, process: ServerId, state: &DurableState) {
+    pub(crate) fn on_paxos_start(&mut self, process: ServerId, state: &DurableState) {
         self.paxos.on_start(process, state, &mut self.report);
     }
 
     /// Called when a Paxos process issues a write.
-    pub fn on_paxos_issued(&mut self, process: ServerId, ticket: WriteSeq, state: &DurableState) {
+    pub(crate) fn on_paxos_issued(
+        &mut self,
+        process: ServerId,
+        ticket: WriteSeq,
+        state: &DurableState,
+    ) {
         self.paxos.on_write_issued(process, ticket, state);
     }
 
     /// Called when a Paxos process's writes up to `through` have become durable.
-    pub fn on_paxos_durable(&mut self, process: ServerId, through: WriteSeq) {
+    pub(crate) fn on_paxos_durable(&mut self, process: ServerId, through: WriteSeq) {
         self.paxos.durable(process, through);
     }
 
     /// Called for each trace event of a Paxos process.
-    pub fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
+    pub(crate) fn on_paxos_event(&mut self, process: ServerId, event: &Event) {
         let known = self.report.found.len();
         self.paxos.on_event(process, event, &mut self.report);
         self.report.set_triggering_event(known, process, event);
     }
 
     /// Called with a server's state after it has applied a transaction or started serving.
-    pub fn on_state(&mut self, server: ServerId, database: &Database) {
+    pub(crate) fn on_state(&mut self, server: ServerId, database: &Database) {
         if !self.is_excluded(server) {
             self.trees.check_state(&self.shadow_state, server, database, &mut self.report);
         }
     }
 
     /// Called when a client sends a request.
-    pub fn on_client_call(&mut self, client: ClientId, call: CallId, request: &Request) {
+    pub(crate) fn on_client_call(&mut self, client: ClientId, call: CallId, request: &Request) {
         self.clients.on_call(client, call, request);
         self.watches.on_call(client, call, request);
     }
 
     /// Called when a client is reset and has no session or watches.
-    pub fn on_client_reset(&mut self, client: ClientId) {
+    pub(crate) fn on_client_reset(&mut self, client: ClientId) {
         self.watches.on_client_reset(client);
     }
 
@@ -674,13 +680,13 @@ impl Checker {
     }
 
     /// Called when a client has established or resumed a session.
-    pub fn on_client_connected(&mut self, client: ClientId, session: SessionId) {
+    pub(crate) fn on_client_connected(&mut self, client: ClientId, session: SessionId) {
         self.clients.on_connected(client, session);
         self.watches.on_connected(client);
     }
 
     /// Called when a client's call returns.
-    pub fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
+    pub(crate) fn on_client_return(&mut self, client: ClientId, call: CallId, outcome: &Outcome) {
         if self.foreign.is_receiving {
             self.foreign.calls.insert(call);
             return;
@@ -701,7 +707,7 @@ impl Checker {
 
     /// Called when a client receives a watch notification. `zxid` is the notification's zxid, and
     /// `watchers` are the calls that set the triggered watches.
-    pub fn on_client_event(
+    pub(crate) fn on_client_event(
         &mut self,
         client: ClientId,
         path: &Path,
@@ -712,24 +718,24 @@ impl Checker {
     }
 
     /// Called when a client has removed watches without contacting a server.
-    pub fn on_watches_removed(&mut self, client: ClientId, path: &Path, kind: WatcherType) {
+    pub(crate) fn on_watches_removed(&mut self, client: ClientId, path: &Path, kind: WatcherType) {
         self.watches.on_removed(client, path, kind);
     }
 
     /// Checks the read invariants over all client calls, at the end of the run.
-    pub fn check_reads<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
+    pub(crate) fn check_reads<'a>(&mut self, calls: impl Iterator<Item = &'a Call>) {
         let calls = calls.filter(|call| !self.misanswered.contains(&call.id));
         reads::check_at_end(calls, &mut self.report);
     }
 
     /// Checks the ACL invariant over all clients and their calls, at the end of the run.
-    pub fn check_acls<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
+    pub(crate) fn check_acls<'a>(&mut self, clients: impl Iterator<Item = (ClientId, &'a [Call])>) {
         acl::check_at_end(clients, &self.misanswered, &mut self.report);
     }
 
     /// Runs the end-of-run checks, which recompute the incrementally checked properties from
     /// scratch.
-    pub fn on_end(&mut self) {
+    pub(crate) fn on_end(&mut self) {
         self.broadcast.check_at_end(&self.shadow_state, &mut self.report);
         self.watches.check_at_end(&mut self.report);
     }

@@ -23,7 +23,7 @@ pub(super) fn is_better_vote(quorums: &Quorums, vote: &Vote, other: &Vote) -> bo
 
 fn has_weight(quorums: &Quorums, sid: ServerId) -> bool {
     quorums.voter_weights().any(|(voter, entry)| voter == sid && entry.weight > 0)
-        || quorums.joint_quorums().any(|other| has_weight(other, sid))
+        || quorums.next().is_some_and(|next| has_weight(next, sid))
 }
 
 /// Returns true if the servers are a quorum of the active configuration and of each joint one.
@@ -31,7 +31,7 @@ pub(super) fn is_quorum(
     quorums: &Quorums,
     servers: impl Iterator<Item = ServerId> + Clone,
 ) -> bool {
-    let mut all = std::iter::once(quorums).chain(quorums.joint_quorums());
+    let mut all = std::iter::once(quorums).chain(quorums.next());
     all.all(|config| is_active_quorum(config, servers.clone()))
 }
 

@@ -14,7 +14,7 @@ use zablab_core::types::{ServerId, WriteSeq};
 use super::{Invariant, ViolationLog};
 
 /// The ways in which an acceptor can violate X1.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum AcceptorFault {
     Forgot,
     AnsweredEarly,
@@ -24,8 +24,10 @@ pub(crate) enum AcceptorFault {
 impl ViolationLog {
     /// Records a violation of X1. As with any invariant, only the first one is kept.
     fn acceptor_violation(&mut self, id: ServerId, fault: AcceptorFault, why: String) {
-        self.acceptor_fault.get_or_insert(fault);
         self.violation(Invariant::X1, [id], why);
+        if let Some(first) = self.found.iter_mut().find(|it| it.invariant == Invariant::X1) {
+            first.acceptor_fault.get_or_insert(fault);
+        }
     }
 }
 

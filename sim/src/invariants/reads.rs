@@ -14,7 +14,7 @@ use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::records::Stat;
 
 use super::{Invariant, ViolationLog};
-use crate::client::Call;
+use crate::simulation::client::Call;
 
 /// A znode's value, and the call that wrote or first read it.
 struct ObservedValue {

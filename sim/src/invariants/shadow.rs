@@ -494,7 +494,7 @@ impl ShadowState {
                 disk.history = self.histories.truncate(disk.history, *after)
             }
             Write::SetAcceptedEpoch(epoch) => disk.epochs.accepted = *epoch,
-            Write::SetCurrentEpoch(epoch, _) => disk.epochs.current = *epoch,
+            Write::SetCurrentEpoch(epoch) => disk.epochs.current = *epoch,
             Write::InstallSnapshot { state } if server.leading.is_some() => {
                 disk.history = self.histories.extend_with_snapshot(disk.history, state.last_zxid);
             }

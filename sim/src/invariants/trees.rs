@@ -13,7 +13,7 @@ use zablab_core::types::{ServerId, Zxid};
 
 use super::shadow::ShadowState;
 use super::{Invariant, ViolationLog};
-use crate::fingerprint::Fnv;
+use crate::simulation::fingerprint::Fnv;
 
 /// Records the first tree state observed at each zxid, as the reference for all servers.
 #[derive(Clone, Debug, Default, Hash)]

@@ -13,8 +13,8 @@ use zablab_core::wire::client::{ErrorCode, Request, Response, WatcherType};
 use zablab_core::wire::records::Stat;
 
 use super::{Invariant, ViolationLog};
-use crate::client::Outcome;
-use crate::ids::ClientId;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::ClientId;
 
 /// Tracks the watches of all clients and the znode states that they have seen.
 #[derive(Clone, Debug, Default, Hash)]

@@ -9,14 +9,14 @@ use zablab_core::types::MonoTime;
 
 use super::beats::{LONG_RUN_SPACING, Steps};
 use super::deltas::{DeltaEncoder, Deltas};
-use super::frames::{Frame, FrameBuilder, has_messages_in_flight};
 use super::idle_periods::{Heartbeats, IdlePeriod};
 use super::interactive_run::InteractiveRun;
 use super::messages::{FramesRequest, Payload, Problem};
 use super::{Lab, Output, resolve_position, run_error};
+use crate::frames::{Frame, FrameBuilder, has_messages_in_flight};
 use crate::simulation::timeline::BranchId;
+use crate::simulation::world::World;
 use crate::trace_json::to_text;
-use crate::world::World;
 
 /// The number of frames after which a response to `frames` ends, so that the page can index them
 /// while the next ones are built. Larger responses would also enlarge the module's memory for good.

@@ -3,10 +3,10 @@
 //! The run saves the finder's state after the steps that the page has received, so that a response
 //! can begin at any of them.
 
-use super::frames::beats::BeatFinder;
-use super::frames::{Frame, merge_compound_actions};
 use super::idle_periods::IdlePeriod;
 use super::interactive_run::InteractiveRun;
+use crate::frames::beats::BeatFinder;
+use crate::frames::{Frame, merge_compound_actions};
 use crate::simulation::timeline::BranchId;
 
 /// The distance between the saved states of a long run that is loaded. Each of them keeps a caption

@@ -3,8 +3,8 @@
 use zablab_core::types::Path;
 use zablab_core::zkcli::{Candidates, complete};
 
-use crate::ids::ClientId;
-use crate::world::World;
+use crate::simulation::ids::ClientId;
+use crate::simulation::world::World;
 
 /// Returns the text before the last word of `line`, followed by one line for each word that can
 /// replace it. Paths come from the committed tree, so that completing adds no step to the run.

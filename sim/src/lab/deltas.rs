@@ -7,11 +7,11 @@ use zablab_core::types::{ElectionEpoch, Epochs, MonoTime, ServerId, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::election::Vote;
 
-use super::frames::{
+use crate::frames::{
     CallFrame, Frame, FrameBuilder, LearnerFrame, LogEntry, MembersFrame, MessageFrame,
     QuorumProgress, ServerState, SessionFrame, SituationFrame, TallyVote, TimerFrame, WaitFrame,
 };
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// The start and the end of the items in a previous list that precede those of the new list.
 type Repeated = (u32, u32);

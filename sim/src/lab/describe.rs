@@ -1,8 +1,8 @@
 //! The request `describe`, which turns the lines that the page sends or has stored into data.
 
-use super::frames::ActionDetails;
 use super::messages::Payload;
 use crate::formats::zlab::ExactStep;
+use crate::frames::ActionDetails;
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::trace_json::to_text;

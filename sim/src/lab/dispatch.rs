@@ -7,20 +7,23 @@ use super::interactive_run::InteractiveRun;
 use super::live::{Feed, saved_branches};
 use super::messages::request::Request;
 use super::messages::{
-    Done, ExportFormat, FramesRequest, Payload, Problem, Source, StepSelection, TaskRange,
-    WindowRequest,
+    Done, ExportFormat, FramesRequest, Payload, Problem, Source, StepSelection, StoryView,
+    TaskRange, WindowRequest,
 };
 use super::{
     FRAMES_MAX, Lab, Output, completion, console_input, describe, editor, exercise, export,
     lesson_answers, open, outline, resolve_position, run_error, schedule, story,
 };
 use crate::formats::zlab::ExactStep;
-use crate::script::{Action, ActionTarget, FaultBudget, Version};
+use crate::script::{Action, ActionTarget, FaultBudget};
 use crate::simulation::timeline::BranchId;
 
 impl Lab {
     /// Executes a request. After an error, the run is unchanged.
-    pub(crate) fn execute(&mut self, request: Request) -> Result<Done, Problem> {
+    ///
+    /// # Errors
+    /// Returns the problem that the page shows.
+    pub fn handle(&mut self, request: Request) -> Result<Done, Problem> {
         // These requests may remove the steps that lead to the bookmark.
         if matches!(
             request,
@@ -41,6 +44,7 @@ impl Lab {
             _ => (None, false),
         };
 
+        let describes_run = matches!(request, Request::Open(_) | Request::Story { .. });
         let hidden = self.hidden_exercise.as_deref();
         let mut output = match hidden.and_then(|link| exercise::intercept(link, &request)) {
             Some(intercepted) => intercepted?,
@@ -52,7 +56,13 @@ impl Lab {
             let frames = &mut output.frames;
             self.link_frames(Steps { branch, frames, periods: &mut [], spacing: 1 });
         }
-        Ok(self.finish(output))
+
+        let mut done = self.finish(output);
+        if describes_run && let Some(run) = &self.run {
+            done.marks = run.marks.clone();
+            done.story = run.story.as_ref().map(StoryView::from);
+        }
+        Ok(done)
     }
 
     fn dispatch(&mut self, request: Request) -> Result<Output, Problem> {
@@ -118,12 +128,10 @@ impl Lab {
     }
 
     fn export(&mut self, format: ExportFormat) -> Result<String, Problem> {
-        // A program that expects the legacy keywords also expects the first version of scripts.
-        let version = if self.has_current_keywords { Version::LATEST } else { Version::One };
         let run = self.open_run()?;
         match format {
             ExportFormat::Zlab => export::share_link(run),
-            ExportFormat::Script => export::export_script(run, version),
+            ExportFormat::Script => export::export_script(run),
             ExportFormat::Jsonl => Ok(export::trace_lines(run)),
             ExportFormat::Schedule => Ok(schedule::export(run)),
             ExportFormat::Recording => saved_branches::save(run),

@@ -2,15 +2,13 @@
 
 use super::interactive_run::InteractiveRun;
 use super::run_error;
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
-use crate::formats::zlab::run::Branch;
-use crate::formats::zlab::run::RecordedRun;
-use crate::formats::zlab::share_link;
+use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::formats::zlab::{BranchPosition, share_link};
 use crate::frames::step_syntax;
 use crate::lab::messages::Problem;
 use crate::script::syntax::ast::Given;
-use crate::script::{Action, Version};
+use crate::script::{Action, print_preamble};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
 use crate::trace_json::lines;
@@ -72,14 +70,14 @@ fn recording(run: &InteractiveRun, branches: Vec<Branch>, cursor: BranchPosition
 }
 
 /// Returns a script that reproduces the run up to the current position.
-pub(super) fn export_script(run: &InteractiveRun, version: Version) -> Result<String, Problem> {
+pub(super) fn export_script(run: &InteractiveRun) -> Result<String, Problem> {
     check_simulated(run)?;
     let timeline = &run.timeline;
     let branch = timeline.branch();
     let position = timeline.position();
     let steps = timeline.steps(branch).take(position);
     let moves = steps_to_moves(run, steps.zip(run.scheduled_flags(branch)))?;
-    let mut text = version.print_preamble(&given_lines(run));
+    let mut text = print_preamble(&given_lines(run));
     for step in moves {
         text += &match step {
             Move::Auto(steps) => format!("step {steps}\n"),

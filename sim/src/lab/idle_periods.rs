@@ -4,10 +4,10 @@ use serde::Serialize;
 use zablab_core::types::MonoTime;
 
 use super::interactive_run::InteractiveRun;
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Consecutive steps that only exchange heartbeats and renew timers. No message is in flight before
 /// the first one, or after the step that follows the last one.

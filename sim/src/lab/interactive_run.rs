@@ -13,7 +13,6 @@ use crate::formats::zlab::story::Story;
 use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
 use crate::frames::beats::BeatFinder;
 use crate::frames::{Frame, FrameBuilder};
-use crate::ids::ClientId;
 use crate::lab::messages::{Payload, Problem, ProblemKind};
 use crate::recorded::Replayer;
 use crate::runs::runner::{MarkPosition, SchedulingState, ScriptRunner};
@@ -24,12 +23,13 @@ use crate::script::{
     check_run_limits, execute_action,
 };
 use crate::simulation::heartbeats::heartbeats_sent;
+use crate::simulation::ids::ClientId;
 use crate::simulation::step::Step;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
+use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
 use crate::why::TakenStep;
-use crate::world::World;
 
 /// A run that the page can step, rewind and branch.
 #[derive(Debug)]
@@ -45,7 +45,7 @@ pub(super) struct InteractiveRun {
     /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
     forgotten_hash: Option<TraceHash>,
     pub(super) timeline: Timeline,
-    /// Per-step metadata for each branch, parallel to [`crate::timeline::Branch::steps`].
+    /// Per-step metadata for each branch, parallel to [`crate::simulation::timeline::Branch::steps`].
     pub(super) step_infos: Vec<Vec<StepInfo>>,
     /// The search for beats after some of the steps, by their place in `step_infos`.
     pub(super) finders: SortedMap<(BranchId, usize), BeatFinder>,

@@ -41,7 +41,7 @@ pub(super) fn judge_task(
     let mut changes = vec![Vec::new(); predicates.len()];
     let blocks_link = |index: u64| {
         let step = run.timeline.step_at(branch, index as usize);
-        matches!(step.and_then(Step::fault), Some(Fault::Cut { .. }))
+        matches!(step.and_then(Step::fault), Some(Fault::Partition { .. }))
     };
     let mut position = 0;
     run.timeline.replay(branch, 0, to, |world, _, events| {

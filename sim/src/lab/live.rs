@@ -10,21 +10,21 @@ use base64::engine::general_purpose::STANDARD;
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::MonoTime;
 
-use super::frames::{Frame, FrameBuilder};
 use super::interactive_run::InteractiveRun;
 use super::messages::{
     Payload, Problem, ProblemKind, RecordingOutline, RecordingView, WindowRequest,
 };
 use super::run_error;
-use crate::ids::{ClientId, Host};
+use crate::frames::{Frame, FrameBuilder};
 use crate::invariants::Invariant;
 use crate::recorded::Replayer;
 use crate::runs::runner::{SchedulingState, ScriptScheduler};
 use crate::script::MessageRules;
 use crate::script::syntax::ast::SchedulerKind;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::timeline::BranchId;
+use crate::simulation::world::recorded::REAL_CLIENTS_MAX;
 use crate::trace_json::to_text;
-use crate::world::recorded::REAL_CLIENTS_MAX;
 use saved_branches::SavedBranches;
 
 /// The number of operations that count as one step towards the work limit of a request. Most steps

@@ -23,22 +23,19 @@ use crate::runs::runner::MarkPosition;
 use crate::script::{Allowance, OverBudget, ParseError};
 use crate::trace_json::{nullify_unsafe_integers, to_text, to_value};
 
-pub(crate) use decode::decode_request;
+pub use decode::decode_request;
 pub(crate) use exercise::AskedFact;
 pub use exercise::Exercise;
 pub use recording::RecordingView;
-pub(crate) use request::{FramesRequest, WhyRequest, WithoutRequest};
+pub use request::{FramesRequest, Request};
+pub(crate) use request::{WhyRequest, WithoutRequest};
 pub(crate) use story::StoryView;
 pub(crate) use window::{RecordingOutline, WindowRequest};
-
-#[doc(hidden)]
-pub use crate::compat::lab_messages::*;
-pub use crate::compat::released::request::{Request, RequestEnvelope};
 
 /// The protocol version.
 pub const VERSION: u64 = 1;
 /// Maximum request size in bytes. Fits the longest fully escaped script or the longest link.
-pub const REQUEST_LEN_MAX: usize = 2 << 20;
+pub(crate) const REQUEST_LEN_MAX: usize = 2 << 20;
 
 /// The predicates of a task, and the part of an attempt to evaluate them on.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -128,6 +125,10 @@ pub struct Done {
     pub frames: Vec<Frame>,
     /// The request-specific part of the result.
     pub more: Payload,
+    /// The marks of a played script. Only a request that opens a run or changes its story has them.
+    pub marks: Option<Vec<MarkPosition>>,
+    /// The story of the run, for the same requests.
+    pub story: Option<StoryView>,
 }
 
 /// The request-specific part of a successful response.
@@ -268,7 +269,6 @@ pub enum ProblemKind {
 
 /// An error from decoding a request.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum MessageError {
     /// The request exceeds [`REQUEST_LEN_MAX`].
     #[error("request too long: {len} bytes, the limit is {REQUEST_LEN_MAX}")]
@@ -322,34 +322,12 @@ impl Response {
 
     /// Encodes the response as JSON.
     pub fn encode(&self) -> String {
-        self.encode_with_marks(None, None)
-    }
-
-    /// Encodes the response as JSON, and adds the marks and the story if the request has succeeded.
-    pub(crate) fn encode_with_marks(
-        &self,
-        marks: Option<&[MarkPosition]>,
-        story: Option<&StoryView>,
-    ) -> String {
-        to_text(&self.form(marks, story))
-    }
-
-    fn form<'a>(
-        &'a self,
-        marks: Option<&'a [MarkPosition]>,
-        story: Option<&'a StoryView>,
-    ) -> VersionedMessage<Option<u64>, ResponseBody<'a>> {
         let (ok, done, error) = match &self.result {
-            Ok(done) => (true, Some(DoneForm { marks, story, ..done.into() }), None),
+            Ok(done) => (true, Some(done.into()), None),
             Err(problem) => (false, None, Some(problem)),
         };
-        VersionedMessage { v: VERSION, id: self.id, body: ResponseBody { ok, done, error } }
-    }
-}
-
-impl Serialize for Response {
-    fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        self.form(None, None).serialize(out)
+        let body = ResponseBody { ok, done, error };
+        to_text(&VersionedMessage { v: VERSION, id: self.id, body })
     }
 }
 
@@ -450,7 +428,7 @@ pub(crate) struct DoneForm<'a> {
 
 impl<'a> From<&'a Done> for DoneForm<'a> {
     fn from(done: &'a Done) -> DoneForm<'a> {
-        let Done { view, frames, more } = done;
+        let Done { view, frames, more, marks, story } = done;
         let form = DoneForm {
             view,
             frames,
@@ -462,8 +440,8 @@ impl<'a> From<&'a Done> for DoneForm<'a> {
             budget: None,
             changes: None,
             exercise: None,
-            marks: None,
-            story: None,
+            marks: marks.as_deref(),
+            story: story.as_ref(),
         };
         match more {
             Payload::Nothing => form,

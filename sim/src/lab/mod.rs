@@ -4,6 +4,7 @@
 //! `messages` module defines the requests and responses; `zablab-wasm` transports them.
 
 mod abridged;
+mod beats;
 mod causes;
 mod completion;
 mod console_input;
@@ -13,14 +14,8 @@ mod dispatch;
 pub mod editor;
 mod exercise;
 mod export;
-/// The frames in the lab's responses.
-pub mod frames {
-    pub use crate::frames::*;
-}
-mod beats;
 mod idle_periods;
 mod interactive_run;
-mod legacy_responses;
 mod lesson_answers;
 mod live;
 pub mod messages;
@@ -32,21 +27,18 @@ mod restore;
 mod schedule;
 mod story;
 mod sweeps;
-#[doc(hidden)]
 pub mod transcript;
 
-#[doc(hidden)]
 pub use story::record_with_story;
 
 use std::time::Duration;
 
 use crate::formats::zlab::ZlabError;
 use crate::frames::step_syntax::step_text;
-use crate::frames::{ActionDetails, Frame};
-use crate::lab::messages::request::Request;
+use crate::frames::{self, ActionDetails, Frame};
 use crate::lab::messages::{
-    BranchView, Done, ExportFormat, Parent, Payload, Problem, ProblemKind, Response, ServerShort,
-    Short, View, decode_request,
+    BranchView, Done, Parent, Payload, Problem, ProblemKind, Response, ServerShort, Short, View,
+    decode_request,
 };
 use crate::script::Failure;
 use crate::simulation::step::Step;
@@ -73,7 +65,7 @@ pub(crate) use {
 };
 
 /// Maximum number of clients in a run. The page draws each one.
-pub const CLIENTS_MAX: usize = 256;
+pub(crate) const CLIENTS_MAX: usize = 256;
 /// Maximum number of frames in one response, which amounts to a few hundred MiB.
 pub const FRAMES_MAX: u64 = 100_000;
 
@@ -95,10 +87,6 @@ pub struct Lab {
     clock: Option<fn() -> Duration>,
     /// Where the last abridged frames ended.
     bookmark: Option<Box<Bookmark>>,
-    /// Whether [`Lab::respond`] keeps today's script keywords.
-    has_current_keywords: bool,
-    /// Whether frames have beats, and lack the released form of the narration.
-    is_for_page: bool,
 }
 
 /// The frames and the request-specific payload that a request produced.
@@ -120,16 +108,6 @@ impl Lab {
         Lab::default()
     }
 
-    /// Creates a lab whose responses have today's script keywords instead of the legacy ones.
-    pub fn with_current_keywords() -> Lab {
-        Lab { has_current_keywords: true, ..Lab::default() }
-    }
-
-    /// Creates a lab for the web UI, whose responses contain no legacy forms at all.
-    pub fn for_page() -> Lab {
-        Lab { is_for_page: true, ..Lab::with_current_keywords() }
-    }
-
     /// Gives the lab a monotonic clock, so that a search for causes can pause after `max_ms`. The
     /// clock affects no run, and no result of a search.
     #[must_use]
@@ -137,37 +115,12 @@ impl Lab {
         Lab { clock: Some(clock), ..self }
     }
 
-    /// Executes a request. The response has legacy forms according to how the lab was created.
-    pub(crate) fn respond_to(&mut self, id: u64, request: Request) -> Response {
-        let is_schedule = matches!(request, Request::Export { r#as: ExportFormat::Schedule });
-        let mut result = self.execute(request);
-        match (&mut result, self.has_current_keywords) {
-            (Ok(done), false) => legacy_responses::convert(done, is_schedule),
-            (Ok(done), true) if self.is_for_page => {
-                done.frames.iter_mut().for_each(|frame| frame.told.clear())
-            }
-            _ => {}
-        }
-        Response { id: Some(id), result }
-    }
-
-    /// Decodes and executes any request of the page.
-    pub fn respond_to_json(&mut self, request: &serde_json::Value) -> Response {
+    /// Decodes and executes a request of the page.
+    pub fn respond(&mut self, request: &serde_json::Value) -> Response {
         match decode_request(request) {
-            Ok((id, request)) => self.respond_to(id, request),
+            Ok((id, request)) => Response { id: Some(id), result: self.handle(request) },
             Err(error) => Response::from_decode_error(&error),
         }
-    }
-
-    /// Like [`Lab::respond_to_json`], but returns JSON text. That text also has the `marks` of a
-    /// played script and the `story` of a run, for which the exhaustive [`Done`] has no fields.
-    #[doc(hidden)]
-    pub fn respond_as_text(&mut self, request: &serde_json::Value) -> String {
-        let response = self.respond_to_json(request);
-        let describes_run = request["do"] == "open" || request["do"] == "story";
-        let run = if describes_run { self.run.as_ref() } else { None };
-        let story = run.and_then(|run| run.story.as_ref()).map(StoryView::from);
-        response.encode_with_marks(run.and_then(|run| run.marks.as_deref()), story.as_ref())
     }
 
     fn open_run(&mut self) -> Result<&mut InteractiveRun, Problem> {
@@ -178,16 +131,15 @@ impl Lab {
     fn link_frames(&mut self, steps: Steps<'_>) {
         let Some(run) = &mut self.run else { return };
         frames::merge_compound_actions(steps.frames, run.timeline.world().config());
-        if self.is_for_page {
-            run.mark_beats(steps);
-        }
+        run.mark_beats(steps);
     }
 
     /// Adds the summary of the run to a request's output.
     fn finish(&self, Output { frames, more }: Output) -> Done {
         let run = self.run.as_ref();
         let recording = self.feed.as_ref().map(|feed| feed.view(run));
-        Done { view: View { recording, ..run.map(view).unwrap_or_default() }, frames, more }
+        let view = View { recording, ..run.map(view).unwrap_or_default() };
+        Done { view, frames, more, marks: None, story: None }
     }
 }
 

@@ -1,19 +1,18 @@
 //! Opens a run from a script or a share link.
 
-use super::frames::sentence::Sentence;
 use super::interactive_run::InteractiveRun;
 use super::messages::{Payload, Problem};
 use super::restore::{from_recording, new_run};
 use super::{Output, exercise, run_error};
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::RecordedRun;
-use crate::formats::zlab::share_link;
-use crate::ids::Host;
+use crate::formats::zlab::{BranchPosition, share_link};
+use crate::frames::sentence::Sentence;
 use crate::runs::rerun;
 use crate::runs::runner::{UncheckedRun, play_unchecked};
 use crate::runs::saved_run::build_recording;
 use crate::script::parsing::parse::parse;
 use crate::script::syntax::ast::{Command, Script};
+use crate::simulation::ids::Host;
 
 /// Opens a run at the initial state of a script.
 pub(super) fn open_script(text: &str) -> Result<(InteractiveRun, Output), Problem> {
@@ -102,7 +101,7 @@ fn mark_as_rerun((run, mut output): (InteractiveRun, Output)) -> (InteractiveRun
     if let Some((frame, host)) = output.frames.first_mut().zip(server) {
         let mut narration = vec![Sentence::Rerun.at(host)];
         narration.append(&mut frame.narration);
-        frame.set_narration(narration);
+        frame.narration = narration;
     }
     (run, output)
 }

@@ -5,11 +5,11 @@ use zablab_core::config::ElectionAlg;
 use zablab_core::types::MonoTime;
 
 use super::beats::Steps;
-use super::frames::Frame;
 use super::interactive_run::InteractiveRun;
 use super::messages::request::{RepeatRequest, SettingChange};
 use super::messages::{Payload, Problem};
 use super::{Lab, export, reruns, resolve_position, run_error};
+use crate::frames::Frame;
 use crate::script::syntax::ast::Given;
 use crate::simulation::timeline::BranchId;
 use crate::trace_json::{TraceHash, to_text};
@@ -59,7 +59,7 @@ impl Lab {
             Some(repeat) => repeat,
             None => Box::new(Repeat {
                 repetition: Repetition::new(&given, &changed)?,
-                lab: Lab { run: Some(reruns::run_with(changed)?), ..Lab::for_page() },
+                lab: Lab { run: Some(reruns::run_with(changed)?), ..Lab::new() },
                 followed: (0, run.hash_at(branch, 0)),
             }),
         };
@@ -89,7 +89,6 @@ impl Repeat {
         let steps =
             Steps { branch: BranchId::ROOT, frames: &mut frames, periods: &mut [], spacing: 1 };
         self.lab.link_frames(steps);
-        frames.iter_mut().for_each(|frame| frame.told.clear());
 
         Ok(RepeatedRun {
             frames,

@@ -6,14 +6,13 @@ use std::time::Duration;
 use serde::Serialize;
 use zablab_core::types::MonoTime;
 
-use super::frames::EndingFrame;
 use super::interactive_run::InteractiveRun;
 use super::messages::Problem;
 use super::messages::request::RerunForm;
 use super::{Lab, export, resolve_position, restore, run_error};
 use crate::formats::zlab::moves::Move;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::frames::EndingFrame;
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{Action, MessageRules};
 use crate::simulation::fault::Fault;
 use crate::simulation::timeline::BranchId;

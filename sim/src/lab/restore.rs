@@ -7,12 +7,11 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::{SchedulingState, ScriptScheduler};
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{InitialState, MessageRules, STEPS_MAX};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The position at which a unit of a branch ends, in steps from the start of the run.
 type UnitEnd = usize;

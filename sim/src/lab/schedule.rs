@@ -4,8 +4,8 @@ use serde::Serialize;
 use zablab_core::config::Revision;
 
 use super::export::given_lines;
-use super::frames::ActionDetails;
 use super::interactive_run::InteractiveRun;
+use crate::frames::ActionDetails;
 use crate::script::syntax::ast::{Given, SchedulerKind};
 use crate::script::syntax::print::election_number;
 use crate::trace_json::to_text;
@@ -56,7 +56,7 @@ pub(super) fn export(run: &InteractiveRun) -> String {
 fn settings(given: &[Given]) -> Settings {
     let mut settings = Settings {
         is_paxos: given.iter().any(|line| matches!(line, Given::Paxos(..))),
-        has_random_scheduler: given.contains(&Given::Chooser(SchedulerKind::Random)),
+        has_random_scheduler: given.contains(&Given::Scheduler(SchedulerKind::Random)),
         ..Settings::default()
     };
     if !given.iter().any(|line| matches!(line, Given::Revision(_))) {

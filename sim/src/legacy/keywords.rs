@@ -28,7 +28,7 @@ pub const KEYWORDS: &[(&str, &str)] = &[
 ];
 
 /// The legacy and current name of each renamed fuzzer fault that is not in [`KEYWORDS`].
-pub const FAULT_NAMES: &[(&str, &str)] = &[
+pub(crate) const FAULT_NAMES: &[(&str, &str)] = &[
     ("cut-one-way", "partition-one-way"),
     ("slow-way", "delay"),
     ("drop-client", "crash-client"),
@@ -44,16 +44,6 @@ pub fn current_keyword(word: &str) -> &str {
 pub fn current_fault_name(name: &str) -> &str {
     let renamed = FAULT_NAMES.iter().find(|(legacy, _)| *legacy == name);
     renamed.map_or_else(|| current_keyword(name), |(_, current)| current)
-}
-
-/// Formats an action, a step or a `given` setting with its leading keyword in the legacy spelling.
-pub fn to_legacy(item: &impl ToString) -> String {
-    let mut text = item.to_string();
-    let keyword_len = text.find(' ').unwrap_or(text.len());
-    if let Some((legacy, _)) = KEYWORDS.iter().find(|(_, word)| *word == &text[..keyword_len]) {
-        text.replace_range(..keyword_len, legacy);
-    }
-    text
 }
 
 #[cfg(test)]
@@ -99,11 +89,6 @@ mod tests {
             let parsed = command(&legacy);
             assert_eq!(parsed, command(&current));
             assert_eq!(parsed.to_string(), current);
-            match parsed {
-                Command::Act(action) => assert_eq!(to_legacy(&action), legacy),
-                Command::Given(given) => assert_eq!(format!("given {}", to_legacy(&given)), legacy),
-                _ => {}
-            }
         }
     }
 
@@ -138,8 +123,7 @@ mod tests {
     #[test]
     fn client_names_are_not_respelled() {
         for line in ["cut: close", "drop: close", "reset cut drop"] {
-            let parsed = command(line);
-            assert_eq!((parsed.to_string(), to_legacy(&parsed)), (line.into(), line.into()));
+            assert_eq!(command(line).to_string(), line);
         }
     }
 }

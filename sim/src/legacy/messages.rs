@@ -4,23 +4,18 @@
 //! The hashes of runs before protocol revision 3 cover the first, and old scripts may quote the
 //! first or the second. A message is restored in two steps:
 //!
-//! 1. If it has a [`Reason`], its second wording is rebuilt from that code and its values, so the
+//! 1. If it has a code, its second wording is rebuilt from that code and its values, so the
 //!    current wording does not matter. Any other message is assumed to be unchanged since then.
 //! 2. A table of replacements turns the second wording into the first.
 
+mod codes;
 mod template;
 mod wordings;
 
-use zablab_core::reason::Reason;
 use zablab_core::trace::{Event, Phase, Role, RoleExitReason};
 
 use crate::simulation::trace::EventKind;
-
-/// Returns the code of a message in a trace or a recording, whose formats have only the text.
-#[expect(deprecated, reason = "this reads stored messages")]
-pub(crate) fn stored_reason(message: &str) -> Option<Reason> {
-    Reason::of(message)
-}
+pub(crate) use codes::stored_reason;
 
 /// Converts an event to the form in which revisions 1 and 2 hash it. Returns whether the result is
 /// exact, which means that it does not depend on the current wording.
@@ -29,7 +24,7 @@ pub(crate) fn restore_event(event: &mut EventKind) -> bool {
 
     let mut is_exact = true;
     event.replace_messages(|message| {
-        let second = second_wording(message);
+        let second = second_wording(&message.text);
         is_exact &= second.is_exact;
         first_wording(&second.text)
     });
@@ -63,16 +58,13 @@ struct SecondWording {
     is_exact: bool,
 }
 
-#[expect(deprecated, reason = "this reads stored messages")]
 fn second_wording(message: &str) -> SecondWording {
-    if let Some((reason, values)) = Reason::parse(message)
-        && let Some(template) = wordings::second_template(reason)
-    {
+    if let Some((reason, values)) = codes::parse(message) {
         // A value may be a nested message.
         let values: Vec<SecondWording> = values.into_iter().map(second_wording).collect();
         let texts: Vec<&str> = values.iter().map(|value| value.text.as_str()).collect();
         return SecondWording {
-            text: template::fill(template, &texts),
+            text: template::fill(wordings::second_template(reason), &texts),
             is_exact: values.iter().all(|value| value.is_exact),
         };
     }
@@ -91,6 +83,8 @@ fn first_wording(second_wording: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use zablab_core::reason::{Diagnostic, Reason};
+
     use super::*;
 
     #[test]
@@ -103,9 +97,10 @@ mod tests {
 
     #[test]
     fn a_message_is_exact_only_if_every_phrase_has_a_code() {
-        let restore = |cause: String| {
-            let mut event = EventKind::Stopped { why: Reason::WriteFailed.message(&[&3, &cause]) };
-            (restore_event(&mut event), event.messages().concat())
+        let restore = |cause: Diagnostic| {
+            let why = Reason::WriteFailed.caused_by(&3, &cause);
+            let mut event = EventKind::Stopped { why, exit_code: None };
+            (restore_event(&mut event), event.messages()[0].text.clone())
         };
         let first = "write 3 failed and is not tried again: transaction 1 does not come after 2";
         assert_eq!(restore(Reason::OutOfOrder.message(&[&1, &2])), (true, first.into()));

@@ -9,9 +9,9 @@ use super::marker_phrase::RecordedPhrase;
 use super::markers::{Marker, MarkerKind};
 use super::stop::Stop;
 use super::text::printable;
-use crate::ids::Host;
 use crate::simulation::fault::Fault;
-use crate::world::recorded::{ClientOperation, Operation};
+use crate::simulation::ids::Host;
+use crate::simulation::world::recorded::{ClientOperation, Operation};
 
 fn run(follower: &mut Follower<'_>, operation: ClientOperation) -> Result<(), Stop> {
     follower.run(Operation::Client(operation))
@@ -126,7 +126,7 @@ fn isolate(follower: &mut Follower<'_>, session: SessionId) -> Result<(), Stop> 
         return Ok(());
     };
     for b in follower.world().nodes().map(|(sid, _)| Host::Server(sid)).collect::<Vec<_>>() {
-        follower.run(Operation::Fault(Fault::Cut { a, b }))?;
+        follower.run(Operation::Fault(Fault::Partition { a, b }))?;
     }
     Ok(())
 }

@@ -1,13 +1,16 @@
 //! Builds the initial world of a recording from the servers' `zoo.cfg` files.
 
 use zablab_core::config::dynamic::STATIC_FILE;
-use zablab_core::config::{Config, ElectionAlg, HostPort, Membership, ProtocolConfig, Revision};
+use zablab_core::config::{
+    Config, ElectionAlg, HostPort, LoadControl, Membership, ProtocolConfig, Revision,
+};
+use zablab_core::recording::has_load_limits;
 use zablab_core::types::{ServerId, WallMs};
 
 use super::stop::Stop;
-use crate::sim_config::{InitialServer, SimConfig, Timing};
-use crate::world::World;
-use crate::world::recorded::ServerSettings;
+use crate::simulation::sim_config::{InitialServer, SimConfig, Timing};
+use crate::simulation::world::World;
+use crate::simulation::world::recorded::ServerSettings;
 
 /// The id of a standalone server.
 const STANDALONE: ServerId = ServerId(0);
@@ -87,7 +90,9 @@ pub(super) fn server_settings(
         client_addr: HostPort { host: "127.0.0.1".to_owned(), port },
         file: STATIC_FILE.to_owned(),
     };
-    Ok(ServerSettings { membership, config: Config { revision: world.timing.revision, ..core } })
+    let load = if has_load_limits(zoo_cfg) { core.load } else { LoadControl::Eager };
+    let config = Config { revision: world.timing.revision, load, ..core };
+    Ok(ServerSettings { membership, config })
 }
 
 /// Returns the settings that the invariants and the lab read. A simulated branch has the default
@@ -107,10 +112,10 @@ fn timing(config: &Config, start_time: WallMs) -> Timing {
         sync_quorum: config.sync_quorum,
         revision: config.revision,
         sessions: config.sessions,
-        reconfig: config.rules.reconfig,
-        skip_acl: config.rules.skip_acl,
-        extended_types: config.rules.extended_types,
-        enforce_quota: config.rules.enforce_quota,
+        reconfig: config.features.reconfig,
+        skip_acl: config.features.skip_acl,
+        extended_types: config.features.extended_types,
+        enforce_quota: config.features.enforce_quota,
         wall: start_time,
         ..Timing::default()
     }

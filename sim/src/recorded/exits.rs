@@ -9,7 +9,7 @@ use zablab_core::process::Input;
 use zablab_core::recording::{Content, ExitCause, Record, RecordedInput};
 use zablab_core::types::ServerId;
 
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The maximum number of records that are searched for an exit.
 const RECORDS_MAX: usize = 256;

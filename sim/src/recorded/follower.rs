@@ -10,8 +10,8 @@ use crate::runs::rerun::{corrections_since_0_3, corrections_since_0_5};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
-use crate::world::recorded::Operation;
+use crate::simulation::world::World;
+use crate::simulation::world::recorded::Operation;
 
 /// The number of steps at which the timeline is full. The page keeps a frame for each.
 pub const STEPS_MAX: u64 = 100_000;

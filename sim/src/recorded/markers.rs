@@ -7,10 +7,10 @@ use zablab_core::wire::client::OpCode;
 
 use super::marker_phrase::{MarkerPhrase, RecordedPhrase};
 use super::text::printable;
-use crate::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The maximum number of markers. Beyond it, those in the middle are dropped.
 const MARKERS_MAX: usize = 1000;
@@ -18,7 +18,6 @@ const MARKERS_MAX: usize = 1000;
 /// A point of interest in a recording.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Marker {
     /// What happened.
     pub kind: MarkerKind,
@@ -44,7 +43,6 @@ pub struct Marker {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum MarkerKind {
     /// The user marked this point.
     Mark,
@@ -197,10 +195,10 @@ impl Markers {
         for event in events {
             let marker = match event.what {
                 EventKind::FaultInjected(fault) => match fault {
-                    Fault::Lose { lane, .. } => Marker::for_loss(world, lane),
+                    Fault::Drop { lane, .. } => Marker::for_loss(world, lane),
                     Fault::Crash { server, .. } => on(MarkerKind::Kill, Some(Host::Server(server))),
                     Fault::Pause { host } => on(MarkerKind::Pause, Some(host)),
-                    Fault::Cut { a: Host::Server(_), .. } | Fault::CutOneWay { .. } => {
+                    Fault::Partition { a: Host::Server(_), .. } | Fault::PartitionOneWay { .. } => {
                         on(MarkerKind::Partition, None)
                     }
                     _ => None,

@@ -23,8 +23,7 @@ pub(crate) use marker_phrase::MarkerPhrase;
 pub use markers::{Marker, MarkerKind};
 pub(crate) use replayer::Replayer;
 pub use stop::{Stop, StopReason};
-
-pub use crate::compat::released::recorded::{Replay, replay};
+pub use whole_file::{Replay, replay};
 
 /// The maximum number of bytes that are read of a recording.
 pub const FILE_LEN_MAX: u64 = 64 << 20;

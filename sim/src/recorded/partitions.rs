@@ -2,9 +2,9 @@
 
 use zablab_core::types::ServerId;
 
-use crate::ids::Host;
-use crate::link::Net;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
+use crate::simulation::link::Net;
 
 /// Returns the faults after which exactly the links in `blocked` are blocked between servers.
 pub(super) fn faults_for(net: &Net, blocked: &[(ServerId, ServerId)]) -> Vec<Fault> {
@@ -25,8 +25,9 @@ pub(super) fn faults_for(net: &Net, blocked: &[(ServerId, ServerId)]) -> Vec<Fau
 
     let heal =
         |a, b, both| if both { Fault::Heal { a, b } } else { Fault::HealOneWay { from: a, to: b } };
-    let block =
-        |a, b, both| if both { Fault::Cut { a, b } } else { Fault::CutOneWay { from: a, to: b } };
+    let block = |a, b, both| {
+        if both { Fault::Partition { a, b } } else { Fault::PartitionOneWay { from: a, to: b } }
+    };
     let mut faults = faults_for_difference(&old, &new, heal);
     faults.extend(faults_for_difference(&new, &old, block));
     faults
@@ -58,7 +59,7 @@ mod tests {
     use zablab_core::types::MonoTime;
 
     use super::*;
-    use crate::sim_config::Timing;
+    use crate::simulation::sim_config::Timing;
 
     #[test]
     fn faults_produce_the_recorded_links() {
@@ -74,7 +75,7 @@ mod tests {
             assert!(net.blocked_links().eq(expected), "{links:?}");
             faults
         };
-        let sides = [1, 3].map(|a| Fault::Cut { a: server(a), b: server(2) });
+        let sides = [1, 3].map(|a| Fault::Partition { a: server(a), b: server(2) });
         assert_eq!(change_to(&[(1, 2), (2, 1), (2, 3), (3, 2)]), sides);
         assert_eq!(change_to(&[(1, 2), (1, 3)]).len(), 3);
         assert_eq!(change_to(&[]), [Fault::HealAll]);

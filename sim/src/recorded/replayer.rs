@@ -12,13 +12,13 @@ use super::markers::Markers;
 use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
-use crate::ids::Host;
 use crate::runs::rerun::deleted_rules::Evidence;
 use crate::runs::rerun::{corrections, corrections_since_0_3};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
 use crate::simulation::timeline::{BranchId, Timeline};
-use crate::world::World;
-use crate::world::recorded::Operation;
+use crate::simulation::world::World;
+use crate::simulation::world::recorded::Operation;
 
 /// A replay in progress. Its steps do not depend on how the recording is split into chunks.
 #[derive(Debug, Default)]

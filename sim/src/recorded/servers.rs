@@ -3,18 +3,19 @@
 use std::sync::Arc;
 
 use zablab_core::process::{Input, PortKind};
-use zablab_core::recording::{Batch, ExitCause, RecordedInput, Start, load_limits};
+use zablab_core::recording::{Batch, ExitCause, RecordedInput, Start};
 use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ConnId, MonoTime, ServerId};
 
 use super::follower::Follower;
 use super::stop::Stop;
 use super::{TIME_MAX, clients, ensemble};
-use crate::ids::{Host, LinkId};
-use crate::link::EndState;
+use crate::legacy::messages::stored_reason;
 use crate::runs::rerun::deleted_rules;
-use crate::world::World;
-use crate::world::recorded::{Operation, ProcessStart};
+use crate::simulation::ids::{Host, LinkId};
+use crate::simulation::link::EndState;
+use crate::simulation::world::World;
+use crate::simulation::world::recorded::{Operation, ProcessStart};
 
 /// What the recording has announced but the world has not seen yet.
 #[derive(Debug, Default)]
@@ -103,8 +104,7 @@ pub(super) fn replay_batch(
             first_ensemble,
         );
 
-        let limits = load_limits(&zoo_cfg);
-        let start = Arc::new(ProcessStart { pid, seed, settings, limits, files, clocks });
+        let start = Arc::new(ProcessStart { pid, seed, settings, files, clocks });
         follower.run(Operation::SetTime(at))?;
         follower.run(Operation::Start { server, start })?;
     }
@@ -135,8 +135,13 @@ pub(super) fn replay_batch(
 fn replay_input(
     follower: &mut Follower<'_>,
     announcements: &mut Announcements,
-    input: Input,
+    mut input: Input,
 ) -> Result<(), Stop> {
+    // A recording has only the text of an error.
+    if let Input::PersistFailed { error, .. } = &mut input {
+        error.reason = stored_reason(&error.text);
+    }
+
     let server = follower.server;
     let world = follower.world();
     let port = match input {
@@ -149,7 +154,7 @@ fn replay_input(
             }
             Some(port)
         }
-        Input::ConnDown { conn: ConnId::QUORUM_LISTENER } => None,
+        Input::ListenFailed => None,
         Input::Bytes { conn, .. }
         | Input::ConnDown { conn }
         | Input::Drained { conn, .. }

@@ -10,7 +10,6 @@ use super::text::printable;
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(rename = "ReplayStop"))]
-#[non_exhaustive]
 pub struct Stop {
     /// The kind of reason.
     pub reason: StopReason,
@@ -28,7 +27,6 @@ pub struct Stop {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum StopReason {
     /// The whole recording was replayed.
     End,

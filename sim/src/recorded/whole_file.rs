@@ -9,7 +9,6 @@ use crate::trace_json::TraceHash;
 
 /// The result of replaying a whole file.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Replay {
     /// The newest recorded steps, positioned after the last one. It has all of them unless there
     /// are more than [`STEPS_MAX`](super::STEPS_MAX). A further step starts a simulation.

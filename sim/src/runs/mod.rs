@@ -1,5 +1,10 @@
 //! Plays whole scripts and stored runs, and converts those of earlier releases.
 
-pub(crate) mod rerun;
+pub mod rerun;
 pub(crate) mod runner;
 pub(crate) mod saved_run;
+
+pub use runner::{
+    CompletedRun, RunError, play, play_with_fingerprints, play_with_warnings, rewrite, trace_hash,
+};
+pub use saved_run::{Replay, open, record};

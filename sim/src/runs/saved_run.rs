@@ -16,7 +16,6 @@ use crate::trace_json::TraceHash;
 
 /// The result of replaying a recorded run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Replay {
     /// The run up to the cursor.
     pub played: CompletedRun,
@@ -50,7 +49,7 @@ pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> R
 }
 
 /// Replays a recorded run up to its cursor. Steps that are not enabled are skipped. A run that
-/// depends on behavior that has changed is [rerun](crate::rerun), and is then not the `same`.
+/// depends on behavior that has changed is [rerun](crate::runs::rerun), and is then not the `same`.
 ///
 /// # Errors
 /// Fails if the initial state is invalid or an action cannot be executed.

@@ -2,9 +2,12 @@
 
 use proptest::prelude::*;
 
+use super::parse_predicate;
 use super::parsing::parse::parse_syntax;
-use super::{HEADER, parse_predicate};
-use crate::current::script::{Script, parse, parse_action, play, rewrite};
+use crate::runs::{play, rewrite};
+use crate::script::{Script, parse, parse_action};
+
+const HEADER: &str = "zablab script 1";
 
 /// One example of each `given` line, in canonical form.
 const GIVEN: &[&str] = &[
@@ -182,12 +185,19 @@ fn script_of(lines: &[&str]) -> String {
     lines.iter().fold(format!("{HEADER}\n"), |text, line| text + line + "\n")
 }
 
+fn print(script: &Script) -> String {
+    script
+        .lines
+        .iter()
+        .fold(format!("{HEADER}\n"), |text, line| format!("{text}{}\n", line.command))
+}
+
 #[test]
 fn canonical_lines_round_trip() {
     for lines in [GIVEN, ACTIONS, CHECKS] {
         let text = script_of(lines);
         let script = parse_syntax(&text).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(script.to_string(), text);
+        assert_eq!(print(&script), text);
     }
 }
 
@@ -237,7 +247,10 @@ fn parse_errors_report_position_and_expectation() {
         ("expect count(PacketSend) == 0", 2, 14, "the name of an event"),
         ("expect count(PacketSent form=1) == 0", 2, 25, "one of server to kind zxid"),
         ("expect \"abc", 2, 8, "a closing quote"),
-        ("hold 1->2 PROPOSE", 2, 11, "NOTIFICATION"),
+        ("hold 1->2 PROPOSE", 2, 11, "a message name"),
+        ("crush 1", 2, 1, "a command"),
+        ("given sead 1", 2, 7, "a setting name"),
+        ("c1: make /a", 2, 5, "a client operation"),
         ("P1: promise", 2, 5, "prepare, accept, propose or read"),
         ("given log 1: (1,4)..(1,2)", 2, 21, "a later zxid"),
         ("start 1\ngiven servers 3", 3, 1, "given lines before"),
@@ -274,12 +287,6 @@ fn the_header_selects_the_revision_unless_a_line_does() {
         assert_eq!(script.revision().map(|it| it.number()), expected, "{text}");
         assert_eq!(script.lines.len(), 1 + usize::from(expected.is_some()), "{text}");
     }
-}
-
-#[test]
-fn version_2_is_printed_as_version_1_with_its_revision() {
-    let script = parse("zablab script 2\nstart 1\n").expect("the script is well formed");
-    assert_eq!(script.to_string(), "zablab script 1\ngiven revision 4\nstart 1\n");
 }
 
 #[test]
@@ -436,8 +443,8 @@ proptest! {
     fn parser_never_panics(lines in prop::collection::vec(any_line(), 0..8)) {
         let text = lines.iter().fold(format!("{HEADER}\n"), |text, line| text + line + "\n");
         if let Ok(script) = parse_syntax(&text) {
-            let again: Script = parse_syntax(&script.to_string()).expect("a printed script parses");
-            prop_assert_eq!(again.to_string(), script.to_string());
+            let again: Script = parse_syntax(&print(&script)).expect("a printed script parses");
+            prop_assert_eq!(print(&again), print(&script));
         }
     }
 
@@ -449,6 +456,6 @@ proptest! {
     ) {
         let text = script_of(&[given, acts, checks].concat());
         let script = parse_syntax(&text).expect("every line is well formed");
-        prop_assert_eq!(parse_syntax(&script.to_string()), Ok(script));
+        prop_assert_eq!(parse_syntax(&print(&script)), Ok(script));
     }
 }

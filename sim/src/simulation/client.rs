@@ -13,12 +13,9 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::{ConnId, MonoTime, Path, ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{ErrorCode, EventType, MultiResult, Request, Response};
 
-use crate::console::Console;
-use crate::event_queue::QueueEntry;
-use crate::ids::ClientId;
-
-#[doc(hidden)]
-pub use crate::compat::client::*;
+use crate::simulation::console::Console;
+use crate::simulation::event_queue::QueueEntry;
+use crate::simulation::ids::ClientId;
 
 /// The result of a request.
 #[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
@@ -166,12 +163,12 @@ impl Client {
     }
 
     /// Returns the client's zkCli console.
-    pub fn console(&self) -> &Console {
+    pub(crate) fn console(&self) -> &Console {
         &self.console
     }
 
     /// Returns the console's prompt, or `None` if the next line will start zkCli and a session.
-    pub fn prompt(&self) -> Option<String> {
+    pub(crate) fn prompt(&self) -> Option<String> {
         if !self.console.is_started() && self.needs_session() {
             return None;
         }

@@ -5,7 +5,7 @@ use zablab_core::types::{MonoTime, Now, WallMs};
 
 const MILLION: u128 = 1_000_000;
 /// The maximum clock drift in the fault model, in parts per million.
-pub const PPM_MAX: i32 = 100_000;
+pub(crate) const PPM_MAX: i32 = 100_000;
 
 /// The clocks of one server since its last start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
@@ -25,13 +25,13 @@ impl Clock {
     ///
     /// # Panics
     /// If the rate is off by more than [`PPM_MAX`].
-    pub fn new(ppm: i32, wall_time: WallMs) -> Clock {
+    pub(crate) fn new(ppm: i32, wall_time: WallMs) -> Clock {
         assert!(ppm.abs() <= PPM_MAX, "clock drift exceeds 10%");
         Clock { started: MonoTime(0), base: MonoTime(0), rate: (1_000_000 + ppm) as u32, wall_time }
     }
 
     /// Resets the monotonic clock to 0 for a process that starts at `now`.
-    pub fn restart(&mut self, now: MonoTime) {
+    pub(crate) fn restart(&mut self, now: MonoTime) {
         self.started = now;
         self.base = MonoTime(0);
     }
@@ -43,7 +43,7 @@ impl Clock {
     }
 
     /// Sets the monotonic clock's drift from `now` on. See [`Clock::new`] for `ppm`.
-    pub fn set_drift(&mut self, now: MonoTime, ppm: i32) {
+    pub(crate) fn set_drift(&mut self, now: MonoTime, ppm: i32) {
         *self =
             Clock { started: now, base: self.read(now).mono, ..Clock::new(ppm, self.wall_time) };
     }
@@ -65,7 +65,7 @@ impl Clock {
     }
 
     /// Shifts the wall clock by `by_ms`.
-    pub fn jump(&mut self, by_ms: i64) {
+    pub(crate) fn jump(&mut self, by_ms: i64) {
         self.wall_time = WallMs(self.wall_time.0.saturating_add(by_ms));
     }
 
@@ -77,7 +77,7 @@ impl Clock {
     }
 
     /// Returns the earliest global time at which the monotonic clock reads at least `local`.
-    pub fn to_global_time(&self, local: MonoTime) -> MonoTime {
+    pub(crate) fn to_global_time(&self, local: MonoTime) -> MonoTime {
         let counted_us = u128::from(local.0.saturating_sub(self.base.0));
         let elapsed_us = (counted_us * MILLION).div_ceil(u128::from(self.rate));
         MonoTime(self.started.0 + elapsed_us as u64)

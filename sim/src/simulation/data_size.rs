@@ -5,7 +5,7 @@ use zablab_core::types::MonoTime;
 
 /// The size of a snapshot in bytes, and the speeds in bytes per second.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct DataSize {
+pub struct DataSize {
     pub(crate) bytes: u64,
     /// The speed of each direction between two servers.
     pub(crate) link_speed: u64,
@@ -29,7 +29,6 @@ impl DataSize {
 /// What a server does with a snapshot, in a run whose data has a size.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub enum SnapshotWork {
     /// Loads it, at startup or after TRUNC.
     Load,

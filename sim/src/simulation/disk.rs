@@ -6,7 +6,7 @@
 //! followed by a torn write, and a prefix of the unsynced directory changes, as chosen by
 //! [`CrashOutcome`]. A power failure during a sync can also lose any subset of the dirty sectors
 //! (see `sectors`). File formats are in `zablab_core::storage`, and sync latency is in
-//! [`crate::node`].
+//! [`crate::simulation::node`].
 
 mod records;
 mod sectors;
@@ -63,7 +63,7 @@ enum Change {
 
 impl Disk {
     /// Submits operations to the disk. They execute when [`Disk::complete`] is called.
-    pub fn submit(&mut self, ops: impl IntoIterator<Item = FileOp>) {
+    pub(crate) fn submit(&mut self, ops: impl IntoIterator<Item = FileOp>) {
         self.pending_ops.extend(ops);
     }
 
@@ -72,7 +72,7 @@ impl Disk {
     /// # Errors
     /// Returns [`DiskFull`] if an operation does not fit. That operation is executed partially, and
     /// the remaining ones are discarded.
-    pub fn complete(&mut self) -> Result<(), DiskFull> {
+    pub(crate) fn complete(&mut self) -> Result<(), DiskFull> {
         while let Some(op) = self.pending_ops.pop_front() {
             self.execute(op).inspect_err(|_| self.pending_ops.clear())?;
         }
@@ -80,7 +80,7 @@ impl Disk {
     }
 
     /// Submits background operations, which run concurrently with the others on separate files.
-    pub fn submit_background(&mut self, ops: impl IntoIterator<Item = FileOp>) {
+    pub(crate) fn submit_background(&mut self, ops: impl IntoIterator<Item = FileOp>) {
         self.background.extend(ops);
     }
 
@@ -88,7 +88,7 @@ impl Disk {
     ///
     /// # Errors
     /// Returns [`DiskFull`] under the same conditions as [`Disk::complete`].
-    pub fn complete_background(&mut self) -> Result<(), DiskFull> {
+    pub(crate) fn complete_background(&mut self) -> Result<(), DiskFull> {
         while let Some(op) = self.background.pop_front() {
             self.execute(op).inspect_err(|_| self.background.clear())?;
         }
@@ -96,7 +96,7 @@ impl Disk {
     }
 
     /// Sets the free space in bytes. `None` means unlimited.
-    pub fn set_free_space(&mut self, free_space: Option<u64>) {
+    pub(crate) fn set_free_space(&mut self, free_space: Option<u64>) {
         self.free_space = free_space;
     }
 
@@ -111,7 +111,7 @@ impl Disk {
     }
 
     /// Inverts a durable byte. Returns false if the offset is beyond the durable content.
-    pub fn flip_byte(&mut self, file: &FileId, at: u64) -> bool {
+    pub(crate) fn flip_byte(&mut self, file: &FileId, at: u64) -> bool {
         let inode = self.durable_names.get(file);
         let Some(content) = inode.and_then(|inode| self.contents.get_mut(inode)) else {
             return false;
@@ -130,12 +130,12 @@ impl Disk {
 
     /// Simulates a failed sync. All unsynced changes are lost, including directory changes, because
     /// Linux drops dirty pages after a failed `fsync`.
-    pub fn fail_sync(&mut self) {
+    pub(crate) fn fail_sync(&mut self) {
         self.crash(CrashOutcome::NOTHING);
     }
 
     /// Simulates a machine crash. Returns the number of lost changes.
-    pub fn crash(&mut self, keep: CrashOutcome) -> u32 {
+    pub(crate) fn crash(&mut self, keep: CrashOutcome) -> u32 {
         for _ in 0..keep.reached {
             let first = self.pending_ops.pop_front().or_else(|| self.background.pop_front());
             let Some(op) = first else { break };
@@ -175,7 +175,7 @@ impl Disk {
 
     /// Returns the crash outcome that tears the last pending write, or `None` if no write is
     /// pending.
-    pub fn torn_write_outcome(&self) -> Option<CrashOutcome> {
+    pub(crate) fn torn_write_outcome(&self) -> Option<CrashOutcome> {
         let last = self.pending_ops.iter().rposition(|op| matches!(op, FileOp::WriteAt(..)))?;
         let mut then = self.clone();
         then.pending_ops.truncate(last + 1);
@@ -187,7 +187,7 @@ impl Disk {
     }
 
     /// Erases all data files.
-    pub fn wipe(&mut self) {
+    pub(crate) fn wipe(&mut self) {
         let before =
             std::mem::replace(self, Disk { free_space: self.free_space, ..Disk::default() });
         for (file, inode) in before.durable_names {
@@ -205,18 +205,18 @@ impl Disk {
 
     /// Returns the total size of all files in bytes, including those whose removal is not yet
     /// durable.
-    pub fn size(&self) -> u64 {
+    pub(crate) fn size(&self) -> u64 {
         self.contents.values().map(|content| content.len).sum()
     }
 
     /// Returns the number of pending operations, which is the upper bound for
     /// [`CrashOutcome::reached`].
-    pub fn pending_ops(&self) -> usize {
+    pub(crate) fn pending_ops(&self) -> usize {
         self.pending_ops.len() + self.background.len()
     }
 
     /// Returns the number of executed changes that are not yet durable.
-    pub fn unsynced(&self) -> usize {
+    pub(crate) fn unsynced(&self) -> usize {
         self.unsynced.len()
     }
 

@@ -1,18 +1,15 @@
 //! The event queue: all scheduled steps, ordered by due time.
 //!
-//! [`crate::scheduler::Fifo`] runs entries in this order: by due time, then kind (disk IO,
+//! [`crate::simulation::scheduler::Fifo`] runs entries in this order: by due time, then kind (disk IO,
 //! messages, timers), then sender, then receiver. Client operations and unplanned faults are not
 //! queued, because the scheduler or the user can inject them at any time.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 
 use crate::simulation::step::Step;
-
-#[doc(hidden)]
-pub use crate::compat::event_queue::*;
 
 /// An entry in the event queue. Entries are ordered by their fields, in declaration order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash)]
@@ -118,12 +115,12 @@ impl EventQueue {
     }
 
     /// Returns the number of entries.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.entries.len()
     }
 
     /// Returns true if no step is scheduled.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 }

@@ -1,35 +1,37 @@
 //! The faults that can be injected into a simulation, and their repairs.
 //!
-//! [`crate::world`] and [`crate::link`] implement them.
+//! [`crate::simulation::world`] and [`crate::simulation::link`] implement them.
 
 use serde::{Deserialize, Serialize};
 use zablab_core::types::{ElectionEpoch, ServerId, Tag, Zxid};
 
-use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, PeerPort};
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, PeerPort};
 
-/// A fault or a repair. The [released type](crate::Fault) documents the fields that both have.
+/// A fault or a repair. A trace keeps the first name of each, on which stored hashes depend.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
 #[allow(missing_docs, reason = "each variant describes its fields")]
-#[non_exhaustive]
 pub enum Fault {
     /// Kills a server process. Its volatile state is lost, and its connections close immediately.
+    /// `keep` selects the unsynced writes that survive.
     Crash { server: ServerId, keep: CrashOutcome },
     /// Starts a stopped server from its disk.
     Start { server: ServerId },
     /// Erases the disk of a stopped server.
-    WipeDisk { server: ServerId },
+    #[serde(rename = "WipeDisk")]
+    Wipe { server: ServerId },
     /// Sets the sync latency of a server's disk. From revision 3 on, a lower latency also applies
     /// to the operations in progress.
     SlowDisk { server: ServerId, sync_us: u64 },
     /// Fails a server's next sync, which loses the unsynced changes. From revision 3 on, a random
     /// subset of the dirty sectors reaches the disk.
     FailDisk { server: ServerId },
-    /// Limits the free space on a server's disk. A write that exceeds it is executed partially and
-    /// fails, as do later writes. Removing files does not free space.
+    /// Leaves `left` bytes free on a server's disk. A write that exceeds them is executed partially
+    /// and fails, as do later writes. Removing files does not free space.
     FillDisk { server: ServerId, left: u32 },
     /// Removes the free space limit from a server's disk.
     FreeDisk { server: ServerId },
-    /// Inverts a durable byte. The corruption is detected on the next read.
+    /// Inverts the durable byte at offset `at`, modulo the length of the record or file. The
+    /// corruption is detected on the next read.
     FlipByte { server: ServerId, of: CorruptionTarget, at: u32 },
     /// Overwrites a server's `myid` file with another server's id, effective at the next start. The
     /// server still listens on its own machine's address.
@@ -37,7 +39,8 @@ pub enum Fault {
     /// Rewrites the server list in a server's `zoo.cfg`, effective at the next start.
     ZooCfg { server: ServerId, names: ServerSet },
     /// Backs up the durable state of a server's disk, replacing any earlier backup.
-    CopyDisk { server: ServerId },
+    #[serde(rename = "CopyDisk")]
+    BackupDisk { server: ServerId },
     /// Restores a stopped server's disk from its backup.
     RestoreDisk { server: ServerId },
     /// Pauses a process. A paused host's incoming messages, timers and disk completions are
@@ -46,9 +49,11 @@ pub enum Fault {
     /// Resumes a paused process. Its overdue timers fire late.
     Resume { host: Host },
     /// Blocks traffic between two hosts in both directions.
-    Cut { a: Host, b: Host },
+    #[serde(rename = "Cut")]
+    Partition { a: Host, b: Host },
     /// Blocks the messages from one host to another. The opposite direction keeps working.
-    CutOneWay { from: Host, to: Host },
+    #[serde(rename = "CutOneWay")]
+    PartitionOneWay { from: Host, to: Host },
     /// Restores traffic between two hosts.
     Heal { a: Host, b: Host },
     /// Restores traffic between all hosts and releases all held messages.
@@ -56,7 +61,8 @@ pub enum Fault {
     /// Drops a message and all later messages in the same direction, and resets the connection. The
     /// receiver sees the reset after the earlier messages, and the sender after one network delay.
     /// A datagram is dropped silently and affects no other message.
-    Lose { lane: HalfConnectionId, seq: u64 },
+    #[serde(rename = "Lose")]
+    Drop { lane: HalfConnectionId, seq: u64 },
     /// Injects a vote datagram with a spoofed source address. Only the election algorithms that
     /// predate FastLeaderElection use datagrams.
     Forge {
@@ -79,33 +85,40 @@ pub enum Fault {
     Delay { from: Host, to: Host, delay_us: u64 },
     /// Duplicates all packets from one host to another. Only datagrams are affected, because TCP
     /// discards duplicates.
-    Double { from: Host, to: Host },
+    #[serde(rename = "Double")]
+    DuplicateAll { from: Host, to: Host },
     /// Shifts a server's wall clock.
     JumpWallClock { server: ServerId, by_ms: i64 },
     /// Kills a client process without closing its session.
-    DropClient { client: ClientId },
+    #[serde(rename = "DropClient")]
+    CrashClient { client: ClientId },
     /// Duplicates a datagram.
     Duplicate { lane: HalfConnectionId, seq: u64 },
     /// Adds a random delay to each message from one host to another.
     Jitter { from: Host, to: Host, jitter_us: u64 },
     /// Drops a fraction of the packets from one host to another. TCP retransmits them, so on a
     /// connection this only adds delay.
-    Lossy { from: Host, to: Host, percent: u32 },
+    #[serde(rename = "Lossy")]
+    PacketLoss { from: Host, to: Host, percent: u32 },
     /// Changes a message's arrival time. A connection still delivers messages in order.
     Retime { lane: HalfConnectionId, seq: u64, in_us: u32 },
-    /// Sets the drift of a server's monotonic clock.
+    /// Sets the drift of a server's monotonic clock. A positive value makes it run fast.
     DriftClock { server: ServerId, ppm: i32 },
     /// Pauses a client for longer than its session timeout, and then resumes it.
-    Oversleep { client: ClientId },
-    /// Schedules random, temporary crashes, pauses and partitions of servers.
-    Trouble { seed: u32, every_us: u64, times: u32 },
+    #[serde(rename = "Oversleep")]
+    PauseUntilExpired { client: ClientId },
+    /// Schedules random, temporary crashes, pauses and partitions of servers. `every_us` is their
+    /// mean interval and duration. With `times` 0, cancels those that have not started.
+    #[serde(rename = "Trouble")]
+    Chaos { seed: u32, every_us: u64, times: u32 },
     /// Powers off a server's machine. Its connections stay silent until their peers time out, or
     /// until the machine has restarted and resets them.
     PowerOff { server: ServerId, keep: CrashOutcome },
-    /// A power failure during a sync, which loses some dirty sectors and keeps the others. See
-    /// [`crate::disk::Disk::lose_sectors`].
+    /// A power failure after `syncs` syncs of the current batch, which loses the dirty sectors
+    /// whose bits are set in `mask`.
     ///
-    /// From revision 3 on, a stopped server loses synced sectors of one file instead.
+    /// From revision 3 on, a stopped server loses synced sectors of one file instead. `syncs` is
+    /// then the index of that file, and logs come first.
     LoseSectors { server: ServerId, mask: u32, syncs: u32 },
     /// Stalls a server's transaction log reads until [`Fault::HealAll`]. Writes continue, so the
     /// result of a read is stale when it arrives.
@@ -118,8 +131,9 @@ pub enum Fault {
     BlockPort { server: ServerId, port: PeerPort },
     /// Restores the traffic to a server's port.
     UnblockPort { server: ServerId, port: PeerPort },
-    /// Drops all packets from one host to another. Unlike with [`Fault::CutOneWay`], these include
-    /// TCP's acknowledgments, so the opposite direction stalls too. It is healed like a partition.
+    /// Drops all packets from one host to another. Unlike with [`Fault::PartitionOneWay`], these
+    /// include TCP's acknowledgments, so the opposite direction stalls too. It is healed like a
+    /// partition.
     Firewall { from: Host, to: Host },
     /// Stalls the request pipeline of a serving leader, whose heartbeats continue. It also ends
     /// with the leadership.
@@ -130,7 +144,7 @@ pub enum Fault {
 
 /// A lasting effect of a fault, which a duration can limit.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
-pub(crate) enum FaultEffect {
+pub enum FaultEffect {
     /// The process is paused.
     Paused(Host),
     /// The server is down.
@@ -148,7 +162,7 @@ impl Fault {
         match self {
             Fault::Crash { server, .. }
             | Fault::Start { server }
-            | Fault::WipeDisk { server }
+            | Fault::Wipe { server }
             | Fault::SlowDisk { server, .. }
             | Fault::FailDisk { server }
             | Fault::FillDisk { server, .. }
@@ -156,7 +170,7 @@ impl Fault {
             | Fault::FlipByte { server, .. }
             | Fault::Myid { server, .. }
             | Fault::ZooCfg { server, .. }
-            | Fault::CopyDisk { server }
+            | Fault::BackupDisk { server }
             | Fault::RestoreDisk { server }
             | Fault::JumpWallClock { server, .. }
             | Fault::DriftClock { server, .. }
@@ -169,26 +183,26 @@ impl Fault {
             | Fault::UnblockPort { server, .. } => Some((Host::Server(server), None)),
 
             Fault::Pause { host } | Fault::Resume { host } => Some((host, None)),
-            Fault::DropClient { client } | Fault::Oversleep { client } => {
+            Fault::CrashClient { client } | Fault::PauseUntilExpired { client } => {
                 Some((Host::Client(client), None))
             }
 
-            Fault::Cut { a: from, b: to }
+            Fault::Partition { a: from, b: to }
             | Fault::Heal { a: from, b: to }
-            | Fault::CutOneWay { from, to }
+            | Fault::PartitionOneWay { from, to }
             | Fault::Firewall { from, to }
             | Fault::HealOneWay { from, to }
             | Fault::Delay { from, to, .. }
             | Fault::Jitter { from, to, .. }
-            | Fault::Lossy { from, to, .. }
-            | Fault::Double { from, to } => Some((from, Some(to))),
+            | Fault::PacketLoss { from, to, .. }
+            | Fault::DuplicateAll { from, to } => Some((from, Some(to))),
             Fault::Forge { from, to, .. } => Some((Host::Server(from), Some(Host::Server(to)))),
 
             Fault::HealAll
-            | Fault::Trouble { .. }
+            | Fault::Chaos { .. }
             | Fault::Reset { .. }
             | Fault::Hold { .. }
-            | Fault::Lose { .. }
+            | Fault::Drop { .. }
             | Fault::Release { .. }
             | Fault::Duplicate { .. }
             | Fault::Retime { .. } => None,
@@ -214,14 +228,16 @@ impl Fault {
     pub(crate) fn effects(self) -> impl Iterator<Item = FaultEffect> {
         let (first, second) = match self {
             Fault::Pause { host } => (Some(FaultEffect::Paused(host)), None),
-            Fault::Oversleep { client } => (Some(FaultEffect::Paused(Host::Client(client))), None),
+            Fault::PauseUntilExpired { client } => {
+                (Some(FaultEffect::Paused(Host::Client(client))), None)
+            }
             Fault::Crash { server, .. }
             | Fault::PowerOff { server, .. }
             | Fault::LoseSectors { server, .. } => (Some(FaultEffect::Down(server)), None),
-            Fault::Cut { a, b } => {
+            Fault::Partition { a, b } => {
                 (Some(FaultEffect::Blocked(a, b)), Some(FaultEffect::Blocked(b, a)))
             }
-            Fault::CutOneWay { from, to } | Fault::Firewall { from, to } => {
+            Fault::PartitionOneWay { from, to } | Fault::Firewall { from, to } => {
                 (Some(FaultEffect::Blocked(from, to)), None)
             }
             Fault::BlockPort { server, port } => {
@@ -242,7 +258,7 @@ pub struct ServerSet(u64);
 
 impl ServerSet {
     /// Returns true if the set contains `sid`.
-    pub fn contains(self, sid: ServerId) -> bool {
+    pub(crate) fn contains(self, sid: ServerId) -> bool {
         u32::try_from(sid.0)
             .is_ok_and(|sid| self.0.checked_shr(sid).is_some_and(|rest| rest & 1 == 1))
     }

@@ -4,7 +4,7 @@ use zablab_core::trace::Event;
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
 

@@ -6,9 +6,6 @@ use serde::{Deserialize, Serialize};
 use zablab_core::process::PortKind;
 use zablab_core::types::ServerId;
 
-#[doc(hidden)]
-pub use crate::compat::ids::*;
-
 /// The id of a simulated client.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
 pub struct ClientId(pub u32);
@@ -29,7 +26,6 @@ impl fmt::Display for Host {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Host::Server(sid) => write!(f, "s{sid}"),
-            _ if let Some(name) = self.reserved_name() => f.write_str(name),
             Host::Client(id) => write!(f, "c{}", id.0),
         }
     }
@@ -37,7 +33,6 @@ impl fmt::Display for Host {
 
 /// A port on which a server accepts connections from other servers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum PeerPort {
     /// The port on which a leader accepts its learners.
     Quorum,

@@ -3,7 +3,7 @@
 //! Like ZooKeeper's log thread, the queue uses group commit: all waiting writes form one batch with
 //! one sync and one completion. Snapshots are written in the background, but never while the
 //! history is being truncated or replaced. File formats are in `zablab_core::storage`, crashes in
-//! [`crate::disk`], and latencies in [`crate::world`].
+//! [`crate::simulation::disk`], and latencies in [`crate::simulation::world`].
 
 mod joiner_writes;
 
@@ -13,9 +13,9 @@ use std::hash::{Hash, Hasher};
 use zablab_core::config::{ConfigError, Ensemble, FilesConfig, Membership, Revision, dynamic};
 use zablab_core::injected_bugs::Bug;
 use zablab_core::limits::LOG_PREALLOCATE;
-use zablab_core::reason::Reason;
+use zablab_core::reason::{Diagnostic, Reason};
 use zablab_core::storage::epoch::{ACCEPTED_EPOCH, CURRENT_EPOCH};
-use zablab_core::storage::mark::DURABLE_ZXID;
+use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::txnlog::{BATCH_MAX, Damage, LogScanner, ScanResult};
 use zablab_core::storage::{
     FileId, FileOp, LogChunk, LogRequest, ReadError, RecoverError, Recovered, RecoverySummary,
@@ -27,11 +27,11 @@ use zablab_core::txn::LogRecord;
 use zablab_core::types::{ConnId, ServerId, WriteSeq, Zxid};
 
 pub(crate) use self::joiner_writes::JoinerWrites;
-use crate::bugs::BugSet;
-use crate::disk::{Disk, DiskFull};
-use crate::old_revisions;
-use crate::sim_config::InitialDisk;
+use crate::simulation::disk::{Disk, DiskFull};
 use crate::simulation::fault::CorruptionTarget;
+use crate::simulation::old_revisions;
+use crate::simulation::sim_config::InitialDisk;
+use zablab_core::injected_bugs::Bugs;
 
 /// Logs are not preallocated, because the padding would only cost memory on a simulated disk.
 const CONFIG: FilesConfig = FilesConfig { preallocate: 0, packing: None, trusts_logs: false };
@@ -145,12 +145,12 @@ pub(crate) struct RejectedWrite {
 }
 
 impl RejectedWrite {
-    /// Returns the code of the error, if it has one.
-    pub(crate) fn reason(&self) -> Option<Reason> {
-        match self.why {
+    pub(crate) fn diagnostic(&self) -> Diagnostic {
+        let reason = match self.why {
             WriteError::OutOfOrder { .. } => Some(Reason::OutOfOrder),
             _ => None,
-        }
+        };
+        Diagnostic { reason, text: self.why.to_string() }
     }
 }
 
@@ -161,13 +161,13 @@ impl IoQueue {
     /// Returns [`UnusableDisk`] if the server cannot start from this disk.
     pub(crate) fn start(
         disk: &mut Disk,
-        bugs: BugSet,
+        bugs: Bugs,
         revision: Revision,
     ) -> Result<(IoQueue, Recovered), UnusableDisk> {
         let (files, recovered, summary) = match recover_and_repair(disk, true, revision) {
             Err(UnusableDisk::Recover(
                 RecoverError::NoValidSnapshot { .. } | RecoverError::SnapshotLost { .. },
-            )) if bugs.has_bug(Bug::MissingSnapshotIgnored) => {
+            )) if bugs.has(Bug::MissingSnapshotIgnored) => {
                 replace_snapshots_with_empty_tree(disk)?;
                 recover_and_repair(disk, true, revision)?
             }
@@ -181,7 +181,7 @@ impl IoQueue {
             held_reads: VecDeque::new(),
             snapshot: None,
             queued_snapshot: None,
-            syncs_truncations: !bugs.has_bug(Bug::TruncateWithoutFsync),
+            syncs_truncations: !bugs.has(Bug::TruncateWithoutFsync),
             revision,
             max_batch_size: None,
             unmarked_batches: 0,
@@ -456,7 +456,7 @@ pub(crate) fn build_initial_disk(given: &InitialDisk) -> Result<Disk, InitialDis
     let (mut files, ..) = recover_and_repair(&mut disk, true, Revision::FIRST)?;
     let mut writes = vec![
         Write::SetAcceptedEpoch(given.epochs.accepted),
-        Write::SetCurrentEpoch(given.epochs.current, Vec::new()),
+        Write::SetCurrentEpoch(given.epochs.current),
     ];
     if let Some(state) = &given.snapshot {
         writes.push(Write::InstallSnapshot { state: Box::new(state.clone()) });
@@ -595,12 +595,12 @@ pub enum UnusableDisk {
 }
 
 impl UnusableDisk {
-    /// Returns the code of the error, if it has one.
-    pub(crate) fn reason(&self) -> Option<Reason> {
-        match self {
+    pub(crate) fn diagnostic(&self) -> Diagnostic {
+        let reason = match self {
             UnusableDisk::Recover(_) => None,
             UnusableDisk::Full(_) => Some(Reason::DiskFull),
-        }
+        };
+        Diagnostic { reason, text: self.to_string() }
     }
 
     /// Returns true if a log record has a wrong checksum.

@@ -38,26 +38,24 @@ use zablab_core::process::PortKind;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::types::{ConnId, MonoTime, ServerId};
 
-use crate::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
-use crate::ids::{HalfConnectionId, Host, LinkId, PeerPort, Side};
-use crate::old_revisions;
-use crate::sim_config::Timing;
+use crate::simulation::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, PeerPort, Side};
+use crate::simulation::old_revisions;
+use crate::simulation::sim_config::Timing;
 use datagrams::{DatagramChannels, DatagramSlot};
 
-pub use datagrams::{Datagram, SentDatagram};
+pub use datagrams::Datagram;
+pub(crate) use datagrams::SentDatagram;
 pub(crate) use partitions::DroppedPath;
 pub use quality::LinkQuality;
 
-#[doc(hidden)]
-pub use crate::compat::link::*;
-
 /// The byte chunks of one message. The body of a SNAP has several.
-pub type MessageChunks = Vec<Bytes>;
+pub(crate) type MessageChunks = Vec<Bytes>;
 
 /// The number of bytes that the operating system buffers per direction before it blocks the sender.
 /// This is roughly Linux's send and receive buffers combined.
-pub const SOCKET_BUFFER: u64 = 256 << 10;
+pub(crate) const SOCKET_BUFFER: u64 = 256 << 10;
 
 /// A simulated connection.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
@@ -241,7 +239,7 @@ pub struct Net {
 
 impl Net {
     /// Creates a network without connections.
-    pub fn new(timing: &Timing, seed: u64) -> Net {
+    pub(crate) fn new(timing: &Timing, seed: u64) -> Net {
         let election_connect_ms = if old_revisions::lacks_election_connect_timeout(timing.revision)
         {
             timing.give_up_ms
@@ -290,7 +288,7 @@ impl Net {
     }
 
     /// Returns the incoming half-connection of the connection `conn` of `host`.
-    pub fn incoming_half(&self, host: Host, conn: ConnId) -> Option<HalfConnectionId> {
+    pub(crate) fn incoming_half(&self, host: Host, conn: ConnId) -> Option<HalfConnectionId> {
         self.ends.get(&(host, conn)).copied()
     }
 
@@ -317,7 +315,14 @@ impl Net {
     }
 
     /// Opens a connection from `host` to `to`, with the local id `conn`.
-    pub fn open(&mut self, now: MonoTime, host: Host, conn: ConnId, to: Host, port: PortKind) {
+    pub(crate) fn open(
+        &mut self,
+        now: MonoTime,
+        host: Host,
+        conn: ConnId,
+        to: Host,
+        port: PortKind,
+    ) {
         let id = LinkId(self.next_link);
         self.next_link += 1;
         let end = |host, conn| LinkEnd { host, conn, state: EndState::Opening };
@@ -336,7 +341,7 @@ impl Net {
     }
 
     /// Accepts a connection request, with the local id `conn`.
-    pub fn accept(&mut self, now: MonoTime, id: LinkId, conn: ConnId) {
+    pub(crate) fn accept(&mut self, now: MonoTime, id: LinkId, conn: ConnId) {
         let Some(link) = self.links.get_mut(&id) else { return };
         let host = link.acceptor.host;
         link.acceptor = LinkEnd { host, conn: Some(conn), state: EndState::Open };
@@ -345,14 +350,14 @@ impl Net {
     }
 
     /// Refuses a connection request.
-    pub fn refuse(&mut self, now: MonoTime, id: LinkId) {
+    pub(crate) fn refuse(&mut self, now: MonoTime, id: LinkId) {
         self.enqueue(now, HalfConnectionId { link: id, to: Side::Opener }, Segment::Closed);
         self.close_end(HalfConnectionId { link: id, to: Side::Acceptor });
     }
 
     /// Sends a message, and returns its half-connection, sequence number and receiver. Returns
     /// `None` and silently drops the message if the connection is closed.
-    pub fn send(
+    pub(crate) fn send(
         &mut self,
         now: MonoTime,
         host: Host,
@@ -366,7 +371,7 @@ impl Net {
     }
 
     /// Closes a connection after all messages that `host` has sent on it.
-    pub fn close(&mut self, now: MonoTime, host: Host, conn: ConnId) {
+    pub(crate) fn close(&mut self, now: MonoTime, host: Host, conn: ConnId) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         let lane = HalfConnectionId { link: own.link, to: own.to.other() };
         self.abort_transfer(lane);
@@ -375,7 +380,7 @@ impl Net {
     }
 
     /// Pauses or resumes reading from a connection.
-    pub fn set_reads_paused(&mut self, host: Host, conn: ConnId, paused: bool) {
+    pub(crate) fn set_reads_paused(&mut self, host: Host, conn: ConnId, paused: bool) {
         let Some(own) = self.ends.get(&(host, conn)).copied() else { return };
         if let Some(link) = self.links.get_mut(&own.link) {
             link.half_connection_mut(own.to).paused = paused;
@@ -384,13 +389,13 @@ impl Net {
     }
 
     /// Returns a half-connection's entry in the event queue.
-    pub fn scheduled(&self, lane: HalfConnectionId) -> Option<QueueEntry> {
+    pub(crate) fn scheduled(&self, lane: HalfConnectionId) -> Option<QueueEntry> {
         self.links.get(&lane.link)?.half_connection(lane.to).entry
     }
 
     /// Delivers the first segment of a half-connection. Returns its sequence number and the event
     /// for the receiver.
-    pub fn arrive(&mut self, lane: HalfConnectionId) -> Option<(u64, Option<Arrival>)> {
+    pub(crate) fn arrive(&mut self, lane: HalfConnectionId) -> Option<(u64, Option<Arrival>)> {
         self.dirty.push(lane);
         let link = self.links.get_mut(&lane.link).filter(|link| !link.datagrams)?;
         let half = link.half_connection_mut(lane.to);
@@ -425,7 +430,11 @@ impl Net {
     }
 
     /// Aborts a connection because the sender on `lane` has timed out.
-    pub fn abort_on_timeout(&mut self, now: MonoTime, lane: HalfConnectionId) -> Option<Arrival> {
+    pub(crate) fn abort_on_timeout(
+        &mut self,
+        now: MonoTime,
+        lane: HalfConnectionId,
+    ) -> Option<Arrival> {
         let link = self.links.get(&lane.link)?;
         let own = link.end(lane.to.other());
         let from = link.end(lane.to).host;
@@ -436,7 +445,7 @@ impl Net {
     }
 
     /// Closes all connections of a host. Its peers are notified after one network delay.
-    pub fn crash(&mut self, now: MonoTime, host: Host) {
+    pub(crate) fn crash(&mut self, now: MonoTime, host: Host) {
         self.drop_unsent_messages(now, host);
         for conn in self.conns_of(host) {
             self.close(now, host, conn);
@@ -446,11 +455,11 @@ impl Net {
     /// Applies a network fault or repair.
     pub(crate) fn apply_fault(&mut self, now: MonoTime, fault: Fault) {
         match fault {
-            Fault::Cut { a, b } => {
+            Fault::Partition { a, b } => {
                 self.block(now, a, b);
                 self.block(now, b, a);
             }
-            Fault::CutOneWay { from, to } => self.block(now, from, to),
+            Fault::PartitionOneWay { from, to } => self.block(now, from, to),
             Fault::Firewall { from, to } => self.add_firewall(now, from, to),
             Fault::Heal { a, b } => {
                 self.heal(a, b);
@@ -460,7 +469,7 @@ impl Net {
             Fault::BlockPort { server, port } => self.block_port(now, server, port),
             Fault::UnblockPort { server, port } => self.unblock_port(server, port),
             Fault::HealAll => self.heal_all(),
-            Fault::Lose { lane, seq } => self.lose(now, lane, seq),
+            Fault::Drop { lane, seq } => self.lose(now, lane, seq),
             Fault::Reset { link } => self.reset(now, link),
             Fault::Hold { lane, seq } => self.hold(lane, seq),
             Fault::Release { lane } => self.release(lane),
@@ -468,7 +477,9 @@ impl Net {
             Fault::Jitter { from, to, jitter_us } => {
                 self.quality_mut(from, to).jitter_us = jitter_us
             }
-            Fault::Lossy { from, to, percent } => self.quality_mut(from, to).loss_percent = percent,
+            Fault::PacketLoss { from, to, percent } => {
+                self.quality_mut(from, to).loss_percent = percent
+            }
             Fault::Retime { lane, seq, in_us } => {
                 self.retime(lane, seq, MonoTime(now.0 + u64::from(in_us)))
             }
@@ -477,7 +488,7 @@ impl Net {
     }
 
     /// Pauses or resumes a host. A paused host receives nothing.
-    pub fn set_paused(&mut self, host: Host, paused: bool) {
+    pub(crate) fn set_paused(&mut self, host: Host, paused: bool) {
         if paused {
             self.paused_hosts.insert(host);
         } else {
@@ -493,7 +504,7 @@ impl Net {
     }
 
     /// Returns true if any host is paused.
-    pub fn has_paused_hosts(&self) -> bool {
+    pub(crate) fn has_paused_hosts(&self) -> bool {
         !self.paused_hosts.is_empty()
     }
 
@@ -514,20 +525,20 @@ impl Net {
     }
 
     /// Returns the oldest drain notification for a host that is not paused.
-    pub fn next_drained(&mut self) -> Option<Drained> {
+    pub(crate) fn next_drained(&mut self) -> Option<Drained> {
         let awake =
             self.drained.iter().position(|drained| !self.paused_hosts.contains(&drained.host))?;
         self.drained.remove(awake)
     }
 
     /// Returns the messages that were lost since the last call.
-    pub fn take_lost(&mut self) -> Vec<(HalfConnectionId, u64)> {
+    pub(crate) fn take_lost(&mut self) -> Vec<(HalfConnectionId, u64)> {
         std::mem::take(&mut self.lost)
     }
 
     /// Updates the event queue for all changed half-connections, and removes fully closed
     /// connections.
-    pub fn reschedule(&mut self, event_queue: &mut EventQueue) {
+    pub(crate) fn reschedule(&mut self, event_queue: &mut EventQueue) {
         self.reschedule_datagrams(event_queue);
         while let Some(lane) = self.dirty.pop() {
             let Some(link) = self.links.get(&lane.link) else { continue };
@@ -693,7 +704,7 @@ impl Net {
 
 impl InFlightSegment {
     /// Returns the payload size in bytes.
-    pub fn len(&self) -> u64 {
+    pub(crate) fn len(&self) -> u64 {
         match &self.cargo {
             Segment::Message(parts) => size(parts),
             Segment::Knock | Segment::Welcome | Segment::Closed => 0,
@@ -701,7 +712,7 @@ impl InFlightSegment {
     }
 
     /// Returns true if the segment has no payload.
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.len() == 0
     }
 }
@@ -721,7 +732,7 @@ impl Link {
     }
 
     /// Returns the sequence number of the first held message in the direction `to`.
-    pub fn held(&self, to: Side) -> Option<u64> {
+    pub(crate) fn held(&self, to: Side) -> Option<u64> {
         self.half_connection(to).held
     }
 

@@ -1,16 +1,15 @@
 //! The simulated world: servers, clients, links, disks and clocks, and the steps that change them.
 //!
-//! Start at [`world`]. The crate root re-exports these modules.
+//! Start at [`world`].
 
-pub mod bugs;
 pub mod client;
 pub mod clock;
 pub mod console;
-pub(crate) mod data_size;
+pub mod data_size;
 pub(crate) mod datagram;
 pub mod disk;
 pub mod event_queue;
-pub(crate) mod fault;
+pub mod fault;
 pub mod fingerprint;
 pub(crate) mod heartbeats;
 pub mod ids;
@@ -20,14 +19,11 @@ pub mod node;
 pub(crate) mod old_revisions;
 pub mod op;
 pub mod paxos;
-pub(crate) mod port_hosts;
-pub(crate) mod reconnect_traits;
 pub mod scheduler;
 pub(crate) mod server_limits;
 pub mod sim_config;
 pub mod sites;
 pub mod step;
-pub(crate) mod step_cache;
 pub mod timeline;
 pub mod trace;
 pub mod world;

@@ -1,23 +1,21 @@
 //! A simulated server machine: its process, disk and clocks.
 
-use zablab_core::config::{Config, LoadLimits, Membership};
+use zablab_core::config::{Config, Membership};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::Paxos;
 use zablab_core::process::PortKind;
-use zablab_core::reason::Reason;
+use zablab_core::reason::Diagnostic;
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{ConnId, MonoTime, ServerId};
 
-use crate::clock::Clock;
-use crate::disk::Disk;
-use crate::event_queue::QueueEntry;
-use crate::io::{self, ActiveIo, BatchKind, ConfigLoadError, InitialDiskError, IoQueue};
-use crate::paxos::RunningPaxos;
-use crate::sim_config::{InitialServer, SimConfig};
+use crate::simulation::clock::Clock;
 use crate::simulation::data_size::SnapshotJobs;
-
-#[doc(hidden)]
-pub use crate::compat::node::*;
+use crate::simulation::disk::Disk;
+use crate::simulation::event_queue::QueueEntry;
+use crate::simulation::io;
+use crate::simulation::io::{ActiveIo, BatchKind, ConfigLoadError, InitialDiskError, IoQueue};
+use crate::simulation::paxos::RunningPaxos;
+use crate::simulation::sim_config::{InitialServer, SimConfig};
 
 /// A simulated server machine.
 #[derive(Clone, Debug)]
@@ -25,8 +23,6 @@ pub struct Node {
     /// The membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub(crate) membership: Membership,
     pub(crate) config: Config,
-    /// The limits that a recording gives for this server.
-    pub(crate) recorded_limits: Option<LoadLimits>,
     pub(crate) running: NodeProcess,
     pub(crate) clock: Clock,
     pub(crate) disk: Disk,
@@ -34,8 +30,6 @@ pub struct Node {
     pub(crate) sync_us: u64,
     /// True if the next sync fails.
     pub(crate) sync_fails: bool,
-    /// The code of the last disk error that was reported to the process, if it has one.
-    pub(crate) disk_error: Option<Reason>,
     /// True if the disk has lost sectors of a write since the last start.
     pub(crate) has_lost_sectors: bool,
     /// The backup of the disk, if any.
@@ -82,7 +76,7 @@ pub(crate) struct RunningServer {
     /// The number of connections accepted so far.
     pub(crate) accepted: u64,
     /// The reason for halting, if the process has asked to halt.
-    pub(crate) halted: Option<String>,
+    pub(crate) halted: Option<Diagnostic>,
 }
 
 impl Node {
@@ -105,13 +99,11 @@ impl Node {
         Ok(Node {
             membership: given.membership(sid),
             config: given.config(),
-            recorded_limits: None,
             running: NodeProcess::Stopped,
             clock: Clock::new(server.clock_ppm, given.timing.wall),
             disk,
             sync_us: given.timing.sync_us,
             sync_fails: false,
-            disk_error: None,
             has_lost_sectors: false,
             backup: None,
             starts: 0,
@@ -125,20 +117,6 @@ impl Node {
     /// Returns the membership that the server reads at startup. A `myid` fault can make `me` wrong.
     pub fn membership(&self) -> &Membership {
         &self.membership
-    }
-
-    /// Returns why a process that has asked to halt did so. After a failed write, this is the
-    /// disk's error, of which the process knows only the text.
-    pub(crate) fn halt_reason(&self) -> Option<Reason> {
-        match &self.running {
-            NodeProcess::Server(running) => match running.process.halt_reason()? {
-                Reason::WriteFailed => Some(self.disk_error.unwrap_or(Reason::WriteFailed)),
-                reason => Some(reason),
-            },
-            // Only a failed write halts a Paxos process.
-            NodeProcess::Paxos(_) => self.disk_error,
-            NodeProcess::Stopped => None,
-        }
     }
 
     /// Returns the server process, if it is running.
@@ -180,7 +158,7 @@ impl Node {
     }
 
     /// Returns the global times at which the current timer was set and will fire.
-    pub fn timer(&self) -> Option<(MonoTime, MonoTime)> {
+    pub(crate) fn timer(&self) -> Option<(MonoTime, MonoTime)> {
         self.timer.map(|entry| (self.timer_since, entry.due))
     }
 

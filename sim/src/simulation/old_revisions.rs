@@ -18,6 +18,11 @@ pub(crate) fn bugs_disable_all_safeguards(revision: Revision, bugs: Bugs) -> boo
     revision.number() < 3 && bugs.iter().any(|bug| bug <= Bug::IdOutranksEpoch)
 }
 
+/// Before revision 4, a server ignored the default load limits.
+pub(crate) fn has_eager_load(revision: Revision) -> bool {
+    !revision.matches_zookeeper()
+}
+
 /// Before revision 4, a blocked attempt to connect to an election port failed only after the TCP
 /// timeout, instead of `cnxTimeout`.
 pub(crate) fn lacks_election_connect_timeout(revision: Revision) -> bool {

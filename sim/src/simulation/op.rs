@@ -1,6 +1,7 @@
 //! The operations of a simulated client.
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
+use zablab_core::client::ReconnectTrait;
 use zablab_core::recipes::RecipeCommand;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
@@ -28,8 +29,16 @@ pub enum ClientOp {
     Recipe(RecipeCommand),
     /// Sends a request. Must not be one that the session sends internally.
     Request(Request),
-    /// Enters a line in the client's zkCli console; see [`crate::console`].
+    /// Enters a line in the client's zkCli console; see [`crate::simulation::console`].
     Cli(String),
+    /// Changes how the client behaves when it reconnects.
+    #[serde(rename = "Cli", serialize_with = "serialize_trait", skip_deserializing)]
+    OnReconnect(ReconnectTrait),
+}
+
+/// A trace has the operation as a console line, on which stored hashes depend.
+fn serialize_trait<S: Serializer>(added: &ReconnectTrait, out: S) -> Result<S::Ok, S::Error> {
+    out.serialize_str(&format!("on-reconnect\n{}", added.name()))
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]

@@ -8,15 +8,13 @@ use std::collections::VecDeque;
 
 use zablab_core::paxos::record::{self, RecordError};
 use zablab_core::paxos::{DurableState, Paxos, Roles};
+use zablab_core::reason::Diagnostic;
 use zablab_core::types::{ServerId, WriteSeq};
 
-use crate::disk::{Disk, DiskFull};
-
-#[doc(hidden)]
-pub use crate::compat::paxos::*;
+use crate::simulation::disk::{Disk, DiskFull};
 
 /// The maximum number of processes per role.
-pub const PROCESSES_PER_ROLE_MAX: u32 = 9;
+pub(crate) const PROCESSES_PER_ROLE_MAX: u32 = 9;
 /// The offset added to a proposer's digit to form its id.
 const PROPOSER_ID_OFFSET: i64 = 10;
 /// The offset added to a learner's digit to form its id.
@@ -61,13 +59,13 @@ pub fn parse_process_name(name: &str) -> Option<ServerId> {
 }
 
 /// Returns the script name of a Paxos process, such as `A1`.
-pub fn process_name(sid: ServerId) -> String {
+pub(crate) fn process_name(sid: ServerId) -> String {
     proposer_or_learner_name(sid).unwrap_or_else(|| format!("A{sid}"))
 }
 
 /// Returns the name of a proposer or learner. Returns `None` for other ids, because acceptors share
 /// their ids with servers.
-pub fn proposer_or_learner_name(sid: ServerId) -> Option<String> {
+pub(crate) fn proposer_or_learner_name(sid: ServerId) -> Option<String> {
     let (letter, n) = match sid.0 {
         11..=19 => ('P', sid.0 - PROPOSER_ID_OFFSET),
         21..=29 => ('L', sid.0 - LEARNER_ID_OFFSET),
@@ -82,7 +80,7 @@ pub(crate) struct RunningPaxos {
     pub(crate) process: Paxos,
     pub(crate) io: RecordIo,
     /// The reason for halting, if the process has asked to halt.
-    pub(crate) halted: Option<String>,
+    pub(crate) halted: Option<Diagnostic>,
 }
 
 /// The disk queue of a Paxos process. Each write replaces the whole record, so a batch writes only

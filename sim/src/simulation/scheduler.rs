@@ -2,7 +2,7 @@
 
 use zablab_core::prng::Prng;
 
-use crate::event_queue::EventQueue;
+use crate::simulation::event_queue::EventQueue;
 use crate::simulation::step::Step;
 
 /// Always runs the earliest entry of the event queue, as on a network without faults.

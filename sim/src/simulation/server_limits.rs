@@ -1,10 +1,12 @@
 //! The settings of `zoo.cfg` that make a server queue its requests, or delete expired znodes.
 
-use zablab_core::config::{LoadLimits, ReaperConfig};
+use zablab_core::config::{LoadControl, LoadLimits, ReaperConfig, Revision};
+
+use crate::simulation::old_revisions;
 
 /// The limits that a run sets for all its servers. `None` stands for ZooKeeper's default.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(crate) struct ServerLimits {
+pub struct ServerLimits {
     /// `globalOutstandingLimit`
     pub(crate) outstanding: Option<u32>,
     /// `maxBatchSize`
@@ -14,23 +16,18 @@ pub(crate) struct ServerLimits {
 }
 
 impl ServerLimits {
-    /// Returns the limits on the load, unless both have their defaults.
-    pub(crate) fn load(self) -> Option<LoadLimits> {
-        let mut zoo_cfg = String::new();
-        if let Some(limit) = self.outstanding {
-            zoo_cfg += &format!("globalOutstandingLimit={limit}\n");
+    /// Returns how the servers limit their load.
+    pub(crate) fn load(self, revision: Revision) -> LoadControl {
+        let has_limit = self.outstanding.is_some() || self.batch_size.is_some();
+        if !has_limit && old_revisions::has_eager_load(revision) {
+            return LoadControl::Eager;
         }
-        if let Some(size) = self.batch_size {
-            zoo_cfg += &format!("maxBatchSize={size}\n");
-        }
-
-        if zoo_cfg.is_empty() {
-            return None;
-        }
-        Some(LoadLimits::read(&zoo_cfg, &[]).expect("the lines are valid"))
+        let (outstanding, batch_size) =
+            (self.outstanding.map(i64::from), self.batch_size.map(i64::from));
+        LoadControl::Limited(LoadLimits::new(outstanding, batch_size))
     }
 
-    pub(crate) fn reaping(self) -> ReaperConfig {
+    pub(crate) fn reaper(self) -> ReaperConfig {
         let default = ReaperConfig::default();
         let check_interval_ms = self.container_check_ms.unwrap_or(default.check_interval_ms);
         ReaperConfig { check_interval_ms, ..default }

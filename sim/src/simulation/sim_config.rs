@@ -15,21 +15,18 @@ use zablab_core::tree::Database;
 use zablab_core::txn::LogRecord;
 use zablab_core::types::{ElectionEpoch, Epochs, ServerId, SessionId, WallMs, Zxid};
 
-use crate::ids::{ClientId, Host};
-use crate::old_revisions;
-use crate::paxos::InitialPaxosProcess;
 use crate::simulation::data_size::DataSize;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::old_revisions;
+use crate::simulation::paxos::InitialPaxosProcess;
 use crate::simulation::server_limits::ServerLimits;
-use crate::sites::Sites;
+use crate::simulation::sites::Sites;
 use zablab_core::paxos::{PaxosConfig, Roles};
 
-#[doc(hidden)]
-pub use crate::compat::sim_config::*;
-
 /// The quorum port of every simulated server.
-pub const QUORUM_PORT: u16 = 2888;
+pub(crate) const QUORUM_PORT: u16 = 2888;
 /// The election port of every simulated server.
-pub const ELECTION_PORT: u16 = 3888;
+pub(crate) const ELECTION_PORT: u16 = 3888;
 /// The client port of every simulated server.
 pub const CLIENT_PORT: u16 = 2181;
 
@@ -46,7 +43,11 @@ pub struct SimConfig {
     pub clients: SortedMap<ClientId, InitialClient>,
     /// The sites and the latencies between them.
     pub sites: Sites,
-    /// Limits and delays.
+    /// The size that the data is assumed to have, and the speeds at which it moves.
+    pub data_size: DataSize,
+    /// The limits on requests and batches.
+    pub limits: ServerLimits,
+    /// Server settings and delays.
     pub timing: Timing,
     /// The seed for all random numbers of the servers, clients and links.
     pub seed: u64,
@@ -206,7 +207,7 @@ impl Timing {
     }
 
     /// Returns the shortest and the longest session timeout that servers grant, in milliseconds.
-    pub fn session_timeouts_ms(&self) -> (i32, i32) {
+    pub(crate) fn session_timeouts_ms(&self) -> (i32, i32) {
         let tick_ms = self.tick_time_ms as i32;
         (self.min_session_ms.unwrap_or(2 * tick_ms), self.max_session_ms.unwrap_or(20 * tick_ms))
     }
@@ -240,6 +241,8 @@ impl SimConfig {
             established: false,
             clients: SortedMap::new(),
             sites: Sites::default(),
+            data_size: DataSize::default(),
+            limits: ServerLimits::default(),
             timing: Timing::default(),
             seed,
         }
@@ -249,7 +252,7 @@ impl SimConfig {
     ///
     /// # Panics
     /// If there is no such server.
-    pub fn membership(&self, me: ServerId) -> Membership {
+    pub(crate) fn membership(&self, me: ServerId) -> Membership {
         assert!(self.servers.contains_key(&me), "unknown server {me}");
         let mut ensemble = self.ensemble();
         let own = server_entry(me, self.servers[&me].role);
@@ -268,7 +271,7 @@ impl SimConfig {
     }
 
     /// Returns the configuration shared by all servers.
-    pub fn config(&self) -> Config {
+    pub(crate) fn config(&self) -> Config {
         let timing = &self.timing;
         let (min_session_timeout_ms, max_session_timeout_ms) = timing.session_timeouts_ms();
         let Timing { reconfig, skip_acl, extended_types, enforce_quota, .. } = *timing;
@@ -288,7 +291,7 @@ impl SimConfig {
             sync_quorum: timing.sync_quorum,
             revision: timing.revision,
             election: timing.election,
-            rules: FeatureFlags {
+            features: FeatureFlags {
                 reconfig,
                 skip_acl,
                 extended_types,
@@ -296,7 +299,8 @@ impl SimConfig {
                 ..FeatureFlags::default()
             },
             sessions: timing.sessions,
-            reaping: self.limits().reaping(),
+            reaper: self.limits.reaper(),
+            load: self.limits.load(self.timing.revision),
             ..Config::default()
         }
     }
@@ -329,23 +333,11 @@ impl SimConfig {
 
     /// Returns the size of the data and the speeds, unless the data has no size.
     pub(crate) fn data_size(&self) -> Option<DataSize> {
-        Some(self.sites.data_size).filter(|size| size.bytes > 0)
-    }
-
-    pub(crate) fn data_size_mut(&mut self) -> &mut DataSize {
-        &mut self.sites.data_size
-    }
-
-    pub(crate) fn limits(&self) -> ServerLimits {
-        self.sites.limits
-    }
-
-    pub(crate) fn limits_mut(&mut self) -> &mut ServerLimits {
-        &mut self.sites.limits
+        Some(self.data_size).filter(|size| size.bytes > 0)
     }
 
     /// Returns the quorum system of the voters.
-    pub fn quorums(&self) -> Quorums {
+    pub(crate) fn quorums(&self) -> Quorums {
         match self.voters().next() {
             Some(_) => self.ensemble().quorums(),
             None => Quorums::default(),
@@ -431,7 +423,7 @@ pub fn client_address(id: ClientId) -> String {
 }
 
 /// Returns the server and port kind for an address. This is the inverse of [`address`].
-pub fn server_at(addr: &HostPort) -> Option<(ServerId, PortKind)> {
+pub(crate) fn server_at(addr: &HostPort) -> Option<(ServerId, PortKind)> {
     let port = match addr.port {
         CLIENT_PORT => PortKind::Client,
         QUORUM_PORT => PortKind::Quorum,

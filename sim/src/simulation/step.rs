@@ -1,20 +1,19 @@
 //! The steps of a simulation.
 //!
 //! A step identifies its target by id and never by queue position, so a recorded schedule stays
-//! valid when steps are removed from it. Due times are in [`crate::event_queue`].
+//! valid when steps are removed from it. Due times are in [`crate::simulation::event_queue`].
 
 use std::sync::Arc;
 
 use zablab_core::paxos::PaxosCommand;
 use zablab_core::types::ServerId;
 
-use crate::ids::{ClientId, HalfConnectionId, Host};
-use crate::op::ClientOp;
 use crate::simulation::fault::{Fault, ServerSet};
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host};
+use crate::simulation::op::ClientOp;
 
 /// One atomic step of a simulation.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-#[non_exhaustive]
 pub enum Step {
     /// Delivers the first segment of a half-connection, or a datagram.
     Deliver {
@@ -89,7 +88,7 @@ pub enum Step {
 
 impl Step {
     /// Returns the step that injects `fault`, for `duration_us` if that is set.
-    pub fn fault_for(fault: Fault, duration_us: Option<u64>) -> Step {
+    pub(crate) fn fault_for(fault: Fault, duration_us: Option<u64>) -> Step {
         duration_us.map_or(Step::Fault(fault), |us| Step::TemporaryFault { fault, us })
     }
 

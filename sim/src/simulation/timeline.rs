@@ -11,17 +11,17 @@ use std::sync::Arc;
 
 use zablab_core::sorted::SortedMap;
 
-use crate::bugs::BugSet;
-use crate::io::InitialDiskError;
-use crate::sim_config::SimConfig;
+use crate::simulation::io::InitialDiskError;
+use crate::simulation::sim_config::SimConfig;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
-use crate::world::recorded::Operation;
+use crate::simulation::world::World;
+use crate::simulation::world::recorded::Operation;
+use zablab_core::injected_bugs::Bugs;
 
 /// The maximum number of checkpoints. When it is reached, every second one is dropped. The world
 /// of a busy ensemble takes a megabyte.
-pub const CHECKPOINTS_MAX: usize = 16;
+pub(crate) const CHECKPOINTS_MAX: usize = 16;
 /// The initial number of steps between two checkpoints.
 const SPACING_MIN: usize = 64;
 /// The same after recorded steps were forgotten. The world of a long recording may be large.
@@ -38,7 +38,6 @@ impl BranchId {
 
 /// A sequence of steps that forks from a parent branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Branch {
     /// The parent branch and the position of the fork, or `None` for the root.
     pub parent: Option<(BranchId, usize)>,
@@ -65,7 +64,7 @@ impl Timeline {
     ///
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
-    pub fn new(given: Arc<SimConfig>, bugs: BugSet) -> Result<Timeline, InitialDiskError> {
+    pub fn new(given: Arc<SimConfig>, bugs: Bugs) -> Result<Timeline, InitialDiskError> {
         Ok(Timeline::from_world(World::new(given, bugs)?))
     }
 
@@ -114,11 +113,6 @@ impl Timeline {
         line.parent.map_or(0, |(_, at)| at) + line.steps.len()
     }
 
-    /// Returns true if no step has been applied yet.
-    pub fn is_empty(&self) -> bool {
-        self.branches.len() == 1 && self.branches[0].steps.is_empty()
-    }
-
     /// Applies a step at the current position. Creates a branch if a different step was recorded
     /// there.
     pub fn apply(&mut self, step: &Step) -> Vec<TraceEvent> {
@@ -140,7 +134,7 @@ impl Timeline {
     }
 
     /// Returns true for the branch that holds a recording of real servers.
-    pub fn is_read_only(&self, branch: BranchId) -> bool {
+    pub(crate) fn is_read_only(&self, branch: BranchId) -> bool {
         branch == BranchId::ROOT && self.origin.is_following()
     }
 
@@ -186,7 +180,7 @@ impl Timeline {
     }
 
     /// Creates an empty branch at the current position and switches to it.
-    pub fn fork(&mut self) {
+    pub(crate) fn fork(&mut self) {
         let parent = Some((self.current, self.position));
         self.branches.push(Branch { parent, steps: Vec::new() });
         self.current = BranchId(self.branches.len() - 1);

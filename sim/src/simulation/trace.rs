@@ -5,24 +5,23 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use serde::{Serialize, Serializer};
 use zablab_core::client::CallId;
 use zablab_core::paxos::Value;
+use zablab_core::reason::{Diagnostic, Reason};
 use zablab_core::recipes::Notice;
 use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{EventType, OpCode};
 
-use crate::client::Outcome;
-use crate::ids::{HalfConnectionId, Host};
-use crate::op::ClientOp;
+use crate::simulation::client::Outcome;
 use crate::simulation::data_size::SnapshotWork;
 use crate::simulation::fault::{CrashOutcome, Fault};
-use crate::simulation::port_hosts::stored_fault;
+use crate::simulation::ids::{HalfConnectionId, Host, PeerPort};
+use crate::simulation::op::ClientOp;
 
 /// One event in the trace of a run.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-#[non_exhaustive]
 pub struct TraceEvent {
     /// The 0-based index of the event in the run.
     pub seq: u64,
@@ -35,21 +34,20 @@ pub struct TraceEvent {
 }
 
 /// The kind of a trace event, with its data.
-#[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Hash, Serialize)]
 #[serde(tag = "event")]
-#[non_exhaustive]
 pub enum EventKind {
     /// A fault was injected or repaired.
-    FaultInjected(#[serde(with = "stored_fault")] Fault),
+    FaultInjected(#[serde(serialize_with = "serialize_fault")] Fault),
     /// A server started from its disk.
     Started {
         /// Descriptions of the actions that recovery took.
-        notes: Vec<String>,
+        notes: Vec<Diagnostic>,
     },
     /// A server refused to start from its disk.
     StartRefused {
         /// The error message.
-        why: String,
+        why: Diagnostic,
     },
     /// A server crashed.
     Crashed {
@@ -58,10 +56,13 @@ pub enum EventKind {
         /// The number of lost content and directory changes.
         lost: u32,
     },
-    /// A server halted itself.
+    /// A server halted itself, or its real process exited.
     Stopped {
-        /// The reason for halting.
-        why: String,
+        /// The reason for stopping.
+        why: Diagnostic,
+        /// The exit code of a real process that has stopped without halting.
+        #[serde(skip)]
+        exit_code: Option<i32>,
     },
     /// A disk made a batch of writes durable.
     DiskSynced {
@@ -78,7 +79,7 @@ pub enum EventKind {
         /// The sequence number of the rejected operation.
         ticket: WriteSeq,
         /// The error message.
-        why: String,
+        why: Diagnostic,
     },
     /// A disk made a snapshot durable.
     SnapshotWritten {
@@ -215,11 +216,11 @@ impl EventKind {
     }
 
     /// Returns the event's English messages.
-    pub(crate) fn messages(&self) -> &[String] {
+    pub(crate) fn messages(&self) -> &[Diagnostic] {
         match self {
             EventKind::Started { notes } => notes,
             EventKind::StartRefused { why }
-            | EventKind::Stopped { why }
+            | EventKind::Stopped { why, .. }
             | EventKind::DiskRefused { why, .. }
             | EventKind::Core(
                 Event::UnexpectedPacket { why, .. }
@@ -230,19 +231,48 @@ impl EventKind {
         }
     }
 
-    /// Replaces each of the [`EventKind::messages`].
-    pub(crate) fn replace_messages(&mut self, mut replace: impl FnMut(&str) -> String) {
+    /// Returns the code of a refusal or a halt, or of the first damage that a start has tolerated.
+    pub(crate) fn reason(&self) -> Option<Reason> {
+        let mut reasons = self.messages().iter().filter_map(|message| message.reason);
+        reasons.find(|reason| *reason != Reason::EmptyDisk)
+    }
+
+    /// Replaces the text of each of the [`EventKind::messages`].
+    pub(crate) fn replace_messages(&mut self, mut replace: impl FnMut(&Diagnostic) -> String) {
         match self {
-            EventKind::Started { notes } => notes.iter_mut().for_each(|it| *it = replace(it)),
+            EventKind::Started { notes } => notes.iter_mut().for_each(|it| it.text = replace(it)),
             EventKind::StartRefused { why }
-            | EventKind::Stopped { why }
+            | EventKind::Stopped { why, .. }
             | EventKind::DiskRefused { why, .. }
             | EventKind::Core(
                 Event::UnexpectedPacket { why, .. }
                 | Event::ClientRefused { why, .. }
                 | Event::Halted { why },
-            ) => *why = replace(why),
+            ) => why.text = replace(why),
             _ => {}
         }
+    }
+}
+
+/// A trace has a blocked port as a one-way partition from that port. Stored hashes depend on it.
+fn serialize_fault<S: Serializer>(fault: &Fault, out: S) -> Result<S::Ok, S::Error> {
+    #[derive(Serialize)]
+    enum PortFault {
+        CutOneWay { from: &'static str, to: Host },
+        HealOneWay { from: &'static str, to: Host },
+    }
+
+    let name = |port| match port {
+        PeerPort::Quorum => "port:quorum",
+        PeerPort::Election => "port:election",
+    };
+    match *fault {
+        Fault::BlockPort { server, port } => {
+            PortFault::CutOneWay { from: name(port), to: Host::Server(server) }.serialize(out)
+        }
+        Fault::UnblockPort { server, port } => {
+            PortFault::HealOneWay { from: name(port), to: Host::Server(server) }.serialize(out)
+        }
+        _ => fault.serialize(out),
     }
 }

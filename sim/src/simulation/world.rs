@@ -1,7 +1,7 @@
 //! The complete state of a simulation: servers, network, disks, clocks and clients.
 //!
 //! The same configuration and steps always produce the same world. Cloning is cheap, which supports
-//! rewinding and search. A [`crate::scheduler::Scheduler`] chooses the next step, not the world.
+//! rewinding and search. A [`crate::simulation::scheduler::Scheduler`] chooses the next step, not the world.
 
 pub(crate) mod availability;
 mod ballots;
@@ -42,7 +42,6 @@ use zablab_core::config::Revision;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::paxos::PaxosView;
 use zablab_core::process::{Effect, Input, Output, Process};
-use zablab_core::reason::Reason;
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId};
@@ -50,31 +49,30 @@ use zablab_core::view::ServerView;
 use zablab_core::wire::datagram::AuthFastMessage;
 use zablab_core::wire::election::{PeerState, Vote};
 
-use crate::bugs::BugSet;
-use crate::client::Client;
-use crate::event_queue::{EventQueue, QueueEntry};
-use crate::fingerprint::Fnv;
-use crate::ids::{ClientId, HalfConnectionId, Host};
 use crate::invariants::{Checker, TimeLimits, Violation};
-use crate::io::InitialDiskError;
-use crate::link::{self, Arrival, Net};
-use crate::node::Node;
-use crate::old_revisions;
-use crate::sim_config::SimConfig;
+use crate::simulation::client::Client;
 use crate::simulation::data_size::DataSize;
+use crate::simulation::event_queue::{EventQueue, QueueEntry};
 use crate::simulation::fault::Fault;
+use crate::simulation::fingerprint::Fnv;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host};
+use crate::simulation::io::InitialDiskError;
+use crate::simulation::link::{Arrival, Net};
+use crate::simulation::node::Node;
+use crate::simulation::sim_config::SimConfig;
 use crate::simulation::step::Step;
-use crate::simulation::step_cache::StepCache;
 use crate::simulation::trace::{EventKind, TraceEvent};
+use crate::simulation::{link, old_revisions};
 use committed::CommittedState;
 use history::History;
 use lasting_faults::LastingFaults;
+use zablab_core::injected_bugs::Bugs;
 
 /// The complete state of a simulation at one instant.
 #[derive(Clone, Debug)]
 pub struct World {
     config: Arc<SimConfig>,
-    bugs: BugSet,
+    bugs: Bugs,
     now: MonoTime,
     nodes: SortedMap<ServerId, Node>,
     clients: SortedMap<ClientId, Client>,
@@ -102,7 +100,6 @@ pub struct World {
     /// The number of steps applied.
     steps: u64,
     events: Vec<TraceEvent>,
-    pub(crate) cache: StepCache,
     /// The output buffer for servers. It is empty between inputs, and reused to avoid allocations.
     out: Output<Effect>,
     /// The hosts whose timers or disk IO may need rescheduling after this step.
@@ -134,7 +131,7 @@ impl World {
     ///
     /// # Errors
     /// Returns an error if no server could have written one of the initial disks.
-    pub fn new(config: Arc<SimConfig>, bugs: BugSet) -> Result<World, InitialDiskError> {
+    pub fn new(config: Arc<SimConfig>, bugs: Bugs) -> Result<World, InitialDiskError> {
         let mut nodes = SortedMap::new();
         for (sid, server) in &config.servers {
             nodes.insert(*sid, Node::new(&config, *sid, server)?);
@@ -170,7 +167,6 @@ impl World {
             moved_bytes: 0,
             steps: 0,
             events: Vec::new(),
-            cache: StepCache::default(),
             out: Output::new(true),
             dirty_hosts: Vec::new(),
             snapshots_sent: Vec::new(),
@@ -213,7 +209,7 @@ impl World {
     }
 
     /// Returns the bugs injected into the servers.
-    pub fn bugs(&self) -> BugSet {
+    pub fn bugs(&self) -> Bugs {
         self.bugs
     }
 
@@ -228,12 +224,12 @@ impl World {
     }
 
     /// Returns the number of trace events recorded.
-    pub fn event_count(&self) -> u64 {
+    pub(crate) fn event_count(&self) -> u64 {
         self.next_event
     }
 
     /// Returns the total number of bytes sent on connections or read from disk at startup.
-    pub fn moved_bytes(&self) -> u64 {
+    pub(crate) fn moved_bytes(&self) -> u64 {
         self.moved_bytes
     }
 
@@ -297,7 +293,7 @@ impl World {
     }
 
     /// Returns the distinct hosts whose visible state may have changed in the last step.
-    pub fn changed_hosts(&self) -> &[Host] {
+    pub(crate) fn changed_hosts(&self) -> &[Host] {
         &self.changed_hosts
     }
 
@@ -328,7 +324,6 @@ impl World {
     /// Takes the trace events recorded since the last call of this method or [`World::execute`],
     /// including those of the initial state.
     pub fn drain_events(&mut self) -> Vec<TraceEvent> {
-        self.cache = StepCache::default();
         // Events are large, so preallocate a list with enough capacity for most steps.
         std::mem::replace(&mut self.events, Vec::with_capacity(EVENTS_CAPACITY))
     }
@@ -446,7 +441,7 @@ impl World {
             Fault::Retime { in_us, .. } => {
                 self.has_slow_links |= u64::from(in_us) > DISRUPTION_THRESHOLD_US
             }
-            Fault::Lossy { percent, .. } => self.has_slow_links |= percent > 0,
+            Fault::PacketLoss { percent, .. } => self.has_slow_links |= percent > 0,
             Fault::HealAll => self.has_slow_links = false,
             _ => {}
         }
@@ -499,7 +494,7 @@ impl World {
         let link_of = |lane: HalfConnectionId| self.net.link(lane.link).map(|link| (link, lane.to));
         match fault {
             Fault::Hold { lane, seq }
-            | Fault::Lose { lane, seq }
+            | Fault::Drop { lane, seq }
             | Fault::Duplicate { lane, seq }
             | Fault::Retime { lane, seq, .. } => link_of(lane)
                 .is_some_and(|(link, to)| link.in_flight(to).any(|item| item.seq == seq)),
@@ -648,7 +643,7 @@ impl World {
             Fault::LoseSectors { server, mask, syncs } => self.lose_sectors(server, mask, syncs),
 
             Fault::Start { server } => self.start(server),
-            Fault::WipeDisk { server } => self.wipe_disk(server),
+            Fault::Wipe { server } => self.wipe_disk(server),
             Fault::SlowDisk { server, sync_us } => self.set_sync_latency(server, sync_us),
             Fault::FailDisk { server } => {
                 if let Some(node) = self.nodes.get_mut(&server) {
@@ -661,7 +656,7 @@ impl World {
             Fault::FlipByte { server, of, at } => self.flip_byte(server, of, at),
             Fault::Myid { server, says } => self.set_myid(server, says),
             Fault::ZooCfg { server, names } => self.set_zoo_cfg(server, names),
-            Fault::CopyDisk { server } => self.back_up_disk(server),
+            Fault::BackupDisk { server } => self.back_up_disk(server),
             Fault::RestoreDisk { server } => self.restore_disk(server),
 
             Fault::Pause { host } => self.set_paused(host, true),
@@ -673,7 +668,7 @@ impl World {
                 }
             }
             Fault::ResumeRequests { server } => self.set_requests_stalled(server, false),
-            Fault::DropClient { client } => self.kill_client(client),
+            Fault::CrashClient { client } => self.kill_client(client),
             Fault::Forge { from, to, leader, zxid, round, tag, challenge } => {
                 let vote =
                     Vote { leader, zxid, election_epoch: round, peer_epoch: Epoch::default() };
@@ -695,8 +690,8 @@ impl World {
                     self.mark_dirty(Host::Server(server));
                 }
             }
-            Fault::Oversleep { client } => self.pause_until_expired(client),
-            Fault::Trouble { seed, every_us, times } => {
+            Fault::PauseUntilExpired { client } => self.pause_until_expired(client),
+            Fault::Chaos { seed, every_us, times } => {
                 self.schedule_chaos(seed.into(), every_us, times)
             }
             // The remaining faults affect the network, or only the list of lasting faults.
@@ -773,14 +768,6 @@ impl World {
         if !self.changed_hosts.contains(&host) {
             self.changed_hosts.push(host);
         }
-    }
-
-    /// Records a server's event, with the code of its message if it has one.
-    fn record_with_reason(&mut self, sid: ServerId, what: EventKind, reason: Option<Reason>) {
-        if let Some(reason) = reason {
-            self.history.codes.set_reason(self.next_event, reason);
-        }
-        self.record(Some(Host::Server(sid)), what);
     }
 
     fn record(&mut self, host: Option<Host>, what: EventKind) {

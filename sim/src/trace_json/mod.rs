@@ -11,47 +11,22 @@ use std::hash::Hasher;
 
 use serde::{Serialize, Serializer};
 use zablab_core::config::Revision;
-use zablab_core::reason::Reason;
+use zablab_core::reason::{Diagnostic, Reason};
 use zablab_core::trace::Event;
 use zablab_core::types::ServerId;
 
-use crate::fingerprint::Fnv;
-use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::legacy;
+use crate::simulation::fingerprint::Fnv;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
 use decimal::Decimal;
+pub use lines::{encode, value};
 pub(crate) use writer::to_text;
-
-#[doc(hidden)]
-pub use crate::compat::formats_trace_json::*;
-pub use crate::compat::released::trace_json::{decode, encode, js_safe_value, value};
 
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 /// The format version written in every line.
 const VERSION: u8 = 1;
-/// Maximum line length in bytes. Fits the largest znode value encoded as an array of numbers.
-pub const LINE_LEN_MAX: usize = 4 << 20;
-
-/// An error from decoding a trace line.
-#[derive(Debug, thiserror::Error)]
-pub enum JsonError {
-    /// The line exceeds [`LINE_LEN_MAX`].
-    #[error("line too long: {len} bytes, the limit is {LINE_LEN_MAX}")]
-    TooLong {
-        /// The line length in bytes.
-        len: usize,
-    },
-    /// The line has an unsupported format version.
-    #[error("unsupported version {version}, expected {VERSION}")]
-    Version {
-        /// The version found in the line.
-        version: u8,
-    },
-    /// The line is not valid JSON or does not describe a trace event.
-    #[error(transparent)]
-    Syntax(#[from] serde_json::Error),
-}
 
 /// Converts through text, because `serde_json::to_value` would add a second copy of every
 /// `Serialize` implementation to the WebAssembly module.
@@ -97,7 +72,7 @@ impl TraceHash {
     }
 
     /// Feeds one event into the hash.
-    pub fn add_event(&mut self, event: &TraceEvent) {
+    pub(crate) fn add_event(&mut self, event: &TraceEvent) {
         let is_timeout = matches!(event.what, EventKind::Core(Event::DiskTimedOut { .. }));
         if is_timeout || !event.what.messages().is_empty() {
             self.add_converted(event.clone());
@@ -137,10 +112,10 @@ impl TraceHash {
     }
 }
 
-/// Returns what is hashed in place of a message. A decoded trace must have the same hash as its
-/// run, so this depends only on the stored text.
-fn hashed_code(message: &str) -> String {
-    legacy::messages::stored_reason(message).map_or("", Reason::name).to_owned()
+/// Returns what is hashed in place of a message.
+fn hashed_code(message: &Diagnostic) -> String {
+    assert_eq!(message.reason, legacy::messages::stored_reason(&message.text), "TEMP {message}");
+    message.reason.map_or("", Reason::name).to_owned()
 }
 
 /// An error from parsing the name of a host or half-connection.
@@ -163,10 +138,7 @@ fn host_name(host: Host) -> Decimal {
 
 impl Serialize for Host {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        match self.reserved_name() {
-            Some(name) => out.serialize_str(name),
-            None => out.serialize_str(host_name(*self).as_str()),
-        }
+        out.serialize_str(host_name(*self).as_str())
     }
 }
 
@@ -178,7 +150,6 @@ impl TryFrom<String> for Host {
         let client = name.strip_prefix('c').and_then(|id| id.parse().ok());
         let host = server.map(|sid| Host::Server(ServerId(sid)));
         let host = host.or(client.map(|id| Host::Client(ClientId(id))));
-        let host = host.or_else(|| Host::from_reserved_name(&name));
         host.ok_or(ParseNameError { name, example: "s1 or c1" })
     }
 }
@@ -221,8 +192,7 @@ impl TryFrom<String> for HalfConnectionId {
 #[cfg(test)]
 mod tests {
     use bytes::Bytes;
-    use proptest::prelude::*;
-    use zablab_core::client::{CallError, CallId};
+    use zablab_core::client::{CallError, CallId, ReconnectTrait};
     use zablab_core::trace::{Role, VoteOutcome, VoteReason};
     use zablab_core::types::{
         ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, SessionId, WriteSeq, Xid, Zxid,
@@ -232,10 +202,11 @@ mod tests {
     use zablab_core::wire::quorum::PacketKind;
     use zablab_core::wire::records::Stat;
 
-    use super::lines::{decode, encode};
     use super::*;
-    use crate::client::Outcome;
+    use crate::simulation::client::Outcome;
     use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault};
+    use crate::simulation::ids::PeerPort;
+    use crate::simulation::op::ClientOp;
 
     fn event_at(host: Option<Host>, what: EventKind) -> TraceEvent {
         TraceEvent { seq: 412, at: MonoTime(260_000), host, what }
@@ -302,15 +273,33 @@ mod tests {
     }
 
     #[test]
-    fn events_round_trip() {
+    fn a_line_has_the_fields_that_serde_json_writes() {
         for what in examples() {
-            for host in [None, Some(Host::Server(ServerId(3))), Some(Host::Client(ClientId(1)))] {
-                let event = event_at(host, what.clone());
-                let line = encode(&event);
-                assert!(!line.contains('\n'), "{line}");
-                let again = decode(&line).unwrap_or_else(|error| panic!("{error}: {line}"));
-                assert_eq!(again, event, "{line}");
-            }
+            let mut expected = serde_json::to_value(&what).expect("an event is JSON");
+            let envelope =
+                serde_json::json!({ "v": 1, "seq": 412, "at_us": 260_000, "host": "c1" });
+            let fields = expected.as_object_mut().expect("an object");
+            fields.extend(envelope.as_object().expect("an object").clone());
+
+            let event = event_at(Some(Host::Client(ClientId(1))), what);
+            assert!(!encode(&event).contains('\n'));
+            assert_eq!(value(&event), expected);
+        }
+    }
+
+    #[test]
+    fn renamed_faults_and_operations_keep_their_stored_form() {
+        let (server, client) = (ServerId(2), ClientId(1));
+        let block = Fault::BlockPort { server, port: PeerPort::Quorum };
+        let op = ClientOp::OnReconnect(ReconnectTrait::RestartXids).into();
+        for (what, stored) in [
+            (EventKind::FaultInjected(Fault::Wipe { server }), r#""WipeDisk":{"server":2}"#),
+            (EventKind::FaultInjected(Fault::CrashClient { client }), r#""DropClient":{"#),
+            (EventKind::FaultInjected(block), r#""CutOneWay":{"from":"port:quorum","to":"s2"}"#),
+            (EventKind::ClientActed { op }, r#""op":{"Cli":"on-reconnect\nrestart-xids"}"#),
+        ] {
+            let line = encode(&event_at(None, what));
+            assert!(line.contains(stored), "{line}");
         }
     }
 
@@ -326,8 +315,9 @@ mod tests {
 
     #[test]
     fn new_runs_hash_the_reason_and_not_the_wording() {
-        let hash = |revision, why: String| {
-            TraceHash::new(revision).with_events(&[event_at(None, EventKind::Stopped { why })])
+        let hash = |revision, why: Diagnostic| {
+            let stopped = EventKind::Stopped { why, exit_code: None };
+            TraceHash::new(revision).with_events(&[event_at(None, stopped)])
         };
         let new = |why| hash(Revision::LATEST, why);
         assert_eq!(new("one wording".into()), new("another wording".into()));
@@ -336,35 +326,5 @@ mod tests {
         let old = |why| hash(Revision::FIRST, why);
         assert!(!old(full).agrees_with(old(failed).value()));
         assert!(old("another wording".into()).agrees_with(old("one wording".into()).value()));
-    }
-
-    #[test]
-    fn rejects_unknown_version_and_malformed_lines() {
-        let line = encode(&event_at(None, EventKind::Stopped { why: String::new() }));
-        let version = decode(&line.replace("\"v\":1", "\"v\":2"));
-        assert!(matches!(version, Err(JsonError::Version { version: 2 })));
-        assert!(matches!(decode("{}"), Err(JsonError::Syntax(_))));
-        let long = " ".repeat(LINE_LEN_MAX + 1);
-        assert!(matches!(decode(&long), Err(JsonError::TooLong { .. })));
-    }
-
-    proptest! {
-        #[test]
-        fn decode_never_panics(
-            line in prop_oneof![
-                ".{0,80}",
-                (0..examples().len(), 0..200usize, "[ -~]{0,3}").prop_map(|(which, place, junk)| {
-                    let line = encode(&event_at(None, examples().swap_remove(which)));
-                    let place = (0..=place.min(line.len())).rev();
-                    let place = place.into_iter().find(|p| line.is_char_boundary(*p));
-                    let (left, right) = line.split_at(place.unwrap_or(0));
-                    format!("{left}{junk}{right}")
-                }),
-            ]
-        ) {
-            if let Ok(event) = decode(&line) {
-                prop_assert_eq!(decode(&encode(&event)).map_err(|e| e.to_string()), Ok(event));
-            }
-        }
     }
 }

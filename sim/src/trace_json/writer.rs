@@ -12,7 +12,7 @@ use serde::ser::{self, Serialize, Serializer};
 use super::decimal::Decimal;
 use super::text_buffer::TextBuffer;
 use super::{VERSION, host_name};
-use crate::fingerprint::Fnv;
+use crate::simulation::fingerprint::Fnv;
 use crate::simulation::trace::TraceEvent;
 
 /// Serializes a value to a JSON string.

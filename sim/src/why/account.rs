@@ -8,7 +8,7 @@ use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 impl Candidate {
     /// Says what has happened, or only what was run if nothing is known to have happened.
@@ -32,7 +32,7 @@ impl Candidate {
     /// Whether this is a rule that holds or drops messages as `fault` has just done in `world`.
     pub(super) fn is_rule_for(&self, fault: Fault, world: &World) -> bool {
         let ((Some(Action::Hold(..)), Fault::Hold { lane, .. })
-        | (Some(Action::Lose(..)), Fault::Lose { lane, .. })) = (&self.action, fault)
+        | (Some(Action::Drop(..)), Fault::Drop { lane, .. })) = (&self.action, fault)
         else {
             return false;
         };
@@ -48,7 +48,7 @@ impl Candidate {
     pub(super) fn description(&self) -> Phrase {
         let mut blocked = Targets::default();
         for step in &self.steps {
-            let Some(Fault::CutOneWay { from, to }) = step.fault() else {
+            let Some(Fault::PartitionOneWay { from, to }) = step.fault() else {
                 return self.phrase.clone();
             };
             blocked.extend(&Targets { hosts: vec![from], others: vec![to] });

@@ -10,11 +10,11 @@ use super::experiment::{Outcome, rejected_requests};
 use super::plan::Candidate;
 use super::strategy::{Set, union};
 use super::wording::{Class, Phrase};
-use crate::ids::Host;
-use crate::op::ClientOp;
 use crate::script::Action;
 use crate::script::syntax::ast::MessageKind;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 
 /// One numbered cause.
@@ -42,7 +42,7 @@ impl Assumption {
             return Some(Assumption::CorrectCode);
         }
         Some(match candidate.fault()? {
-            Fault::WipeDisk { .. } | Fault::RestoreDisk { .. } | Fault::FlipByte { .. } => {
+            Fault::Wipe { .. } | Fault::RestoreDisk { .. } | Fault::FlipByte { .. } => {
                 Assumption::StableStorage
             }
             // A running server loses only the sectors that it has not synced yet.
@@ -152,7 +152,7 @@ impl Evidence<'_> {
 
     /// A hold keeps a message in flight until it is dropped.
     fn needs_hold(&self, drop: &Candidate, hold: &Candidate) -> bool {
-        let (Some(Action::Lose(_, dropped)), Some(Action::Hold(_, held))) =
+        let (Some(Action::Drop(_, dropped)), Some(Action::Hold(_, held))) =
             (&drop.action, &hold.action)
         else {
             return false;

@@ -4,10 +4,10 @@
 use zablab_core::client::SessionState;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::client::Client;
-use crate::ids::{ClientId, Host};
-use crate::world::World;
-use crate::world::availability::can_communicate;
+use crate::simulation::client::Client;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
+use crate::simulation::world::availability::can_communicate;
 
 /// Every first connection takes some time, and only a longer one counts as a wait.
 const FIRST_CONNECTION_US: u64 = 1_000_000;

@@ -3,7 +3,7 @@
 use super::experiment::Outcome;
 use super::plan::{Candidate, Plan};
 use super::strategy::{Findings, Outcomes, union};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Everything that a finished search knows.
 pub(super) struct Evidence<'a> {

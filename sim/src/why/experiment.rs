@@ -9,10 +9,10 @@ use super::plan::{Moment, Plan};
 use super::rerun::{Progress, Rerun};
 use crate::frames::sentence::{Decimal, Statement};
 use crate::frames::{EndingFrame, FrameBuilder};
-use crate::ids::ClientId;
 use crate::script::ActionTarget;
 use crate::script::syntax::actions::ClientNames;
-use crate::world::World;
+use crate::simulation::ids::ClientId;
+use crate::simulation::world::World;
 
 /// How often a rerun is examined while it waits for a late harm.
 const CHECK_EVERY_US: u64 = 1_000_000;

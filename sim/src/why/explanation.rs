@@ -11,14 +11,13 @@ use super::strategy::{Set, union};
 use super::wording::{self, Class, Phrase};
 use crate::frames::sentence::{SentenceArg, Statement};
 use crate::frames::{ClientFateFrame, EndingFrame};
-use crate::ids::Host;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
 
 /// How a run has ended, and why.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Explanation {
     /// The harm that is explained. Null if nothing has gone wrong.
     pub ending: Option<EndingFrame>,
@@ -49,7 +48,6 @@ pub struct Explanation {
 /// An action, a bug or a setting, and what the reruns have shown about it.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Suspect {
     /// Whether it is a cause.
     pub verdict: Verdict,
@@ -88,7 +86,6 @@ pub struct Suspect {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Verdict {
     /// A cause: the harm does not occur without it.
     Needed,
@@ -266,14 +263,14 @@ impl Evidence<'_> {
 /// Returns the servers that a fault stops, cuts off or damages, and true if it damages them.
 fn affected_servers(fault: Fault) -> (Vec<ServerId>, bool) {
     match fault {
-        Fault::WipeDisk { server }
+        Fault::Wipe { server }
         | Fault::RestoreDisk { server }
         | Fault::FlipByte { server, .. }
         | Fault::LoseSectors { server, .. } => (vec![server], true),
         Fault::Crash { server, .. }
         | Fault::PowerOff { server, .. }
         | Fault::Pause { host: Host::Server(server) } => (vec![server], false),
-        Fault::Cut { a: Host::Server(a), b: Host::Server(b) } => (vec![a, b], false),
+        Fault::Partition { a: Host::Server(a), b: Host::Server(b) } => (vec![a, b], false),
         _ => (Vec::new(), false),
     }
 }

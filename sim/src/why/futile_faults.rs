@@ -3,10 +3,10 @@
 use zablab_core::sorted::SortedMap;
 
 use super::simulation::Simulation;
-use crate::ids::ClientId;
 use crate::script::{ActionTarget, MessageRules, is_futile};
+use crate::simulation::ids::ClientId;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Applies steps to a simulation, and notes the faults that cannot take effect.
 pub(super) struct FutileFaults<'a> {

@@ -5,7 +5,6 @@ use crate::script::Failure;
 
 /// The harm that a question is about.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub enum HarmChoice {
     /// The first in the list, if there is one.
     #[default]
@@ -30,8 +29,7 @@ impl HarmChoice {
             HarmChoice::Id(id) => (frames.harms().find(|it| it.id == *id), format!("{id:?}")),
         };
         if found.is_none() {
-            let name = format!("harm {name}: this run has {}", frames.harms().count());
-            return Err(Failure::Unknown { name });
+            return Err(Failure::NoHarm { name, count: frames.harms().count() });
         }
         Ok(found.cloned())
     }

@@ -26,10 +26,9 @@ pub mod sweep;
 mod targets;
 mod wording;
 
-pub use crate::compat::released::tools::{explain_run, explain_script};
 use crate::frames::EndingFrame;
 use crate::script::{ActionTarget, Failure};
-use crate::world::World;
+use crate::simulation::world::World;
 use evidence::Evidence;
 pub(crate) use experiment::observe;
 use experiment::{Experiment, Outcome, Question};

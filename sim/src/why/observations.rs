@@ -7,13 +7,13 @@ use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, Path};
 
 use super::client_waits::ClientWaits;
-use crate::ids::{ClientId, Host};
-use crate::op::ClientOp;
 use crate::script::StepObserver;
 use crate::simulation::heartbeats::heartbeats_sent;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Observations {
@@ -51,7 +51,7 @@ impl Observations {
     fn follow_recipes(&mut self, step: &Step, events: &[TraceEvent]) {
         if let Step::Act { client, op } = step {
             match **op {
-                ClientOp::Request(_) | ClientOp::Cli(_) => return,
+                ClientOp::Request(_) | ClientOp::Cli(_) | ClientOp::OnReconnect(_) => return,
                 ClientOp::Recipe(_) if !self.recipe_users.contains(client) => {
                     self.recipe_users.push(*client);
                 }

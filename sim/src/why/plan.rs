@@ -13,11 +13,11 @@ use super::targets::Targets;
 use super::wording::{self, Class, Phrase};
 use crate::formats::zlab::moves::Move;
 use crate::fuzz::PortableStep;
-use crate::ids::{ClientId, Host};
 use crate::invariants::TransactionId;
 use crate::script::syntax::ast::Given;
 use crate::script::{Action, ActionTarget, Failure, execute_action, message_action};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::step::Step;
 
 /// The most copies of the world that a plan keeps for reruns to start from.

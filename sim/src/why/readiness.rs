@@ -7,7 +7,7 @@ use zablab_core::client::SessionState;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// What the hosts of a run are still waiting for.
 #[derive(Clone, Copy, Debug, Default)]

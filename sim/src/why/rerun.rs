@@ -9,12 +9,12 @@ use super::plan::{Moment, Operation, Plan, What};
 use super::readiness::Readiness;
 use super::simulation::Simulation;
 use super::wording::Class;
-use crate::ids::Host;
 use crate::runs::runner::SchedulingState;
 use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::script::{ActionTarget, Failure, check_run_limits, execute_if_possible, message_action};
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A rerun may take this many times the steps of the run, and some more. Without one action, the
 /// servers can get into a loop that takes thousands of steps per simulated second.

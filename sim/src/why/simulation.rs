@@ -4,14 +4,13 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::MonoTime;
 
 use super::observations::{Observations, Stopwatch};
-use crate::ids::ClientId;
 use crate::runs::runner::{SchedulingState, ScriptScheduler};
 use crate::script::syntax::actions::ClientNames;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{ActionTarget, Failure, InitialState, MessageRules, ScratchRun};
+use crate::simulation::ids::ClientId;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A world with its scheduler and its message rules.
 #[derive(Clone, Debug)]

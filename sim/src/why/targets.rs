@@ -5,12 +5,12 @@ use std::cmp::Ordering;
 use zablab_core::sorted::{SortedMap, sort};
 use zablab_core::types::ServerId;
 
-use crate::ids::{ClientId, Host};
 use crate::script::syntax::ast::{Direction, HostName};
 use crate::script::{Action, parse_server_name};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Some hosts, or both ends of some links. Each list is in ascending order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -36,7 +36,7 @@ impl Targets {
         };
         if let Some(
             Action::Hold(Direction { from, to }, _)
-            | Action::Lose(Direction { from, to }, _)
+            | Action::Drop(Direction { from, to }, _)
             | Action::Deliver(Direction { from, to }, _)
             | Action::Reset(from, to),
         ) = action
@@ -63,7 +63,9 @@ impl Targets {
 
     pub(super) fn of_fault(fault: Fault) -> Targets {
         // A client is cut off one direction at a time, and both count as the same link.
-        if let Fault::CutOneWay { from: from @ Host::Server(_), to: to @ Host::Client(_) } = fault {
+        if let Fault::PartitionOneWay { from: from @ Host::Server(_), to: to @ Host::Client(_) } =
+            fault
+        {
             return Targets::new(to, Some(from));
         }
         fault.hosts().map(|(host, other)| Targets::new(host, other)).unwrap_or_default()

@@ -5,16 +5,16 @@ use serde::Serialize;
 use zablab_core::sorted::SortedMap;
 
 use super::targets::Targets;
-use crate::bugs::BugSet;
 use crate::frames::sentence::{Args, SentenceArg};
-use crate::ids::{ClientId, Host, PeerPort};
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::ast::{Given, MessageKind};
 use crate::simulation::fault::{CorruptionTarget, Fault};
+use crate::simulation::ids::{ClientId, Host, PeerPort};
 use crate::simulation::step::Step;
+use zablab_core::injected_bugs::Bugs;
 
 /// The kind of an action or setting.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,7 +43,6 @@ impl Class {
 /// A message with its arguments.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Phrase {
     /// The message key, without the prefix `why.`.
     #[cfg_attr(feature = "ts", ts(type = "string"))]
@@ -156,7 +155,7 @@ pub(super) fn of_setting(setting: &Given) -> Option<(Class, Phrase)> {
         | Given::Established(_)
         | Given::Revision(_)
         | Given::Seed(_)
-        | Given::Chooser(_)
+        | Given::Scheduler(_)
         | Given::Exercise(_) => return None,
         Given::Bug(name) => {
             return Some((Class::Bug, Phrase::new("bug").value(&canonical_name(name))));
@@ -179,13 +178,13 @@ pub(super) fn of_setting(setting: &Given) -> Option<(Class, Phrase)> {
 
 /// A script may write a bug's id in any case.
 fn canonical_name(bug: &str) -> &str {
-    BugSet::ALL.names().find(|name| name.eq_ignore_ascii_case(bug)).unwrap_or(bug)
+    Bugs::ALL.names().find(|name| name.eq_ignore_ascii_case(bug)).unwrap_or(bug)
 }
 
 /// Returns a phrase that also says that the servers were stopped for a fault, if there is one.
 pub(super) fn after_stop(fault: Fault, targets: &Targets) -> Option<Phrase> {
     let key = match fault {
-        Fault::WipeDisk { .. } => "wipe.stopped",
+        Fault::Wipe { .. } => "wipe.stopped",
         Fault::RestoreDisk { .. } => "restore.stopped",
         _ => return None,
     };
@@ -229,13 +228,13 @@ fn of_message_action(action: &Action, clients: &SortedMap<String, ClientId>) -> 
     let on_link = |key| Phrase::new(key).on(&Targets::of_action(Some(action), &[], clients));
     Some(match action {
         Action::Hold(_, MessageKind::Any) => on_link("hold.any"),
-        Action::Lose(_, MessageKind::Any) => on_link("drop.any"),
+        Action::Drop(_, MessageKind::Any) => on_link("drop.any"),
         Action::Hold(_, kind) => on_link("hold").value(kind),
-        Action::Lose(_, kind) => on_link("drop").value(kind),
+        Action::Drop(_, kind) => on_link("drop").value(kind),
         Action::Deliver(..) => on_link("deliver"),
         Action::Reset(..) => on_link("resetBetween"),
         Action::Release(_) | Action::ReleaseAll() => Phrase::new("release"),
-        Action::Elect() => Phrase::new("forceElection"),
+        Action::ForceElection() => Phrase::new("forceElection"),
         _ => return None,
     })
 }
@@ -275,9 +274,9 @@ fn typed_command(action: &Action) -> String {
 fn of_fault(fault: Fault) -> Option<Phrase> {
     let on = |key| Phrase::new(key).on(&Targets::of_fault(fault));
     Some(match fault {
-        Fault::Crash { .. } | Fault::DropClient { .. } => on("crash"),
+        Fault::Crash { .. } | Fault::CrashClient { .. } => on("crash"),
         Fault::PowerOff { .. } => on("powerOff"),
-        Fault::Pause { .. } | Fault::Oversleep { .. } => on("pause"),
+        Fault::Pause { .. } | Fault::PauseUntilExpired { .. } => on("pause"),
         Fault::Resume { .. } => on("resume"),
 
         Fault::LoseSectors { .. } => on("loseSectors"),
@@ -290,9 +289,9 @@ fn of_fault(fault: Fault) -> Option<Phrase> {
         Fault::JumpWallClock { .. } => on("jumpClock"),
         Fault::DriftClock { .. } => on("driftClock"),
 
-        Fault::Cut { .. } => on("partition"),
-        Fault::CutOneWay { from: Host::Server(_), to: Host::Server(_) } => on("block"),
-        Fault::CutOneWay { .. } => on("blockClient"),
+        Fault::Partition { .. } => on("partition"),
+        Fault::PartitionOneWay { from: Host::Server(_), to: Host::Server(_) } => on("block"),
+        Fault::PartitionOneWay { .. } => on("blockClient"),
         Fault::BlockPort { port: PeerPort::Quorum, .. } => on("blockQuorumPort"),
         Fault::BlockPort { port: PeerPort::Election, .. } => on("blockElectionPort"),
         Fault::Heal { .. }
@@ -303,10 +302,10 @@ fn of_fault(fault: Fault) -> Option<Phrase> {
         Fault::Forge { .. } => on("forge"),
         Fault::Duplicate { .. } => Phrase::new("duplicate"),
         Fault::Release { .. } => Phrase::new("release"),
-        Fault::Trouble { times: 0, .. } => Phrase::new("stopChaos"),
-        Fault::Trouble { .. } => Phrase::new("chaos"),
+        Fault::Chaos { times: 0, .. } => Phrase::new("stopChaos"),
+        Fault::Chaos { .. } => Phrase::new("chaos"),
         // A hold, a drop or a reset gets here only if its message or connection was gone.
-        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Lose { .. } | Fault::Reset { .. } => {
+        Fault::Retime { .. } | Fault::Hold { .. } | Fault::Drop { .. } | Fault::Reset { .. } => {
             return None;
         }
 

@@ -9,13 +9,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use reality::{Reality, Write, process, write_of};
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, SessionId, Zxid};
-use zablab_sim::current::{EventKind, TraceEvent};
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::{
+use zablab_sim::frames::{
     ClientState, DiscardFrame, Frame, FrameBuilder, Holding, LogColumns, LogEntry, LogEntryState,
     LogStart, Overlaps, ServerFrame, ServerState, SessionState, SessionStatus,
 };
-use zablab_sim::world::World;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::world::World;
+use zablab_sim::{EventKind, TraceEvent};
 
 use super::{initial_world, steps_of};
 use crate::sweep;

@@ -1,9 +1,9 @@
 //! Compares the harms of a run with its clients' requests and their results.
 
 use zablab_core::wire::client::ErrorCode;
-use zablab_sim::client::Call;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::EndingFrame;
+use zablab_sim::frames::EndingFrame;
+use zablab_sim::simulation::client::Call;
+use zablab_sim::simulation::ids::Host;
 use zablab_sim::why;
 
 use super::random_script;

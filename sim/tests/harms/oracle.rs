@@ -10,9 +10,9 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, SessionId, Zxid};
 use zablab_core::wire::client::{OpCode, Response};
 use zablab_core::wire::quorum::PacketKind;
-use zablab_sim::current::{EventKind, Fault, TraceEvent};
-use zablab_sim::ids::Host;
-use zablab_sim::op::ClientOp;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::{EventKind, Fault, TraceEvent};
 
 /// The harms besides outages.
 #[derive(Default, PartialEq, Eq, Debug)]
@@ -108,9 +108,9 @@ impl Oracle {
     fn read_fault(&mut self, fault: Fault) {
         match fault {
             Fault::Pause { host } => _ = self.paused.insert(host),
-            Fault::Cut { a, b } => self.cuts.extend([(a, b), (b, a)]),
+            Fault::Partition { a, b } => self.cuts.extend([(a, b), (b, a)]),
             Fault::HealAll => self.cuts.clear(),
-            Fault::DropClient { client } => {
+            Fault::CrashClient { client } => {
                 self.sessions.remove(&Host::Client(client));
                 self.holders.remove(&Host::Client(client));
             }

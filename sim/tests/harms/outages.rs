@@ -6,12 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use zablab_sim::current::script;
-use zablab_sim::lab::frames::sentence::{Decimal, Sentence};
-use zablab_sim::lab::frames::{EndingFrame, FrameBuilder};
+use zablab_sim::frames::sentence::{Decimal, Sentence};
+use zablab_sim::frames::{EndingFrame, FrameBuilder};
+use zablab_sim::script;
+use zablab_sim::simulation::world::World;
 use zablab_sim::why::sweep::{self, Measure, Topic, VariableName};
 use zablab_sim::why::{self, Source};
-use zablab_sim::world::World;
 
 use super::{OUTAGE_MIN_US, ROUNDING_US};
 use crate::frames::{initial_world, steps_of};

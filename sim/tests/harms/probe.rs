@@ -14,11 +14,11 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
-use zablab_sim::current::{EventKind, Fault, Step, TraceEvent};
-use zablab_sim::ids::{ClientId, Host};
-use zablab_sim::lab::frames::FrameBuilder;
-use zablab_sim::op::ClientOp;
-use zablab_sim::world::World;
+use zablab_sim::frames::FrameBuilder;
+use zablab_sim::simulation::ids::{ClientId, Host};
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::simulation::world::World;
+use zablab_sim::{EventKind, Fault, Step, TraceEvent};
 
 use crate::frames::{initial_world, steps_of};
 use crate::truth::free_play;

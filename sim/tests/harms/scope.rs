@@ -2,9 +2,9 @@
 
 use serde_json::json;
 use zablab_core::types::ServerId;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::FrameBuilder;
-use zablab_sim::lab::frames::sentence::Statement;
+use zablab_sim::frames::FrameBuilder;
+use zablab_sim::frames::sentence::Statement;
+use zablab_sim::simulation::ids::Host;
 
 use super::{START, ending_text, harm_of};
 use crate::frames::{initial_world, steps_of};

@@ -11,7 +11,7 @@ const SCRIPT: &str = "zablab script 2\ngiven servers 3\ngiven established\n\
 fn respond(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = json!(1);
     request["id"] = json!(1);
-    serde_json::from_str(&lab.respond_to_json(&request).encode()).expect("a response is JSON")
+    serde_json::from_str(&lab.respond(&request).encode()).expect("a response is JSON")
 }
 
 fn frames_of(response: &Value) -> &[Value] {
@@ -20,7 +20,7 @@ fn frames_of(response: &Value) -> &[Value] {
 
 /// Returns the lab and the complete frames of its run, from position 1 on.
 fn played() -> (Lab, Vec<Value>) {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let opened = respond(&mut lab, json!({"do": "open", "played": SCRIPT}));
     let request = json!({"do": "frames", "branch": 0, "from": 0, "to": opened["view"]["length"]});
     let frames = frames_of(&respond(&mut lab, request)).to_vec();

@@ -1,10 +1,10 @@
 //! Tests of the zkCli console through the lab API.
 
-use zablab_sim::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{ExportFormat, Payload, Request, Source};
+use zablab_sim::simulation::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 
-use super::{SCRIPT, act, ask, frames, open_lab, run_for, seek, try_request};
+use super::{SCRIPT, act, ask, frames, open_lab, run_for, seek};
 
 fn type_line(lab: &mut Lab, client: &str, line: &str) {
     act(lab, &format!("{client}: cli \"{}\"", line.replace('\\', "\\\\").replace('"', "\\\"")));
@@ -180,6 +180,6 @@ fn completes_commands_options_and_paths() {
 fn paxos_runs_have_no_console() {
     let mut lab = open_lab("zablab script 2\ngiven paxos peers 3\n");
     let request = Request::Act { line: "c1: cli \"ls /\"".into(), at_us: None };
-    let problem = try_request(&mut lab, request).expect_err("there is no ZooKeeper server");
+    let problem = lab.handle(request).expect_err("there is no ZooKeeper server");
     assert!(problem.message.contains("ZooKeeper server"), "{}", problem.message);
 }

@@ -1,6 +1,6 @@
 //! Exercises: their answers, their links, and what stays hidden.
 
-use zablab_sim::lab::messages::Exercise;
+use zablab_sim::lab::messages::{Exercise, FramesRequest};
 
 use super::*;
 
@@ -59,10 +59,11 @@ fn hidden_future_cannot_be_reached_or_exported() {
     for request in [
         Request::Step(StepSelection::Count(1)),
         Request::Act { line: "crash 4".into(), at_us: None },
-        Request::Frames { branch: 0, from: 3, to: 4 },
+        Request::Frames(FramesRequest::new(0, 3, 4)),
         Request::Predict { line: "predict q leader(4) after serving(4) within 5s".into() },
     ] {
-        assert!(try_request(&mut lab, request.clone()).is_err(), "{request:?}");
+        let shown = format!("{request:?}");
+        assert!(lab.handle(request).is_err(), "{shown}");
     }
     assert!(!export(&mut lab, ExportFormat::Script).contains("crash"));
     assert!(!export(&mut lab, ExportFormat::Jsonl).contains("Elected"));
@@ -125,6 +126,6 @@ fn creates_an_exercise_from_a_branch_without_changing_the_run() {
     assert_eq!((exercise.position, exercise.answer.as_deref()), (asked_at, Some("2")));
     assert_eq!(export(&mut lab, ExportFormat::Zlab), before);
     for invalid in [&["answer leader"][..], &["servers 5"], &["title \"t\"", "answer result x"]] {
-        assert!(try_request(&mut lab, request(invalid)).is_err(), "{invalid:?}");
+        assert!(lab.handle(request(invalid)).is_err(), "{invalid:?}");
     }
 }

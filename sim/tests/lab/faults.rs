@@ -1,8 +1,8 @@
 //! Tests of the faults that the web UI injects: their effects, how frames report them, and that
 //! share links preserve them.
 
-use zablab_sim::current::script::actions::FORMS;
-use zablab_sim::lab::frames::FaultsFrame;
+use zablab_sim::frames::FaultsFrame;
+use zablab_sim::script::actions::FORMS;
 
 use super::*;
 
@@ -97,7 +97,7 @@ fn retimed_message_keeps_fifo_order() {
 #[test]
 fn torn_record_is_discarded_on_restart() {
     let mut lab = lab_with_leader(SCRIPT);
-    let idle = try_request(&mut lab, Request::Act { line: "torn-write 3".into(), at_us: None });
+    let idle = lab.handle(Request::Act { line: "torn-write 3".into(), at_us: None });
     assert!(idle.expect_err("disk is idle").message.contains("no disk write is in progress"));
     act(&mut lab, "slow-disk 3 1s");
     act(&mut lab, "c1: create /b");

@@ -10,11 +10,11 @@ const SCRIPT: &str = "zablab script 2\ngiven servers 3\nmark cold\nhold 1->2 *\n
 pub fn respond(lab: &mut Lab, mut request: Value) -> Value {
     request["v"] = json!(1);
     request["id"] = json!(1);
-    serde_json::from_str(&lab.respond_as_text(&request)).expect("a response is JSON")
+    serde_json::from_str(&lab.respond(&request).encode()).expect("a response is JSON")
 }
 
 fn play(script: &str) -> Value {
-    respond(&mut Lab::for_page(), json!({ "do": "open", "played": script }))
+    respond(&mut Lab::new(), json!({ "do": "open", "played": script }))
 }
 
 /// Finds a mark's position by playing the lines before it.
@@ -39,7 +39,7 @@ fn an_exercise_has_no_marks_in_its_hidden_future() {
 
 #[test]
 fn other_responses_have_no_marks() {
-    let lab = &mut Lab::for_page();
+    let lab = &mut Lab::new();
     assert!(respond(lab, json!({ "do": "open", "played": SCRIPT }))["marks"].is_array());
     for request in [
         json!({ "do": "view" }),

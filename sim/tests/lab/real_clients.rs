@@ -18,7 +18,7 @@ use zablab_core::wire::client::{
     AuthRequest, ConnectRequest, CreateMode, CreateRequest, MultiOp, Request as Call,
     SetDataRequest, SetWatches, XID_AUTH, XID_SET_WATCHES, encode_request, session_password,
 };
-use zablab_sim::lab::frames::{ClientFrame, ClientState, Frame, MessageOutcome};
+use zablab_sim::frames::{ClientFrame, ClientState, Frame, MessageOutcome};
 use zablab_sim::lab::messages::Request;
 
 use super::recorded_branches::{captions, open_recording};
@@ -148,7 +148,7 @@ fn final_clients(frames: &[Frame]) -> Vec<&ClientFrame> {
 }
 
 fn results(client: &ClientFrame) -> Vec<String> {
-    let result = |call: &zablab_sim::lab::frames::CallFrame| {
+    let result = |call: &zablab_sim::frames::CallFrame| {
         format!("{} {}", call.op, call.result.as_deref().unwrap_or_default())
     };
     client.done.iter().map(result).collect()

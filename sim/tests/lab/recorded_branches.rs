@@ -6,14 +6,12 @@ use std::collections::BTreeSet;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_core::recording::{Content, ENSEMBLE, Record};
-use zablab_sim::current::recorded::StopReason;
+use zablab_sim::frames::{Frame, TimelineMark};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::{Frame, TimelineMark};
 use zablab_sim::lab::messages::{Done, ExportFormat, Request, Source};
+use zablab_sim::recorded::StopReason;
 
-use super::{
-    SCRIPT, act, ask, export, frames, lab_with_leader, predicate_holds, run_for, seek, try_request,
-};
+use super::{SCRIPT, act, ask, export, frames, lab_with_leader, predicate_holds, run_for, seek};
 
 const RECORDING: &[u8] = include_bytes!("../recordings/failover.zrec");
 
@@ -35,14 +33,10 @@ pub(super) fn open_recording(file: &[u8]) -> (Lab, Vec<Frame>) {
     (lab, done.frames)
 }
 
-/// Returns the message key or event name of each caption, except for routine ones.
+/// Returns the message key of each caption, except for routine ones.
 pub(super) fn captions(frames: &[Frame]) -> Vec<String> {
-    let items = frames.iter().filter(|frame| !frame.noise).flat_map(|frame| &frame.told);
-    let key = |item| {
-        let item = serde_json::to_value(item).expect("narration is serializable");
-        item["tells"].as_str().or(item["event"].as_str()).expect("a key or a name").to_owned()
-    };
-    items.map(key).collect()
+    let items = frames.iter().filter(|frame| !frame.noise).flat_map(|frame| &frame.narration);
+    items.map(|item| item.sentence.key().to_owned()).collect()
 }
 
 fn find_caption(frames: &[Frame], from: usize, key: &str) -> usize {
@@ -203,7 +197,7 @@ fn recording_has_no_link_or_script() {
     let (mut lab, _) = open_recording(RECORDING);
     act(&mut lab, "wait 0s");
     for format in [ExportFormat::Zlab, ExportFormat::Script] {
-        let problem = try_request(&mut lab, Request::Export { r#as: format }).expect_err("refused");
+        let problem = lab.handle(Request::Export { r#as: format }).expect_err("refused");
         assert!(
             problem.message.ends_with("save it as a .zrec file instead"),
             "{}",
@@ -211,5 +205,5 @@ fn recording_has_no_link_or_script() {
         );
     }
     let request = Request::Export { r#as: ExportFormat::Recording };
-    try_request(&mut lab_with_leader(SCRIPT), request).expect_err("a simulated run is refused");
+    lab_with_leader(SCRIPT).handle(request).expect_err("a simulated run is refused");
 }

@@ -1,8 +1,7 @@
 //! Tests of sites and of faults with a duration.
 
-use zablab_sim::current::script;
-use zablab_sim::fault::FaultEffect;
-use zablab_sim::lab::frames::Narration;
+use zablab_sim::simulation::fault::FaultEffect;
+use zablab_sim::{runs, script};
 
 use super::*;
 
@@ -10,22 +9,19 @@ const SITES: &str = "zablab script 2\ngiven servers 5\n\
                      given site a: 1,2\ngiven site b: 3,4\n\
     given site \"上海\": 5\ngiven latency a b 12ms\ngiven latency b \"上海\" 90ms\n";
 
-/// Returns the time and the narration keys or event names of each step with a repair or an action.
+/// Returns the time and the narration keys of each step with a repair or an action.
 fn fault_steps(frames: &[Frame]) -> Vec<(u64, String)> {
     let is_fault = |it: &&Frame| it.action.is_some() || it.step.as_deref() == Some("planned fault");
-    let key = |item: &Narration| match item {
-        Narration::Beat(item) => item.tells.clone(),
-        Narration::Event(_) => "event".to_owned(),
-    };
     let keys = |frame: &Frame| {
-        let keys = frame.told.iter().map(key).filter(|key| key != "vote.own");
+        let keys =
+            frame.narration.iter().map(|it| it.sentence.key()).filter(|key| *key != "vote.own");
         keys.collect::<Vec<_>>().join(" ")
     };
     frames.iter().filter(is_fault).map(|frame| (frame.at_us.0 / 1000, keys(frame))).collect()
 }
 
 fn play(text: &str) -> zablab_sim::World {
-    let played = script::play(&script::parse(text).expect("the script parses"), true);
+    let played = runs::play(&script::parse(text).expect("the script parses"), true);
     played.expect("the script passes").timeline.world().clone()
 }
 
@@ -34,7 +30,8 @@ fn site_latencies_survive_healing() {
     let world = play(&format!("{SITES}delay 1->3 2s\nheal\nstart all\n"));
     let mut delays = Vec::new();
     for (_, link) in world.net().links() {
-        let request = link.in_flight(zablab_sim::ids::Side::Acceptor).next().expect("a SYN");
+        let request =
+            link.in_flight(zablab_sim::simulation::ids::Side::Acceptor).next().expect("a SYN");
         delays.push(format!("{} {} {}", link.opener.host, link.acceptor.host, request.due.0));
     }
     for expected in ["s1 s2 1000", "s1 s3 12000", "s4 s2 12000", "s5 s3 90000", "s1 s5 10000"] {
@@ -56,7 +53,7 @@ fn invalid_sites_are_reported() {
         ("wipe 1 for 1s", "the end of the line"),
     ] {
         let source = Source::Played(format!("{SITES}{line}\n"));
-        let problem = try_request(&mut Lab::new(), Request::Open(source)).expect_err(line);
+        let problem = Lab::new().handle(Request::Open(source)).expect_err(line);
         assert!(problem.message.contains(message), "{line}: {}", problem.message);
     }
 }
@@ -93,7 +90,7 @@ fn compound_faults_are_narrated_once_and_end_on_time() {
 fn overlapping_faults_last_until_the_last_one_ends() {
     let ends = |lines: &str| {
         let world = play(&format!("{SITES}start all\n{lines}\n"));
-        world.temporary_faults().iter().map(|(_, end)| end.0 / 1000).collect::<Vec<_>>()
+        world.temporary_effects().iter().map(|(_, end)| end.0 / 1000).collect::<Vec<_>>()
     };
     assert_eq!(ends("pause 1 for 5s\npause 1 for 2s"), [5000]);
     assert_eq!(ends("pause 1 for 2s\npause 1 for 5s"), [5000]);
@@ -111,7 +108,7 @@ fn overlapping_faults_last_until_the_last_one_ends() {
     let blocked = world.net().blocked_links().map(|(from, to)| format!("{from}->{to}"));
     assert_eq!(blocked.collect::<Vec<_>>(), ["s1->s2"]);
     let world = play(&format!("{SITES}c: connect 1\nc: pause for 3s\n"));
-    assert!(matches!(world.temporary_faults(), [(FaultEffect::Paused(_), MonoTime(3_000_000))]));
+    assert!(matches!(world.temporary_effects(), [(FaultEffect::Paused(_), MonoTime(3_000_000))]));
 }
 
 #[test]

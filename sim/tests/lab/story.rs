@@ -17,7 +17,7 @@ fn attach_story(lab: &mut Lab, script: &str) -> Value {
 }
 
 fn story_of(script: &str) -> Value {
-    attach_story(&mut Lab::for_page(), script)
+    attach_story(&mut Lab::new(), script)
 }
 
 /// Returns the heading and the text of the mark that follows `lines`.
@@ -37,7 +37,7 @@ fn reopen(lab: &mut Lab) -> Value {
 
 #[test]
 fn each_commented_mark_is_a_screen() {
-    let opened = respond(&mut Lab::for_page(), json!({ "do": "open", "played": SCRIPT }));
+    let opened = respond(&mut Lab::new(), json!({ "do": "open", "played": SCRIPT }));
     let marks = &opened["marks"];
     let moments = json!([
         { "position": marks[0][1], "heading": "S3 leads", "text": "S1 and S2 follow." },
@@ -90,7 +90,7 @@ fn other_comments_make_no_story() {
 
 #[test]
 fn the_comments_of_a_base_script_make_no_story() {
-    let lab = &mut Lab::for_page();
+    let lab = &mut Lab::new();
     respond(lab, json!({ "do": "open", "played": SCRIPT }));
     let request = |base: &str| json!({ "do": "story", "script": SCRIPT, "base": base });
     assert_eq!(respond(lab, request(&SCRIPT.replace("1s", "2s"))).get("story"), None);
@@ -102,7 +102,7 @@ fn the_comments_of_a_base_script_make_no_story() {
 
 #[test]
 fn a_link_keeps_the_story_beside_other_branches() {
-    let lab = &mut Lab::for_page();
+    let lab = &mut Lab::new();
     let story = attach_story(lab, SCRIPT);
     assert_eq!(reopen(lab), story);
     respond(lab, json!({ "do": "seek", "branch": 0, "position": 9, "forget": false }));
@@ -112,7 +112,7 @@ fn a_link_keeps_the_story_beside_other_branches() {
 
 #[test]
 fn a_script_that_is_made_from_a_link_tells_the_same_story() {
-    let lab = &mut Lab::for_page();
+    let lab = &mut Lab::new();
     let story = attach_story(lab, SCRIPT);
     reopen(lab);
     let task = json!({ "is": "export", "source": null, "to_cursor": false });
@@ -123,8 +123,8 @@ fn a_script_that_is_made_from_a_link_tells_the_same_story() {
 
 #[test]
 fn a_released_reader_opens_the_link_of_a_story() {
-    let lab = &mut Lab::for_page();
+    let lab = &mut Lab::new();
     attach_story(lab, SCRIPT);
     let run = zablab_sim::formats::zlab::from_link(link_of(lab).as_str().expect("a link"));
-    assert!(zablab_sim::script::open(&run.expect("the link is valid")).expect("it replays").same);
+    assert!(zablab_sim::runs::open(&run.expect("the link is valid")).expect("it replays").same);
 }

@@ -3,7 +3,8 @@
 use proptest::prelude::*;
 use zablab_core::zkcli::pasted::Note::{self, Kept, NotComment, Replaced, Undecoded};
 use zablab_core::zkcli::pasted::read_commands;
-use zablab_sim::current::script::{parse, play};
+use zablab_sim::runs::play;
+use zablab_sim::script::parse;
 
 fn read(text: &str) -> (String, Option<Note>) {
     let [command] = &read_commands(text)[..] else { panic!("not one command: {text}") };

@@ -3,7 +3,8 @@
 use std::fmt::Write;
 
 use zablab_core::prng::Prng;
-use zablab_sim::current::{script, zlab};
+use zablab_sim::formats::zlab;
+use zablab_sim::{runs, script};
 
 use super::{case, edit};
 
@@ -39,7 +40,7 @@ const ZAB_CASES: &[&str] = &[
 ];
 
 fn warnings(text: &str) -> Vec<script::Warning> {
-    script::play_with_warnings(&script::parse(text).expect("valid"), true).1
+    runs::play_with_warnings(&script::parse(text).expect("valid"), true).1
 }
 
 #[test]
@@ -126,7 +127,7 @@ fn a_reachable_state_gets_no_remark_and_stays_safe() {
              advance 1s\n"
         );
         let (result, warnings) =
-            script::play_with_warnings(&script::parse(&text).expect("valid"), true);
+            runs::play_with_warnings(&script::parse(&text).expect("valid"), true);
         assert_eq!(warnings, [], "{text}");
         result.unwrap_or_else(|error| panic!("{error}\n{text}"));
     }
@@ -144,7 +145,7 @@ fn a_proposer_remembers_its_given_numbers_across_a_restart() {
             "{processes}given {state}\ncrash {proposer}\nstart {proposer}\n\
              {proposer}: prepare \"y\"\nadvance 1s\nexpect promised(A2) == 5"
         );
-        let played = script::play(&script::parse(&text).expect("valid"), true);
+        let played = runs::play(&script::parse(&text).expect("valid"), true);
         played.unwrap_or_else(|error| panic!("{error}\n{text}"));
     }
 }
@@ -157,12 +158,12 @@ const RELEASED_LINK: &str = include_str!("../../../tests/released/ba346efe/given
 #[test]
 fn released_and_new_links_replay_as_they_were_recorded() {
     let released = zlab::from_text(RELEASED_LINK).expect("a link");
-    assert!(script::open(&released).expect("the run opens").same);
+    assert!(runs::open(&released).expect("the run opens").same);
     let link = zlab::to_link(&released).expect("a link");
     assert!(RELEASED_LINK.trim().ends_with(&link));
 
     let script = script::parse(&format!("{PAXOS}{REUSED_ROUND}")).expect("valid");
-    let new = script::record(&script, &script::play(&script, true).expect("the script runs"));
+    let new = runs::record(&script, &runs::play(&script, true).expect("the script runs"));
     assert_ne!(new.hash, released.hash);
     assert_eq!(zlab::from_link(&zlab::to_link(&new).expect("a link")).expect("a link"), new);
 }

@@ -6,10 +6,10 @@ use proptest::prelude::*;
 use proptest::sample::select;
 use zablab_core::trace::{Event, SyncMode};
 use zablab_core::types::ServerId;
-use zablab_sim::Host;
-use zablab_sim::current::EventKind;
-use zablab_sim::current::script::{parse, play};
 use zablab_sim::lab::editor::messages::{Change, Scenario};
+use zablab_sim::runs::play;
+use zablab_sim::script::parse;
+use zablab_sim::{EventKind, Host};
 
 use super::{case, edit};
 

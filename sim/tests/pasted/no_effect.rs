@@ -1,6 +1,6 @@
 //! Valid lines that have no effect.
 
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 use super::{case, edit};
 
@@ -49,7 +49,7 @@ fn the_editor_and_the_runner_name_each_line_without_effect() {
         assert!(found.iter().all(|(_, key)| messages.contains(&format!("\"issue.{key}\""))));
 
         let (result, warnings) =
-            script::play_with_warnings(&script::parse(&text).expect("valid"), true);
+            runs::play_with_warnings(&script::parse(&text).expect("valid"), true);
         assert!(result.is_ok(), "{text}");
         assert!(warnings.iter().map(|it| it.line).eq(expected.iter().map(|it| it.0)), "{text}");
     }

@@ -1,8 +1,9 @@
 //! Scripts.
 
-use zablab_sim::current::script::{Command, open, parse, play, record, rewrite};
 use zablab_sim::formats::input::{TextKind, identify};
 use zablab_sim::lab::editor::messages::Change;
+use zablab_sim::runs::{open, play, record, rewrite};
+use zablab_sim::script::{Command, parse};
 
 use super::{case, edit};
 

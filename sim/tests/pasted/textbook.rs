@@ -1,8 +1,9 @@
 //! The problems of textbooks, typed into the set-up form.
 
 use zablab_core::types::ServerId;
-use zablab_sim::current::script::{parse, play};
 use zablab_sim::lab::editor::messages::{Change, Scenario};
+use zablab_sim::runs::play;
+use zablab_sim::script::parse;
 
 use super::{case, edit};
 

@@ -4,8 +4,8 @@ use zablab_core::prng::Prng;
 use zablab_core::process::Input;
 use zablab_core::recording::{Batch, Content, EndReason, Record, RecordedInput};
 use zablab_core::types::{ConnId, WriteSeq, Zxid};
-use zablab_sim::current::recorded::StopReason;
 use zablab_sim::lab::messages::Request;
+use zablab_sim::recorded::StopReason;
 
 use super::feed::open_file;
 use super::{all_recordings, decode, encode, fixture, replay, rounds};
@@ -101,7 +101,7 @@ fn mutate_batch(batch: &mut Batch, prng: &mut Prng) {
                 .insert(index, RecordedInput::Reloaded { ticket: WriteSeq(number) });
         }
         6 => Input::Persisted { through: WriteSeq(number) },
-        7 => Input::PersistFailed { ticket: WriteSeq(number), error: String::new() },
+        7 => Input::PersistFailed { ticket: WriteSeq(number), error: "".into() },
         8 => Input::ConnDown { conn },
         9 => Input::Drained { conn, through: number },
         10 => Input::SnapshotDone { zxid: Zxid(number) },
@@ -135,7 +135,11 @@ fn impossible_records_stop_the_replay_without_a_panic() {
             diverged += usize::from(view.stop.is_some_and(|it| it.reason == StopReason::Diverged));
             let seek = Request::Seek { branch: 0, position: view.length, forget: false };
             let act = Request::Act { line: "start all".into(), at_us: None };
-            let advance = Request::Advance { until_us: view.until_us.plus_ms(5000), max_steps: 20 };
+            let advance = Request::Advance {
+                until_us: view.until_us.plus_ms(5000),
+                max_steps: 20,
+                abridge_from: None,
+            };
             for request in [seek, act, advance] {
                 lab.handle(request).expect("the verified steps can be continued");
             }

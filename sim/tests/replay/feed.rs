@@ -2,10 +2,10 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use zablab_sim::current::recorded::StopReason;
+use zablab_sim::frames::Frame;
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::frames::Frame;
-use zablab_sim::lab::messages::{Done, ProblemKind, RecordingView, Request, Source};
+use zablab_sim::lab::messages::{Done, FramesRequest, ProblemKind, RecordingView, Request, Source};
+use zablab_sim::recorded::StopReason;
 
 use super::{fixture, replay};
 
@@ -57,7 +57,7 @@ fn frames_do_not_depend_on_how_the_bytes_arrive() {
         frames.extend(last);
         assert!(frames == expected, "{name}");
         assert_eq!(last_view, view, "{name}");
-        let again = ask(&mut lab, Request::Frames { branch: 0, from: 0, to: view.length });
+        let again = ask(&mut lab, Request::Frames(FramesRequest::new(0, 0, view.length)));
         assert!(again.frames == expected[1..], "{name}");
     }
 }
@@ -82,10 +82,11 @@ fn the_recording_grows_while_a_branch_is_simulated() {
     assert_eq!(half.stop, None);
     ask(&mut lab, Request::Seek { branch: 0, position: half.length, forget: false });
     let until_us = half.until_us.plus_ms(5000);
-    let idle = ask(&mut lab, Request::Advance { until_us, max_steps: 100 });
+    let idle = ask(&mut lab, Request::Advance { until_us, max_steps: 100, abridge_from: None });
     assert!(idle.frames.is_empty(), "the recorded branch is never simulated");
     ask(&mut lab, Request::Act { line: "crash 1".into(), at_us: None });
-    let before = ask(&mut lab, Request::Advance { until_us, max_steps: 100 }).view;
+    let before =
+        ask(&mut lab, Request::Advance { until_us, max_steps: 100, abridge_from: None }).view;
 
     let (_, whole) = feed(&mut lab, rest, 1000, true);
     assert!(whole.simulated);

@@ -5,10 +5,9 @@ use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 use zablab_core::recording::{Content, Record};
 use zablab_core::types::ServerId;
-use zablab_sim::Host;
-use zablab_sim::current::EventKind;
-use zablab_sim::current::recorded::{MarkerKind, STEPS_MAX, StopReason};
 use zablab_sim::lab::Lab;
+use zablab_sim::recorded::{MarkerKind, STEPS_MAX, StopReason};
+use zablab_sim::{EventKind, Host};
 
 use super::damage::started_server;
 use super::{decode, encode, fixture, replay};
@@ -21,7 +20,7 @@ const OLD_BRANCHES: &str = "\
 
 fn ask(lab: &mut Lab, mut request: Value) -> Value {
     (request["v"], request["id"]) = (1.into(), 1.into());
-    let response = lab.respond_to_json(&request).encode();
+    let response = lab.respond(&request).encode();
     let response: Value = serde_json::from_str(&response).expect("the response is JSON");
     assert_eq!(response["ok"], true, "{response}");
     response

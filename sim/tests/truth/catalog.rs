@@ -3,7 +3,7 @@
 //!
 //! For a violation that no known bug causes by itself, that run is a test of the invariant checker.
 
-use zablab_sim::lab::frames::sentence::Sentence;
+use zablab_sim::frames::sentence::Sentence;
 
 use super::Checker;
 use crate::frames::{lessons, record_any_run, record_run};

@@ -9,10 +9,10 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 use zablab_core::types::Zxid;
-use zablab_sim::current::Step;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::EndingFrame;
-use zablab_sim::lab::frames::sentence::{Sentence, SentenceArg};
+use zablab_sim::Step;
+use zablab_sim::frames::EndingFrame;
+use zablab_sim::frames::sentence::{Sentence, SentenceArg};
+use zablab_sim::simulation::ids::Host;
 use zablab_sim::why::{self, Explanation, Phrase, Suspect, Verdict};
 
 use super::facts::{World, is_durable};

@@ -7,19 +7,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use zablab_core::client::SessionState;
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::paxos::Ballot;
 use zablab_core::process::Process;
 use zablab_core::quorum::Quorums;
 use zablab_core::trace::{Event, LearnerRejection, Role, RoleExitReason};
 use zablab_core::tree::Database;
 use zablab_core::types::{MonoTime, Path, ServerId, SessionId, Zxid};
-use zablab_sim::client::Client;
-use zablab_sim::current::{EventKind, SnapshotWork, Step, TraceEvent};
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::ids::{LinkId, Side};
-use zablab_sim::link::EndState;
-use zablab_sim::op::ClientOp;
+use zablab_sim::simulation::client::Client;
+use zablab_sim::simulation::data_size::SnapshotWork;
+use zablab_sim::simulation::ids::Host::Server;
+use zablab_sim::simulation::ids::{Host, LinkId, PeerPort, Side};
+use zablab_sim::simulation::link::EndState;
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::{EventKind, Step, TraceEvent};
 
 use super::facts::{World, is_durable, is_port_blocked, process, server_of};
 
@@ -233,7 +234,7 @@ impl State {
         let net = world.net();
         let sids = || world.nodes().map(|(sid, _)| sid);
         let hosts = sids().map(Server).chain(world.clients().map(|(id, _)| Host::Client(id)));
-        let with_blocked = |port: &str| -> Vec<ServerId> {
+        let with_blocked = |port| -> Vec<ServerId> {
             sids()
                 .filter(|sid| net.is_disrupted() && is_port_blocked(world, port, Server(*sid)))
                 .collect()
@@ -243,8 +244,8 @@ impl State {
             clients: BTreeMap::new(),
             paused: hosts.filter(|host| net.is_paused(*host)).collect(),
             blocked: net.blocked_links().collect(),
-            blocked_quorum_ports: with_blocked("port:quorum"),
-            blocked_election_ports: with_blocked("port:election"),
+            blocked_quorum_ports: with_blocked(PeerPort::Quorum),
+            blocked_election_ports: with_blocked(PeerPort::Election),
             quorums: world.checker().quorums().clone(),
             has_held_messages: net.links().any(|(_, link)| {
                 link.has_held_messages(Side::Opener) || link.has_held_messages(Side::Acceptor)
@@ -341,7 +342,7 @@ impl State {
     }
 
     pub fn is_quorum(&self, servers: &[ServerId]) -> bool {
-        self.quorums.is_quorum(&InjectedBugs::CORRECT, servers.iter().copied())
+        self.quorums.is_quorum(Bugs::NONE, servers.iter().copied())
     }
 
     /// Returns true if some voter could lead a quorum.

@@ -7,11 +7,12 @@ use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::OpCode;
-use zablab_sim::current::Step;
-use zablab_sim::fault::FaultEffect;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::{Commit, Sentence as S, SyncRange};
-use zablab_sim::node::DiskActivity;
+use zablab_sim::Step;
+use zablab_sim::frames::sentence::{Commit, Sentence as S, SyncRange};
+use zablab_sim::simulation::fault::FaultEffect;
+use zablab_sim::simulation::ids::Host::Server;
+use zablab_sim::simulation::ids::{Host, PeerPort};
+use zablab_sim::simulation::node::DiskActivity;
 
 use super::facts::*;
 
@@ -152,7 +153,8 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::ReportOutdated { from, leader } => it.is_old(from, leader),
         S::ReportedUnreachable { leader, .. } => {
             let leader = Server(leader);
-            now?.leader.is_none() && (net.is_blocked(leader, host) || net.is_blocked(host, leader))
+            now?.leader.is_none()
+                && (net.is_link_blocked(leader, host) || net.is_link_blocked(host, leader))
         }
         S::AnsweredOther { leader, .. } | S::AnsweredSender { from: leader } => {
             now?.leader? == leader
@@ -458,8 +460,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             it.is_stale(read)? && commits.any(|it| it.zxid == Some(read.zxid))
         }
         S::StalePartitioned { ref read } => {
-            let is_cut =
-                |(it, _)| after.role(it) == Some(Role::Leading) && net.is_blocked(Server(it), host);
+            let is_cut = |(it, _)| {
+                after.role(it) == Some(Role::Leading) && net.is_link_blocked(Server(it), host)
+            };
             it.is_stale(read)? && after.nodes().any(is_cut)
         }
         S::StaleBehind { ref read } | S::StaleDeleted { ref read } => it.is_stale(read)?,
@@ -577,7 +580,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::ClockDrifting { server, percent } => {
             i64::from(after.node(server)?.clock().ppm()) + 1_000_000 == percent.0 as i64
         }
-        S::Partition { ref sides } => directions(sides).all(|(a, b)| net.is_blocked(a, b)),
+        S::Partition { ref sides } => directions(sides).all(|(a, b)| net.is_link_blocked(a, b)),
         S::PartitionFor { ref sides, seconds } | S::SiteIsolatedFor { ref sides, seconds, .. } => {
             directions(sides).all(|(a, b)| it.lasts(FaultEffect::Blocked(a, b), seconds))
         }
@@ -585,23 +588,26 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             let inside = it.site(site);
             let mut outside =
                 after.nodes().map(|(it, _)| Server(it)).filter(|it| !inside.contains(it));
-            outside.all(|a| inside.iter().all(|b| net.is_blocked(a, *b) && net.is_blocked(*b, a)))
+            outside.all(|a| {
+                inside.iter().all(|b| net.is_link_blocked(a, *b) && net.is_link_blocked(*b, a))
+            })
         }
-        S::Healed { ref sides } => directions(sides).all(|(a, b)| !net.is_blocked(a, b)),
+        S::Healed { ref sides } => directions(sides).all(|(a, b)| !net.is_link_blocked(a, b)),
         S::HealedAll => net.blocked_links().count() == 0 && held(after).is_empty(),
-        S::LinkBlocked { a, b } => net.is_blocked(a, b) && net.is_blocked(b, a),
-        S::LinkHealed { a, b } => !net.is_blocked(a, b) && !net.is_blocked(b, a),
+        S::LinkBlocked { a, b } => net.is_link_blocked(a, b) && net.is_link_blocked(b, a),
+        S::LinkHealed { a, b } => !net.is_link_blocked(a, b) && !net.is_link_blocked(b, a),
         S::DirectionBlocked { ref link } => {
-            let block = |a, b| (net.is_blocked(a, b), after.fault_end(FaultEffect::Blocked(a, b)));
-            net.is_blocked(link.from, link.to)
+            let block =
+                |a, b| (net.is_link_blocked(a, b), after.effect_end(FaultEffect::Blocked(a, b)));
+            net.is_link_blocked(link.from, link.to)
                 && block(link.from, link.to) != block(link.to, link.from)
         }
         S::FirewallAdded { ref link } => it.has_firewall(link.from, link.to),
-        S::DirectionHealed { ref link } => !net.is_blocked(link.from, link.to),
-        S::QuorumPortBlocked => is_port_blocked(after, "port:quorum", host),
-        S::QuorumPortOpened => !is_port_blocked(after, "port:quorum", host),
-        S::ElectionPortBlocked => is_port_blocked(after, "port:election", host),
-        S::ElectionPortOpened => !is_port_blocked(after, "port:election", host),
+        S::DirectionHealed { ref link } => !net.is_link_blocked(link.from, link.to),
+        S::QuorumPortBlocked => is_port_blocked(after, PeerPort::Quorum, host),
+        S::QuorumPortOpened => !is_port_blocked(after, PeerPort::Quorum, host),
+        S::ElectionPortBlocked => is_port_blocked(after, PeerPort::Election, host),
+        S::ElectionPortOpened => !is_port_blocked(after, PeerPort::Election, host),
         S::LinkDuplicating { ref link } => {
             net.duplicating_links().any(|it| it == (link.from, link.to))
         }

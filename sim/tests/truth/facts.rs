@@ -17,17 +17,17 @@ use zablab_core::types::{ElectionEpoch, Epoch, MonoTime, ServerId, SessionId, Zx
 pub use zablab_core::view::ServerView as View;
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::{OpCode, Response};
-use zablab_sim::client::{Client, Outcome};
-use zablab_sim::current::{Fault, Step};
-use zablab_sim::disk::Disk;
-use zablab_sim::fault::FaultEffect;
-use zablab_sim::ids::{HalfConnectionId, Host, Side};
-use zablab_sim::lab::frames::sentence::{
+use zablab_sim::frames::sentence::{
     Commit, Comparison, Decimal, Direction, Operation, Quorum, Sides, StaleRead, Statement,
 };
-use zablab_sim::lab::frames::{EndingFrame, Frame, MessageFrame, MessageId, MessageOutcome};
-use zablab_sim::link::{EndState, LinkQuality, Segment};
-pub use zablab_sim::world::World;
+use zablab_sim::frames::{EndingFrame, Frame, MessageFrame, MessageId, MessageOutcome};
+use zablab_sim::simulation::client::{Client, Outcome};
+use zablab_sim::simulation::disk::Disk;
+use zablab_sim::simulation::fault::FaultEffect;
+use zablab_sim::simulation::ids::{HalfConnectionId, Host, PeerPort, Side};
+use zablab_sim::simulation::link::{EndState, LinkQuality, Segment};
+pub use zablab_sim::simulation::world::World;
+use zablab_sim::{Fault, Step};
 
 use super::chronicle::Chronicle;
 
@@ -575,7 +575,7 @@ impl Facts<'_> {
 /// Faults.
 impl Facts<'_> {
     pub fn lasts(&self, effect: FaultEffect, seconds: Decimal) -> bool {
-        self.after.fault_end(effect) == Some(MonoTime(self.after.now().0 + micros(seconds)))
+        self.after.effect_end(effect) == Some(MonoTime(self.after.now().0 + micros(seconds)))
     }
 
     pub fn fsync_us(&self, sid: ServerId) -> u64 {
@@ -600,10 +600,10 @@ impl Facts<'_> {
         };
         self.after.role(other).is_some()
             && !net.is_paused(peer)
-            && !net.is_blocked(self.host, peer)
-            && !net.is_blocked(peer, self.host)
-            && has_port("port:quorum")
-            && has_port("port:election")
+            && !net.is_link_blocked(self.host, peer)
+            && !net.is_link_blocked(peer, self.host)
+            && has_port(PeerPort::Quorum)
+            && has_port(PeerPort::Election)
             && held(self.after).is_empty()
     }
 
@@ -652,8 +652,8 @@ pub fn held(world: &World) -> Vec<MessageId> {
     held.collect()
 }
 
-pub fn is_port_blocked(world: &World, port: &str, server: Host) -> bool {
-    world.net().is_blocked(serde_json::from_value(port.into()).expect("a port"), server)
+pub fn is_port_blocked(world: &World, port: PeerPort, host: Host) -> bool {
+    matches!(host, Host::Server(sid) if world.net().is_port_blocked(sid, port))
 }
 
 pub fn process(world: &World, sid: ServerId) -> Option<&Endpoint> {

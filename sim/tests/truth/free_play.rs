@@ -1,7 +1,7 @@
 //! Generates the script of a user who tries faults, requests and recipes at random.
 
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::prng::Prng;
-use zablab_sim::bugs::BugSet;
 use zablab_sim::script::actions::FORMS;
 
 const SETTINGS: &[&str] = &[
@@ -121,7 +121,7 @@ pub fn mixed_script(seed: u64) -> String {
 
 /// Like [`script`], but with an operator's mistakes, a known bug, or both.
 pub fn bad_script(seed: u64) -> String {
-    let bugs: Vec<&str> = BugSet::ALL.names().collect();
+    let bugs: Vec<&str> = Bugs::ALL.names().collect();
     let bug = format!("given bug {}\n", bugs[(seed / 3) as usize % bugs.len()]);
     let mixed = format!("{MISTAKES}; {MISTAKES}; {FAULTS}");
     match seed % 3 {

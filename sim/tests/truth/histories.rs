@@ -2,8 +2,8 @@
 
 use zablab_core::trace::Role;
 use zablab_core::txn::Txn;
-use zablab_sim::ids::Host::Server;
-use zablab_sim::lab::frames::sentence::Sentence as S;
+use zablab_sim::frames::sentence::Sentence as S;
+use zablab_sim::simulation::ids::Host::Server;
 
 use super::facts::*;
 use super::summaries::all;

@@ -5,10 +5,10 @@
 
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::prng::Prng;
-use zablab_sim::current::Step;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::MessageFrame;
-use zablab_sim::paxos::parse_process_name;
+use zablab_sim::Step;
+use zablab_sim::frames::MessageFrame;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::paxos::parse_process_name;
 
 use super::facts::Facts;
 use super::{Checker, bad_seeds};

@@ -9,11 +9,11 @@ use std::sync::Arc;
 use zablab_core::paxos::{Ballot, PaxosCommand, Proposal, Stage};
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
-use zablab_sim::current::Step;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::sentence::{Sentence as S, Statement};
-use zablab_sim::lab::frames::{Frame, FrameBuilder, PaxosState};
-use zablab_sim::world::World;
+use zablab_sim::Step;
+use zablab_sim::frames::sentence::{Sentence as S, Statement};
+use zablab_sim::frames::{Frame, FrameBuilder, PaxosState};
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::world::World;
 
 use crate::frames::initial_world;
 

@@ -2,11 +2,12 @@
 
 use zablab_core::storage::StorageDir;
 use zablab_core::types::ServerId;
-use zablab_sim::current::{Fault, Step, script};
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::SentenceArg;
-use zablab_sim::node::Node;
+use zablab_sim::frames::sentence::SentenceArg;
+use zablab_sim::simulation::ids::Host::Server;
+use zablab_sim::simulation::ids::{Host, PeerPort};
+use zablab_sim::simulation::node::Node;
 use zablab_sim::why::Phrase;
+use zablab_sim::{Fault, Step, script};
 
 use super::facts::{World, client_of, contents, is_port_blocked, process};
 
@@ -149,8 +150,8 @@ fn holds_of_host(phrase: &Phrase, host: Host, place: &Place<'_>) -> Option<bool>
             ahead(&change.before) != ahead(&change.after)
         }),
         "driftClock" => after.node(sid)?.clock().ppm() != 0,
-        "blockQuorumPort" => is_port_blocked(after, "port:quorum", host),
-        "blockElectionPort" => is_port_blocked(after, "port:election", host),
+        "blockQuorumPort" => is_port_blocked(after, PeerPort::Quorum, host),
+        "blockElectionPort" => is_port_blocked(after, PeerPort::Election, host),
         _ => false,
     })
 }
@@ -166,7 +167,7 @@ fn holds_of_link(phrase: &Phrase, from: Host, to: Host, place: &Place<'_>) -> Op
     let hits_message = |is_drop: bool| {
         place.changes.iter().chain(place.later).any(|change| {
             let lane = match change.step.fault() {
-                Some(Fault::Lose { lane, .. }) if is_drop => lane,
+                Some(Fault::Drop { lane, .. }) if is_drop => lane,
                 Some(Fault::Hold { lane, .. }) if !is_drop => lane,
                 _ => return false,
             };
@@ -177,11 +178,11 @@ fn holds_of_link(phrase: &Phrase, from: Host, to: Host, place: &Place<'_>) -> Op
         })
     };
     Some(match phrase.key {
-        "partition" => net.is_blocked(from, to) && net.is_blocked(to, from),
-        "block" => net.is_blocked(from, to),
-        "blockClient" => net.is_blocked(from, to) && net.is_blocked(to, from),
+        "partition" => net.is_link_blocked(from, to) && net.is_link_blocked(to, from),
+        "block" => net.is_link_blocked(from, to),
+        "blockClient" => net.is_link_blocked(from, to) && net.is_link_blocked(to, from),
         "firewall" => {
-            net.is_blocked(from, to) && place.has(|it| it == Fault::Firewall { from, to })
+            net.is_link_blocked(from, to) && place.has(|it| it == Fault::Firewall { from, to })
         }
         "delay" => quality().delay_us == micros(value?)?,
         "jitter" => quality().jitter_us == micros(value?)?,
@@ -216,7 +217,8 @@ impl Place<'_> {
 /// Returns a line as the simulator prints it.
 fn canonical(line: &str) -> String {
     let parsed = script::parse(&format!("zablab script 2\n{line}\n"));
-    parsed.map_or(line.to_owned(), |it| it.to_string())
+    let last = parsed.ok().and_then(|mut it| it.lines.pop());
+    last.map_or(line.to_owned(), |it| it.command.to_string())
 }
 
 fn micros(duration: &str) -> Option<u64> {

@@ -1,11 +1,10 @@
 //! Checks the phrases of "Why?" about single steps, which the lab stores and no script can contain.
 
 use zablab_core::types::ServerId;
-use zablab_sim::current::script;
-use zablab_sim::current::zlab::{Move, RecordedRun};
-use zablab_sim::formats::zlab::ExactStep;
-use zablab_sim::ids::Host;
+use zablab_sim::formats::zlab::{ExactStep, Move, RecordedRun};
+use zablab_sim::simulation::ids::Host;
 use zablab_sim::why::{self, Explanation, Phrase, Source, Verdict};
+use zablab_sim::{runs, script};
 
 use super::phrases::hosts_of;
 use crate::why::script_of;
@@ -19,7 +18,7 @@ const STEPS_BETWEEN: u64 = 20;
 
 fn start() -> RecordedRun {
     let script = script::parse(&script_of(&[START])).expect("valid");
-    script::record(&script, &script::play(&script, false).expect("runs"))
+    runs::record(&script, &runs::play(&script, false).expect("runs"))
 }
 
 /// Explains the outage that follows these steps, which have no part in it.
@@ -53,7 +52,7 @@ fn a_few_steps_out_of_turn_are_named_one_by_one_and_many_together() {
 
 #[test]
 fn a_reset_names_the_ends_of_its_connection() {
-    let played = script::open(&start()).expect("opens").played;
+    let played = runs::open(&start()).expect("opens").played;
     let links: Vec<_> = played.timeline.world().net().links().collect();
     assert!(!links.is_empty());
 

@@ -1,11 +1,10 @@
 //! The facts about large snapshots, firewall rules and stuck leaders.
 
 use zablab_core::types::ServerId;
-use zablab_sim::Host;
-use zablab_sim::current::Fault;
-use zablab_sim::current::script::ast::Given;
-use zablab_sim::current::script::{self, Command};
-use zablab_sim::lab::frames::sentence::SnapshotTime;
+use zablab_sim::frames::sentence::SnapshotTime;
+use zablab_sim::script::Command;
+use zablab_sim::script::ast::Given;
+use zablab_sim::{Fault, Host, script};
 
 use super::facts::{Facts, micros, process};
 
@@ -50,7 +49,7 @@ impl Facts<'_> {
     }
 
     pub fn has_firewall(&self, from: Host, to: Host) -> bool {
-        self.after.net().is_blocked(from, to)
+        self.after.net().is_link_blocked(from, to)
             && self.past.faults.contains(&Fault::Firewall { from, to })
     }
 

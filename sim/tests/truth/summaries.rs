@@ -6,13 +6,13 @@ use zablab_core::txn::{LogRecord, Txn};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::view::TimerKind;
 use zablab_core::wire::client::OpCode;
-use zablab_sim::client::Call;
-use zablab_sim::current::Fault;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::ids::Side;
-use zablab_sim::lab::frames::sentence::{Direction, Group, Operation, Quorum, Sentence as S};
-use zablab_sim::lab::frames::{MessageCategory, MessageFrame};
-use zablab_sim::node::DiskActivity;
+use zablab_sim::Fault;
+use zablab_sim::frames::sentence::{Direction, Group, Operation, Quorum, Sentence as S};
+use zablab_sim::frames::{MessageCategory, MessageFrame};
+use zablab_sim::simulation::client::Call;
+use zablab_sim::simulation::ids::Host::Server;
+use zablab_sim::simulation::ids::{Host, PeerPort, Side};
+use zablab_sim::simulation::node::DiskActivity;
 
 use super::facts::*;
 
@@ -33,7 +33,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     let is_lost = |leader, zxid| serves(leader) && !is_durable(after, leader, zxid);
     let serves_promptly = |member| {
         let peer = Server(member);
-        let is_linked = !net.is_blocked(host, peer) && !net.is_blocked(peer, host);
+        let is_linked = !net.is_link_blocked(host, peer) && !net.is_link_blocked(peer, host);
         let follows = member == sid || leader_of(after, member) == Some(sid) && is_linked;
         serves(member) && !net.is_paused(peer) && follows && is_prompt(it, member)
     };
@@ -172,8 +172,8 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             let state = it.past.chronicle.now();
             now?.leader? == leader
                 && state.is_running(leader)
-                && !net.is_blocked(Server(leader), host)
-                && (net.is_blocked(host, Server(leader)) || state.has_held_messages)
+                && !net.is_link_blocked(Server(leader), host)
+                && (net.is_link_blocked(host, Server(leader)) || state.has_held_messages)
         }
         S::AwaitsSync { leader } => now?.leader? == leader && !now?.serving,
         S::StaysDisconnected => server_of(after, host).is_none() && net.conns_of(host).is_empty(),
@@ -193,10 +193,11 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         }
 
         S::CausePaused => net.is_paused(host),
-        S::CausePartition { ref group } => {
-            group.servers.iter().all(|it| net.is_blocked(host, *it) && net.is_blocked(*it, host))
-        }
-        S::CauseOneWay { to } => net.is_blocked(host, to),
+        S::CausePartition { ref group } => group
+            .servers
+            .iter()
+            .all(|it| net.is_link_blocked(host, *it) && net.is_link_blocked(*it, host)),
+        S::CauseOneWay { to } => net.is_link_blocked(host, to),
         S::CauseFirewall { to } => it.has_firewall(host, to),
         S::CauseFirewalls { ref group } => {
             group.servers.iter().all(|to| it.has_firewall(host, *to))
@@ -211,8 +212,8 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
                 |side: Side| (link.end(side.other()).host, link.end(side).host) == (host, to);
             SIDES.into_iter().any(|side| is_direction(side) && link.has_held_messages(side))
         }),
-        S::CauseQuorumPort => is_port_blocked(after, "port:quorum", host),
-        S::CauseElectionPort => is_port_blocked(after, "port:election", host),
+        S::CauseQuorumPort => is_port_blocked(after, PeerPort::Quorum, host),
+        S::CauseElectionPort => is_port_blocked(after, PeerPort::Election, host),
         S::CauseLossy { to, percent } => {
             it.quality(&Direction { from: host, to }).loss_percent == percent
         }
@@ -263,7 +264,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::CauseNotVoting { ref group } => all(group, |sid| !has_role(sid, Role::Looking)),
         S::CauseBackoff => {
             let is_vote = |it: &&MessageFrame| it.kind == "NOTIFICATION" && it.to == host;
-            it.in_flight().filter(is_vote).all(|it| net.is_blocked(it.from, it.to))
+            it.in_flight().filter(is_vote).all(|it| net.is_link_blocked(it.from, it.to))
                 && timer(after, sid, TimerKind::Canvass).is_some()
         }
         S::CauseEmptyDisk => {
@@ -338,10 +339,10 @@ fn lacks_acks(leader: &View, zxid: Zxid, quorum: &Quorum) -> bool {
 /// Returns true if a leader and the serving followers that can answer it are a quorum.
 pub fn reaches_quorum(world: &World, leader: ServerId) -> bool {
     let (net, Some(own)) = (world.net(), process(world, leader)) else { return false };
-    let is_open = |a, b| !net.is_blocked(Server(a), Server(b)) && !net.is_paused(Server(a));
+    let is_open = |a, b| !net.is_link_blocked(Server(a), Server(b)) && !net.is_paused(Server(a));
     let is_connected = |sid| {
         own.learners().iter().any(|it| it.sid == sid)
-            && !is_port_blocked(world, "port:quorum", Server(leader))
+            && !is_port_blocked(world, PeerPort::Quorum, Server(leader))
     };
     let answers = |sid: &ServerId| {
         process(world, *sid).is_some_and(|it| it.is_serving() && it.leader() == Some(leader))
@@ -367,7 +368,7 @@ impl Facts<'_> {
             Fault::SlowDisk { sync_us: us, .. }
             | Fault::Delay { delay_us: us, .. }
             | Fault::Jitter { jitter_us: us, .. } => us >= SLOW_US,
-            Fault::Lossy { .. } | Fault::Retime { .. } => true,
+            Fault::PacketLoss { .. } | Fault::Retime { .. } => true,
             _ => false,
         })
     }

@@ -1,7 +1,7 @@
 //! Tests of the search for the value at which an answer changes.
 
 use serde_json::{Value, json};
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 use super::{WRITE, column, vary_json};
 use crate::why::script_of;
@@ -21,7 +21,7 @@ fn edge_of(result: &Value) -> u64 {
 /// Plays a script without a sweep, and returns true if a condition holds at its end.
 fn holds(parts: &[&str], condition: &str) -> bool {
     let text = format!("{}expect {condition}\n", script_of(parts));
-    script::play(&script::parse(&text).expect(&text), false).is_ok()
+    runs::play(&script::parse(&text).expect(&text), false).is_ok()
 }
 
 #[test]

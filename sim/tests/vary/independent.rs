@@ -4,12 +4,11 @@
 use zablab_core::prng::Prng;
 use zablab_core::trace::Role;
 use zablab_core::wire::client::ErrorCode;
-use zablab_sim::current::script;
-use zablab_sim::lab::frames::Severity;
-use zablab_sim::lab::frames::sentence::SentenceArg;
+use zablab_sim::frames::Severity;
+use zablab_sim::frames::sentence::SentenceArg;
 use zablab_sim::why::sweep::{self, Band, Question, Tone, Topic};
 use zablab_sim::why::{self, Phrase, Source};
-use zablab_sim::{Host, World};
+use zablab_sim::{Host, World, runs, script};
 
 use super::PAXOS;
 use crate::frames::{initial_world, steps_of};
@@ -67,7 +66,7 @@ fn generate(seed: u64) -> (String, String) {
 }
 
 fn play(text: &str) -> World {
-    if let Ok(played) = script::play(&script::parse(text).expect(text), false) {
+    if let Ok(played) = runs::play(&script::parse(text).expect(text), false) {
         return played.timeline.world().clone();
     }
     // The run violates an invariant.

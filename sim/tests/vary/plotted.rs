@@ -1,7 +1,7 @@
 //! Tests of the values that a sweep shows, and of the marks beside them.
 
 use serde_json::{Value, json};
-use zablab_sim::current::script;
+use zablab_sim::{runs, script};
 
 use super::{WRITE, vary, vary_json};
 use crate::why::script_of;
@@ -79,7 +79,7 @@ fn a_timeout_that_is_only_just_enough_fails_if_the_pause_begins_later() {
     };
     let keeps_session = |timeout_ms, shift_ms| {
         let text = script_of(&[&script(timeout_ms, shift_ms), "expect state(c1) == CONNECTED"]);
-        script::play(&script::parse(&text).expect(&text), false).is_ok()
+        runs::play(&script::parse(&text).expect(&text), false).is_ok()
     };
     let result = vary_json(&[&script(5000, 0)], "--setting session-timeout --about session");
     assert!(result["caveats"].to_string().contains("not a safe limit"), "{result}");

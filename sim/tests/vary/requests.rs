@@ -8,7 +8,7 @@ use crate::why::{ask, script_of, search_in_lab};
 
 /// Plays a script, and returns the lab with the position at its end.
 fn open(parts: &[&str]) -> (Lab, Value) {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let response = ask(&mut lab, json!({ "do": "open", "played": script_of(parts) }));
     (lab, response["view"]["length"].clone())
 }

@@ -269,7 +269,7 @@ pub const RUNS: &[BadRun] = &[
 
 /// Returns the phrases of the causes that the lab finds.
 fn causes_in_lab(text: &str) -> Vec<Value> {
-    let mut lab = Lab::for_page();
+    let mut lab = Lab::new();
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let explanation = search_in_lab(&mut lab, 0, &length);
     let suspects = explanation["suspects"].as_array().expect("a list").iter();

@@ -98,7 +98,7 @@ impl Control {
     }
 
     /// Runs `zablab fault`, and returns its exit code and all of its output.
-    pub fn fault(&self, arguments: &str) -> (i32, String) {
+    pub(crate) fn fault(&self, arguments: &str) -> (i32, String) {
         let mut command = Command::new(zablab());
         command.arg("fault").arg("--data").arg(&self.data).args(arguments.split(' '));
         let output = command.output().expect("the binary starts");

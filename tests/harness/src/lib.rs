@@ -2,6 +2,7 @@
 //!
 //! [`Servers`] configures and starts Zablab and ZooKeeper servers, and injects each [`Fault`]. It
 //! returns errors, which a long run reports. The fixtures for a `#[test]` panic instead.
+#![warn(unreachable_pub)]
 
 mod child;
 mod commands;
@@ -31,7 +32,7 @@ pub use ensemble::Ensemble;
 pub use fault::{Direction, Fault};
 pub use files::{TempDir, copy_directory};
 pub use four_letter_words::{Mode, four_letter, mode, probe_mode};
-pub use network::{ClosedLink, LearnerSync, Network};
+pub use network::{ClosedLink, Network};
 pub use ports::{Ports, free_ports, loopback};
 pub use raw_session::{RawSession, Reply, Session, Timeouts, is_timeout, open_socket, read_frame};
 pub use servers::{Exit, Program, Servers};

@@ -4,8 +4,9 @@
 use std::fs;
 use std::path::Path;
 
-use zablab_sim::current::script::ast::Given;
-use zablab_sim::current::script::{self, Command, Failure, Line, Script};
+use zablab_sim::script::ast::Given;
+use zablab_sim::script::{Command, Failure, Line, Script};
+use zablab_sim::{runs, script};
 
 /// The simulated time after which an undisturbed run has passed all session and quorum timeouts.
 const IDLE_US: u64 = 60_000_000;
@@ -38,14 +39,14 @@ fn is_bug(line: &Line) -> bool {
 }
 
 fn expects_violation(line: &Line) -> bool {
-    matches!(line.command, Command::ExpectBroken(_))
+    matches!(line.command, Command::ExpectViolation(_))
 }
 
 /// Plays `lines`, lets time pass, and checks that the goal has not been reached.
 fn play_without_reaching_goal(lines: Vec<Line>) -> Result<(), String> {
     let commands = [Command::RunFor(IDLE_US), Command::ExpectUnreached];
     let script: Script = lines.into_iter().map(|line| line.command).chain(commands).collect();
-    match script::play(&script, false) {
+    match runs::play(&script, false) {
         // A shortened script need not cause all the violations that it expects.
         Err(error) if !matches!(error.failure, Failure::NotBroken { .. }) => Err(error.to_string()),
         Ok(_) | Err(_) => Ok(()),

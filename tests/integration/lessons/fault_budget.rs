@@ -1,14 +1,18 @@
 //! Checks `allow` and `expect-unreached` in scripts, and the fault budget of an interactive run.
 
-use zablab_sim::current::script::{parse, play};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, ProblemKind, Request, Source};
+use zablab_sim::runs::play;
+use zablab_sim::script::parse;
 
 fn run(lines: &str) -> Result<(), String> {
     let text = format!("zablab script 2\nstart all\nrun for 1s\n{lines}\n");
     let script = parse(&text).map_err(|error| error.to_string())?;
-    let printed = script.to_string();
-    assert_eq!(parse(&printed).map(|again| again.to_string()).as_ref(), Ok(&printed));
+    let commands =
+        script.lines.iter().filter(|line| !line.command.to_string().starts_with("given"));
+    let printed: Vec<String> = commands.map(|line| line.command.to_string()).collect();
+    let again = parse(&printed.join("\n")).expect("the printed lines parse");
+    assert!(again.lines.iter().map(|line| line.command.to_string()).eq(printed));
     play(&script, true).map(|_| ()).map_err(|error| error.to_string())
 }
 

@@ -7,13 +7,13 @@ use std::path::Path;
 
 use zablab_core::config::Revision;
 use zablab_core::injected_bugs::Bug;
-use zablab_sim::current::{TraceEvent, script};
+use zablab_sim::{TraceEvent, runs, script};
 
 /// Runs a script at `revision` until it ends or fails, and returns its events.
 fn trace(text: &str, revision: u32) -> Vec<TraceEvent> {
     let (header, lines) = text.split_once('\n').expect("the script has a header");
     let text = format!("{header}\ngiven revision {revision}\n{lines}");
-    let run = script::play(&script::parse(&text).expect("the script parses"), false);
+    let run = runs::play(&script::parse(&text).expect("the script parses"), false);
     run.map_or_else(|error| error.events, |run| run.events)
 }
 

@@ -1,8 +1,8 @@
 //! What the page needs to know about the source of a lesson's script, which it does not parse.
 
 use serde_json::{Map, Value, json};
-use zablab_sim::current::script::ast::Given;
-use zablab_sim::current::script::{Command, Line, Script};
+use zablab_sim::script::ast::Given;
+use zablab_sim::script::{Command, Line, Script};
 
 /// Returns the fields of `run.json` that `www/src/course/lesson/script-facts.ts` describes.
 pub fn script_facts(script: &Script) -> Map<String, Value> {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use zablab_core::types::ServerId;
 use zablab_harness::Ensemble;
-use zablab_sim::{Host, script};
+use zablab_sim::{Host, runs, script};
 
 use super::cli;
 
@@ -59,11 +59,11 @@ fn server_that_resumes_during_a_partition_receives_nothing() {
 /// Runs a simulator script, and returns the blocked links and the servers that are down.
 fn simulate(text: &str) -> (Value, Vec<bool>) {
     let script = script::parse(text).expect("a valid script");
-    let run = script::play(&script, false).expect("the script runs");
+    let run = runs::play(&script, false).expect("the script runs");
     let world = run.timeline.world();
     let host = |id| Host::Server(ServerId(id));
     let links = (1..=3).flat_map(|from| (1..=3).map(move |to| (from, to)));
-    let blocked = links.filter(|(from, to)| world.net().is_blocked(host(*from), host(*to)));
+    let blocked = links.filter(|(from, to)| world.net().is_link_blocked(host(*from), host(*to)));
     let blocked = blocked.map(|(from, to)| json!({ "from": from, "to": to })).collect();
     (blocked, (1..=3).map(|id| world.role(ServerId(id)).is_none()).collect())
 }

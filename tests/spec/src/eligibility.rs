@@ -7,8 +7,7 @@ use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId};
 use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
-use zablab_sim::current::{EventKind, Fault, TraceEvent};
-use zablab_sim::{Host, InitialServer, SimConfig, World};
+use zablab_sim::{EventKind, Fault, Host, InitialServer, SimConfig, TraceEvent, World};
 
 /// The reason why a run is outside the specification.
 pub type Skip = &'static str;
@@ -50,7 +49,7 @@ fn check_event(config: &SimConfig, event: &TraceEvent, has_crash: bool) -> Resul
         (
             _,
             &EventKind::FaultInjected(
-                Fault::WipeDisk { server }
+                Fault::Wipe { server }
                 | Fault::RestoreDisk { server }
                 | Fault::FlipByte { server, .. },
             ),

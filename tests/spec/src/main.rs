@@ -21,9 +21,9 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::types::ServerId;
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::fuzz::{FaultSet, FuzzParams, Kind};
+use zablab_sim::fuzz::{FaultSet, FuzzParams, Kind};
 
 use report::Summary;
 use run::{NoTrace, Source};
@@ -63,7 +63,7 @@ struct Options {
     faults: Option<FaultSet>,
     /// Inject a known bug, such as M32, into the schedules.
     #[arg(long, value_name = "ID")]
-    bug: Option<BugSet>,
+    bug: Option<Bugs>,
     /// The address of the lab, for links.
     #[arg(long, value_name = "URL", default_value = "http://localhost:8080/")]
     lab_url: String,

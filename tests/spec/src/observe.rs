@@ -10,9 +10,8 @@ use zablab_core::types::{Epoch, Epochs, ServerId, Zxid};
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::{AckEpoch, PacketKind, QuorumPacket};
 use zablab_core::wire::txn;
-use zablab_sim::current::{EventKind, TraceEvent};
-use zablab_sim::link::{EndState, Segment};
-use zablab_sim::{HalfConnectionId, Host, LinkId, World};
+use zablab_sim::simulation::link::{EndState, Segment};
+use zablab_sim::{EventKind, HalfConnectionId, Host, LinkId, TraceEvent, World};
 
 /// The number of a server's newest transactions that are compared at each election.
 const COMPARED_TXNS: usize = 16;

@@ -8,15 +8,15 @@ use std::sync::Arc;
 use zablab_core::recording::FILE_HEADER;
 use zablab_core::trace::Event;
 use zablab_core::types::{Epoch, ServerId, Zxid};
-use zablab_sim::current::fuzz::{self, FuzzParams};
-use zablab_sim::current::recorded::{self, StopReason};
-use zablab_sim::current::script::ast::Given;
-use zablab_sim::current::script::{self, Command, Failure, InitialState, Script};
-use zablab_sim::current::zlab::{self, RecordedRun};
-use zablab_sim::current::{Timeline, TraceEvent};
 use zablab_sim::formats::input::{TextKind, decode_text, identify};
-use zablab_sim::scheduler::Fifo;
-use zablab_sim::{SimConfig, World};
+use zablab_sim::formats::zlab;
+use zablab_sim::formats::zlab::RecordedRun;
+use zablab_sim::fuzz::FuzzParams;
+use zablab_sim::recorded::StopReason;
+use zablab_sim::script::ast::Given;
+use zablab_sim::script::{Command, Failure, InitialState, Script};
+use zablab_sim::simulation::scheduler::Fifo;
+use zablab_sim::{SimConfig, Timeline, TraceEvent, World, fuzz, recorded, runs, script};
 
 use crate::eligibility::{self, Skip};
 use crate::observe::{Disk, Fact, Observation, Observer, Txn};
@@ -106,7 +106,7 @@ impl Source {
         match self {
             Source::Script(script) => play(script).map_err(NoTrace::Unmapped),
             Source::Saved(saved) => {
-                let timeline = script::open(saved).map_err(|why| failed(&why))?.played.timeline;
+                let timeline = runs::open(saved).map_err(|why| failed(&why))?.played.timeline;
                 Ok(Run { timeline, saved: Some((**saved).clone()) })
             }
             Source::Fuzzer(params) => {
@@ -143,9 +143,9 @@ fn play(script: &Script) -> Result<Run, String> {
 
     loop {
         let script = Script::from_iter(commands.iter().cloned());
-        let error = match script::play(&script, false) {
+        let error = match runs::play(&script, false) {
             Ok(played) => {
-                let saved = Some(script::record(&script, &played));
+                let saved = Some(runs::record(&script, &played));
                 return Ok(Run { timeline: played.timeline, saved });
             }
             Err(error) => error,
@@ -154,7 +154,8 @@ fn play(script: &Script) -> Result<Run, String> {
         let index = error.line as usize - 1;
         match (&error.failure, &commands[index]) {
             (Failure::Broken(violation), _) => {
-                commands.insert(index, Command::ExpectBroken(violation.invariant.id().to_owned()));
+                commands
+                    .insert(index, Command::ExpectViolation(violation.invariant.id().to_owned()));
             }
             (
                 Failure::NotReached { .. } | Failure::Events { .. } | Failure::Stuck { .. },
@@ -281,7 +282,7 @@ impl Run {
         let mut high = saved.cursor.position;
         while low < high {
             saved.cursor.position = low.midpoint(high);
-            if script::open(&saved).ok()?.played.timeline.position() < step {
+            if runs::open(&saved).ok()?.played.timeline.position() < step {
                 low = saved.cursor.position + 1;
             } else {
                 high = saved.cursor.position;
@@ -290,8 +291,8 @@ impl Run {
         saved.cursor.position = low;
 
         // Recording the steps up to the cursor gives the trace hash that the lab compares.
-        let played = script::open(&saved).ok()?.played;
-        saved.hash = script::record(&Script::default(), &played).hash;
+        let played = runs::open(&saved).ok()?.played;
+        saved.hash = runs::record(&Script::default(), &played).hash;
         zlab::to_link(&saved).ok()
     }
 }

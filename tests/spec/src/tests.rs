@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::fuzz::FuzzParams;
-use zablab_sim::current::{script, zlab};
+use zablab_core::injected_bugs::Bugs;
+use zablab_sim::formats::zlab;
+use zablab_sim::fuzz::FuzzParams;
+use zablab_sim::{runs, script};
 
 use crate::report::{Summary, explain};
 use crate::run::{NoTrace, Source};
@@ -169,7 +170,7 @@ fn runs_outside_the_specification_are_skipped_with_a_reason() {
 
 #[test]
 fn random_runs_and_a_recording_have_a_trace_of_steps_that_the_module_defines() {
-    let bugs = BugSet::default();
+    let bugs = Bugs::default();
     let faults = crate::default_faults();
     let fuzzed =
         [1, 2, 12].map(|seed| Source::Fuzzer(FuzzParams { servers: 3, seed, bugs, faults }));
@@ -197,7 +198,7 @@ fn a_rejection_names_the_step_the_action_both_states_and_a_link() {
          specification:\n    server 2: LEADING\n  Zablab after step {step}:\n    server 1: FOLLOWING"
     );
     assert!(text.starts_with(&start), "{text}");
-    let opened = script::open(&zlab::from_text(&text).expect("it has a link")).expect("it opens");
+    let opened = runs::open(&zlab::from_text(&text).expect("it has a link")).expect("it opens");
     assert_eq!((opened.played.timeline.position(), opened.same), (step, true));
 }
 

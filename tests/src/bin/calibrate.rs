@@ -12,7 +12,7 @@ use std::process::{Command, ExitCode};
 use zablab_core::config::Revision;
 use zablab_harness::{Fault, STARTUP_TIMEOUT, Servers, TempDir};
 use zablab_sim::lab::Lab;
-use zablab_sim::lab::messages::{Request, RequestEnvelope, Source};
+use zablab_sim::lab::messages::{FramesRequest, Request, Source};
 
 type Result<T> = std::result::Result<T, Box<dyn Error>>;
 
@@ -77,9 +77,9 @@ fn simulated_outage_ms(tick_ms: u32, action: &str) -> Result<f64> {
     );
 
     let mut lab = Lab::new();
-    let mut ask = |ask| lab.respond(RequestEnvelope { id: 1, ask }).result.map_err(|it| it.message);
+    let mut ask = |ask| lab.handle(ask).map_err(|it| it.message);
     let length = ask(Request::Open(Source::Played(script)))?.view.length;
-    let frames = ask(Request::Frames { branch: 0, from: 0, to: length })?.frames;
+    let frames = ask(Request::Frames(FramesRequest::new(0, 0, length)))?.frames;
 
     let mut states = frames.iter().filter_map(|it| Some((it.at_us, it.ensemble.as_ref()?)));
     let mut next = |available: bool| {

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 use zablab_core::types::MonoTime;
 use zablab_core::wire::client::{CreateMode, ErrorCode, MultiOp, MultiResult, Request, Response};
-use zablab_sim::client::Call;
+use zablab_sim::simulation::client::Call;
 
 use super::register::{
     Change, Contents, Operation, Precondition, Session, TimedOperation, WriteResult,

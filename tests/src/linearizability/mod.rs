@@ -21,7 +21,7 @@ use std::ops::AddAssign;
 
 use zablab_core::types::{MonoTime, Path, Zxid};
 use zablab_core::wire::client::{Request, Response};
-use zablab_sim::client::Call;
+use zablab_sim::simulation::client::Call;
 
 use calls::{register_of, response, to_operation};
 use register::{Change, Operation, Session, TimedOperation, WriteResult};
@@ -32,7 +32,6 @@ pub const STEPS_MAX: u64 = 10_000_000;
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Verdict {
     /// The size of the checked histories.
     pub totals: Totals,
@@ -57,7 +56,6 @@ impl Verdict {
 
 /// The numbers of checked operations.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Totals {
     /// Writes that succeeded.
     pub applied_writes: usize,

@@ -10,7 +10,7 @@ use zablab_core::types::Path;
 use zablab_core::wire::client::{
     CreateMode, CreateRequest, DeleteRequest, MultiOp, Request, SetDataRequest,
 };
-use zablab_sim::client::Call;
+use zablab_sim::simulation::client::Call;
 
 use super::calls::{ANY_VERSION, REGISTER_PREFIX, TWIN_SUFFIX, observed_version, register_of};
 

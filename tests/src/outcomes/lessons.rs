@@ -12,11 +12,10 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 use zablab_core::wire::client::Request;
 use zablab_harness::Fault as ServerFault;
-use zablab_sim::current::script::ast::{Given, GivenTxn};
-use zablab_sim::current::script::{self, Command, InitialState, Script};
-use zablab_sim::current::{self, Fault};
-use zablab_sim::op::ClientOp;
-use zablab_sim::{ClientId, HalfConnectionId, Host, World};
+use zablab_sim::script::ast::{Given, GivenTxn};
+use zablab_sim::script::{Command, InitialState, Script};
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::{ClientId, Fault, HalfConnectionId, Host, World, runs, script};
 
 use super::{Outcome, SESSION_TIMEOUT, Sequence, Simulated, Step, Steps, Topology, Write, settle};
 
@@ -84,7 +83,7 @@ fn derive(name: String, mut script: Script) -> Result<Sequence, Obstacle> {
         return Err(obstacle);
     }
 
-    let timeline = script::play(&script, false).map_err(|_| "failing script")?.timeline;
+    let timeline = runs::play(&script, false).map_err(|_| "failing script")?.timeline;
     for line in &mut script.lines {
         if let Command::Given(Given::Log { txn: Some(GivenTxn::Session(_, us)), .. }) =
             &mut line.command
@@ -129,9 +128,9 @@ fn obstacle(given: &Given) -> Option<Obstacle> {
         Bug(_) => Some(BUG),
         Servers(_) | Observers(_) | Clients(_) | Established(_) | Revision(_) | Exercise(_) => None,
         Log { .. } | Snapshot(..) | AcceptedEpoch(..) | CurrentEpoch(..) => None,
-        Autocreate(_) | LogDiff(_) | Seed(_) | Chooser(_) | Site(..) | Latency(..) => None,
+        Autocreate(_) | LogDiff(_) | Seed(_) | Scheduler(_) | Site(..) | Latency(..) => None,
         Tick(_) | InitLimit(_) | SyncLimit(_) | MinSessionTimeout(_) | MaxSessionTimeout(_) => None,
-        Delay(_) | Jitter(_) | SyncTime(_) | SyncJitter(_) | GiveUp(_) => None,
+        Delay(_) | Jitter(_) | FsyncTime(_) | FsyncJitter(_) | TcpTimeout(_) => None,
         _ => Some(SETTING),
     }
 }
@@ -158,8 +157,8 @@ struct Derivation {
 
 impl Derivation {
     /// Adds `step`, which has just been applied to `world`.
-    fn add(&mut self, step: &current::Step, world: &World) -> Result<(), Obstacle> {
-        use current::Step::{Act, Ask, AskPhase, Fault, Planned, TemporaryFault};
+    fn add(&mut self, step: &zablab_sim::Step, world: &World) -> Result<(), Obstacle> {
+        use zablab_sim::Step::{Act, Ask, AskPhase, Fault, Planned, TemporaryFault};
         match step {
             Fault(fault) => self.add_fault(*fault, world),
             Act { client, op } => self.add_operation(*client, op, world),
@@ -176,19 +175,19 @@ impl Derivation {
         let (kind, server) = match fault {
             Fault::Start { server } => (ServerFault::Start, server),
             Fault::Crash { server, .. } => (ServerFault::Crash, server),
-            Fault::WipeDisk { server } => (ServerFault::Wipe, server),
+            Fault::Wipe { server } => (ServerFault::Wipe, server),
             Fault::Pause { host: Host::Server(server) } => (ServerFault::Pause, server),
             Fault::Resume { host: Host::Server(server) } => (ServerFault::Resume, server),
-            Fault::Pause { .. } | Fault::Resume { .. } | Fault::DropClient { .. } => return Ok(()),
+            Fault::Pause { .. } | Fault::Resume { .. } | Fault::CrashClient { .. } => return Ok(()),
             Fault::Hold { lane, .. } => return self.hold(lane, world),
             // Only a crashed leader's messages may be lost.
-            Fault::Lose { .. } if world.nodes().any(|(id, _)| is_leader(world, id)) => {
+            Fault::Drop { .. } if world.nodes().any(|(id, _)| is_leader(world, id)) => {
                 return Err(FAULT);
             }
-            Fault::Cut { .. }
+            Fault::Partition { .. }
             | Fault::Heal { .. }
             | Fault::HealAll
-            | Fault::Lose { .. }
+            | Fault::Drop { .. }
             | Fault::Release { .. } => {
                 self.held.clear();
                 self.is_partitioning = true;
@@ -231,7 +230,10 @@ impl Derivation {
         let last_call = world.client(client).and_then(|client| client.history().last());
         let is_answered = last_call.is_some_and(|call| call.returned.is_some());
         let requests = match op {
-            ClientOp::Request(Request::Auth { .. }) | ClientOp::Recipe(_) | ClientOp::Cli(_) => {
+            ClientOp::Request(Request::Auth { .. })
+            | ClientOp::Recipe(_)
+            | ClientOp::Cli(_)
+            | ClientOp::OnReconnect(_) => {
                 return Err(CLIENT);
             }
             ClientOp::Connect { servers, .. } if !self.sessions.contains_key(&client) => {
@@ -302,7 +304,7 @@ impl Derivation {
         }
 
         let ids: Vec<_> = world.nodes().map(|(id, _)| id).collect();
-        let is_blocked = |a, b| world.net().is_blocked(Host::Server(a), Host::Server(b));
+        let is_blocked = |a, b| world.net().is_link_blocked(Host::Server(a), Host::Server(b));
         let sides: (Vec<_>, Vec<_>) = ids.iter().copied().partition(|id| is_blocked(ids[0], *id));
         let side = if sides.0.len() <= sides.1.len() { sides.0 } else { sides.1 };
         let mut links = ids.iter().flat_map(|a| ids.iter().map(move |b| (a, b)));

@@ -5,15 +5,14 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use zablab_core::client::SessionState;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::trace::{self, Event};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::Request;
 use zablab_core::wire::quorum::PacketKind;
 use zablab_harness::{Direction, Fault as ServerFault};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::{self, EventKind, Fault, TraceEvent};
-use zablab_sim::op::ClientOp;
-use zablab_sim::{ClientId, CrashOutcome, Host, SimConfig, World};
+use zablab_sim::simulation::op::ClientOp;
+use zablab_sim::{ClientId, CrashOutcome, EventKind, Fault, Host, SimConfig, TraceEvent, World};
 
 use super::sessions::{Action, Clients, Dump, Owner, SERVERS, Status};
 use super::{Ensemble, Role, SESSION_TIMEOUT, State, Step, Write, tree_checksum};
@@ -40,7 +39,7 @@ impl Simulated {
     /// # Errors
     /// Fails if an initial disk is invalid.
     pub fn new(config: &SimConfig) -> Result<Simulated, String> {
-        let world = World::new(Arc::new(config.clone()), BugSet::default());
+        let world = World::new(Arc::new(config.clone()), Bugs::default());
         Ok(Simulated::from_world(world.map_err(|error| error.to_string())?))
     }
 
@@ -54,7 +53,7 @@ impl Simulated {
         disk.files().filter_map(|file| Some((file.to_string(), disk.read(file)?))).collect()
     }
 
-    pub(super) fn step(&mut self, step: &current::Step) {
+    pub(super) fn step(&mut self, step: &zablab_sim::Step) {
         for TraceEvent { what, .. } in self.world.execute(step) {
             if let EventKind::Core(Event::PacketSent { to, kind, zxid }) = what
                 && matches!(kind, PacketKind::Diff | PacketKind::Trunc | PacketKind::Snap)
@@ -65,11 +64,11 @@ impl Simulated {
     }
 
     fn inject(&mut self, ids: &[u16], fault: impl Fn(ServerId) -> Fault) {
-        ids.iter().for_each(|id| self.step(&current::Step::Fault(fault(sid(*id)))));
+        ids.iter().for_each(|id| self.step(&zablab_sim::Step::Fault(fault(sid(*id)))));
     }
 
     fn act(&mut self, client: ClientId, op: ClientOp) {
-        self.step(&current::Step::Act { client, op: Arc::new(op) });
+        self.step(&zablab_sim::Step::Act { client, op: Arc::new(op) });
     }
 
     /// Runs until `is_done` or for `limit`, and returns which came first.
@@ -77,7 +76,7 @@ impl Simulated {
         let end = self.world.now().0 + limit.as_micros() as u64;
         while !is_done(&self.world) {
             let Some(entry) = self.world.event_queue().first().filter(|it| it.due.0 <= end) else {
-                self.step(&current::Step::Wait { us: end.saturating_sub(self.world.now().0) });
+                self.step(&zablab_sim::Step::Wait { us: end.saturating_sub(self.world.now().0) });
                 return false;
             };
             self.step(&entry.into());
@@ -139,7 +138,7 @@ impl Ensemble for Simulated {
                 self.inject(ids, |id| Fault::Resume { host: Host::Server(id) })
             }
             Step::Inject(ServerFault::Wipe, ids) => {
-                self.inject(ids, |server| Fault::WipeDisk { server })
+                self.inject(ids, |server| Fault::Wipe { server })
             }
             Step::Inject(ServerFault::SlowDisk(delay), ids) => {
                 let sync_us = (*delay + FSYNC_LATENCY).as_micros() as u64;
@@ -149,7 +148,7 @@ impl Ensemble for Simulated {
                 let all = self.world.nodes().map(|(id, _)| id.0 as u16);
                 for other in all.filter(|id| !ids.contains(id)).collect::<Vec<_>>() {
                     let b = Host::Server(sid(other));
-                    self.inject(ids, |id| Fault::Cut { a: Host::Server(id), b });
+                    self.inject(ids, |id| Fault::Partition { a: Host::Server(id), b });
                 }
             }
             Step::Inject(ServerFault::Firewall(direction), ids) => {
@@ -163,7 +162,7 @@ impl Ensemble for Simulated {
                 }
             }
             Step::Heal | Step::Inject(ServerFault::Heal, _) => {
-                self.step(&current::Step::Fault(Fault::HealAll))
+                self.step(&zablab_sim::Step::Fault(Fault::HealAll))
             }
             Step::Inject(fault, _) => return Err(format!("a sequence cannot contain {fault}")),
             Step::Write(_) => {}

@@ -98,6 +98,6 @@ impl LogReport {
 
     /// Returns the state at a position, or `null`. Its chart shows the incident, if one is given.
     pub fn moment(&self, position: u32, incident: Option<usize>) -> String {
-        json(&self.0.moment_in(position, incident))
+        json(&self.0.moment(position, incident))
     }
 }

@@ -30,20 +30,13 @@ test("the editor's issues get their arguments wherever the simulator lists them"
     .filter((file) => file.endsWith(".rs"))
     .map((file) => readFileSync(new URL(file, directory), "utf8"))
     .join("\n");
-  const cases = new Map(
-    Array.from(source.matchAll(/Self::(\w+) => \(IssueCode::\w+, "([\w-]+)"\)/g), (match) => [
-      match[1],
-      match[2],
-    ]),
-  );
   const kebabCase = (name: string): string => name.replace(/\B[A-Z]/g, "-$&").toLowerCase();
 
-  const calls = [
-    ...source.matchAll(/Issue(Code|Case)::(\w+)\s*\.(?:with\(&\[(.*?)\]\)|because)/gs),
-  ];
-  const defects = calls.flatMap(([, type, variant = "", args = ""]) => {
+  // A code that is spread into an issue has a message for each variant instead.
+  const calls = [...source.matchAll(/(?<!\.\.)IssueCode::(\w+)\s*\.(?:with\(&\[(.*?)\]\)|because)/gs)];
+  const defects = calls.flatMap(([, variant = "", args = ""]) => {
     const names = Array.from(args.matchAll(/\("(\w+)",/g), ([, name = ""]) => name);
-    return unfilled(`issue.${type === "Case" ? cases.get(variant) : kebabCase(variant)}`, names);
+    return unfilled(`issue.${kebabCase(variant)}`, names);
   });
   expect(calls.length).toBeGreaterThan(50);
   expect(defects).toEqual([]);

@@ -37,17 +37,17 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
   processes: {
     start: PROPOSING,
     cases: [
-      ["Tear", {}, /^crash 3 keep \d+,\d+,[1-9]/, "leads(2)"],
+      ["TornWrite", {}, /^crash 3 keep \d+,\d+,[1-9]/, "leads(2)"],
       ["Start", {}, "start 3", "epoch(3) == 2 and state(c1) == CONNECTED"],
-      ["Oversleep", {}, "pause-until-expired c1", "state(c1) == EXPIRED"],
-      ["Elect", {}, /^reset/, "epoch(1) == 3"],
+      ["PauseUntilExpired", {}, "pause-until-expired c1", "state(c1) == EXPIRED"],
+      ["ForceElection", {}, /^reset/, "epoch(1) == 3"],
       ["Pause", {}, "pause 1"],
       ["Resume", {}, "resume 1"],
       ["Crash", { keep: "all" }, "crash 1 keep all", "role(1) == DOWN"],
       ["Myid", { says: "3" }, "myid 1 is 3"],
       ["ZooCfg", {}, "zoo-cfg 1 names 1,2,3"],
-      ["Trouble", { seed: "7", every: "2000" }, "chaos seed 7 every 2s times 5"],
-      ["Calm", {}, "stop-chaos"],
+      ["Chaos", { seed: "7", every: "2000" }, "chaos seed 7 every 2s times 5"],
+      ["StopChaos", {}, "stop-chaos"],
     ],
   },
   "power failures": {
@@ -65,15 +65,15 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
       ["Release", { from: "3", to: "2" }, /^release/, "exists(3,/a) and last_logged(1) == (1,1)"],
       ["ReleaseAll", {}, /^release/],
       [
-        "Lose",
+        "Drop",
         { from: "3", to: "1", kind: "PROPOSAL" },
         /^release/,
         "role(1) == LOOKING and last_logged(1) == (1,1)",
       ],
       ["Reset", { one: "3", other: "2" }, /^reset/, "role(2) == LOOKING"],
-      ["Cut", {}, "partition 1 from 3"],
+      ["Partition", {}, "partition 1 from 3"],
       ["Heal", {}, "heal 1 from 3"],
-      ["CutOneWay", { from: "c1", to: "1" }, "partition c1->1"],
+      ["PartitionOneWay", { from: "c1", to: "1" }, "partition c1->1"],
       ["HealOneWay", { from: "c1", to: "1" }, "heal c1->1"],
       ["Firewall", { from: "c1", to: "1" }, "firewall c1->1"],
       ["BlockPort", { port: "election" }, "block-port 1 election"],
@@ -81,7 +81,7 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
       ["Isolate", {}, "partition 1 from 3"],
       ["Delay", { by: "250" }, "delay 1->2 250ms"],
       ["Jitter", {}, "jitter 1->2 100ms"],
-      ["Lossy", { lost: "5" }, "packet-loss 1->2 5"],
+      ["PacketLoss", { lost: "5" }, "packet-loss 1->2 5"],
       ["HealAll", {}, "heal"],
     ],
   },
@@ -90,7 +90,7 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
     cases: [
       ["JumpClock", { by: "-90" }, "jump-clock 1 back 90s"],
       ["DriftClock", { fast: "-3" }, "drift-clock 1 -30000"],
-      ["CopyDisk", {}, "backup-disk 1"],
+      ["BackupDisk", {}, "backup-disk 1"],
       ["SlowDisk", {}, "slow-disk 1 500ms"],
       ["FillDisk", { left: "9" }, "fill-disk 1 9"],
       ["FreeDisk", {}, "free-disk 1"],
@@ -121,7 +121,7 @@ const SEQUENCES: Record<string, { start: string[]; cases: Case[] }> = {
   },
   datagrams: {
     start: ["given election-alg 1", "start all"],
-    cases: [["Double", {}, "duplicate-all 1->2"]],
+    cases: [["DuplicateAll", {}, "duplicate-all 1->2"]],
   },
 };
 
@@ -197,9 +197,9 @@ test("a form targets the selection and rejects invalid input", async () => {
   const picture = pictureOf(await labAfter(...PROPOSING));
   const form = (fault: FaultName, input = {}) =>
     fill(fieldsOf(fault, picture, { kind: "server", sid: 2 }), input);
-  expect(faultLine("Cut", form("Cut"))).toBe("partition 2 from 1,3");
-  expect(validate(form("Cut", { these: "" }))).toBe("noServer");
+  expect(faultLine("Partition", form("Partition"))).toBe("partition 2 from 1,3");
+  expect(validate(form("Partition", { these: "" }))).toBe("noServer");
   expect(validate(form("Delay", { to: "2" }))).toBe("sameHost");
-  expect(validate(form("Lossy", { lost: "100" }))).toBe("number");
+  expect(validate(form("PacketLoss", { lost: "100" }))).toBe("number");
   expect(missingFor("Start", picture)).toBe("down");
 });

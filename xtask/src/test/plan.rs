@@ -17,7 +17,7 @@ pub const LAYERS: [(&str, &str); 13] = [
     ("process", "real server processes"),
     ("browser", "the built page in Chromium, Firefox and WebKit"),
     ("format", "rustfmt, Oxfmt and Ruff"),
-    ("lint", "Clippy, the released API, rustdoc, ESLint, TypeScript, Ruff, mypy and tidy"),
+    ("lint", "Clippy, rustdoc, ESLint, TypeScript, Ruff, mypy and tidy"),
     ("release", "the wheel, and the published page, which `wasm` and `browser` then test too"),
     ("readme", "`cargo xtask up`, as the README gives it"),
     ("interop", "ZooKeeper, Curator, kazoo and the C and Rust clients"),

@@ -72,7 +72,7 @@ pub fn build(context: &mut Context) -> Result {
     Ok(())
 }
 
-/// Lints every target. This also checks the released API, by compiling `tests/api`.
+/// Lints every target.
 pub fn clippy(context: &mut Context) -> Result {
     let mut clippy = cargo();
     // With the profile of the tests, build scripts and procedural macros are already compiled.

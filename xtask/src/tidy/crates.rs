@@ -20,7 +20,6 @@ const ALLOWED: &[(&str, &str, &[&str])] = &[
         "tests",
         &["zablab-cli", "zablab-core", "zablab-explain", "zablab-harness", "zablab-sim"],
     ),
-    ("zablab-api", "tests/api", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),
     ("zablab-harness", "tests/harness", &["zablab-core"]),
     ("zablab-bench", "tests/bench", &["zablab-core"]),
     ("zablab-spec", "tests/spec", &["zablab-cli", "zablab-core", "zablab-explain", "zablab-sim"]),

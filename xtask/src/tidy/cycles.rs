@@ -122,11 +122,4 @@ mod tests {
     fn a_module_may_import_its_parent() {
         assert!(cycles(&[("a", "use b::B;\n"), ("a::b", "use super::A;\n")]).is_empty());
     }
-
-    #[test]
-    fn ignores_compat_modules() {
-        let facade = ("a", "pub use crate::compat::Old;\nuse crate::compat::Other;\n");
-        let compat = ("compat", "use crate::a::A;\nuse crate::b::B;\n");
-        assert!(cycles(&[facade, compat, ("b", "use crate::a::Old;\n")]).is_empty());
-    }
 }

@@ -19,12 +19,12 @@ const LAYERS: [(&str, &str); 3] = [
     (
         "sim/src",
         // The world owns the checker of the invariants, which therefore divides `simulation`.
-        "simulation::{old_revisions,fingerprint,clock,bugs,datagram,op,ids,fault,step,event_queue} \
-         simulation::{disk,data_size,port_hosts,reconnect_traits,server_limits,step_cache} \
+        "simulation::{old_revisions,fingerprint,clock,datagram,op,ids,fault,step,event_queue} \
+         simulation::{disk,data_size,server_limits} \
          simulation::{scheduler,console,client,paxos,sites,sim_config,trace,link} \
          invariants simulation::{io,node,world,timeline} simulation \
          legacy trace_json script formats runs recorded frames fuzz check why lab \
-         typescript current",
+         typescript",
     ),
     (
         "native/src",
@@ -42,7 +42,7 @@ const CONVERTERS: &str = "legacy runs::rerun";
 const READERS_OF_OLD_FORMATS: &str = "legacy trace_json formats runs fuzz::fault_names \
     script::{parsing,execution::events,syntax::{fault_budget,vocabulary}} \
     recorded::{follower,replayer,servers} \
-    lab::{editor::document,legacy_responses,live::saved_branches,open}";
+    lab::{editor::document,live::saved_branches,open}";
 
 /// Returns a problem for each import from a higher layer, and for each unlisted module.
 pub fn check(root: &Path) -> Result<Vec<Problem>> {
@@ -116,13 +116,6 @@ mod tests {
         let files = |name| [("legacy", ""), (name, "use crate::legacy::f;\n")];
         assert!(problems("legacy formats", &files("formats")).is_empty());
         assert_eq!(problems("legacy lab", &files("lab")).len(), 1);
-    }
-
-    #[test]
-    fn ignores_compat_modules() {
-        let a = ("a", "use crate::b::compat::Old;\n");
-        let files = [a, ("b", ""), ("b::compat", ""), ("compat", "use crate::b::B;\n")];
-        assert!(problems("a b", &files).is_empty());
     }
 
     #[test]

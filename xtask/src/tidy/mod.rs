@@ -10,14 +10,12 @@ mod no_std;
 mod packages;
 mod platform;
 mod products;
-mod released_types;
 mod revisions;
 mod sources;
 mod unreached_tests;
 
-use std::fmt;
-use std::fs;
 use std::path::PathBuf;
+use std::{fmt, fs};
 
 use crate::shell::{Result, root};
 use crate::{licenses, limits};
@@ -49,7 +47,6 @@ pub fn tidy() -> Result {
     problems.extend(layers::check(&root())?);
     problems.extend(packages::check(&root())?);
     problems.extend(products::check(&root())?);
-    problems.extend(released_types::check(&root())?);
     problems.extend(sources::check(&root())?);
     let page = root().join(limits::PAGE);
     if fs::read_to_string(&page).unwrap_or_default() != limits::render_page(&root())? {

@@ -1,7 +1,7 @@
 //! The import graph of a crate's modules.
 //!
 //! The graph is built from `use` declarations and the paths in code, and follows re-exports to the
-//! defining module. It omits tests, attributes and the deprecated aliases in `compat` modules.
+//! defining module. It omits tests and attributes.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -51,10 +51,6 @@ impl ModuleGraph {
     }
 
     fn add_imports(&mut self, module: &Module, text: &str) {
-        if is_compat(module) {
-            return;
-        }
-
         let text = without_tests(text);
         let (declarations, code) = split_use_declarations(&text);
 
@@ -137,19 +133,12 @@ impl ModuleGraph {
         path
     }
 
-    /// Returns the module that defines the item at `path`, unless it is a `compat` module.
+    /// Returns the module that defines the item at `path`.
     pub(super) fn defining_module(&self, path: &[String]) -> Option<&Module> {
         let path = self.follow_re_exports(path);
         let len = (0..=path.len()).rev().find(|len| self.files.contains_key(&path[..*len]))?;
-        self.files
-            .get_key_value(&path[..len])
-            .map(|(module, _)| module)
-            .filter(|module| !is_compat(module))
+        self.files.get_key_value(&path[..len]).map(|(module, _)| module)
     }
-}
-
-fn is_compat(module: &Module) -> bool {
-    module.iter().any(|name| name == "compat")
 }
 
 /// Parses a module name such as `wire::frame`.

@@ -17,8 +17,6 @@ const UNLIMITED: &[&str] = &[
     "www/src/engine/types.ts",
     "www/src/i18n/placeholders.d.ts",
 ];
-/// Generated Rust code with one item per line, to which no rule applies.
-const RELEASED_API: &str = "tests/api/src/released.rs";
 /// The maximum line width. rustfmt does not enforce it for comments.
 const COLUMNS_MAX: usize = 100;
 /// Directories that contain no sources.
@@ -38,7 +36,7 @@ pub fn check(root: &Path) -> Result<Vec<Problem>> {
     let mut problems = Vec::new();
     for path in paths {
         let extension = path.extension().unwrap_or_default().to_string_lossy().into_owned();
-        if !TEXT_EXTENSIONS.contains(&extension.as_str()) || path == Path::new(RELEASED_API) {
+        if !TEXT_EXTENSIONS.contains(&extension.as_str()) {
             continue;
         }
         let Ok(text) = read(root, &path) else { continue };

@@ -15,7 +15,7 @@ fn load(jaas: &str, lines: &str, options: &[(&str, Option<&str>)]) -> Result<Str
     let mut config = ServerConfig::read(&sources).map_err(|refusal| refusal.error.to_string())?;
     config.add_users(jaas).map_err(|error| error.to_string())?;
     assert!(!format!("{config:?}").contains("secret"));
-    let users = config.core.proofs.sasl_users.ok_or("no SASL")?;
+    let users = config.core.auth.sasl_users.ok_or("no SASL")?;
     let users = users.iter().map(|(name, password)| format!("{name}={}", password.reveal()));
     Ok(users.collect::<Vec<_>>().join(" "))
 }

@@ -77,7 +77,7 @@ fn nonstandard_line_never_weakens_security() {
 fn nonstandard_line_does_not_override_standard_line() {
     let (read, ignored) = ("enforceQuota=true\n", "zookeeper.enforceQuota=false\n");
     for lines in [[read, ignored], [ignored, read]] {
-        assert!(config(&lines.concat()).core.rules.enforce_quota, "{lines:?}");
+        assert!(config(&lines.concat()).core.features.enforce_quota, "{lines:?}");
     }
 }
 
@@ -89,8 +89,8 @@ fn nonstandard_line_may_tighten_security() {
 
 #[test]
 fn a_trailing_comment_is_part_of_a_value_that_grants_access() {
-    assert!(!config("allowSaslFailedClients=true # for now").core.proofs.allows_failed_sasl);
-    assert!(config("DigestAuthenticationProvider.enabled=true # yes").core.rules.without_digest);
+    assert!(!config("allowSaslFailedClients=true # for now").core.auth.allows_failed_sasl);
+    assert!(config("DigestAuthenticationProvider.enabled=true # yes").core.features.without_digest);
     let words = config("4lw.commands.whitelist=ruok, * # all").four_letter_whitelist;
     assert!(words.allows("ruok") && !words.allows("dump"));
     assert!(!config("4lw.commands.whitelist=*\u{a0},ruok").four_letter_whitelist.allows("dump"));
@@ -129,7 +129,7 @@ fn carriage_return_is_accepted_when_java_agrees() {
 fn ambiguous_option_never_weakens_security() {
     let skip = "zookeeper.skipACL";
     for options in [&[(skip, Some("yes\r"))][..], &[(skip, Some("yes")), (skip, None)]] {
-        assert!(!read("", options).expect("valid").0.core.rules.skip_acl, "{options:?}");
+        assert!(!read("", options).expect("valid").0.core.features.skip_acl, "{options:?}");
     }
 }
 

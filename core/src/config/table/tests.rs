@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::{env, fs};
 
 use super::*;
-use crate::config::{ConfigError, LoadLimits, ServerConfig};
+use crate::config::{ConfigError, ServerConfig};
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/reference/configuration.md");
 /// The part of the page after this line is generated.
@@ -61,7 +61,6 @@ fn only_supported_keys_affect_the_config() {
         let differs = |value| {
             let line = format!("{key}={value}");
             parse_with(&line).map_or(true, |it| it.0 != usual)
-                || LoadLimits::read(&line, &[]) != Ok(LoadLimits::default())
         };
         let is_read = matches!(row.answer, Support::Served(_) | Support::Refused(_));
         VALUES.into_iter().any(differs) != is_read

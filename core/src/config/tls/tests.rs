@@ -19,7 +19,7 @@ fn context(text: &str) -> TlsContext {
 fn secure_port_alone_is_the_client_address() {
     let config = parse(SECURE).expect("no other port is needed");
     assert_eq!(config.membership.client_addr.to_string(), "0.0.0.0:2281");
-    assert!(config.core.rules.names_x509);
+    assert!(config.core.features.names_x509);
     assert_eq!(config.warnings, Vec::<String>::new());
     let Tls { plain, context, .. } = config.tls.expect("TLS is enabled");
     assert_eq!((plain, context.client_auth), (PlainPort::None, ClientAuth::Need));
@@ -39,7 +39,7 @@ fn reads_zookeeper_tls_keys() {
         X509AuthenticationProvider.superUser=CN=boss\n";
     let config = parse(text).expect("valid configuration");
     assert_eq!(config.warnings, Vec::<String>::new());
-    assert_eq!(config.core.proofs.x509_super.as_deref(), Some("CN=boss"));
+    assert_eq!(config.core.auth.x509_super.as_deref(), Some("CN=boss"));
     let context = TlsContext {
         side: TlsSide::Client,
         key_store: Store { password_path: Some("/p".into()), ..Store::new("/k".into()) },
@@ -52,7 +52,7 @@ fn reads_zookeeper_tls_keys() {
         cipher_suites: Some(vec!["A".into(), "B".into()]),
         reloads: true,
     };
-    let addr = HostPort::parse("[::1]:2");
+    let addr = Some(HostPort { host: "::1".into(), port: 2 });
     assert_eq!(config.tls, Some(Tls { addr, plain: PlainPort::Unified, context }));
 }
 
@@ -63,7 +63,7 @@ fn unused_tls_settings_are_not_required() {
     let unused = parse(&format!("{ENSEMBLE}ssl.keyStore.location=/k.bcfks\n"));
     let unused = unused.expect("unused keys are ignored");
     assert_eq!((unused.tls, unused.quorum_tls, unused.warnings), (None, None, Vec::new()));
-    assert!(!unused.core.rules.names_x509);
+    assert!(!unused.core.features.names_x509);
     let alone = parse("dataDir=/d\nclientPort=1\nsslQuorum=true\n").expect("valid standalone");
     assert_eq!(alone.quorum_tls, None);
 }

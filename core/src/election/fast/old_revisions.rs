@@ -8,7 +8,7 @@ use alloc::vec::Vec;
 use super::FastElection;
 use crate::election::votes::VoteContext;
 use crate::election::{ElectionEffect, PeerVote};
-use crate::injected_bugs::{ActiveBugs, Bug};
+use crate::injected_bugs::{Bug, Bugs};
 use crate::process::{Effect, Output};
 use crate::trace::VoteOutcome;
 use crate::types::{MonoTime, ServerId};
@@ -19,7 +19,7 @@ impl FastElection {
     /// or following when this server's vote reached it, so that the vote must be sent again.
     pub(crate) fn on_notification_before_revision_4(
         &mut self,
-        bugs: &ActiveBugs,
+        bugs: Bugs,
         now: MonoTime,
         (from, ballot): (ServerId, PeerVote),
         was_dropped: bool,

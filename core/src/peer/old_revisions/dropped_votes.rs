@@ -51,7 +51,7 @@ impl DroppedVotes {
             && ctx.members.quorums().is_voter(ballot.vote.leader)
             && self.by.remove(&from);
 
-        let bugs = &ctx.store.bugs;
+        let bugs = ctx.store.bugs;
         let now = ctx.now.mono;
         election.on_notification_before_revision_4(bugs, now, (from, ballot), was_dropped, ctx.out)
     }

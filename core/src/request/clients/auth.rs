@@ -48,7 +48,7 @@ impl fmt::Debug for NonceGenerator {
 
 impl Clients {
     /// Sets the secret from which SASL nonces are derived. An all-zero key counts as no key.
-    pub fn set_nonce_key(&mut self, key: [u8; 32]) {
+    pub(crate) fn set_nonce_key(&mut self, key: [u8; 32]) {
         let count = self.nonces.as_ref().map_or(0, |nonces| nonces.count);
         self.nonces = if key == [0; 32] { None } else { Some(NonceGenerator { key, count }) };
     }
@@ -243,6 +243,7 @@ impl Clients {
     ) {
         let Some(connection) = self.connections.get(&conn) else { return };
         let remote = connection.remote.clone();
-        self.emit_refusal(conn, Reason::LoginFailed, &[&what, &remote, &reason], out);
+        let why = Reason::LoginFailed.message(&[&what, &remote, &reason]);
+        out.milestone(Event::ClientRefused { conn, why });
     }
 }

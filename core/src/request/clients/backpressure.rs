@@ -104,7 +104,7 @@ impl Connection {
 
 impl Clients {
     /// Returns whether the connection's next frame must wait, whatever request it holds.
-    pub fn is_throttled(&self, conn: ConnId) -> bool {
+    pub(crate) fn is_throttled(&self, conn: ConnId) -> bool {
         let Some(connection) = self.connections.get(&conn) else { return false };
         match connection.session_state {
             // The frame may be a four-letter word, which is never throttled.
@@ -115,14 +115,14 @@ impl Clients {
     }
 
     /// Returns whether the connection has a global session, whose expiry the leader decides.
-    pub fn has_global_session(&self, conn: ConnId) -> bool {
+    pub(crate) fn has_global_session(&self, conn: ConnId) -> bool {
         let attachment = self.connections.get(&conn).map(|connection| connection.session_state);
         matches!(attachment, Some(SessionState::Open(it)) if !self.local.is_alive(it.session))
     }
 
     /// Pauses reading from a connection whose frame must wait. If `global` is set, reading resumes
     /// with [`Clients::resume_all`].
-    pub fn pause(&mut self, conn: ConnId, global: bool, out: &mut Output<Effect>) {
+    pub(crate) fn pause(&mut self, conn: ConnId, global: bool, out: &mut Output<Effect>) {
         self.awaits_leader |= global;
         if let Some(connection) = self.connections.get_mut(&conn)
             && !connection.backpressure.paused
@@ -135,7 +135,7 @@ impl Clients {
     /// Records that the OS has accepted the connection's output up to byte offset `through`. For a
     /// paused connection this also touches the session, because its pings are stuck behind its
     /// requests.
-    pub fn on_drained(
+    pub(crate) fn on_drained(
         &mut self,
         now: MonoTime,
         conn: ConnId,
@@ -241,7 +241,7 @@ impl Clients {
     }
 
     /// Resumes the connections that were paused because the leader was silent.
-    pub fn resume_all(&mut self, out: &mut Output<Effect>) {
+    pub(crate) fn resume_all(&mut self, out: &mut Output<Effect>) {
         if !self.awaits_leader {
             return;
         }

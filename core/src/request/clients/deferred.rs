@@ -100,7 +100,7 @@ impl Clients {
     ) -> bool {
         if !is_costly(request)
             || self.input_conn == Some(conn)
-            || old_revisions::sends_all_at_commit(self.load_limits)
+            || old_revisions::sends_all_at_commit(self.load)
         {
             return false;
         }

@@ -4,9 +4,8 @@
 //! handled entirely by this server (see [`super::local`]). Source: ZooKeeper's
 //! `ZooKeeperServer.processConnectRequest` and `ReadOnlyZooKeeperServer`.
 
-use alloc::format;
-use alloc::vec;
 use alloc::vec::Vec;
+use alloc::{format, vec};
 use bytes::Bytes;
 
 use super::{
@@ -95,7 +94,7 @@ impl Clients {
     /// If the client connected more than once, only the last reply counts. Its requests must reach
     /// the leader after the last REVALIDATE. Otherwise that REVALIDATE could take session ownership
     /// back from the client's next server and let a stale request through.
-    pub fn on_revalidated(&mut self, ctx: &mut ClientContext, reply: &RevalidateReply) {
+    pub(crate) fn on_revalidated(&mut self, ctx: &mut ClientContext, reply: &RevalidateReply) {
         let Some(left) = self.revalidating.get_mut(&reply.session) else { return };
         *left -= 1;
         if *left > 0 {
@@ -252,7 +251,8 @@ impl Clients {
         why: Reason,
         out: &mut Output<Effect>,
     ) {
-        self.record_session_refusal(conn, session, RefusalCause::Unavailable(why.message(&[])));
+        let cause = RefusalCause::Unavailable(why.message(&[]).text);
+        self.record_session_refusal(conn, session, cause);
         self.reject_connection(conn, why, out);
     }
 
@@ -275,7 +275,7 @@ impl Clients {
 
     /// Reports the refusal and closes the socket, without discarding the connection's state.
     pub(super) fn refuse(&mut self, conn: ConnId, why: Reason, out: &mut Output<Effect>) {
-        self.emit_refusal(conn, why, &[], out);
+        out.milestone(Event::ClientRefused { conn, why: why.message(&[]) });
         out.push(Effect::Disconnect { conn });
     }
 

@@ -9,12 +9,12 @@ use crate::view::ConnectionStats;
 
 impl Clients {
     /// Returns the latency and last-operation statistics of each connection.
-    pub fn connection_stats(&self) -> Vec<(ConnId, ConnectionStats)> {
+    pub(crate) fn connection_stats(&self) -> Vec<(ConnId, ConnectionStats)> {
         self.connections.iter().map(|(conn, connection)| (*conn, connection.stats)).collect()
     }
 
     /// Returns each path that has data watches, with the watching sessions.
-    pub fn data_watches(&self) -> Vec<(Path, Vec<SessionId>)> {
+    pub(crate) fn data_watches(&self) -> Vec<(Path, Vec<SessionId>)> {
         let sessions = |watchers: Vec<ConnId>| {
             watchers.into_iter().map(|conn| self.session_of(conn)).collect::<Vec<SessionId>>()
         };
@@ -28,12 +28,12 @@ impl Clients {
     }
 
     /// Returns every watch with its session, sorted by path.
-    pub fn watches(&self) -> impl Iterator<Item = (SessionId, Watch)> {
+    pub(crate) fn watches(&self) -> impl Iterator<Item = (SessionId, Watch)> {
         self.watches.iter().map(|(conn, watch)| (self.session_of(conn), watch))
     }
 
     /// Resets each connection's packet counters and latency statistics.
-    pub fn reset_connection_stats(&mut self) {
+    pub(crate) fn reset_connection_stats(&mut self) {
         self.connections.for_each_mut(|_, connection| {
             connection.received = 0;
             connection.sent = 0;

@@ -18,23 +18,27 @@ use crate::wire::client::{CreateMode, CreateRequest, ErrorCode, MultiOp, OpCode,
 
 impl Clients {
     /// Enters read-only mode, which accepts only clients that allow a read-only server.
-    pub fn start_read_only(&mut self) {
+    pub(crate) fn start_read_only(&mut self) {
         self.service = ServiceLevel::ReadOnly;
     }
 
     /// Returns whether the server is in read-only mode.
-    pub fn is_read_only(&self) -> bool {
+    pub(crate) fn is_read_only(&self) -> bool {
         self.service == ServiceLevel::ReadOnly
     }
 
     /// Returns the earliest time at which a local session may expire, or the connection of a closed
     /// session may time out.
-    pub fn deadline(&self) -> Option<MonoTime> {
+    pub(crate) fn deadline(&self) -> Option<MonoTime> {
         self.closing.values().copied().chain(self.local.deadline()).min()
     }
 
     /// Runs the timers of [`Clients::deadline`]. Returns the local sessions that have expired.
-    pub fn expire_local(&mut self, now: MonoTime, out: &mut Output<Effect>) -> Vec<SessionId> {
+    pub(crate) fn expire_local(
+        &mut self,
+        now: MonoTime,
+        out: &mut Output<Effect>,
+    ) -> Vec<SessionId> {
         self.close_timed_out(now, out);
 
         let expired = self.local.expire(now);
@@ -54,7 +58,7 @@ impl Clients {
     }
 
     /// Returns the number of local sessions.
-    pub fn local_count(&self) -> usize {
+    pub(crate) fn local_count(&self) -> usize {
         self.local.count()
     }
 

@@ -1,9 +1,10 @@
-//! How client requests were handled in revisions 1 to 3, which only stored runs and recordings use.
+//! How client requests were handled in revisions 1 to 3 and with [`LoadControl::Eager`], which only
+//! stored runs and recordings use.
 //!
 //! Each condition here is false in a real server.
 
 use super::WaitReason;
-use crate::config::{LoadLimits, Revision};
+use crate::config::{LoadControl, Revision};
 use crate::limits::CLIENT_OUTSTANDING_MAX;
 use crate::request::read::estimate_reply_size;
 use crate::tree::Database;
@@ -37,23 +38,17 @@ pub(super) fn queued_reply_size(wait_reason: &WaitReason, database: &Database) -
     }
 }
 
-/// Returns the limits with which a server starts, or `None` if it ignored `globalOutstandingLimit`.
-/// Such a server had fixed limits, and did all the work that they admitted at once.
-pub(super) fn load_limits(revision: Revision) -> Option<LoadLimits> {
-    if revision.matches_zookeeper() { Some(LoadLimits::default()) } else { None }
-}
-
 /// Returns the limit on one connection's outstanding requests, which was one of the fixed limits.
-pub(super) fn connection_limit(limits: Option<LoadLimits>) -> u64 {
-    if limits.is_none() { CLIENT_OUTSTANDING_MAX as u64 } else { u64::MAX }
+pub(super) fn connection_limit(load: LoadControl) -> u64 {
+    if load == LoadControl::Eager { CLIENT_OUTSTANDING_MAX as u64 } else { u64::MAX }
 }
 
 /// A large write waited behind all busy connections, even if it was its session's only request.
-pub(super) fn queues_large_writes(limits: Option<LoadLimits>) -> bool {
-    limits.is_none()
+pub(super) fn queues_large_writes(load: LoadControl) -> bool {
+    load == LoadControl::Eager
 }
 
 /// A commit sent all its watch events, and each client that it unblocked got a whole work budget.
-pub(super) fn sends_all_at_commit(limits: Option<LoadLimits>) -> bool {
-    limits.is_none()
+pub(super) fn sends_all_at_commit(load: LoadControl) -> bool {
+    load == LoadControl::Eager
 }

@@ -1,21 +1,13 @@
-//! The codes and details of refused client connections.
-//!
-//! They complement [`Event::ClientRefused`], which has only a message.
+//! The details of refused client connections, for the log of a real server.
 
 use alloc::string::String;
 use alloc::vec::Vec;
-use core::fmt::Display;
-use core::hash::{Hash, Hasher};
 
 use super::Clients;
-use crate::process::{Effect, Output};
-use crate::reason::Reason;
-use crate::trace::Event;
 use crate::types::{ConnId, SessionId, Zxid};
 
 /// A client connection that the server closed for a reason other than a failed login.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-#[non_exhaustive]
 pub struct Refusal {
     /// The connection id.
     pub conn: ConnId,
@@ -27,7 +19,6 @@ pub struct Refusal {
 
 /// The reason for a [`Refusal`].
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-#[non_exhaustive]
 pub enum RefusalCause {
     /// The client's address has reached `maxClientCnxns`.
     TooManyConnections,
@@ -59,38 +50,7 @@ pub enum RefusalCause {
     Unavailable(String),
 }
 
-/// The codes of the current input's refusals, each with the index of its event in the output.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct RefusalReasons(Vec<(usize, Reason)>);
-
-impl RefusalReasons {
-    pub(crate) fn get(&self, event_index: usize) -> Option<Reason> {
-        self.0.iter().find(|(index, _)| *index == event_index).map(|(_, reason)| *reason)
-    }
-
-    pub(crate) fn clear(&mut self) {
-        self.0.clear();
-    }
-}
-
-/// The codes are output, so they must not distinguish the fingerprints of equal states.
-impl Hash for RefusalReasons {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
 impl Clients {
-    /// Emits the event of a refusal, and keeps its code for the driver.
-    pub(crate) fn emit_refusal(
-        &mut self,
-        conn: ConnId,
-        reason: Reason,
-        values: &[&dyn Display],
-        out: &mut Output<Effect>,
-    ) {
-        self.refusal_reasons.0.push((out.events.len(), reason));
-        out.milestone(Event::ClientRefused { conn, why: reason.message(values) });
-    }
-
     /// Returns the refusals since the last call. None are collected before the first call.
     pub(crate) fn take_refusals(&mut self) -> Vec<Refusal> {
         self.refusals.replace(Vec::new()).unwrap_or_default()

@@ -42,7 +42,12 @@ struct UnexecutedRead {
 
 impl Clients {
     /// Fires the watches of an applied transaction, then replies to the requesting client.
-    pub fn on_applied(&mut self, ctx: &mut ClientContext, header: &TxnHeader, applied: &Applied) {
+    pub(crate) fn on_applied(
+        &mut self,
+        ctx: &mut ClientContext,
+        header: &TxnHeader,
+        applied: &Applied,
+    ) {
         #[cfg(feature = "audit")]
         self.audit.on_applied(header, applied);
         if self.inject_reply_before_events(ctx, header, applied) {
@@ -94,7 +99,7 @@ impl Clients {
     }
 
     /// Replies to the session's oldest sync, once all transactions committed before it are applied.
-    pub fn on_synced(&mut self, ctx: &mut ClientContext, session: SessionId, cxid: Xid) {
+    pub(crate) fn on_synced(&mut self, ctx: &mut ClientContext, session: SessionId, cxid: Xid) {
         let is_match =
             |it: &PendingRequest| it.xid == cxid && matches!(it.wait_reason, WaitReason::Sync(_));
         let conn = self.by_session.get(&session).copied();
@@ -198,7 +203,7 @@ impl Clients {
     ) -> ReplyBody {
         let auth = self.identities_at_enqueue(conn, identity_count);
         let context =
-            ReadContext { session: self.session_of(conn), auth: &auth, rules: self.features };
+            ReadContext { session: self.session_of(conn), auth: &auth, features: self.features };
         if let Some(watch) = child_watch(request, &context, ctx.database) {
             self.watches.add(watch, conn);
         }
@@ -222,7 +227,7 @@ impl Clients {
 
         let session = self.session_of(conn);
         let auth = self.identities_at_enqueue(conn, identity_count);
-        read(request, &ReadContext { session, auth: &auth, rules: self.features }, database)
+        read(request, &ReadContext { session, auth: &auth, features: self.features }, database)
     }
 
     /// Sends the reply to a write or a sync, or queues it behind the deferred output.

@@ -152,7 +152,7 @@ impl Turns {
 impl Clients {
     /// Computes this server's limits. Must be called whenever the active configuration changes.
     pub(crate) fn update_outstanding_limit(&mut self, membership: &Membership) {
-        let requests = match self.load_limits {
+        let requests = match self.load.limits() {
             Some(limits) => limits.outstanding_limit(membership),
             None => OUTSTANDING_MAX,
         };
@@ -177,7 +177,7 @@ impl Clients {
             return false;
         }
 
-        let waits_for_bytes = is_idle && !old_revisions::queues_large_writes(self.load_limits);
+        let waits_for_bytes = is_idle && !old_revisions::queues_large_writes(self.load);
         if waits_for_bytes && self.turns.admits_large_write() {
             return false;
         }
@@ -217,7 +217,7 @@ impl Clients {
         if !self.is_idle(connection) {
             Load { requests: 1, bytes: size }
         } else if body_len > SMALL_REQUEST_BYTES_MAX {
-            let requests = u64::from(old_revisions::queues_large_writes(self.load_limits));
+            let requests = u64::from(old_revisions::queues_large_writes(self.load));
             Load { requests, bytes: size }
         } else {
             Load::default()

@@ -18,11 +18,11 @@ impl Clients {
     /// Notifies the watchers of every change that the transaction `zxid` made. Beyond
     /// [`IMMEDIATE_EVENTS_MAX`], the events are deferred.
     pub(super) fn fire_watches(&mut self, ctx: &mut ClientContext, zxid: Zxid, applied: &Applied) {
-        let may_defer = !old_revisions::sends_all_at_commit(self.load_limits);
+        let may_defer = !old_revisions::sends_all_at_commit(self.load);
         let mut fired = 0;
         let mut deferred: Option<EventBatch> = None;
         for change in &applied.changes {
-            for event in self.watches.fire_events(change) {
+            for event in self.watches.fire(change) {
                 let message = WatcherEvent::new(event.kind, event.path.clone());
                 let frame = encode_event(zxid, &message);
                 if may_defer && fired >= IMMEDIATE_EVENTS_MAX {

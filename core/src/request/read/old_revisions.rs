@@ -13,7 +13,7 @@ use crate::wire::client::{ReadOp, Request};
 const ESTIMATED_NAME_LEN: usize = 32;
 
 /// Estimates the reply size of a queued read in bytes, including its processing cost.
-pub fn estimate_reply_size(request: &Request, database: &Database) -> u64 {
+pub(crate) fn estimate_reply_size(request: &Request, database: &Database) -> u64 {
     let data_len = |znode: &Znode| znode.data.as_ref().map_or(0, Bytes::len);
     let names_len = |znode: &Znode| znode.children as usize * ESTIMATED_NAME_LEN;
     let acl_len = |znode: &Znode| database.tree.acls().get(znode.acl).map_or(0, Acl::list_len);

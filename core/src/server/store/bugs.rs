@@ -22,7 +22,7 @@ impl Store {
     }
 
     /// M16: removes the transactions after `zxid` from `committedLog`.
-    pub fn truncate_committed_log(&mut self, zxid: Zxid) {
+    pub(crate) fn truncate_committed_log(&mut self, zxid: Zxid) {
         self.history.truncate_after(zxid);
     }
 }

@@ -14,10 +14,7 @@ use super::read::{BufferedFile, ReadError, is_zero};
 use crate::limits::READ_LEN;
 use crate::types::Zxid;
 
-pub use tail::UnsyncedTail;
-
-#[doc(hidden)]
-pub use crate::compat::storage_txnlog::*;
+pub(crate) use tail::UnsyncedTail;
 
 /// The size in bytes of a disk's atomic write unit. Page sizes are multiples of it.
 pub const SECTOR_LEN: u64 = 512;
@@ -96,7 +93,6 @@ impl Record {
 
 /// The type of damage found in a log record or header.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum Damage {
     /// The header is not that of a version 2 log.
     #[error("invalid transaction log header")]

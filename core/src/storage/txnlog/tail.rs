@@ -18,7 +18,7 @@ const REASONABLE_LEN: i32 = JUTE_MAX_BUFFER as i32 + 1024;
 
 /// The complete records that follow the damaged record at which a log ends.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct UnsyncedTail {
+pub(crate) struct UnsyncedTail {
     /// The number of complete records.
     pub records: usize,
     /// The zxids of the first and last complete records.
@@ -31,7 +31,7 @@ impl<R: FnMut(u64, usize) -> Result<Bytes, ReadError>> LogScanner<R> {
     ///
     /// # Errors
     /// Fails if the file cannot be read.
-    pub fn unsynced_tail(
+    pub(crate) fn unsynced_tail(
         mut self,
         corrupt: LogCorruption,
     ) -> Result<Option<UnsyncedTail>, ReadError> {

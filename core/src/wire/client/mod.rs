@@ -17,9 +17,7 @@ pub use connect::{ConnectRequest, ConnectResponse};
 pub use password::{PASSWORD_LEN, session_password};
 pub use reply::multi::{MultiResult, ReadResult};
 pub(crate) use reply::reply_message;
-pub use reply::{
-    ClientInfo, ReplyHeader, Response, ResponseError, WatcherEvent, encode_event, encode_reply,
-};
+pub use reply::{ClientInfo, ReplyHeader, Response, WatcherEvent, encode_event, encode_reply};
 pub use request::multi::{MultiOp, ReadOp};
 pub use request::{
     AuthRequest, CheckVersionRequest, CreateRequest, CreateTtlRequest, DeleteRequest,
@@ -27,7 +25,8 @@ pub use request::{
     SetWatches, SetWatches2, encode_request,
 };
 
-pub use sasl::{decode_sasl_token, encode_sasl_reply};
+pub use sasl::decode_sasl_token;
+pub(crate) use sasl::encode_sasl_reply;
 
 pub use super::records::Stat;
 

@@ -182,7 +182,6 @@ impl WatcherEvent {
 
 /// An error from decoding a response body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum ResponseError {
     /// The body is malformed.
     #[error("malformed response body: {0}")]

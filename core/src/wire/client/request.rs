@@ -274,7 +274,6 @@ pub struct SetWatches2 {
 
 /// An error from decoding a request body.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash, thiserror::Error)]
-#[non_exhaustive]
 pub enum RequestError {
     /// The opcode is unknown. The server replies `Unimplemented` and closes the connection.
     #[error("unknown opcode {op}")]
@@ -295,7 +294,7 @@ pub enum RequestError {
 
 impl RequestError {
     /// Returns the error code to send to the client.
-    pub fn code(&self) -> ErrorCode {
+    pub(crate) fn code(&self) -> ErrorCode {
         match self {
             RequestError::Unimplemented { .. } => ErrorCode::Unimplemented,
             RequestError::Malformed(_) | RequestError::BadMultiOp { .. } => {

@@ -16,7 +16,7 @@ pub fn decode_sasl_token(body: Bytes) -> Result<Bytes, JuteError> {
 }
 
 /// Encodes a SASL reply as a length-prefixed frame. A rejection has a null token.
-pub fn encode_sasl_reply(xid: Xid, err: i32, token: Option<&[u8]>) -> Bytes {
+pub(crate) fn encode_sasl_reply(xid: Xid, err: i32, token: Option<&[u8]>) -> Bytes {
     let mut out = Writer::frame(20 + token.map_or(0, <[u8]>::len));
     ReplyHeader { xid, zxid: Zxid::ZERO, err }.write(&mut out);
     out.buffer(token);

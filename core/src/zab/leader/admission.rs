@@ -86,7 +86,7 @@ impl Learners {
         // ACKs count.
         handler.role = match (kind, configured_role) {
             (PacketKind::ObserverInfo, _) => PeerRole::Observer,
-            (_, Some(role)) if !ctx.config.rules.reconfig => role,
+            (_, Some(role)) if !ctx.config.features.reconfig => role,
             (_, Some(_) | None) => PeerRole::Participant,
         };
         if packet::is_from_zookeeper(packet) {

@@ -102,12 +102,12 @@ impl Broadcast {
     }
 
     /// Returns the last proposed zxid, initially `(e,0)`.
-    pub fn last_proposed(&self) -> Zxid {
+    pub(crate) fn last_proposed(&self) -> Zxid {
         self.pipeline.last_proposed()
     }
 
     /// Returns the last committed zxid, initially `(e,0)`.
-    pub fn last_committed(&self) -> Zxid {
+    pub(crate) fn last_committed(&self) -> Zxid {
         self.last_committed
     }
 
@@ -248,7 +248,7 @@ impl Broadcast {
     /// Commits the proposal `zxid`: sends COMMIT to the followers and INFORM to the observers.
     pub(super) fn commit(&mut self, ctx: &mut Context, learners: &mut Learners, zxid: Zxid) {
         let Some(record) = ctx.store.history().find_pending(zxid) else { return };
-        let new_config = if ctx.config.rules.reconfig { reconfig_of(record) } else { None };
+        let new_config = if ctx.config.features.reconfig { reconfig_of(record) } else { None };
         let encoded = record.encoded.clone();
         ctx.advance_commit(&mut self.last_committed, zxid);
 
@@ -296,9 +296,9 @@ fn snapshot_initial_history(ctx: &mut Context) {
 fn start_pipeline(ctx: &Context, last_zxid: Zxid) -> Pipeline {
     let config = ctx.config;
     let database = ctx.store.database().clone();
-    let reaper = Reaper::new(config.reaping, ctx.now.mono);
+    let reaper = Reaper::new(config.reaper, ctx.now.mono);
     let mut pipeline =
-        Pipeline::new(database, last_zxid, track_sessions(ctx), config.rules, reaper)
+        Pipeline::new(database, last_zxid, track_sessions(ctx), config.features, reaper)
             .with_bugs(ctx.bugs());
 
     if ctx.uses(Safeguard::TxnSizeLimit) {

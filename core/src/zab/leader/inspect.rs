@@ -11,7 +11,7 @@ use crate::view::{LearnerView, PendingQuorum};
 
 impl Leader {
     /// Returns the current Zab phase.
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         match self.phase {
             LeaderPhase::Discovery(_) => Phase::Discovery,
             LeaderPhase::Synchronization(_) => Phase::Synchronization,
@@ -20,7 +20,7 @@ impl Leader {
     }
 
     /// Returns the broadcast state, once the epoch is established.
-    pub fn broadcast(&self) -> Option<&Broadcast> {
+    pub(crate) fn broadcast(&self) -> Option<&Broadcast> {
         match &self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => None,
             LeaderPhase::Broadcast(broadcast) => Some(broadcast),
@@ -28,7 +28,7 @@ impl Leader {
     }
 
     /// Returns the quorum that the leader is waiting for and the servers counted so far.
-    pub fn pending_quorum(
+    pub(crate) fn pending_quorum(
         &self,
         me: ServerId,
         store: &Store,
@@ -44,12 +44,12 @@ impl Leader {
     }
 
     /// Returns the servers that have acknowledged proposal `zxid`.
-    pub fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
+    pub(crate) fn acks_of(&self, zxid: Zxid) -> Vec<ServerId> {
         self.learners.acks_of(zxid).collect()
     }
 
     /// Returns a view of each learner.
-    pub fn learner_views(&self) -> Vec<LearnerView> {
+    pub(crate) fn learner_views(&self) -> Vec<LearnerView> {
         self.learners.views()
     }
 }

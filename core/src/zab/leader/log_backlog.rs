@@ -36,7 +36,7 @@ impl LogBacklog {
 
     /// Returns whether further requests must wait for the disk.
     pub(super) fn is_full(&self, ctx: &Context) -> bool {
-        let Some(limits) = ctx.clients.load_limits else { return false };
+        let Some(limits) = ctx.config.load.limits() else { return false };
         self.writes.len() / UNSYNCED_BATCHES_MAX >= limits.max_batch_size()
             || self.bytes / UNSYNCED_BATCHES_MAX >= BATCH_BYTES_MAX
     }

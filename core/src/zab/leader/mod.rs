@@ -33,8 +33,7 @@ mod synchronization;
 mod timer;
 mod waiting;
 
-#[doc(hidden)]
-pub use timer::FollowerDeadlines;
+pub(crate) use timer::FollowerDeadlines;
 
 use alloc::boxed::Box;
 
@@ -104,7 +103,7 @@ impl From<RoleExitReason> for PacketError {
 /// The phases and their transitions.
 impl Leader {
     /// Starts leading after an election: opens the quorum port and begins discovery.
-    pub fn start(ctx: &mut Context) -> Leader {
+    pub(crate) fn start(ctx: &mut Context) -> Leader {
         let discovery = Discovery::begin(ctx);
         let addr = ctx.members.my_entry().quorum.clone();
         ctx.push(Effect::Listen { port: PortKind::Quorum, addr });
@@ -127,7 +126,7 @@ impl Leader {
     }
 
     /// Stops leading: disconnects all learners and closes the quorum port.
-    pub fn stop(&mut self, ctx: &mut Context) {
+    pub(crate) fn stop(&mut self, ctx: &mut Context) {
         for conn in core::mem::take(&mut self.learners.handlers).into_keys() {
             ctx.push(Effect::Disconnect { conn });
         }
@@ -215,7 +214,7 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_persisted(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+    pub(crate) fn on_persisted(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         self.inject_deferred_registrations(ctx);
 
         // The first two phases each wait for the write of an epoch.
@@ -251,12 +250,12 @@ impl Leader {
 /// Learner connections.
 impl Leader {
     /// Handles a new learner connection.
-    pub fn on_connected(&mut self, ctx: &Context, conn: ConnId) {
+    pub(crate) fn on_connected(&mut self, ctx: &Context, conn: ConnId) {
         self.learners.on_connected(conn, ctx.now.mono);
     }
 
     /// Handles the loss of a learner connection.
-    pub fn on_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
+    pub(crate) fn on_disconnected(&mut self, ctx: &mut Context, conn: ConnId) {
         self.learners.inject_stop_accepting(ctx, conn);
         self.learners.on_disconnected(conn);
         self.admit_waiting_before_revision_4(ctx);
@@ -266,7 +265,7 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_packet(
+    pub(crate) fn on_packet(
         &mut self,
         ctx: &mut Context,
         conn: ConnId,
@@ -292,7 +291,7 @@ impl Leader {
     }
 
     /// Reports a learner's protocol violation.
-    pub fn report_protocol_error(&self, ctx: &mut Context, conn: ConnId, what: &str) {
+    pub(crate) fn report_protocol_error(&self, ctx: &mut Context, conn: ConnId, what: &str) {
         if let Some(handler) = self.learners.handlers.get(&conn) {
             let backs_off = handler.is_forwarded() && old_revisions::backs_off_from_learners(ctx);
             ctx.report_protocol_error(handler.sid, self.phase(), what, backs_off);
@@ -300,32 +299,32 @@ impl Leader {
     }
 
     /// Returns the server id of the learner on `conn`, if it has acknowledged NEWLEADER.
-    pub fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
+    pub(crate) fn ready_learner(&self, conn: ConnId) -> Option<ServerId> {
         self.learners.handlers.get(&conn).filter(|it| it.is_ready()).map(|it| it.sid)
     }
 
     /// Returns the maximum size of the next packet on `conn`. Before it acknowledges NEWLEADER, a
     /// learner is untrusted and sends only short handshake packets.
-    pub fn max_packet_len(&self, conn: ConnId) -> usize {
+    pub(crate) fn max_packet_len(&self, conn: ConnId) -> usize {
         if self.ready_learner(conn).is_some() { QUORUM_PACKET_MAX } else { HANDSHAKE_MESSAGE_MAX }
     }
 
     /// Handles a flush of the first `through` bytes to a learner.
-    pub fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
+    pub(crate) fn on_drained(&mut self, ctx: &mut Context, conn: ConnId, through: u64) {
         if let Some(target) = self.sync_target(ctx) {
             self.learners.on_drained(ctx, &target, conn, through);
         }
     }
 
     /// Handles a flushed chunk of a snapshot. `is_last` is true for the last chunk.
-    pub fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, is_last: bool) {
+    pub(crate) fn on_snapshot_sent(&mut self, ctx: &mut Context, conn: ConnId, is_last: bool) {
         if let Some(target) = self.sync_target(ctx) {
             self.learners.on_snapshot_sent(ctx, &target, conn, is_last);
         }
     }
 
     /// Handles a chunk of the transaction log that was read for a learner.
-    pub fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, chunk: Option<LogChunk>) {
+    pub(crate) fn on_log_read(&mut self, ctx: &mut Context, conn: ConnId, chunk: Option<LogChunk>) {
         if let Some(target) = self.sync_target(ctx) {
             self.learners.on_log_read(ctx, &target, conn, chunk);
         }
@@ -358,7 +357,11 @@ impl Leader {
     ///
     /// # Errors
     /// `CounterUsedUp` if the zxid counter is exhausted.
-    pub fn submit(&mut self, ctx: &mut Context, request: &Request) -> Result<(), RoleExitReason> {
+    pub(crate) fn submit(
+        &mut self,
+        ctx: &mut Context,
+        request: &Request,
+    ) -> Result<(), RoleExitReason> {
         match &mut self.phase {
             // Clients are not served before the broadcast phase.
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => Ok(()),
@@ -370,7 +373,7 @@ impl Leader {
     }
 
     /// Returns the session tracker, once the epoch is established.
-    pub fn sessions_mut(&mut self) -> Option<&mut SessionTracker> {
+    pub(crate) fn sessions_mut(&mut self) -> Option<&mut SessionTracker> {
         match &mut self.phase {
             LeaderPhase::Discovery(_) | LeaderPhase::Synchronization(_) => None,
             LeaderPhase::Broadcast(broadcast) => Some(&mut broadcast.pipeline.sessions),

@@ -4,10 +4,9 @@
 
 use alloc::vec::Vec;
 
-use super::PacketError;
 use super::broadcast::{Broadcast, WaitingRequest};
 use super::learners::Learners;
-use super::old_revisions;
+use super::{PacketError, old_revisions};
 use crate::injected_bugs::Bug;
 use crate::request::Request;
 use crate::request::clients::Stall;
@@ -146,7 +145,10 @@ impl Broadcast {
             self.pipeline.prepare_checked(ctx.now, request, session, applied, members, ctx.out);
 
         let version = Zxid(current.version);
-        if request.op == OpCode::Reconfig && ctx.config.rules.reconfig && record.zxid() <= version {
+        if request.op == OpCode::Reconfig
+            && ctx.config.features.reconfig
+            && record.zxid() <= version
+        {
             ctx.milestone(Event::ConfigVersionAhead { version, zxid: record.zxid() });
         }
         record
@@ -171,7 +173,7 @@ impl Broadcast {
     }
 
     /// Returns the number of pending sync requests from learners.
-    pub fn pending_syncs(&self) -> usize {
+    pub(crate) fn pending_syncs(&self) -> usize {
         self.learner_syncs.len()
     }
 
@@ -207,7 +209,7 @@ impl Broadcast {
         let sid = learners.get(conn)?.sid;
 
         let owner = SessionOwner { server: sid, via: owning_connection(ctx, Some(conn)) };
-        let valid = self.pipeline.sessions.revalidate_for(&request, owner, ctx.now.mono);
+        let valid = self.pipeline.sessions.revalidate(&request, owner, ctx.now.mono);
         let reply = RevalidateReply { session: request.session, valid };
         ctx.send(conn, sid, &packet::revalidate_reply(&reply));
         Ok(())

@@ -20,7 +20,7 @@ use crate::wire::quorum::QuorumPacket;
 
 /// The synchronization plan for one learner.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct SyncPlan {
+pub(crate) struct SyncPlan {
     /// The packet that starts the synchronization.
     pub mode: SyncMode,
     /// The zxid in that packet: the last one to be sent (DIFF, SNAP), or the last one to keep
@@ -32,7 +32,7 @@ pub struct SyncPlan {
 
 /// Options that affect the choice of the synchronization mode.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct SyncRules {
+pub(crate) struct SyncRules {
     /// How to synchronize a learner that diverged within the range of `committedLog`.
     pub cross_epoch: CrossEpochSync,
     /// Whether any zxid within that range gets a DIFF. True only with an injected bug.
@@ -44,7 +44,7 @@ pub struct SyncRules {
 /// `records` is the leader's recent committed history, without gaps, and `processed` is its
 /// `lastProcessedZxid`. Records after that are not yet durable on the leader. They are never
 /// truncated, because the learner's copy may be part of the quorum that committed them.
-pub fn choose_sync(
+pub(crate) fn choose_sync(
     learner_zxid: Zxid,
     processed: Zxid,
     records: &[LogRecord],
@@ -94,7 +94,7 @@ pub fn choose_sync(
 /// Prepends the log records `older` to the in-memory records `committed_log`. Returns
 /// `committed_log` alone if there is a gap between them. `processed` is the leader's
 /// `lastProcessedZxid`.
-pub fn prepend_older(
+pub(crate) fn prepend_older(
     mut older: Vec<LogRecord>,
     committed_log: Vec<LogRecord>,
     processed: Zxid,
@@ -116,7 +116,7 @@ pub fn prepend_older(
 
 /// Returns a SNAP plan that includes every committed record, applied or not. The snapshot replaces
 /// the learner's log, which may hold one of the quorum's copies of those records.
-pub fn snapshot_plan(processed: Zxid, records: &[LogRecord]) -> SyncPlan {
+pub(crate) fn snapshot_plan(processed: Zxid, records: &[LogRecord]) -> SyncPlan {
     let to = records.last().map_or(processed, |last| last.zxid().max(processed));
     SyncPlan { mode: SyncMode::Snap, to, from: records.len() }
 }

@@ -17,7 +17,7 @@ impl Leader {
     ///
     /// # Errors
     /// Returns the reason if the leader must step down.
-    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+    pub(crate) fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         if let LeaderPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.finish_stall(ctx, &mut self.learners)?;
         }
@@ -100,7 +100,6 @@ impl Leader {
 
 /// When a leader disconnects a synchronized follower. Used only by simulations.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct FollowerDeadlines {
     /// The time by which any packet must arrive.
     pub packet: MonoTime,
@@ -111,7 +110,7 @@ pub struct FollowerDeadlines {
 /// Deadlines.
 impl Leader {
     /// Returns when [`Leader::on_timer`] must be called next, unless initLimit ends earlier.
-    pub fn deadline(&self) -> MonoTime {
+    pub(crate) fn deadline(&self) -> MonoTime {
         self.expiry().map_or(self.next_half_tick, |expiry| expiry.min(self.next_half_tick))
     }
 
@@ -163,12 +162,12 @@ impl Leader {
     }
 
     /// Returns when the leader next pings its learners and checks their timeouts.
-    pub fn next_half_tick(&self) -> MonoTime {
+    pub(crate) fn next_half_tick(&self) -> MonoTime {
         self.next_half_tick
     }
 
     /// Returns when the next session may expire or the next znode may be reaped.
-    pub fn expiry(&self) -> Option<MonoTime> {
+    pub(crate) fn expiry(&self) -> Option<MonoTime> {
         Some(self.broadcast()?.pipeline.deadline()?.max(self.no_expiry_before))
     }
 }

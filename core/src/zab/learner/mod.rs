@@ -79,7 +79,7 @@ impl LeaderConnection {
 
 impl Learner {
     /// Starts following or observing `leader` after an election.
-    pub fn start(ctx: &mut Context, leader: ServerId) -> Learner {
+    pub(crate) fn start(ctx: &mut Context, leader: ServerId) -> Learner {
         ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
         let role = ctx.effective_role();
         let touches = SessionTouches::begin(ctx);
@@ -99,7 +99,7 @@ impl Learner {
     }
 
     /// Stops the learner and disconnects from the leader.
-    pub fn stop(&mut self, ctx: &mut Context) {
+    pub(crate) fn stop(&mut self, ctx: &mut Context) {
         self.touches.save_unconfirmed(ctx);
         ctx.push(Effect::Disconnect { conn: self.leader.conn });
     }
@@ -177,12 +177,12 @@ impl Learner {
 /// The connection to the leader.
 impl Learner {
     /// Returns whether `conn` is the connection to the leader.
-    pub fn is_leader_connection(&self, conn: ConnId) -> bool {
+    pub(crate) fn is_leader_connection(&self, conn: ConnId) -> bool {
         self.leader.conn == conn
     }
 
     /// Registers with the leader once the connection is established.
-    pub fn on_connected(&mut self, ctx: &mut Context) {
+    pub(crate) fn on_connected(&mut self, ctx: &mut Context) {
         self.last_heard = ctx.now.mono;
         if let LearnerPhase::Discovery(discovery) = &mut self.phase {
             discovery.register(ctx, self.leader, self.role);
@@ -193,7 +193,7 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_disconnected(&mut self, ctx: &Context) -> Result<(), RoleExitReason> {
+    pub(crate) fn on_disconnected(&mut self, ctx: &Context) -> Result<(), RoleExitReason> {
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => discovery.on_disconnected(ctx),
             LearnerPhase::Synchronization(_)
@@ -222,7 +222,7 @@ impl Learner {
     }
 
     /// Records that data arrived from the leader.
-    pub fn on_leader_activity(&mut self, now: MonoTime) {
+    pub(crate) fn on_leader_activity(&mut self, now: MonoTime) {
         self.last_heard = now;
     }
 
@@ -234,7 +234,7 @@ impl Learner {
     }
 
     /// Returns whether the leader, which pings twice per tick, has been silent for a full tick.
-    pub fn is_leader_silent(&self, ctx: &Context) -> bool {
+    pub(crate) fn is_leader_silent(&self, ctx: &Context) -> bool {
         ctx.now.mono >= self.last_heard.plus_ms(u64::from(ctx.config.tick_time_ms))
     }
 
@@ -242,7 +242,7 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_packet(
+    pub(crate) fn on_packet(
         &mut self,
         ctx: &mut Context,
         packet: &QuorumPacket,
@@ -290,7 +290,7 @@ impl Learner {
     }
 
     /// Reports the leader's protocol violation and returns the exit reason.
-    pub fn reject(&self, ctx: &mut Context, what: &str) -> RoleExitReason {
+    pub(crate) fn reject(&self, ctx: &mut Context, what: &str) -> RoleExitReason {
         ctx.report_protocol_error(self.leader.sid, self.phase(), what, true);
         count_failed_sync(ctx);
         RoleExitReason::ProtocolError
@@ -309,7 +309,7 @@ impl Learner {
     ///
     /// # Errors
     /// `ProtocolError` if no snapshot was expected.
-    pub fn on_snapshot(
+    pub(crate) fn on_snapshot(
         &mut self,
         ctx: &mut Context,
         database: Database,
@@ -339,7 +339,7 @@ fn count_failed_sync(ctx: &mut Context) {
 /// Timers and disk completions.
 impl Learner {
     /// Returns when [`Learner::on_timer`] must be called next.
-    pub fn deadline(&self, config: &Config) -> MonoTime {
+    pub(crate) fn deadline(&self, config: &Config) -> MonoTime {
         match &self.phase {
             LearnerPhase::Discovery(discovery) => {
                 discovery.deadline().unwrap_or(self.last_heard.plus_ms(config.init_limit_ms()))
@@ -364,7 +364,7 @@ impl Learner {
     }
 
     /// Returns the kind of timer that fires at the next deadline.
-    pub fn timer_kind(&self, config: &Config) -> TimerKind {
+    pub(crate) fn timer_kind(&self, config: &Config) -> TimerKind {
         match &self.phase {
             LearnerPhase::Broadcast(phase) if phase.expiry() == Some(self.deadline(config)) => {
                 TimerKind::Expire
@@ -382,7 +382,7 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
+    pub(crate) fn on_timer(&mut self, ctx: &mut Context) -> Result<(), RoleExitReason> {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.inject_session_expiry(ctx, self.leader);
         }
@@ -399,7 +399,7 @@ impl Learner {
     }
 
     /// Handles completed disk writes and sends the ACKs that waited for them.
-    pub fn on_persisted(&mut self, ctx: &mut Context) {
+    pub(crate) fn on_persisted(&mut self, ctx: &mut Context) {
         self.acks.release(ctx, self.leader);
         match &mut self.phase {
             LearnerPhase::Discovery(discovery) => {
@@ -426,7 +426,7 @@ impl Learner {
     ///
     /// # Errors
     /// Returns the reason if the learner must stop.
-    pub fn on_reloaded(
+    pub(crate) fn on_reloaded(
         &mut self,
         ctx: &mut Context,
         ticket: WriteSeq,
@@ -444,19 +444,19 @@ impl Learner {
 /// Local clients.
 impl Learner {
     /// Forwards a client request to the leader.
-    pub fn submit(&mut self, ctx: &mut Context, request: &Request) {
+    pub(crate) fn submit(&mut self, ctx: &mut Context, request: &Request) {
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.submit(ctx, self.leader, request);
         }
     }
 
     /// Asks the leader to revalidate the session of a reconnecting client.
-    pub fn revalidate(&mut self, ctx: &mut Context, request: &RevalidateRequest) {
+    pub(crate) fn revalidate(&mut self, ctx: &mut Context, request: &RevalidateRequest) {
         self.leader.send(ctx, &packet::revalidate(request));
     }
 
     /// Records client activity on a session, to be reported to the leader.
-    pub fn on_touch(&mut self, ctx: &mut Context, session: SessionId, timeout_ms: i32) {
+    pub(crate) fn on_touch(&mut self, ctx: &mut Context, session: SessionId, timeout_ms: i32) {
         self.touches.add(ctx, self.leader, session, timeout_ms);
         if let LearnerPhase::Broadcast(broadcast) = &mut self.phase {
             broadcast.inject_session_touch(session, timeout_ms, ctx.now.mono);
@@ -467,17 +467,17 @@ impl Learner {
 /// Accessors for monitoring.
 impl Learner {
     /// Returns the leader's server id.
-    pub fn leader(&self) -> ServerId {
+    pub(crate) fn leader(&self) -> ServerId {
         self.leader.sid
     }
 
     /// Returns whether this learner acts as a participant or as an observer.
-    pub fn role(&self) -> PeerRole {
+    pub(crate) fn role(&self) -> PeerRole {
         self.role
     }
 
     /// Returns the current Zab phase.
-    pub fn phase(&self) -> Phase {
+    pub(crate) fn phase(&self) -> Phase {
         match self.phase {
             LearnerPhase::Discovery(_) => Phase::Discovery,
             LearnerPhase::Synchronization(_) | LearnerPhase::AwaitingUpToDate(_) => {
@@ -488,7 +488,7 @@ impl Learner {
     }
 
     /// Returns the last committed zxid, or `None` before the broadcast phase.
-    pub fn committed(&self) -> Option<Zxid> {
+    pub(crate) fn committed(&self) -> Option<Zxid> {
         match &self.phase {
             LearnerPhase::Broadcast(broadcast) => Some(broadcast.committed()),
             LearnerPhase::Discovery(_)
@@ -498,7 +498,7 @@ impl Learner {
     }
 
     /// Returns whether the learner is waiting to retry its connection to the leader.
-    pub fn is_reconnecting(&self) -> bool {
+    pub(crate) fn is_reconnecting(&self) -> bool {
         matches!(&self.phase, LearnerPhase::Discovery(discovery) if discovery.is_reconnecting())
     }
 }

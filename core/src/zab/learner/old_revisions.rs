@@ -1,8 +1,10 @@
-//! What a learner did differently before revision 4, which only stored runs and recordings use.
+//! What a learner did differently before revision 4 and with [`LoadControl::Eager`], which only
+//! stored runs and recordings use.
 //!
 //! Each condition here is false in a real server. The differing timeouts are in the table behind
 //! `Config::deadlines`.
 
+use crate::config::LoadControl;
 use crate::limits::{LEARNER_CONNECT_TRIES, LEARNER_RETRY_MS};
 use crate::server::Context;
 use crate::types::MonoTime;
@@ -27,8 +29,7 @@ pub(super) fn distrusts_epoch_start_snapshot(ctx: &Context) -> bool {
     is_before_revision_4(ctx)
 }
 
-/// The old tree stayed in memory until its replacement was complete. So it does in a recording of
-/// release 0.4.0, which is the other case without load limits.
+/// The old tree stayed in memory until its replacement was complete.
 pub(super) fn keeps_replaced_tree(ctx: &Context) -> bool {
-    ctx.clients.load_limits.is_none()
+    ctx.config.load == LoadControl::Eager
 }

@@ -354,7 +354,7 @@ fn accept_config(
         Ok(config) => config,
         // The configuration from NEWLEADER is required, or this server would compute quorums
         // from a stale one.
-        Err(_) if ctx.config.rules.reconfig => return Err(RoleExitReason::ProtocolError),
+        Err(_) if ctx.config.features.reconfig => return Err(RoleExitReason::ProtocolError),
         Err(_) => None,
     };
 

@@ -111,7 +111,7 @@ impl AckQueue {
     ) -> Result<(), RoleExitReason> {
         // An ACK promises that this server also honors the proposed configuration's quorum.
         let is_reconfig = matches!(record.txn, Txn::SetData { reconfig: true, .. });
-        if is_reconfig && ctx.config.rules.reconfig && reconfig_of(&record).is_none() {
+        if is_reconfig && ctx.config.features.reconfig && reconfig_of(&record).is_none() {
             return Err(RoleExitReason::ProtocolError);
         }
 

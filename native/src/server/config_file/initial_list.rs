@@ -10,7 +10,7 @@ use std::time::SystemTime;
 
 use tracing::warn;
 use zablab_core::config::{Ensemble, Membership, ServerConfig, dynamic};
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::tree::{Database, path::CONFIG};
 
 use super::{BACKUP_SUFFIX, config_error, links, with_suffix};
@@ -23,7 +23,7 @@ use crate::common::failure::Failure;
 /// Fails if the server has already joined with this list, and joiners are a quorum of it.
 pub fn check(path: &Path, config: &ServerConfig, database: &Database) -> Result<(), Failure> {
     let Some(committed) = stored_config(database) else { return Ok(()) };
-    if !config.core.rules.reconfig || !joiners_are_quorum(&config.membership, &committed) {
+    if !config.core.features.reconfig || !joiners_are_quorum(&config.membership, &committed) {
         return Ok(());
     }
     let problem = format!(
@@ -58,7 +58,7 @@ fn joiners_are_quorum(membership: &Membership, committed: &Ensemble) -> bool {
     let voters = initial.voters().filter(|sid| !committed.servers.contains_key(sid));
     let joiners: Vec<_> = voters.collect();
     joiners.contains(&membership.me)
-        && membership.quorums().is_quorum(&InjectedBugs::CORRECT, joiners.iter().copied())
+        && membership.quorums().is_quorum(Bugs::NONE, joiners.iter().copied())
 }
 
 /// Returns the dynamic file with the `committed` configuration, if the server wrote it after its

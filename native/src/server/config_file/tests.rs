@@ -55,7 +55,7 @@ fn resolves_jaas_path_or_url() {
     for location in
         ["=TOP/a b.conf", "file:TOP/a b.conf", "=FILE://localhostTOP/a%20b.conf", "${top}/a b.conf"]
     {
-        assert!(with(location).expect(location).core.proofs.sasl_users.is_some(), "{location}");
+        assert!(with(location).expect(location).core.auth.sasl_users.is_some(), "{location}");
     }
     for (location, cause) in [
         ("${unset}/a", "-Dunset is not set"),
@@ -78,7 +78,7 @@ fn ignores_skip_acl_in_script_with_crlf_or_bom() {
         let script = script + "\nSERVER_JVMFLAGS=-Dzookeeper.snapCount=7\r\n";
         fs::write(temp.path().join("java.env"), &script).expect("write failed");
         let core = load_text(temp.path(), "dataDir=/d").expect("invalid config").core;
-        assert_eq!((core.rules.skip_acl, core.snap_count), (skips, 7), "{script:?}");
+        assert_eq!((core.features.skip_acl, core.snap_count), (skips, 7), "{script:?}");
     }
 }
 
@@ -97,7 +97,7 @@ fn ignores_skip_acl_in_ineffective_assignment() {
         let text = script.replace("SKIP", "-Dzookeeper.skipACL=yes");
         fs::write(temp.path().join("java.env"), text).expect("write failed");
         let core = load_text(temp.path(), "dataDir=/d").expect("invalid config").core;
-        assert_eq!(core.rules.skip_acl, skips, "{script}");
+        assert_eq!(core.features.skip_acl, skips, "{script}");
     }
 }
 
@@ -119,7 +119,7 @@ fn reads_sasl_and_whitelist_options_in_any_encoding() {
     ] {
         fs::write(temp.path().join("java.env"), bytes).expect("write failed");
         let config = load_text(temp.path(), "dataDir=/d").expect("invalid config");
-        assert!(config.core.proofs.sasl_users.is_some(), "{:?}", config.warnings);
+        assert!(config.core.auth.sasl_users.is_some(), "{:?}", config.warnings);
         assert!(config.four_letter_whitelist.allows("ruok"), "{:?}", config.warnings);
     }
 }

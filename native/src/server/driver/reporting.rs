@@ -46,16 +46,16 @@ impl Driver {
             return;
         }
         let remote = self.input_conn.and_then(|conn| self.remote(conn));
-        for (index, event) in self.out.events.drain(..).enumerate() {
+        for event in self.out.events.drain(..) {
             if matches!(event, Event::ConfigSeen { .. } | Event::ConfigActivated { .. }) {
                 self.network.look_up_members(self.endpoint.membership());
             }
             self.reporter.record_event(self.now.mono, &event);
 
             if let Event::ClientRefused { conn, why } = &event
-                && self.endpoint.refusal_reason(index) == Some(Reason::LoginFailed)
+                && why.reason == Some(Reason::LoginFailed)
             {
-                log_failed_login(*conn, why);
+                log_failed_login(*conn, &why.text);
             } else {
                 self.event_logger.record(self.now.mono, &event, &self.endpoint, remote);
             }

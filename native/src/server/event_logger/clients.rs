@@ -80,6 +80,5 @@ fn explain(refusal: &Refusal, config: &Config) -> String {
             "it reads too slowly; more than {CLIENT_QUEUE_BYTES_MAX} bytes of watch events are waiting"
         ),
         RefusalCause::Unavailable(why) => why.clone(),
-        other => format!("{other:?}"),
     }
 }

@@ -76,7 +76,7 @@ impl Network {
 
         Ok(Network {
             sockets: config.sockets,
-            is_multi_address: config.core.rules.multi_address,
+            is_multi_address: config.core.features.multi_address,
             client_tls,
             peer_accept_mode,
             connector,

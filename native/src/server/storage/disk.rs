@@ -15,7 +15,7 @@ use std::time::Instant;
 use tracing::warn;
 use zablab_core::config::Compression;
 use zablab_core::config::dynamic::STATIC_FILE;
-use zablab_core::storage::mark::DURABLE_ZXID;
+use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::txnlog::BATCH_MAX;
 use zablab_core::storage::{FileId, FileOp, StorageDir};
 

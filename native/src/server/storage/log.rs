@@ -106,7 +106,7 @@ impl Log {
     /// Runs the next job. If it is a write, the writes queued after it join its batch.
     pub fn step(&mut self) -> Step {
         self.run_next().unwrap_or_else(|PersistError { ticket, error }| {
-            self.inbox.send(Event::Input(Input::PersistFailed { ticket, error }));
+            self.inbox.send(Event::Input(Input::PersistFailed { ticket, error: error.into() }));
             Step::Ended
         })
     }
@@ -546,7 +546,7 @@ mod tests {
         log.queue(vec![append(3)]);
         match next_input(&mut events).await {
             Input::PersistFailed { ticket: WriteSeq(1), error } => {
-                assert!(error.starts_with("cannot create "), "{error}");
+                assert!(error.text.starts_with("cannot create "), "{error}");
             }
             other => panic!("{other:?}"),
         }

@@ -26,7 +26,6 @@ const LIVE_RETRY_DELAY: Duration = Duration::from_millis(300);
 
 /// An error that prevents the data directory from being opened.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum OpenError {
     /// A file system operation failed.
     #[error(transparent)]
@@ -70,11 +69,12 @@ pub fn inspect(
 
     let Recovery { recovered, repairs, .. } = &mut verified.recovery;
     for file in dropped {
-        recovered.notes.push(if file == FileId::durable_mark() {
+        let note = if file == FileId::durable_mark() {
             format!("ignoring {file}, which is ahead of the log, but was copied or changed")
         } else {
             format!("removing the empty file {file}, which a standalone server does not need")
-        });
+        };
+        recovered.notes.push(note.into());
         repairs.insert(0, FileOp::Remove(file));
     }
     Ok(verified)
@@ -136,7 +136,8 @@ fn open_with_mode(
     let files = disk.list()?;
     let verified = inspect(disk, &files, config, standalone)?;
     let VerifiedRecovery { recovery, warnings, .. } = &verified;
-    for note in recovery.recovered.notes.iter().chain(&replaced_summary(disk, &files)) {
+    let notes = recovery.recovered.notes.iter().map(ToString::to_string);
+    for note in notes.chain(replaced_summary(disk, &files)) {
         info!("recovery: {note}");
     }
     let last = recovery.recovered.database.last_zxid;

@@ -83,7 +83,10 @@ pub fn error_json(error: &CliError) -> Value {
     let (code, path) = match error {
         CliError::Refused { code, path } => (*code, path),
         CliError::Lost { code, path } => (code.to_wire(), path),
-        CliError::Usage(_) | CliError::NotConnected | CliError::Failed(_) => {
+        CliError::UnknownCommand(_)
+        | CliError::Usage(_)
+        | CliError::NotConnected
+        | CliError::Failed(_) => {
             return json!({ "error": { "message": error.to_string() } });
         }
     };

@@ -5,16 +5,15 @@
 //! test finds every detectable bug with the search that is chosen here.
 
 use zablab_core::injected_bugs::{Bug, Bugs, Definition};
-use zablab_sim::bugs::BugSet;
 
 /// Returns the largest number of servers that one of these bugs needs.
-pub(crate) fn servers_for(bugs: BugSet) -> u32 {
+pub(crate) fn servers_for(bugs: Bugs) -> u32 {
     let needed = definitions(bugs).map(|bug| bug.search_servers);
     needed.max().unwrap_or(Definition::DEFAULT_SEARCH_SERVERS)
 }
 
 /// Returns the faults that show these bugs, as a value of `--faults`.
-pub(crate) fn faults_for(bugs: BugSet) -> String {
+pub(crate) fn faults_for(bugs: Bugs) -> String {
     let mut names = Vec::new();
     for name in definitions(bugs).flat_map(|bug| bug.search_faults.split(',')) {
         if !names.contains(&name) {
@@ -29,7 +28,7 @@ pub(crate) fn why_undetectable(id: &str) -> Option<&'static str> {
     Bug::from_id(id)?.definition().undetectable
 }
 
-fn definitions(bugs: BugSet) -> impl Iterator<Item = &'static Definition> {
+fn definitions(bugs: Bugs) -> impl Iterator<Item = &'static Definition> {
     Bugs::from(bugs).iter().map(Bug::definition)
 }
 
@@ -37,9 +36,9 @@ fn definitions(bugs: BugSet) -> impl Iterator<Item = &'static Definition> {
 mod tests {
     use super::*;
 
-    fn bugs(names: &[&str]) -> BugSet {
-        let each = names.iter().map(|name| name.parse::<BugSet>().expect("a known bug"));
-        each.fold(BugSet::default(), BugSet::union)
+    fn bugs(names: &[&str]) -> Bugs {
+        let each = names.iter().map(|name| name.parse::<Bugs>().expect("a known bug"));
+        each.fold(Bugs::default(), Bugs::union)
     }
 
     #[test]

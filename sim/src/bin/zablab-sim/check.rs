@@ -6,10 +6,10 @@ use std::time::Instant;
 
 use clap::Args;
 use serde_json::{Value, json};
-use zablab_sim::bugs::BugSet;
+use zablab_core::injected_bugs::Bugs;
+use zablab_sim::Step;
 use zablab_sim::check::{self, Bounds, SearchResult};
-use zablab_sim::current::Step;
-use zablab_sim::current::script::actions::ClientNames;
+use zablab_sim::script::actions::ClientNames;
 
 use crate::failure_trace::print_steps;
 use crate::{bug_set, round_seconds};
@@ -31,16 +31,16 @@ pub(crate) struct Options {
     #[arg(long, value_name = "N", default_value_t = Bounds::default().writes)]
     writes: u32,
     /// Stop after this many states.
-    #[arg(long = "max-states", alias = "states", value_name = "N")]
+    #[arg(long = "max-states", value_name = "N")]
     #[arg(default_value_t = Bounds::default().states, hide_default_value = true)]
     states: u64,
     /// Also explore the interleavings within elections. By default, each election runs to
     /// completion before any other step.
-    #[arg(long, alias = "whole-election")]
+    #[arg(long)]
     explore_elections: bool,
     /// Inject a known bug into the servers. Can be repeated.
     #[arg(long = "bug", value_name = "NAME")]
-    bugs: Vec<BugSet>,
+    bugs: Vec<Bugs>,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,

@@ -7,10 +7,10 @@ use zablab_core::departure::Departure;
 use zablab_core::injected_bugs::Bug;
 use zablab_core::types::{MonoTime, Zxid};
 use zablab_core::wire::client::ErrorCode;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::sentence::{Args, SentenceArg, Statement};
-use zablab_sim::lab::frames::{ClientFateFrame, EndingFrame, MessageId, StageFrame};
+use zablab_sim::frames::sentence::{Args, SentenceArg, Statement};
+use zablab_sim::frames::{ClientFateFrame, EndingFrame, MessageId, StageFrame};
 use zablab_sim::lab::transcript::Names;
+use zablab_sim::simulation::ids::Host;
 use zablab_sim::why::Phrase;
 
 const BUNDLES: [&str; 6] = [

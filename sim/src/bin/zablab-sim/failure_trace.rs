@@ -2,11 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use zablab_sim::World;
-use zablab_sim::current::script::actions::ClientNames;
-use zablab_sim::current::{Step, step_text};
-use zablab_sim::lab::frames::{FrameBuilder, MessageFrame};
-use zablab_sim::link::Segment;
+use zablab_sim::frames::{FrameBuilder, MessageFrame, step_text};
+use zablab_sim::script::actions::ClientNames;
+use zablab_sim::simulation::link::Segment;
+use zablab_sim::{Step, World};
 
 /// Replays `steps` on `world` and prints the last `count` of them, numbered from the start.
 pub(crate) fn print_steps(world: World, steps: &[Step], clients: &ClientNames, count: usize) {
@@ -63,19 +62,17 @@ fn describe_message(message: &MessageFrame) -> String {
 
 #[cfg(test)]
 mod tests {
-    use zablab_sim::bugs::BugSet;
     use zablab_sim::check::{self, Bounds};
-    use zablab_sim::current::script::parse_action;
-    use zablab_sim::current::zlab::ExactStep;
+    use zablab_sim::formats::zlab::ExactStep;
+    use zablab_sim::script::parse_action;
 
     use super::*;
 
     #[test]
     fn counterexample_lines_are_valid_actions_or_steps() {
-        let bugs = BugSet::default().with("M32".parse().expect("a known bug"));
+        let bugs = "M32".parse().expect("a known bug");
         let bounds = Bounds { bugs, ..Bounds::default() };
         let (_, steps) = check::search(&bounds, |_| {}).failure.expect("the bug is found");
-        let steps: Vec<Step> = steps.into_iter().map(Step::from).collect();
         let lines = describe_steps(check::initial_world(&bounds), &steps, &ClientNames::new());
         assert_eq!(lines[0], "start 1");
         assert!(lines.iter().any(|line| line.contains("# NEWLEADER (1,0) s")), "{lines:#?}");

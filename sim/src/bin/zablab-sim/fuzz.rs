@@ -14,15 +14,13 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use serde_json::{Value, json};
 use zablab_cli::{DurationParser, Unit};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::fuzz::{
-    self, Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult,
-};
-use zablab_sim::current::script::spelling::current_fault_name;
-use zablab_sim::current::{trace_json, zlab};
-use zablab_sim::fingerprint::Fnv;
+use zablab_core::injected_bugs::Bugs;
+use zablab_sim::formats::zlab;
+use zablab_sim::fuzz::{Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult};
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::why;
+use zablab_sim::legacy::keywords::current_fault_name;
+use zablab_sim::simulation::fingerprint::Fnv;
+use zablab_sim::{fuzz, trace_json, why};
 
 use crate::english::{EndingText, English};
 use crate::failure_trace::print_steps;
@@ -65,7 +63,7 @@ pub(crate) struct Options {
     /// Inject a known bug into the servers, and choose the servers and faults that can show it. Can
     /// be repeated.
     #[arg(long = "bug", value_name = "NAME")]
-    bugs: Vec<BugSet>,
+    bugs: Vec<Bugs>,
     /// Faults to inject: everything, all, none, or a comma-separated list of names. "everything"
     /// selects every fault listed below. "all" selects the independent ones, without sites,
     /// durations and the incidents from damage-voter on [default: all, or those that --bug needs]
@@ -76,14 +74,14 @@ pub(crate) struct Options {
     #[arg(value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: u16,
     /// Fail unless every enabled coverage point is hit at least N times.
-    #[arg(long, alias = "at-least", value_name = "N", default_value_t = 0)]
+    #[arg(long, value_name = "N", default_value_t = 0)]
     min_coverage: u64,
     /// Directory for the first failing schedule, saved as a `.zlab` file for `replay` and the lab.
     /// The schedule is minimized first, unless it edits zoo.cfg or restores a backup.
     #[arg(long, value_name = "DIR", default_value = ".", value_parser = parse_directory)]
     out: PathBuf,
     /// Base URL of the lab, used to print a link to the failure. No request is sent to it.
-    #[arg(long, alias = "page", value_name = "URL", default_value = "http://127.0.0.1:8080/")]
+    #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8080/")]
     #[arg(value_parser = parse_lab_url)]
     lab_url: String,
     /// Print the result as JSON.
@@ -482,7 +480,7 @@ mod tests {
                 .find(|params| fuzz::run(*params).failure.is_some());
             let params = failing.unwrap_or_else(|| panic!("{id} needs search settings in its row"));
 
-            let without_bug = fuzz::run(FuzzParams { bugs: BugSet::default(), ..params });
+            let without_bug = fuzz::run(FuzzParams { bugs: Bugs::default(), ..params });
             assert_eq!(without_bug.failure, None, "{id} is not the cause");
         }
     }

@@ -5,12 +5,14 @@ use std::io::Read;
 use std::path::Path;
 
 use zablab_core::config::Revision;
-use zablab_sim::current::rerun;
-use zablab_sim::current::script::ast::{Command, Given};
-use zablab_sim::current::script::suggest::suggest_for;
-use zablab_sim::current::script::{self, Script};
-use zablab_sim::current::zlab::{self, RecordedRun};
 use zablab_sim::formats::input::{DecodedText, TextKind, decode_text, identify};
+use zablab_sim::formats::zlab;
+use zablab_sim::formats::zlab::RecordedRun;
+use zablab_sim::runs::rerun;
+use zablab_sim::script;
+use zablab_sim::script::Script;
+use zablab_sim::script::ast::{Command, Given};
+use zablab_sim::script::suggest::suggest_for;
 use zablab_sim::why::Source;
 
 /// The size in bytes of the largest file that is read. No script, link or `.zlab` file is larger.

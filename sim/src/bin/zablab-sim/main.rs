@@ -13,7 +13,6 @@ mod failure_trace;
 mod fuzz;
 mod input;
 mod narrate;
-mod old_ids;
 mod replay;
 mod replay_recording;
 mod run;
@@ -25,9 +24,9 @@ use std::process::ExitCode;
 use clap::{Parser, Subcommand};
 use mimalloc::MiMalloc;
 use zablab_cli::{Example, Group, Overview, WithOverview};
-use zablab_sim::bugs::BugSet;
-use zablab_sim::current::fuzz::{Kind, fault_aliases};
-use zablab_sim::current::script::spelling::current_fault_name;
+use zablab_core::injected_bugs::Bugs;
+use zablab_sim::fuzz::{Kind, fault_aliases};
+use zablab_sim::legacy::keywords::current_fault_name;
 
 #[global_allocator]
 static ALLOCATOR: MiMalloc = MiMalloc;
@@ -123,7 +122,7 @@ fn faults_help() -> String {
 }
 
 fn bugs_help() -> String {
-    format!("Bugs:\n  {}", wrap_list(BugSet::ALL.names()))
+    format!("Bugs:\n  {}", wrap_list(Bugs::ALL.names()))
 }
 
 /// Joins words with commas and wraps them into indented lines.
@@ -144,8 +143,8 @@ fn wrap_list<'a>(words: impl Iterator<Item = &'a str>) -> String {
     lines.join("\n  ")
 }
 
-fn bug_set(bugs: &[BugSet]) -> BugSet {
-    bugs.iter().fold(BugSet::default(), |set, bug| set.union(*bug))
+fn bug_set(bugs: &[Bugs]) -> Bugs {
+    bugs.iter().fold(Bugs::default(), |set, bug| set.union(*bug))
 }
 
 /// Rounds a duration in seconds to one decimal place.
@@ -161,34 +160,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn legacy_flags_are_hidden_aliases() {
-        for (command, legacy, current, value) in [
-            ("fuzz", "--at-least", "--min-coverage", Some("2")),
-            ("fuzz", "--page", "--lab-url", Some("http://localhost:1/")),
-            ("check", "--whole-election", "--explore-elections", None),
-            ("check", "--states", "--max-states", Some("9")),
-        ] {
-            let parse = |flag| {
-                let args = ["zablab-sim", command, flag].into_iter().chain(value);
-                format!("{:?}", Cli::try_parse_from(args).expect(flag))
-            };
-            assert_eq!(parse(legacy), parse(current));
-            let help = Cli::try_parse_from(["zablab-sim", command, "--help"]).expect_err("help");
-            let help = help.to_string();
-            assert!(help.contains(current) && !help.contains(legacy), "{help}");
-        }
-    }
-
-    #[test]
     fn accepts_command_lines_of_earlier_releases() {
         for line in [
             "fuzz",
-            "fuzz --servers 5 --seed 7 --runs 1000 --jobs 2 --at-least 1 --json",
+            "fuzz --servers 5 --seed 7 --runs 1000 --jobs 2 --min-coverage 1 --json",
             "fuzz --seconds 60 --faults crash,cut --out . --trace --hash",
             "fuzz --bug M32 --bug m30 --faults none --seed 1 --seed 2",
             "replay --json --trace zablab-L4-3.zlab",
             "run --trace --rewrite lessons/scenarios/sync lessons/course/write-path",
-            "check --servers 2 --crashes 1 --epochs 2 --writes 1 --whole-election --states 9",
+            "check --servers 2 --crashes 1 --epochs 2 --writes 1 --explore-elections --max-states 9",
             "check --json",
         ] {
             let words = std::iter::once("zablab-sim").chain(line.split(' '));

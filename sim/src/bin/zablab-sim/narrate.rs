@@ -5,7 +5,7 @@ use std::path::Path;
 use zablab_core::departure::Departure;
 use zablab_core::text::pasted::is_invisible;
 use zablab_core::types::MonoTime;
-use zablab_sim::lab::frames::sentence::Statement;
+use zablab_sim::frames::sentence::Statement;
 use zablab_sim::lab::transcript::{Outcome, Transcript};
 
 use crate::english::English;

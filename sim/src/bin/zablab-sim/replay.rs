@@ -5,8 +5,8 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::json;
-use zablab_sim::current::script::{self, Replay};
-use zablab_sim::current::{rerun, trace_json};
+use zablab_sim::runs::{Replay, rerun};
+use zablab_sim::{runs, trace_json};
 
 use crate::input::{self, Input};
 use crate::replay_recording::{self, violation_json};
@@ -35,7 +35,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     };
 
     let converted = rerun::convert_run(&run);
-    let opened = script::open(converted.as_ref().unwrap_or(&run));
+    let opened = runs::open(converted.as_ref().unwrap_or(&run));
     let Replay { played, same, .. } = opened.map_err(|error| at(&error))?;
     let is_rerun = converted.is_some();
 

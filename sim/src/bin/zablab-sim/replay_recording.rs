@@ -8,10 +8,9 @@ use std::process::ExitCode;
 
 use serde_json::{Value, json};
 use zablab_core::recording::FILE_HEADER;
-use zablab_sim::Host;
-use zablab_sim::current::recorded::{self, FILE_LEN_MAX, Marker, Replay, StopReason};
-use zablab_sim::current::trace_json;
 use zablab_sim::invariants::Violation;
+use zablab_sim::recorded::{FILE_LEN_MAX, Marker, Replay, StopReason};
+use zablab_sim::{Host, recorded, trace_json};
 
 /// Returns the content of a file, if it begins like a recording of any version.
 pub(crate) fn read(path: &Path) -> Option<Vec<u8>> {

@@ -7,18 +7,20 @@ use std::process::ExitCode;
 use clap::Args;
 use zablab_core::config::Revision;
 use zablab_core::text::pasted::describe;
-use zablab_sim::current::rerun::{self, ConvertedScript};
-use zablab_sim::current::script::suggest::lookalikes_in_paths;
-use zablab_sim::current::script::{self, CompletedRun, Failure, RunError, Script};
-use zablab_sim::current::zlab::{self, RecordedRun};
-use zablab_sim::current::{TraceEvent, trace_json};
 use zablab_sim::formats::input::DecodedText;
+use zablab_sim::formats::zlab;
+use zablab_sim::formats::zlab::RecordedRun;
 use zablab_sim::lab::messages::Problem;
 use zablab_sim::lab::record_with_story;
 use zablab_sim::lab::transcript::Transcript;
+use zablab_sim::runs::rerun::ConvertedScript;
+use zablab_sim::runs::{CompletedRun, RunError, rerun};
+use zablab_sim::script::suggest::lookalikes_in_paths;
+use zablab_sim::script::{Failure, Script};
+use zablab_sim::{TraceEvent, runs, script, trace_json};
 
 use crate::input::{self, Input};
-use crate::{narrate, old_ids};
+use crate::narrate;
 
 /// Arguments of `run`.
 #[derive(Debug, Args)]
@@ -47,10 +49,7 @@ pub(crate) struct Options {
 /// Returns an error if no script is found.
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let mut paths = Vec::new();
-    let requested: Vec<PathBuf> =
-        options.paths.iter().flat_map(|it| old_ids::resolve(it)).collect();
-
-    for path in &requested {
+    for path in &options.paths {
         if is_template(path) {
             eprintln!("{}: skipped: exercise templates cannot be run directly", path.display());
             continue;
@@ -130,13 +129,13 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
     if !(options.rewrite && input::names_latest_revision(&script))
         && let Some(converted) = rerun::convert_script(&script)
     {
-        print_warnings(path, &script::play_with_warnings(&converted.script, false).1);
+        print_warnings(path, &runs::play_with_warnings(&converted.script, false).1);
         if !input::names_latest_revision(&script) {
             warn_about_old_revision(path, options)?;
         }
         return report_rerun(path, text, &converted, options);
     }
-    let (result, warnings) = script::play_with_warnings(&script, !options.rewrite);
+    let (result, warnings) = runs::play_with_warnings(&script, !options.rewrite);
     print_warnings(path, &warnings);
     let played = match result {
         Ok(played) => played,
@@ -193,7 +192,7 @@ fn run_recording(path: &Path, run: &RecordedRun, options: &Options) -> Result<St
     }
 
     let run = converted.as_ref().unwrap_or(run);
-    let opened = script::open(run).map_err(|failure| failure.to_string())?;
+    let opened = runs::open(run).map_err(|failure| failure.to_string())?;
     print_trace(&opened.played.events, options);
     print_narration(path, options, None, || Transcript::from_run(run));
     print_link(options, || run.clone())?;
@@ -210,7 +209,7 @@ fn summary(played: &CompletedRun) -> String {
 }
 
 fn rewrite(path: &Path, text: &str, script: &Script, played: &CompletedRun) -> Result<(), String> {
-    let rewritten = script::rewrite(text, script, played);
+    let rewritten = runs::rewrite(text, script, played);
     fs::write(path, rewritten).map_err(|error| error.to_string())
 }
 

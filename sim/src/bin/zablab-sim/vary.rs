@@ -6,8 +6,8 @@ use std::process::ExitCode;
 
 use clap::{ArgGroup, Args, ValueEnum};
 use serde_json::{Value, json};
-use zablab_sim::current::script::spelling::current_fault_name;
 use zablab_sim::lab::transcript::Names;
+use zablab_sim::legacy::keywords::current_fault_name;
 use zablab_sim::why::Phrase;
 use zablab_sim::why::sweep::{
     self, Band, Measure, Note, Question, SweepPoint, SweepResult, Tone, Topic, VariableName,

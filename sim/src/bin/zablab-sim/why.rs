@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::{Value, json};
-use zablab_sim::lab::frames::EndingFrame;
+use zablab_sim::frames::EndingFrame;
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::why::{self, Explanation, HarmChoice, Phrase, Suspect, Verdict};
 

@@ -65,9 +65,9 @@ mod tests {
     use crate::formats::zlab::moves::{ExactStep, Move};
     use crate::formats::zlab::run::{Branch, BranchPosition};
     use crate::formats::zlab::share_link::{from_link, to_link};
-    use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
     use crate::script::parsing::parse::{parse_action, parse_syntax};
     use crate::script::syntax::ast::{Command, Given};
+    use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 
     fn example() -> RecordedRun {
         let given = parse_syntax("given servers 5\ngiven seed 7\n").expect("valid script text");
@@ -85,7 +85,7 @@ mod tests {
             ExactStep::CompleteIo { server: ServerId(1) },
             ExactStep::CompleteSnapshot { server: ServerId(1) },
             ExactStep::Hold { lane, seq: 4 },
-            ExactStep::Lose { lane, seq: 5 },
+            ExactStep::Drop { lane, seq: 5 },
             ExactStep::Release { lane },
             ExactStep::Reset { link: LinkId(12) },
         ];
@@ -134,7 +134,7 @@ mod tests {
     #[test]
     fn content_has_current_keywords_and_accepts_legacy_ones() {
         let mut run = example();
-        run.given.push(Given::Window(3));
+        run.given.push(Given::CommitLogCount(3));
         run.branches[1]
             .moves
             .push(Move::Act(parse_action("partition 1->2").expect("a valid action")));

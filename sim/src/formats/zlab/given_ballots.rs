@@ -8,9 +8,9 @@ use zablab_core::paxos::PaxosCommand;
 
 use super::moves::Move;
 use super::run::Branch;
-use crate::old_revisions;
 use crate::script::Action;
 use crate::script::syntax::ast::{Given, ServerSelector};
+use crate::simulation::old_revisions;
 
 /// The line that follows the `given` lines if the proposers remember their ballots.
 pub(super) const MARKER: &str = "rounds remembered";

@@ -5,15 +5,14 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use zablab_core::types::ServerId;
 
-use crate::ids::{HalfConnectionId, Host, LinkId};
 use crate::legacy::keywords::current_keyword;
 use crate::script::Action;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId};
 use crate::simulation::step::Step;
 
 /// One entry of a recorded run.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Move {
     /// The scheduler takes this many steps.
     Auto(u64),
@@ -34,7 +33,7 @@ pub enum ExactStep {
     CompleteIo { server: ServerId },
     CompleteSnapshot { server: ServerId },
     Hold { lane: HalfConnectionId, seq: u64 },
-    Lose { lane: HalfConnectionId, seq: u64 },
+    Drop { lane: HalfConnectionId, seq: u64 },
     Release { lane: HalfConnectionId },
     Reset { link: LinkId },
     Duplicate { lane: HalfConnectionId, seq: u64 },
@@ -51,7 +50,7 @@ impl From<ExactStep> for Step {
             ExactStep::CompleteIo { server } => Step::CompleteIo { server },
             ExactStep::CompleteSnapshot { server } => Step::CompleteSnapshot { server },
             ExactStep::Hold { lane, seq } => Step::from(Fault::Hold { lane, seq }),
-            ExactStep::Lose { lane, seq } => Step::from(Fault::Lose { lane, seq }),
+            ExactStep::Drop { lane, seq } => Step::from(Fault::Drop { lane, seq }),
             ExactStep::Release { lane } => Step::from(Fault::Release { lane }),
             ExactStep::Reset { link } => Step::from(Fault::Reset { link }),
             ExactStep::Duplicate { lane, seq } => Step::from(Fault::Duplicate { lane, seq }),
@@ -72,7 +71,7 @@ impl ExactStep {
                 parse_message_id(object).map(|(lane, seq)| ExactStep::Deliver { lane, seq })
             }
             "hold" => parse_message_id(object).map(|(lane, seq)| ExactStep::Hold { lane, seq }),
-            "drop" => parse_message_id(object).map(|(lane, seq)| ExactStep::Lose { lane, seq }),
+            "drop" => parse_message_id(object).map(|(lane, seq)| ExactStep::Drop { lane, seq }),
             "duplicate" => {
                 parse_message_id(object).map(|(lane, seq)| ExactStep::Duplicate { lane, seq })
             }
@@ -121,7 +120,7 @@ impl fmt::Display for ExactStep {
             ExactStep::CompleteIo { server } => write!(f, "complete-io {server}"),
             ExactStep::CompleteSnapshot { server } => write!(f, "complete-snapshot {server}"),
             ExactStep::Hold { lane, seq } => write!(f, "hold {}", message(lane, seq)),
-            ExactStep::Lose { lane, seq } => write!(f, "drop {}", message(lane, seq)),
+            ExactStep::Drop { lane, seq } => write!(f, "drop {}", message(lane, seq)),
             ExactStep::Release { lane } => write!(f, "release {}", name(lane)),
             ExactStep::Reset { link } => write!(f, "reset {}", link.0),
             ExactStep::Duplicate { lane, seq } => write!(f, "duplicate {}", message(lane, seq)),
@@ -170,7 +169,7 @@ impl Move {
     }
 
     /// Returns the number of positions that this move spans.
-    pub fn units(&self) -> u64 {
+    pub(crate) fn units(&self) -> u64 {
         match self {
             Move::Auto(steps) => *steps,
             Move::Act(_) | Move::Step(_) => 1,

@@ -6,7 +6,6 @@ use crate::script::syntax::ast::Given;
 
 /// A recorded run that can be replayed.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct RecordedRun {
     /// The Zablab version that recorded the run.
     pub core: String,
@@ -25,12 +24,11 @@ pub struct RecordedRun {
     /// The hash of the trace up to the cursor.
     pub hash: u64,
     /// The texts of the run, if it is a story.
-    pub(crate) story: Option<Story>,
+    pub story: Option<Story>,
 }
 
 /// A sequence of moves that continues from the initial state or from an earlier branch.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Branch {
     /// The fork point in an earlier branch, or `None` for the first branch.
     pub from: Option<BranchPosition>,

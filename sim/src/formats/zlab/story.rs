@@ -4,7 +4,7 @@ use std::fmt::{self, Display, Formatter};
 
 /// The commented marks of a script. Positions are on the first branch, in ascending order.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub(crate) struct Story {
+pub struct Story {
     /// May be empty.
     pub(crate) title: String,
     pub(crate) marks: Vec<StoryMark>,

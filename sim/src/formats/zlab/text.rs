@@ -4,14 +4,12 @@ use std::fmt::Write as _;
 
 use zablab_core::text::shorten;
 
-use super::given_ballots;
 use super::moves::Move;
 use super::run::{Branch, BranchPosition, RecordedRun};
 use super::story::{Story, StoryMark};
-use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX};
+use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX, given_ballots};
 use crate::script::parsing::parse::parse_line;
-use crate::script::syntax::ast::Command;
-use crate::script::syntax::ast::Given;
+use crate::script::syntax::ast::{Command, Given};
 use crate::script::{LINE_LEN_MAX, LINES_MAX, ParseError, RequestBudget};
 
 /// The first line of the content.
@@ -159,7 +157,7 @@ impl<'a> Lines<'a> {
             match parse_line(line) {
                 Ok(Command::Given(given)) => all.push(given),
                 Ok(_) => {}
-                Err(error) => return self.error_at_previous(&error.expected.in_full()),
+                Err(error) => return self.error_at_previous(&error.expected.to_string()),
             }
         }
         Ok(all)

@@ -10,11 +10,11 @@ use crate::frames::reconfig;
 use crate::frames::sentence::{Importance, Operation, Sentence, Statement, caption_index};
 use crate::frames::step_context::StepContext;
 use crate::frames::sync_frame::DiscardFrame;
-use crate::ids::Host;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::history::{PendingWrite, WriteProgress};
+use crate::simulation::world::history::{PendingWrite, WriteProgress};
 
 /// The most interrupted writes whose outcomes fit in one caption.
 const OUTCOMES_MAX: usize = 2;
@@ -238,7 +238,8 @@ fn is_lasting_crash(step: &Step) -> bool {
 
 /// Describes the whole partition of a client, which is injected one link at a time.
 fn client_partition(scene: &StepContext<'_>, step: &Step) -> Option<Statement> {
-    let (Fault::Cut { a, b } | Fault::CutOneWay { from: a, to: b }) = step.fault()? else {
+    let (Fault::Partition { a, b } | Fault::PartitionOneWay { from: a, to: b }) = step.fault()?
+    else {
         return None;
     };
     let client = [a, b].into_iter().find(|host| matches!(host, Host::Client(_)))?;

@@ -12,7 +12,7 @@ use super::BeatKind;
 use super::step_notes::{About, Arrival, Content, Decision};
 use crate::frames::message_id::MessageId;
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::EventKind;
 
 /// Returns what a step has delivered.

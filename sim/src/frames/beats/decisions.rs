@@ -12,7 +12,7 @@ use crate::frames::overview::{EnsembleFrame, EnsemblePhase};
 use crate::frames::sentence::{Importance, LessonCue, Sentence as S, Statement, Subject};
 use crate::frames::step_context::StepContext;
 use crate::frames::sync_frame::DiscardFrame;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
 

@@ -14,7 +14,7 @@ use crate::frames::overview::VoteField;
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::step_context::StepContext;
 use crate::frames::votes::{first_difference, vote_for_self, vote_sort_key};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::EventKind;
 
 /// Returns the decision that a sentence about the election of `sid` states, if any.

@@ -17,7 +17,7 @@ use crate::frames::frame::{Frame, MessageOutcome};
 use crate::frames::message_id::MessageId;
 use crate::frames::overview::SituationFrame;
 use crate::frames::sentence::{Statement, Subject, caption_index};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// The most arrivals that are kept for a later decision.
 const INBOX_MAX: usize = 96;

@@ -9,7 +9,7 @@ use zablab_core::types::MonoTime;
 use super::captions::is_critical;
 use super::{BeatKind, SETTLED_MS};
 use crate::frames::sentence::{Sentence, Statement};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// More calls than this without a pause are a workload, and not a user's single actions.
 const SINGLE_CALLS_MAX: u32 = 3;

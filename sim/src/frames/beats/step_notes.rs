@@ -6,7 +6,7 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::BeatKind;
 use crate::frames::message_id::MessageId;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// What a step decides. Its caption is the frame's `summary`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -10,12 +10,12 @@ use zablab_core::types::{MonoTime, Path};
 
 use super::clients::STUCK_US;
 use super::{HarmKind, State, general};
-use crate::client::{Call, Client};
 use crate::frames::frame::{ClientState, WatchFrame, WatchType};
 use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Group, Sentence, Statement};
-use crate::ids::{ClientId, Host};
-use crate::world::World;
+use crate::simulation::client::{Call, Client};
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
 
 /// A recipe that has long been waiting for a notification, without a timeout.
 struct Wait<'a> {

@@ -9,8 +9,8 @@ use crate::frames::occurrence::Period;
 use crate::frames::overview::{EndingFrame, WaitFrame};
 use crate::frames::sentence::{Operation, Sentence, Statement};
 use crate::frames::situation::lacks_usable_server;
-use crate::ids::Host;
-use crate::world::history::WriteProgress;
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::WriteProgress;
 
 /// A client that has been waiting for this long is stuck. A failover takes well under a second.
 pub(super) const STUCK_US: u64 = 3_000_000;

@@ -7,8 +7,8 @@ use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{Operation, Sentence, Statement};
 use crate::frames::situation::Obstacles;
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
-use crate::world::history::{AcknowledgedWrite, Loss};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::{AcknowledgedWrite, Loss};
 
 pub(super) fn lost_write(state: &State<'_>) -> Vec<EndingFrame> {
     let scene = state.scene;

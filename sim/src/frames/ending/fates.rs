@@ -3,9 +3,9 @@
 use super::{State, general};
 use crate::frames::overview::ClientFateFrame;
 use crate::frames::sentence::{Decimal, Group, Possessions, Sentence, Statement};
-use crate::ids::Host;
-use crate::world::fates::{Awareness, Fate, SessionOutcome, WatchOutcome};
-use crate::world::history::sessions::{Holdings, Recovery};
+use crate::simulation::ids::Host;
+use crate::simulation::world::fates::{Awareness, Fate, SessionOutcome, WatchOutcome};
+use crate::simulation::world::history::sessions::{Holdings, Recovery};
 
 /// With more lines than this, the clients that have fared alike share one.
 const SEPARATE_LINES_MAX: usize = 5;

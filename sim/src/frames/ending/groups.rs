@@ -3,7 +3,7 @@
 use super::general;
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{Group, Sentence, SentenceArg, Statement};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// Joins the ids of the harms that one ending states. No znode path contains it.
 const ID_SEPARATOR: char = '\n';

@@ -26,9 +26,9 @@ use super::occurrence::{Occurrence, SHORTENING_MIN_US};
 use super::overview::{EndingFrame, EnsembleFrame, Severity, SituationFrame, WaitFrame};
 use super::sentence::{Decimal, Group, Sentence, Statement};
 use super::step_context::StepContext;
-use crate::ids::Host;
-use crate::world::World;
-use crate::world::history::Relation;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
+use crate::simulation::world::history::Relation;
 pub(crate) use kind::HarmKind;
 #[cfg(test)]
 pub(crate) use violations::sentences_of_violation;

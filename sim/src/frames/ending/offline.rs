@@ -7,8 +7,8 @@ use super::{HarmKind, State, general, seconds};
 use crate::frames::occurrence::{Occurrence, Period};
 use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::Sentence;
-use crate::ids::Host;
-use crate::world::history::{OfflinePeriod, ServerProblem};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::{OfflinePeriod, ServerProblem};
 
 /// Finds the periods that are over. A lost session is the worse harm of the same period.
 pub(super) fn past(state: &State<'_>) -> Vec<EndingFrame> {

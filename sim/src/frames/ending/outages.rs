@@ -13,9 +13,9 @@ use crate::frames::overview::{EndingFrame, StageFrame};
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::situation::ack_delays;
 use crate::frames::snapshot_work::snapshot_time;
-use crate::ids::Host;
 use crate::simulation::data_size::SnapshotWork;
-use crate::world::history::{LeaderLoss, Outage, OutageCause, Stage};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::{LeaderLoss, Outage, OutageCause, Stage};
 
 /// An earlier outage must not count as the present one in a rerun, so it has an id of its own.
 const PAST_OUTAGE_ID: &str = "past-outage";

@@ -11,7 +11,7 @@ use crate::frames::narration::{drawn_state, outbid};
 use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Quorum, Sentence, Statement};
 use crate::frames::situation::Obstacles;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// Finds proposers that have preempted each other. One preemption is ordinary.
 pub(super) fn duel(state: &State<'_>) -> Vec<EndingFrame> {

@@ -11,8 +11,8 @@ use crate::frames::faults::{can_communicate, is_running};
 use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::situation::{Obstacles, explain_loop, explain_quorum_rule, why_down};
-use crate::ids::Host;
-use crate::world::history::{Stop, StopReason};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::{Stop, StopReason};
 
 /// A server that has not served for this long is stuck. An election takes well under a second.
 const STUCK_US: u64 = 4_000_000;

@@ -9,8 +9,8 @@ use crate::frames::frame::ClientState;
 use crate::frames::occurrence::Period;
 use crate::frames::overview::EndingFrame;
 use crate::frames::sentence::{Sentence, Statement};
-use crate::ids::Host;
-use crate::world::history::sessions::{Authority, LostSession, Silence};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::sessions::{Authority, LostSession, Silence};
 
 /// Finds the sessions whose expiry has deleted an ephemeral znode.
 pub(super) fn with_ephemerals(state: &State<'_>) -> Vec<EndingFrame> {

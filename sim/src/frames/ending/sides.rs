@@ -5,7 +5,7 @@ use zablab_core::types::ServerId;
 use super::{State, general};
 use crate::frames::faults::{can_communicate, is_running};
 use crate::frames::sentence::{Group, Sentence, Statement};
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// Returns `None` unless there are several sides, and no link works between any two of them.
 pub(super) fn describe_sides(state: &State<'_>) -> Option<Statement> {

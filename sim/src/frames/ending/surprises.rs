@@ -15,10 +15,10 @@ use crate::frames::occurrence::{Occurrence, Period};
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{ErrorNumber, Sentence, Statement};
 use crate::frames::situation::Obstacles;
-use crate::ids::Host;
 use crate::invariants::Invariant;
-use crate::world::World;
-use crate::world::history::{ExpectedWatch, FailedWrite, WriteProgress};
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
+use crate::simulation::world::history::{ExpectedWatch, FailedWrite, WriteProgress};
 
 pub(super) fn repeated_writes(state: &State<'_>) -> Vec<EndingFrame> {
     let mut endings = Vec::new();

@@ -13,9 +13,9 @@ use crate::frames::sentence::Sentence as S;
 use crate::frames::step_context::StepContext;
 use crate::frames::tallies::chosen_values;
 use crate::frames::violations::subject_of;
-use crate::ids::Host;
 use crate::invariants::{AcceptorFault, Invariant, Violation};
-use crate::world::history::ViolationContext;
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::ViolationContext;
 
 /// The kinds of harm, from the worst to the least.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +78,7 @@ fn endings(scene: &StepContext<'_>, includes: &dyn Fn(Invariant) -> bool) -> Vec
     for (index, violation) in scene.world.violations().iter().enumerate() {
         if includes(violation.invariant) {
             let context = contexts.get(index).copied().unwrap_or_default();
-            let (harm, ending) = describe(scene, violation, context);
+            let (harm, ending) = describe(violation, context);
             // Of equal harms, the earlier one usually causes the later one.
             let place = ranked.iter().take_while(|(other, _)| *other <= harm).count();
             ranked.insert(place, (harm, ending));
@@ -87,15 +87,10 @@ fn endings(scene: &StepContext<'_>, includes: &dyn Fn(Invariant) -> bool) -> Vec
     ranked.into_iter().map(|(_, ending)| ending).collect()
 }
 
-fn describe(
-    scene: &StepContext<'_>,
-    violation: &Violation,
-    context: ViolationContext,
-) -> (Harm, EndingFrame) {
+fn describe(violation: &Violation, context: ViolationContext) -> (Harm, EndingFrame) {
     let record = subject_of(violation);
     let zxid = record.unwrap_or_default();
-    let acceptor_fault = scene.world.checker().acceptor_fault();
-    let (harm, mechanism) = classify(violation, context, acceptor_fault, zxid);
+    let (harm, mechanism) = classify(violation, context, zxid);
     let (kind, sentence) = harm.describe(zxid);
 
     let server = violation.servers.first().map(|sid| Host::Server(*sid));
@@ -117,13 +112,9 @@ fn describe(
 
 /// Returns a violation's harm and mechanism, for the checker's tests, which have no world.
 #[cfg(test)]
-pub(crate) fn sentences_of_violation(
-    violation: &Violation,
-    context: ViolationContext,
-    acceptor_fault: Option<AcceptorFault>,
-) -> [S; 2] {
+pub(crate) fn sentences_of_violation(violation: &Violation, context: ViolationContext) -> [S; 2] {
     let zxid = subject_of(violation).unwrap_or_default();
-    let (harm, mechanism) = classify(violation, context, acceptor_fault, zxid);
+    let (harm, mechanism) = classify(violation, context, zxid);
     [harm.describe(zxid).1, mechanism]
 }
 
@@ -132,12 +123,7 @@ fn other_server(violation: &Violation) -> Option<Host> {
 }
 
 /// Returns a violation's harm and mechanism. An invariant has several if it has several checks.
-fn classify(
-    violation: &Violation,
-    context: ViolationContext,
-    acceptor_fault: Option<AcceptorFault>,
-    zxid: Zxid,
-) -> (Harm, S) {
+fn classify(violation: &Violation, context: ViolationContext, zxid: Zxid) -> (Harm, S) {
     use Invariant::*;
 
     let has_record = violation.record.is_some();
@@ -209,7 +195,7 @@ fn classify(
         (W3, _) => (Harm::UnreliableWatch, S::NotifiedNeedlessly),
         (W4, _) => (Harm::UnreliableWatch, S::NeverNotified),
 
-        (X1, _) => (Harm::TwoValuesPossible, acceptor_mechanism(acceptor_fault)),
+        (X1, _) => (Harm::TwoValuesPossible, acceptor_mechanism(violation.acceptor_fault)),
         (X2, _) => (Harm::TwoValuesPossible, S::ProposedOtherValue),
         (X3, _) => (Harm::TwoValues, S::SecondValueChosen),
         (X4, _) => (Harm::TwoValuesPossible, S::NumberReused),

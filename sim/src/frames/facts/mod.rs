@@ -15,9 +15,9 @@ use super::frame::{ClientFrame, ServerFrame};
 use super::log_entries::StoredLog;
 use super::overview::EndingFrame;
 use super::positions::Positions;
-use crate::ids::ClientId;
-use crate::world::World;
-use crate::world::history::lineage::Lineage;
+use crate::simulation::ids::ClientId;
+use crate::simulation::world::World;
+use crate::simulation::world::history::lineage::Lineage;
 
 /// The state that the facts are computed from.
 pub(super) struct Sources<'a> {

@@ -3,9 +3,9 @@
 
 use super::Sources;
 use crate::frames::fact_frames::{AcceptorValue, Holding, Overlaps, PaxosOverlap, ZabOverlap};
-use crate::paxos::RecordIo;
-use crate::world::World;
-use crate::world::history::quorums::{Election, Replica};
+use crate::simulation::paxos::RecordIo;
+use crate::simulation::world::World;
+use crate::simulation::world::history::quorums::{Election, Replica};
 
 impl From<Replica> for Holding {
     fn from(replica: Replica) -> Holding {

@@ -8,9 +8,9 @@ use zablab_core::types::{ServerId, SessionId};
 use super::Sources;
 use crate::frames::fact_frames::{SessionState, SessionStatus};
 use crate::frames::frame::{ClientFrame, ClientState, ServerFrame, SessionFrame};
-use crate::ids::Host;
-use crate::node::Node;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
 
 /// Everything that refers to one session.
 #[derive(Default)]

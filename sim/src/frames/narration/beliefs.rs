@@ -12,8 +12,8 @@ use crate::frames::frame::{ClaimFrame, ClientFrame, ServerFrame};
 use crate::frames::messages::in_flight_messages;
 use crate::frames::sentence::{Sentence as S, StaleRead, Statement};
 use crate::frames::step_context::StepContext;
-use crate::ids::{ClientId, Host};
-use crate::world::World;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
 
 /// Narrates that a new leader is established while `old` still acts as leader.
 pub(in crate::frames) fn narrate_deposed(old: &ServerFrame) -> Option<Statement> {

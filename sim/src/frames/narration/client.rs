@@ -6,12 +6,12 @@ use zablab_core::wire::client::{ErrorCode, EventType, OpCode, Response};
 
 use super::Choice::{self, Omitted, Restated, Routine, Summary};
 use super::{beliefs, value_text};
-use crate::client::Outcome;
 use crate::frames::frame::{CallFrame, ClaimFrame, ClientState};
 use crate::frames::sentence::{ErrorNumber, Operation, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::ids::{ClientId, Host};
-use crate::op::ClientOp;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::op::ClientOp;
 use crate::simulation::trace::EventKind;
 
 pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Choice {
@@ -26,13 +26,12 @@ pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Cho
         return Restated(S::ClientWithoutSession);
     }
 
-    if let Some(added) = op.added_trait() {
-        return Restated(S::ClientTraitAdded { value: added.name().to_owned() });
-    }
-
     match op {
         ClientOp::Recipe(command) => {
             Summary(S::RecipeStarted { recipe: recipe_text(command.verb.name(), &command.path) })
+        }
+        ClientOp::OnReconnect(added) => {
+            Restated(S::ClientTraitAdded { value: added.name().to_owned() })
         }
         ClientOp::Cli(line) if !calls => Restated(S::ClientCommand { command: line.clone() }),
         // The request has its own event.

@@ -7,8 +7,8 @@ use super::Choice::{self, Omitted, Restated, Summary};
 use crate::frames::sentence::Sentence as S;
 use crate::frames::snapshot_work::snapshot_time;
 use crate::frames::step_context::StepContext;
-use crate::old_revisions;
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::old_revisions;
 
 pub(super) fn started(scene: &StepContext<'_>, sid: ServerId, damage: Option<Reason>) -> Choice {
     Summary(match scene.up(sid).map_or(Zxid::ZERO, |up| up.last_logged) {

@@ -9,7 +9,7 @@ use super::Choice::{self, Detailed, Omitted, Restated, Routine, Summary};
 use crate::frames::frame::QuorumKind;
 use crate::frames::sentence::{Comparison, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::EventKind;
 
 /// The sender of a vote, its state when it sent the vote, and the vote.

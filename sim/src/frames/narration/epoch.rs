@@ -10,11 +10,11 @@ use crate::frames::frame::{QuorumKind, QuorumProgress, QuorumSlotState};
 use crate::frames::learner_sync::{committed_log, snap_reason};
 use crate::frames::sentence::{Sentence as S, SyncRange};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 pub(super) fn proposed(scene: &StepContext<'_>, sid: ServerId, epoch: Epoch) -> Choice {
     // The usual sentence states the correct rule.
-    let is_correct = !scene.world.bugs().has_bug(Bug::AcceptedEpochReused);
+    let is_correct = !scene.world.bugs().has(Bug::AcceptedEpochReused);
     match scene.majority(sid, QuorumKind::Promises) {
         Some(quorum) if is_correct => Summary(S::EpochProposed { epoch, quorum }),
         _ => Restated(S::EpochChosen { epoch }),

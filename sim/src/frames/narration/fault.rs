@@ -7,9 +7,9 @@ use super::Choice::{self, About, Omitted, Restated, Summary};
 use crate::frames::frame::MessageId;
 use crate::frames::sentence::{Decimal, Direction, MessageKey, Sentence as S, Sides};
 use crate::frames::step_context::StepContext;
-use crate::ids::{Host, PeerPort};
 use crate::script::syntax::actions::{Action, ClientNames};
 use crate::simulation::fault::{CorruptionTarget, Fault, FaultEffect};
+use crate::simulation::ids::{Host, PeerPort};
 use crate::simulation::trace::EventKind;
 
 pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
@@ -33,12 +33,12 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         Fault::Resume { host } => S::Resumed { host },
 
         Fault::HoldReads { server } => S::DiskReadsHeld { server },
-        Fault::WipeDisk { server } => S::DiskWiped { server },
+        Fault::Wipe { server } => S::DiskWiped { server },
         Fault::SlowDisk { server, sync_us } => S::DiskSlow { server, ms: ms(sync_us) },
         Fault::FailDisk { server } => S::DiskFailing { server },
         Fault::FillDisk { server, left } => S::DiskFilled { server, left },
         Fault::FreeDisk { server } => S::DiskFreed { server },
-        Fault::CopyDisk { server } => S::DiskCopied { server },
+        Fault::BackupDisk { server } => S::DiskCopied { server },
         Fault::RestoreDisk { server } => S::DiskRestored { server },
         Fault::FlipByte { server, of, .. } => corruption(server, of),
 
@@ -50,15 +50,15 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
             S::ClockDrifting { server, percent }
         }
 
-        Fault::Cut { a, b } => return partition(scene, a, b),
+        Fault::Partition { a, b } => return partition(scene, a, b),
         Fault::Heal { a, b } => S::LinkHealed { a, b },
         Fault::HealAll => S::HealedAll,
-        Fault::CutOneWay { from, to }
+        Fault::PartitionOneWay { from, to }
             if scene.world.net().is_link_blocked(to, from) && end(from, to) == end(to, from) =>
         {
             S::LinkBlocked { a: from, b: to }
         }
-        Fault::CutOneWay { from, to } => S::DirectionBlocked { link: link(from, to) },
+        Fault::PartitionOneWay { from, to } => S::DirectionBlocked { link: link(from, to) },
         Fault::Firewall { from, to } => S::FirewallAdded { link: link(from, to) },
         Fault::HealOneWay { from, to } => S::DirectionHealed { link: link(from, to) },
         Fault::BlockPort { server, port } => {
@@ -67,17 +67,17 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         Fault::UnblockPort { server, port } => {
             return About(Host::Server(server), port_opened(port));
         }
-        Fault::Double { from, to } => S::LinkDuplicating { link: link(from, to) },
+        Fault::DuplicateAll { from, to } => S::LinkDuplicating { link: link(from, to) },
         Fault::Delay { from, to, delay_us } => {
             S::LinkDelay { link: link(from, to), ms: ms(delay_us) }
         }
         Fault::Jitter { from, to, jitter_us } => {
             S::LinkJitter { link: link(from, to), ms: ms(jitter_us) }
         }
-        Fault::Lossy { from, to, percent } => S::LinkLossy { link: link(from, to), percent },
+        Fault::PacketLoss { from, to, percent } => S::LinkLossy { link: link(from, to), percent },
 
         Fault::Reset { .. } => S::ConnectionReset,
-        Fault::Lose { lane, seq } => S::MessageDropped { message: MessageId::new(lane, seq) },
+        Fault::Drop { lane, seq } => S::MessageDropped { message: MessageId::new(lane, seq) },
         Fault::Hold { lane, seq } => S::MessageHeld { message: MessageId::new(lane, seq) },
         Fault::Release { .. } => S::MessageReleased,
         Fault::Duplicate { lane, seq } => {
@@ -88,10 +88,10 @@ pub(super) fn narrate(scene: &StepContext<'_>, fault: Fault) -> Choice {
         }
         Fault::Forge { from, to, .. } => S::VoteForged { from, to },
 
-        Fault::DropClient { client } => S::ClientCrashed { client: Host::Client(client) },
-        Fault::Oversleep { client } => S::ClientPaused { client: Host::Client(client) },
-        Fault::Trouble { times: 0, .. } => S::ChaosStopped,
-        Fault::Trouble { times, every_us, .. } => S::ChaosStarted { times, ms: ms(every_us) },
+        Fault::CrashClient { client } => S::ClientCrashed { client: Host::Client(client) },
+        Fault::PauseUntilExpired { client } => S::ClientPaused { client: Host::Client(client) },
+        Fault::Chaos { times: 0, .. } => S::ChaosStopped,
+        Fault::Chaos { times, every_us, .. } => S::ChaosStarted { times, ms: ms(every_us) },
 
         // A crash and a start have no caption here, because their effect has its own event.
         _ => return caption_from_table(scene, fault).unwrap_or(Omitted),
@@ -125,13 +125,13 @@ fn has_effect(scene: &StepContext<'_>, fault: Fault) -> bool {
             false
         }
         Fault::Pause { host } => world.net().is_paused(host) && !scene.paused.contains(&host),
-        Fault::Oversleep { client } => world.net().is_paused(Host::Client(client)),
+        Fault::PauseUntilExpired { client } => world.net().is_paused(Host::Client(client)),
         Fault::Release { .. } => scene.changes_holds,
         Fault::Resume { host } => scene.paused.contains(&host),
         Fault::Myid { server, says } => {
             world.node(server).is_some_and(|it| it.membership.me == says)
         }
-        Fault::WipeDisk { server }
+        Fault::Wipe { server }
         | Fault::RestoreDisk { server }
         | Fault::LoseSectors { server, .. }
         | Fault::FlipByte { server, .. } => world.changed_hosts().contains(&Host::Server(server)),

@@ -18,9 +18,9 @@ use zablab_core::trace::Event;
 
 use self::Choice::{Omitted, Restated, Routine, Summary};
 use super::frame::MessageId;
-use super::sentence::{Cause, Sentence, Statement};
+use super::sentence::{Sentence, Statement};
 use super::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The maximum number of characters of a value in a sentence.
@@ -83,7 +83,7 @@ pub(super) fn narrate_step(scene: &StepContext<'_>) -> (Vec<Statement>, bool) {
 
 fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
     let TraceEvent { what, host, .. } = &scene.events[index];
-    let reason = scene.reason(index);
+    let reason = what.reason();
     let on_server = |narrate: &dyn Fn(_) -> Choice| match host {
         Some(Host::Server(sid)) => narrate(*sid),
         _ => Omitted,
@@ -116,9 +116,7 @@ fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {
         EventKind::Stopped { .. } if host.is_some_and(|it| scene.has_event(it, &is_halted)) => {
             Omitted
         }
-        EventKind::Stopped { why } => {
-            Restated(Sentence::Stopped { why: Cause { reason, text: why.clone() } })
-        }
+        EventKind::Stopped { why, .. } => Restated(Sentence::Stopped { why: why.clone() }),
         // The process's reaction, if any, appears in separate events.
         EventKind::MessageDelivered { .. } | EventKind::DiskSynced { .. } => {
             on_server(&|sid| paxos::reaction_to_reply(scene, sid).map_or(Omitted, Summary))

@@ -10,7 +10,7 @@ use super::Choice::{self, Omitted, Restated};
 use crate::frames::frame::PaxosState;
 use crate::frames::sentence::{Quorum, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// Narrates a command of the user.
 pub(super) fn asked(

@@ -6,13 +6,13 @@ use zablab_core::types::SessionId;
 use zablab_core::wire::client::OpCode;
 
 use super::Choice::{self, About, Omitted, Summary};
-use crate::client::{Call, Client};
 use crate::frames::sentence::{Operation, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::client::{Call, Client};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Returns the narration of an event, if it differs from that in a simulated run.
 pub(super) fn narrate(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Choice> {
@@ -24,7 +24,7 @@ pub(super) fn narrate(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Cho
 
     match &event.what {
         EventKind::FaultInjected(fault) => match *fault {
-            Fault::Lose { lane, .. } => lost_message(world, lane),
+            Fault::Drop { lane, .. } => lost_message(world, lane),
             Fault::Reset { link } => {
                 let (host, _, server) = client_of_link(world, link)?;
                 Some(About(host, S::RealDisconnect { server }))
@@ -32,9 +32,8 @@ pub(super) fn narrate(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Cho
             _ => None,
         },
         EventKind::Core(event) => injected_expiry(world, event, expired?),
-        EventKind::Stopped { .. } => {
-            let code = world.history().codes.exit_code(event)?.to_string();
-            Some(Summary(S::Exited { code }))
+        EventKind::Stopped { exit_code: Some(code), .. } => {
+            Some(Summary(S::Exited { code: code.to_string() }))
         }
         // The session itself lives on until it expires.
         EventKind::ClientClosed

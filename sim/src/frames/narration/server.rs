@@ -10,13 +10,11 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::Choice::{self, Omitted, Restated, Routine, Summary};
 use super::{beliefs, disk, election, epoch, paxos, write};
-use crate::frames::sentence::{Cause, Operation, Quota, Sentence as S, SyncRange};
+use crate::frames::sentence::{Operation, Quota, Sentence as S, SyncRange};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// `index` is the event's position in the step.
-// `Event` is non-exhaustive, so it takes this lint to reject an event without an arm.
-#[deny(clippy::wildcard_enum_match_arm)]
 pub(super) fn narrate(
     scene: &StepContext<'_>,
     sid: ServerId,
@@ -56,7 +54,7 @@ pub(super) fn narrate(
         Event::LeaderDesignated { leader } => Restated(S::LeaderDesignated { leader }),
         Event::ReadOnlyBegan => Restated(S::ReadonlyEntered),
         Event::ReadOnlyEnded => Restated(S::ReadonlyLeft),
-        Event::Halted { .. } => Summary(disk::halted(scene.reason(index))),
+        Event::Halted { ref why } => Summary(disk::halted(why.reason)),
 
         Event::EpochProposed { epoch } => epoch::proposed(scene, sid, epoch),
         Event::AcceptedEpochSet { epoch } => epoch::accepted(scene, sid, epoch),
@@ -99,10 +97,13 @@ pub(super) fn narrate(
             S::SessionOpened { session, timeout: timeout_ms.unsigned_abs() }
         }),
         Event::ClientRefused { ref why, .. } => {
-            let reason = scene.reason(index);
-            let sentence = S::ClientRejected { why: Cause { reason, text: why.clone() } };
+            let sentence = S::ClientRejected { why: why.clone() };
             // Not routine: this refusal is what prevents the client from seeing older state.
-            if reason == Some(Reason::ClientAhead) { Restated(sentence) } else { Routine(sentence) }
+            if why.reason == Some(Reason::ClientAhead) {
+                Restated(sentence)
+            } else {
+                Routine(sentence)
+            }
         }
         Event::SessionExpired { session } => session_timed_out(scene, sid, session),
         Event::LocalSessionBegun { session, .. } => Restated(S::LocalOpened { session }),
@@ -140,8 +141,6 @@ pub(super) fn narrate(
         | Event::RoleChanged { .. }
         | Event::PhaseEntered { .. }
         | Event::PacketSent { .. } => Omitted,
-        // Only deprecated events remain, which are never emitted.
-        _ => Omitted,
     }
 }
 

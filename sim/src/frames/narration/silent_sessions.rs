@@ -7,9 +7,9 @@ use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, SessionId};
 
 use crate::frames::sentence::{Sentence as S, Statement};
-use crate::ids::{ClientId, Host};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Only a leader knows how much of a timeout is left, so its successor grants all of it again.
 /// Frequent elections thus keep a dead client's session open without limit.
@@ -20,7 +20,7 @@ pub(super) fn narrate_restarted_timeouts(world: &World, event: &TraceEvent) -> V
         return Vec::new();
     };
 
-    if world.bugs().has_bug(Bug::ZeroSessionTimeout) {
+    if world.bugs().has(Bug::ZeroSessionTimeout) {
         return Vec::new();
     }
 

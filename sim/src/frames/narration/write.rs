@@ -9,7 +9,7 @@ use super::Choice::{self, Omitted, Restated, Routine, Summary};
 use crate::frames::frame::QuorumKind;
 use crate::frames::sentence::{Commit, ErrorNumber, Operation, Sentence as S};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 fn is_committed(event: &Event) -> bool {

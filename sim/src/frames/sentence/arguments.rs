@@ -3,11 +3,11 @@
 
 use serde::{Serialize, Serializer};
 use zablab_core::paxos::Ballot;
-use zablab_core::reason::Reason;
+use zablab_core::reason::{Diagnostic, Reason};
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, SessionId, Zxid};
 
 use crate::frames::message_id::MessageId;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// A sentence's arguments by placeholder name.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -44,24 +44,14 @@ pub struct Operation(pub i32, pub Option<String>);
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ErrorNumber(pub i32);
 
-/// An English message of the core. The UI translates it if it has a [`Reason`].
-#[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Cause {
-    pub reason: Option<Reason>,
-    pub text: String,
-}
-
 /// The code of the reason why a server has halted or refused to start, such as `stop.DiskFull`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct StopCause {
     pub code: &'static str,
 }
 
 /// The code of a session and what depends on it, such as `has.watches`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Possessions {
     pub code: &'static str,
 }
@@ -121,7 +111,7 @@ values! {
     ErrorNumber => Error(it.0),
     StopCause => Cause { code: Some(it.code), text: it.code.to_owned() },
     Possessions => Cause { code: Some(it.code), text: it.code.to_owned() },
-    Cause => Cause { code: it.reason.map(Reason::name), text: it.text.clone() },
+    Diagnostic => Cause { code: it.reason.map(Reason::name), text: it.text.clone() },
 }
 
 /// An epoch is a number in JSON, so the web UI learns from the declaration that it is one.

@@ -4,7 +4,6 @@ use super::arguments::{Args, Argument};
 
 /// A message key without the prefix `step.`. It fills no placeholder.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct MessageKey(pub(crate) &'static str);
 
 impl Argument for MessageKey {

@@ -1,13 +1,11 @@
 //! What the narration can say. The web UI holds the wording.
-//!
-//! These types change with the lab, and are exhaustive so that a new sentence cannot be overlooked.
 
 use serde::Serialize;
 use serde::ser::{SerializeMap, Serializer};
 use zablab_core::departure::Departure;
 use zablab_core::reason::Reason;
 
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::TraceEvent;
 use crate::trace_json::lines;
 
@@ -86,12 +84,11 @@ mod message_key;
 mod table;
 
 pub use arguments::*;
-pub use message_key::MessageKey;
+pub(crate) use message_key::MessageKey;
 pub use table::Sentence;
 
 /// One item of a step's narration. It is `Narration` in TypeScript.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Statement {
     /// The host that the sentence calls `{host}`.
     pub host: Option<Host>,

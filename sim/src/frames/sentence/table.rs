@@ -1,16 +1,16 @@
 //! Every sentence of the narration, by subject.
 //!
 //! A row has the variant with its arguments, the message key, the [`Importance`] and the
-//! [`LessonCue`]. The wording is the message `step.KEY` in `messages/`. Released keys
-//! and argument names are part of the worker's JSON, so they do not change.
+//! [`LessonCue`]. The wording is the message `step.KEY` in `messages/`.
 
 use zablab_core::paxos::Ballot;
+use zablab_core::reason::Diagnostic;
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, SessionId, Zxid};
 
 use super::arguments::*;
 use super::{Importance, LessonCue, MessageKey, Subject, Topic};
 use crate::frames::message_id::MessageId;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 sentences! {
     Election {
@@ -214,7 +214,7 @@ sentences! {
         HaltedOutOfOrder = "halted.gap", Critical, Decisive(Any);
         HaltedCounterExhausted = "halted.counter", Critical, Decisive(Any);
         Exited { code: String } = "halted.exit", Critical, Decisive(Any);
-        Stopped { why: Cause } = "stopped", Critical, Decisive(Any);
+        Stopped { why: Diagnostic } = "stopped", Critical, Decisive(Any);
         RefusedOutOfOrder = "refused.gap", Critical, Decisive(Any);
         RefusedCorrupt = "refused.damaged", Critical, Decisive(Any);
         RefusedRemoved = "refused.removed", Critical, Decisive(Any);
@@ -230,7 +230,7 @@ sentences! {
         WritesSnapshot { time: SnapshotTime } = "snapshot.begins.write", Normal, Decisive(History);
     }
     Session {
-        ClientRejected { why: Cause } = "client.rejected", Normal, Decisive(Clients);
+        ClientRejected { why: Diagnostic } = "client.rejected", Normal, Decisive(Clients);
         ExpiryProposed { client: Host } = "session.expired", Major, Decisive(Any);
         ExpiryProposedOld { client: Host } = "session.expired.old", Major, Decisive(Any);
         ExpiryNotProposed { client: Host } = "session.expired.unproposed", Major, Decisive(Any);

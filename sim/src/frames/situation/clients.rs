@@ -9,13 +9,13 @@ use zablab_core::wire::client::OpCode;
 
 use super::obstacles::Obstacles;
 use super::{Relevance, Wait, WaitFrame, servers};
-use crate::client::Client;
 use crate::frames::frame::QuorumKind;
 use crate::frames::overview::EnsembleFrame;
 use crate::frames::sentence::{Group, Operation, Sentence};
 use crate::frames::step_context::StepContext;
-use crate::ids::{ClientId, Host};
-use crate::world::history::WriteProgress;
+use crate::simulation::client::Client;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::history::WriteProgress;
 
 /// Returns a client's wait, if it has one, and adds its obstacles.
 pub(super) fn explain(

@@ -8,11 +8,11 @@ use crate::frames::overview::EnsembleFrame;
 use crate::frames::sentence::{Decimal, Group, Sentence, Statement, StopCause};
 use crate::frames::snapshot_work::snapshot_time;
 use crate::frames::step_context::{SLOW_US, StepContext};
-use crate::ids::{Host, PeerPort};
-use crate::node::Node;
 use crate::simulation::data_size::{Progress, SnapshotWork};
 use crate::simulation::fault::Fault;
-use crate::world::history::{FaultKind, Stop};
+use crate::simulation::ids::{Host, PeerPort};
+use crate::simulation::node::Node;
+use crate::simulation::world::history::{FaultKind, Stop};
 
 /// About this many messages or fsyncs follow each other while a learner synchronizes.
 const SYNC_STAGES: u64 = 8;

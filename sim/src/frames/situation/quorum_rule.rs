@@ -6,8 +6,8 @@ use zablab_core::types::ServerId;
 
 use crate::frames::sentence::{Sentence, Statement};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 
 /// Returns true if any majority of the voters is a quorum.
 pub(in crate::frames) fn has_equal_votes(world: &World) -> bool {

@@ -11,8 +11,8 @@ use super::obstacles::Obstacles;
 use crate::frames::faults::is_running;
 use crate::frames::sentence::{Decimal, Sentence};
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
-use crate::world::history::{FailedAttempt, RoleFailure};
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::{FailedAttempt, RoleFailure};
 
 /// Describes the loop that a server is in, if any, and adds the reasons for it.
 pub(in crate::frames) fn explain_loop(

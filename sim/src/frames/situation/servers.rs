@@ -16,8 +16,8 @@ use crate::frames::messages::half_connections;
 use crate::frames::quorum_progress::proposed_voters;
 use crate::frames::sentence::Sentence;
 use crate::frames::step_context::StepContext;
-use crate::ids::Host;
-use crate::world::World;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 
 /// Returns a server's wait, if it has one, and adds its obstacles.
 pub(super) fn explain(sid: ServerId, obstacles: &mut Obstacles<'_>) -> Option<Wait> {

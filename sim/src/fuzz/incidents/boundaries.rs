@@ -16,10 +16,10 @@ use zablab_core::wire::quorum::PacketKind;
 use super::disks::set_latency;
 use super::{Demand, Stage, crash, one_in, pick, start};
 use crate::fuzz::targets;
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The number of chains in one incident.
 const CHAINS: u64 = 4;
@@ -201,7 +201,7 @@ fn random_fault(prng: &mut Prng, world: &World, server: ServerId) -> Vec<Stage> 
         7 => vec![slow_disk(prng, world, server)],
         8 => {
             let others = world.nodes().map(|(sid, _)| Host::Server(sid)).filter(|it| *it != host);
-            others.map(|b| Stage::Inject(Fault::Cut { a: host, b })).collect()
+            others.map(|b| Stage::Inject(Fault::Partition { a: host, b })).collect()
         }
         9 => vec![Stage::Inject(Fault::FailDisk { server })],
         10 => vec![Stage::Inject(Fault::HealAll)],

@@ -8,7 +8,7 @@ use super::boundaries::{SESSION_TICKS_MAX, slow_disk};
 use super::outages::restore_health;
 use super::{Demand, Stage, crash, cut_off, shuffled};
 use crate::simulation::fault::Fault;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The number of races in one incident.
 const RACES: u64 = 4;

@@ -5,15 +5,16 @@
 
 use zablab_core::prng::Prng;
 use zablab_core::storage::FileId;
-use zablab_core::storage::mark::{DURABLE_ZXID, HistoryMark};
+use zablab_core::storage::mark::HistoryMark;
+use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::txnlog::{Record, SECTOR_LEN};
 use zablab_core::types::{ServerId, Zxid};
 
 use super::{Stage, crash, pick, shuffled, start};
-use crate::disk::{Disk, record_end};
 use crate::fuzz::random::one_in;
+use crate::simulation::disk::{Disk, record_end};
 use crate::simulation::fault::{CorruptionTarget, Fault};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The offset of a log record's transaction, after the checksum and the length.
 const TXN_OFFSET: u64 = 12;

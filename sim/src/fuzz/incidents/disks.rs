@@ -6,11 +6,11 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::{Demand, Stage, pick, shuffled, start};
-use crate::client::Client;
 use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
+use crate::simulation::client::Client;
 use crate::simulation::fault::{Fault, ServerSet};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The sync latency of a hung disk: one hour.
 const HUNG_SYNC_US: u64 = 3_600_000_000;

@@ -15,7 +15,7 @@ use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
 use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{Fault, ServerSet};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The mistake that a run repeats.
 #[derive(Clone, Debug)]
@@ -77,7 +77,7 @@ impl Mistake {
         match self {
             Mistake::ForeignEnsemble { servers, .. } => stages.extend(raise_epoch(prng, servers)),
             Mistake::OldBackup(servers) => {
-                let back_up = |server| Stage::Inject(Fault::CopyDisk { server });
+                let back_up = |server| Stage::Inject(Fault::BackupDisk { server });
                 stages.extend(servers.iter().copied().map(back_up));
                 stages.extend([Stage::Commit(3), Stage::Calm(false), Stage::Run(prng.below(400))]);
                 stages.extend([Stage::Calm(true), Stage::Repair]);

@@ -11,12 +11,12 @@ use super::disks::set_latency;
 use super::{Demand, Stage, choose_minority, crash, cut_off, shuffled, start};
 use crate::fuzz::random::one_in;
 use crate::fuzz::targets;
-use crate::ids::PeerPort;
 use crate::invariants::TimeLimits;
 use crate::script::syntax::ast::{Given, ServerSelector};
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::ids::PeerPort;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The number of outages in one incident.
 const OUTAGES: u64 = 3;

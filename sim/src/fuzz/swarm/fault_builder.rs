@@ -10,12 +10,12 @@ use super::fault_mix::FaultKind;
 use crate::fuzz::random::{one_in, pick};
 use crate::fuzz::rolling_restart::RollingRestart;
 use crate::fuzz::targets::{observers, paused_hosts, restartable_servers};
-use crate::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
-use crate::link::Link;
-use crate::node::Node;
 use crate::script::{Action, RandomArgs, faults_of};
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault};
-use crate::world::World;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::link::Link;
+use crate::simulation::node::Node;
+use crate::simulation::world::World;
 
 /// The maximum free space of a filled disk in bytes, enough for a few transactions.
 const FREE_SPACE_MAX: u64 = 2000;
@@ -63,7 +63,7 @@ impl<'a> FaultBuilder<'a> {
             FaultKind::Reset => vec![Fault::Reset { link: self.any_connection()?.0 }],
             FaultKind::DropMessage => {
                 let (lane, seq) = self.any_message()?;
-                vec![Fault::Lose { lane, seq }]
+                vec![Fault::Drop { lane, seq }]
             }
             FaultKind::HoldMessage => self.hold_message()?,
 
@@ -199,10 +199,7 @@ impl<'a> FaultBuilder<'a> {
     /// A voter is never wiped, because other servers rely on its disk.
     fn wipe_observer(&self) -> Option<Vec<Fault>> {
         let server = observers(self.world).next()?;
-        Some(in_order([
-            Fault::Crash { server, keep: CrashOutcome::ALL },
-            Fault::WipeDisk { server },
-        ]))
+        Some(in_order([Fault::Crash { server, keep: CrashOutcome::ALL }, Fault::Wipe { server }]))
     }
 
     /// Generates the action of this name in the script action table, with random arguments.
@@ -268,7 +265,7 @@ fn block_links(left: &[ServerId], right: &[ServerId]) -> Vec<Fault> {
     for &a in left {
         for &b in right {
             if a != b {
-                faults.push(Fault::Cut { a: Host::Server(a), b: Host::Server(b) });
+                faults.push(Fault::Partition { a: Host::Server(a), b: Host::Server(b) });
             }
         }
     }

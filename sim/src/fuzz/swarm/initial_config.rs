@@ -94,9 +94,9 @@ fn add_timing(given: &mut Vec<Given>, prng: &mut Prng) {
         Given::SyncLimit(2 + prng.below(4) as u32),
         Given::Delay(100 + prng.below(10_000)),
         Given::Jitter(prng.pick(&[0, 1000, 20_000])),
-        Given::SyncTime(100 + prng.below(5000)),
-        Given::SyncJitter(prng.pick(&[0, 10_000, 50_000])),
-        Given::GiveUp(tick_us * (2 + prng.below(20))),
+        Given::FsyncTime(100 + prng.below(5000)),
+        Given::FsyncJitter(prng.pick(&[0, 10_000, 50_000])),
+        Given::TcpTimeout(tick_us * (2 + prng.below(20))),
     ]);
 }
 
@@ -105,9 +105,9 @@ fn add_timing(given: &mut Vec<Given>, prng: &mut Prng) {
 fn add_storage_settings(given: &mut Vec<Given>, prng: &mut Prng) {
     given.extend([
         Given::SnapCount(prng.pick(&[4, 30, 100_000])),
-        Given::Window(prng.pick(&[2, 10, 500])),
+        Given::CommitLogCount(prng.pick(&[2, 10, 500])),
         Given::LogDiff(prng.pick(&[0, 33, u32::MAX])),
-        Given::HistoryPart(prng.pick(&[1, 500, 1 << 20])),
+        Given::SyncChunkSize(prng.pick(&[1, 500, 1 << 20])),
     ]);
     if one_in(prng, 4) {
         given.push(Given::CrossEpoch(CrossEpochSync::TruncDiff));
@@ -132,7 +132,7 @@ fn add_data_size(given: &mut Vec<Given>, prng: &mut Prng) {
 /// Sometimes enables read-only mode and local sessions.
 fn add_session_modes(given: &mut Vec<Given>, prng: &mut Prng, params: &FuzzParams) {
     // M28 is a bug of read-only servers.
-    if one_in(prng, 4) || params.bugs.has_bug(Bug::ReadOnlyServerLogs) {
+    if one_in(prng, 4) || params.bugs.has(Bug::ReadOnlyServerLogs) {
         given.push(Given::ReadOnlyMode(true));
     }
     if one_in(prng, 6) {

@@ -10,8 +10,8 @@ use zablab_core::wire::client::{
 use zablab_core::wire::records::Stat;
 
 use super::super::{ViolationLog, acl};
-use crate::client::{Call, Outcome};
-use crate::ids::ClientId;
+use crate::simulation::client::{Call, Outcome};
+use crate::simulation::ids::ClientId;
 
 fn call(id: u64, zxid: u64, request: Request, result: Result<Response, CallError>) -> Call {
     let outcome = Outcome { zxid: Some(Zxid(zxid)), result };

@@ -9,7 +9,7 @@ use zablab_core::types::{Epoch, ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, Checker, LIMITS, SESSION, TestRun, VOTERS, after_one_write, record, z};
-use crate::disk::DeletedRecord;
+use crate::simulation::disk::DeletedRecord;
 
 #[test]
 fn z1_two_leaders_of_one_epoch() {
@@ -267,7 +267,7 @@ fn z17_detects_writes_surviving_out_of_order() {
     let mut run = TestRun::new();
     run.accept(1, 1);
     run.issue(1, record(z(1, 1)));
-    run.issue(1, Write::SetCurrentEpoch(Epoch(1), Vec::new()));
+    run.issue(1, Write::SetCurrentEpoch(Epoch(1)));
     run.crash(1);
     run.start(1, Zxid::ZERO, 1, 1);
     run.assert_violations(expect![[r#"

@@ -9,8 +9,8 @@ use zablab_core::wire::client::{CreateMode, CreateRequest, OpCode, Request, Resp
 use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, TestRun, after_one_write, recovered, z};
-use crate::ids::ClientId;
 use crate::invariants::Invariant;
+use crate::simulation::ids::ClientId;
 
 /// The leader in [`after_one_write`].
 const LEADER: i64 = 3;

@@ -42,7 +42,7 @@ fn l2_ack_newleader_before_currentepoch() {
     let mut run = TestRun::new();
     run.lead(3, 1);
     run.promise(2, 3, 1, Zxid::ZERO);
-    run.issue(2, Write::SetCurrentEpoch(Epoch(1), Vec::new()));
+    run.issue(2, Write::SetCurrentEpoch(Epoch(1)));
     run.sent(2, 3, PacketKind::Ack, z(1, 0));
     run.assert_violations(expect![[r#"
         L2 violated at step 18: server 2 acknowledged NEWLEADER of epoch 1 to 3 before

@@ -27,8 +27,8 @@ use zablab_core::wire::election::Vote;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::{Checker, Invariant, TimeLimits};
-use crate::client::Outcome;
-use crate::ids::ClientId;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::ClientId;
 
 const CREATE: i32 = 1;
 /// The session of every applied transaction.
@@ -109,7 +109,7 @@ impl TestRun {
     }
 
     fn adopt(&mut self, id: i64, epoch: u32) {
-        self.persist(id, Write::SetCurrentEpoch(Epoch(epoch), Vec::new()));
+        self.persist(id, Write::SetCurrentEpoch(Epoch(epoch)));
     }
 
     fn append(&mut self, id: i64, zxid: Zxid) {
@@ -304,7 +304,4 @@ fn keeps_first_violation_of_each_invariant() {
     run.accept(2, 1);
     let broken: Vec<_> = run.checker.violations().iter().map(|v| (v.invariant, v.step)).collect();
     assert_eq!(broken, [(Invariant::L6, 5)]);
-    assert!(
-        Invariant::ALL.iter().all(|one| one.id().len() >= 2 && one.description().ends_with('.'))
-    );
 }

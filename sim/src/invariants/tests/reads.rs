@@ -8,7 +8,7 @@ use zablab_core::wire::client::{Request, Response, SetDataRequest};
 use zablab_core::wire::records::Stat;
 
 use super::{TestRun, z};
-use crate::client::{Call, Outcome};
+use crate::simulation::client::{Call, Outcome};
 
 fn stat(mzxid: Zxid) -> Stat {
     let version = mzxid.counter().cast_signed();

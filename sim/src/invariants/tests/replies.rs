@@ -8,7 +8,7 @@ use zablab_core::wire::client::{ErrorCode, OpCode};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::{CREATE, SESSION, TestRun, after_one_write, z};
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 
 /// The leader in [`after_one_write`].
 const LEADER: i64 = 3;

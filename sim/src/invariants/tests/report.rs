@@ -9,9 +9,9 @@ use zablab_core::types::ServerId;
 
 use crate::frames::ending::sentences_of_violation;
 use crate::frames::sentence::{Sentence, SentenceArg};
-use crate::ids::Host;
 use crate::invariants::{Checker, Invariant, Violation};
-use crate::world::history::ViolationContext;
+use crate::simulation::ids::Host;
+use crate::simulation::world::history::ViolationContext;
 
 const COLUMNS_MAX: usize = 80;
 
@@ -30,8 +30,7 @@ pub(super) fn report(checker: &Checker) -> String {
         let is_at_leader = !is_paxos && violation.servers.first().is_some_and(is_leading);
         let context = ViolationContext { is_at_leader, ..ViolationContext::default() };
 
-        let [harm, mechanism] =
-            sentences_of_violation(violation, context, checker.acceptor_fault());
+        let [harm, mechanism] = sentences_of_violation(violation, context);
         for sentence in [&harm, &mechanism] {
             let is_true = *sentence == Sentence::TwoValues || findings::states(sentence, violation);
             assert!(is_true, "{sentence:?} does not state this finding: {violation}");

@@ -8,7 +8,7 @@ use zablab_core::wire::client::{Request, Response};
 use zablab_core::wire::records::Stat;
 
 use super::{TestRun, after_one_write, z};
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 
 const CLIENT: ClientId = ClientId(1);
 

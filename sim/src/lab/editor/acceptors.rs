@@ -8,15 +8,14 @@ use zablab_core::types::ServerId;
 
 use super::diagnostics::describe_syntax_error;
 use super::document::{Document, group_servers};
-use super::issue_case::IssueCase;
 use super::messages::{AcceptorSetup, Issue, IssueCode, PaxosSetup, ProposerSetup};
 use super::notation::{is_nothing, parse_proposal_number};
 use super::settings;
-use crate::paxos::{parse_process_name, process_name};
 use crate::script::initial_state::resolve_servers;
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::{Given, ServerSelector};
-use crate::sim_config::SimConfig;
+use crate::simulation::paxos::{parse_process_name, process_name};
+use crate::simulation::sim_config::SimConfig;
 
 /// Returns `None` unless the run has Paxos processes.
 pub(super) fn read(document: &Document, config: &SimConfig) -> Option<PaxosSetup> {
@@ -153,7 +152,7 @@ fn parse_ballot(
     if is_nothing(text) {
         return Ok(None);
     }
-    let invalid = || IssueCase::ExpectedBallot.with(&[]);
+    let invalid = || IssueCode::ExpectedBallot.with(&[]);
     let (round, proposer) = parse_proposal_number(text).ok_or_else(invalid)?;
     let Some(index) = proposer else {
         return Ok(Some(Ballot { round, proposer: owner_of_round(setup, round) }));

@@ -4,22 +4,19 @@ use zablab_core::config::Revision;
 use zablab_core::text::pasted::{is_invisible, split_lines, strip_markup};
 
 use super::messages::{Change, Diagnostic, Issue, IssueCode, Setup, SetupKind};
-use crate::io::InitialDiskError;
-use crate::lab::editor::issue_case::IssueCase;
 use crate::runs::runner::{LineOutcome, dry_run};
 use crate::script::completion::example;
 use crate::script::execution::warnings::{NoEffect, Remark};
 use crate::script::parsing::error::{Expected, Found, SyntaxError};
-use crate::script::parsing::parse::parse_recovering;
-use crate::script::parsing::parse::split_comment;
+use crate::script::parsing::parse::{parse_recovering, split_comment};
 use crate::script::suggest::{lookalikes_in_paths, suggest};
 use crate::script::syntax::args::Duration;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::vocabulary::ValueType;
 use crate::script::{
     Action, Failure, InitialStateError, LINE_LEN_MAX, LINES_MAX, SCRIPT_LEN_MAX, SERVERS_MAX,
 };
+use crate::simulation::io::InitialDiskError;
 
 /// The most diagnostics in one response.
 const DIAGNOSTICS_MAX: usize = 30;
@@ -41,7 +38,7 @@ pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
 
     // Each command of a pasted zkCli session, and each line of its output, would be an error.
     if let Some(error) = errors.iter().find(|error| strip_markup(source(error.line)).has_prompt) {
-        return vec![diagnostic(error.line, IssueCase::ZkcliSession.with(&[]), true)];
+        return vec![diagnostic(error.line, IssueCode::ZkcliSession.with(&[]), true)];
     }
 
     let syntax_errors =
@@ -59,7 +56,7 @@ pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
     let mut all = if is_whole { missing_lines(&script, setup) } else { Vec::new() };
     all.extend(check_run(&script, is_whole, setup, &lines));
     for (line, c) in lookalikes_in_paths(text).into_iter().take(DIAGNOSTICS_MAX) {
-        let issue = IssueCase::PathCharacter.with(&[("character", &c)]);
+        let issue = IssueCode::PathCharacter.with(&[("character", &c)]);
         all.push(diagnostic(line, issue, false));
     }
     all.extend(syntax_errors);
@@ -82,7 +79,7 @@ fn missing_lines(script: &Script, setup: &Setup) -> Vec<Diagnostic> {
 
     if script.revision().is_none() {
         let latest = Revision::LATEST.number();
-        let issue = IssueCase::NoRevision.with(&[("latest", &latest)]);
+        let issue = IssueCode::NoRevision.with(&[("latest", &latest)]);
         warnings.push(diagnostic(1, issue, false));
     }
     warnings
@@ -103,12 +100,14 @@ fn check_run(script: &Script, is_whole: bool, setup: &Setup, lines: &[&str]) -> 
         let issue = match warning.reason {
             Remark::BrokenRule(rule) => {
                 let (name, args) = rule.message();
-                IssueCase::Rule(name).with(&args)
+                Issue { variant: Some(name.to_owned()), ..IssueCode::Rule.with(&args) }
             }
             // A rule for messages may match in the lines after a syntax error.
             Remark::NoEffect(NoEffect::NoMatch) if !is_whole => continue,
             Remark::NoEffect(_) if all.iter().any(|other| other.line == warning.line) => continue,
-            Remark::NoEffect(reason) => IssueCase::NoEffect(reason).with(&[]),
+            Remark::NoEffect(reason) => {
+                Issue { variant: Some(format!("{reason:?}")), ..IssueCode::NoEffect.with(&[]) }
+            }
         };
         all.push(diagnostic(warning.line, issue, false));
     }
@@ -177,10 +176,10 @@ pub(super) fn describe_syntax_error(error: &SyntaxError) -> Issue {
         (Expected::Duration | Expected::PositiveDuration, _) => {
             IssueCode::ExpectedDuration.with(&[])
         }
-        (Expected::Size, _) => IssueCase::ExpectedSize.with(&[]),
-        (Expected::Speed, _) => IssueCase::ExpectedSpeed.with(&[]),
+        (Expected::Size, _) => IssueCode::ExpectedSize.with(&[]),
+        (Expected::Speed, _) => IssueCode::ExpectedSpeed.with(&[]),
         (Expected::BitsOrBytes { bytes, bits }, _) => {
-            IssueCase::BitsOrBytes.with(&[("bytes", bytes), ("bits", bits)])
+            IssueCode::BitsOrBytes.with(&[("bytes", bytes), ("bits", bits)])
         }
         (Expected::Zxid | Expected::Value(ValueType::Zxid), _) => IssueCode::ExpectedZxid.with(&[]),
         (Expected::String | Expected::Value(ValueType::Str), _) => {
@@ -215,8 +214,8 @@ fn describe_character(c: char) -> Issue {
     if c.is_ascii_graphic() {
         return IssueCode::UnknownCharacter.with(&[("found", &c)]);
     }
-    let case = if is_invisible(c) { IssueCase::SplitWord } else { IssueCase::ForeignCharacter };
-    case.with(&[("found", &c), ("character", &c)])
+    let code = if is_invisible(c) { IssueCode::SplitWord } else { IssueCode::ForeignCharacter };
+    code.with(&[("found", &c), ("character", &c)])
 }
 
 fn warning(
@@ -256,8 +255,10 @@ fn run_error(
     source: &str,
 ) -> Diagnostic {
     let missing_server = match failure {
-        Failure::Start(InitialStateError::NoServer { server }) => Some(*server),
-        _ => failure.as_unknown_server(),
+        Failure::Start(InitialStateError::NoServer { server }) | Failure::NoServer(server) => {
+            Some(*server)
+        }
+        _ => None,
     };
     if let Some(server) = missing_server
         && let Ok(sid) = u32::try_from(server.0)
@@ -285,9 +286,7 @@ fn run_error(
         Failure::Start(InitialStateError::NoSite { name }) => {
             IssueCode::NoSite.with(&[("name", name)])
         }
-        Failure::Unknown { .. } if let Some(site) = failure.as_unknown_site() => {
-            IssueCode::NoSite.with(&[("name", &site)])
-        }
+        Failure::NoSite(site) => IssueCode::NoSite.with(&[("name", &site.0)]),
         Failure::Start(InitialStateError::NoBug { name }) => {
             IssueCode::NoBug.with(&[("name", name)])
         }

@@ -37,7 +37,7 @@ pub(crate) struct ExerciseSettings {
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "snake_case")]
-pub(crate) enum ExerciseEdit {
+pub enum ExerciseEdit {
     /// Replaces its `given` lines with these, which lack that keyword.
     Settings(Vec<String>),
     /// Moves the question after the command with this index, or to its default position.

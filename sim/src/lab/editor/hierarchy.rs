@@ -3,14 +3,13 @@
 //! The form changes them as settings: `hierarchy` is `on` or empty, and `group.N` and `weight.N`
 //! belong to server N.
 
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::types::ServerId;
 
 use super::document::{Document, group_servers};
 use super::messages::{HierarchySetup, Issue, IssueCode, ServerSetup, Setup, VoterSetup};
 use super::settings::plain;
-use crate::lab::editor::issue_case::IssueCase;
-use crate::sim_config::SimConfig;
+use crate::simulation::sim_config::SimConfig;
 
 /// Returns `None` if a majority of the voters is a quorum.
 pub(super) fn read(config: &SimConfig, servers: &[ServerSetup]) -> Option<HierarchySetup> {
@@ -26,7 +25,7 @@ pub(super) fn read(config: &SimConfig, servers: &[ServerSetup]) -> Option<Hierar
     let up = servers.iter().filter(|server| server.up).map(|server| server.sid);
     Some(HierarchySetup {
         voters: config.voters().map(voter).collect(),
-        has_quorum: config.quorums().is_quorum(&InjectedBugs::CORRECT, up),
+        has_quorum: config.quorums().is_quorum(Bugs::NONE, up),
     })
 }
 
@@ -94,7 +93,7 @@ fn group_by_site(setup: &Setup) -> Vec<VoterSetup> {
 
 fn write(document: &mut Document, voters: &[VoterSetup]) -> Result<(), Issue> {
     if !voters.is_empty() && voters.iter().all(|voter| voter.weight == 0) {
-        return Err(IssueCase::NoWeight.with(&[]));
+        return Err(IssueCode::NoWeight.with(&[]));
     }
 
     let groups = voters.iter().map(|voter| (voter.sid.0, i64::from(voter.group)));

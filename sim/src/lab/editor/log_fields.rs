@@ -11,7 +11,7 @@ use super::messages::{Issue, IssueCode, LogRange, LogSetup, ServerSetup, SharedZ
 use super::notation::{parse_log, parse_zxid};
 use crate::script::initial_state::resolve_servers;
 use crate::script::syntax::ast::Given;
-use crate::sim_config::SimConfig;
+use crate::simulation::sim_config::SimConfig;
 
 /// Returns the history of each server, as the `given log` lines describe it.
 pub(super) fn read_histories(

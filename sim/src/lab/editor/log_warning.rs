@@ -7,9 +7,8 @@ use super::document::Document;
 use super::history::short_form;
 use super::log_fields::histories_of;
 use super::logs::Logs;
-use super::messages::{Change, Diagnostic, Setup};
+use super::messages::{Change, Diagnostic, IssueCode, Setup};
 use super::setup::timing;
-use crate::lab::editor::issue_case::IssueCase;
 
 /// Returns the warning that shortened logs may change how a learner synchronizes with a leader.
 pub(super) fn shortened_logs(
@@ -20,8 +19,8 @@ pub(super) fn shortened_logs(
     let timing = timing(document);
     let histories = histories_of(&setup.logs);
     let can_fix = Logs::new(&setup.servers, &histories, &timing).changed_sync(&timing).is_none();
-    let case = if can_fix { IssueCase::LogsOutdated } else { IssueCase::LogsShortened };
-    let issue = case.with(&[("sid", &learner), ("leader", &leader)]);
+    let code = if can_fix { IssueCode::LogsOutdated } else { IssueCode::LogsShortened };
+    let issue = code.with(&[("sid", &learner), ("leader", &leader)]);
 
     let text = short_form(setup.servers.iter().find(|it| it.sid == learner)?.last_zxid?);
     let fix = if can_fix { Some(Change::LastZxid { sid: learner, text }) } else { None };

@@ -13,10 +13,10 @@ use zablab_core::types::{ServerId, Zxid};
 use super::document::{Document, group_servers};
 use super::history::{History, short_form};
 use super::messages::ServerSetup;
-use crate::old_revisions;
 use crate::script::syntax::ast::Given;
 use crate::script::{GIVEN_RECORDS_MAX, REPEAT_MAX};
-use crate::sim_config::{SimConfig, Timing};
+use crate::simulation::old_revisions;
+use crate::simulation::sim_config::{SimConfig, Timing};
 
 /// The longest step between two last zxids that is always written out. It exceeds
 /// `committedLog` at startup.

@@ -348,7 +348,11 @@ pub struct Diagnostic {
 pub struct Issue {
     /// Selects the message.
     pub code: IssueCode,
-    /// The values of the message's placeholders. `case` selects a more specific message.
+    /// Selects among the messages of a code that has several, such as [`IssueCode::Rule`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub variant: Option<String>,
+    /// The values of the message's placeholders.
     pub args: BTreeMap<&'static str, String>,
     /// The original English error, if it says more than the message.
     pub detail: Option<String>,
@@ -356,7 +360,6 @@ pub struct Issue {
 
 /// The kind of an [`Issue`]. The page has a message for each, in `editor.json`.
 #[allow(missing_docs, reason = "the messages describe the codes")]
-#[allow(clippy::manual_non_exhaustive, reason = "the hidden code is a released one")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "kebab-case")]
@@ -366,8 +369,13 @@ pub enum IssueCode {
     TooManyLines,
     LineTooLong,
     Version,
+    NoRevision,
+    ZkcliSession,
     UnknownWord,
     UnknownCharacter,
+    PathCharacter,
+    SplitWord,
+    ForeignCharacter,
     UnclosedString,
     ExpectedWord,
     ExpectedEnd,
@@ -376,6 +384,10 @@ pub enum IssueCode {
     ExpectedString,
     ExpectedPath,
     ExpectedZxid,
+    ExpectedBallot,
+    ExpectedSize,
+    ExpectedSpeed,
+    BitsOrBytes,
     Incomplete,
     Syntax,
     GivenOrder,
@@ -384,20 +396,25 @@ pub enum IssueCode {
     NoSite,
     NoBug,
     InitialState,
+    Rule,
     SessionTimeouts,
     NotEstablished,
     Timeout,
     NoMessage,
     CannotRun,
+    NoEffect,
     ShortWait,
     ShortRun,
     UnmetExpectation,
     NothingStarts,
     NoVoter,
-    #[deprecated = "never reported: the counter of a last zxid may be 0"]
-    #[doc(hidden)]
-    ZeroCounter,
+    NoWeight,
     LogsInScript,
+    LogsOutdated,
+    LogsShortened,
+    LogOrder,
+    LogRange,
+    LogGap,
     EpochBelowLog,
     SiteName,
     ZooCfgValue,
@@ -410,13 +427,28 @@ pub enum IssueCode {
     ZooCfgNoServers,
     ZooCfgDynamic,
     ZooCfgDefaultTick,
+    ZooCfgNoGroups,
+    ZooCfgGroupedServers,
+    ZooCfgLimit,
+    ZooCfgCharacter,
+    ZooCfgLetterCase,
+    ZooCfgLineNumbers,
+    ZooCfgEnvironment,
+    ZooCfgImage,
+    ZooCfgImageDefaults,
+    ZooCfgUnread,
+    ZooCfgMounted,
+    ZooCfgStrayOption,
+    ZooCfgConflict,
+    ZooCfgNoValue,
+    ZooCfgForeign,
 }
 
 impl IssueCode {
     /// Creates an issue with values for its placeholders.
     pub(crate) fn with(self, args: &[(&'static str, &dyn ToString)]) -> Issue {
         let args = args.iter().map(|(name, value)| (*name, value.to_string())).collect();
-        Issue { code: self, args, detail: None }
+        Issue { code: self, variant: None, args, detail: None }
     }
 
     /// Creates an issue that quotes an English error.

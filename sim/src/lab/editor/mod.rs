@@ -8,7 +8,6 @@ mod document;
 pub(crate) mod exercise;
 mod hierarchy;
 mod history;
-mod issue_case;
 mod log_fields;
 mod log_warning;
 mod logs;
@@ -69,13 +68,14 @@ pub(super) fn read_proposal_number(text: &str) -> String {
     to_text(&number.map(|(round, proposer)| ProposalNumber { round, proposer }))
 }
 
-/// Applies a change and analyzes the result. A rejected change leaves the script as it is.
+/// Applies a change and analyzes the result. A rejected or ambiguous change leaves the script
+/// as it is.
 fn edit(script: String, change: Option<&Change>) -> Scenario {
     let readings = match change {
         Some(change) if check_size(&script).is_ok() => readings::find(&script, change),
         _ => Vec::new(),
     };
-    let changed = change.map(|change| {
+    let changed = change.filter(|_| readings.is_empty()).map(|change| {
         check_size(&script)?;
         let mut document = Document::parse(&script);
         change::apply(&mut document, change).map(|report| (document.to_string(), report))

@@ -3,9 +3,7 @@
 use zablab_core::text::pasted::normalize;
 use zablab_core::types::{Epoch, Zxid};
 
-use super::history::History;
-use super::history::short_form;
-use super::issue_case::IssueCase;
+use super::history::{History, short_form};
 use super::messages::{Issue, IssueCode};
 
 /// The ways to write that there is no zxid, promise or proposal.
@@ -147,16 +145,16 @@ pub(super) fn parse_log(text: &str, epoch: Epoch) -> Result<History, Issue> {
 fn check_order(before: Zxid, zxid: Zxid, is_range: bool) -> Result<(), Issue> {
     let is_same_epoch = before.epoch() == zxid.epoch();
     let last_counter = if is_same_epoch { before.counter() } else { 0 };
-    let case = if zxid <= before {
-        IssueCase::LogOrder
+    let code = if zxid <= before {
+        IssueCode::LogOrder
     } else if is_range && !is_same_epoch {
-        IssueCase::LogRange
+        IssueCode::LogRange
     } else if !is_range && zxid.counter() - last_counter > 1 {
-        IssueCase::LogGap
+        IssueCode::LogGap
     } else {
         return Ok(());
     };
-    Err(case.with(&[("before", &short_form(before)), ("zxid", &short_form(zxid))]))
+    Err(code.with(&[("before", &short_form(before)), ("zxid", &short_form(zxid))]))
 }
 
 /// Reads a proposal number as its round and, if it names one, the number of its proposer. A

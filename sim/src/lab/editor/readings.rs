@@ -1,17 +1,15 @@
 //! Finds the readings of a field's text that does not say what it means.
 //!
-//! A change with such a text is still applied with its usual reading, which released requests rely
-//! on. The page discards that result, and lets the user choose.
+//! A change with such a text is not applied. The user chooses a reading.
 
 use zablab_core::text::pasted::normalize;
 use zablab_core::types::Epoch;
 
-use super::change;
 use super::document::Document;
 use super::history::short_form;
 use super::messages::{Change, Reading};
 use super::notation::{parse_proposal_number, parse_zxid};
-use super::settings;
+use super::{change, settings};
 
 /// A zxid of any epoch above 0 has at least this many hexadecimal digits.
 const ZXID_DIGITS_MIN: usize = 9;

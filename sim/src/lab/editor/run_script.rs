@@ -10,7 +10,7 @@ use crate::lab::messages::Problem;
 use crate::runs::runner::{LineOutcome, dry_run};
 use crate::script::parsing::parse::parse_syntax;
 use crate::script::syntax::ast::{Command, Given, ServerSelector};
-use crate::script::{Action, STEPS_MAX, Version};
+use crate::script::{Action, STEPS_MAX, print_preamble};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::BranchId;
 
@@ -91,7 +91,7 @@ struct SplitSource {
 impl SplitSource {
     fn generated(run: &InteractiveRun, story: Option<&Story>) -> SplitSource {
         let title = story.filter(|it| !it.title.is_empty()).map(|it| format!("# {}\n", it.title));
-        let preamble = Version::LATEST.print_preamble(&given_lines(run));
+        let preamble = print_preamble(&given_lines(run));
         SplitSource {
             head: title.unwrap_or_default() + &preamble + "\n",
             position: 0,

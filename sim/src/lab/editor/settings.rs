@@ -12,7 +12,7 @@ use crate::script::DURATION_MAX_US;
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::args::Duration;
 use crate::script::syntax::ast::Given;
-use crate::sim_config::SimConfig;
+use crate::simulation::sim_config::SimConfig;
 
 /// The settings in milliseconds: the key in the form, and the words in a `given` line.
 const DURATIONS: [(&str, &str); 5] = [

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use zablab_core::config::PeerRole;
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::types::ServerId;
 
 use super::document::Document;
@@ -13,9 +13,8 @@ use super::messages::{ServerSetup, Setup, SetupKind, SiteLatency};
 use super::{acceptors, hierarchy, log_fields, settings};
 use crate::script::Action;
 use crate::script::initial_state::{InitialState, resolve_servers};
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Script};
-use crate::sim_config::{InitialServer, SimConfig, Timing};
+use crate::script::syntax::ast::{Command, Given, Script};
+use crate::simulation::sim_config::{InitialServer, SimConfig, Timing};
 
 /// The most invalid `given` lines that are skipped one by one.
 const RETRIES_MAX: usize = 20;
@@ -51,7 +50,7 @@ pub(super) fn read_with_warning(document: &Document) -> (Setup, Option<(ServerId
     let voters: Vec<ServerId> = config.voters().collect();
     let hierarchy = hierarchy::read(&config, &servers);
     let quorum = if hierarchy.is_none() && !voters.is_empty() {
-        Some(config.quorums().quorum_size(&InjectedBugs::CORRECT, &[]))
+        Some(config.quorums().quorum_size(Bugs::NONE, &[]))
     } else {
         None
     };

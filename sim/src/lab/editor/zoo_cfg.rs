@@ -8,7 +8,6 @@ use super::hierarchy::write_lines;
 use super::messages::{Issue, IssueCode, SetupKind, ZooCfgReport};
 use super::{setup, table};
 use crate::formats::zoo_cfg::{KEYS, PastedConfig, Remark};
-use crate::lab::editor::issue_case::IssueCase;
 use crate::script::parsing::parse::parse_line;
 use crate::script::syntax::ast::Given;
 use crate::script::{DURATION_MAX_US, SERVERS_MAX, Version};
@@ -21,7 +20,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     let mut pasted = PastedConfig::read(text);
     let mut notes: Vec<Issue> = pasted.remarks.iter().map(describe_remark).collect();
     if pasted.is_foreign {
-        notes.push(IssueCase::ZooCfgForeign.with(&[]));
+        notes.push(IssueCode::ZooCfgForeign.with(&[]));
     }
     let is_whole = pasted.is_whole_file();
     notes.extend(add_grouped_servers(&mut pasted));
@@ -55,7 +54,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
     } else if is_whole {
         notes.push(IssueCode::ZooCfgNoServers.with(&[]));
     } else if file.ensemble.hierarchy.is_some() {
-        notes.push(IssueCase::ZooCfgNoGroups.with(&[]));
+        notes.push(IssueCode::ZooCfgNoGroups.with(&[]));
     }
 
     if is_whole && !is_read("tickTime") {
@@ -73,7 +72,7 @@ pub(super) fn apply(document: &mut Document, text: &str) -> Result<ZooCfgReport,
             let value = *us / 1000;
             let max = DURATION_MAX_US / 1000;
             let args: [(_, &dyn ToString); 3] = [("key", &key), ("value", &value), ("max", &max)];
-            notes.push(IssueCase::ZooCfgLimit.with(&args));
+            notes.push(IssueCode::ZooCfgLimit.with(&args));
             *us = DURATION_MAX_US;
         }
 
@@ -131,7 +130,7 @@ fn add_grouped_servers(pasted: &mut PastedConfig) -> Option<Issue> {
         return None;
     }
     pasted.lines.splice(0..0, lines);
-    Some(IssueCase::ZooCfgGroupedServers.with(&[]))
+    Some(IssueCode::ZooCfgGroupedServers.with(&[]))
 }
 
 /// Adds the script's values for the timing keys that an excerpt omits, because the session timeouts
@@ -185,23 +184,23 @@ fn apply_ensemble(document: &mut Document, ensemble: &Ensemble) -> Result<Option
 fn describe_remark(remark: &Remark) -> Issue {
     match remark {
         Remark::Character(line, c) => {
-            IssueCase::ZooCfgCharacter.with(&[("line", line), ("character", c)])
+            IssueCode::ZooCfgCharacter.with(&[("line", line), ("character", c)])
         }
         Remark::LetterCase(key, similar) => {
-            IssueCase::ZooCfgLetterCase.with(&[("key", key), ("similar", similar)])
+            IssueCode::ZooCfgLetterCase.with(&[("key", key), ("similar", similar)])
         }
-        Remark::LineNumbers => IssueCase::ZooCfgLineNumbers.with(&[]),
-        Remark::Environment => IssueCase::ZooCfgEnvironment.with(&[]),
+        Remark::LineNumbers => IssueCode::ZooCfgLineNumbers.with(&[]),
+        Remark::Environment => IssueCode::ZooCfgEnvironment.with(&[]),
         Remark::Image(image, defaults) if defaults.is_empty() => {
-            IssueCase::ZooCfgImage.with(&[("image", &image.name())])
+            IssueCode::ZooCfgImage.with(&[("image", &image.name())])
         }
-        Remark::Image(image, defaults) => IssueCase::ZooCfgImageDefaults
+        Remark::Image(image, defaults) => IssueCode::ZooCfgImageDefaults
             .with(&[("image", &image.name()), ("defaults", &defaults.join(", "))]),
-        Remark::Unread(key) => IssueCase::ZooCfgUnread.with(&[("key", key)]),
-        Remark::Mounted(key) => IssueCase::ZooCfgMounted.with(&[("key", key)]),
-        Remark::StrayOption(key) => IssueCase::ZooCfgStrayOption.with(&[("key", key)]),
-        Remark::Conflict(key) => IssueCase::ZooCfgConflict.with(&[("key", key)]),
-        Remark::NoValue(key) => IssueCase::ZooCfgNoValue.with(&[("key", key)]),
+        Remark::Unread(key) => IssueCode::ZooCfgUnread.with(&[("key", key)]),
+        Remark::Mounted(key) => IssueCode::ZooCfgMounted.with(&[("key", key)]),
+        Remark::StrayOption(key) => IssueCode::ZooCfgStrayOption.with(&[("key", key)]),
+        Remark::Conflict(key) => IssueCode::ZooCfgConflict.with(&[("key", key)]),
+        Remark::NoValue(key) => IssueCode::ZooCfgNoValue.with(&[("key", key)]),
     }
 }
 

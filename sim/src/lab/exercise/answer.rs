@@ -4,7 +4,6 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, Phase, Role, SyncMode, VoteReason};
 use zablab_core::types::{ServerId, SessionId};
 
-use crate::ids::{ClientId, Host};
 use crate::lab::interactive_run::InteractiveRun;
 use crate::lab::messages::Problem;
 use crate::lab::run_error;
@@ -14,9 +13,10 @@ use crate::script::predicate::EvalContext;
 use crate::script::syntax::ast::{Call, Prediction, ServerArg, Term};
 use crate::script::value::Value;
 use crate::script::vocabulary::{ClientFn, NodeFn};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::timeline::BranchId;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The most steps that are given as reasons. The latest ones are kept.
 const REASONS_MAX: usize = 4;

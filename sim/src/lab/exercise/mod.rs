@@ -13,15 +13,13 @@ use super::interactive_run::InteractiveRun;
 use super::messages::request::Request;
 use super::messages::{AskedFact, Exercise, ExportFormat, Payload, Problem, StepSelection};
 use super::{Output, export, restore, run_error};
-use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
-use crate::formats::zlab::share_link;
+use crate::formats::zlab::{BranchPosition, share_link};
 use crate::runs::runner::{UncheckedRun, play_unchecked};
-use crate::script::HEADER;
+use crate::script::Version;
 use crate::script::exercise::{ExerciseSetting, QUESTION_MARK, Query};
 use crate::script::parsing::parse::parse_syntax;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Script};
+use crate::script::syntax::ast::{Command, Given, Script};
 use crate::simulation::timeline::BranchId;
 
 /// After the recorded steps, the run continues for at least this long before it is judged.
@@ -40,8 +38,8 @@ pub(super) fn is_defined(given: &[Given]) -> bool {
 /// Returns the exercise that `settings` define at the current position. The run is unchanged.
 pub(super) fn create(run: &InteractiveRun, settings: &[String]) -> Result<Payload, Problem> {
     let lines: String = settings.iter().map(|setting| format!("given {setting}\n")).collect();
-    let script =
-        parse_syntax(&format!("{HEADER}\n{lines}")).map_err(|error| Problem::from(&error))?;
+    let script = parse_syntax(&format!("{}\n{lines}", Version::One.header()))
+        .map_err(|error| Problem::from(&error))?;
 
     let mut file = export::current_branch(run)?;
     file.given.retain(|given| !matches!(given, Given::Exercise(_)));

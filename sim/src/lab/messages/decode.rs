@@ -26,7 +26,7 @@ const LIMITS: [(&str, u64); 9] = [
 ];
 
 /// Decodes a request, and returns it with its id.
-pub(crate) fn decode_request(value: &Value) -> Result<(u64, Request), MessageError> {
+pub fn decode_request(value: &Value) -> Result<(u64, Request), MessageError> {
     // An error response has the id if it is valid, whatever else is wrong.
     let id = value["id"].as_u64().filter(|id| *id <= SAFE_INTEGER_MAX);
     let Some(mut fields) = value.as_object().cloned() else {

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use zablab_core::types::MonoTime;
 
-use crate::ids::Host;
 use crate::recorded::Stop;
+use crate::simulation::ids::Host;
 
 /// How far a recording of real servers has been replayed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -14,7 +14,8 @@ use crate::why::sweep::{During, Measure, Question, ServerFault, VariableName};
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(tag = "do"))]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum Request {
+#[allow(missing_docs, reason = "each variant or its type describes its fields")]
+pub enum Request {
     /// Opens a run.
     Open(Source),
     /// Continues the open recording of real servers, and returns the new frames of branch 0. The
@@ -161,7 +162,7 @@ pub(crate) enum Request {
 /// Returns the frames of a range of a branch without changing the current position.
 #[derive(Debug, Default, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct FramesRequest {
+pub struct FramesRequest {
     pub(crate) branch: u64,
     /// The start position (exclusive).
     pub(crate) from: u64,
@@ -181,6 +182,11 @@ pub(crate) struct FramesRequest {
 }
 
 impl FramesRequest {
+    /// Asks for all frames of a branch after position `from`, up to position `to`.
+    pub fn new(branch: u64, from: u64, to: u64) -> FramesRequest {
+        FramesRequest { branch, from, to, ..FramesRequest::default() }
+    }
+
     /// Returns true if the response leaves out what its frames repeat.
     pub(crate) fn is_abridged(&self) -> bool {
         self.abridge_from.is_some() || self.with_state
@@ -190,7 +196,7 @@ impl FramesRequest {
 /// Searches for the causes of the ending at a position.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct WhyRequest {
+pub struct WhyRequest {
     pub(crate) branch: u64,
     pub(crate) position: u64,
     /// The id of the harm to explain. Without it, that is the worst one.
@@ -210,7 +216,7 @@ pub(crate) struct WhyRequest {
 /// Repeats the run up to a position without a suspect of that search.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct WithoutRequest {
+pub struct WithoutRequest {
     pub(crate) branch: u64,
     pub(crate) position: u64,
     /// The id of the harm that the search was about. Without it, that is the worst one.
@@ -226,7 +232,7 @@ pub(crate) struct WithoutRequest {
 /// pauses and resumes as `why` does.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct VaryRequest {
+pub struct VaryRequest {
     pub(crate) branch: u64,
     pub(crate) position: u64,
     pub(crate) max_steps: u64,
@@ -259,7 +265,7 @@ pub(crate) struct VaryRequest {
 /// Returns one run of the last sweep.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct VariantRequest {
+pub struct VariantRequest {
     pub(crate) point: usize,
     pub(crate) r#as: RerunForm,
 }
@@ -268,7 +274,7 @@ pub(crate) struct VariantRequest {
 /// continues the previous such run if the branch has only grown since.
 #[derive(Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct RepeatRequest {
+pub struct RepeatRequest {
     pub(crate) branch: u64,
     pub(crate) position: u64,
     pub(crate) change: SettingChange,

@@ -8,9 +8,9 @@ use crate::formats::zlab::story::{Story, StoryMark};
 const HEADING_MAX: usize = 80;
 
 /// The texts of a run that is a story. All of them are plain text.
-#[derive(Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub(crate) struct StoryView {
+pub struct StoryView {
     /// Empty if the script does not begin with a comment.
     title: String,
     /// At least one, at ascending positions of the first branch.
@@ -20,7 +20,7 @@ pub(crate) struct StoryView {
 }
 
 /// The comments of the marks at one position.
-#[derive(Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 pub(crate) struct ScreenView {
     position: usize,

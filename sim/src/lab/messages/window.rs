@@ -9,7 +9,7 @@ use crate::recorded::Marker;
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(feature = "ts", ts(rename = "RecordingWindow"))]
-pub(crate) struct WindowRequest {
+pub struct WindowRequest {
     /// The number of steps from the start of the recording to discard, as far as they exist.
     pub(crate) from: u64,
     /// The step at which the replay ends for good.

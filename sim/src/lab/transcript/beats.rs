@@ -8,7 +8,6 @@ use crate::frames::{EndingFrame, Frame};
 
 /// A beat's caption and its time.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct KeyMoment {
     /// The simulated time.
     pub at: MonoTime,

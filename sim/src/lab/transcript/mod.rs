@@ -8,24 +8,23 @@ mod names;
 
 use zablab_core::types::MonoTime;
 
-use super::frames::sentence::Statement;
-use super::frames::{ClientFateFrame, EndingFrame, Frame, merge_compound_actions};
 use super::interactive_run::InteractiveRun;
 use super::messages::Problem;
 use super::restore::from_recording;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::frames::sentence::Statement;
+use crate::frames::{ClientFateFrame, EndingFrame, Frame, merge_compound_actions};
 use crate::runs::runner::play_unchecked;
 use crate::runs::saved_run::{build_recording, moves_to_cursor};
 use crate::script::syntax::ast::Script;
 use crate::why::observe;
 use beats::Beats;
-pub use beats::KeyMoment;
+pub(crate) use beats::KeyMoment;
 pub use names::Names;
 
 /// What the lab says about a run.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Transcript {
     /// The beats, in order.
     pub moments: Vec<KeyMoment>,

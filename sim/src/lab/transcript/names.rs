@@ -6,9 +6,9 @@ use zablab_core::types::SessionId;
 
 use crate::frames::sentence::SentenceArg;
 use crate::frames::{Frame, MessageFrame, MessageId};
-use crate::ids::Host;
-use crate::paxos::process_name;
 use crate::script::syntax::actions::ClientNames;
+use crate::simulation::ids::Host;
+use crate::simulation::paxos::process_name;
 
 /// What the ids in a run's sentences stand for.
 #[derive(Debug, Default)]

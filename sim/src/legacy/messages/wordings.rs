@@ -2,9 +2,9 @@
 
 use zablab_core::reason::Reason;
 
-/// Returns the second wording of a reason, with `{}` for each value, if the reason existed then.
-pub(super) fn second_template(reason: Reason) -> Option<&'static str> {
-    Some(match reason {
+/// Returns the second wording of a reason, with `{}` for each value.
+pub(super) fn second_template(reason: Reason) -> &'static str {
+    match reason {
         Reason::NotServing => "not serving",
         Reason::TooManyConnections => "too many connections from this address",
         Reason::MalformedConnect => "malformed connect request",
@@ -26,8 +26,7 @@ pub(super) fn second_template(reason: Reason) -> Option<&'static str> {
         Reason::DigestMismatch => "the tree digest at {} does not match the digest in the log",
         Reason::SnapshotSkipped => "{} is damaged and was skipped: {}",
         Reason::TornRecord => "{} ends with an incomplete record ({}); truncated at byte {}",
-        _ => return None,
-    })
+    }
 }
 
 /// Parts of messages in their second and in their first wording, to be replaced in this order.

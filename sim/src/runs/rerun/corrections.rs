@@ -16,7 +16,7 @@ use zablab_core::wire::client::OpCode;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::deleted_rules::Evidence;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The versions of the releases that lack the corrections.

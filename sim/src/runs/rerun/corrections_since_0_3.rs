@@ -19,12 +19,12 @@ use zablab_core::wire::client::OpCode;
 
 use super::corrections::{core_events, is_read, is_reply_to};
 use super::deleted_rules::Evidence;
-use crate::client::Client;
-use crate::ids::Host;
-use crate::io::SLOW_SYNC_US;
-use crate::node::Node;
+use crate::simulation::client::Client;
+use crate::simulation::ids::Host;
+use crate::simulation::io::SLOW_SYNC_US;
+use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The last release that lacks the corrections.
 const UNCORRECTED_VERSION: &str = "0.3.0";

@@ -7,7 +7,7 @@
 use zablab_core::endpoint::Endpoint;
 
 use super::deleted_rules::Evidence;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// No limit applies to a server with fewer requests, pending transactions and znodes than this.
 const LOAD_MIN: u64 = 32;

@@ -10,7 +10,7 @@ use zablab_core::endpoint::Endpoint;
 use zablab_core::limits::OUTSTANDING_BYTES_MAX;
 
 use super::deleted_rules::Evidence;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The releases that lack these corrections, and no earlier ones that a replay can be certain of.
 const UNCORRECTED_VERSIONS: [&str; 2] = ["0.4.0", "0.5.0"];

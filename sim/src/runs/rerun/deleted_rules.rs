@@ -9,17 +9,18 @@ use zablab_core::config::{Ensemble, Revision};
 use zablab_core::injected_bugs::Bug;
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::storage::epoch::CURRENT_EPOCH;
-use zablab_core::storage::mark::{DURABLE_ZXID, HistoryMark};
+use zablab_core::storage::mark::HistoryMark;
+use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::txnlog::{LogScanner, ScanError, ScanResult};
 use zablab_core::storage::{FileId, in_memory};
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
 
-use crate::ids::{Host, Side};
-use crate::node::Node;
 use crate::simulation::fault::{CorruptionTarget, Fault};
+use crate::simulation::ids::{Host, Side};
+use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// How surely an earlier release applied a deleted rule.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -136,7 +137,7 @@ impl Detector {
                     self.look_for_hole(server, node);
                 }
             }
-            Fault::WipeDisk { server } => {
+            Fault::Wipe { server } => {
                 self.holes.remove(&server);
             }
             _ => {}
@@ -157,9 +158,7 @@ impl Detector {
 
 fn records_lists(world: &World) -> bool {
     let config = world.config();
-    !config.standalone
-        && !config.timing.reconfig
-        && !world.bugs().has_bug(Bug::UnlistedPeersRejected)
+    !config.standalone && !config.timing.reconfig && !world.bugs().has(Bug::UnlistedPeersRejected)
 }
 
 /// Returns whether a LOOKING server has a proposed configuration. In the first release of revision

@@ -12,11 +12,12 @@ use zablab_core::trace::Event;
 use zablab_core::types::{ServerId, Zxid};
 
 use super::deleted_rules::Evidence;
-use crate::ids::Host;
-use crate::io::{self, ConfigLoadError};
-use crate::node::Node;
+use crate::simulation::ids::Host;
+use crate::simulation::io;
+use crate::simulation::io::ConfigLoadError;
+use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Follows one branch of a replay.
 #[derive(Clone, Debug, Default)]

@@ -25,8 +25,7 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::runs::runner::{CompletedRun, LenientRun, play_leniently};
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{Action, Failure};
 use crate::simulation::timeline::{BranchId, Timeline};
 
@@ -36,7 +35,6 @@ pub const NOTICE: &str = "this run meets behavior that has changed since an earl
 
 /// A script that has been rerun on the current revision.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct ConvertedScript {
     /// The script without its output blocks. Each wait that timed out has a fixed duration.
     pub script: Script,
@@ -144,7 +142,7 @@ pub(crate) fn convert_script_with_deleted_rule(script: &Script) -> Option<Conver
         has_checks |= line.expected.is_some();
         match &line.command {
             Command::Act(action) => actions.push(action.clone()),
-            Command::Expect(_) | Command::ExpectBroken(_) => has_checks = true,
+            Command::Expect(_) | Command::ExpectViolation(_) => has_checks = true,
             _ => {}
         }
     }

@@ -10,16 +10,15 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::RecordedRun;
 use crate::runs::runner::ScriptScheduler;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Line, Script};
+use crate::script::syntax::ast::{Command, Given, Line, Script};
 use crate::script::{
     Action, ActionTarget, Failure, InitialState, MessageRules, ScratchRun, StepObserver,
     check_run_limits, execute_if_possible,
 };
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
+use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
-use crate::world::World;
 
 /// Plays the moves of a stored run. It is copied where a branch forks.
 pub(super) type Player = ScratchRun<Replay>;

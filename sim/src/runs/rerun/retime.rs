@@ -15,7 +15,7 @@ use crate::script::syntax::args::Duration;
 use crate::script::syntax::ast::Given;
 use crate::script::{Action, DURATION_MAX_US, Failure, execute_if_possible, message_action};
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// How much longer an election may take than in the stored run.
 const ELECTION_DELAY_MAX_MS: u64 = 1000;

@@ -6,6 +6,8 @@
 
 mod dry_run;
 mod lenient;
+#[cfg(test)]
+mod reason_tests;
 mod unchecked;
 
 use std::fmt::Write as _;
@@ -15,10 +17,9 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::text::pasted::split_lines;
 use zablab_core::types::MonoTime;
 
-use crate::event_queue::EventQueue;
 use crate::formats::zlab::moves::Move;
-use crate::ids::{ClientId, Host};
 use crate::invariants::Violation;
+use crate::legacy;
 use crate::script::execution::events::{FlatEvent, is_ignored};
 use crate::script::execution::execute_action::{ActionTarget, execute_action};
 use crate::script::execution::failure::{Failure, check_run_limits};
@@ -29,17 +30,20 @@ use crate::script::execution::predicate::EvalContext;
 use crate::script::execution::value::without_placeholder_id;
 use crate::script::execution::warnings::{Warning, WarningCollector};
 use crate::script::syntax::args::Duration;
-use crate::script::syntax::ast::{Command, Script};
-use crate::script::syntax::ast::{OutputBlock, Pattern, Predicate, Prediction, SchedulerKind};
+use crate::script::syntax::ast::{
+    Command, OutputBlock, Pattern, Predicate, Prediction, SchedulerKind, Script,
+};
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::script::{Action, STEPS_MAX};
+use crate::simulation::event_queue::EventQueue;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::paxos;
 use crate::simulation::scheduler::{Fifo, Random};
 use crate::simulation::step::Step;
 use crate::simulation::timeline::Timeline;
 use crate::simulation::trace::TraceEvent;
+use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
-use crate::world::World;
-use crate::{legacy, paxos};
 pub(crate) use dry_run::{LineOutcome, dry_run};
 pub(crate) use lenient::{LenientRun, play_leniently};
 pub(crate) use unchecked::{MarkPosition, UncheckedRun, play_unchecked};
@@ -51,7 +55,6 @@ const FINGERPRINT_STRIDE: usize = 17;
 /// The error returned when a script line fails.
 #[derive(Debug, thiserror::Error)]
 #[error("line {line}: {failure}")]
-#[non_exhaustive]
 pub struct RunError {
     /// The line number (1-based).
     pub line: u32,
@@ -63,7 +66,6 @@ pub struct RunError {
 
 /// The result of running a script to its end.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct CompletedRun {
     /// The timeline, positioned at its end.
     pub timeline: Timeline,
@@ -445,7 +447,7 @@ impl ScriptRunner {
             | Command::Advise { .. }
             | Command::Allow(_)
             | Command::ExpectUnreached
-            | Command::ExpectBroken(_) => {}
+            | Command::ExpectViolation(_) => {}
         }
         Ok(())
     }
@@ -482,7 +484,7 @@ impl ScriptRunner {
                 }
                 self.goal = Some(goal);
             }
-            Command::ExpectBroken(id) => {
+            Command::ExpectViolation(id) => {
                 self.expected_violations.insert(id.clone());
             }
             _ => self.apply_command(command)?,

@@ -1,6 +1,6 @@
 //! Flattens trace events into named fields, for event patterns and script output.
 //!
-//! The field names are those of the JSON trace ([`crate::formats::trace_json`]), so scripts, traces
+//! The field names are those of the JSON trace ([`crate::trace_json`]), so scripts, traces
 //! and the source code use the same names.
 
 use serde_json::Value as Json;
@@ -10,17 +10,14 @@ use zablab_core::types::{Epoch, ServerId, Zxid};
 use zablab_core::wire::client::ErrorCode;
 
 use super::value::Value;
-use crate::ids::Host;
 use crate::legacy;
 use crate::script::syntax::ast::{Pattern, Term};
+use crate::simulation::ids::Host;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use crate::trace_json::lines;
 
-#[doc(hidden)]
-pub use crate::compat::script_events::*;
-
 /// Every event name with its top-level fields. Nested fields are addressed with dots.
-pub const EVENTS: &[(&str, &[&str])] = &[
+pub(crate) const EVENTS: &[(&str, &[&str])] = &[
     ("NotificationSent", &["to", "state", "vote"]),
     ("NotificationReceived", &["from", "state", "vote", "verdict"]),
     ("ElectionStarted", &["round"]),
@@ -175,13 +172,13 @@ pub(crate) fn is_ignored(event: &TraceEvent, counted: &[String]) -> bool {
 }
 
 /// Returns the field names of an event, or `None` if the event name is unknown.
-pub fn fields_of(event: &str) -> Option<&'static [&'static str]> {
+pub(crate) fn fields_of(event: &str) -> Option<&'static [&'static str]> {
     EVENTS.iter().find(|(name, _)| *name == event).map(|(_, fields)| *fields)
 }
 
 /// A trace event flattened into named fields.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct FlatEvent {
+pub(crate) struct FlatEvent {
     /// The host that emitted the event.
     pub host: Option<Host>,
     /// The event name.
@@ -192,7 +189,7 @@ pub struct FlatEvent {
 
 impl FlatEvent {
     /// Flattens a trace event.
-    pub fn new(event: &TraceEvent) -> FlatEvent {
+    pub(crate) fn new(event: &TraceEvent) -> FlatEvent {
         let mut row = FlatEvent { host: event.host, event: String::new(), fields: Vec::new() };
         let Json::Object(object) = lines::value(event) else { return row };
         for (key, value) in object {
@@ -209,7 +206,11 @@ impl FlatEvent {
     }
 
     /// Returns true if this event matches `pattern`. The caller must apply the `since` clause.
-    pub fn matches(&self, pattern: &Pattern, bound: &dyn Fn(&Term) -> Option<Value>) -> bool {
+    pub(crate) fn matches(
+        &self,
+        pattern: &Pattern,
+        bound: &dyn Fn(&Term) -> Option<Value>,
+    ) -> bool {
         self.event == pattern.event
             && pattern.fields.iter().all(|test| {
                 let value = self.field(&test.field);
@@ -233,7 +234,7 @@ impl FlatEvent {
     }
 
     /// Formats the event for a script's output, or returns `None` if it is not shown there.
-    pub fn output_line(&self, name_of: &dyn Fn(Host) -> String) -> Option<String> {
+    pub(crate) fn output_line(&self, name_of: &dyn Fn(Host) -> String) -> Option<String> {
         if !OUTPUT_EVENTS.contains(&self.event.as_str()) {
             return None;
         }

@@ -1,6 +1,6 @@
 //! Executes script actions by translating them into simulator steps.
 //!
-//! The `actions` module defines the actions, and [`crate::world`] applies the steps.
+//! The `actions` module defines the actions, and [`crate::simulation::world`] applies the steps.
 
 use std::sync::Arc;
 
@@ -11,18 +11,18 @@ use zablab_core::types::ServerId;
 use super::failure::{Failure, check_run_limits};
 use super::message_rules::{MessageRules, Rule, half_connections};
 use super::predicate::resolve_server_set;
-use crate::ids::{ClientId, HalfConnectionId, Host};
-use crate::link::Link;
-use crate::op::ClientOp;
-use crate::paxos::process_name;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::script::syntax::actions::{Action, ActionEffect, MessageOp};
 use crate::script::syntax::args::{Direction, HostName, ServerSelector, parse_server_name};
 use crate::script::syntax::client_action::ClientAction;
 use crate::script::syntax::client_requests;
 use crate::simulation::fault::{CrashOutcome, Fault, ServerSet};
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host};
+use crate::simulation::link::Link;
+use crate::simulation::op::ClientOp;
+use crate::simulation::paxos::process_name;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A simulation that actions can be executed on: a world, its clients and its message rules.
 pub(crate) trait ActionTarget {
@@ -51,7 +51,7 @@ pub(crate) fn execute_if_possible(
     action: &Action,
 ) -> Result<Option<Action>, Failure> {
     let action = match action {
-        Action::Tear(at) if faults_of(action, target.world()).is_err() => {
+        Action::TornWrite(at) if faults_of(action, target.world()).is_err() => {
             Action::Crash(at.clone(), CrashOutcome::NOTHING)
         }
         _ => action.clone(),
@@ -159,7 +159,7 @@ impl Executor<'_> {
                 let all = self.servers(&ServerSelector::All)?;
                 for a in these.iter().copied().map(Host::Server) {
                     for other in all.iter().filter(|other| !these.contains(other)) {
-                        self.inject(Fault::Cut { a, b: Host::Server(*other) });
+                        self.inject(Fault::Partition { a, b: Host::Server(*other) });
                     }
                 }
             }
@@ -205,7 +205,7 @@ impl Executor<'_> {
                 });
             }
             ActionEffect::ResetQuorum => self.reset(&|link| link.port == PortKind::Quorum),
-            ActionEffect::Tear(at) => return self.inject_torn_write(at),
+            ActionEffect::TornWrite(at) => return self.inject_torn_write(at),
             ActionEffect::Client(who, inject) => {
                 self.inject(inject(self.client(&who.to_string())?))
             }
@@ -238,7 +238,7 @@ impl Executor<'_> {
         if let ServerSelector::Site(name) = at
             && !self.target.world().config().sites.contains(&name.0)
         {
-            return Err(Failure::unknown_site(name));
+            return Err(Failure::NoSite(name.clone()));
         }
         let servers = resolve_server_set(self.target.world(), at);
         self.check_servers(&servers).map(|()| servers)
@@ -262,7 +262,7 @@ impl Executor<'_> {
     /// Checks that all of `servers` exist.
     fn check_servers(&self, servers: &[ServerId]) -> Result<(), Failure> {
         match servers.iter().find(|sid| self.target.world().node(**sid).is_none()) {
-            Some(sid) => Err(Failure::unknown_server(*sid)),
+            Some(sid) => Err(Failure::NoServer(*sid)),
             None => Ok(()),
         }
     }
@@ -289,7 +289,7 @@ impl Executor<'_> {
     fn handle_messages(&mut self, handling: MessageOp, rule: Rule) -> Result<(), Failure> {
         match handling {
             MessageOp::Hold => self.hold(rule),
-            MessageOp::Lose => self.drop_message(rule),
+            MessageOp::Drop => self.drop_message(rule),
             MessageOp::Duplicate => {
                 let oldest = rule.first_in_flight(self.target.world()).next();
                 let (lane, seq) = oldest.ok_or(Failure::NoMessage)?;
@@ -324,10 +324,10 @@ impl Executor<'_> {
         match oldest {
             None => self.target.rules().lose.push(rule),
             Some((lane, seq)) if self.target.world().net().carries_datagrams(lane) => {
-                self.inject(Fault::Lose { lane, seq });
+                self.inject(Fault::Drop { lane, seq });
             }
             Some((lane, seq)) => {
-                self.inject(Fault::Lose { lane, seq });
+                self.inject(Fault::Drop { lane, seq });
                 // Release the hold so that the reset is delivered; the held messages were dropped
                 // with the connection.
                 self.inject(Fault::Release { lane });
@@ -353,10 +353,12 @@ impl Executor<'_> {
         let client = self.client(name)?;
 
         match action {
-            ClientAction::Crash => self.inject(Fault::DropClient { client }),
+            ClientAction::Crash => self.inject(Fault::CrashClient { client }),
             ClientAction::Pause => self.inject(Fault::Pause { host: Host::Client(client) }),
             ClientAction::Resume => self.inject(Fault::Resume { host: Host::Client(client) }),
-            ClientAction::Cli(_) if self.target.world().config().acceptors().next().is_some() => {
+            ClientAction::Cli(_) | ClientAction::OnReconnect(_)
+                if self.target.world().config().acceptors().next().is_some() =>
+            {
                 return Err(Failure::Unknown { name: "ZooKeeper server".to_owned() });
             }
             ClientAction::Connect { to, timeout_us, read_only } => {

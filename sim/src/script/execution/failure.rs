@@ -1,15 +1,17 @@
 //! Errors that occur while running a syntactically valid script.
 
+use zablab_core::types::ServerId;
+
 use super::initial_state::InitialStateError;
 use super::value::Value;
 use crate::invariants::Violation;
-use crate::io::InitialDiskError;
+use crate::script::syntax::args::SiteName;
 use crate::script::{EVENTS_MAX, MOVED_BYTES_MAX, STEPS_MAX};
-use crate::world::World;
+use crate::simulation::io::InitialDiskError;
+use crate::simulation::world::World;
 
 /// The reason that a script line failed.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum Failure {
     /// The `given` lines are inconsistent.
     #[error(transparent)]
@@ -17,11 +19,25 @@ pub enum Failure {
     /// The `given` lines describe a disk state that no server could have written.
     #[error(transparent)]
     Disk(#[from] InitialDiskError),
-    /// The line refers to a server or client that does not exist.
+    /// The line refers to a server that does not exist.
+    #[error("there is no server {0}")]
+    NoServer(ServerId),
+    /// The line refers to a site that does not exist.
+    #[error("there is no site {0}")]
+    NoSite(SiteName),
+    /// The line refers to a client or another process that does not exist.
     #[error("there is no {name}")]
     Unknown {
-        /// A description of the missing server or client.
+        /// A description of the missing process.
         name: String,
+    },
+    /// A question is about a harm that the run does not have.
+    #[error("there is no harm {name}: this run has {count}")]
+    NoHarm {
+        /// The harm's number, or its id in quotes.
+        name: String,
+        /// The number of harms in the run.
+        count: usize,
     },
     /// No matching message can be delivered or duplicated.
     #[error("no matching message is ready for delivery")]

@@ -1,6 +1,6 @@
 //! Builds a run's initial state from the `given` lines of a script.
 //!
-//! The result is a simulator configuration; see [`crate::sim_config`].
+//! The result is a simulator configuration; see [`crate::simulation::sim_config`].
 
 mod proposers;
 mod sites;
@@ -17,16 +17,14 @@ use zablab_core::txn::{CreateKind, CreateTxn, LogRecord, Txn, TxnHeader};
 use zablab_core::types::{ElectionEpoch, Epoch, ServerId, SessionId, WallMs, Xid, Zxid};
 use zablab_core::wire::txn::record;
 
-use crate::bugs::BugSet;
-use crate::ids::ClientId;
-use crate::paxos::{InitialPaxosProcess, parse_process_name};
 use crate::script::GIVEN_RECORDS_MAX;
-use crate::script::syntax::ast::{Command, Line, Script};
-use crate::script::syntax::ast::{Given, GivenTxn, PaxosKind, SchedulerKind, ServerSelector};
-use crate::sim_config::{InitialClient, InitialServer};
-
-#[doc(hidden)]
-pub use crate::compat::script_initial_state::*;
+use crate::script::syntax::ast::{
+    Command, Given, GivenTxn, Line, PaxosKind, SchedulerKind, Script, ServerSelector,
+};
+use crate::simulation::ids::ClientId;
+use crate::simulation::paxos::{InitialPaxosProcess, parse_process_name};
+use crate::simulation::sim_config::{InitialClient, InitialServer};
+use zablab_core::injected_bugs::Bugs;
 
 /// The base id of sessions created by `given log`, as if server 1 had issued them.
 const FIRST_SESSION: i64 = 0x0100_0000_0000_0000;
@@ -47,12 +45,11 @@ pub struct InitialState {
     /// The scheduler that picks the next step.
     pub chooser: SchedulerKind,
     /// The injected bugs.
-    pub bugs: BugSet,
+    pub bugs: Bugs,
 }
 
 /// An error in the `given` lines of a script.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum InitialStateError {
     /// A line refers to a server that does not exist.
     #[error("there is no server {server}")]
@@ -250,7 +247,7 @@ struct Builder {
     given: crate::SimConfig,
     clients: SortedMap<String, ClientId>,
     chooser: SchedulerKind,
-    bugs: BugSet,
+    bugs: Bugs,
     disks: SortedMap<ServerId, History>,
     accepted: SortedMap<ServerId, Epoch>,
     current: SortedMap<ServerId, Epoch>,
@@ -277,7 +274,7 @@ impl Builder {
             given,
             clients,
             chooser: SchedulerKind::Fifo,
-            bugs: BugSet::default(),
+            bugs: Bugs::default(),
             disks: SortedMap::new(),
             accepted: SortedMap::new(),
             current: SortedMap::new(),
@@ -341,7 +338,7 @@ impl Builder {
             }
 
             Given::Seed(seed) => self.given.seed = *seed,
-            Given::Chooser(kind) => self.chooser = *kind,
+            Given::Scheduler(kind) => self.chooser = *kind,
             Given::Tick(us) => timing.tick_time_ms = (us / 1000) as u32,
             Given::InitLimit(n) => timing.init_limit = *n,
             Given::SyncLimit(n) => timing.sync_limit = *n,
@@ -354,19 +351,19 @@ impl Builder {
 
             Given::Delay(us) => timing.delay_us = *us,
             Given::Jitter(us) => timing.jitter_us = *us,
-            Given::SyncTime(us) => timing.sync_us = *us,
-            Given::SyncJitter(us) => timing.sync_jitter_us = *us,
-            Given::GiveUp(us) => timing.give_up_ms = us / 1000,
-            Given::DataSize(bytes) => self.given.data_size_mut().bytes = *bytes,
-            Given::LinkSpeed(speed) => self.given.data_size_mut().link_speed = *speed,
-            Given::DiskSpeed(speed) => self.given.data_size_mut().disk_speed = *speed,
-            Given::OutstandingLimit(n) => self.given.limits_mut().outstanding = Some(*n),
-            Given::BatchSize(n) => self.given.limits_mut().batch_size = Some(*n),
+            Given::FsyncTime(us) => timing.sync_us = *us,
+            Given::FsyncJitter(us) => timing.sync_jitter_us = *us,
+            Given::TcpTimeout(us) => timing.give_up_ms = us / 1000,
+            Given::DataSize(bytes) => self.given.data_size.bytes = *bytes,
+            Given::LinkSpeed(speed) => self.given.data_size.link_speed = *speed,
+            Given::DiskSpeed(speed) => self.given.data_size.disk_speed = *speed,
+            Given::OutstandingLimit(n) => self.given.limits.outstanding = Some(*n),
+            Given::BatchSize(n) => self.given.limits.batch_size = Some(*n),
             Given::ContainerCheck(us) => {
-                self.given.limits_mut().container_check_ms = Some(us.div_ceil(1000).max(1));
+                self.given.limits.container_check_ms = Some(us.div_ceil(1000).max(1));
             }
             Given::SnapCount(n) => timing.snap_count = u64::from(*n),
-            Given::Window(n) => timing.commit_log_count = *n as usize,
+            Given::CommitLogCount(n) => timing.commit_log_count = *n as usize,
 
             Given::ClockPpm(at, ppm) => {
                 self.update_servers(at, |server| server.clock_ppm = *ppm)?
@@ -389,7 +386,7 @@ impl Builder {
             Given::CrossEpoch(rule) => timing.cross_epoch = *rule,
             Given::Autocreate(on) => timing.autocreate = *on,
             Given::LogDiff(percent) => timing.log_diff_percent = *percent,
-            Given::HistoryPart(bytes) => timing.history_part = u64::from(*bytes),
+            Given::SyncChunkSize(bytes) => timing.history_part = u64::from(*bytes),
             Given::ReadOnlyMode(on) => timing.sessions.read_only_mode = *on,
             Given::LocalSessions(on) => timing.sessions.local = *on,
             Given::LocalSessionsUpgrading(on) => timing.sessions.upgrades = *on,
@@ -424,7 +421,7 @@ impl Builder {
             }
             Given::Exercise(_) => {}
             Given::Bug(name) => {
-                let bug: BugSet =
+                let bug: Bugs =
                     name.parse().map_err(|_| InitialStateError::NoBug { name: name.clone() })?;
                 self.bugs = self.bugs.union(bug);
             }

@@ -6,16 +6,16 @@ use zablab_core::wire::election::Notification;
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::quorum::QuorumPacket;
 
-use crate::datagram::DatagramPayload;
-use crate::ids::{ClientId, HalfConnectionId, Host, Side};
-use crate::link::{InFlightSegment, Link, Segment};
 use crate::script::syntax::actions::{Action, ClientNames, direction_between};
 use crate::script::syntax::args::MessageKind;
 use crate::script::vocabulary::eq_ignoring_separators;
+use crate::simulation::datagram::DatagramPayload;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
+use crate::simulation::link::{InFlightSegment, Link, Segment};
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The active rules for holding and dropping messages as they are sent.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -46,7 +46,7 @@ impl MessageRules {
             if let Some(place) = self.lose.iter().position(|rule| rule.matches(link, lane.to, item))
             {
                 self.lose.remove(place);
-                steps.push(Step::from(Fault::Lose { lane, seq }));
+                steps.push(Step::from(Fault::Drop { lane, seq }));
             } else if !link.is_held(lane.to, seq)
                 && self.hold.iter().any(|rule| rule.matches(link, lane.to, item))
             {
@@ -67,7 +67,7 @@ impl MessageRules {
             actions.push(Action::Hold(direction(rule), rule.kind.clone()));
         }
         for rule in self.lose.iter().skip(before.lose.len()) {
-            actions.push(Action::Lose(direction(rule), rule.kind.clone()));
+            actions.push(Action::Drop(direction(rule), rule.kind.clone()));
         }
         actions
     }
@@ -97,7 +97,7 @@ pub(crate) fn message_action(
 
     match step.fault()? {
         Fault::Hold { lane, seq } => Some(Action::Hold(direction(lane)?, kind(lane, seq)?)),
-        Fault::Lose { lane, seq } => Some(Action::Lose(direction(lane)?, kind(lane, seq)?)),
+        Fault::Drop { lane, seq } => Some(Action::Drop(direction(lane)?, kind(lane, seq)?)),
         Fault::Release { lane } => Some(Action::Release(direction(lane)?)),
         _ => None,
     }

@@ -3,11 +3,10 @@
 pub mod events;
 pub(crate) mod execute_action;
 pub(crate) mod failure;
-pub mod initial_state;
+pub(crate) mod initial_state;
 pub(crate) mod message_rules;
 pub(crate) mod milestone;
 pub mod predicate;
 pub(crate) mod scratch_run;
-mod unknown_names;
 pub mod value;
 pub(crate) mod warnings;

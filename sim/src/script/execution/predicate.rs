@@ -17,20 +17,17 @@ use zablab_core::wire::client::Response;
 use super::events::{FlatEvent, result_name};
 use super::initial_state::resolve_servers;
 use super::value::{Value, zxid_literal};
-use crate::client::{Client, Outcome};
-use crate::ids::{ClientId, Host};
 use crate::script::syntax::ast::{
     Call, Comparison, Pattern, Predicate, ServerArg, ServerSelector, Term,
 };
 use crate::script::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
-use crate::world::World;
-
-#[doc(hidden)]
-pub use crate::compat::script_predicate::*;
+use crate::simulation::client::{Client, Outcome};
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
 
 /// The state that predicates are evaluated against.
 #[derive(Clone, Copy)]
-pub struct EvalContext<'a> {
+pub(crate) struct EvalContext<'a> {
     /// The current world.
     pub world: &'a World,
     /// All events so far.
@@ -43,24 +40,24 @@ pub struct EvalContext<'a> {
 
 impl EvalContext<'_> {
     /// Returns true if the predicate holds.
-    pub fn holds(&self, predicate: &Predicate) -> bool {
+    pub(crate) fn holds(&self, predicate: &Predicate) -> bool {
         Evaluator::new(self).holds(predicate)
     }
 
     /// Evaluates a term.
-    pub fn value(&self, term: &Term) -> Value {
+    pub(crate) fn value(&self, term: &Term) -> Value {
         Evaluator::new(self).value(term)
     }
 
     /// Lists the value of each function call in a predicate, for failure messages.
-    pub fn explain(&self, predicate: &Predicate) -> Vec<String> {
+    pub(crate) fn explain(&self, predicate: &Predicate) -> Vec<String> {
         let mut lines = Vec::new();
         Evaluator::new(self).explain(predicate, &mut lines);
         lines
     }
 
     /// Counts the events that match a pattern, starting at its `since` mark.
-    pub fn count(&self, pattern: &Pattern) -> usize {
+    pub(crate) fn count(&self, pattern: &Pattern) -> usize {
         Evaluator::new(self).count(pattern)
     }
 }

@@ -4,10 +4,10 @@ use zablab_core::sorted::SortedMap;
 
 use super::execute_action::ActionTarget;
 use super::message_rules::MessageRules;
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Receives each step of a [`ScratchRun`], with its events and the world after it.
 pub(crate) trait StepObserver {

@@ -5,9 +5,9 @@ use std::fmt;
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use crate::paxos;
 use crate::script::syntax::ast::Term;
 use crate::script::vocabulary::eq_ignoring_separators;
+use crate::simulation::paxos;
 
 /// The id that events give an unidentified peer, or the candidate of a non-voter.
 const NO_SERVER: i128 = ServerId::NONE.0 as i128;
@@ -42,7 +42,7 @@ pub enum Value {
 
 impl Value {
     /// Returns true if this value matches the literal.
-    pub fn matches_literal(&self, literal: &Term) -> bool {
+    pub(crate) fn matches_literal(&self, literal: &Term) -> bool {
         match (self, literal) {
             (
                 Value::None | Value::Int(NO_SERVER) | Value::Vote { leader: NO_SERVER, .. },

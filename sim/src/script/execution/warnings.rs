@@ -15,12 +15,11 @@ use crate::script::syntax::ast::{Command, Line, Script};
 use crate::simulation::fault::Fault;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// A script line that is valid, but has no effect or describes an impossible state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
 #[error("line {line}: warning: {reason}")]
-#[non_exhaustive]
 pub struct Warning {
     /// The line number (1-based).
     pub line: u32,
@@ -139,7 +138,7 @@ impl WarningCollector {
 
     /// Notes the rules that catch a message, if `step` is about to hold or drop one.
     pub(crate) fn before_step(&mut self, world: &World, step: &Step) {
-        if let Some(Fault::Hold { lane, seq } | Fault::Lose { lane, seq }) = step.fault()
+        if let Some(Fault::Hold { lane, seq } | Fault::Drop { lane, seq }) = step.fault()
             && let Some(link) = world.net().link(lane.link)
             && let Some(item) = link.in_flight(lane.to).find(|item| item.seq == seq)
         {

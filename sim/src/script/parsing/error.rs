@@ -5,13 +5,12 @@
 
 use zablab_core::text::pasted;
 
-use super::keyword_list::{KeywordList, summarize};
 use crate::script::vocabulary::ValueType;
 use crate::script::{LINE_LEN_MAX, LINES_MAX};
 
 /// A syntax error in a script or a single line.
 #[derive(Clone, PartialEq, Eq, Debug, thiserror::Error)]
-#[error("line {line}, column {column}: expected {}, found {found}", summarize(.expected))]
+#[error("line {line}, column {column}: expected {expected}, found {found}")]
 pub struct ParseError {
     /// The line number (1-based).
     pub line: u32,
@@ -25,7 +24,7 @@ pub struct ParseError {
 
 impl From<SyntaxError> for ParseError {
     fn from(SyntaxError { line, column, expected, found }: SyntaxError) -> ParseError {
-        ParseError { line, column, expected: expected.in_full(), found: found.to_string() }
+        ParseError { line, column, expected: expected.to_string(), found: found.to_string() }
     }
 }
 
@@ -106,7 +105,7 @@ pub(crate) enum Expected {
     #[error("{kind}")]
     Keyword { kind: &'static str, words: String },
     /// One of too many `words` for a message.
-    #[error("{}", .list.summary())]
+    #[error("{list}")]
     Listed { list: KeywordList, words: String },
     #[error("an action or a client operation, such as crash")]
     ActionKeyword,
@@ -119,14 +118,6 @@ pub(crate) enum Expected {
 }
 
 impl Expected {
-    /// Like `to_string`, but does not summarize a list of keywords.
-    pub(crate) fn in_full(&self) -> String {
-        match self {
-            Expected::Listed { list, words } => list.in_full(words),
-            _ => self.to_string(),
-        }
-    }
-
     pub(crate) fn is_client_operation(&self) -> bool {
         matches!(self, Expected::Listed { list: KeywordList::ClientOperations, .. })
     }
@@ -143,6 +134,19 @@ impl Expected {
             _ => Vec::new(),
         }
     }
+}
+
+/// The kind of the keywords in a list that is too long for a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
+pub(crate) enum KeywordList {
+    #[error("a command")]
+    Commands,
+    #[error("a setting name")]
+    Settings,
+    #[error("a client operation")]
+    ClientOperations,
+    #[error("a message name, such as PROPOSAL, or *")]
+    Messages,
 }
 
 impl From<String> for Expected {

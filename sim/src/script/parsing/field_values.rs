@@ -12,9 +12,9 @@ use zablab_core::tree::QuotaResource;
 use zablab_core::wire::client::{EventType, OpCode};
 use zablab_core::wire::election::PeerState;
 
-use crate::op::ClientOp;
 use crate::script::vocabulary::{PACKETS, PHASES, RESULTS, ROLES};
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::op::ClientOp;
 
 type Symbols = &'static [&'static str];
 

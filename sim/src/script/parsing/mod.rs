@@ -3,9 +3,8 @@
 pub mod completion;
 pub(crate) mod error;
 pub(crate) mod field_values;
-mod keyword_list;
 pub(crate) mod lexer;
-pub mod parse;
+pub(crate) mod parse;
 pub(crate) mod parse_args;
 pub(crate) mod parse_client;
 pub(crate) mod parse_predicate;

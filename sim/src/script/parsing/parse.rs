@@ -12,12 +12,11 @@ use zablab_core::paxos::PaxosCommand;
 use zablab_core::sorted::SortedSet;
 use zablab_core::text::pasted::{is_fence, split_lines, starts_comment};
 
-use crate::paxos::parse_process_name;
+use crate::simulation::paxos::parse_process_name;
 
 use self::given::parse_given;
 use self::header::Header;
-use super::error::{Expected, Found, ParseError, SyntaxError};
-use super::keyword_list::KeywordList;
+use super::error::{Expected, Found, KeywordList, ParseError, SyntaxError};
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_direction_next, repeat_count, server_set, sid};
 use super::parse_client::client_action;
@@ -27,8 +26,9 @@ use super::parse_predicate::{
 use crate::legacy::keywords::current_fault_name;
 use crate::script::syntax::actions::{self, Action};
 use crate::script::syntax::args::{Duration, ServerSelector};
-use crate::script::syntax::ast::{Command, Line, Script};
-use crate::script::syntax::ast::{Given, OutputBlock, Predicate, Prediction};
+use crate::script::syntax::ast::{
+    Command, Given, Line, OutputBlock, Predicate, Prediction, Script,
+};
 use crate::script::syntax::fault_budget::FaultBudget;
 use crate::script::syntax::request_budget::RequestBudget;
 use crate::script::syntax::version::Version;
@@ -179,7 +179,7 @@ impl Action {
 ///
 /// # Errors
 /// Fails if the text is not a valid predicate. The error's line number is 1.
-pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
+pub(crate) fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     let predicate = predicate(&mut tokens)?;
     tokens.expect_end()?;
@@ -190,7 +190,7 @@ pub fn parse_predicate(text: &str) -> Result<Predicate, ParseError> {
 ///
 /// # Errors
 /// Fails if the text is not a valid `predict` line. The error's line number is 1.
-pub fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
+pub(crate) fn parse_predict(text: &str) -> Result<Prediction, ParseError> {
     let mut tokens = Tokens::new(1, text)?;
     match parse_command(&mut tokens)? {
         Command::Predict(predict) => Ok(predict),
@@ -276,7 +276,9 @@ fn parse_command(tokens: &mut Tokens) -> Result<Command, SyntaxError> {
         "advance" => Command::Advance(tokens.duration_us()?),
         "mark" => Command::Mark(tokens.word("a name")?),
         "expect" => Command::Expect(predicate(tokens)?),
-        "expect-violation" => Command::ExpectBroken(tokens.word("an invariant's id, such as Z10")?),
+        "expect-violation" => {
+            Command::ExpectViolation(tokens.word("an invariant's id, such as Z10")?)
+        }
         "allow" => Command::Allow(FaultBudget::read(tokens)?),
         "expect-unreached" => Command::ExpectUnreached,
         "predict" => Command::Predict(parse_prediction(tokens)?),
@@ -394,7 +396,7 @@ fn client_partition(word: &str, tokens: &mut Tokens) -> Result<Option<Action>, S
     Ok(Some(if word == "heal" {
         Action::HealClient { client, servers }
     } else {
-        Action::CutClient { client, servers }
+        Action::PartitionClient { client, servers }
     }))
 }
 

@@ -5,11 +5,8 @@ use std::fmt::Display;
 
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use super::error::{Expected, SyntaxError};
-use super::keyword_list::KeywordList;
+use super::error::{Expected, KeywordList, SyntaxError};
 use super::lexer::{Token, Tokens};
-use crate::ids::PeerPort;
-use crate::paxos::parse_process_name;
 use crate::script::syntax::args::{
     Bounded, ClientName, ClockJump, Direction, Duration, HostName, MessageKind, Pair,
     ServerDirection, ServerSelector, SiteName, parse_server_name,
@@ -19,6 +16,8 @@ use crate::script::vocabulary::{
 };
 use crate::script::{REPEAT_MAX, SERVERS_MAX, SITE_NAME_LEN_MAX};
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome};
+use crate::simulation::ids::PeerPort;
+use crate::simulation::paxos::parse_process_name;
 
 /// An argument of an action. `read` parses the text that `Display` produces.
 pub(crate) trait Arg: Display + PartialEq + Sized {

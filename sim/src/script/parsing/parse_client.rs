@@ -4,8 +4,7 @@ use zablab_core::client::{ReconnectTrait, parse_acl};
 use zablab_core::recipes::{RecipeCommand, Verb, WaitPolicy};
 use zablab_core::txn::Acl;
 
-use super::error::{Expected, SyntaxError};
-use super::keyword_list::KeywordList;
+use super::error::{Expected, KeywordList, SyntaxError};
 use super::lexer::{Token, Tokens};
 use super::parse_args::{optional_string, repeat_count, server_set};
 use crate::script::VALUE_LEN_MAX;
@@ -31,7 +30,7 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
         "pause" => Ok(ClientAction::Pause),
         "resume" => Ok(ClientAction::Resume),
         "close" => Ok(ClientAction::Close),
-        "cli" => parse_console_line(tokens),
+        "cli" => Ok(ClientAction::Cli(tokens.string()?)),
         "on-reconnect" => parse_reconnect_trait(tokens),
         "sync" => Ok(ClientAction::Sync(tokens.path()?)),
         "reconfig" => Ok(ClientAction::Reconfig(reconfig::parse(tokens)?)),
@@ -70,19 +69,11 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
     }
 }
 
-fn parse_console_line(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
-    let action = ClientAction::Cli(tokens.string()?);
-    match action.added_trait() {
-        Some(_) => tokens.error_at_previous("a console command without a line break"),
-        None => Ok(action),
-    }
-}
-
 fn parse_reconnect_trait(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let names: Vec<&str> = ReconnectTrait::ALL.iter().map(|it| it.name()).collect();
     let expected = Expected::OneOf { words: names.join(" ") };
     match ReconnectTrait::from_name(&tokens.word(&expected.to_string())?) {
-        Some(added) => Ok(ClientAction::on_reconnect(added)),
+        Some(added) => Ok(ClientAction::OnReconnect(added)),
         None => tokens.error_at_previous(expected),
     }
 }

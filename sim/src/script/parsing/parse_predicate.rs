@@ -7,7 +7,6 @@ use super::field_values::allowed_symbols;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_short_zxid_next, server_set, sid, zxid};
 use crate::legacy::keywords::current_keyword;
-use crate::paxos::parse_process_name;
 use crate::script::DEPTH_MAX;
 use crate::script::events::fields_of;
 use crate::script::syntax::args::parse_server_name;
@@ -17,6 +16,7 @@ use crate::script::syntax::ast::{
 use crate::script::vocabulary::{
     ClientFn, NodeFn, PaxosFn, ServerFn, ValueType, eq_ignoring_separators,
 };
+use crate::simulation::paxos::parse_process_name;
 
 /// Parses a predicate.
 pub(crate) fn predicate(tokens: &mut Tokens) -> Result<Predicate, SyntaxError> {

@@ -25,13 +25,13 @@ use super::args::{
 use super::client_action::ClientAction;
 use super::client_requests;
 use super::random_args::RandomArgs;
-use crate::ids::{ClientId, Host, PeerPort};
-use crate::paxos;
 use crate::script::FLIPPED_BYTE;
 use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{Arg, is_direction_next};
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault, ServerSet};
+use crate::simulation::ids::{ClientId, Host, PeerPort};
+use crate::simulation::paxos;
 use crate::simulation::step::Step;
 
 /// The names of a run's clients, by id.
@@ -66,7 +66,7 @@ pub(crate) enum ActionEffect<'a> {
     /// Resets all connections between a leader and its learners.
     ResetQuorum,
     /// Crashes servers in the middle of a disk write.
-    Tear(&'a ServerSelector),
+    TornWrite(&'a ServerSelector),
     /// Injects a fault into a client.
     Client(&'a ClientName, fn(ClientId) -> Fault),
 }
@@ -88,7 +88,7 @@ pub(crate) enum MessageOp {
     /// Holds all matching messages, both in flight and sent later.
     Hold,
     /// Drops the oldest matching message in flight, or else the next one sent.
-    Lose,
+    Drop,
     /// Duplicates the oldest matching message in flight.
     Duplicate,
     /// Delivers the oldest matching message in flight immediately.
@@ -132,11 +132,10 @@ macro_rules! acts {
         /// A script action: a fault, a client operation or a Paxos request.
         #[derive(Clone, PartialEq, Eq, Debug)]
         #[allow(missing_docs, reason = "each variant describes its fields")]
-        #[non_exhaustive]
         pub enum Action {
             $($(#[doc = $doc])+ $variant($($type),*),)*
             /// Blocks both directions between a client and some servers.
-            CutClient { client: String, servers: ServerSelector },
+            PartitionClient { client: String, servers: ServerSelector },
             /// Unblocks both directions between a client and some servers.
             HealClient { client: String, servers: ServerSelector },
             /// A client operation.
@@ -247,10 +246,10 @@ macro_rules! acts {
             pub(crate) fn effect(&self) -> Option<ActionEffect<'_>> {
                 match self {
                     $(Action::$variant($($arg),*) => Some($effect),)*
-                    Action::CutClient { client, servers } => Some(ActionEffect::ClientLinks(
+                    Action::PartitionClient { client, servers } => Some(ActionEffect::ClientLinks(
                         client,
                         servers,
-                        |from, to| Fault::CutOneWay { from, to },
+                        |from, to| Fault::PartitionOneWay { from, to },
                     )),
                     Action::HealClient { client, servers } => Some(ActionEffect::ClientLinks(
                         client,
@@ -307,7 +306,7 @@ macro_rules! acts {
                         Some(client(id, ClientAction::Pause)),
                     Fault::Resume { host: Host::Client(id) } =>
                         Some(client(id, ClientAction::Resume)),
-                    Fault::DropClient { client: id } => Some(client(id, ClientAction::Crash)),
+                    Fault::CrashClient { client: id } => Some(client(id, ClientAction::Crash)),
                     _ => None,
                 }
             }
@@ -330,10 +329,10 @@ acts! { random names
         { ActionEffect::Each(at, Box::new(|server| Fault::Crash { server, keep: *keep })) }
         is Fault::Crash { server, keep } => (ServerSelector::one(server), keep);
     /// Crashes servers in the middle of a write, so that only half of it reaches the disk.
-    "torn-write" Tear(at: ServerSelector) -> FAULT
+    "torn-write" TornWrite(at: ServerSelector) -> FAULT
         listed "processes" 2 "crash" on "writing"
         drawn "tear" 6 (ServerSelector::one(random.server))
-        { ActionEffect::Tear(at) };
+        { ActionEffect::TornWrite(at) };
     /// Powers machines off. The machines' connections stall instead of closing.
     "power-off" PowerOff(at: ServerSelector, "keep" keep: CrashOutcome = CrashOutcome::NOTHING)
         -> TIMED_FAULT
@@ -352,19 +351,19 @@ acts! { random names
     "wipe" Wipe(at: ServerSelector) -> FAULT
         listed "disks" 8 "wipe" on "down"
         why "wipe"
-        { ActionEffect::Each(at, Box::new(|server| Fault::WipeDisk { server })) }
-        is Fault::WipeDisk { server } => (ServerSelector::one(server));
+        { ActionEffect::Each(at, Box::new(|server| Fault::Wipe { server })) }
+        is Fault::Wipe { server } => (ServerSelector::one(server));
     /// Blocks the messages in one direction. The opposite direction keeps working.
-    "partition" [is_direction_next] CutOneWay(way: Direction) -> TIMED_FAULT
+    "partition" [is_direction_next] PartitionOneWay(way: Direction) -> TIMED_FAULT
         listed "links" 4 "cut"
         drawn "cut-one-way" 4 (random.direction()?)
-        { ActionEffect::Way(way, Box::new(|from, to| Fault::CutOneWay { from, to })) }
-        is Fault::CutOneWay { from, to } => (direction_between(from, to, names));
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::PartitionOneWay { from, to })) }
+        is Fault::PartitionOneWay { from, to } => (direction_between(from, to, names));
     /// Partitions two groups of servers from each other.
-    "partition" Cut(these: ServerSelector, "from" those: ServerSelector) -> TIMED_FAULT
+    "partition" Partition(these: ServerSelector, "from" those: ServerSelector) -> TIMED_FAULT
         listed "links" 1 "partition" needs ["peers"]
-        { ActionEffect::Pairs(these, those, |a, b| Fault::Cut { a, b }) }
-        is Fault::Cut { a: Host::Server(a), b: Host::Server(b) }
+        { ActionEffect::Pairs(these, those, |a, b| Fault::Partition { a, b }) }
+        is Fault::Partition { a: Host::Server(a), b: Host::Server(b) }
             => (ServerSelector::one(a), ServerSelector::one(b));
     /// Partitions servers from all other servers.
     "isolate" Isolate(at: ServerSelector) -> TIMED_FAULT
@@ -405,13 +404,13 @@ acts! { random names
         is Fault::Jitter { from, to, jitter_us } =>
             (direction_between(from, to, names), Duration(jitter_us));
     /// Sets the packet loss in one direction, in percent.
-    "packet-loss" Lossy(way: Direction, lost: Percent) -> FAULT
+    "packet-loss" PacketLoss(way: Direction, lost: Percent) -> FAULT
         listed "links" 8 "drop" initially [lost: 30]
         why "loss"
         drawn "lossy" 2 (random.direction()?, random.loss())
         { ActionEffect::Way(way,
-            Box::new(|from, to| Fault::Lossy { from, to, percent: lost.0 as u32 })) }
-        is Fault::Lossy { from, to, percent } =>
+            Box::new(|from, to| Fault::PacketLoss { from, to, percent: lost.0 as u32 })) }
+        is Fault::PacketLoss { from, to, percent } =>
             (direction_between(from, to, names), Bounded(percent as i32));
     /// Holds matching messages until they are released.
     "hold" Hold(way: Direction, kind: MessageKind) -> FAULT
@@ -426,20 +425,20 @@ acts! { random names
         listed "messages" 2 "release"
         { ActionEffect::Release(Some(way)) };
     /// Drops the next matching message and resets its connection.
-    "drop" Lose(way: Direction, kind: MessageKind) -> FAULT
+    "drop" Drop(way: Direction, kind: MessageKind) -> FAULT
         listed "messages" 4 "drop"
-        { ActionEffect::Messages(MessageOp::Lose, way, kind) };
+        { ActionEffect::Messages(MessageOp::Drop, way, kind) };
     /// Duplicates the oldest matching datagram in flight.
     "duplicate" Duplicate(way: Direction, kind: MessageKind) -> FAULT
         listed "messages" 6 "copy" needs ["datagrams", "message"]
         { ActionEffect::Messages(MessageOp::Duplicate, way, kind) };
     /// Duplicates every datagram in one direction until the network is healed.
-    "duplicate-all" Double(way: Direction) -> FAULT
+    "duplicate-all" DuplicateAll(way: Direction) -> FAULT
         listed "messages" 7 "copy" needs ["datagrams"]
         why "duplicateAll"
         drawn "double" 3 (random.direction()?)
-        { ActionEffect::Way(way, Box::new(|from, to| Fault::Double { from, to })) }
-        is Fault::Double { from, to } => (direction_between(from, to, names));
+        { ActionEffect::Way(way, Box::new(|from, to| Fault::DuplicateAll { from, to })) }
+        is Fault::DuplicateAll { from, to } => (direction_between(from, to, names));
     /// Delivers a vote with a spoofed sender address. The arguments are the proposed leader and its
     /// last zxid, the election round, the tag and the echoed challenge.
     "forge" Forge(
@@ -511,12 +510,12 @@ acts! { random names
             Box::new(|server| Fault::FlipByte { server, of: *of, at: *byte })) }
         is Fault::FlipByte { server, of, at } => (ServerSelector::one(server), of, at);
     /// Takes a backup of the durable disk contents.
-    "backup-disk" CopyDisk(at: ServerSelector) -> REPAIR
+    "backup-disk" BackupDisk(at: ServerSelector) -> REPAIR
         listed "disks" 9 "copy"
         why "backup"
         part_of "mistakes"
-        { ActionEffect::Each(at, Box::new(|server| Fault::CopyDisk { server })) }
-        is Fault::CopyDisk { server } => (ServerSelector::one(server));
+        { ActionEffect::Each(at, Box::new(|server| Fault::BackupDisk { server })) }
+        is Fault::BackupDisk { server } => (ServerSelector::one(server));
     /// Restores disks from their backups.
     "restore-disk" RestoreDisk(at: ServerSelector) -> FAULT
         listed "disks" 10 "undo" on "backedUp"
@@ -563,31 +562,31 @@ acts! { random names
         { ActionEffect::Each(at, Box::new(|server| Fault::DriftClock { server, ppm: fast.0 })) }
         is Fault::DriftClock { server, ppm } => (ServerSelector::one(server), Bounded(ppm));
     /// Pauses a client for longer than its session timeout, then resumes it.
-    "pause-until-expired" Oversleep(who: ClientName) -> FAULT
+    "pause-until-expired" PauseUntilExpired(who: ClientName) -> FAULT
         listed "processes" 9 "clock" needs ["zookeeper", "session"]
         drawn "oversleep" 1 (random.client()?)
-        { ActionEffect::Client(who, |client| Fault::Oversleep { client }) }
-        is Fault::Oversleep { client }
+        { ActionEffect::Client(who, |client| Fault::PauseUntilExpired { client }) }
+        is Fault::PauseUntilExpired { client }
             => (ClientName(HostName::Client(client_name(client, names))));
     /// Forces a new election by resetting every leader's connections to its learners.
-    "force-election" Elect() -> FAULT
+    "force-election" ForceElection() -> FAULT
         listed "ensemble" 1 "crown" needs ["zookeeper", "followers"]
         drawn "elect" 1 ()
         { ActionEffect::ResetQuorum };
     /// Stops injecting random faults.
-    "stop-chaos" Calm() -> REPAIR
+    "stop-chaos" StopChaos() -> REPAIR
         listed "ensemble" 3 "check" needs ["randomFaults"]
-        { ActionEffect::One(Fault::Trouble { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
-        is Fault::Trouble { times: 0, .. } => ();
+        { ActionEffect::One(Fault::Chaos { seed: 0, every_us: 0, times: 0 }, Vec::new()) }
+        is Fault::Chaos { times: 0, .. } => ();
     /// Injects random crashes, pauses and partitions, each for a limited time.
-    "chaos" Trouble("seed" seed: u32, "every" every: Duration, "times" times: FaultCount) -> FAULT
+    "chaos" Chaos("seed" seed: u32, "every" every: Duration, "times" times: FaultCount) -> FAULT
         listed "ensemble" 2 "dice" initially [every: 10_000, times: 5]
         part_of "crash,pause,partition"
         { ActionEffect::One(
-            Fault::Trouble { seed: *seed, every_us: every.0, times: times.0 as u32 },
+            Fault::Chaos { seed: *seed, every_us: every.0, times: times.0 as u32 },
             Vec::new(),
         ) }
-        is Fault::Trouble { seed, every_us, times }
+        is Fault::Chaos { seed, every_us, times }
             => (seed, Duration(every_us), Bounded(times as i32));
     /// Advances the clock, but not past the next scheduled step.
     "wait" Wait(by: Duration) -> AUTOMATIC
@@ -676,7 +675,7 @@ impl Action {
         match self {
             Action::For(action, _) => return action.clients(),
             Action::Client { .. } => {}
-            Action::CutClient { .. } | Action::HealClient { .. } => names.clear(),
+            Action::PartitionClient { .. } | Action::HealClient { .. } => names.clear(),
             _ => names.retain(|name| parse_server_name(name).is_none()),
         }
         names
@@ -688,7 +687,7 @@ impl Action {
             return action.client_names();
         }
         if let Action::Client { client, .. }
-        | Action::CutClient { client, .. }
+        | Action::PartitionClient { client, .. }
         | Action::HealClient { client, .. } = self
         {
             return vec![client];
@@ -749,10 +748,12 @@ impl Display for Action {
         match self {
             Action::Client { client, op } => write!(f, "{client}: {op}"),
             Action::For(action, duration) => write!(f, "{action} for {duration}"),
-            Action::CutClient { client, servers: ServerSelector::All } => {
+            Action::PartitionClient { client, servers: ServerSelector::All } => {
                 write!(f, "isolate {client}")
             }
-            Action::CutClient { client, servers } => write!(f, "partition {client} from {servers}"),
+            Action::PartitionClient { client, servers } => {
+                write!(f, "partition {client} from {servers}")
+            }
             Action::HealClient { client, servers } => write!(f, "heal {client} from {servers}"),
             Action::Paxos { at, .. } | Action::PaxosPhase { at, .. } => {
                 write!(f, "{}: {}", paxos::process_name(*at), self.command())

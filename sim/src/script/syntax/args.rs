@@ -5,10 +5,10 @@ use std::fmt::{self, Display, Formatter, Write as _};
 
 use zablab_core::types::{ServerId, Zxid};
 
-use crate::clock::PPM_MAX;
-use crate::ids::PeerPort;
-use crate::paxos;
+use crate::simulation::clock::PPM_MAX;
 use crate::simulation::fault::{CorruptionTarget, CrashOutcome};
+use crate::simulation::ids::PeerPort;
+use crate::simulation::paxos;
 
 /// A set of servers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -118,11 +118,11 @@ pub struct ClockJump {
 pub struct Bounded<const MIN: i32, const MAX: i32>(pub i32);
 
 /// A packet loss rate in percent. Use a partition for 100 percent.
-pub type Percent = Bounded<0, 99>;
+pub(crate) type Percent = Bounded<0, 99>;
 /// A clock drift in parts per million.
-pub type Ppm = Bounded<{ -PPM_MAX }, PPM_MAX>;
+pub(crate) type Ppm = Bounded<{ -PPM_MAX }, PPM_MAX>;
 /// The number of random faults to schedule.
-pub type FaultCount = Bounded<1, 100>;
+pub(crate) type FaultCount = Bounded<1, 100>;
 
 /// A client, by its name.
 #[derive(Clone, PartialEq, Eq, Debug)]

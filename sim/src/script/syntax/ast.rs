@@ -2,7 +2,6 @@
 //!
 //! Comments and blank lines are not kept, so expected output is rewritten in the source text.
 
-#[doc(hidden)]
 pub mod exercise;
 
 use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
@@ -11,15 +10,16 @@ use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
 pub use super::actions::Action;
-pub use super::args::{Direction, HostName, MessageKind, ServerSelector, SiteName};
-pub use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
+pub use super::args::Direction;
+pub(crate) use super::args::{HostName, MessageKind, ServerSelector, SiteName};
+pub(crate) use super::client_action::{ClientAction, MultiPart};
+pub use super::client_action::{Data, Read, Write};
 use super::fault_budget::FaultBudget;
 pub use super::reconfig::Reconfig;
 use super::vocabulary::{ClientFn, NodeFn, PaxosFn, ServerFn};
 
 /// A parsed script.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Script {
     /// The commands, in source order.
     pub lines: Vec<Line>,
@@ -57,7 +57,7 @@ impl Script {
                 | Command::Mark(_)
                 | Command::Allow(_)
                 | Command::ExpectUnreached
-                | Command::ExpectBroken(_) => {}
+                | Command::ExpectViolation(_) => {}
             }
         }
         names
@@ -74,7 +74,6 @@ impl FromIterator<Command> for Script {
 
 /// A command with its line number and expected output.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Line {
     /// The line number (1-based).
     pub number: u32,
@@ -95,7 +94,6 @@ pub struct OutputBlock {
 
 /// A script command.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Command {
     /// Defines part of the initial state.
     Given(Given),
@@ -155,7 +153,7 @@ pub enum Command {
     /// Asserts that the preceding goal has not been reached, and abandons it.
     ExpectUnreached,
     /// Allows violations of this invariant, and requires one by the end of the script.
-    ExpectBroken(String),
+    ExpectViolation(String),
 }
 
 impl Command {
@@ -176,7 +174,6 @@ impl From<Action> for Command {
 
 /// A `given` line, which defines part of a run's initial state.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Given {
     /// The number of servers, with ids starting at 1.
     Servers(u32),
@@ -189,7 +186,7 @@ pub enum Given {
     /// The seed for all random choices.
     Seed(u64),
     /// The scheduler that picks the next step.
-    Chooser(SchedulerKind),
+    Scheduler(SchedulerKind),
     /// `tickTime`, in microseconds.
     Tick(u64),
     /// `initLimit`, in ticks.
@@ -207,22 +204,22 @@ pub enum Given {
     /// The maximum random delay added to each message, in microseconds.
     Jitter(u64),
     /// The base duration of an fsync, in microseconds.
-    SyncTime(u64),
+    FsyncTime(u64),
     /// The maximum random time added to each fsync, in microseconds.
-    SyncJitter(u64),
+    FsyncJitter(u64),
     /// The time until a sender aborts a partitioned connection, in microseconds.
-    GiveUp(u64),
+    TcpTimeout(u64),
     /// `snapCount`: the number of transactions between snapshots.
     SnapCount(u32),
     /// `commitLogCount`: the number of committed transactions kept in memory for DIFF.
-    Window(u32),
+    CommitLogCount(u32),
     /// Whether a server with an empty data directory may vote.
     Autocreate(bool),
     /// The size limit of the log files that a DIFF needs after the first, as a percentage of a
     /// snapshot's size (`snapshotSizeFactor`). With 0, no DIFF is read from the log.
     LogDiff(u32),
     /// The approximate size in bytes of each chunk sent to a learner during synchronization.
-    HistoryPart(u32),
+    SyncChunkSize(u32),
     /// How to synchronize a learner whose history diverges within the leader's `committedLog`.
     CrossEpoch(CrossEpochSync),
     /// Whether a client's `sync` requires a quorum.

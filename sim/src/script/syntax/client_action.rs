@@ -8,7 +8,6 @@ use zablab_core::txn::Acl;
 
 use super::args::{Duration, Quoted, ServerSelector};
 use super::reconfig::Reconfig;
-use crate::simulation::reconnect_traits;
 
 /// An operation performed by a simulated client.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -85,6 +84,8 @@ pub enum ClientAction {
     Reconfig(Reconfig),
     /// Enters a line in the client's zkCli console.
     Cli(String),
+    /// `on-reconnect NAME`
+    OnReconnect(ReconnectTrait),
 }
 
 /// A write request.
@@ -153,19 +154,6 @@ pub enum Read {
 }
 
 impl ClientAction {
-    /// Returns the action that adds a trait.
-    pub(crate) fn on_reconnect(added: ReconnectTrait) -> ClientAction {
-        ClientAction::Cli(reconnect_traits::to_line(added))
-    }
-
-    /// Returns the trait that this action adds, if any.
-    pub(crate) fn added_trait(&self) -> Option<ReconnectTrait> {
-        match self {
-            ClientAction::Cli(line) => reconnect_traits::from_line(line),
-            _ => None,
-        }
-    }
-
     /// Returns the word that names this operation in a script.
     pub(crate) fn keyword(&self) -> &'static str {
         match self {
@@ -190,7 +178,7 @@ impl ClientAction {
             ClientAction::RemoveWatches(_) => "remove-watches",
             ClientAction::Recipe(command) => command.verb.name(),
             ClientAction::Reconfig(_) => "reconfig",
-            ClientAction::Cli(_) if self.added_trait().is_some() => "on-reconnect",
+            ClientAction::OnReconnect(_) => "on-reconnect",
             ClientAction::Cli(_) => "cli",
         }
     }
@@ -278,10 +266,8 @@ impl Display for ClientAction {
                     ms => write!(f, " for {}", Duration(u64::from(ms) * 1000)),
                 }
             }
-            ClientAction::Cli(line) => match self.added_trait() {
-                Some(added) => write!(f, "on-reconnect {}", added.name()),
-                None => write!(f, "cli {}", Quoted(line)),
-            },
+            ClientAction::Cli(line) => write!(f, "cli {}", Quoted(line)),
+            ClientAction::OnReconnect(added) => write!(f, "on-reconnect {}", added.name()),
             ClientAction::Reconfig(reconfig) => write!(f, "{reconfig}"),
         }
     }

@@ -10,8 +10,8 @@ use zablab_core::wire::client::{
 use super::args::ServerSelector;
 use super::client_action::{ClientAction, Data, MultiPart, Read, Write};
 use super::reconfig::Reconfig;
-use crate::op::ClientOp;
 use crate::script::{LINE_LEN_MAX, SESSION_TIMEOUT_MS};
+use crate::simulation::op::ClientOp;
 
 /// The byte that fills values specified only by their size.
 const FILL_BYTE: u8 = b'x';
@@ -28,6 +28,7 @@ pub(crate) fn action_to_op(action: &ClientAction) -> Option<(ClientOp, u32)> {
         }
         ClientAction::Disconnect => (ClientOp::Disconnect, 1),
         ClientAction::Close => (ClientOp::Close, 1),
+        ClientAction::OnReconnect(added) => (ClientOp::OnReconnect(*added), 1),
         ClientAction::Cli(line) => (ClientOp::Cli(line.clone()), 1),
         ClientAction::Write { write, times } => (ClientOp::Request(request(write)), *times),
         ClientAction::Multi(parts) => {
@@ -136,6 +137,7 @@ pub(super) fn op_to_action(op: &ClientOp) -> Option<ClientAction> {
         }
         ClientOp::Disconnect => ClientAction::Disconnect,
         ClientOp::Close => ClientAction::Close,
+        ClientOp::OnReconnect(added) => ClientAction::OnReconnect(*added),
         ClientOp::Cli(line) => ClientAction::Cli(line.clone()),
         ClientOp::Request(request) => request_to_action(request)?,
         ClientOp::Recipe(ask) => ClientAction::Recipe(ask.clone()),

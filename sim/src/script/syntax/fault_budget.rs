@@ -56,7 +56,7 @@ impl FaultBudget {
     ///
     /// # Errors
     /// Fails if an action is unknown or repeated, or has no limit. The error's line number is 1.
-    pub fn parse(text: &str) -> Result<FaultBudget, ParseError> {
+    pub(crate) fn parse(text: &str) -> Result<FaultBudget, ParseError> {
         Ok(FaultBudget::read(&mut Tokens::new(1, text)?)?)
     }
 
@@ -86,7 +86,7 @@ impl FaultBudget {
     ///
     /// # Errors
     /// Fails at the first step that the budget does not cover.
-    pub fn charge_steps<'a>(
+    pub(crate) fn charge_steps<'a>(
         &self,
         steps: impl Iterator<Item = &'a Step>,
     ) -> Result<Vec<Allowance>, OverBudget> {
@@ -147,7 +147,7 @@ fn keyword_of(step: &Step) -> Option<String> {
     let keyword = match step.fault() {
         Some(Fault::Hold { .. }) => "hold",
         Some(Fault::Release { .. }) => "release",
-        Some(Fault::Lose { .. }) => "drop",
+        Some(Fault::Drop { .. }) => "drop",
         Some(Fault::Reset { .. }) => "reset",
         Some(Fault::Duplicate { .. }) => "duplicate",
         Some(Fault::Retime { .. }) => "delay",

@@ -1,6 +1,6 @@
 //! What a script can say: the syntax tree, the table of actions, and their text form.
 
-pub(crate) mod actions;
+pub mod actions;
 pub(crate) mod args;
 pub mod ast;
 pub(crate) mod client_action;

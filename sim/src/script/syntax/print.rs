@@ -1,7 +1,6 @@
-//! Prints scripts in a form that parses back to the same syntax tree.
+//! Prints the lines of a script in a form that parses back to the same syntax tree.
 //!
-//! The output is canonical: defaults are omitted, and paths and numbers have one spelling. A whole
-//! script is printed as version 1, with its revision in a `given` line.
+//! The output is canonical: defaults are omitted, and paths and numbers have one spelling.
 
 use std::fmt::{self, Display, Formatter};
 
@@ -12,27 +11,9 @@ use zablab_core::quorum::GroupId;
 use super::args::{DisplayId, Duration, Pair, Quoted};
 use super::ast::{
     Call, Command, Comparison, Given, GivenTxn, Pattern, PaxosKind, Predicate, Prediction,
-    SchedulerKind, Script, ServerArg, ServerSelector, Term,
+    SchedulerKind, ServerArg, ServerSelector, Term,
 };
 use super::sizes::{Size, Speed};
-use crate::script::HEADER;
-
-impl Display for Script {
-    fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
-        writeln!(f, "{HEADER}")?;
-        for line in &self.lines {
-            writeln!(f, "{}", line.command)?;
-            if let Some(block) = &line.expected {
-                writeln!(f, "----")?;
-                for output in &block.lines {
-                    writeln!(f, "{output}")?;
-                }
-                writeln!(f)?;
-            }
-        }
-        Ok(())
-    }
-}
 
 impl Display for Command {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
@@ -60,7 +41,7 @@ impl Display for Command {
             Command::Advise { name, predicate } => write!(f, "advise {name} {predicate}"),
             Command::Allow(budget) => write!(f, "allow {budget}"),
             Command::ExpectUnreached => f.write_str("expect-unreached"),
-            Command::ExpectBroken(id) => write!(f, "expect-violation {id}"),
+            Command::ExpectViolation(id) => write!(f, "expect-violation {id}"),
         }
     }
 }
@@ -93,8 +74,8 @@ impl Display for Given {
             Given::Standalone => write!(f, "standalone"),
             Given::Clients(names) => write!(f, "clients {}", names.join(" ")),
             Given::Seed(seed) => write!(f, "seed {seed}"),
-            Given::Chooser(SchedulerKind::Fifo) => write!(f, "scheduler fifo"),
-            Given::Chooser(SchedulerKind::Random) => write!(f, "scheduler random"),
+            Given::Scheduler(SchedulerKind::Fifo) => write!(f, "scheduler fifo"),
+            Given::Scheduler(SchedulerKind::Random) => write!(f, "scheduler random"),
             Given::Tick(us) => write!(f, "tick {}", Duration(*us)),
             Given::InitLimit(n) => write!(f, "init-limit {n}"),
             Given::SyncLimit(n) => write!(f, "sync-limit {n}"),
@@ -104,8 +85,8 @@ impl Display for Given {
             Given::Established(at) => write!(f, "established {at}"),
             Given::Delay(us) => write!(f, "delay {}", Duration(*us)),
             Given::Jitter(us) => write!(f, "jitter {}", Duration(*us)),
-            Given::SyncJitter(us) => write!(f, "fsync-jitter {}", Duration(*us)),
-            Given::GiveUp(us) => write!(f, "tcp-timeout {}", Duration(*us)),
+            Given::FsyncJitter(us) => write!(f, "fsync-jitter {}", Duration(*us)),
+            Given::TcpTimeout(us) => write!(f, "tcp-timeout {}", Duration(*us)),
             Given::DataSize(bytes) => write!(f, "data-size {}", Size(*bytes)),
             Given::LinkSpeed(speed) => write!(f, "link-speed {}", Speed(*speed).in_bits()),
             Given::OutstandingLimit(n) => write!(f, "global-outstanding-limit {n}"),
@@ -113,12 +94,12 @@ impl Display for Given {
             Given::ContainerCheck(us) => write!(f, "container-check-interval {}", Duration(*us)),
             Given::DiskSpeed(speed) => write!(f, "disk-speed {}", Speed(*speed)),
             Given::SnapCount(n) => write!(f, "snap-count {n}"),
-            Given::Window(n) => write!(f, "commit-log-count {n}"),
+            Given::CommitLogCount(n) => write!(f, "commit-log-count {n}"),
             Given::CrossEpoch(CrossEpochSync::Snap) => write!(f, "cross-epoch snap"),
             Given::CrossEpoch(CrossEpochSync::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
             Given::Autocreate(on) => write!(f, "autocreate {}", on_off(*on)),
             Given::LogDiff(percent) => write!(f, "log-diff {percent}"),
-            Given::HistoryPart(bytes) => write!(f, "sync-chunk-size {bytes}"),
+            Given::SyncChunkSize(bytes) => write!(f, "sync-chunk-size {bytes}"),
             Given::ReadOnlyMode(on) => write!(f, "read-only-mode {}", on_off(*on)),
             Given::LocalSessions(on) => write!(f, "local-sessions {}", on_off(*on)),
             Given::LocalSessionsUpgrading(on) => {
@@ -139,7 +120,7 @@ impl Display for Given {
             Given::Group(at, GroupId(group)) => write!(f, "group {at}: {group}"),
             Given::Weight(at, weight) => write!(f, "weight {at}: {weight}"),
             Given::ClockPpm(at, ppm) => write!(f, "clock-ppm {at}: {ppm}"),
-            Given::SyncTime(us) => write!(f, "fsync-time {}", Duration(*us)),
+            Given::FsyncTime(us) => write!(f, "fsync-time {}", Duration(*us)),
             Given::AcceptedEpoch(at, epoch) => write!(f, "accepted-epoch {at}: {epoch}"),
             Given::CurrentEpoch(at, epoch) => write!(f, "current-epoch {at}: {epoch}"),
             Given::Log { at, first, last, txn } => {

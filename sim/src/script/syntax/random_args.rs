@@ -4,8 +4,8 @@ use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
 use super::args::{Bounded, ClientName, ClockJump, Direction, Duration, HostName, Percent, Ppm};
-use crate::clock::PPM_MAX;
-use crate::ids::{ClientId, Host};
+use crate::simulation::clock::PPM_MAX;
+use crate::simulation::ids::{ClientId, Host};
 
 /// The largest wall clock jump in milliseconds (one hour).
 const JUMP_MAX_MS: u64 = 3_600_000;

@@ -13,7 +13,7 @@ use super::args::ServerSelector;
 use crate::script::parsing::error::{Expected, SyntaxError};
 use crate::script::parsing::lexer::Tokens;
 use crate::script::parsing::parse_args::{server_set, zxid};
-use crate::sim_config::server_entry;
+use crate::simulation::sim_config::server_entry;
 
 /// A change to the ensemble's membership.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

@@ -3,7 +3,6 @@
 use zablab_core::config::Revision;
 
 use super::ast::Given;
-use crate::script::HEADER;
 
 /// The version that a script's header names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -21,7 +20,7 @@ impl Version {
     /// Returns the first line of a script of this version.
     pub(crate) fn header(self) -> &'static str {
         match self {
-            Version::One => HEADER,
+            Version::One => "zablab script 1",
             Version::Two => "zablab script 2",
         }
     }
@@ -33,22 +32,22 @@ impl Version {
             Version::Two => Revision::from_number(4).map(Given::Revision),
         }
     }
+}
 
-    /// Prints the header and the `given` lines of a script. Settings that name no revision get
-    /// version 1, because any later header would change their run.
-    pub(crate) fn print_preamble(self, settings: &[Given]) -> String {
-        let revision = settings.iter().rfind(|given| is_revision(given));
-        let version = if revision.is_some() { self } else { Version::One };
-        let is_implied = revision == version.implied_setting().as_ref();
+/// Prints the header and the `given` lines of a script. Settings that name no revision get
+/// version 1, because any later header would change their run.
+pub(crate) fn print_preamble(settings: &[Given]) -> String {
+    let revision = settings.iter().rfind(|given| is_revision(given));
+    let version = if revision.is_some() { Version::LATEST } else { Version::One };
+    let is_implied = revision == version.implied_setting().as_ref();
 
-        let mut text = format!("{}\n", version.header());
-        for given in settings {
-            if !(is_implied && is_revision(given)) {
-                text += &format!("given {given}\n");
-            }
+    let mut text = format!("{}\n", version.header());
+    for given in settings {
+        if !(is_implied && is_revision(given)) {
+            text += &format!("given {given}\n");
         }
-        text
     }
+    text
 }
 
 fn is_revision(given: &Given) -> bool {
@@ -59,11 +58,11 @@ fn is_revision(given: &Given) -> bool {
 mod tests {
     use super::*;
 
-    fn preamble(version: Version, revisions: &[u32]) -> String {
+    fn preamble(revisions: &[u32]) -> String {
         let known = revisions.iter().filter_map(|number| Revision::from_number(*number));
         let mut settings: Vec<Given> = known.map(Given::Revision).collect();
         settings.push(Given::Seed(7));
-        version.print_preamble(&settings)
+        print_preamble(&settings)
     }
 
     #[test]
@@ -73,14 +72,13 @@ mod tests {
 
     #[test]
     fn a_preamble_keeps_the_revision_of_its_settings() {
-        for (version, revisions, expected) in [
-            (Version::Two, &[4][..], "zablab script 2\n"),
-            (Version::Two, &[3, 4], "zablab script 2\n"),
-            (Version::Two, &[4, 3], "zablab script 2\ngiven revision 4\ngiven revision 3\n"),
-            (Version::Two, &[], "zablab script 1\n"),
-            (Version::One, &[4], "zablab script 1\ngiven revision 4\n"),
+        for (revisions, expected) in [
+            (&[4][..], "zablab script 2\n"),
+            (&[3, 4], "zablab script 2\n"),
+            (&[4, 3], "zablab script 2\ngiven revision 4\ngiven revision 3\n"),
+            (&[], "zablab script 1\n"),
         ] {
-            assert_eq!(preamble(version, revisions), format!("{expected}given seed 7\n"));
+            assert_eq!(preamble(revisions), format!("{expected}given seed 7\n"));
         }
     }
 }

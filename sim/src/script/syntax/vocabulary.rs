@@ -2,12 +2,9 @@
 //!
 //! The `predicate` module evaluates the functions, and `events` lists the event names.
 
-#[doc(hidden)]
-pub use crate::compat::script_vocabulary::*;
-
 /// The type of a term.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum ValueType {
+pub(crate) enum ValueType {
     /// A Boolean.
     Bool,
     /// An integer.
@@ -28,7 +25,7 @@ pub enum ValueType {
 
 impl ValueType {
     /// Describes the type for use in error messages.
-    pub fn describe(self) -> String {
+    pub(crate) fn describe(self) -> String {
         match self {
             ValueType::Bool => "a bool".into(),
             ValueType::Int => "a number".into(),
@@ -46,12 +43,12 @@ impl ValueType {
 pub const ROLES: &[&str] =
     &["DOWN", "SETTLING", "LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "STANDALONE", "HALTED"];
 /// The values of `phase`.
-pub const PHASES: &[&str] = &["ELECTION", "DISCOVERY", "SYNCHRONIZATION", "BROADCAST"];
+pub(crate) const PHASES: &[&str] = &["ELECTION", "DISCOVERY", "SYNCHRONIZATION", "BROADCAST"];
 /// The values of `state`.
-pub const CLIENT_STATES: &[&str] =
+pub(crate) const CLIENT_STATES: &[&str] =
     &["DISCONNECTED", "CONNECTED", "CONNECTED_READ_ONLY", "EXPIRED", "CLOSED", "AUTHFAILED"];
 /// The values of `result`: ZooKeeper's error codes by name.
-pub const RESULTS: &[&str] = &[
+pub(crate) const RESULTS: &[&str] = &[
     "OK",
     "SYSTEMERROR",
     "RUNTIMEINCONSISTENCY",
@@ -87,7 +84,7 @@ pub const RESULTS: &[&str] = &[
 ];
 
 /// The quorum packet types, as named in ZooKeeper.
-pub const PACKETS: &[&str] = &[
+pub(crate) const PACKETS: &[&str] = &[
     "REQUEST",
     "PROPOSAL",
     "ACK",
@@ -110,19 +107,19 @@ pub const PACKETS: &[&str] = &[
 ];
 
 /// The election datagram types other than NOTIFICATION and ACK.
-pub const ELECTION_DATAGRAMS: &[&str] = &["POLL", "VOTE", "CREQUEST", "CHALLENGE"];
+pub(crate) const ELECTION_DATAGRAMS: &[&str] = &["POLL", "VOTE", "CREQUEST", "CHALLENGE"];
 
 /// The Paxos message types.
-pub const PAXOS_MESSAGES: &[&str] =
+pub(crate) const PAXOS_MESSAGES: &[&str] =
     &["PREPARE", "PROMISE", "ACCEPT", "ACCEPTED", "NACK", "READ", "STATE"];
 /// The values of `stage`.
 pub const STAGES: &[&str] =
     &["IDLE", "PREPARING", "READY", "ACCEPTING", "REFUSED", "WAITING", "DONE"];
 /// The values of `reading`.
-pub const READINGS: &[&str] = &["IDLE", "ASKING", "FOUND", "FAILED"];
+pub(crate) const READINGS: &[&str] = &["IDLE", "ASKING", "FOUND", "FAILED"];
 
 /// Compares two words, ignoring case, `_` and `-`.
-pub fn eq_ignoring_separators(left: &str, right: &str) -> bool {
+pub(crate) fn eq_ignoring_separators(left: &str, right: &str) -> bool {
     normalized_chars(left).eq(normalized_chars(right))
 }
 
@@ -144,7 +141,7 @@ macro_rules! functions {
             pub const NAMES: &[&str] = &[$($name),*];
 
             /// Looks up a function by its name in scripts.
-            pub fn named(name: &str) -> Option<$enum> {
+            pub(crate) fn named(name: &str) -> Option<$enum> {
                 match crate::legacy::keywords::current_keyword(name) {
                     $($name => Some($enum::$variant),)*
                     _ => None,
@@ -152,12 +149,12 @@ macro_rules! functions {
             }
 
             /// Returns the function's name in scripts.
-            pub fn name(self) -> &'static str {
+            pub(crate) fn name(self) -> &'static str {
                 match self { $($enum::$variant => $name,)* }
             }
 
             /// Returns the function's result type.
-            pub fn kind(self) -> ValueType {
+            pub(crate) fn kind(self) -> ValueType {
                 match self { $($enum::$variant => $kind,)* }
             }
         }

@@ -18,10 +18,10 @@ use zablab_core::zkcli::output::CommandOutput;
 use zablab_core::zkcli::{CliError, CliSession, Command, Root};
 
 use super::{ClientContext, ConsoleAction};
-use crate::op::ClientOp;
+use crate::simulation::op::ClientOp;
 
 /// Runtime limit (console): The requests of one command, such as `ls -R`. The command stops.
-pub const COMMAND_REQUESTS_MAX: usize = 2_000;
+pub(crate) const COMMAND_REQUESTS_MAX: usize = 2_000;
 
 /// A command in progress.
 #[derive(Clone, Debug)]

@@ -22,9 +22,8 @@ use zablab_core::zkcli::{Builtin, CliError, Command, History};
 use self::address::Target;
 use self::execution::{Execution, Progress};
 use self::transcript::Entries;
-use crate::op::ClientOp;
+use crate::simulation::op::ClientOp;
 
-pub use self::execution::COMMAND_REQUESTS_MAX;
 pub use zablab_core::zkcli::transcript::{
     ConsoleEntry, ConsoleEntryKind, ConsoleHint, OUTPUT_LEN_MAX,
 };
@@ -112,22 +111,22 @@ pub(crate) enum ConsoleAction {
 
 impl Console {
     /// Returns everything that the console has printed, oldest first.
-    pub fn entries(&self) -> &[ConsoleEntry] {
+    pub(crate) fn entries(&self) -> &[ConsoleEntry] {
         &self.transcript.0
     }
 
     /// Returns the output and errors of the last command, without events.
-    pub fn last_output(&self) -> Option<String> {
+    pub(crate) fn last_output(&self) -> Option<String> {
         self.transcript.last_output()
     }
 
     /// Returns the number of commands that are running or queued.
-    pub fn unfinished(&self) -> usize {
+    pub(crate) fn unfinished(&self) -> usize {
         self.queue.len() + usize::from(!matches!(self.activity, Activity::Idle))
     }
 
     /// Returns the lines that wait for the current command to finish.
-    pub fn queued(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn queued(&self) -> impl Iterator<Item = &str> {
         self.queue.iter().map(String::as_str)
     }
 

@@ -24,7 +24,7 @@ impl Disk {
     /// Bit `i % 32` of `mask` says whether dirty sector `i` is lost, counted by file and offset. A
     /// lost sector keeps its old content, or reads as zeros if it had none. File names and file
     /// lengths are preserved.
-    pub fn lose_sectors(&mut self, mask: u32, syncs: u32) -> u32 {
+    pub(crate) fn lose_sectors(&mut self, mask: u32, syncs: u32) -> u32 {
         let queues = [std::mem::take(&mut self.pending_ops), std::mem::take(&mut self.background)];
         let unreached: u32 = queues.into_iter().map(|ops| self.run_until_sync(ops, syncs)).sum();
 

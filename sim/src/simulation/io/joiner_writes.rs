@@ -9,7 +9,7 @@ use zablab_core::trace::Event;
 use zablab_core::types::WriteSeq;
 
 use super::IoQueue;
-use crate::disk::Disk;
+use crate::simulation::disk::Disk;
 
 /// The writes of one process that have no step.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@
 use zablab_core::types::MonoTime;
 
 use super::{Net, Segment};
-use crate::ids::{HalfConnectionId, LinkId, Side};
+use crate::simulation::ids::{HalfConnectionId, LinkId, Side};
 
 impl Net {
     /// Resets a connection: drops all in-flight segments and notifies both ends.

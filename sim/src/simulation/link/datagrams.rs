@@ -11,9 +11,9 @@ use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::types::MonoTime;
 
 use super::{EndState, HalfConnection, InFlightSegment, Link, LinkEnd, Net, Segment};
-use crate::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::event_queue::{EventQueue, Priority, QueueEntry, ScheduledStep};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
 
 /// The scheduling state of one in-flight datagram.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Hash)]
@@ -35,7 +35,7 @@ pub struct Datagram {
 
 /// A record of a sent datagram.
 #[derive(Clone, PartialEq, Eq, Debug, Hash)]
-pub struct SentDatagram {
+pub(crate) struct SentDatagram {
     /// The half-connection that carries the datagram.
     pub lane: HalfConnectionId,
     /// The datagram's sequence number on that half-connection.
@@ -63,7 +63,7 @@ pub(super) struct DatagramChannels {
 
 impl Net {
     /// Sends a datagram.
-    pub fn send_datagram(&mut self, now: MonoTime, from: Host, to: Host, bytes: Bytes) {
+    pub(crate) fn send_datagram(&mut self, now: MonoTime, from: Host, to: Host, bytes: Bytes) {
         let lane = self.datagram_half_connection(from, to);
         if self.datagrams.duplicating_links.contains(&(from, to)) {
             self.enqueue_datagram(now, lane, bytes.clone());
@@ -72,7 +72,7 @@ impl Net {
     }
 
     /// Returns the datagrams that were sent since the last call, in order.
-    pub fn take_sent_datagrams(&mut self) -> Vec<SentDatagram> {
+    pub(crate) fn take_sent_datagrams(&mut self) -> Vec<SentDatagram> {
         std::mem::take(&mut self.datagrams.posted)
     }
 
@@ -80,7 +80,9 @@ impl Net {
     pub(super) fn inject_on_datagrams(&mut self, now: MonoTime, fault: Fault) {
         match fault {
             Fault::Duplicate { lane, seq } => self.duplicate(now, lane, seq),
-            Fault::Double { from, to } => _ = self.datagrams.duplicating_links.insert((from, to)),
+            Fault::DuplicateAll { from, to } => {
+                _ = self.datagrams.duplicating_links.insert((from, to))
+            }
             _ => {}
         }
     }
@@ -96,17 +98,21 @@ impl Net {
     }
 
     /// Returns true if the half-connection carries datagrams.
-    pub fn carries_datagrams(&self, lane: HalfConnectionId) -> bool {
+    pub(crate) fn carries_datagrams(&self, lane: HalfConnectionId) -> bool {
         self.link(lane.link).is_some_and(|link| link.datagrams)
     }
 
     /// Returns a datagram's entry in the event queue.
-    pub fn scheduled_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<QueueEntry> {
+    pub(crate) fn scheduled_datagram(
+        &self,
+        lane: HalfConnectionId,
+        seq: u64,
+    ) -> Option<QueueEntry> {
         self.link(lane.link)?.half_connection(lane.to).datagram_slots.get(&seq)?.entry
     }
 
     /// Removes a datagram from the network and returns it for delivery.
-    pub fn take_datagram(&mut self, lane: HalfConnectionId, seq: u64) -> Option<Datagram> {
+    pub(crate) fn take_datagram(&mut self, lane: HalfConnectionId, seq: u64) -> Option<Datagram> {
         let link = self.links.get_mut(&lane.link).filter(|link| link.datagrams)?;
         let from = link.end(lane.to.other()).host;
         let to = link.end(lane.to).host;

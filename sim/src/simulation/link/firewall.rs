@@ -9,7 +9,7 @@ use zablab_core::types::MonoTime;
 
 use super::quality::RETRANSMIT_US;
 use super::{HalfConnection, Net, Segment};
-use crate::ids::{Host, Side};
+use crate::simulation::ids::{Host, Side};
 
 impl Net {
     /// Returns true if a firewall rule drops the packets from one host to another.

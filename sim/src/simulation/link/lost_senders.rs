@@ -10,7 +10,7 @@
 use zablab_core::types::MonoTime;
 
 use super::{DeliveryBlocker, EndState, Link, Net, SOCKET_BUFFER, Segment};
-use crate::ids::{HalfConnectionId, Host, Side};
+use crate::simulation::ids::{HalfConnectionId, Host, Side};
 
 /// The part of [`SOCKET_BUFFER`] that belongs to the receiver.
 const RECEIVE_BUFFER: u64 = SOCKET_BUFFER / 2;

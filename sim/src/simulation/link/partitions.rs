@@ -7,7 +7,7 @@
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::{Link, Net};
-use crate::ids::{HalfConnectionId, Host, PeerPort, Side};
+use crate::simulation::ids::{HalfConnectionId, Host, PeerPort, Side};
 
 /// A way between servers on which a fault drops the packets.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,7 +23,7 @@ impl Net {
     }
 
     /// Returns true if traffic from one host to another is blocked.
-    pub(crate) fn is_link_blocked(&self, from: Host, to: Host) -> bool {
+    pub fn is_link_blocked(&self, from: Host, to: Host) -> bool {
         self.blocked_links.contains_key(&(from, to))
     }
 
@@ -33,7 +33,7 @@ impl Net {
     }
 
     /// Returns true if a firewall blocks the connections to a server's port.
-    pub(crate) fn is_port_blocked(&self, server: ServerId, port: PeerPort) -> bool {
+    pub fn is_port_blocked(&self, server: ServerId, port: PeerPort) -> bool {
         self.blocked_ports.contains_key(&(server, port))
     }
 

@@ -8,11 +8,11 @@
 use zablab_core::types::MonoTime;
 
 use super::{EndState, Link, Net};
-use crate::ids::{HalfConnectionId, Host, Side};
+use crate::simulation::ids::{HalfConnectionId, Host, Side};
 
 impl Net {
     /// Powers off a host, which loses its connection state without closing the connections.
-    pub fn power_off(&mut self, now: MonoTime, host: Host) {
+    pub(crate) fn power_off(&mut self, now: MonoTime, host: Host) {
         self.powered_off.entry(host).or_insert(now);
         for conn in self.conns_of(host) {
             let Some(own) = self.ends.remove(&(host, conn)) else { continue };
@@ -39,7 +39,7 @@ impl Net {
     }
 
     /// Restores a host's power.
-    pub fn power_on(&mut self, host: Host) {
+    pub(crate) fn power_on(&mut self, host: Host) {
         if self.powered_off.remove(&host).is_some() {
             self.mark_links_dirty(host);
         }
@@ -51,7 +51,7 @@ impl Net {
     }
 
     /// Replies with a reset if data has arrived on a connection that was lost in a power failure.
-    pub fn reset_if_orphaned(&mut self, now: MonoTime, lane: HalfConnectionId) {
+    pub(crate) fn reset_if_orphaned(&mut self, now: MonoTime, lane: HalfConnectionId) {
         if self.links.get(&lane.link).is_some_and(|link| link.is_orphaned(lane.to)) {
             let back = HalfConnectionId { link: lane.link, to: lane.to.other() };
             self.enqueue(now, back, super::Segment::Closed);

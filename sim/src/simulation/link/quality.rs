@@ -6,7 +6,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::MonoTime;
 
 use super::Net;
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 
 /// The initial TCP retransmission timeout in µs, which doubles with each retry. This is Linux's
 /// minimum (`TCP_RTO_MIN`).
@@ -35,11 +35,6 @@ impl Net {
             Some(&delay_us) => LinkQuality { delay_us, ..self.default_quality },
             None => self.default_quality,
         }
-    }
-
-    /// Returns the quality of the links that neither a site nor a fault has changed.
-    pub fn default_quality(&self) -> LinkQuality {
-        self.default_quality
     }
 
     /// Iterates over the directions that a fault has changed, as (sender, receiver, quality).

@@ -106,11 +106,11 @@ fn refusal_takes_one_round_trip() {
 #[test]
 fn short_partition_delays_and_long_one_leaves_half_open() {
     let mut bench = TestNetwork::connected();
-    bench.inject(Fault::CutOneWay { from: A, to: B });
+    bench.inject(Fault::PartitionOneWay { from: A, to: B });
     bench.send(A, A_CONN, "late");
     bench.inject(Fault::Heal { a: A, b: B });
     bench.expect_text("late");
-    bench.inject(Fault::CutOneWay { from: A, to: B });
+    bench.inject(Fault::PartitionOneWay { from: A, to: B });
     bench.send(A, A_CONN, "never");
     bench.send(B, B_CONN, "back");
     bench.expect_text("back");
@@ -131,7 +131,7 @@ fn losing_message_keeps_earlier_messages() {
     let (lane, seq, _) =
         bench.net.send(bench.now, A, A_CONN, parts).expect("the connection is open");
     bench.send(A, A_CONN, "three");
-    bench.inject(Fault::Lose { lane, seq });
+    bench.inject(Fault::Drop { lane, seq });
     bench.expect_text("one");
     bench.expect_down(B);
     bench.expect_down(A);
@@ -211,14 +211,14 @@ fn losing_or_holding_datagram_affects_no_other() {
     let (lane, lost) = send_datagram(&mut bench, "lost");
     let (_, held) = send_datagram(&mut bench, "held");
     send_datagram(&mut bench, "other");
-    bench.inject(Fault::Lose { lane, seq: lost });
+    bench.inject(Fault::Drop { lane, seq: lost });
     bench.inject(Fault::Hold { lane, seq: held });
     assert_eq!(bench.net.take_lost(), [(lane, lost)]);
     assert_eq!(drain(&mut bench), ["other"]);
     assert!(bench.net.link(lane.link).is_some_and(|link| link.is_held(lane.to, held)));
     bench.inject(Fault::Release { lane });
     assert_eq!(drain(&mut bench), ["held"]);
-    bench.inject(Fault::Lose { lane, seq: held });
+    bench.inject(Fault::Drop { lane, seq: held });
     bench.inject(Fault::Duplicate { lane, seq: lost });
     assert!(bench.net.take_lost().is_empty() && bench.net.take_sent_datagrams().is_empty());
 }
@@ -230,7 +230,7 @@ fn one_way_partition_drops_new_and_in_flight_datagrams() {
     bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
     let back = bench.net.take_sent_datagrams()[0].lane;
     assert_eq!((back.link, back.to), (lane.link, lane.to.other()));
-    bench.inject(Fault::CutOneWay { from: A, to: B });
+    bench.inject(Fault::PartitionOneWay { from: A, to: B });
     let (_, late) = send_datagram(&mut bench, "sent while cut");
     assert_eq!(bench.net.take_lost(), [(lane, in_flight), (lane, late)]);
     bench.net.send_datagram(bench.now, A, B, Bytes::from_static(b"unheard"));
@@ -246,7 +246,7 @@ fn one_way_partition_drops_new_and_in_flight_datagrams() {
 #[test]
 fn duplication_lasts_until_healed() {
     let mut bench = TestNetwork::new();
-    bench.inject(Fault::Double { from: A, to: B });
+    bench.inject(Fault::DuplicateAll { from: A, to: B });
     send_datagram(&mut bench, "there");
     bench.net.send_datagram(bench.now, B, A, Bytes::from_static(b"back"));
     assert_eq!(bench.net.take_sent_datagrams().len(), 1, "only one direction is doubled");
@@ -275,7 +275,7 @@ fn blocked_election_connect_fails_after_cnx_timeout() {
     ] {
         let net = Net::new(&Timing { revision, ..Timing::default() }, 1);
         let mut network = TestNetwork { net, ..TestNetwork::new() };
-        network.inject(Fault::Cut { a: A, b: B });
+        network.inject(Fault::Partition { a: A, b: B });
         network.net.open(network.now, A, A_CONN, B, port);
         assert!(matches!(network.next(), Some(Arrival::Down { .. })));
         assert_eq!(network.now, MonoTime(0).plus_ms(ms));
@@ -299,7 +299,7 @@ impl TestNetwork {
 
 #[test]
 fn blocked_message_survives_a_crash_but_no_power_failure() {
-    for fault in [Fault::Cut { a: A, b: B }, Fault::Firewall { from: A, to: B }] {
+    for fault in [Fault::Partition { a: A, b: B }, Fault::Firewall { from: A, to: B }] {
         let mut crashed = TestNetwork::connected();
         crashed.inject(fault);
         crashed.send(A, A_CONN, "blocked");
@@ -321,7 +321,7 @@ fn message_on_the_wire_outlives_its_sender_unless_it_is_blocked_later() {
         bench.send(A, A_CONN, "sent");
         bench.net.power_off(bench.now, A);
         if is_blocked {
-            bench.inject(Fault::Cut { a: A, b: B });
+            bench.inject(Fault::Partition { a: A, b: B });
             bench.net.drop_blocked_segments(bench.now);
             bench.inject(Fault::HealAll);
         }
@@ -332,7 +332,7 @@ fn message_on_the_wire_outlives_its_sender_unless_it_is_blocked_later() {
 #[test]
 fn lost_packet_is_not_retransmitted_without_power() {
     let mut bench = TestNetwork::connected();
-    bench.inject(Fault::Lossy { from: A, to: B, percent: 100 });
+    bench.inject(Fault::PacketLoss { from: A, to: B, percent: 100 });
     bench.send(A, A_CONN, "lost");
     bench.power_off_and_heal();
     assert_eq!(bench.next_after_faults(), None);
@@ -360,7 +360,7 @@ fn paused_receiver_keeps_only_what_fits_in_the_sockets() {
 #[test]
 fn peer_that_missed_a_close_is_reset_after_the_reboot() {
     let mut bench = TestNetwork::connected();
-    bench.inject(Fault::Cut { a: A, b: B });
+    bench.inject(Fault::Partition { a: A, b: B });
     bench.net.close(bench.now, A, A_CONN);
     bench.power_off_and_heal();
     bench.net.power_on(A);
@@ -374,7 +374,7 @@ fn peer_that_missed_a_close_is_reset_after_the_reboot() {
 #[test]
 fn injected_reset_arrives_although_the_other_end_has_lost_power() {
     let mut bench = TestNetwork::connected();
-    bench.inject(Fault::Cut { a: A, b: B });
+    bench.inject(Fault::Partition { a: A, b: B });
     bench.net.reset(bench.now, LinkId(1));
     bench.power_off_and_heal();
     bench.expect_down(B);
@@ -383,7 +383,7 @@ fn injected_reset_arrives_although_the_other_end_has_lost_power() {
 #[test]
 fn half_done_handshake_does_not_complete_without_power() {
     let mut bench = TestNetwork::new();
-    bench.inject(Fault::Cut { a: A, b: B });
+    bench.inject(Fault::Partition { a: A, b: B });
     bench.net.open(bench.now, A, A_CONN, B, PortKind::Election);
     bench.power_off_and_heal();
     assert_eq!(bench.next_after_faults(), None);
@@ -394,7 +394,7 @@ fn half_done_handshake_does_not_complete_without_power() {
     bench.net.open(bench.now, B, A_CONN, A, PortKind::Election);
     assert!(matches!(bench.next(), Some(Arrival::Knock { .. })));
     bench.net.accept(bench.now, LinkId(2), B_CONN);
-    bench.inject(Fault::Cut { a: A, b: B });
+    bench.inject(Fault::Partition { a: A, b: B });
     bench.power_off_and_heal();
     bench.expect_down(B);
 }

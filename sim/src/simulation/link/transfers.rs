@@ -6,7 +6,7 @@
 use zablab_core::types::MonoTime;
 
 use super::{HalfConnection, Net};
-use crate::ids::HalfConnectionId;
+use crate::simulation::ids::HalfConnectionId;
 
 impl Net {
     /// Marks a message in flight as one that its sender is still transmitting.

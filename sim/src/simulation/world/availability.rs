@@ -4,7 +4,7 @@
 use std::borrow::Cow;
 
 use zablab_core::endpoint::Endpoint;
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::process::Process;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
@@ -13,9 +13,8 @@ use super::World;
 use super::history::{
     Instant, Leader, LeaderLoss, Outage, OutageCause, OutageState, WriteProgress,
 };
-use crate::ids::Host;
-use crate::ids::PeerPort;
-use crate::node::Node;
+use crate::simulation::ids::{Host, PeerPort};
+use crate::simulation::node::Node;
 
 /// A request that has waited for less than this has not suffered from an outage.
 const DELAYED_US: u64 = 1_000_000;
@@ -206,7 +205,7 @@ impl World {
             let supporters = self.supporters(leader).into_iter();
             if membership.next.is_some()
                 && let Some(active) = &membership.ensemble
-                && active.quorums().is_quorum(&InjectedBugs::CORRECT, supporters)
+                && active.quorums().is_quorum(Bugs::NONE, supporters)
             {
                 return Some(LeaderLoss::JointQuorum);
             }
@@ -219,7 +218,7 @@ impl World {
         let quorums = self.checker.quorums();
         let could_follow = |sid: &ServerId| is_running(self, *sid) && has_route(self, leader, *sid);
         let reachable = quorums.voters().filter(|sid| *sid == leader || could_follow(sid));
-        !quorums.is_quorum(&InjectedBugs::CORRECT, reachable)
+        !quorums.is_quorum(Bugs::NONE, reachable)
     }
 
     /// Notes the requests that are still waiting at the end of an outage.
@@ -265,7 +264,7 @@ impl World {
         let quorums = self.checker.quorums();
         let (reachable, missing): (Vec<_>, Vec<_>) =
             quorums.voters().partition(|other| can_communicate(self, sid, *other));
-        if quorums.is_quorum(&InjectedBugs::CORRECT, reachable.iter().copied()) {
+        if quorums.is_quorum(Bugs::NONE, reachable.iter().copied()) {
             return None;
         }
         Some(missing)

@@ -9,8 +9,8 @@ use zablab_core::types::{MonoTime, Path, SessionId};
 use zablab_core::wire::client::Request;
 
 use super::World;
-use crate::client::Client;
-use crate::ids::ClientId;
+use crate::simulation::client::Client;
+use crate::simulation::ids::ClientId;
 
 /// The znode that represents a claim.
 #[derive(Clone, Copy)]

@@ -9,11 +9,11 @@ use zablab_core::types::{Now, ServerId, WallMs};
 use zablab_core::wire::client::{Request, Response};
 
 use super::World;
-use crate::client::Outcome;
-use crate::event_queue::QueueEntry;
-use crate::ids::{ClientId, Host};
-use crate::link::Arrival;
-use crate::op::ClientOp;
+use crate::simulation::client::Outcome;
+use crate::simulation::event_queue::QueueEntry;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::link::Arrival;
+use crate::simulation::op::ClientOp;
 use crate::simulation::trace::EventKind;
 
 impl World {
@@ -38,10 +38,11 @@ impl World {
             }
             ClientOp::Cli(line) => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
-                match op.added_trait() {
-                    Some(added) => self.clients.entry(id).or_default().add_trait(added),
-                    None => self.enter_console_line(id, line),
-                }
+                self.enter_console_line(id, line);
+            }
+            ClientOp::OnReconnect(added) => {
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
+                self.clients.entry(id).or_default().add_trait(*added);
             }
             ClientOp::Disconnect => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });

@@ -7,9 +7,9 @@ use zablab_core::trace::{Event, Role};
 use zablab_core::tree::{Database, PageMap};
 use zablab_core::types::{Epoch, ServerId, SessionId, Zxid};
 
-use crate::ids::{ClientId, Host};
 use crate::invariants::Checker;
-use crate::sim_config::SimConfig;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::sim_config::SimConfig;
 use crate::simulation::trace::EventKind;
 
 /// The facts that an observer of all servers would know.

@@ -6,8 +6,8 @@ use zablab_core::client::{CallId, Input};
 use zablab_core::types::ServerId;
 
 use super::World;
-use crate::console::{ClientContext, ConsoleAction};
-use crate::ids::{ClientId, Host};
+use crate::simulation::console::{ClientContext, ConsoleAction};
+use crate::simulation::ids::{ClientId, Host};
 
 impl World {
     /// Queues a line in a client's console. It runs at the end of the step.

@@ -6,8 +6,8 @@ use zablab_core::process::Input;
 use zablab_core::types::ServerId;
 
 use super::World;
-use crate::ids::{HalfConnectionId, Host};
-use crate::link::{Datagram, SentDatagram};
+use crate::simulation::ids::{HalfConnectionId, Host};
+use crate::simulation::link::{Datagram, SentDatagram};
 use crate::simulation::trace::EventKind;
 
 impl World {
@@ -26,7 +26,7 @@ impl World {
     }
 
     /// Returns the payload of a datagram that the last step dropped as it was sent.
-    pub fn dropped_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<&Bytes> {
+    pub(crate) fn dropped_datagram(&self, lane: HalfConnectionId, seq: u64) -> Option<&Bytes> {
         let lost =
             self.dropped_datagrams.iter().find(|(way, number, _)| (*way, *number) == (lane, seq));
         lost.map(|(_, _, payload)| payload)

@@ -13,9 +13,9 @@ use zablab_core::wire::election::PeerState;
 use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
-use crate::ids::Host;
-use crate::io::UnusableDisk;
-use crate::node::Node;
+use crate::simulation::ids::Host;
+use crate::simulation::io::UnusableDisk;
+use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// A shorter delay than this is too small to show in a caption or an ending.
@@ -93,9 +93,8 @@ impl World {
             Event::DiskTimedOut { .. } | Event::DiskFellBehind { .. } => {
                 self.mark_step_and_run(sid, Departure::DurableApply);
             }
-            Event::Halted { .. } if !self.is_paxos(sid) => {
-                let reason = self.node(sid).and_then(Node::halt_reason);
-                if let Some(Reason::DiskFull | Reason::SyncFailed) = reason {
+            Event::Halted { ref why } if !self.is_paxos(sid) => {
+                if let Some(Reason::DiskFull | Reason::SyncFailed) = why.reason {
                     self.mark_step_and_run(sid, Departure::FailedWrite);
                 }
             }

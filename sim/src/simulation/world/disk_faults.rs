@@ -5,7 +5,7 @@ use zablab_core::types::{MonoTime, ServerId};
 
 use super::World;
 use super::server_processes::process_seed;
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 impl World {
     /// Sets a disk's sync latency. From revision 3 on, this also ends a longer stall in progress.

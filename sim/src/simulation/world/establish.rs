@@ -1,7 +1,7 @@
 //! Runs the first election before a run begins, for `given established`.
 
 use super::World;
-use crate::io::InitialDiskError;
+use crate::simulation::io::InitialDiskError;
 use crate::simulation::scheduler::Fifo;
 use crate::simulation::step::Step;
 

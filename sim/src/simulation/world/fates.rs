@@ -10,9 +10,9 @@ use zablab_core::types::{Path, ServerId, SessionId};
 use super::World;
 use super::claims::{ClaimZnode, Tenure, tenure};
 use super::history::sessions::{Holdings, Interruption, LostSession, Recovery};
-use crate::client::Client;
-use crate::ids::{ClientId, Host};
-use crate::link::EndState;
+use crate::simulation::client::Client;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::link::EndState;
 
 /// What has become of a session that has met an outage or lost its connection.
 pub(crate) struct Fate<'a> {

@@ -5,10 +5,10 @@ use zablab_core::process::Process;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::World;
-use crate::client::Client;
-use crate::event_queue::{Priority, QueueEntry, ScheduledStep};
-use crate::ids::{ClientId, Host};
+use crate::simulation::client::Client;
+use crate::simulation::event_queue::{Priority, QueueEntry, ScheduledStep};
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
+use crate::simulation::ids::{ClientId, Host};
 
 /// The scheduled faults, ordered by due time.
 #[derive(Clone, Debug, Default, Hash)]
@@ -90,7 +90,10 @@ impl World {
                 1 if self.nodes.len() > 1 => {
                     for other in self.nodes.keys().filter(|other| **other != server) {
                         let peer = Host::Server(*other);
-                        lasts(Fault::Cut { a: host, b: peer }, Fault::Heal { a: host, b: peer });
+                        lasts(
+                            Fault::Partition { a: host, b: peer },
+                            Fault::Heal { a: host, b: peer },
+                        );
                     }
                 }
                 _ => lasts(

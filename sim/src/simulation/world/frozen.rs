@@ -9,8 +9,8 @@ use zablab_core::process::Process;
 use zablab_core::types::MonoTime;
 
 use super::World;
-use crate::fingerprint::Fnv;
-use crate::ids::Host;
+use crate::simulation::fingerprint::Fnv;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
 

@@ -10,10 +10,10 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
 use super::history::{AcknowledgedWrite, ViolationContext};
-use crate::client::Outcome;
-use crate::ids::{ClientId, Host};
 use crate::invariants::Exclusion;
-use crate::node::Node;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 impl World {

@@ -8,8 +8,8 @@ use zablab_core::wire::client::OpCode;
 
 use super::World;
 use super::history::WriteProgress;
-use crate::client::Outcome;
-use crate::ids::{ClientId, Host};
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::trace::EventKind;
 
 impl World {

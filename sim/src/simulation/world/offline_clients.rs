@@ -5,7 +5,7 @@ use zablab_core::types::ServerId;
 
 use super::World;
 use super::history::{ServerProblem, ServerProblems};
-use crate::ids::{ClientId, Host};
+use crate::simulation::ids::{ClientId, Host};
 
 impl World {
     pub(super) fn track_offline_clients(&mut self) {

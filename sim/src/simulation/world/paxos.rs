@@ -7,11 +7,11 @@ use zablab_core::types::{Now, ServerId};
 
 use super::World;
 use super::server_processes::process_seed;
-use crate::disk::DiskFull;
-use crate::ids::Host;
-use crate::node::NodeProcess;
-use crate::paxos::{RecordIo, RunningPaxos};
+use crate::simulation::disk::DiskFull;
 use crate::simulation::fault::ServerSet;
+use crate::simulation::ids::Host;
+use crate::simulation::node::NodeProcess;
+use crate::simulation::paxos::{RecordIo, RunningPaxos};
 use crate::simulation::trace::EventKind;
 
 impl World {
@@ -27,7 +27,7 @@ impl World {
         let state = match RecordIo::read(&node.disk) {
             Ok(state) => state,
             Err(why) => {
-                let why = why.to_string();
+                let why = why.to_string().into();
                 self.record(Some(host), EventKind::StartRefused { why });
                 return;
             }
@@ -38,7 +38,7 @@ impl World {
         self.checker.on_paxos_start(sid, &state);
 
         let seed = process_seed(self.config.seed, sid, node.starts);
-        let process = Paxos::with_bugs(config, state, seed, self.bugs.into());
+        let process = Paxos::new(config, state, seed, self.bugs);
         let io = RecordIo::default();
         let halted = None;
         node.running = NodeProcess::Paxos(Box::new(RunningPaxos { process, io, halted }));
@@ -96,10 +96,9 @@ impl World {
                 self.checker.on_paxos_issued(sid, *ticket, state);
             }
         }
-        for (index, event) in out.events.into_iter().enumerate() {
+        for event in out.events {
             self.checker.on_paxos_event(sid, &event);
-            let reason = self.reason_for(sid, index, &event);
-            self.record_with_reason(sid, EventKind::Core(event), reason);
+            self.record(Some(Host::Server(sid)), EventKind::Core(event));
         }
 
         for effect in out.effects {
@@ -136,7 +135,6 @@ impl World {
         };
 
         if let Some(reason) = failed {
-            node.disk_error = Some(reason);
             let error = reason.message(&[]);
             self.record(Some(host), EventKind::DiskFailed { ticket: first });
             self.paxos_input(sid, Input::PersistFailed { ticket: first, error });

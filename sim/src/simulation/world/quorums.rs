@@ -8,7 +8,7 @@ use zablab_core::view::{PendingQuorum, TimerKind};
 use super::World;
 use super::history::lineage::{Lineage, Transaction};
 use super::history::quorums::{Commit, CountedVotes, Election, Replica};
-use crate::node::Node;
+use crate::simulation::node::Node;
 
 impl Replica {
     /// Looks a transaction up in a lineage that is durable up to `last_durable`, or entirely.

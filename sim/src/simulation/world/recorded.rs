@@ -14,7 +14,7 @@ mod processes;
 use std::sync::Arc;
 
 use bytes::Bytes;
-use zablab_core::config::{Config, HostPort, LoadLimits, Membership};
+use zablab_core::config::{Config, HostPort, Membership};
 use zablab_core::process::{Effect, Input, PortKind};
 use zablab_core::recording::Check;
 use zablab_core::sorted::SortedMap;
@@ -22,13 +22,13 @@ use zablab_core::storage::FileId;
 use zablab_core::types::{ConnId, MonoTime, Now, ServerId, WriteSeq};
 
 use super::World;
-use crate::bugs::BugSet;
-use crate::ids::{HalfConnectionId, Host, LinkId};
-use crate::io::{InitialDiskError, LogReadRequest};
-use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId};
+use crate::simulation::io::{InitialDiskError, LogReadRequest};
+use crate::simulation::sim_config::SimConfig;
 use crate::simulation::step::Step;
 use crate::simulation::trace::TraceEvent;
+use zablab_core::injected_bugs::Bugs;
 
 use clients::RealClients;
 pub(crate) use clients::{ClientOperation, REAL_CLIENTS_MAX};
@@ -77,7 +77,6 @@ pub(crate) struct ProcessStart {
     pub(crate) pid: u32,
     pub(crate) seed: u64,
     pub(crate) settings: ServerSettings,
-    pub(crate) limits: Option<LoadLimits>,
     pub(crate) files: Vec<(FileId, Bytes)>,
     /// The clock readings of the first input.
     pub(crate) clocks: Now,
@@ -173,7 +172,7 @@ impl World {
         config: SimConfig,
         settings: Vec<ServerSettings>,
     ) -> Result<World, InitialDiskError> {
-        let mut world = World::new(Arc::new(config), BugSet::default())?;
+        let mut world = World::new(Arc::new(config), Bugs::default())?;
         for ServerSettings { membership, config } in settings {
             if let Some(node) = world.nodes.get_mut(&membership.me) {
                 node.membership = membership;
@@ -197,7 +196,7 @@ impl World {
     }
 
     /// Returns the process id of a server, while the server is a real process.
-    pub fn pid(&self, sid: ServerId) -> Option<u32> {
+    pub(crate) fn pid(&self, sid: ServerId) -> Option<u32> {
         Some(self.real_process(sid)?.pid)
     }
 
@@ -294,7 +293,7 @@ impl World {
                 self.snapshots_sent.retain(|sent| !whole || *sent != (sid, conn));
                 None
             }
-            Input::Drained { .. } | Input::Tick => None,
+            Input::Drained { .. } | Input::ListenFailed | Input::Tick => None,
             Input::Persisted { .. }
             | Input::PersistFailed { .. }
             | Input::LogRead { .. }

@@ -3,17 +3,16 @@
 use zablab_core::config::Ensemble;
 use zablab_core::injected_bugs::Bug;
 use zablab_core::process::Input;
-use zablab_core::reason::Reason;
+use zablab_core::reason::{Diagnostic, Reason};
 use zablab_core::types::{ServerId, WriteSeq};
 
 use super::World;
-use crate::disk::DiskFull;
-use crate::ids::Host;
-use crate::io::{self, ActiveIo, BatchKind};
-use crate::sim_config;
-use crate::simulation::fault::Fault;
-use crate::simulation::fault::{CorruptionTarget, ServerSet};
+use crate::simulation::disk::DiskFull;
+use crate::simulation::fault::{CorruptionTarget, Fault, ServerSet};
+use crate::simulation::ids::Host;
+use crate::simulation::io::{ActiveIo, BatchKind};
 use crate::simulation::trace::EventKind;
+use crate::simulation::{io, sim_config};
 
 impl World {
     /// Completes the write batch or read in progress on a server's disk.
@@ -38,7 +37,7 @@ impl World {
                     let recovered = Box::new(recovered);
                     self.handle_server_input(sid, Input::Reloaded { ticket, recovered });
                 }
-                Err(why) => self.reject_disk_op(sid, ticket, why.to_string(), why.reason()),
+                Err(why) => self.reject_disk_op(sid, ticket, why.diagnostic()),
             },
             Some(ActiveIo::ReadLog(part)) => {
                 let found = running.io.finish_read();
@@ -79,7 +78,8 @@ impl World {
 
         self.record(Some(Host::Server(sid)), not_synced);
         if self.reports_failure(what) {
-            return self.fail_write(sid, first, reason.message(&[]), Some(reason));
+            let error = reason.message(&[]);
+            return self.handle_server_input(sid, Input::PersistFailed { ticket: first, error });
         }
 
         // An injected bug ignores the error, so the server takes the writes for durable.
@@ -112,9 +112,9 @@ impl World {
     /// Returns true if a failure of this kind of batch is reported to the server, which then halts.
     fn reports_failure(&self, batch: BatchKind) -> bool {
         match batch {
-            BatchKind::Epochs => !self.bugs.has_bug(Bug::EpochWriteErrorIgnored),
-            BatchKind::Records => !self.bugs.has_bug(Bug::FsyncErrorIgnored),
-            BatchKind::Truncate => !self.bugs.has_bug(Bug::TruncateErrorIgnored),
+            BatchKind::Epochs => !self.bugs.has(Bug::EpochWriteErrorIgnored),
+            BatchKind::Records => !self.bugs.has(Bug::FsyncErrorIgnored),
+            BatchKind::Truncate => !self.bugs.has(Bug::TruncateErrorIgnored),
             BatchKind::Config | BatchKind::InstallSnapshot => true,
         }
     }
@@ -178,27 +178,8 @@ impl World {
         self.mark_changed(Host::Server(sid));
     }
 
-    pub(super) fn reject_disk_op(
-        &mut self,
-        sid: ServerId,
-        ticket: WriteSeq,
-        why: String,
-        reason: Option<Reason>,
-    ) {
-        self.record_with_reason(sid, EventKind::DiskRefused { ticket, why: why.clone() }, reason);
-        self.fail_write(sid, ticket, why, reason);
-    }
-
-    /// Reports a disk error to a server, and keeps its code for the halt that follows.
-    fn fail_write(
-        &mut self,
-        sid: ServerId,
-        ticket: WriteSeq,
-        error: String,
-        reason: Option<Reason>,
-    ) {
-        let Some(node) = self.nodes.get_mut(&sid) else { return };
-        node.disk_error = reason;
-        self.handle_server_input(sid, Input::PersistFailed { ticket, error });
+    pub(super) fn reject_disk_op(&mut self, sid: ServerId, ticket: WriteSeq, why: Diagnostic) {
+        self.record(Some(Host::Server(sid)), EventKind::DiskRefused { ticket, why: why.clone() });
+        self.handle_server_input(sid, Input::PersistFailed { ticket, error: why });
     }
 }

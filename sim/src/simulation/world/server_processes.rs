@@ -4,6 +4,7 @@ use zablab_core::departure::Departure;
 use zablab_core::endpoint::Endpoint;
 use zablab_core::injected_bugs::Safeguard;
 use zablab_core::limits::COMMITTED_LOG_LEN;
+use zablab_core::reason::Diagnostic;
 use zablab_core::sorted::SortedSet;
 use zablab_core::storage::Recovered;
 use zablab_core::txn::LogRecord;
@@ -12,14 +13,14 @@ use zablab_core::types::ServerId;
 use super::World;
 use super::departures::behind_refusal;
 use super::history::StopReason;
-use crate::ids::Host;
-use crate::io::{self, ConfigLoadError, IoQueue, JoinerWrites, UnusableDisk};
-use crate::node::{Node, NodeProcess, RunningServer};
-use crate::old_revisions;
-use crate::sim_config::Preset;
 use crate::simulation::data_size::SnapshotJobs;
 use crate::simulation::fault::CrashOutcome;
+use crate::simulation::ids::Host;
+use crate::simulation::io::{ConfigLoadError, IoQueue, JoinerWrites, UnusableDisk};
+use crate::simulation::node::{NodeProcess, RunningServer};
+use crate::simulation::sim_config::Preset;
 use crate::simulation::trace::EventKind;
+use crate::simulation::{io, old_revisions};
 
 impl World {
     pub(super) fn start(&mut self, sid: ServerId) {
@@ -44,21 +45,22 @@ impl World {
             self.checker.on_damaged(sid);
         }
 
-        let disk_error = started.as_ref().err().and_then(UnusableDisk::reason);
         let departure = started.as_ref().err().and_then(behind_refusal);
-        let started = started.map_err(|why| (StopReason::from_disk(&why), why.to_string()));
+        let started = started.map_err(|why| (StopReason::from_disk(&why), why.diagnostic()));
         let started = started.and_then(|(io, recovered)| {
             let read = io::read_config(&node.disk, &node.membership);
             let membership = read.map_err(|why| match why {
-                ConfigLoadError::Removed { .. } => (StopReason::NotInConfig, why.to_string()),
-                _ => (StopReason::InconsistentFiles, why.to_string()),
+                ConfigLoadError::Removed { .. } => {
+                    (StopReason::NotInConfig, why.to_string().into())
+                }
+                _ => (StopReason::InconsistentFiles, why.to_string().into()),
             })?;
             Ok((io, recovered, membership))
         });
         let (mut io, mut recovered, membership) = match started {
             Ok(started) => started,
             Err((reason, why)) => {
-                self.record_with_reason(sid, EventKind::StartRefused { why }, disk_error);
+                self.record(Some(Host::Server(sid)), EventKind::StartRefused { why });
                 self.history.on_start_refused(sid, reason, self.now);
                 if let Some(departure) = departure {
                     self.mark_step_and_run(sid, departure);
@@ -77,7 +79,6 @@ impl World {
         self.checker.on_config(sid, &membership, self.config.timing.reconfig);
 
         let notes = recovered.notes.clone();
-        let damage = io.summary.first_damage;
         let has_raised_epoch = io.summary.has_raised_epoch;
         let seed = seed.unwrap_or_else(|| process_seed(self.config.seed, sid, node.starts));
         let preset = match node.starts {
@@ -88,17 +89,12 @@ impl World {
             recovered.recent.retain(|record| (first..=last).contains(&record.zxid()));
         }
 
-        io.max_batch_size = self.config.limits().batch_size;
+        io.max_batch_size = self.config.limits.batch_size;
         let joiner_writes = JoinerWrites::new(&membership);
         let mut process =
-            Endpoint::with_bugs(membership, node.config.clone(), recovered, seed, self.bugs.into());
-        if old_revisions::bugs_disable_all_safeguards(node.config.revision, self.bugs.into()) {
+            Endpoint::with_bugs(membership, node.config.clone(), recovered, seed, self.bugs);
+        if old_revisions::bugs_disable_all_safeguards(node.config.revision, self.bugs) {
             process.set_disabled_safeguards(Safeguard::ALL.iter().copied());
-        }
-        if self.recording.is_some() {
-            process.set_recorded_load_limits(node.recorded_limits);
-        } else if let Some(limits) = self.config.limits().load() {
-            process.set_load_limits(limits);
         }
         process.set_recovery_summary(io.summary);
         if let Some(round) = preset.round {
@@ -122,7 +118,7 @@ impl World {
             halted: None,
         };
         node.running = NodeProcess::Server(Box::new(running));
-        self.record_with_reason(sid, EventKind::Started { notes }, damage);
+        self.record(Some(Host::Server(sid)), EventKind::Started { notes });
         if has_raised_epoch {
             self.mark_step(sid, Departure::RaisedEpoch);
         }
@@ -166,10 +162,9 @@ impl World {
     }
 
     /// Halts a process at its own request. The operating system still writes all buffered data.
-    pub(super) fn stop(&mut self, sid: ServerId, why: String) {
-        let reason = self.node(sid).and_then(Node::halt_reason);
+    pub(super) fn stop(&mut self, sid: ServerId, why: Diagnostic) {
         if self.terminate(sid, CrashOutcome::ALL).is_some() {
-            self.record_with_reason(sid, EventKind::Stopped { why }, reason);
+            self.record(Some(Host::Server(sid)), EventKind::Stopped { why, exit_code: None });
         }
     }
 

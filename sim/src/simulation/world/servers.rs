@@ -12,15 +12,14 @@ use zablab_core::types::{MonoTime, Now, ServerId};
 use zablab_core::wire::quorum::PacketKind;
 
 use super::World;
-use crate::event_queue::{Priority, QueueEntry, ScheduledStep};
-use crate::ids::{HalfConnectionId, Host};
-use crate::io::{LogReadRequest, RejectedWrite};
-use crate::link::{Arrival, Drained};
-use crate::node::Node;
-use crate::old_revisions;
-use crate::sim_config;
+use crate::simulation::event_queue::{Priority, QueueEntry, ScheduledStep};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{HalfConnectionId, Host};
+use crate::simulation::io::{LogReadRequest, RejectedWrite};
+use crate::simulation::link::{Arrival, Drained};
+use crate::simulation::node::Node;
 use crate::simulation::trace::EventKind;
+use crate::simulation::{old_revisions, sim_config};
 
 /// The duration of a snapshot as a multiple of the sync latency, since a snapshot is much larger.
 const SNAPSHOT_LATENCY_FACTOR: u64 = 5;
@@ -133,10 +132,11 @@ impl World {
 
         let mut moved = false;
         let mut is_elected = false;
-        for (index, event) in out.events.drain(..).enumerate() {
-            let reason = self.reason_for(sid, index, &event);
+        for event in out.events.drain(..) {
             // Failed logins are only for a real server's log. Stored trace hashes do not have them.
-            if reason == Some(Reason::LoginFailed) {
+            if let Event::ClientRefused { why, .. } = &event
+                && why.reason == Some(Reason::LoginFailed)
+            {
                 continue;
             }
 
@@ -144,7 +144,7 @@ impl World {
             is_elected |= matches!(event, Event::RoleChanged { role: Role::Leading, .. });
             self.checker.on_event(sid, &event);
             if let Some(event) = joiner_writes.for_trace(event) {
-                self.record_with_reason(sid, EventKind::Core(event), reason);
+                self.record(Some(Host::Server(sid)), EventKind::Core(event));
             }
         }
         self.checker.set_stalled(sid, holds_requests);
@@ -172,15 +172,6 @@ impl World {
         }
         self.mark_dirty(Host::Server(sid));
         self.report_joiner_write(sid);
-    }
-
-    /// Returns the code of the event at `index` in the output of a process's last input.
-    pub(super) fn reason_for(&self, sid: ServerId, index: usize, event: &Event) -> Option<Reason> {
-        match event {
-            Event::ClientRefused { .. } => self.node(sid)?.process()?.refusal_reason(index),
-            Event::Halted { .. } => self.node(sid)?.halt_reason(),
-            _ => None,
-        }
     }
 
     /// Notifies a server that a write without a step is durable, if it has just issued one.
@@ -220,7 +211,7 @@ impl World {
                 self.send_snapshot(sid, conn, snapshot::encode_snap_stream(&state).collect());
             }
             Effect::Persist { ticket, write: Write::InstallSnapshot { state } }
-                if self.bugs.has_bug(Bug::OldLogKeptAfterSnap) =>
+                if self.bugs.has(Bug::OldLogKeptAfterSnap) =>
             {
                 running.io.add_snapshot(ticket, *state);
             }
@@ -284,7 +275,7 @@ impl World {
                 return self.process_stalled_requests(sid);
             }
             if let Err(refused) = self.start_disk_jobs(sid) {
-                self.reject_disk_op(sid, refused.ticket, refused.why.to_string(), refused.reason());
+                self.reject_disk_op(sid, refused.ticket, refused.diagnostic());
                 return;
             }
         }

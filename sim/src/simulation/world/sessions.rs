@@ -12,11 +12,11 @@ use super::history::push_recent;
 use super::history::sessions::{
     Authority, Contact, Holdings, Interruption, LostSession, Recovery, Silence, Timeout,
 };
-use crate::client::Client;
-use crate::ids::{ClientId, Host, PeerPort, Side};
-use crate::node::Node;
-use crate::op::ClientOp;
+use crate::simulation::client::Client;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, Host, PeerPort, Side};
+use crate::simulation::node::Node;
+use crate::simulation::op::ClientOp;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 impl World {
@@ -42,7 +42,10 @@ impl World {
                 }
                 _ => {}
             },
-            (EventKind::FaultInjected(Fault::Pause { .. } | Fault::Oversleep { .. }), _) => {
+            (
+                EventKind::FaultInjected(Fault::Pause { .. } | Fault::PauseUntilExpired { .. }),
+                _,
+            ) => {
                 self.history.sessions.has_new_pause = true;
             }
             _ => {}

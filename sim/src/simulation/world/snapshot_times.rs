@@ -19,11 +19,11 @@ use zablab_core::process::{Input, Process};
 use zablab_core::types::{ConnId, Epoch, MonoTime, ServerId, Zxid};
 
 use super::World;
-use crate::ids::{HalfConnectionId, Host};
-use crate::io::{ActiveIo, BatchKind};
-use crate::link::MessageChunks;
-use crate::node::Node;
 use crate::simulation::data_size::{Progress, SnapshotJobs, SnapshotWork};
+use crate::simulation::ids::{HalfConnectionId, Host};
+use crate::simulation::io::{ActiveIo, BatchKind};
+use crate::simulation::link::MessageChunks;
+use crate::simulation::node::Node;
 use crate::simulation::trace::EventKind;
 
 /// A snapshot on its way from a leader to a learner.

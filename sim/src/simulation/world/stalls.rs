@@ -5,8 +5,8 @@ use zablab_core::process::Input;
 use zablab_core::types::ServerId;
 
 use super::World;
-use crate::node::Node;
 use crate::simulation::fault::Fault;
+use crate::simulation::node::Node;
 
 impl World {
     /// Returns true if a server leads, but its request pipeline is stalled.

@@ -10,12 +10,12 @@ use crate::simulation::fault::{Fault, FaultEffect};
 
 impl World {
     /// Returns the effects of the active temporary faults with their end times, oldest first.
-    pub(crate) fn temporary_effects(&self) -> &[(FaultEffect, MonoTime)] {
+    pub fn temporary_effects(&self) -> &[(FaultEffect, MonoTime)] {
         &self.fault_schedule.temporary
     }
 
     /// Returns the time at which an effect ends, if it is active and temporary.
-    pub(crate) fn effect_end(&self, effect: FaultEffect) -> Option<MonoTime> {
+    pub fn effect_end(&self, effect: FaultEffect) -> Option<MonoTime> {
         self.temporary_effects().iter().find(|(other, _)| *other == effect).map(|(_, end)| *end)
     }
 

@@ -12,9 +12,9 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::history::LeaderLoss;
 use super::{DISRUPTION_THRESHOLD_US, World};
-use crate::ids::{Host, Side};
-use crate::link::{EndState, InFlightSegment, Link, Segment};
-use crate::node::Node;
+use crate::simulation::ids::{Host, Side};
+use crate::simulation::link::{EndState, InFlightSegment, Link, Segment};
+use crate::simulation::node::Node;
 
 /// The connection between a leader and a synchronized follower, which has opened it.
 struct Connection<'a> {

@@ -9,7 +9,7 @@ use zablab_core::wire::quorum::PacketKind;
 use super::World;
 use super::history::lineage::Lineage;
 use super::history::logs::{Discard, ServerLog, SyncChoice, SyncStage, Synchronization};
-use crate::node::Node;
+use crate::simulation::node::Node;
 
 impl World {
     /// Returns the transactions of a running server.

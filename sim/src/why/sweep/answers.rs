@@ -6,9 +6,9 @@ use super::question::{Definition, PAXOS_QUESTIONS, Question, ZOOKEEPER_QUESTIONS
 use super::result::{OfferedQuestion, Tone};
 use crate::frames::HarmKind;
 use crate::frames::sentence::Statement;
+use crate::simulation::world::World;
 use crate::why::experiment::observe;
 use crate::why::wording::Phrase;
-use crate::world::World;
 
 /// If all runs agree, an answer names this many of the recipes' states.
 const COMMON_STATES_MAX: usize = 2;

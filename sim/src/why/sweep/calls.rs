@@ -5,14 +5,14 @@ use zablab_core::wire::client::{Request, Response};
 
 use super::result::Tone;
 use super::znodes::{Change, data_text, is_write};
-use crate::client::{Call, Client};
 use crate::frames::error_name;
 use crate::frames::sentence::{SentenceArg, Statement};
-use crate::ids::{ClientId, Host};
 use crate::script::ActionTarget;
+use crate::simulation::client::{Call, Client};
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::world::World;
 use crate::why::simulation::Simulation;
 use crate::why::wording::Phrase;
-use crate::world::World;
 
 /// Besides the interrupted calls, a sweep follows at most this many.
 const LATER_CALLS_MAX: usize = 100;

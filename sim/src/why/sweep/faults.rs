@@ -7,10 +7,10 @@ use zablab_core::types::ServerId;
 
 use crate::frames::ActionDetails;
 use crate::frames::step_syntax::step_text;
-use crate::ids::Host;
-use crate::op::ClientOp;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::fault::{CrashOutcome, Fault, FaultEffect};
+use crate::simulation::ids::Host;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::why::plan::{Candidate, Moment, Plan, What};
 use crate::why::wording::Class;
@@ -179,7 +179,7 @@ impl ServerFault {
             [Fault::Crash { server, .. }] => (ServerFaultKind::Crash, server),
             [Fault::PowerOff { server, .. }] => (ServerFaultKind::PowerOff, server),
             [Fault::Pause { host: Host::Server(server) }] => (ServerFaultKind::Pause, server),
-            [Fault::Cut { .. }, ..] if faults.len() + 1 == servers.len() => {
+            [Fault::Partition { .. }, ..] if faults.len() + 1 == servers.len() => {
                 let isolated =
                     servers.iter().find(|sid| faults.iter().all(|it| cuts_off(*it, **sid)));
                 (ServerFaultKind::Isolate, *isolated?)
@@ -204,12 +204,14 @@ impl ServerFault {
             ServerFaultKind::Pause => vec![(Fault::Pause { host }, Fault::Resume { host })],
             ServerFaultKind::Isolate => {
                 let others = servers.iter().copied().map(Host::Server).filter(|it| *it != host);
-                others.map(|b| (Fault::Cut { a: host, b }, Fault::Heal { a: host, b })).collect()
+                others
+                    .map(|b| (Fault::Partition { a: host, b }, Fault::Heal { a: host, b }))
+                    .collect()
             }
         }
     }
 }
 
 fn cuts_off(fault: Fault, server: ServerId) -> bool {
-    matches!(fault, Fault::Cut { a, b } if [a, b].contains(&Host::Server(server)))
+    matches!(fault, Fault::Partition { a, b } if [a, b].contains(&Host::Server(server)))
 }

@@ -12,14 +12,14 @@ use crate::frames::sentence::SentenceArg;
 use crate::frames::{
     EnsembleFrame, EnsemblePhase, Frame, FrameBuilder, MessageFrame, MessageId, error_name,
 };
-use crate::ids::Host;
 use crate::script::ActionTarget;
 use crate::script::syntax::actions::ClientNames;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
+use crate::simulation::world::World;
 use crate::why::plan::{Candidate, Plan};
 use crate::why::wording::Phrase;
-use crate::world::World;
 
 /// The name of a step, and the transaction that it belongs to.
 type Label = (Phrase, Option<Transaction>);

@@ -33,20 +33,17 @@ mod znodes;
 
 use super::plan::{Plan, Planner};
 use super::{RecordedRerun, Source};
-use crate::op::ClientOp;
 use crate::script::{ActionTarget, Failure};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
-use crate::world::World;
+use crate::simulation::world::World;
 use answers::Inquiry;
 use bands::FaultNames;
 use faults::PlannedFault;
 pub(crate) use faults::ServerFault;
 pub use question::Question;
-pub(crate) use result::During;
-pub use result::{
-    Band, DepartureRange, MovableFault, Note, OfferedQuestion, SweepPoint, SweepResult, Tone,
-    Variables,
-};
+pub use result::{Band, Note, SweepPoint, SweepResult, Tone, Variables};
+pub(crate) use result::{DepartureRange, During, MovableFault, OfferedQuestion};
 use series::{Draft, Series};
 pub use values::Measure;
 pub use variable_name::VariableName;
@@ -57,7 +54,6 @@ pub(crate) use {faults::ServerFaultKind, result::Switches};
 
 /// What a sweep varies.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Topic {
     /// An index in [`Variables::faults`].
     pub fault: Option<usize>,
@@ -75,7 +71,6 @@ pub struct Topic {
 
 /// Why a sweep cannot be made.
 #[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
 pub enum SweepError {
     /// The original run cannot be repeated.
     #[error(transparent)]

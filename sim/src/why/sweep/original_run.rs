@@ -1,9 +1,9 @@
 //! What a run uses, which decides the numbers that can be varied in it.
 
-use crate::op::ClientOp;
-use crate::sim_config::{SimConfig, Timing};
 use crate::simulation::data_size::DataSize;
 use crate::simulation::fault::{Fault, FaultEffect};
+use crate::simulation::op::ClientOp;
+use crate::simulation::sim_config::{SimConfig, Timing};
 use crate::simulation::step::Step;
 use crate::why::plan::Plan;
 
@@ -58,7 +58,7 @@ impl OriginalRun<'_> {
         let is_blocking =
             |effect| matches!(effect, FaultEffect::Blocked(..) | FaultEffect::PortBlocked(..));
         let loses = |fault: Fault| {
-            matches!(fault, Fault::PowerOff { .. } | Fault::Lossy { .. })
+            matches!(fault, Fault::PowerOff { .. } | Fault::PacketLoss { .. })
                 || fault.effects().any(is_blocking)
         };
         self.is_zookeeper() && self.steps().filter_map(Step::fault).any(loses)

@@ -8,13 +8,13 @@ use super::calls::{CallOutcome, calls_of};
 use super::question::{Question, ZOOKEEPER_QUESTIONS};
 use crate::frames::sentence::{SentenceArg, Statement};
 use crate::frames::{EndingFrame, Severity, error_name};
-use crate::ids::Host;
 use crate::script::ActionTarget;
+use crate::simulation::ids::Host;
+use crate::simulation::world::World;
 use crate::why::experiment::observe;
 use crate::why::rerun::{Rerun, RoleChange};
 use crate::why::simulation::Simulation;
 use crate::why::wording::Phrase;
-use crate::world::World;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct RunOutcome {

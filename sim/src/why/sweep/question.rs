@@ -9,7 +9,6 @@ use crate::frames::{EndingFrame, HarmKind, Severity};
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SweepQuestion"))]
 #[cfg_attr(not(target_family = "wasm"), derive(clap::ValueEnum))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Question {
     /// Is a guarantee broken?
     Guarantee,

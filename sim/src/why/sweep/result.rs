@@ -16,7 +16,6 @@ use crate::why::wording::Phrase;
 /// What can be varied in a run.
 #[derive(Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Variables {
     /// The faults, in the order of the run.
     pub faults: Vec<MovableFault>,
@@ -35,7 +34,6 @@ pub struct Variables {
 /// A fault that can be tried at other moments.
 #[derive(Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct MovableFault {
     /// The position after its first step.
     pub(super) first: u64,
@@ -58,7 +56,6 @@ pub struct MovableFault {
 /// The runs of a sweep, as far as they have finished.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SweepResult {
     /// One point for each run, including those still to be made.
     pub points: Vec<SweepPoint>,
@@ -144,7 +141,6 @@ impl SweepResult {
 /// A question that a sweep can answer.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct OfferedQuestion {
     /// Selects the question in a [`Topic`](super::Topic).
     pub name: Question,
@@ -157,7 +153,6 @@ pub struct OfferedQuestion {
 /// A remark on neighboring runs, which is not part of their answer.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SweepNote"))]
-#[non_exhaustive]
 pub struct Note {
     /// The index of the first point.
     pub first: usize,
@@ -172,7 +167,6 @@ pub struct Note {
 /// Neighboring runs in which a rule of Zablab's own has taken effect.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct DepartureRange {
     /// The index of the first point.
     pub first: usize,
@@ -207,7 +201,6 @@ pub(crate) struct Switches {
 /// One moment or value.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct SweepPoint {
     /// The simulated time of the moment in microseconds, or the value.
     pub value: u64,
@@ -257,7 +250,6 @@ impl SweepPoint {
 /// Neighboring points with the same answer.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Band {
     /// The index of the first point.
     pub first: usize,
@@ -282,7 +274,6 @@ pub struct Band {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[serde(rename_all = "lowercase")]
-#[non_exhaustive]
 pub enum Tone {
     /// The request did not succeed, and nothing of it remains.
     Absent,

@@ -20,11 +20,11 @@ use super::variables::Variable;
 use super::window::{MOMENTS_MAX, Window};
 use crate::frames::step_syntax::step_text;
 use crate::script::{ActionTarget, Failure};
+use crate::simulation::world::World;
 use crate::why::plan::Plan;
 use crate::why::rerun::{RecordedRerun, Rerun};
 use crate::why::simulation::Simulation;
 use crate::why::wording::{self, Phrase};
-use crate::world::World;
 
 #[derive(Debug)]
 pub(super) struct Series {

@@ -7,8 +7,8 @@ use super::scale::{Scale, Unit};
 use super::variable_name::VariableName;
 use crate::frames::{EndingFrame, HarmKind};
 use crate::script::syntax::ast::Given;
-use crate::sim_config::Timing;
 use crate::simulation::data_size::DataSize;
+use crate::simulation::sim_config::Timing;
 
 const MS: u64 = 1000;
 const SECOND: u64 = 1000 * MS;
@@ -85,7 +85,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         scale: TIMEOUTS,
         own: |run| run.loses_packets().then_some(run.timing().give_up_ms * MS),
         default: |_| Some(Timing::default().give_up_ms * MS),
-        given: Given::GiveUp,
+        given: Given::TcpTimeout,
     },
     Setting {
         name: VariableName::Delay,
@@ -101,7 +101,7 @@ pub(super) const SETTINGS: &[Setting] = &[
         scale: DELAYS,
         own: |run| Some(run.timing().sync_us),
         default: |_| Some(Timing::default().sync_us),
-        given: Given::SyncTime,
+        given: Given::FsyncTime,
     },
     Setting {
         name: VariableName::DataSize,

@@ -5,14 +5,14 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use crate::frames::has_messages_in_flight;
-use crate::ids::Host;
 use crate::script::ActionTarget;
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
+use crate::simulation::world::World;
 use crate::why::plan::{Moment, Plan};
 use crate::why::readiness::Readiness;
 use crate::why::rerun::{Progress, Rerun};
-use crate::world::World;
 
 /// Activity has ended once there have been only heartbeats for this long.
 pub(super) const QUIET_US: u64 = 1_000_000;

@@ -14,16 +14,16 @@ use super::trial::Trial;
 use super::variable_name::VariableName;
 use super::variables::Variable;
 use super::znodes::is_write;
-use crate::op::ClientOp;
 use crate::script::syntax::ast::Given;
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::fault::Fault;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
+use crate::simulation::world::World;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::Rerun;
 use crate::why::simulation::Simulation;
 use crate::why::wording::Class;
-use crate::world::World;
 
 /// An idle client sends this many heartbeats per session timeout.
 const HEARTBEATS_PER_TIMEOUT: u64 = 3;
@@ -33,7 +33,6 @@ const HEARTBEATS_PER_TIMEOUT: u64 = 3;
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(not(target_family = "wasm"), derive(clap::ValueEnum))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum Measure {
     /// The ensemble's outage: the total time without a leader that can get ACKs from a quorum.
     Outage,

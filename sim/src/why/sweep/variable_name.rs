@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
 #[cfg_attr(not(target_family = "wasm"), derive(clap::ValueEnum))]
 #[serde(rename_all = "kebab-case")]
-#[non_exhaustive]
 pub enum VariableName {
     /// `syncLimit`, in ticks.
     #[cfg_attr(not(target_family = "wasm"), value(alias = "syncLimit"))]

@@ -10,12 +10,12 @@ use super::settings::{DELAYS, DURATIONS, SETTINGS};
 use super::starts::StartSeries;
 use super::variable_name::VariableName;
 use crate::frames::sentence::SentenceArg;
-use crate::ids::Host;
-use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::script::syntax::ast::{Given, ServerSelector};
-use crate::sim_config::SimConfig;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::Host;
+use crate::simulation::op::ClientOp;
+use crate::simulation::sim_config::SimConfig;
 use crate::why::plan::Plan;
 use crate::why::wording::Phrase;
 
@@ -26,7 +26,6 @@ const ELECTION_US: u64 = 300_000;
 /// A number of a run.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-#[non_exhaustive]
 pub struct Variable {
     /// The kind of number.
     pub name: VariableName,
@@ -208,7 +207,10 @@ fn server_count(plan: &Plan, config: &SimConfig) -> Option<Variable> {
     let mut fewest = 2;
     for fault in PlannedFault::all(plan) {
         let first = fault.candidate.fault();
-        if matches!(first, Some(Fault::Cut { .. } | Fault::ZooCfg { .. } | Fault::Myid { .. })) {
+        if matches!(
+            first,
+            Some(Fault::Partition { .. } | Fault::ZooCfg { .. } | Fault::Myid { .. })
+        ) {
             return None;
         }
         let targets = &fault.candidate.targets;

@@ -6,8 +6,8 @@
 //! first activity after it.
 
 use super::trial::{QUIET_US, has_disk_work};
-use crate::op::ClientOp;
 use crate::script::{ActionTarget, Failure};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::{Progress, Rerun};

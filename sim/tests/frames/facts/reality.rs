@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use zablab_core::endpoint::Endpoint;
 use zablab_core::txn::{LogRecord, Txn};
 use zablab_core::types::{ServerId, SessionId, Zxid};
-use zablab_sim::current::{Fault, Step};
-use zablab_sim::world::World;
+use zablab_sim::simulation::world::World;
+use zablab_sim::{Fault, Step};
 
 /// A write: its zxid, and the znode that it creates. No other write creates that znode.
 pub type Write = (Zxid, String);

@@ -3,8 +3,9 @@
 use zablab_core::client::SessionState;
 use zablab_core::process::Process;
 use zablab_core::types::ServerId;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::Sentence as S;
+use zablab_sim::frames::sentence::Sentence as S;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use super::{LASTING_US, is_call};
 use crate::truth::chronicle::{ClientState, State, is_open};

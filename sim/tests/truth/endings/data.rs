@@ -2,9 +2,10 @@
 
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::Request;
-use zablab_sim::client::Call;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::{Group, Sentence as S};
+use zablab_sim::frames::sentence::{Group, Sentence as S};
+use zablab_sim::simulation::client::Call;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use super::is_call;
 use crate::truth::chronicle::{Election, State};

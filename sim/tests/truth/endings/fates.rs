@@ -3,7 +3,7 @@
 use zablab_core::process::Process;
 use zablab_core::types::MonoTime;
 use zablab_core::wire::client::OpCode;
-use zablab_sim::lab::frames::sentence::{Possessions, Sentence as S};
+use zablab_sim::frames::sentence::{Possessions, Sentence as S};
 
 use super::requests::has_set_watches_again;
 use super::sessions::names;

@@ -15,9 +15,9 @@ mod sessions;
 mod violations;
 
 use zablab_core::types::ServerId;
-use zablab_sim::client::Call;
-use zablab_sim::ids::Host;
-use zablab_sim::lab::frames::sentence::{Operation, Sentence as S, SentenceArg};
+use zablab_sim::frames::sentence::{Operation, Sentence as S, SentenceArg};
+use zablab_sim::simulation::client::Call;
+use zablab_sim::simulation::ids::Host;
 
 use super::facts::{Facts, client_of};
 pub use outages::is_true_of_stage;

@@ -2,8 +2,9 @@
 
 use zablab_core::client::SessionState;
 use zablab_core::types::ServerId;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::{Group, Sentence as S};
+use zablab_sim::frames::sentence::{Group, Sentence as S};
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use crate::truth::chronicle::{Sample, State};
 use crate::truth::facts::*;

@@ -2,11 +2,11 @@
 
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::ErrorCode;
-use zablab_sim::client::Call;
-use zablab_sim::current::SnapshotWork;
-use zablab_sim::ids::Host::Server;
-use zablab_sim::lab::frames::StageFrame;
-use zablab_sim::lab::frames::sentence::{Group, Operation, Sentence as S};
+use zablab_sim::frames::StageFrame;
+use zablab_sim::frames::sentence::{Group, Operation, Sentence as S};
+use zablab_sim::simulation::client::Call;
+use zablab_sim::simulation::data_size::SnapshotWork;
+use zablab_sim::simulation::ids::Host::Server;
 
 use super::servers::attempts_of;
 use super::{code_of, is_call};

@@ -1,7 +1,7 @@
 //! The conditions of the endings in which Paxos chooses no value, or two.
 
 use zablab_core::paxos::{ReadStatus, Stage};
-use zablab_sim::lab::frames::sentence::{Quorum, Sentence as S};
+use zablab_sim::frames::sentence::{Quorum, Sentence as S};
 
 use crate::truth::facts::*;
 

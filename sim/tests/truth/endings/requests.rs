@@ -5,8 +5,8 @@ use zablab_core::tree::Database;
 use zablab_core::txn::Txn;
 use zablab_core::types::{MonoTime, Xid, Zxid};
 use zablab_core::wire::client::{ErrorCode, OpCode, Request, Response, encode_request};
-use zablab_sim::client::Call;
-use zablab_sim::lab::frames::sentence::{Operation, Sentence as S};
+use zablab_sim::frames::sentence::{Operation, Sentence as S};
+use zablab_sim::simulation::client::Call;
 
 use super::{code_of, is_call};
 use crate::truth::chronicle::{Chronicle, Election, State};

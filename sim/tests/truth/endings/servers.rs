@@ -3,9 +3,10 @@
 use zablab_core::quorum::Quorums;
 use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
-use zablab_sim::current::Fault;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::Sentence as S;
+use zablab_sim::Fault;
+use zablab_sim::frames::sentence::Sentence as S;
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use crate::truth::chronicle::{ServerState, State};
 use crate::truth::facts::*;

@@ -7,8 +7,9 @@ use zablab_core::client::SessionState;
 use zablab_core::txn::Txn;
 use zablab_core::types::{MonoTime, ServerId, SessionId};
 use zablab_core::wire::client::OpCode;
-use zablab_sim::ids::Host::{self, Server};
-use zablab_sim::lab::frames::sentence::{Possessions, Sentence as S};
+use zablab_sim::frames::sentence::{Possessions, Sentence as S};
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use super::requests::asks_for_watch;
 use crate::truth::chronicle::{ClientState, State, Timeout, is_open};

@@ -3,9 +3,10 @@
 #[path = "findings.rs"]
 mod findings;
 
-use zablab_sim::ids::Host::{self, Server};
+use zablab_sim::frames::sentence::{Sentence, SentenceArg};
 use zablab_sim::invariants::{Invariant, Violation};
-use zablab_sim::lab::frames::sentence::{Sentence, SentenceArg};
+use zablab_sim::simulation::ids::Host;
+use zablab_sim::simulation::ids::Host::Server;
 
 use crate::truth::facts::*;
 

@@ -118,7 +118,7 @@ impl Servers {
     }
 
     /// Returns true if server `id` is paused.
-    pub fn is_paused(&self, id: u16) -> bool {
+    pub(crate) fn is_paused(&self, id: u16) -> bool {
         self.server(id).is_paused
     }
 
@@ -169,12 +169,12 @@ impl Servers {
     }
 
     /// Returns what server `id` has logged since it last started.
-    pub fn log(&self, id: u16) -> String {
+    pub(crate) fn log(&self, id: u16) -> String {
         self.server(id).log()
     }
 
     /// Returns the exit status after the server's last SIGTERM, or `None` if it had to be killed.
-    pub fn stop_status(&self, id: u16) -> Option<ExitStatus> {
+    pub(crate) fn stop_status(&self, id: u16) -> Option<ExitStatus> {
         self.server(id).stop_status
     }
 

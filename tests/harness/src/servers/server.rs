@@ -55,7 +55,7 @@ pub(super) struct Server {
 }
 
 impl Server {
-    pub fn new(program: Program, folder: PathBuf, address: SocketAddr) -> Server {
+    pub(crate) fn new(program: Program, folder: PathBuf, address: SocketAddr) -> Server {
         Server {
             program,
             launcher: None,
@@ -72,7 +72,7 @@ impl Server {
     }
 
     /// Starts a process in place of the previous one, if any.
-    pub fn start(&mut self) -> io::Result<()> {
+    pub(crate) fn start(&mut self) -> io::Result<()> {
         self.kill();
         let log = File::options().create(true).append(true).open(self.folder.join(LOG))?;
         self.log_offset = log.metadata()?.len() as usize;
@@ -102,14 +102,14 @@ impl Server {
         Ok(command)
     }
 
-    pub fn kill(&mut self) {
+    pub(crate) fn kill(&mut self) {
         self.tracer = None;
         self.cpu_limit = None;
         self.process = None;
         self.is_paused = false;
     }
 
-    pub fn stop(&mut self) {
+    pub(crate) fn stop(&mut self) {
         self.cpu_limit = None;
         if let Some(process) = &mut self.process {
             self.stop_status = process.terminate(SHUTDOWN_TIMEOUT);
@@ -117,7 +117,7 @@ impl Server {
         self.kill();
     }
 
-    pub fn set_paused(&mut self, is_paused: bool) {
+    pub(crate) fn set_paused(&mut self, is_paused: bool) {
         if let Some(process) = &mut self.process {
             if is_paused {
                 process.pause();
@@ -128,7 +128,7 @@ impl Server {
         }
     }
 
-    pub fn set_fsync_delay(&mut self, delay: Duration) -> io::Result<()> {
+    pub(crate) fn set_fsync_delay(&mut self, delay: Duration) -> io::Result<()> {
         self.tracer = None;
         if let Some(process) = &self.process
             && !delay.is_zero()
@@ -138,7 +138,7 @@ impl Server {
         Ok(())
     }
 
-    pub fn limit_cpu(&mut self, percent: Option<u32>) -> io::Result<()> {
+    pub(crate) fn limit_cpu(&mut self, percent: Option<u32>) -> io::Result<()> {
         self.cpu_limit = None;
         if let (Some(process), Some(percent)) = (&self.process, percent) {
             self.cpu_limit = Some(CpuLimit::start(process.id(), percent)?);
@@ -146,14 +146,14 @@ impl Server {
         Ok(())
     }
 
-    pub fn take_exit(&mut self, id: u16) -> Option<Exit> {
+    pub(crate) fn take_exit(&mut self, id: u16) -> Option<Exit> {
         let status = self.process.as_mut()?.status()?;
         self.kill();
         let line = self.log().lines().last().unwrap_or_default().to_owned();
         Some(Exit { id, code: status.code(), line })
     }
 
-    pub fn log(&self) -> String {
+    pub(crate) fn log(&self) -> String {
         let log = fs::read(self.folder.join(LOG)).unwrap_or_default();
         String::from_utf8_lossy(log.get(self.log_offset..).unwrap_or_default()).into_owned()
     }

@@ -24,7 +24,7 @@ use zablab_harness::{
     wait_until, zablab,
 };
 use zablab_sim::recorded::{StopReason, replay};
-use zablab_sim::trace::EventKind;
+use zablab_sim::simulation::trace::EventKind;
 
 use crate::peers::sockets::OtherProgram;
 

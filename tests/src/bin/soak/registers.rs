@@ -10,7 +10,7 @@ use zablab_core::client::{CallError, CallId};
 use zablab_core::prng::Prng;
 use zablab_core::types::MonoTime;
 use zablab_core::wire::client::{CreateMode, MultiOp, Request};
-use zablab_sim::client::{Call, Outcome};
+use zablab_sim::simulation::client::{Call, Outcome};
 use zablab_tests::linearizability::{self, STEPS_MAX, register_path};
 
 use crate::client::{Answer, Client};

@@ -88,7 +88,7 @@
       {
         label: t("scenario.randomFaults"),
         icon: "dice",
-        onselect: () => actions.openFaults("Trouble"),
+        onselect: () => actions.openFaults("Chaos"),
       },
       {
         label: t("actions.script"),

@@ -22,7 +22,7 @@ export const needsConnect = (client: ClientFrame): boolean =>
   (client.session === null && client.server === null);
 
 export const hasFault = (
-  name: "Pause" | "FillDisk" | "CopyDisk" | "StallRequests",
+  name: "Pause" | "FillDisk" | "BackupDisk" | "StallRequests",
   host: Host,
   { faults }: Picture,
 ): boolean => faults?.lasting.some((fault) => fault.act === name && fault.host === host) === true;

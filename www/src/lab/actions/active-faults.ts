@@ -35,8 +35,8 @@ const UNITS = {
   DriftClock: 1e4,
   Delay: 1e3,
   Jitter: 1e3,
-  Lossy: 1,
-  Double: 1,
+  PacketLoss: 1,
+  DuplicateAll: 1,
 };
 /** The longest duration that a script accepts. */
 const HOUR_US = 3_600_000_000;
@@ -59,12 +59,12 @@ function clearingLine({ act, host, to, value, usual }: Fault, picture: Picture):
     case "QuorumPort":
     case "ElectionPort":
       return `unblock-port ${target} ${PORTS[act].name}`;
-    case "Double":
+    case "DuplicateAll":
       return "heal";
     case "JumpClock":
       return `jump-clock ${target} ${value > 0 ? "back " : ""}${Math.min(Math.abs(value), HOUR_US)}us`;
     case "DriftClock":
-    case "Lossy":
+    case "PacketLoss":
       return `${FORMS[act].word} ${target} ${usual}`;
     default:
       return `${FORMS[act].word} ${target} ${usual}us`;
@@ -137,7 +137,7 @@ export function faultsOfSelection(selection: Selection, picture: Picture): Activ
     selection.kind === "server" ? [serverHost(selection.sid)] : [selection.a, selection.b];
   return activeFaults(picture).filter(
     (fault) =>
-      !["Down", "Pause", "Double"].includes(fault.kind) &&
+      !["Down", "Pause", "DuplicateAll"].includes(fault.kind) &&
       fault.hosts.length === hosts.length &&
       fault.hosts.every((host) => hosts.includes(host)),
   );

@@ -261,7 +261,7 @@ function serverActions(server: ServerFrame, picture: Picture): Actions {
 
   const partition =
     reachesOthers &&
-    inject("partition", "Cut", `partition ${name} from ${others.map(scriptName).join(",")}`);
+    inject("partition", "Partition", `partition ${name} from ${others.map(scriptName).join(",")}`);
   const heal = blocked.length > 0 && run("heal", ...healLines(blocked, picture));
   const network: Candidate[] = [
     canSplitIntoGroups(picture) && { id: "partitionSides", effect: { choose: "partition" } },
@@ -382,9 +382,9 @@ function linkActions(a: Host, b: Host, picture: Picture): Actions {
       betweenServers &&
         !forward &&
         !backward &&
-        inject("block", "Cut", `partition ${from} from ${to}`),
-      !forward && inject("blockForward", "CutOneWay", `partition ${from}->${to}`),
-      !backward && inject("blockBackward", "CutOneWay", `partition ${to}->${from}`),
+        inject("block", "Partition", `partition ${from} from ${to}`),
+      !forward && inject("blockForward", "PartitionOneWay", `partition ${from}->${to}`),
+      !backward && inject("blockBackward", "PartitionOneWay", `partition ${to}->${from}`),
     ],
     [
       dialog("slowLink", "Delay"),

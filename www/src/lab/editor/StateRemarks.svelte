@@ -1,5 +1,6 @@
 <!-- The rules of the protocol that the initial state breaks, and the limits of its logs. -->
 <script lang="ts">
+  import type { IssueCode } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import type { Draft } from "./draft.svelte";
   import { fixLabel, issueText } from "./error-messages";
@@ -7,14 +8,14 @@
 
   let { draft }: { draft: Draft } = $props();
 
-  const withCase = (prefix: string) =>
-    draft.scenario?.diagnostics.filter(({ issue }) => issue.args["case"]?.startsWith(prefix)) ?? [];
+  const withCode = (...codes: IssueCode[]) =>
+    draft.scenario?.diagnostics.filter(({ issue }) => codes.includes(issue.code)) ?? [];
 </script>
 
-{#each withCase("rule.") as { issue }, index (index)}
+{#each withCode("rule") as { issue }, index (index)}
   <p class="remark" {@attach markUnseen}><b>{t("setup.impossible")}</b> {issueText(issue)}</p>
 {/each}
-{#each withCase("logs-") as { issue, line, fix }, index (index)}
+{#each withCode("logs-outdated", "logs-shortened") as { issue, line, fix }, index (index)}
   <p class="remark">
     {issueText(issue)}
     {#if fix}<button class="button" onclick={() => draft.fix(line)}>{fixLabel(fix)}</button>{/if}

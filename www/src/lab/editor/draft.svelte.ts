@@ -164,9 +164,7 @@ export class Draft {
       const scenario = await editScript(this.#lab, script, change);
       // The user has typed in the meantime.
       if (script !== this.script) return change && send();
-      // An ambiguous text has been applied with a guess, which the draft does not adopt.
-      if (scenario?.readings.length === 0)
-        [this.script, this.scenario] = [scenario.script, scenario];
+      if (scenario) [this.script, this.scenario] = [scenario.script, scenario];
       return scenario;
     };
     return this.#enqueue(send);

@@ -7,12 +7,12 @@ import { t, tUntyped } from "../../i18n/t.svelte";
 /** Longer values, such as a pasted paragraph that was taken for a key, are shortened. */
 const VALUE_LENGTH_MAX = 160;
 
-export function issueText({ code, args, detail }: Issue): string {
+export function issueText({ code, variant, args, detail }: Issue): string {
   const values = Object.entries(args).map(([name, value = ""]) => {
     return [name, name === "character" ? characterName(value) : shorten(value, VALUE_LENGTH_MAX)];
   });
   const text = tUntyped(
-    `issue.${args["case"] ?? code}`,
+    variant ? `issue.${code}.${variant}` : `issue.${code}`,
     Object.fromEntries(values) as Record<string, string>,
   );
   return detail === null

@@ -118,7 +118,7 @@
   }
 
   export function openFaults(random: boolean): void {
-    actions?.openFaults(random ? "Trouble" : null);
+    actions?.openFaults(random ? "Chaos" : null);
   }
 
   $effect(() => {

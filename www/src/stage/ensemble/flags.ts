@@ -22,15 +22,16 @@ export const formatAge = (micros: number): string => formatDuration(Math.ceil(mi
 type Timing = Pick<Picture, "faults" | "at_us">;
 
 /**
- * Returns the time until the faults of some hosts or link directions end, such as `5.2 s`. Returns
- * null unless all of them end together.
+ * Returns the time until the faults of some hosts, ports or link directions end, such as `5.2 s`.
+ * Returns null unless all of them end together.
  */
 export function timeLeft(
   { faults, at_us }: Timing,
-  targets: readonly { from: Host; to: Host | null }[],
+  targets: readonly { from: Host; to: Host | null; port?: string }[],
 ): string | null {
   const [end, ...others] = targets.map(
-    ({ from, to }) => faults?.ends?.find((one) => one.host === from && one.to === to)?.at_us,
+    ({ from, to, port }) =>
+      faults?.ends?.find((one) => one.host === from && one.to === to && one.port === port)?.at_us,
   );
   if (end === undefined || others.some((other) => other !== end)) return null;
   return `${(Math.ceil(Math.max(0, end - at_us) / 1e5) / 10).toFixed(1)} s`;
@@ -51,7 +52,7 @@ function faultFlag({ act, host, value }: Fault, picture: Timing): Flag[] {
     case "QuorumPort":
     case "ElectionPort": {
       const { name, number } = PORTS[act];
-      const time = timeLeft(picture, [{ from: `port:${name}`, to: host }]);
+      const time = timeLeft(picture, [{ from: host, to: null, port: name }]);
       const shorter = [t("stage.flag.port", { port: number }), number];
       return of(withTimeLeft(t(`stage.flag.${act}`), time), "barred").map((flag) => ({
         ...flag,

@@ -53,8 +53,8 @@ export type Link = {
 function faultText(act: string, value: number): string | null {
   if (act === "Delay") return t("stage.link.delay", { time: formatDuration(value) });
   if (act === "Jitter") return t("stage.link.jitter", { time: formatDuration(value) });
-  if (act === "Lossy") return t("stage.link.lossy", { percent: value });
-  return act === "Double" ? t("stage.link.duplicates") : null;
+  if (act === "PacketLoss") return t("stage.link.lossy", { percent: value });
+  return act === "DuplicateAll" ? t("stage.link.duplicates") : null;
 }
 
 export function linksOf(layout: Layout, picture: Picture, partition: Partition | null): Link[] {

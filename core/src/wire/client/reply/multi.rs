@@ -60,7 +60,7 @@ pub enum ReadResult {
 
 impl ReadResult {
     /// Returns the encoded size in bytes.
-    pub fn encoded_len(&self) -> usize {
+    pub(crate) fn encoded_len(&self) -> usize {
         let body_len = match self {
             ReadResult::Data { data, .. } => 4 + data.as_ref().map_or(0, Bytes::len) + Stat::LEN,
             ReadResult::Children(names) => {

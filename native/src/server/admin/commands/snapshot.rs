@@ -102,7 +102,7 @@ fn authorize(
         return deny(StatusCode::UNAUTHORIZED, message, "no Authorization header");
     };
 
-    let x509_super = config.proofs.x509_super.as_deref();
+    let x509_super = config.auth.x509_super.as_deref();
     let mut subject = request.subject.clone();
     let mut verify_error = None;
     if subject.is_some()
@@ -121,7 +121,7 @@ fn authorize(
         }
     };
 
-    let access = AclChecker { auth: &auth, rules: config.rules };
+    let access = AclChecker { auth: &auth, features: config.features };
     let is_granted =
         |perm| tree.get(ROOT).is_some_and(|root| access.check(tree, root, perm).is_ok());
     if [READ, WRITE, CREATE, DELETE, ADMIN].into_iter().all(is_granted) {
@@ -161,11 +161,11 @@ fn authenticate_header(
     let (address, certificate) = peer.iter().cloned().partition(|id| id.scheme == "ip");
     let auth: Vec<Id> = match scheme.unwrap_or(header) {
         "ip" => address,
-        "x509" if config.rules.names_x509 => certificate,
+        "x509" if config.features.names_x509 => certificate,
         scheme => {
             let secret = secret.map(|secret| Bytes::copy_from_slice(secret.as_bytes()));
             let credentials = AuthRequest { scheme: scheme.to_owned(), auth: secret };
-            authenticate(&credentials, config.super_digest.as_deref(), config.rules)
+            authenticate(&credentials, config.super_digest.as_deref(), config.features)
                 .unwrap_or_default()
         }
     };
@@ -173,7 +173,7 @@ fn authenticate_header(
         return Err("unknown scheme or missing credentials");
     }
 
-    let required = &config.proofs.required_schemes;
+    let required = &config.auth.required_schemes;
     let is_super = auth.iter().any(|id| id.scheme == "super");
     let is_required = |id: &Id| required.contains(id.scheme.as_str());
     if required.is_empty() || is_super || auth.iter().chain(peer).any(is_required) {
@@ -211,7 +211,7 @@ mod tests {
         let peer = initial_identities("10.0.0.1", Some("CN=boss".into()), Some("CN=boss"));
         let schemes = |header: &str, names_x509| {
             let mut config = Config::default();
-            config.rules.names_x509 = names_x509;
+            config.features.names_x509 = names_x509;
             let auth = authenticate_header(header.as_bytes(), &peer, &config).ok()?;
             Some(auth.iter().map(|id| id.scheme.as_str()).collect::<Vec<_>>().join(" "))
         };

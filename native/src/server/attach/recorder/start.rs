@@ -4,7 +4,7 @@ use std::path::Path;
 
 use bytes::Bytes;
 use tracing::{info, warn};
-use zablab_core::config::{LoadLimits, Revision, ServerConfig};
+use zablab_core::config::{Revision, ServerConfig};
 use zablab_core::recording::{Content, EndReason, Start, server_config, with_load_limits};
 use zablab_core::storage::txnlog::HEADER_LEN;
 use zablab_core::storage::{FileId, PurgePlan, ReadError};
@@ -55,9 +55,8 @@ impl PendingStart {
     }
 
     /// Records the start, and returns the recorder for the server's inputs.
-    pub fn record(self, seed: u64, limits: LoadLimits) -> Recorder {
+    pub fn record(self, seed: u64) -> Recorder {
         let PendingStart { file, server, zoo_cfg, files } = self;
-        let zoo_cfg = with_load_limits(&zoo_cfg, limits);
         let start = Start { pid: std::process::id(), seed, zoo_cfg, files };
         file.append_record(server, Content::Start(start));
         Recorder::new(file, server)
@@ -76,12 +75,13 @@ fn read_zoo_cfg(server: ServerId, config: &ServerConfig) -> Result<String, Endin
     if config.jaas.is_some() || config.quorum_auth.is_some() {
         return unsupported("SASL");
     }
-    if config.core.rules.reconfig {
+    if config.core.features.reconfig {
         return unsupported("reconfigEnabled");
     }
 
     let path = &config.membership.file;
     let zoo_cfg = text::read(Path::new(path)).map_err(|error| unreadable(server, path, error))?;
+    let zoo_cfg = with_load_limits(&zoo_cfg, config.core.load.limits().unwrap_or_default());
     let is_same = server_config(&zoo_cfg, server, Revision::LATEST).is_ok_and(|mut replayed| {
         replayed.membership.file.clone_from(path);
         (&replayed.membership, &replayed.core, replayed.files)

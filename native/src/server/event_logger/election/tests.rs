@@ -2,7 +2,7 @@
 
 use zablab_core::election::fast::FastElection;
 use zablab_core::election::{ElectionEffect, PeerVote};
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::process::{Effect, Output};
 use zablab_core::quorum::Quorums;
 use zablab_core::types::{ElectionEpoch, Epoch, Zxid};
@@ -46,10 +46,10 @@ impl Server {
     }
 
     fn hear(&mut self, from: i64, state: PeerState, vote: Vote) -> Vec<String> {
-        let bugs = InjectedBugs::CORRECT;
+        let bugs = Bugs::NONE;
         let ballot = PeerVote { state, vote };
         let effects =
-            self.election.on_notification(&bugs, self.now, ServerId(from), ballot, &mut self.out);
+            self.election.on_notification(bugs, self.now, ServerId(from), ballot, &mut self.out);
         self.execute(effects)
     }
 

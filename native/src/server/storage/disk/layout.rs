@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::{fs, io};
 
-use zablab_core::storage::mark::DURABLE_ZXID;
+use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::{FileId, StorageDir};
 
 use super::{Disk, DiskError, disk_error};

@@ -5,8 +5,8 @@
 
 use zablab_core::paxos::Ballot;
 
-use crate::old_revisions;
-use crate::sim_config::SimConfig;
+use crate::simulation::old_revisions;
+use crate::simulation::sim_config::SimConfig;
 
 /// Sets each proposer's round to that of its `given round` line, or else to the highest of its
 /// `ballots`, which are those of the `given` lines.

@@ -1,9 +1,8 @@
 //! Applies the `given site` and `given latency` lines of a script.
 
 use super::{InitialStateError, resolve_existing_servers};
-use crate::script::syntax::ast::Command;
-use crate::script::syntax::ast::{Given, Predicate, ServerSelector, SiteName};
-use crate::sim_config::SimConfig;
+use crate::script::syntax::ast::{Command, Given, Predicate, ServerSelector, SiteName};
+use crate::simulation::sim_config::SimConfig;
 
 /// Declares a site and assigns servers to it.
 pub(super) fn add_site(

@@ -5,7 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use zablab_core::paxos::Ballot;
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
-use crate::paxos::process_name;
+use crate::simulation::paxos::process_name;
 
 /// Why no run of the protocol leads to a given state.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]

@@ -4,7 +4,7 @@ use zablab_core::types::ServerId;
 
 use crate::script::initial_state::resolve_servers;
 use crate::script::syntax::ast::{Command, Given, Script};
-use crate::sim_config::SimConfig;
+use crate::simulation::sim_config::SimConfig;
 
 /// Iterates over the lines about the disk of `sid`, from the last to the first, with their numbers.
 pub(super) fn lines_about<'a>(

@@ -11,7 +11,7 @@ use super::Warning;
 use super::broken_rule::{BrokenRule, Number, Process};
 use super::given_lines::lines_about;
 use crate::script::syntax::ast::{Given, Script};
-use crate::sim_config::SimConfig;
+use crate::simulation::sim_config::SimConfig;
 
 /// The state of an acceptor, as the script writes it.
 struct Acceptor<'a> {

@@ -3,11 +3,10 @@
 use std::mem::discriminant;
 
 use super::{NoEffect, Warning};
-use crate::old_revisions;
 use crate::script::initial_state::resolve_servers;
-use crate::script::syntax::ast::Given;
-use crate::script::syntax::ast::{Command, Script};
-use crate::sim_config::SimConfig;
+use crate::script::syntax::ast::{Command, Given, Script};
+use crate::simulation::old_revisions;
+use crate::simulation::sim_config::SimConfig;
 
 /// Returns a warning for each `given` line that is overridden, or does not apply to `config`.
 pub(super) fn unused_settings(script: &Script, config: &SimConfig) -> Vec<Warning> {
@@ -92,7 +91,7 @@ fn applies(given: &Given, config: &SimConfig) -> bool {
         | Given::BatchSize(_)
         | Given::ContainerCheck(_)
         | Given::SnapCount(_)
-        | Given::Window(_)
+        | Given::CommitLogCount(_)
         | Given::MinSessionTimeout(_)
         | Given::MaxSessionTimeout(_) => is_zookeeper,
         _ => true,

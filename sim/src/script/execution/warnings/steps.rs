@@ -10,16 +10,16 @@ use super::NoEffect::{
     self, Ignored, Inapplicable, LiveSession, NoDatagrams, NoFault, NoFile, NoSession, NoTarget,
     NotLeading, NotPaused, Paused, Running, Stopped, Unchanged,
 };
-use crate::client::Client;
-use crate::ids::{Host, PeerPort};
-use crate::io::locate_byte;
-use crate::op::ClientOp;
 use crate::script::SESSION_TIMEOUT_MS;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
+use crate::simulation::client::Client;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{Host, PeerPort};
+use crate::simulation::io::locate_byte;
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// Returns why applying `step` would have no effect, or `None` if it may have one.
 pub(super) fn why_no_effect(world: &World, step: &Step) -> Option<NoEffect> {
@@ -69,7 +69,7 @@ fn check_client_op(client: Option<&Client>, op: &ClientOp) -> Option<NoEffect> {
                 Some(Unchanged)
             }
         }
-        (ClientOp::Connect { .. } | ClientOp::Cli(_), _) => None,
+        (ClientOp::Connect { .. } | ClientOp::Cli(_) | ClientOp::OnReconnect(_), _) => None,
         // A session that has ended still answers with an error.
         (ClientOp::Request(_), _) if client.and_then(Client::session).is_some() => None,
         (ClientOp::Request(_), _) => Some(NoSession),
@@ -135,7 +135,7 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
             (true, Stopped)
         }
         Fault::PowerOff { server, .. } => (net.is_powered_off(Host::Server(server)), Stopped),
-        Fault::Start { server } | Fault::WipeDisk { server } => (is_up(server), Running),
+        Fault::Start { server } | Fault::Wipe { server } => (is_up(server), Running),
         Fault::RestoreDisk { server } if is_up(server) => (true, Running),
         Fault::RestoreDisk { server } => (node(server)?.backup.is_none(), NoFile),
         Fault::FlipByte { server, of, at } => {
@@ -150,7 +150,7 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         Fault::JumpWallClock { by_ms, .. } => (by_ms == 0, Unchanged),
         Fault::DriftClock { server, ppm } => (node(server)?.clock.ppm() == ppm, Unchanged),
 
-        Fault::DropClient { client } | Fault::Oversleep { client } => {
+        Fault::CrashClient { client } | Fault::PauseUntilExpired { client } => {
             (world.client(client).and_then(Client::session).is_none(), NoSession)
         }
         Fault::Pause { host: Host::Client(id) } if world.client(id).is_none() => (true, NoSession),
@@ -165,18 +165,20 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         Fault::BlockPort { port: PeerPort::Election, .. } if has_datagrams => (true, Inapplicable),
         Fault::BlockPort { server, port } => (net.is_port_blocked(server, port), Unchanged),
         Fault::UnblockPort { server, port } => (!net.is_port_blocked(server, port), NoFault),
-        Fault::CutOneWay { from, to }
+        Fault::PartitionOneWay { from, to }
         | Fault::Firewall { from, to }
         | Fault::Delay { from, to, .. }
         | Fault::Jitter { from, to, .. }
-        | Fault::Lossy { from, to, .. }
+        | Fault::PacketLoss { from, to, .. }
             if (from == to && !has_datagrams)
                 || matches!((from, to), (Host::Client(_), Host::Client(_))) =>
         {
             (true, NoTarget)
         }
-        Fault::Cut { a, b } => (net.is_link_blocked(a, b) && net.is_link_blocked(b, a), Unchanged),
-        Fault::CutOneWay { from, to } => (net.is_link_blocked(from, to), Unchanged),
+        Fault::Partition { a, b } => {
+            (net.is_link_blocked(a, b) && net.is_link_blocked(b, a), Unchanged)
+        }
+        Fault::PartitionOneWay { from, to } => (net.is_link_blocked(from, to), Unchanged),
         Fault::Firewall { from, to } => (net.has_firewall(from, to), Unchanged),
         Fault::Heal { a, b } => (!net.is_link_blocked(a, b) && !net.is_link_blocked(b, a), NoFault),
         Fault::HealOneWay { from, to } => (!net.is_link_blocked(from, to), NoFault),
@@ -187,16 +189,16 @@ fn check_fault(world: &World, fault: Fault) -> Option<NoEffect> {
         Fault::Jitter { from, to, jitter_us } => {
             (net.current_quality(from, to).jitter_us == jitter_us, Unchanged)
         }
-        Fault::Lossy { from, to, percent } => {
+        Fault::PacketLoss { from, to, percent } => {
             (net.current_quality(from, to).loss_percent == percent, Unchanged)
         }
-        Fault::Double { .. } => (!has_datagrams, NoDatagrams),
+        Fault::DuplicateAll { .. } => (!has_datagrams, NoDatagrams),
         Fault::Duplicate { lane, .. } => (!net.carries_datagrams(lane), NoDatagrams),
         Fault::Forge { .. } => (has_no_peers || !has_datagrams, Inapplicable),
         Fault::Reset { link } => (net.link(link)?.datagrams, NoTarget),
-        Fault::Trouble { times, .. } => (times == 0 && !world.has_pending_chaos(), NoFault),
+        Fault::Chaos { times, .. } => (times == 0 && !world.has_pending_chaos(), NoFault),
 
-        Fault::CopyDisk { .. } | Fault::Release { .. } => return None,
+        Fault::BackupDisk { .. } | Fault::Release { .. } => return None,
         _ if ActionTraits::of_fault(fault).category == ActionCategory::Repair => {
             (!world.lasting_faults().needs(fault), NoFault)
         }

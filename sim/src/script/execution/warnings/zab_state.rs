@@ -4,7 +4,7 @@
 //! Source: Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup
 //! systems" (2011), section IV.
 
-use zablab_core::injected_bugs::InjectedBugs;
+use zablab_core::injected_bugs::Bugs;
 use zablab_core::txn::{LogRecord, Txn};
 use zablab_core::types::{Epoch, ServerId, Zxid};
 
@@ -12,7 +12,7 @@ use super::Warning;
 use super::broken_rule::{BrokenRule, ShortZxid};
 use super::given_lines::lines_about;
 use crate::script::syntax::ast::{Given, Script};
-use crate::sim_config::{InitialDisk, SimConfig};
+use crate::simulation::sim_config::{InitialDisk, SimConfig};
 
 /// Returns the rule that one of the servers breaks.
 type Check = fn(&SimConfig, &[Server], Server) -> Option<BrokenRule>;
@@ -189,5 +189,5 @@ fn has_fixed_members(config: &SimConfig) -> bool {
 
 fn is_quorum(config: &SimConfig, all: &[Server], is_member: impl Fn(Server) -> bool) -> bool {
     let members = all.iter().filter(|it| is_member(**it)).map(|it| it.sid);
-    config.quorums().is_quorum(&InjectedBugs::CORRECT, members)
+    config.quorums().is_quorum(Bugs::NONE, members)
 }

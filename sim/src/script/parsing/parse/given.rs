@@ -6,11 +6,8 @@ use zablab_core::quorum::GroupId;
 use zablab_core::types::Epoch;
 
 use super::{exercise, on_off};
-use crate::clock::PPM_MAX;
 use crate::legacy::keywords::current_keyword;
-use crate::paxos::PROCESSES_PER_ROLE_MAX;
-use crate::script::parsing::error::{Expected, SyntaxError};
-use crate::script::parsing::keyword_list::KeywordList;
+use crate::script::parsing::error::{Expected, KeywordList, SyntaxError};
 use crate::script::parsing::lexer::{Token, Tokens};
 use crate::script::parsing::parse_args::{
     optional_string, server_set, server_set_prefix, sid, site_name, zxid,
@@ -19,6 +16,8 @@ use crate::script::syntax::args::ServerSelector;
 use crate::script::syntax::ast::{Given, GivenTxn, PaxosKind, SchedulerKind};
 use crate::script::syntax::sizes::{Size, Speed};
 use crate::script::{DURATION_MAX_US, REPEAT_MAX, SERVERS_MAX};
+use crate::simulation::clock::PPM_MAX;
+use crate::simulation::paxos::PROCESSES_PER_ROLE_MAX;
 
 /// The setting names that the editor completes and suggests.
 const SETTINGS: &str = "servers observers standalone clients seed scheduler tick init-limit \
@@ -55,8 +54,8 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
             Ok(Given::Seed(u64::try_from(seed).expect("the range was checked")))
         }
         "scheduler" => match tokens.word("fifo or random")?.as_str() {
-            "fifo" => Ok(Given::Chooser(SchedulerKind::Fifo)),
-            "random" => Ok(Given::Chooser(SchedulerKind::Random)),
+            "fifo" => Ok(Given::Scheduler(SchedulerKind::Fifo)),
+            "random" => Ok(Given::Scheduler(SchedulerKind::Random)),
             _ => tokens.error_at_previous(Expected::Either(&["fifo", "random"])),
         },
 
@@ -75,8 +74,8 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
 
         "delay" => Ok(Given::Delay(tokens.duration_us()?)),
         "jitter" => Ok(Given::Jitter(tokens.duration_us()?)),
-        "fsync-jitter" => Ok(Given::SyncJitter(tokens.duration_us()?)),
-        "tcp-timeout" => Ok(Given::GiveUp(tokens.duration_us()?)),
+        "fsync-jitter" => Ok(Given::FsyncJitter(tokens.duration_us()?)),
+        "tcp-timeout" => Ok(Given::TcpTimeout(tokens.duration_us()?)),
         "data-size" => Ok(Given::DataSize(Size::read(tokens)?.0)),
         "link-speed" => Ok(Given::LinkSpeed(Speed::read(tokens)?.0)),
         "disk-speed" => Ok(Given::DiskSpeed(Speed::read(tokens)?.0)),
@@ -86,14 +85,14 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
         "max-batch-size" => Ok(Given::BatchSize(tokens.number_u32("transactions", 1)?)),
         "container-check-interval" => Ok(Given::ContainerCheck(tokens.duration_us()?)),
         "snap-count" => Ok(Given::SnapCount(tokens.number_u32("transactions", 1)?)),
-        "commit-log-count" => Ok(Given::Window(tokens.number_u32("transactions", 1)?)),
+        "commit-log-count" => Ok(Given::CommitLogCount(tokens.number_u32("transactions", 1)?)),
         "cross-epoch" => match tokens.word("snap or trunc-diff")?.as_str() {
             "snap" => Ok(Given::CrossEpoch(CrossEpochSync::Snap)),
             "trunc-diff" => Ok(Given::CrossEpoch(CrossEpochSync::TruncDiff)),
             _ => tokens.error_at_previous(Expected::Either(&["snap", "trunc-diff"])),
         },
         "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
-        "sync-chunk-size" => Ok(Given::HistoryPart(tokens.number_u32("bytes", 1)?)),
+        "sync-chunk-size" => Ok(Given::SyncChunkSize(tokens.number_u32("bytes", 1)?)),
 
         "autocreate" => Ok(Given::Autocreate(on_off(tokens)?)),
         "read-only-mode" => Ok(Given::ReadOnlyMode(on_off(tokens)?)),
@@ -124,7 +123,7 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
             let algorithm = u32::try_from(number).ok().and_then(ElectionAlg::from_number);
             Ok(Given::ElectionAlg(algorithm.expect("the range was checked")))
         }
-        "fsync-time" => Ok(Given::SyncTime(tokens.duration_us()?)),
+        "fsync-time" => Ok(Given::FsyncTime(tokens.duration_us()?)),
         "paxos" => parse_given_paxos(tokens),
         "bug" => Ok(Given::Bug(tokens.word("a bug id, such as M32")?)),
         _ => parse_given_for_servers(&what, tokens),

@@ -77,7 +77,7 @@ impl Action {
     pub(crate) fn traits(&self) -> ActionTraits {
         match self {
             Action::For(action, _) => action.traits(),
-            Action::CutClient { .. } => TIMED_FAULT,
+            Action::PartitionClient { .. } => TIMED_FAULT,
             Action::HealClient { .. } => REPAIR,
             Action::Client { op, .. } => op.traits(),
             Action::Paxos { .. } | Action::PaxosPhase { .. } => REQUEST,
@@ -89,8 +89,8 @@ impl Action {
     pub(crate) fn keyword(&self) -> &'static str {
         match self {
             Action::For(action, _) => action.keyword(),
-            Action::CutClient { servers: ServerSelector::All, .. } => "isolate",
-            Action::CutClient { .. } => "partition",
+            Action::PartitionClient { servers: ServerSelector::All, .. } => "isolate",
+            Action::PartitionClient { .. } => "partition",
             Action::HealClient { .. } => "heal",
             Action::Client { op, .. } => op.keyword(),
             Action::Paxos { ask, .. } | Action::PaxosPhase { ask, .. } => match ask {
@@ -109,7 +109,7 @@ impl Action {
         match self {
             Action::For(action, _) => action.head(),
             Action::Client { client, .. } => format!("{client}: {keyword}"),
-            Action::CutClient { client, .. } | Action::HealClient { client, .. } => {
+            Action::PartitionClient { client, .. } | Action::HealClient { client, .. } => {
                 format!("{keyword} {client}")
             }
             _ if self.host_arg_count() == 0 => keyword.to_owned(),
@@ -156,7 +156,8 @@ impl ClientAction {
             ClientAction::Pause => TIMED_FAULT,
             ClientAction::Crash | ClientAction::Disconnect => FAULT,
             ClientAction::Resume | ClientAction::Close => REPAIR,
-            _ if self.is_reconfig() || self.added_trait().is_some() => DISRUPTIVE_REQUEST,
+            ClientAction::OnReconnect(_) => DISRUPTIVE_REQUEST,
+            _ if self.is_reconfig() => DISRUPTIVE_REQUEST,
             _ => REQUEST,
         }
     }

@@ -8,7 +8,7 @@ use crate::script::syntax::args::Quoted;
 use crate::script::syntax::ast::Prediction;
 
 /// The mark at which a script's exercise is asked.
-pub const QUESTION_MARK: &str = "question";
+pub(crate) const QUESTION_MARK: &str = "question";
 
 /// One setting of an exercise.
 #[derive(Clone, PartialEq, Eq, Debug)]

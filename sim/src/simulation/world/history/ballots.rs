@@ -5,7 +5,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, ServerId};
 
-use crate::ids::{HalfConnectionId, Host};
+use crate::simulation::ids::{HalfConnectionId, Host};
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 #[derive(Clone, Debug, Default)]

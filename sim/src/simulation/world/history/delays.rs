@@ -6,8 +6,8 @@ use zablab_core::wire::client::Request;
 
 use super::offline::OfflinePeriods;
 use super::service::Service;
-use crate::client::Call;
-use crate::ids::ClientId;
+use crate::simulation::client::Call;
+use crate::simulation::ids::ClientId;
 
 /// A request that is answered sooner has met only an ordinary failover, or a distant server.
 const DELAY_MIN_US: u64 = 3_000_000;

@@ -3,7 +3,7 @@
 use zablab_core::types::MonoTime;
 use zablab_core::wire::client::{ErrorCode, OpCode, Request};
 
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 
 const KEPT_MAX: usize = 32;
 

@@ -3,7 +3,7 @@
 use zablab_core::departure::Departure;
 use zablab_core::types::{MonoTime, ServerId, SessionId, Zxid};
 
-use crate::ids::Host;
+use crate::simulation::ids::Host;
 
 /// The departures of a run, and the facts that reveal later ones.
 #[derive(Clone, Debug, Default)]

@@ -5,8 +5,8 @@ use zablab_core::limits::JUTE_MAX_BUFFER;
 use zablab_core::types::{MonoTime, Xid};
 use zablab_core::wire::client::{ErrorCode, Request, encode_request};
 
-use crate::client::Call;
-use crate::ids::ClientId;
+use crate::simulation::client::Call;
+use crate::simulation::ids::ClientId;
 
 /// A long pipeline fails as a whole, and only its first writes can become the ending.
 const PER_FAILURE_MAX: usize = 32;

@@ -1,8 +1,8 @@
 //! Remembers when each kind of fault last hit each host and link.
 
-use crate::ids::{Host, LinkId, PeerPort};
-use crate::link::Net;
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{Host, LinkId, PeerPort};
+use crate::simulation::link::Net;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// The effects of faults that can keep hosts from working together.
@@ -72,8 +72,10 @@ fn key_of(fault: Fault, net: &Net) -> Option<FaultKey> {
         |kind, id: LinkId| net.link(id).map(|it| (kind, it.opener.host, it.acceptor.host));
     match fault {
         Fault::Pause { host } => Some((FaultKind::Paused, host, host)),
-        Fault::Oversleep { client } => key_of(Fault::Pause { host: Host::Client(client) }, net),
-        Fault::DropClient { client } => {
+        Fault::PauseUntilExpired { client } => {
+            key_of(Fault::Pause { host: Host::Client(client) }, net)
+        }
+        Fault::CrashClient { client } => {
             Some((FaultKind::Down, Host::Client(client), Host::Client(client)))
         }
         Fault::SlowDisk { server, .. } => on_server(FaultKind::SlowDisk, server),
@@ -82,16 +84,16 @@ fn key_of(fault: Fault, net: &Net) -> Option<FaultKey> {
         Fault::Myid { server, .. } => on_server(FaultKind::WrongId, server),
         Fault::ZooCfg { server, .. } => on_server(FaultKind::MemberList, server),
         Fault::BlockPort { server, port } => on_server(FaultKind::BlockedPort(port), server),
-        Fault::Cut { a, b }
-        | Fault::CutOneWay { from: a, to: b }
+        Fault::Partition { a, b }
+        | Fault::PartitionOneWay { from: a, to: b }
         | Fault::Firewall { from: a, to: b } => Some((FaultKind::BlockedLink, a, b)),
         Fault::Delay { from, to, .. } | Fault::Jitter { from, to, .. } => {
             Some((FaultKind::SlowLink, from, to))
         }
-        Fault::Lossy { from, to, .. } => Some((FaultKind::LossyLink, from, to)),
+        Fault::PacketLoss { from, to, .. } => Some((FaultKind::LossyLink, from, to)),
         Fault::Hold { lane, .. } => on_link(FaultKind::HeldMessage, lane.link),
         Fault::Retime { lane, .. } => on_link(FaultKind::SlowLink, lane.link),
-        Fault::Lose { lane, .. } => on_link(FaultKind::LostMessage, lane.link),
+        Fault::Drop { lane, .. } => on_link(FaultKind::LostMessage, lane.link),
         Fault::Reset { link } => on_link(FaultKind::LostMessage, link),
         _ if fault.lasts_until().is_some() => {
             let (host, other) = fault.hosts()?;

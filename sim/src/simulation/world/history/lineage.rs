@@ -17,8 +17,8 @@ use zablab_core::txn::LogRecord;
 use zablab_core::types::Zxid;
 use zablab_core::wire::txn;
 
-use crate::disk::Disk;
-use crate::fingerprint::Fnv;
+use crate::simulation::disk::Disk;
+use crate::simulation::fingerprint::Fnv;
 
 /// The most records that a lineage keeps. Of older transactions, it knows only the zxids.
 const RECORDS_MAX: usize = 48;

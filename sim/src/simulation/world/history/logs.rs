@@ -7,7 +7,7 @@ use zablab_core::trace::SyncMode;
 use zablab_core::types::{ServerId, Zxid};
 
 use super::lineage::{Lineage, Transaction};
-use crate::disk::Disk;
+use crate::simulation::disk::Disk;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Logs {

@@ -5,8 +5,8 @@
 
 use zablab_core::types::{Epoch, MonoTime, Path, ServerId, Zxid};
 
-use crate::ids::ClientId;
 use crate::invariants::{Checker, TransactionId};
+use crate::simulation::ids::ClientId;
 
 /// A write for which a client has received OK.
 #[derive(Clone, Debug)]

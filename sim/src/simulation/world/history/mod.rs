@@ -9,7 +9,6 @@ mod ballots;
 mod delays;
 mod denials;
 mod departures;
-mod event_codes;
 mod failed_writes;
 mod faults;
 pub(crate) mod lineage;
@@ -36,8 +35,8 @@ use zablab_core::wire::election::PeerState;
 
 use super::claims::Overlap;
 use super::committed::CommittedState;
-use crate::ids::{ClientId, Host};
-use crate::link::Net;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::link::Net;
 use crate::simulation::trace::{EventKind, TraceEvent};
 use answers::Answers;
 use ballot_records::BallotRecords;
@@ -46,7 +45,6 @@ use delays::Delays;
 use denials::Denials;
 use departures::Departures;
 pub(crate) use departures::Relation;
-use event_codes::EventCodes;
 pub(crate) use failed_writes::{FailedWrite, FailedWrites};
 pub(crate) use faults::{FaultKind, PastFaults};
 use logs::Logs;
@@ -74,7 +72,6 @@ const RECENT_MAX: usize = 64;
 pub(crate) struct History {
     /// The number of steps begun, including impossible ones.
     pub(crate) step: u64,
-    pub(crate) codes: EventCodes,
     pub(crate) faults: PastFaults,
     pub(crate) writes: PendingWrites,
     pub(crate) losses: Losses,
@@ -196,7 +193,6 @@ impl History {
 
     pub(super) fn begin_step(&mut self) {
         self.step += 1;
-        self.codes.clear();
         self.departures.begin_step();
         self.sender = None;
         self.writes.remove_settled();
@@ -227,8 +223,8 @@ impl History {
                     ..HostHistory::default()
                 };
             }
-            (EventKind::Stopped { .. }, _) => {
-                let why = StopReason::from_halt(self.codes.reason(event));
+            (EventKind::Stopped { why, .. }, _) => {
+                let why = StopReason::from_halt(why.reason);
                 self.of_mut(host).set_stop(Stop { is_refusal: false, why }, event.at);
             }
             (EventKind::MessageDelivered { from, .. }, _) => self.sender = Some(*from),
@@ -246,8 +242,8 @@ impl History {
             (EventKind::ClientDisconnected, _) if self.of(host).is_active => {
                 self.interrupt(host, event.at);
             }
-            (EventKind::Core(Event::ClientRefused { .. }), Host::Server(sid)) => {
-                self.count_refusal(sid, self.codes.reason(event), event.at);
+            (EventKind::Core(Event::ClientRefused { why, .. }), Host::Server(sid)) => {
+                self.count_refusal(sid, why.reason, event.at);
             }
             (EventKind::Core(core), Host::Server(sid)) => self.on_server_event(sid, core, event.at),
             _ => {}

@@ -4,7 +4,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::push_recent;
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 
 /// A client that is back sooner has only changed its server.
 const OFFLINE_MIN_US: u64 = 3_000_000;

@@ -3,8 +3,8 @@
 use zablab_core::types::{MonoTime, ServerId};
 use zablab_core::wire::client::Request;
 
-use crate::ids::ClientId;
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::ids::ClientId;
 
 /// A shorter outage is an ordinary failover or restart, and a shorter start is no outage at all.
 pub(super) const OUTAGE_MIN_US: u64 = 3_000_000;

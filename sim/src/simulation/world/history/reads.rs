@@ -6,8 +6,8 @@ use zablab_core::tree::{DataTree, Database};
 use zablab_core::types::{MonoTime, Path, ServerId, Zxid};
 use zablab_core::wire::client::{ErrorCode, Request, Response};
 
-use crate::client::{Call, Outcome};
-use crate::ids::ClientId;
+use crate::simulation::client::{Call, Outcome};
+use crate::simulation::ids::ClientId;
 
 /// The part of a znode that a read returns, or that a watch covers.
 #[derive(Clone, PartialEq, Eq, Debug)]

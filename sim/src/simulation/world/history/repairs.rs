@@ -8,7 +8,7 @@
 use zablab_core::types::MonoTime;
 
 use super::push_recent;
-use crate::link::{DroppedPath, Net};
+use crate::simulation::link::{DroppedPath, Net};
 
 /// After a shorter fault, TCP's wait is too short to matter.
 const FAULT_MIN_US: u64 = 1_000_000;

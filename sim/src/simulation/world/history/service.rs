@@ -10,9 +10,9 @@ use zablab_core::wire::quorum::PacketKind;
 
 use super::outage::{Instant, LeaderLoss, OUTAGE_MIN_US, Outage, OutageCause, UnservedRequest};
 use super::push_recent;
-use crate::client::Call;
-use crate::ids::{ClientId, Host};
+use crate::simulation::client::Call;
 use crate::simulation::data_size::SnapshotWork;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// A shorter overlap of two leaders can be a handover.

@@ -4,7 +4,7 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::tree::PageMap;
 use zablab_core::types::{MonoTime, Path, ServerId, SessionId};
 
-use crate::ids::ClientId;
+use crate::simulation::ids::ClientId;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Sessions {

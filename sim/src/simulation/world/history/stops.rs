@@ -3,7 +3,7 @@
 use zablab_core::reason::Reason;
 use zablab_core::storage::RecoverError;
 
-use crate::io::UnusableDisk;
+use crate::simulation::io::UnusableDisk;
 
 /// A halt, or a refusal to start.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,8 +5,8 @@ use zablab_core::types::{MonoTime, Path, Zxid};
 use zablab_core::wire::client::{ErrorCode, EventType, OpCode, Request, Response};
 
 use super::reads::ReadTarget;
-use crate::client::Outcome;
-use crate::ids::ClientId;
+use crate::simulation::client::Outcome;
+use crate::simulation::ids::ClientId;
 
 /// A watch on which a client relies, whether or not a server still has it.
 #[derive(Clone, Debug)]

@@ -7,9 +7,9 @@ use zablab_core::types::{Epoch, Path, ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::client::{OpCode, Request};
 use zablab_core::wire::quorum::PacketKind;
 
-use crate::ids::{ClientId, Host};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::world::committed::CommittedState;
+use crate::simulation::world::committed::CommittedState;
 
 #[derive(Clone, Debug)]
 pub(crate) struct PendingWrite {

@@ -19,14 +19,14 @@ use zablab_core::types::{ConnId, ServerId, SessionId, Xid, Zxid};
 use zablab_core::wire::client::{ConnectRequest, OpCode, Request, RequestHeader, session_password};
 use zablab_core::wire::frame::FrameBuffer;
 
-use crate::client::{Client, RealClient};
-use crate::ids::{ClientId, HalfConnectionId, Host, Side};
-use crate::link::{Arrival, EndState, Segment};
-use crate::op::ClientOp;
+use crate::simulation::client::{Client, RealClient};
 use crate::simulation::fault::Fault;
+use crate::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
+use crate::simulation::link::{Arrival, EndState, Segment};
+use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The most real clients that a replay shows at once.
 ///
@@ -169,7 +169,7 @@ impl World {
             ClientOperation::Receive(lane) => return self.deliver_to_real_client(*lane),
             ClientOperation::Lose(lane) => match self.first_segment(*lane) {
                 Some((seq, _)) => {
-                    let fault = Fault::Lose { lane: *lane, seq };
+                    let fault = Fault::Drop { lane: *lane, seq };
                     self.net.apply_fault(self.now, fault);
                     Some(fault)
                 }

@@ -7,12 +7,13 @@ use zablab_core::process::{Effect, Input, Output, PortKind, Process};
 use zablab_core::types::{ConnId, ServerId};
 
 use super::Mismatch;
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
-use crate::link::{self, Arrival, EndState, MessageChunks};
-use crate::node::Node;
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::link;
+use crate::simulation::link::{Arrival, EndState, MessageChunks};
+use crate::simulation::node::Node;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
-use crate::world::World;
+use crate::simulation::world::World;
 
 const NOT_SENT: Mismatch = "received bytes that no replayed server has sent";
 

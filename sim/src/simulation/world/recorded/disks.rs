@@ -1,17 +1,16 @@
 //! The disks of real servers. The recording says when each operation completed.
 
 use zablab_core::process::Input;
-use zablab_core::reason::Reason;
 use zablab_core::storage::LogChunk;
 use zablab_core::types::{ConnId, ServerId, WriteSeq};
 
 use super::Mismatch;
-use crate::disk::Disk;
-use crate::ids::Host;
-use crate::io::IoQueue;
+use crate::simulation::disk::Disk;
+use crate::simulation::ids::Host;
+use crate::simulation::io::IoQueue;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
-use crate::world::World;
+use crate::simulation::world::World;
 
 const NOT_REQUESTED: Mismatch = "completed a disk operation that the replay has not requested";
 
@@ -40,10 +39,7 @@ impl World {
                 self.checker.on_durable(server, through);
                 self.record(host, EventKind::DiskSynced { through });
             }
-            Input::PersistFailed { ticket, ref error } => {
-                #[expect(deprecated, reason = "a recording stores only the text of the error")]
-                let reason = Reason::of(error);
-                self.nodes.get_mut(&server).ok_or(NOT_REQUESTED)?.disk_error = reason;
+            Input::PersistFailed { ticket, .. } => {
                 self.record(host, EventKind::DiskFailed { ticket });
             }
             Input::SnapshotDone { zxid } => {

@@ -5,8 +5,8 @@ use zablab_core::storage::{FileId, FileOp, Recovered, StorageDir, snapshot_ops};
 use zablab_core::tree::Database;
 use zablab_core::types::{WriteSeq, Zxid};
 
-use crate::disk::Disk;
-use crate::io::{ActiveIo, IoJob, IoQueue};
+use crate::simulation::disk::Disk;
+use crate::simulation::io::{ActiveIo, IoJob, IoQueue};
 
 /// Creates a disk on which these data files are durable.
 pub(crate) fn disk_with_files(files: &[(FileId, Bytes)]) -> Disk {

@@ -5,8 +5,8 @@
 
 use zablab_core::types::{ConnId, MonoTime};
 
-use crate::ids::{HalfConnectionId, Host, LinkId, Side};
-use crate::link::{EndState, MessageChunks, Net, Segment};
+use crate::simulation::ids::{HalfConnectionId, Host, LinkId, Side};
+use crate::simulation::link::{EndState, MessageChunks, Net, Segment};
 
 impl Net {
     /// Accepts a connection request now, even on a blocked link. Returns the opener, or `None` if

@@ -5,13 +5,12 @@ use zablab_core::sorted::SortedMap;
 use zablab_core::types::{Now, ServerId};
 
 use super::{Mismatch, ProcessStart, RealProcess};
-use crate::ids::Host;
-use crate::io;
-use crate::node::Node;
 use crate::simulation::fault::{CrashOutcome, Fault};
+use crate::simulation::ids::Host;
+use crate::simulation::io;
 use crate::simulation::step::Step;
 use crate::simulation::trace::EventKind;
-use crate::world::World;
+use crate::simulation::world::World;
 
 /// The largest difference in µs between a server's simulated clock and its recorded readings. The
 /// simulated clock only places the timers in global time, and each correction moves them.
@@ -26,9 +25,8 @@ impl World {
         let node = self.nodes.get_mut(&server).ok_or("is not in the ensemble")?;
         node.membership = start.settings.membership.clone();
         node.config = start.settings.config.clone();
-        node.recorded_limits = start.limits;
         node.disk = super::io_queue::disk_with_files(&start.files);
-        if node.config.rules.reconfig {
+        if node.config.features.reconfig {
             io::write_initial_config(&mut node.disk).map_err(|_| "has an unusable disk")?;
         }
 
@@ -76,15 +74,14 @@ impl World {
         let halted = running.and_then(|running| running.halted.take());
         let step = match (halted, code) {
             (Some(why), _) => {
-                let reason = self.node(server).and_then(Node::halt_reason);
                 self.terminate(server, keep);
-                self.record_with_reason(server, EventKind::Stopped { why }, reason);
+                self.record(Some(host), EventKind::Stopped { why, exit_code: None });
                 Step::Tick { host }
             }
             (None, Some(code)) => {
                 self.terminate(server, keep);
-                self.history.codes.set_exit_code(self.next_event, code);
-                self.record(Some(host), EventKind::Stopped { why: format!("exit code {code}") });
+                let why = format!("exit code {code}").into();
+                self.record(Some(host), EventKind::Stopped { why, exit_code: Some(code) });
                 Step::Tick { host }
             }
             (None, None) => {

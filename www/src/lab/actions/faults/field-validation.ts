@@ -76,7 +76,7 @@ const CONDITIONS: Readonly<
   full: ({ sid }, picture) => hasFault("FillDisk", serverHost(sid), picture),
   firewalled: ({ sid }, { faults }) => blockedPorts(faults, serverHost(sid)).length > 0,
   backedUp: (server, picture) =>
-    !isUp(server) && hasFault("CopyDisk", serverHost(server.sid), picture),
+    !isUp(server) && hasFault("BackupDisk", serverHost(server.sid), picture),
   affected: ({ sid }, { faults }, fault) =>
     faults?.lasting.some(
       ({ host, repair }) => host === serverHost(sid) && repair?.act === fault,
