@@ -125,7 +125,7 @@ test("the CSV has every student of the list, and written answers under Answer", 
   const [head = [], ...rows] = reportOfText(list, PLAYLIST, sheet.variants);
   const names = ["Student id", "Total", "Answer 5", "Reason 5", "Remarks"];
   expect(rows.map((row) => names.map((name) => row[head.indexOf(name)]))).toEqual([
-    ["A1", 2.7, "because", "because", "The same code is also in line 3 (B2)."],
+    ["A1", 2.7, "because", "", "The same code is also in line 3 (B2)."],
     ["B2", null, "", "", expect.stringContaining("The same code as in line 2 (A1)")],
     ["C3", null, "", "", "No code."],
   ]);

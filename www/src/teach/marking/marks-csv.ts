@@ -21,8 +21,9 @@ function textsOf(item: MarkedItem | undefined): string[] {
   if (!item) return ["", "", ""];
   const { answer, variant, mark } = item;
   const { given, correct } = labelsOf(answer, variant, mark);
-  // Released spreadsheets have a written answer under "Reason", so it is in both columns.
-  return [variant?.isOpen ? answer.reason : given, correct, answer.reason];
+  // A written answer is stored in the place of a reason.
+  if (variant?.isOpen) return [answer.reason, correct, ""];
+  return [given, correct, answer.reason];
 }
 
 function rowOf(
