@@ -3,7 +3,8 @@
 With pytest, use the fixture `zookeeper`. Elsewhere, use `with TemporaryEnsemble() as zookeeper`.
 """
 
-from zablab.ensemble import Ensemble, ZablabError
+from zablab.control import ZablabError
+from zablab.ensemble import Ensemble
 from zablab.temporary import TemporaryEnsemble
 
 __all__ = ["Ensemble", "TemporaryEnsemble", "ZablabError"]

@@ -10,8 +10,6 @@ from zablab.observer import ClientObserver
 from zablab.session import session_selector
 from zablab.status import Status
 
-__all__ = ["Ensemble", "ZablabError"]
-
 
 class Ensemble:
     """A running ensemble. Each method returns when its action has taken effect.

@@ -8,7 +8,8 @@ from typing import Any
 
 import pytest
 
-from zablab.ensemble import Ensemble, ZablabError
+from zablab.control import ZablabError
+from zablab.ensemble import Ensemble
 from zablab.scope import Scope, recording_path
 from zablab.temporary import TemporaryEnsemble
 

@@ -6,7 +6,8 @@ from pathlib import Path
 from types import TracebackType
 from typing import ClassVar, Self
 
-from zablab.ensemble import Ensemble, ZablabError
+from zablab.control import ZablabError
+from zablab.ensemble import Ensemble
 from zablab.scope import Scope, recording_path
 from zablab.up_process import UpProcess
 
@@ -52,8 +53,8 @@ class TemporaryEnsemble(Ensemble):
     def __exit__(
         self,
         error_type: type[BaseException] | None,
-        error: BaseException | None = None,
-        traceback: TracebackType | None = None,
+        error: BaseException | None,
+        traceback: TracebackType | None,
     ) -> None:
         try:
             if isinstance(error, Exception) and traceback is not None:
@@ -81,14 +82,6 @@ class TemporaryEnsemble(Ensemble):
             except ZablabError as error:
                 self._add_evidence(error, "unfired-rule")
                 raise
-
-    def stop_and_save(self, recording: Path) -> None:
-        """Like `stop`, and saves the recording, which has all data and credentials of the run."""
-        if self._scope.has_ended:
-            raise ZablabError("cannot save the recording: the ensemble has been stopped")
-
-        self.stop(check=False)
-        self._scope.save_recording(recording)
 
     def _join_explore(self) -> bool:
         """Uses the ensemble of `zablab explore` if there is one, and returns whether it does."""
