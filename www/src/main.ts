@@ -3,6 +3,7 @@ import "./ui/styles/fonts.css";
 import { mount } from "svelte";
 
 import App from "./app/App.svelte";
+import { convertOldStorage } from "./app/convert-old-storage";
 import { opensAtDoor, opensAtLab, opensAtLesson, opensAtStory } from "./app/early-downloads";
 import { loadFrontDoor, loadLabPage } from "./app/first-pages";
 import { requestMessages, start } from "./i18n/t.svelte";
@@ -17,6 +18,8 @@ async function loadFirstPage(): Promise<void> {
 async function main(): Promise<void> {
   // tools/browsers/browser-check.ts has replaced the page with its advice.
   if (document.documentElement.hasAttribute("data-unsupported")) return;
+
+  convertOldStorage();
 
   const target = document.getElementById("app");
   if (!target) throw new Error("index.html has no #app");

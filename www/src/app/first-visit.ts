@@ -7,7 +7,7 @@ export function rememberVisit(): void {
   writeText("browser", STORAGE_KEY, "closed");
 }
 
-/** Earlier releases set the key only for some visitors, so anything stored counts. */
+/** Only the front door sets the key, and a link can lead past it, so anything stored counts. */
 export function hasVisited(): boolean {
   return storedKeys("browser", "zablab.").length > 0;
 }

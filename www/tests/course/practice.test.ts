@@ -2,6 +2,7 @@
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
 import released from "../../../tests/released/3e6f5fc/progress.json";
+import { convertOldStorage } from "../../src/app/convert-old-storage";
 import { LESSONS, topicOf } from "../../src/course/lesson/catalogue";
 import { generatePractice, solvePractice } from "../../src/course/lesson/generate-problem";
 import { clearProgress, recordResult, recordVisit } from "../../src/course/lesson/saved-progress";
@@ -103,6 +104,7 @@ describe("topics", () => {
   test("are rated by the progress that an earlier release has stored", () => {
     for (const [key, text] of Object.entries(released.storage))
       window.localStorage.setItem(key, text);
+    convertOldStorage();
     const weak = standings().filter(({ level }) => level === "weak");
     expect(weak.map(({ topic }) => topic)).toEqual(["stale-reads", "leader-election"]);
   });

@@ -2,6 +2,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
 import released from "../../../tests/released/3e6f5fc/progress.json";
+import { convertOldStorage } from "../../src/app/convert-old-storage";
 import { commonMistakes, type Sheet, encodeSheet } from "../../src/teach/marking/answer-code";
 import { loadMissed } from "../../src/course/review/missed-questions";
 import { isLesson, LESSONS } from "../../src/course/lesson/catalogue";
@@ -32,6 +33,7 @@ beforeEach(() => {
   const storage = new Map(Object.entries(released.storage));
   const getItem = (key: string): string | null => storage.get(key) ?? null;
   vi.stubGlobal("window", { localStorage: { getItem, setItem: storage.set.bind(storage) } });
+  convertOldStorage();
 });
 afterEach(() => vi.unstubAllGlobals());
 

@@ -23,9 +23,9 @@ export function openTab(other?: Tab): Tab {
   return tab;
 }
 
-/** Makes the current browser refuse further writes. */
-export function fillStorage(): void {
-  (Object.getPrototypeOf(window.localStorage) as Storage).setItem = () => {
+/** Makes a storage refuse further writes. */
+export function fillStorage(storage = window.localStorage): void {
+  (Object.getPrototypeOf(storage) as Storage).setItem = () => {
     throw new DOMException("full", "QuotaExceededError");
   };
 }

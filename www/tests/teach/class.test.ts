@@ -1,9 +1,11 @@
 // Who is credited with a code: the rows of a class, their disagreements, and the teacher's decisions.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 
+import { convertOldStorage } from "../../src/app/convert-old-storage";
+import { readStored, writeStored } from "../../src/engine/model/storage/browser-storage";
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
 import { type Member, membersOf } from "../../src/teach/marking/class-members";
-import { restoreRow, type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
+import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { readSubmissions } from "../../src/teach/marking/read-submissions";
 import { loadReassignments, NO_STUDENT, reassign } from "../../src/teach/marking/reassignments";
 import { resultOf } from "../../src/teach/marking/student-results";
@@ -206,10 +208,13 @@ describe("a table", () => {
   });
 
   test("that release 23c4f9b2 kept in the tab is still read", () => {
-    const stored = rowsOf(`${LIST}\ns1003,Eve,${codeOf("s1003", "", "e")}`, "a.csv").map(
-      ({ file, line, label, findings }) =>
-        restoreRow({ file, line, label, findings, isNamed: true }),
+    const old = rowsOf(`${LIST}\ns1003,Eve,${codeOf("s1003", "", "e")}`, "a.csv").map(
+      ({ file, line, label, findings }) => ({ file, line, label, findings, isNamed: true }),
     );
+    writeStored("tab", "zablab.codes.files", old);
+    convertOldStorage();
+
+    const stored = readStored<Row[]>("tab", "zablab.codes.files", Array.isArray) ?? [];
     expect(summary(stored)).toEqual(["s1001|Ada Lovelace|", "s1002|Bob Stone|", "s1003|Eve|e"]);
   });
 });

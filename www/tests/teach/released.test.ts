@@ -8,7 +8,7 @@ import { isLesson, LESSONS, loadLesson } from "../../src/course/lesson/catalogue
 import { markedQuestions } from "../../src/course/lesson/steps";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
-import { restoreRow, rowsOf, type StoredRow } from "../../src/teach/marking/find-codes-in-rows";
+import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { Gradebook } from "../../src/teach/marking/gradebook";
 import type { HandIn } from "../../src/teach/playlist/hand-in-code";
 import { changedSince } from "../../src/course/lesson/lesson-editions";
@@ -93,10 +93,7 @@ test.for(["1ab33d82", ...RELEASES])(
       totals,
     } = JSON.parse(read("marking.json", release)) as Marking;
     Object.assign(openTab().localStorage, storage);
-    const page = await markPage(
-      [...rowsOf(codes), ...(JSON.parse(rows) as StoredRow[]).map(restoreRow)],
-      solver,
-    );
+    const page = await markPage([...rowsOf(codes), ...(JSON.parse(rows) as Row[])], solver);
     expect(page.totals).toEqual(totals);
 
     const file = page.save();

@@ -5,7 +5,6 @@ import { createSubscriber } from "svelte/reactivity";
 
 import { readText, writeText } from "../../engine/model/storage/browser-storage";
 import { clearWork } from "../../engine/model/storage/student-work";
-import { currentId } from "../../ui/old-ids";
 import { type LessonId, LESSONS, topicOf } from "./catalogue";
 import { KEYS } from "./progress-keys";
 import { END } from "./steps";
@@ -28,13 +27,13 @@ const KINDS = { q: "question", t: "task", p: "practice" } as const;
 export const serializeResult = ({ lesson, kind, part, correct, tries, choice }: Result): string =>
   [lesson, kind[0], part, correct, tries, choice].join(":");
 
-/** Parses the output of `serializeResult`, or returns null. A former lesson id is updated. */
+/** Parses the output of `serializeResult`, or returns null. */
 export const parseResult = (text: string): Result | null => {
   const [, lesson, letter, part, correct, tries, choice = ""] =
     /^([\w-]+):([qtp]):([\w-]+):(\d{1,6}):(\d{1,6}):(\S*)$/.exec(text) ?? [];
   if (!lesson || !part || Number(correct) > Number(tries)) return null;
   return {
-    lesson: currentId(lesson),
+    lesson,
     kind: KINDS[letter as keyof typeof KINDS],
     part,
     correct: Number(correct),
@@ -69,8 +68,7 @@ const append = (key: string, name: string, value: string, limit: number): void =
   write(key, [...others, ...own.map((one) => `${name}:${one}`)]);
 };
 
-export const finished = (): LessonId[] =>
-  LESSONS.filter((id) => read(KEYS.finished).map(currentId).includes(id));
+export const finished = (): LessonId[] => LESSONS.filter((id) => read(KEYS.finished).includes(id));
 export const results = (): Result[] =>
   read(KEYS.results).flatMap((text) => parseResult(text) ?? []);
 export const clearProgress = (): void => {
@@ -87,8 +85,7 @@ export const recordVisit = (id: LessonId, part: string): void =>
   untrack(() => {
     write(KEYS.position, [id, part]);
     append(KEYS.steps, id, part, 1);
-    if (part === END)
-      write(KEYS.finished, [...new Set([...read(KEYS.finished).map(currentId), id])]);
+    if (part === END) write(KEYS.finished, [...new Set([...read(KEYS.finished), id])]);
   });
 
 export const hasVisited = (id: LessonId): boolean =>
@@ -96,8 +93,8 @@ export const hasVisited = (id: LessonId): boolean =>
 
 /** Returns the address of the step at which the user has left an unfinished lesson, or of its start. */
 export const lessonAddress = (id: LessonId): string => {
-  const [last = "", lastPart] = read(KEYS.position);
-  const part = currentId(last) === id ? lastPart : valuesOf(KEYS.steps, id)[0];
+  const [last, lastPart] = read(KEYS.position);
+  const part = last === id ? lastPart : valuesOf(KEYS.steps, id)[0];
   return `#/lesson/${id}${part && !finished().includes(id) ? `/${part}` : ""}`;
 };
 
@@ -121,7 +118,7 @@ export function shortAddress(id: LessonId): string {
 }
 
 /** The id of the last visited lesson, or an empty string. */
-export const lastLesson = (): string => currentId(read(KEYS.position)[0] ?? "");
+export const lastLesson = (): string => read(KEYS.position)[0] ?? "";
 
 /** The same for short versions. */
 export const lastShortLesson = (): string => read(KEYS.shortSteps).at(-1)?.split(":")[0] ?? "";

@@ -1,5 +1,4 @@
 // Selections from the path "How Zab works" for people with little time.
-import { readStored } from "../../engine/model/storage/browser-storage";
 import { t } from "../../i18n/t.svelte";
 import type { LessonId } from "../lesson/catalogue";
 import {
@@ -108,12 +107,9 @@ export const isOnRoute = (name: RouteName, id: string | undefined): boolean =>
 const STAGES = ["hour", "election", "review", "lessons"] as const;
 export type Stage = (typeof STAGES)[number];
 
-/** Release 0.5.0 stored no stage, but each tab had the route that it followed under this key. */
-const TAB_ROUTE_KEY = "zablab.route";
-
 /** Returns undefined for a learner who has opened no lesson. */
 export function currentStage(): Stage | undefined {
-  const saved = savedStage() ?? readStored<unknown>("tab", TAB_ROUTE_KEY, () => true);
+  const saved = savedStage();
   const stage = STAGES.find((name) => name === saved);
   if (stage) return stage;
   if (lastLesson()) return "lessons";

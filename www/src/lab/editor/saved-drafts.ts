@@ -8,7 +8,7 @@ import {
 } from "../../engine/model/storage/browser-storage";
 import { digest } from "../../engine/model/storage/student-work";
 
-/** `title` is that of the script's exercise. Earlier releases did not store it. */
+/** `title` is that of the script's exercise, if it has one. */
 export type SavedDraft = { script: string; zooCfg: string; savedAt: number; title?: string };
 
 /** `key` names the copy in the list that the tab's next change replaces. */

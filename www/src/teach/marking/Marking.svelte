@@ -29,14 +29,7 @@
   import { withDistinctNames } from "./same-file-name";
   import styles from "./marking.css?url";
   import RowLedger from "./RowLedger.svelte";
-  import {
-    appendRows,
-    codesOf,
-    restoreRow,
-    type Row,
-    rowsOf,
-    type StoredRow,
-  } from "./find-codes-in-rows";
+  import { appendRows, codesOf, type Row, rowsOf } from "./find-codes-in-rows";
 
   let { title }: { title: string } = $props();
 
@@ -45,9 +38,9 @@
 
   let text = $state(readText("tab", TEXT_KEY) ?? "");
   let fileRows = $state.raw(
-    readStored<StoredRow[]>("tab", FILES_KEY, (rows) =>
+    readStored<Row[]>("tab", FILES_KEY, (rows) =>
       rows.every(({ findings }) => Array.isArray(findings)),
-    )?.map(restoreRow) ?? [],
+    ) ?? [],
   );
   let errors = $state.raw<readonly string[]>([]);
   let hasRestored = $state(false);

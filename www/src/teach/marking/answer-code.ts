@@ -29,9 +29,12 @@ const decodeSheet = (body: string): Sheet | null => {
     );
     const [name = "", finished = "", ...lines] = text.split("\n");
     const results = lines.map(parseResult);
-    return results.every((item) => item !== null)
-      ? { name, finished: finished.match(/\S+/g)?.map(currentId) ?? [], results }
-      : null;
+    if (!results.every((item) => item !== null)) return null;
+    return {
+      name,
+      finished: finished.match(/\S+/g)?.map(currentId) ?? [],
+      results: results.map((result) => ({ ...result, lesson: currentId(result.lesson) })),
+    };
   } catch {
     return null;
   }

@@ -211,16 +211,6 @@ export function rowsOf(source: string, file = ""): Row[] {
   });
 }
 
-/** A row as a tab has stored it. Release 23c4f9b2 kept only the label of a table's row. */
-export type StoredRow = Row | (Omit<Row, "delimiter" | "cells"> & { isNamed: boolean });
-
-export function restoreRow(row: StoredRow): Row {
-  if ("cells" in row) return row;
-  const { isNamed, ...rest } = row;
-  if (row.line === null) return { ...rest, delimiter: "", cells: [] };
-  return { ...rest, delimiter: isNamed ? "," : "", cells: row.label.split(" · ") };
-}
-
 /** Adding a file again does not repeat the rows that have stayed the same. */
 export function appendRows(rows: readonly Row[], added: readonly Row[]): Row[] {
   const keyOf = ({ file, line, label, findings }: Row): string =>

@@ -4,14 +4,24 @@
 /** `tab` is `sessionStorage`, and `browser` is `localStorage`. */
 export type Area = "tab" | "browser";
 
+type Conversion = { from: string | null; to: string };
+
 const VERSION = 1;
 
 const storageOf = (area: Area): Storage =>
   area === "tab" ? window.sessionStorage : window.localStorage;
 
+/** The converted texts that the browser has refused to store, each with the text that it has kept. */
+const unsavedConversions = {
+  tab: new Map<string, Conversion>(),
+  browser: new Map<string, Conversion>(),
+};
+
 export function readText(area: Area, key: string): string | null {
   try {
-    return storageOf(area).getItem(key);
+    const text = storageOf(area).getItem(key);
+    const conversion = unsavedConversions[area].get(key);
+    return conversion?.from === text ? conversion.to : text;
   } catch {
     return null;
   }
@@ -22,10 +32,18 @@ export function writeText(area: Area, key: string, text: string | null): boolean
   try {
     if (text === null) storageOf(area).removeItem(key);
     else storageOf(area).setItem(key, text);
+    unsavedConversions[area].delete(key);
     return true;
   } catch {
     return false;
   }
+}
+
+/** Like `writeText`. If the browser refuses, this page still reads `text` until the value changes. */
+export function writeConverted(area: Area, key: string, text: string): boolean {
+  if (writeText(area, key, text)) return true;
+  unsavedConversions[area].set(key, { from: readText(area, key), to: text });
+  return false;
 }
 
 /** False if `localStorage` is blocked or full. */
@@ -62,4 +80,7 @@ export function readStored<T>(
 }
 
 export const writeStored = (area: Area, key: string, value: unknown): boolean =>
-  writeText(area, key, JSON.stringify({ version: VERSION, value }));
+  writeText(area, key, storedText(value));
+
+/** The text from which `readStored` reads a value. */
+export const storedText = (value: unknown): string => JSON.stringify({ version: VERSION, value });

@@ -7,8 +7,6 @@ import { readText, writeText } from "./browser-storage";
 const RUN_KEY = "zablab.run";
 const VIEW_KEY = "zablab.view";
 const PREVIOUS_KEY = "zablab.previousRun";
-/** The key of the previous run at 3e6f5fc. */
-const FORMER_PREVIOUS_KEY = "zablab.left";
 /** Exporting takes time in proportion to the run, so it waits for a pause between actions. */
 const DEBOUNCE_MS = 500;
 
@@ -45,7 +43,7 @@ export async function restoreRun(lab: LabWith<"opener" | "queries">): Promise<bo
 function storedPreviousRun(): string | null {
   const [entry] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   const replaced = entry?.type === "navigate" ? storedRun() : null;
-  return replaced ?? read(PREVIOUS_KEY) ?? read(FORMER_PREVIOUS_KEY);
+  return replaced ?? read(PREVIOUS_KEY);
 }
 
 /** Keeps the lab's run stored. Call it once, while a component initializes. */
