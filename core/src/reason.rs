@@ -1,7 +1,7 @@
 //! Codes for the reasons that the lab explains, and their English messages.
 //!
-//! A [`Diagnostic`] has both. Its text is for people, and code that depends on its meaning reads its
-//! [`Reason`].
+//! A [`Diagnostic`] has both. Its text is for people, and code that depends on its meaning reads
+//! its [`Reason`].
 //!
 //! A message can be reworded here, as long as its values keep their order.
 

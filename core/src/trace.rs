@@ -3,6 +3,7 @@
 //!
 //! Events are named in the past tense. The driver adds the time, server id and sequence number.
 
+#[cfg(feature = "ts")]
 use alloc::string::String;
 use alloc::vec::Vec;
 

@@ -14,8 +14,7 @@
 //! use zablab_core::injected_bugs::Bugs;
 //! use zablab_core::trace::Role;
 //! use zablab_core::types::ServerId;
-//! use zablab_sim::bugs::Bugs;
-//! use zablab_sim::scheduler::Fifo;
+//! use zablab_sim::simulation::scheduler::Fifo;
 //! use zablab_sim::{SimConfig, World};
 //!
 //! let servers = 3;
@@ -40,7 +39,7 @@
 //! `docs/reference/scripts.md`.
 //!
 //! ```
-//! use zablab_sim::current::script;
+//! use zablab_sim::{runs, script};
 //!
 //! let scenario = script::parse(
 //!     "zablab script 2\n\

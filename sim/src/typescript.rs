@@ -47,7 +47,7 @@ use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
 
 /// The header of the generated file.
 const HEADER: &str = "\
-// The messages between the web UI and the simulator worker: docs/reference/formats.md, section 3.
+// The messages between the web UI and the simulator worker: wasm/README.md.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 ";

@@ -1,4 +1,4 @@
-//! Tests of the replay of real servers, on the recordings in `recordings/`.
+//! Tests of the replay of real servers, on the recordings that `recordings/record.sh` makes.
 //!
 //! `ZABLAB_RECORDINGS=DIR` adds the `.zrec` files of a directory to the tests that take any
 //! recording, and `ZABLAB_ROUNDS=N` multiplies their number of samples.
@@ -24,6 +24,11 @@ use zablab_sim::{EventKind, Fault, Host, Step, TraceEvent, World, recorded};
 
 fn directory() -> PathBuf {
     PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/recordings")
+}
+
+/// Returns the directory of the recordings of protocol revision 2.
+fn released_directory() -> PathBuf {
+    PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../tests/released/c064ce7c/recordings")
 }
 
 fn fixture(name: &str) -> Vec<u8> {
@@ -71,23 +76,33 @@ fn replay(file: &[u8]) -> (Replay, Vec<TraceEvent>) {
     (replay.expect("the recording opens"), events)
 }
 
-/// The recordings must keep opening in every later release. `race` and `revision-4` have
-/// revision 4, and the others revision 3.
-/// `www/tests/engine/replay.test.ts` expects the same results from the WebAssembly module.
-#[test]
-fn recordings_have_their_stored_trace_hashes() {
+/// Returns a line with the name, the steps and the trace hash of each recording.
+fn hashes_in(directory: PathBuf) -> String {
     let mut table = String::new();
-    for (name, file) in recordings_in(directory()) {
+    for (name, file) in recordings_in(directory) {
         let (Replay { timeline, hash, stop, .. }, _) = replay(&file);
         assert_eq!(stop.reason, StopReason::End, "{name}: {stop:?}");
         let (steps, hash) = (timeline.position(), hash.value());
         writeln!(table, "{name} {steps} {hash:016x}").expect("a String accepts any text");
     }
+    table
+}
+
+/// `www/tests/engine/replay.test.ts` expects the same results from the WebAssembly module.
+#[test]
+fn recordings_have_their_stored_trace_hashes() {
+    let table = hashes_in(directory());
     let path = directory().join("hashes.txt");
     if std::env::var_os("REWRITE").is_some() {
         std::fs::write(&path, &table).expect("the file is writable");
     }
     assert_eq!(std::fs::read_to_string(path).expect("the file exists"), table);
+}
+
+#[test]
+fn released_recordings_replay_as_they_did() {
+    let stored = std::fs::read_to_string(released_directory().join("hashes.txt"));
+    assert_eq!(hashes_in(released_directory()), stored.expect("the file exists"));
 }
 
 #[test]

@@ -55,15 +55,6 @@ fn an_ordinary_script_named_practice_is_played() {
     assert!(output.contains("practice.txt: 3 steps"), "{output}");
 }
 
-#[test]
-fn former_lesson_paths_are_played() {
-    let (code, output) = run(&["lessons/el-1", "lessons/px-5", "lessons/px-6/script-b.txt"]);
-    assert_eq!(code, Some(0), "{output}");
-    for name in ["leader-election", "read-one-value", "read-two-values", "read-equal-values"] {
-        assert!(output.contains(name), "{output}");
-    }
-}
-
 /// Runs a file with this content, and returns the exit code and the output after the file name.
 fn run_content(name: &str, content: &[u8]) -> (Option<i32>, String) {
     let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);

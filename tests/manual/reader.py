@@ -25,6 +25,9 @@ PATH = os.pathsep.join([str(ZABLAB.parent), str(Path(sys.executable).parent), os
 ALREADY_RUN = ("cargo xtask test", "cargo xtask page")
 OWN_CONFIG = "path/to/zoo.cfg"
 ZK_CLI = "/usr/share/zookeeper/bin/zkCli.sh"
+DEFAULT_PORT = re.compile(
+    r":218\d\b|^zablab (cli(?! --?server)|up(?! --temporary| --client-port 3\d{4} --http 3\d{4}))"
+)
 
 
 def free_ports() -> range:
@@ -86,10 +89,7 @@ class Reader:
             return
 
         command = self.replace(step.command)
-        uses_default_port = re.search(
-            r":218\d\b|^zablab (cli(?! --server)|up(?! --temporary))", command
-        )
-        assert not uses_default_port, f"'{command}' could reach a server of someone else"
+        assert not DEFAULT_PORT.search(command), f"'{command}' could reach a server of someone else"
         if not command:
             terminal.clear()
         elif command.startswith("zablab serve "):

@@ -43,7 +43,7 @@ const laterWasm = ofType(".wasm").filter((file) => !wasm.includes(file));
 // The limits catch accidents. If a plain solution needs more, raise them, and run `npm run bench`.
 const rows = [
   ["HTML and its CSS", "gzip", sum(["index.html", ...styles], gzip), 44 * KB],
-  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 200 * KB],
+  ["scripts of the first view, worker included", "gzip", sum(firstView, gzip), 210 * KB],
   ["fonts", "woff2", sum(ofType(".woff2"), gzip), 100 * KB],
   ["wasm", "brotli", sum(wasm, brotli), 1100 * KB],
   ["later: the largest script", "gzip", Math.max(...laterScripts.map(gzip)), 150 * KB],

@@ -9,7 +9,7 @@ use crate::shell::{Result, at, cargo, output, root, run, succeeds};
 use crate::{binary, wrapper};
 
 /// The latest release, which is also the first row of the table in `CHANGELOG.md`.
-const PREVIOUS_RELEASE: &str = "4fcefbd7";
+const PREVIOUS_RELEASE: &str = "122f28bb";
 const USAGE: &str = "usage: cargo xtask upgrade [COMMIT | --binary FILE]";
 
 /// Runs the test with a release that is built from the history, or with an existing binary.

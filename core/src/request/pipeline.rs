@@ -333,8 +333,6 @@ mod tests {
     use crate::wire::frame::FrameBuffer;
     use crate::wire::quorum::{PacketKind, QuorumPacket};
 
-    /// The bug injection settings for mutation M42.
-
     const SESSION: SessionId = SessionId(7);
     const NOW: Now = Now { mono: MonoTime(0), wall: WallMs(0) };
 

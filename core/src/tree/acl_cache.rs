@@ -95,6 +95,7 @@ impl AclCache {
     }
 
     /// Returns the number of stored ACLs.
+    #[allow(clippy::len_without_is_empty, reason = "no caller asks whether it is empty")]
     pub fn len(&self) -> usize {
         self.lists.len()
     }

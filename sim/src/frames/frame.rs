@@ -20,7 +20,7 @@ use super::log_entry::LogStart;
 pub use super::log_entry::{LogEntry, LogEntryState};
 use super::message_frame::OldVote;
 pub use super::message_frame::{MessageCategory, MessageFrame, MessageOutcome};
-pub(crate) use super::message_frame::{MessageEnd, PacketField};
+pub use super::message_frame::{MessageEnd, PacketField};
 pub use super::message_id::MessageId;
 use super::overview::{
     DeposedFrame, EnsembleFrame, LinkDirection, ProcessFrame, SituationFrame, VoteComparison,
@@ -28,7 +28,7 @@ use super::overview::{
 };
 use super::sentence::{Statement, serialize_narration};
 use super::snapshot_work::SnapshotFrame;
-pub(crate) use super::sync_frame::SyncFrame;
+pub use super::sync_frame::SyncFrame;
 use super::sync_frame::{DiscardFrame, SyncProgress};
 use super::tally_frame::{ChosenValue, TallyFrame};
 use super::znodes::{CommittedTreeFrame, TreeFrame};

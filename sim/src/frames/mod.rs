@@ -61,43 +61,37 @@ mod znodes;
 
 pub(crate) use action_details::ActionDetails;
 pub use compound_actions::merge_compound_actions;
-pub(crate) use console::ConsoleFrame;
+pub use console::ConsoleFrame;
 pub(crate) use ending::HarmKind;
-pub(crate) use fact_frames::{AcceptorValue, PaxosOverlap, WriteCounts, WrongEntry, ZabOverlap};
-pub use fact_frames::{Holding, LogColumns, Overlaps, SessionState, SessionStatus};
-pub use faults::FaultsFrame;
+pub use fact_frames::{
+    AcceptorValue, Holding, LogColumns, Overlaps, PaxosOverlap, SessionState, SessionStatus,
+    WriteCounts, WrongEntry, ZabOverlap,
+};
 #[cfg(feature = "ts")]
 pub(crate) use faults::RepairFrame;
-pub(crate) use faults::{FaultEndFrame, SiteFrame};
+pub use faults::{FaultEndFrame, FaultsFrame, SiteFrame};
 pub use frame::{
-    CallFrame, ClientFrame, ClientState, Frame, LogEntry, LogEntryState, MessageCategory,
-    MessageFrame, MessageId, MessageOutcome, PaxosState, QuorumKind, QuorumProgress, QuorumReached,
-    QuorumSlotState, Resource, ServerFrame, ServerState, TimelineMark,
-};
-pub(crate) use frame::{
-    ClaimFrame, DiskFrame, LearnerFrame, MembersFrame, MessageEnd, NotificationFrame, PacketField,
-    PaxosFrame, QuorumSlot, SessionFrame, SyncFrame, TallyVote, TimerFrame, ViolationFrame,
-    ViolationMessage, WatchFrame, WatchType,
+    CallFrame, ClaimFrame, ClientFrame, ClientState, DiskFrame, Frame, LearnerFrame, LogEntry,
+    LogEntryState, MembersFrame, MessageCategory, MessageEnd, MessageFrame, MessageId,
+    MessageOutcome, NotificationFrame, PacketField, PaxosFrame, PaxosState, QuorumKind,
+    QuorumProgress, QuorumReached, QuorumSlot, QuorumSlotState, Resource, ServerFrame, ServerState,
+    SessionFrame, SyncFrame, TallyVote, TimelineMark, TimerFrame, ViolationFrame, ViolationMessage,
+    WatchFrame, WatchType,
 };
 pub use frame_builder::FrameBuilder;
 pub use log_entry::LogStart;
 pub(crate) use message_decoder::error_name;
 pub(crate) use messages::has_messages_in_flight;
 pub use overview::{
-    ClientFateFrame, EndingFrame, EnsembleFrame, EnsemblePhase, Severity, SituationFrame,
-    StageFrame, VoteField,
+    ClientFateFrame, DeposedFrame, EndingFrame, EnsembleFrame, EnsemblePhase, LinkDirection,
+    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, StageFrame, SyncForecast,
+    VoteComparison, VoteDecision, VoteField, WaitFrame,
 };
-pub(crate) use overview::{
-    DeposedFrame, LinkDirection, OutageFrame, ProcessFrame, ReasonFrame, SyncForecast,
-    VoteComparison, VoteDecision, WaitFrame,
-};
-pub(crate) use paxos_message::{NamedBallot, PaxosContent};
+pub use paxos_message::{NamedBallot, PaxosContent};
 pub use step_syntax::step_text;
-pub use sync_frame::DiscardFrame;
-pub(crate) use sync_frame::SyncProgress;
-pub(crate) use tally_frame::{ChosenValue, TallyFrame};
-pub(crate) use znodes::{AclEntry, CommittedTreeFrame, TreeFrame, ZnodeKind};
-pub use znodes::{ZNODES_MAX, ZnodeFrame};
+pub use sync_frame::{DiscardFrame, SyncProgress};
+pub use tally_frame::{ChosenValue, TallyFrame};
+pub use znodes::{AclEntry, CommittedTreeFrame, TreeFrame, ZNODES_MAX, ZnodeFrame, ZnodeKind};
 #[cfg(feature = "ts")]
 pub(crate) use {
     ballots::{BallotFrame, BallotResponses},

@@ -45,7 +45,8 @@ pub(super) struct InteractiveRun {
     /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
     forgotten_hash: Option<TraceHash>,
     pub(super) timeline: Timeline,
-    /// Per-step metadata for each branch, parallel to [`crate::simulation::timeline::Branch::steps`].
+    /// Per-step metadata for each branch, parallel to
+    /// [`crate::simulation::timeline::Branch::steps`].
     pub(super) step_infos: Vec<Vec<StepInfo>>,
     /// The search for beats after some of the steps, by their place in `step_infos`.
     pub(super) finders: SortedMap<(BranchId, usize), BeatFinder>,

@@ -1,5 +1,5 @@
 //! The requests that the page sends to the simulator's web worker, and the responses. See
-//! `docs/reference/formats.md`.
+//! `wasm/README.md`.
 //!
 //! [`crate::lab`] executes the requests, and [`crate::script`] parses the script lines in them.
 

@@ -49,14 +49,13 @@ use abridged::Bookmark;
 use beats::Steps;
 use interactive_run::InteractiveRun;
 use live::Feed;
-pub(crate) use messages::StoryView;
 #[cfg(feature = "ts")]
 pub(crate) use {
     abridged::Abridgement,
     causes::CauseSearchProgress,
     deltas::Deltas,
     idle_periods::{Contact, IdlePeriod},
-    messages::story::ScreenView,
+    messages::story::{ScreenView, StoryView},
     outline::{MarkLine, ScriptOutline},
     repeat::RepeatedRun,
     reruns::OtherRun,

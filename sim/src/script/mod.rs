@@ -19,7 +19,7 @@ pub(crate) use execution::initial_state;
 pub use execution::initial_state::InitialState;
 pub(crate) use execution::initial_state::InitialStateError;
 pub(crate) use execution::message_rules::{MessageRules, message_action};
-pub(crate) use execution::milestone::{ForReader, Milestone};
+pub use execution::milestone::{ForReader, Milestone};
 pub(crate) use execution::scratch_run::{ScratchRun, StepObserver};
 pub use execution::warnings::Warning;
 pub(crate) use execution::warnings::is_futile;

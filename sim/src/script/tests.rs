@@ -230,7 +230,6 @@ fn output_block_ends_at_blank_line() {
 #[test]
 fn parse_errors_report_position_and_expectation() {
     let cases = [
-        ("start 1\ncrush 2", 3, 1, "one of given start"),
         ("start 1 2", 2, 9, "the end of the line"),
         ("given revision 0", 2, 16, "a revision from 1 to 4"),
         ("given revision 5", 2, 16, "a revision from 1 to 4"),
@@ -248,7 +247,7 @@ fn parse_errors_report_position_and_expectation() {
         ("expect count(PacketSent form=1) == 0", 2, 25, "one of server to kind zxid"),
         ("expect \"abc", 2, 8, "a closing quote"),
         ("hold 1->2 PROPOSE", 2, 11, "a message name"),
-        ("crush 1", 2, 1, "a command"),
+        ("start 1\ncrush 2", 3, 1, "a command"),
         ("given sead 1", 2, 7, "a setting name"),
         ("c1: make /a", 2, 5, "a client operation"),
         ("P1: promise", 2, 5, "prepare, accept, propose or read"),

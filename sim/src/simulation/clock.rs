@@ -77,7 +77,7 @@ impl Clock {
     }
 
     /// Returns the earliest global time at which the monotonic clock reads at least `local`.
-    pub(crate) fn to_global_time(&self, local: MonoTime) -> MonoTime {
+    pub(crate) fn to_global_time(self, local: MonoTime) -> MonoTime {
         let counted_us = u128::from(local.0.saturating_sub(self.base.0));
         let elapsed_us = (counted_us * MILLION).div_ceil(u128::from(self.rate));
         MonoTime(self.started.0 + elapsed_us as u64)

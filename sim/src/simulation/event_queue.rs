@@ -1,8 +1,8 @@
 //! The event queue: all scheduled steps, ordered by due time.
 //!
-//! [`crate::simulation::scheduler::Fifo`] runs entries in this order: by due time, then kind (disk IO,
-//! messages, timers), then sender, then receiver. Client operations and unplanned faults are not
-//! queued, because the scheduler or the user can inject them at any time.
+//! [`crate::simulation::scheduler::Fifo`] runs entries in this order: by due time, then kind (disk
+//! IO, messages, timers), then sender, then receiver. Client operations and unplanned faults are
+//! not queued, because the scheduler or the user can inject them at any time.
 
 use zablab_core::sorted::SortedSet;
 use zablab_core::types::{MonoTime, ServerId};

@@ -7,7 +7,8 @@ use zablab_core::sorted::SortedMap;
 /// The default latency inside a site in µs, unless the run's message delay is shorter.
 const LOCAL_LATENCY_US: u64 = 1000;
 
-/// The sites of a run. [`crate::simulation::sim_config::InitialServer::site`] assigns servers to them.
+/// The sites of a run. [`crate::simulation::sim_config::InitialServer::site`] assigns servers to
+/// them.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Sites {
     names: Vec<String>,

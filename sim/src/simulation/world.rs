@@ -1,7 +1,8 @@
 //! The complete state of a simulation: servers, network, disks, clocks and clients.
 //!
 //! The same configuration and steps always produce the same world. Cloning is cheap, which supports
-//! rewinding and search. A [`crate::simulation::scheduler::Scheduler`] chooses the next step, not the world.
+//! rewinding and search. A [scheduler](super::scheduler) chooses the next step, not
+//! the world.
 
 pub(crate) mod availability;
 mod ballots;

@@ -114,7 +114,6 @@ impl TraceHash {
 
 /// Returns what is hashed in place of a message.
 fn hashed_code(message: &Diagnostic) -> String {
-    assert_eq!(message.reason, legacy::messages::stored_reason(&message.text), "TEMP {message}");
     message.reason.map_or("", Reason::name).to_owned()
 }
 

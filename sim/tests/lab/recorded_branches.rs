@@ -6,10 +6,12 @@ use std::collections::BTreeSet;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use zablab_core::recording::{Content, ENSEMBLE, Record};
+use zablab_sim::frames::sentence::Statement;
 use zablab_sim::frames::{Frame, TimelineMark};
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Done, ExportFormat, Request, Source};
 use zablab_sim::recorded::StopReason;
+use zablab_sim::trace_json;
 
 use super::{SCRIPT, act, ask, export, frames, lab_with_leader, predicate_holds, run_for, seek};
 
@@ -33,10 +35,14 @@ pub(super) fn open_recording(file: &[u8]) -> (Lab, Vec<Frame>) {
     (lab, done.frames)
 }
 
-/// Returns the message key of each caption, except for routine ones.
+/// Returns the event name, or else the message key, of each caption, except for routine ones.
 pub(super) fn captions(frames: &[Frame]) -> Vec<String> {
     let items = frames.iter().filter(|frame| !frame.noise).flat_map(|frame| &frame.narration);
-    items.map(|item| item.sentence.key().to_owned()).collect()
+    let key = |item: &Statement| match &item.event {
+        Some(event) => trace_json::value(event)["event"].as_str().expect("a name").to_owned(),
+        None => item.sentence.key().to_owned(),
+    };
+    items.map(key).collect()
 }
 
 fn find_caption(frames: &[Frame], from: usize, key: &str) -> usize {
@@ -92,7 +98,7 @@ fn branch_before_a_commit_loses_the_write() {
     run_for(&mut lab, 20_000);
     act(&mut lab, "heal");
     run_for(&mut lab, 20_000);
-    assert!(predicate_holds(&mut lab, "result(c1) == CONNECTIONLOSS"));
+    assert!(predicate_holds(&mut lab, "result(a) == CONNECTIONLOSS"));
     assert!((1..=3).all(|sid| !exists_on(&mut lab, sid, &path)));
 
     seek(&mut lab, 0, find_caption(&frames, sent, "ClientReturned") as u64);

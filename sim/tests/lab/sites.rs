@@ -62,17 +62,13 @@ fn invalid_sites_are_reported() {
 fn compound_faults_are_narrated_once_and_end_on_time() {
     for (line, action, expected) in [
         ("isolate site a for 1500ms", None, [(0, "cut.site.for"), (1500, "healed")]),
-        (
-            "partition 1,3 from 2,4 for 1s",
-            Some("cut 1,3 from 2,4 for 1s"),
-            [(0, "cut.for"), (1000, "healed")],
-        ),
+        ("partition 1,3 from 2,4 for 1s", None, [(0, "cut.for"), (1000, "healed")]),
         (
             "power-off site b for 1s",
             None,
             [(0, "site.lost"), (1000, "started.empty started.empty")],
         ),
-        ("pause 2 for 1s", None, [(0, "pause.for"), (1000, "event")]),
+        ("pause 2 for 1s", None, [(0, "pause.for"), (1000, "resumed")]),
         ("crash 2 for 1s", None, [(0, "crash.for"), (1000, "started.empty")]),
     ] {
         let mut lab = open_lab(SITES);

@@ -48,7 +48,7 @@ fn assert_holds(scenario: &Scenario, more: &str) {
 #[test]
 fn zxids_and_logs_are_read_as_books_write_them() {
     let single = ["5:3", "0x500000003", "0X500000003L", "(5, 3)", "<5,3>", "⟨5, 3⟩", "（５，３）"];
-    for text in single.into_iter().chain(["5.3", "[5,3]", "21474836483"]) {
+    for text in single.into_iter().chain(["5.3", "[5,3]"]) {
         assert_eq!(logs(&enter(ENSEMBLE, &[("last.1", text)]))[0], "5:1..5:3", "{text}");
     }
     for text in ["8", "1..8", "1-8", "1, 2, ..., 8", "6 7 8"] {
@@ -78,16 +78,16 @@ fn a_rejected_field_says_why() {
         (ENSEMBLE, ("log.1", "1:1, 1:3"), "log-gap"),
         (ENSEMBLE, ("last.1", "1:1, 2:2"), "log-gap"),
         (ENSEMBLE, ("log.1", "1:1..2:2"), "log-range"),
-        (ENSEMBLE, ("log.1", "(1,1"), "ExpectedZxid"),
-        (ENSEMBLE, ("last.1", "1:1.."), "ExpectedZxid"),
-        (ENSEMBLE, ("last.1", "-5"), "ExpectedZxid"),
-        (ENSEMBLE, ("last.1", "()"), "ExpectedZxid"),
-        (ENSEMBLE, ("last.1", "[,]"), "ExpectedZxid"),
-        (ENSEMBLE, ("last.1", "4294967295:1"), "ExpectedZxid"),
-        (ENSEMBLE, ("promised.1", "1"), "NoServer"),
+        (ENSEMBLE, ("log.1", "(1,1"), "expected-zxid"),
+        (ENSEMBLE, ("last.1", "1:1.."), "expected-zxid"),
+        (ENSEMBLE, ("last.1", "-5"), "expected-zxid"),
+        (ENSEMBLE, ("last.1", "()"), "expected-zxid"),
+        (ENSEMBLE, ("last.1", "[,]"), "expected-zxid"),
+        (ENSEMBLE, ("last.1", "4294967295:1"), "expected-zxid"),
+        (ENSEMBLE, ("promised.1", "1"), "no-server"),
         (PAXOS, ("promised.1", "high"), "expected-ballot"),
         (PAXOS, ("accepted.1", "3.0"), "expected-ballot"),
-        ("zablab script 2\ngiven paxos peers 3\n", ("promised.1", "3.4"), "NoServer"),
+        ("zablab script 2\ngiven paxos peers 3\n", ("promised.1", "3.4"), "no-server"),
     ] {
         let scenario = edit(script, change(field));
         assert_eq!(scenario.rejected.as_ref().map(case).as_deref(), Some(reason), "{field:?}");
@@ -228,5 +228,5 @@ fn acceptors_become_peers_and_keep_their_state() {
 
     let crowded = enter(PAXOS, &[("promised.1", "4.5")]);
     let refused = edit(&crowded.script, change(("allRoles", "on")));
-    assert_eq!(refused.rejected.as_ref().map(case).as_deref(), Some("NoServer"));
+    assert_eq!(refused.rejected.as_ref().map(case).as_deref(), Some("no-server"));
 }

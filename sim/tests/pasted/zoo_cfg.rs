@@ -106,7 +106,7 @@ fn shell_prompts_and_their_commands_are_dropped() {
         assert_eq!(apply(&docker).0, apply("tickTime=500\ninitLimit=5\nsyncLimit=2").0, "{docker}");
     }
     assert_eq!(apply(&format!("$ {CLEAN}")), apply(CLEAN));
-    assert_eq!(apply(&format!("{CLEAN}owner=me@host # note")).1, "ZooCfgUnknownKey");
+    assert_eq!(apply(&format!("{CLEAN}owner=me@host # note")).1, "zoo-cfg-unknown-key");
     assert_eq!(apply(&format!("{CLEAN}dataDir ~/d # note")), apply(&format!("{CLEAN}dataDir=/d")));
 }
 
@@ -145,9 +145,9 @@ fn a_limit_of_the_simulator_is_named_and_the_rest_is_applied() {
     assert!(script.contains("servers 3\n") && script.contains("max-session-timeout 3600s\n"));
     let many: String = (1..=11).map(|id| format!("server.{id}=h{id}:1:2\n")).collect();
     let (script, notes) = apply(&format!("{many}tickTime=500"));
-    assert_eq!(notes, "ZooCfgTooManyServers");
+    assert_eq!(notes, "zoo-cfg-too-many-servers");
     assert!(script.contains("servers 5\n") && script.contains("tick 500ms\n"));
-    assert_eq!(case(&paste(&CLEAN.repeat(10_000)).rejected.expect("too large")), "TooLarge");
+    assert_eq!(case(&paste(&CLEAN.repeat(10_000)).rejected.expect("too large")), "too-large");
 }
 
 #[test]
@@ -371,8 +371,8 @@ fn the_form_keeps_groups_and_weights_in_step_with_the_voters() {
     let script = "given servers 2\ngiven group all: 1\ngiven weight 1: 0\n";
     for (key, text, issue) in [
         ("weight.2", "0", "no-weight"),
-        ("weight.2", "-1", "ExpectedNumber"),
-        ("group.7", "1", "NoServer"),
+        ("weight.2", "-1", "expected-number"),
+        ("group.7", "1", "no-server"),
     ] {
         let rejected = edit(script, Some(setting(key, text))).rejected.expect("an invalid value");
         assert_eq!(case(&rejected), issue);
@@ -380,14 +380,14 @@ fn the_form_keeps_groups_and_weights_in_step_with_the_voters() {
 }
 
 #[test]
-fn the_form_takes_sizes_and_speeds_with_or_without_their_units() {
+fn the_form_takes_sizes_and_speeds_with_their_units() {
     let setting = |key: &str, text: &str| {
         edit(SCRIPT, Some(Change::Setting { key: key.into(), text: text.into() }))
     };
     for (key, text, shown) in [
-        ("dataSize", "500", "500MB"),
+        ("dataSize", "500 MB", "500MB"),
         ("dataSize", "２ GB", "2GB"),
-        ("linkSpeed", "100", "100Mbit/s"),
+        ("linkSpeed", "100Mbit/s", "100Mbit/s"),
         ("linkSpeed", "", "1Gbit/s"),
         ("diskSpeed", "50 MB/s", "50MB/s"),
     ] {
@@ -422,5 +422,5 @@ fn a_whole_file_inside_another_format_is_applied_whole() {
     assert_eq!(script, apply(&file).0);
 
     let (_, notes) = apply("tickTime=500\ndataDir=/d\n");
-    assert_eq!(notes, "ZooCfgNoServers");
+    assert_eq!(notes, "zoo-cfg-no-servers");
 }

@@ -30,7 +30,7 @@ fn a_complete_replay_succeeds() {
 #[test]
 fn faults_are_listed() {
     let (_, output, _) = run("faults.zrec", &fixture("failover"), &[]);
-    assert!(output.contains("\nat 938 ms: kill server 3\n"), "{output}");
+    assert!(output.contains("\nat 1242 ms: kill server 3\n"), "{output}");
     let (_, output, _) = run("faults.zrec", &fixture("failover"), &["--json"]);
     let result: Value = serde_json::from_str(&output).expect("the output is JSON");
     assert_eq!(result["markers"][0]["kind"], "kill");

@@ -10,7 +10,7 @@ use zablab_sim::recorded::{MarkerKind, STEPS_MAX, StopReason};
 use zablab_sim::{EventKind, Host};
 
 use super::damage::started_server;
-use super::{decode, encode, fixture, replay};
+use super::{decode, encode, fixture, released_directory, replay};
 
 /// What the lab appended to `standalone` before there were windows: `crash all` after 20 steps.
 const OLD_BRANCHES: &str = "\
@@ -83,6 +83,8 @@ fn a_window_has_the_frames_and_the_saved_branches_of_its_steps() {
         let mut frames = ask(lab, request)["frames"].take();
         for frame in frames.as_array_mut().expect("a list") {
             frame["position"].take();
+            // Beats depend on the steps before the window.
+            frame["beat"].take();
         }
         frames
     };
@@ -113,7 +115,8 @@ fn a_window_has_the_frames_and_the_saved_branches_of_its_steps() {
 
 #[test]
 fn branches_that_were_saved_without_a_window_are_restored() {
-    let file = [fixture("standalone"), STANDARD.decode(OLD_BRANCHES).expect("base64")].concat();
+    let recording = std::fs::read(released_directory().join("standalone.zrec")).expect("a file");
+    let file = [recording, STANDARD.decode(OLD_BRANCHES).expect("base64")].concat();
     let view = feed(&mut open(&file), 1000)["view"].take();
     let found = json!([view["branch"], view["position"], view["recording"]["stop"]["reason"]]);
     assert_eq!(found, json!([1, 21, "end"]));

@@ -3,16 +3,19 @@
 use zablab_sim::lab::Lab;
 use zablab_sim::lab::messages::{Payload, ProblemKind, Request, Source};
 use zablab_sim::runs::play;
-use zablab_sim::script::parse;
+use zablab_sim::script::{Script, parse};
+
+fn print_commands(script: &Script) -> String {
+    let lines = script.lines.iter().map(|line| format!("{}\n", line.command));
+    lines.filter(|line| !line.starts_with("given")).collect()
+}
 
 fn run(lines: &str) -> Result<(), String> {
     let text = format!("zablab script 2\nstart all\nrun for 1s\n{lines}\n");
     let script = parse(&text).map_err(|error| error.to_string())?;
-    let commands =
-        script.lines.iter().filter(|line| !line.command.to_string().starts_with("given"));
-    let printed: Vec<String> = commands.map(|line| line.command.to_string()).collect();
-    let again = parse(&printed.join("\n")).expect("the printed lines parse");
-    assert!(again.lines.iter().map(|line| line.command.to_string()).eq(printed));
+    let printed = print_commands(&script);
+    let again = parse(&format!("zablab script 2\n{printed}")).expect("the printed lines parse");
+    assert_eq!(print_commands(&again), printed);
     play(&script, true).map(|_| ()).map_err(|error| error.to_string())
 }
 

@@ -1,4 +1,4 @@
-// The messages between the web UI and the simulator worker: docs/reference/formats.md, section 3.
+// The messages between the web UI and the simulator worker: wasm/README.md.
 // Generated from the Rust sources. To regenerate:
 //   REWRITE=1 cargo test --profile ci --workspace --lib typescript
 
@@ -1220,6 +1220,10 @@ host: Host,
  * The receiver on a blocked link.
  */
 to: Host | null, 
+/**
+ * The blocked port of the host.
+ */
+port?: "quorum" | "election", 
 /**
  * The time of the repair.
  */
@@ -3426,7 +3430,11 @@ export type Issue = {
  */
 code: IssueCode, 
 /**
- * The values of the message's placeholders. `case` selects a more specific message.
+ * Selects among the messages of a code that has several, such as [`IssueCode::Rule`].
+ */
+variant?: string, 
+/**
+ * The values of the message's placeholders.
  */
 args: { [key in string]: string }, 
 /**
@@ -3437,7 +3445,7 @@ detail: string | null, };
 /**
  * The kind of an [`Issue`]. The page has a message for each, in `editor.json`.
  */
-export type IssueCode = "empty" | "too-large" | "too-many-lines" | "line-too-long" | "version" | "unknown-word" | "unknown-character" | "unclosed-string" | "expected-word" | "expected-end" | "expected-number" | "expected-duration" | "expected-string" | "expected-path" | "expected-zxid" | "incomplete" | "syntax" | "given-order" | "zero-tick" | "no-server" | "no-site" | "no-bug" | "initial-state" | "session-timeouts" | "not-established" | "timeout" | "no-message" | "cannot-run" | "short-wait" | "short-run" | "unmet-expectation" | "nothing-starts" | "no-voter" | "zero-counter" | "logs-in-script" | "epoch-below-log" | "site-name" | "zoo-cfg-value" | "zoo-cfg-invalid" | "zoo-cfg-unrecognized" | "zoo-cfg-too-many-servers" | "zoo-cfg-unknown-key" | "zoo-cfg-misspelled-key" | "zoo-cfg-renumbered" | "zoo-cfg-no-servers" | "zoo-cfg-dynamic" | "zoo-cfg-default-tick";
+export type IssueCode = "empty" | "too-large" | "too-many-lines" | "line-too-long" | "version" | "no-revision" | "zkcli-session" | "unknown-word" | "unknown-character" | "path-character" | "split-word" | "foreign-character" | "unclosed-string" | "expected-word" | "expected-end" | "expected-number" | "expected-duration" | "expected-string" | "expected-path" | "expected-zxid" | "expected-ballot" | "expected-size" | "expected-speed" | "bits-or-bytes" | "incomplete" | "syntax" | "given-order" | "zero-tick" | "no-server" | "no-site" | "no-bug" | "initial-state" | "rule" | "session-timeouts" | "not-established" | "timeout" | "no-message" | "cannot-run" | "no-effect" | "short-wait" | "short-run" | "unmet-expectation" | "nothing-starts" | "no-voter" | "no-weight" | "logs-in-script" | "logs-outdated" | "logs-shortened" | "log-order" | "log-range" | "log-gap" | "epoch-below-log" | "site-name" | "zoo-cfg-value" | "zoo-cfg-invalid" | "zoo-cfg-unrecognized" | "zoo-cfg-too-many-servers" | "zoo-cfg-unknown-key" | "zoo-cfg-misspelled-key" | "zoo-cfg-renumbered" | "zoo-cfg-no-servers" | "zoo-cfg-dynamic" | "zoo-cfg-default-tick" | "zoo-cfg-no-groups" | "zoo-cfg-grouped-servers" | "zoo-cfg-limit" | "zoo-cfg-character" | "zoo-cfg-letter-case" | "zoo-cfg-line-numbers" | "zoo-cfg-environment" | "zoo-cfg-image" | "zoo-cfg-image-defaults" | "zoo-cfg-unread" | "zoo-cfg-mounted" | "zoo-cfg-stray-option" | "zoo-cfg-conflict" | "zoo-cfg-no-value" | "zoo-cfg-foreign";
 
 /**
  * What a text contains.

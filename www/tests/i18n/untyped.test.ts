@@ -33,7 +33,9 @@ test("the editor's issues get their arguments wherever the simulator lists them"
   const kebabCase = (name: string): string => name.replace(/\B[A-Z]/g, "-$&").toLowerCase();
 
   // A code that is spread into an issue has a message for each variant instead.
-  const calls = [...source.matchAll(/(?<!\.\.)IssueCode::(\w+)\s*\.(?:with\(&\[(.*?)\]\)|because)/gs)];
+  const calls = [
+    ...source.matchAll(/(?<!\.\.)IssueCode::(\w+)\s*\.(?:with\(&\[(.*?)\]\)|because)/gs),
+  ];
   const defects = calls.flatMap(([, variant = "", args = ""]) => {
     const names = Array.from(args.matchAll(/\("(\w+)",/g), ([, name = ""]) => name);
     return unfilled(`issue.${kebabCase(variant)}`, names);

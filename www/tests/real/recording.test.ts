@@ -148,7 +148,7 @@ describe("a live recording", () => {
     lab.player.configure({ reducedMotion: true });
     const record = lab.recording?.record;
     lab.player.playFrom((record && lastWrite(record)) ?? 0);
-    expect(caption(lab)).toMatch(/^C\d calls (create|setData) \//);
+    expect(caption(lab)).toMatch(/^A calls (create|setData) \//);
     lab.player.playFrom(lastElection(lab.phases) ?? 0);
     expect([lab.backend.mode, lab.picture?.ensemble?.phase]).toEqual(["file", "leader-lost"]);
   });
@@ -285,7 +285,7 @@ describe("a saved recording", () => {
 
   test("without a fault opens at its last result, and plays from its start", async () => {
     const { lab } = await fromFile(bytes);
-    expect(caption(lab)).toMatch(/^C1/);
+    expect(caption(lab)).toMatch(/^A reads/);
     expect(lab.picture?.clients.map(({ state }) => state)).toEqual(["Connected"]);
     lab.player.toEnd();
     lab.player.toggle();

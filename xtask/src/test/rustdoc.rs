@@ -1,4 +1,4 @@
-//! Checks that the documentation of the two published libraries builds without warnings.
+//! Checks that the documentation of the core and the simulator builds without warnings.
 //!
 //! `cargo doc` would check every dependency again, whereas the doctests use the libraries that are
 //! already compiled. So `xtask` stands in for rustdoc in `cargo test --doc`, and generates the

@@ -29,7 +29,7 @@ pub(crate) fn why_undetectable(id: &str) -> Option<&'static str> {
 }
 
 fn definitions(bugs: Bugs) -> impl Iterator<Item = &'static Definition> {
-    Bugs::from(bugs).iter().map(Bug::definition)
+    bugs.iter().map(Bug::definition)
 }
 
 #[cfg(test)]

@@ -7,7 +7,6 @@ use std::time::Instant;
 use clap::Args;
 use serde_json::{Value, json};
 use zablab_core::injected_bugs::Bugs;
-use zablab_sim::Step;
 use zablab_sim::check::{self, Bounds, SearchResult};
 use zablab_sim::script::actions::ClientNames;
 
@@ -87,8 +86,7 @@ fn print_summary(bounds: &Bounds, search: &SearchResult, seconds: f64) {
     match failure {
         Some((failure, steps)) => {
             print_line!("\n{failure}\nafter these {} steps:", steps.len());
-            let steps: Vec<Step> = steps.iter().cloned().map(Step::from).collect();
-            print_steps(check::initial_world(bounds), &steps, &ClientNames::new(), steps.len());
+            print_steps(check::initial_world(bounds), steps, &ClientNames::new(), steps.len());
         }
         None if *whole => print_line!("search complete: no invariant violation within the bounds"),
         None => print_line!("state limit reached: no invariant violation found"),

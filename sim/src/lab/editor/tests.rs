@@ -206,7 +206,7 @@ fn a_script_without_a_revision_gets_a_warning_that_names_the_latest() {
     let scenario = edit("start all\n".to_owned(), None);
     let [found] = &scenario.diagnostics[..] else { panic!("{:?}", scenario.diagnostics) };
     assert!(!found.is_error);
-    assert_eq!((&*found.issue.args["case"], &*found.issue.args["latest"]), ("no-revision", "4"));
+    assert_eq!((found.issue.code, &*found.issue.args["latest"]), (IssueCode::NoRevision, "4"));
 
     for revision in 1..=4 {
         assert_eq!(edit(format!("given revision {revision}\nstart all\n"), None).diagnostics, []);

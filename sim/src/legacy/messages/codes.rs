@@ -1,5 +1,5 @@
-//! Recovers the code of a message from its text, for recordings and old scripts, which have only the
-//! text.
+//! Recovers the code of a message from its text, for recordings and old scripts, which have only
+//! the text.
 
 use zablab_core::reason::Reason;
 

@@ -42,8 +42,11 @@ use bands::FaultNames;
 use faults::PlannedFault;
 pub(crate) use faults::ServerFault;
 pub use question::Question;
-pub use result::{Band, Note, SweepPoint, SweepResult, Tone, Variables};
-pub(crate) use result::{DepartureRange, During, MovableFault, OfferedQuestion};
+pub(crate) use result::During;
+pub use result::{
+    Band, DepartureRange, MovableFault, Note, OfferedQuestion, SweepPoint, SweepResult, Tone,
+    Variables,
+};
 use series::{Draft, Series};
 pub use values::Measure;
 pub use variable_name::VariableName;

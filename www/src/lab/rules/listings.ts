@@ -21,7 +21,7 @@ export type Listing = {
 export const LISTINGS = {
   vote: {
     java: ["FastLeaderElection", "lookForLeader", 913],
-    rust: ["election/fast.rs", "on_vote"],
+    rust: ["election/fast.rs", "on_notification"],
     lines: [
       { id: "vote.start", depth: 0 },
       { id: "vote.looking", depth: 0 },

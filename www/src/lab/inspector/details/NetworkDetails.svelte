@@ -22,7 +22,8 @@
     const blocked = cuts.some((cut) => cut.from === from && cut.to === to);
     const effects = (faults?.lasting ?? []).flatMap(({ act, host, to: receiver, value }) => {
       if (host !== from || receiver !== to) return [];
-      if (act !== "Delay" && act !== "Jitter" && act !== "PacketLoss" && act !== "DuplicateAll") return [];
+      if (act !== "Delay" && act !== "Jitter" && act !== "PacketLoss" && act !== "DuplicateAll")
+        return [];
       return t(`inspector.link.${act}`, { time: formatDuration(value), percent: value });
     });
     return [t(blocked ? "inspector.link.blocked" : "inspector.link.open"), ...effects].join(" · ");
