@@ -16,6 +16,7 @@ use crate::injected_bugs::{Bugs, Safeguard};
 use crate::peer::Peer;
 use crate::process::{Effect, Input, Output, Process};
 use crate::request::clients::Refusal;
+use crate::request::session_passwords::SessionPasswords;
 use crate::server::history::History;
 use crate::server::{Context, Server};
 use crate::storage::{LogChunk, LogRequest, Recovered, RecoverySummary};
@@ -76,6 +77,11 @@ impl Endpoint {
     /// Without a key, or with an all-zero key, every SASL login fails.
     pub fn set_nonce_key(&mut self, key: [u8; 32]) {
         self.server.clients.set_nonce_key(key);
+    }
+
+    /// Sets how session passwords are computed. Must be called before [`Input::Start`].
+    pub fn set_session_passwords(&mut self, passwords: SessionPasswords) {
+        self.server.clients.passwords = passwords;
     }
 
     /// Sets the four-letter words that the driver allows. A disallowed word is passed to the driver
@@ -269,6 +275,7 @@ impl Endpoint {
         // A server that was paused must notice what has timed out before it handles anything.
         peer.detect_pause(ctx);
         peer.expire_overdue_sessions(ctx);
+        peer.check_contact(ctx);
         let resumed = handler(peer, streams, ctx).unwrap_or(seen);
 
         // Any input may have changed the configuration, closed connections or requested writes.

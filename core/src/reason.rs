@@ -43,6 +43,7 @@ reasons! {
     ClientAhead = "the client has seen a later zxid",
     SessionEnded = "the session has expired or was closed",
     NoLeader = "cannot validate the session without a leader",
+    NoContact = "cannot confirm the session without recent contact with a quorum",
     RequestTooLarge = "invalid frame length {}: the maximum is {} (see jute.maxbuffer)",
     // Halts and their causes.
     CounterExhausted = "the zxid counter of this epoch is exhausted",

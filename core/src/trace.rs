@@ -44,6 +44,8 @@ pub enum Event {
     NotificationDistrusted { from: ServerId, tag: Tag },
     /// A vote received as a datagram was acknowledged.
     NotificationAcked { to: ServerId, tag: Tag },
+    /// This empty voter supports no other candidate until `voters` take part in its round.
+    VotersAwaited { voters: Vec<ServerId> },
     /// The election ended with this vote.
     Elected { vote: Vote },
     /// The configuration of `peer` has other voters, groups or weights than this server's. This is
@@ -189,7 +191,7 @@ pub enum VoteOutcome {
     Kept(VoteReason),
     /// The vote is from a newer round, so this server joined that round and cleared its tally.
     JoinedRound,
-    /// The vote was recorded, to be counted at the end of the poll.
+    /// The vote was recorded, to be counted at the end of the poll or of an empty voter's wait.
     Noted,
     /// The vote is from an older round. It was answered but not counted.
     OlderRound,

@@ -38,6 +38,9 @@ pub struct ServerView {
     pub tally: Vec<TallyView>,
     /// The latest votes of servers that already lead or follow.
     pub out_of_election: Vec<TallyView>,
+    /// The voters for which this server waits because it is empty.
+    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
+    pub awaited_voters: Vec<ServerId>,
     /// The last zxid submitted to the log.
     pub last_logged: Zxid,
     /// The last durable zxid.

@@ -76,7 +76,9 @@ impl Server {
     }
 
     fn start_on(recovered: Recovered, zoo_cfg: &str, me: u32) -> (Server, Vec<Effect>) {
-        let config = ServerConfig::parse(zoo_cfg, Some(&me.to_string())).expect("valid zoo.cfg");
+        // `sim/tests/defaults.rs` tests the real server's defaults.
+        let zoo_cfg = format!("defaults=zookeeper\n{zoo_cfg}");
+        let config = ServerConfig::parse(&zoo_cfg, Some(&me.to_string())).expect("valid zoo.cfg");
         let endpoint = Endpoint::new(config.membership, config.core, recovered, 1);
         let now = Now { mono: MonoTime(0), wall: WallMs(1_000_000) };
         let mut server = Server {

@@ -28,6 +28,7 @@ const RULES: FeatureFlags = FeatureFlags {
     lone_voter: false,
     digest_alg: zablab_core::config::DigestAlg::SHA1,
     multi_address: false,
+    accepts_hashed_passwords: false,
 };
 
 fn vector(name: &str) -> PathBuf {

@@ -19,7 +19,8 @@ const UNMARKED: [&str; 5] = [
     "departures-in-tls-between-servers",
 ];
 /// The headings that describe no departure themselves.
-const OTHER_HEADINGS: [&str; 3] = [
+const OTHER_HEADINGS: [&str; 4] = [
+    "safer-defaults",
     "departures-that-avoid-a-bug-in-zookeeper",
     "departures-for-faulty-disks-pauses-and-special-settings",
     "departures-in-the-lab",

@@ -1,5 +1,6 @@
 //! Runs a few random schedules as a smoke test. `zablab-sim fuzz` runs many more.
 
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::{Bug, Bugs};
 use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams, FuzzReport, Kind};
@@ -8,7 +9,13 @@ use zablab_sim::lab::messages::{Payload, Request, Source};
 use zablab_sim::{fuzz, runs};
 
 fn plan(servers: u32, seed: u64) -> FuzzParams {
-    FuzzParams { servers, seed, bugs: Bugs::default(), faults: FaultSet::ALL }
+    FuzzParams {
+        servers,
+        seed,
+        bugs: Bugs::default(),
+        faults: FaultSet::ALL,
+        defaults: Defaults::ZooKeeper,
+    }
 }
 
 #[test]

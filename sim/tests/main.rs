@@ -6,6 +6,7 @@ mod check;
 mod corrected_runs;
 mod counterexamples;
 mod data_size;
+mod defaults;
 mod departures;
 mod electors;
 mod encodings;

@@ -7,6 +7,7 @@ use std::io::Write;
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams};
 use zablab_sim::lab::Lab;
@@ -368,8 +369,15 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
     let mut reported = 0;
     for (bug, seed) in [("M13", 1), ("M07", 1)] {
         let bugs: Bugs = bug.parse().expect("a bug");
-        let runs = (seed..)
-            .map(|seed| fuzz::run(FuzzParams { servers: 3, seed, bugs, faults: FaultSet::ALL }));
+        let runs = (seed..).map(|seed| {
+            fuzz::run(FuzzParams {
+                servers: 3,
+                seed,
+                bugs,
+                faults: FaultSet::ALL,
+                defaults: Defaults::ZooKeeper,
+            })
+        });
         let report = runs.take(200).find(|it| matches!(it.failure, Some(Failure::Broken(_))));
         let short = fuzz::shrink(&report.expect("the bug is found")).expect("it failed");
         let explanation =

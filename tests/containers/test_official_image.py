@@ -33,21 +33,20 @@ def test_an_ensemble_serves_and_is_healthy(name: str, image: str, tmp_path: Path
     assert [created_paths(port) for port in ports] == [["/kept"]] * 3
 
 
-def test_an_ensemble_that_mounts_only_data_starts_again(image: str, tmp_path: Path) -> None:
+def test_an_ensemble_that_mounts_only_data_keeps_its_writes(image: str, tmp_path: Path) -> None:
     project = start("3.5-only-data", image, tmp_path)
     ports = [2181, 2182, 2183]
     create(wait_for_leader(ports), "/before")
 
-    # One server recovers from the others.
     podman("rm", "--force", project.container("zoo1"))
     project.compose("up", "--detach")
     wait_for_leader(ports)
     assert created_paths(2181) == ["/before"]
-    assert "mount /datalog too" in run("podman", "logs", project.container("zoo1")).stderr
 
     project.compose("down")
     project.compose("up", "--detach")
-    create(wait_for_leader(ports), "/after")
+    wait_for_leader(ports)
+    assert [created_paths(port) for port in ports] == [["/before"]] * 3
     assert all("/after" in created_paths(port) for port in ports)
 
 

@@ -67,7 +67,7 @@ const READ_ONLY: [(&str, i64); 2] =
 const ALLOWED_MAX: usize = 20;
 
 /// The configuration of the servers that made the recordings.
-const COMMON_CFG: &str = "dataDir=/data\n\
+const COMMON_CFG: &str = "defaults=zookeeper\ndataDir=/data\n\
                     DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
 const STANDALONE_CFG: &str = "clientPort=2181\ntickTime=2000\nextendedTypesEnabled=true\n\
                      znode.container.checkIntervalMs=2000\n";

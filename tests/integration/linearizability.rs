@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use zablab_core::client::{CallError, CallId};
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::{Bug, Bugs};
 use zablab_core::types::{MonoTime, Path, SessionId};
 use zablab_core::wire::client::{
@@ -46,7 +47,13 @@ fn check_world(world: &World) -> Verdict {
 /// final reads were checked.
 fn check_schedule(seed: u64, bugs: Bugs, sync_quorum: bool) -> (Verdict, bool) {
     let servers = if seed.is_multiple_of(10) { 5 } else { 3 };
-    let plan = FuzzParams { servers, seed, bugs, faults: FAULTS.parse().expect("valid names") };
+    let plan = FuzzParams {
+        servers,
+        seed,
+        bugs,
+        faults: FAULTS.parse().expect("valid names"),
+        defaults: Defaults::ZooKeeper,
+    };
     let settings = [Given::SyncQuorum(sync_quorum)];
     let mut world = fuzz::run_with_requests(plan, &settings, |prng, calls, id| {
         let register = prng.below(REGISTERS);

@@ -30,7 +30,10 @@ fn console_prints_the_same_as_zablab_cli() {
 
 /// Returns the standard output and standard error of `zablab cli`, interleaved as on a terminal.
 fn real_output(input: &str) -> String {
-    let ensemble = Ensemble::configured(3, "extendedTypesEnabled=true\nenforceQuota=true\n");
+    let ensemble = Ensemble::configured(
+        3,
+        "defaults=zookeeper\nextendedTypesEnabled=true\nenforceQuota=true\n",
+    );
     let hosts = ensemble.all_hosts();
     let (mut reader, writer) = io::pipe().expect("cannot create a pipe");
     let mut child = Command::new(zablab())

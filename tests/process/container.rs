@@ -68,20 +68,41 @@ fn entrypoint_adds_a_client_port_only_if_the_server_has_none() {
     }
 }
 
-#[test]
-fn entrypoint_lets_a_server_start_without_logs_only_if_there_are_none() {
-    for (file, is_created) in [("snapshot.0", true), ("log.1", false)] {
-        let folder = TempDir::new();
-        for directory in ["version-2", "logs"] {
-            fs::create_dir(folder.path().join(directory)).expect("directory is writable");
-        }
-        fs::write(folder.path().join("version-2").join(file), "").expect("directory is writable");
+/// Runs the entrypoint with separate directories. Returns the `dataLogDir` of its `zoo.cfg`.
+fn chosen_log_dir(folder: &TempDir) -> String {
+    let mut cat = entry(folder, &["cat", "zoo.cfg"]);
+    cat.env("ZOO_DATA_DIR", folder.path().join("data")).env("ZOO_DATA_LOG_DIR", "logs");
+    let zoo_cfg = finish(cat, "", STARTUP_TIMEOUT);
+    let chosen = zoo_cfg.lines().find_map(|line| line.strip_prefix("dataLogDir="));
+    chosen.expect("a dataLogDir").replace(&format!("{}/", folder.path().display()), "")
+}
 
-        let mut start = entry(&folder, &["true"]);
-        start.env("ZOO_DATA_LOG_DIR", "logs");
-        finish(start, "", STARTUP_TIMEOUT);
-        assert_eq!(folder.path().join("logs/version-2").exists(), is_created, "{file}");
+#[test]
+fn entrypoint_keeps_new_logs_with_the_data_and_existing_logs_where_they_are() {
+    for (existing, expected) in [
+        (&[][..], "data/datalog"),
+        (&["data/version-2", "data/datalog/version-2"], "data/datalog"),
+        (&["data/version-2", "logs/version-2"], "logs"),
+        // The server refuses to start without its logs.
+        (&["data/version-2"], "logs"),
+    ] {
+        let folder = TempDir::new();
+        for directory in existing {
+            fs::create_dir_all(folder.path().join(directory)).expect("directory is writable");
+        }
+        assert_eq!(chosen_log_dir(&folder), expected, "{existing:?}");
+        let had_logs = existing.contains(&"logs/version-2");
+        assert_eq!(folder.path().join("logs/version-2").exists(), had_logs, "{existing:?}");
     }
+}
+
+#[test]
+fn entrypoint_leads_a_mounted_zoo_cfg_to_the_logs_in_the_data_volume() {
+    let folder = TempDir::new();
+    fs::write(folder.path().join("zoo.cfg"), "dataLogDir=logs\n").expect("directory is writable");
+    assert_eq!(chosen_log_dir(&folder), "logs");
+    let target = fs::read_link(folder.path().join("logs/version-2")).expect("a link");
+    assert_eq!(target, folder.path().join("data/datalog/version-2"));
 }
 
 #[test]
@@ -112,7 +133,7 @@ fn entrypoint_generates_same_files_as_official_image() {
         cat.envs(variables.iter().copied());
         finish(cat, "", STARTUP_TIMEOUT)
     };
-    let usual = "dataDir=.\ndataLogDir=.\ntickTime=2000\ninitLimit=5\nsyncLimit=2\n\
+    let usual = "dataDir=.\ndataLogDir=./datalog\ntickTime=2000\ninitLimit=5\nsyncLimit=2\n\
         autopurge.snapRetainCount=3\nautopurge.purgeInterval=0\nmaxClientCnxns=60\n\
         standaloneEnabled=true\nadmin.enableServer=true\nserver.1=localhost:2888:3888;2181\n1\n";
     let all = [
@@ -129,7 +150,7 @@ fn entrypoint_generates_same_files_as_official_image() {
         ("ZOO_CFG_EXTRA", "a=b c=d"),
         ("ZOO_MY_ID", "2"),
     ];
-    let changed = "dataDir=.\ndataLogDir=.\ntickTime=500\ninitLimit=10\nsyncLimit=4\n\
+    let changed = "dataDir=.\ndataLogDir=./datalog\ntickTime=500\ninitLimit=10\nsyncLimit=4\n\
         autopurge.snapRetainCount=7\nautopurge.purgeInterval=1\nmaxClientCnxns=0\n\
         standaloneEnabled=false\nadmin.enableServer=false\nserver.1=a:1:2;3\n\
         server.2=[::1]:1:2;3\n4lw.commands.whitelist=ruok, *\na=b\nc=d\n2\n";

@@ -10,6 +10,7 @@ mod configuration;
 mod console;
 mod container;
 mod control;
+mod defaults;
 mod descriptor_limits;
 mod directories;
 mod disk_faults;

@@ -136,7 +136,7 @@ fn failed_command_leaves_only_its_recording() {
     let (code, _, stderr) =
         run(&tmp, &["--save-if-failed", "failed.zrec", "--", "sh", "-c", script]);
     assert_eq!(code, Some(7), "{stderr}");
-    assert!(stderr.contains("failed.zrec") && stderr.contains("credentials"), "{stderr}");
+    assert!(stderr.contains("failed.zrec") && stderr.contains("all data"), "{stderr}");
     assert!(stderr.contains("The rule 'lose-reply create /a' hit A's create /a."), "{stderr}");
     assert!(stderr.contains("create /a -> /a (the client never gets this reply)"), "{stderr}");
     assert_eq!(files(&tmp), ["failed.zrec"]);
@@ -150,15 +150,15 @@ fn failed_command_leaves_only_its_recording() {
 }
 
 #[test]
-fn unfired_rule_is_reported_and_fails_the_run_on_request() {
+fn unfired_rule_is_reported_and_fails_the_run_unless_allowed() {
     let warning = "the rule 'lose-reply create /typo' never fired: no request matched";
     let add = "zablab fault lose-reply create /typo";
     let fire = format!(r#"{add}; ! zablab cli --server "$ZABLAB_SERVERS" create /typo"#);
     for (options, script, expected_code, is_reported) in [
-        (&[][..], add, 0, true),
-        (&["--fail-on-unfired"], add, 1, true),
-        (&["--fail-on-unfired"], &format!("{add}; exit 7"), 7, true),
-        (&["--fail-on-unfired"], &fire, 0, false),
+        (&[][..], add, 1, true),
+        (&["--allow-unfired"], add, 0, true),
+        (&[], &format!("{add}; exit 7"), 7, true),
+        (&[], &fire, 0, false),
     ] {
         let arguments = [options, &["--", "sh", "-c", script]].concat();
         let (code, _, stderr) = run(&TempDir::new(), &arguments);
@@ -173,7 +173,7 @@ fn unfired_rule_is_reported_and_fails_the_run_on_request() {
 #[test]
 fn failure_by_an_unfired_rule_keeps_its_recording() {
     let tmp = TempDir::new();
-    let options = ["--fail-on-unfired", "--save-if-failed", "failed.zrec"];
+    let options = ["--save-if-failed", "failed.zrec"];
     let command = ["--", "zablab", "fault", "lose-reply create /typo"];
     let (code, _, stderr) = run(&tmp, &[&options[..], &command].concat());
     assert_eq!(code, Some(1), "{stderr}");
@@ -189,7 +189,8 @@ fn invalid_invocation_names_the_cause() {
         (&["--"], 2, "expected a command after `--`"),
         (&["--save-if-failed", "a.zrec"], 2, "COMMAND"),
         (&["--save-if-failed", "missing/a.zrec", "--", "true"], 2, "missing/a.zrec"),
-        (&["--fail-on-unfired"], 2, "COMMAND"),
+        (&["--allow-unfired"], 2, "COMMAND"),
+        (&["--set", "syncLimit=soon"], 2, "syncLimit=soon: expected"),
         (&["--tick-time", "fast"], 2, "expected a duration"),
         (&["--data", "kept"], 2, "cannot be used with"),
         (&["--env", "ZK={servers}"], 2, "COMMAND"),

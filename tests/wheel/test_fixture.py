@@ -140,7 +140,7 @@ def test_interrupted_run_leaves_no_servers(user: User, name: str) -> None:
 
 def test_no_fault_outlives_its_test_under_up(user: User) -> None:
     user.write("test_faults.py", LEAVES_FAULTS)
-    user.run("zablab", "up", "--temporary", "--fail-on-unfired", "--", "pytest", "-n", "2")
+    user.run("zablab", "up", "--temporary", "--", "pytest", "-n", "2")
 
 
 def test_temporary_ensemble_is_that_of_explore(user: User) -> None:

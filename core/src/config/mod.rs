@@ -10,6 +10,7 @@ mod client;
 mod client_port;
 mod data_config;
 mod data_dir;
+pub(crate) mod defaults;
 mod digest_alg;
 pub mod dynamic;
 pub mod encoding;
@@ -39,6 +40,7 @@ pub use admin::{AdminServer, Https, Monitoring};
 pub use client::{ClientConfig, ClientTls};
 pub use data_config::DataConfig;
 pub(crate) use data_dir::PurgeConfig;
+pub use defaults::{Defaults, Precautions};
 pub use digest_alg::DigestAlg;
 pub(crate) use ensemble::EntryError;
 pub(crate) use jaas::JaasSettings;
@@ -153,10 +155,8 @@ pub struct Config {
     pub history_part: u64,
     /// How to sync a learner whose history diverges from the leader's within the committed log.
     pub cross_epoch: CrossEpochSync,
-    /// Whether the leader confirms its leadership with a quorum before answering a sync
-    /// (`sync.quorum`, a Zablab extension). Otherwise a deposed leader may still answer, as in
-    /// ZooKeeper (ZOOKEEPER-1675).
-    pub sync_quorum: bool,
+    /// The rules that are safer than ZooKeeper's.
+    pub precautions: Precautions,
     /// The protocol fixes to apply. Only simulations use an earlier revision than the latest.
     pub revision: Revision,
     /// The limits on outstanding requests and on the batches of the log.
@@ -201,6 +201,9 @@ pub struct FeatureFlags {
     pub lone_voter: bool,
     /// Whether a server may have several addresses (`multiAddress.enabled`).
     pub multi_address: bool,
+    /// Whether `addauth digest` accepts the hash that a recording has in place of a password. Only
+    /// replays set this.
+    pub accepts_hashed_passwords: bool,
 }
 
 /// Settings for local and read-only sessions. Must be the same on all servers.
@@ -311,7 +314,7 @@ impl Default for Config {
             log_diff_percent: limits::LOG_DIFF_PERCENT,
             history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::default(),
-            sync_quorum: false,
+            precautions: Precautions::default(),
             revision: Revision::LATEST,
             load: LoadControl::default(),
             election: ElectionAlg::default(),
@@ -326,6 +329,12 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Lets this server vote at once although it is empty, as the operator has asked for.
+    pub fn allow_empty_vote(&mut self) {
+        self.autocreate = true;
+        self.precautions.waits_if_empty = false;
+    }
+
     /// Returns `initLimit` in milliseconds.
     #[inline]
     pub fn init_limit_ms(&self) -> u64 {
@@ -348,6 +357,13 @@ impl Config {
     /// leader extends session timeouts by this much.
     pub(crate) fn touch_delay_ms(&self) -> u64 {
         u64::from(self.tick_time_ms / 8).max(1)
+    }
+
+    /// Returns how long a server without contact confirms a session, in milliseconds. It is at
+    /// least a tick, because a healthy leader may be silent for half of one.
+    pub(crate) fn silence_limit_ms(&self, session_timeout_ms: i32) -> u64 {
+        let timeout_ms = u64::try_from(session_timeout_ms).unwrap_or(0);
+        (timeout_ms * 2 / 3).max(self.tick_time_ms.into())
     }
 
     /// Returns the interval between leader pings, in milliseconds. Always at least 1.

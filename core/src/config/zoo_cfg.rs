@@ -17,8 +17,8 @@ use super::sockets::check_addresses;
 use super::table::JAAS_FILE;
 use super::{
     Config, ConfigError, ConfigLoadError, CrossEpochSync, DynamicConfig, ElectionAlg, Ensemble,
-    FeatureFlags, HostPort, LoadControl, Membership, PeerRole, PlainPort, ReaperConfig, Revision,
-    ServerConfig, ServerEntry, SessionConfig, Sources, dynamic,
+    FeatureFlags, HostPort, LoadControl, Membership, PeerRole, PlainPort, Precautions,
+    ReaperConfig, Revision, ServerConfig, ServerEntry, SessionConfig, Sources, dynamic,
 };
 use crate::limits;
 use crate::types::ServerId;
@@ -332,11 +332,11 @@ impl ConfigReader {
             ));
         }
 
+        let names_autocreate = self.properties.contains_key("db.autocreate");
         let autocreate = self.read_boolean("db.autocreate", true)?;
         let log_diff_percent = self.log_diff_percent()?;
         let cross_epoch = self.read_cross_epoch_sync()?;
-        let sync_quorum = self.sync_quorum()?;
-        Ok(Config {
+        let mut config = Config {
             tick_time_ms: narrow_integer(tick_time_ms),
             init_limit,
             sync_limit,
@@ -353,7 +353,7 @@ impl ConfigReader {
             log_diff_percent,
             history_part: limits::HISTORY_CHUNK_BYTES,
             cross_epoch,
-            sync_quorum,
+            precautions: Precautions::default(),
             revision: Revision::LATEST,
             load: LoadControl::Limited(self.load_limits()?),
             election: ElectionAlg::Fast,
@@ -363,7 +363,13 @@ impl ConfigReader {
             ensemble_names: self.ensemble_names(),
             auth: self.auth_config()?,
             reaper: self.reaper_config()?,
-        })
+        };
+
+        self.read_precautions(&mut config)?;
+        if names_autocreate && autocreate {
+            config.allow_empty_vote();
+        }
+        Ok(config)
     }
 
     /// Reads `snapshotSizeFactor` as a percentage. A negative value disables DIFF from the log, and
@@ -397,10 +403,10 @@ impl ConfigReader {
             names_x509: self.take_provider(X509_PROVIDER),
             extended_types: self.read_boolean("extendedTypesEnabled", false)?,
             skip_acl: self.skips_acl(),
-            enforce_quota: self.read_boolean("enforceQuota", false)?,
             reconfig: self.read_boolean("reconfigEnabled", false)?,
             lone_voter: !self.read_boolean("standaloneEnabled", true)?,
             multi_address: self.read_boolean("multiAddress.enabled", false)?,
+            ..FeatureFlags::default()
         })
     }
 
@@ -432,16 +438,6 @@ impl ConfigReader {
             "snap" => Ok(CrossEpochSync::Snap),
             "trunc_diff" => Ok(CrossEpochSync::TruncDiff),
             _ => Err(property.invalid_value("snap or trunc_diff")),
-        }
-    }
-
-    /// Reads `sync.quorum`, a Zablab extension.
-    fn sync_quorum(&mut self) -> Result<bool, ConfigError> {
-        let Some(property) = self.take("sync.quorum") else { return Ok(false) };
-        match property.value.as_str() {
-            "on" => Ok(true),
-            "off" => Ok(false),
-            _ => Err(property.invalid_value("on or off")),
         }
     }
 
@@ -595,7 +591,10 @@ pub(super) mod tests {
 
         let classic = parse("dataDir=/d\nclientPort=1\nsync.cross_epoch=trunc_diff", None);
         assert_eq!(classic.core.cross_epoch, CrossEpochSync::TruncDiff);
-        assert_eq!(config.core.features, FeatureFlags::default());
+        assert_eq!(
+            config.core.features,
+            FeatureFlags { enforce_quota: true, ..FeatureFlags::default() }
+        );
 
         let extended = "dataDir=/d\nclientPort=1\nzookeeper.extendedTypesEnabled=true";
         assert!(parse(extended, None).core.features.extended_types);
@@ -642,9 +641,6 @@ pub(super) mod tests {
             (access.features.skip_acl, access.super_digest.as_deref()),
             (true, Some("super:x="))
         );
-
-        assert!(!config.core.sync_quorum);
-        assert!(parse("dataDir=/d\nclientPort=1\nsync.quorum=on", None).core.sync_quorum);
 
         let all = parse("dataDir=/d\nclientPort=1\n4lw.commands.whitelist=*", None);
         assert_eq!(all.four_letter_whitelist, Whitelist::All);

@@ -17,6 +17,7 @@
 //! change. Source: ZooKeeper's `FastLeaderElection.lookForLeader`. For votes from servers that
 //! already lead or follow, see ZOOKEEPER-1732, 1805 and 1818.
 
+mod empty_voter;
 mod old_revisions;
 
 use alloc::vec::Vec;
@@ -49,6 +50,8 @@ pub struct FastElection {
     votes: Votes,
     /// How long to wait for a notification before resending the proposal (`notTimeout`).
     interval_ms: u64,
+    /// Whether the rule of `empty_voter` applies. Never with ZooKeeper's defaults.
+    waits_for_all: bool,
 }
 
 impl FastElection {
@@ -63,7 +66,7 @@ impl FastElection {
     ) -> FastElection {
         let interval_ms = NOTIFICATION_INTERVAL_MIN_MS;
         let votes = Votes::start(own, now.plus_ms(interval_ms), out);
-        FastElection { me, quorums, own, votes, interval_ms }
+        FastElection { me, quorums, own, votes, interval_ms, waits_for_all: false }
     }
 
     /// Processes a notification from `from`, which may be this server.
@@ -78,6 +81,10 @@ impl FastElection {
         let mut ctx = VoteContext { bugs, now, effects: Vec::new(), out };
         let PeerVote { state, vote } = ballot;
 
+        if self.waits_for_all && self.quorums.is_voter(from) {
+            self.replace_vote(&ctx, from, ballot);
+        }
+
         // Only a voter counts toward a quorum, and only a voter can lead.
         if !self.quorums.is_voter(from) || !self.quorums.is_voter(vote.leader) {
             return ctx.finish(from, ballot, VoteOutcome::NotVoter);
@@ -88,6 +95,7 @@ impl FastElection {
         self.restart_timer(&mut ctx, &vote);
 
         let outcome = match state {
+            _ if self.is_for_lost_history(&vote) => VoteOutcome::Ignored,
             PeerState::Looking => self.on_looking_vote(&mut ctx, from, vote),
             // The wait continues, so this vote is no better than the proposal.
             PeerState::Following | PeerState::Leading if self.is_finalizing() => {
@@ -126,6 +134,9 @@ impl FastElection {
         }
 
         let outcome = self.count_vote(ctx, from, vote);
+        if self.waits_for_all {
+            self.adopt_if_all_are_heard(ctx);
+        }
         self.start_finalize_wait_if_quorum(ctx);
         outcome
     }
@@ -136,6 +147,8 @@ impl FastElection {
         let outcome = if vote.election_epoch > self.round() {
             self.join_round(ctx, vote);
             VoteOutcome::JoinedRound
+        } else if order.is_gt() && self.waits_for_all {
+            VoteOutcome::Noted
         } else if order.is_gt() {
             self.votes.propose(ctx, vote, reason);
             VoteOutcome::Adopted(reason)
@@ -156,7 +169,7 @@ impl FastElection {
         // A vote adopted in the old round is discarded too, since its candidate may have failed.
         // `vote` therefore competes with this server's initial vote.
         let (order, _) = self.compare(ctx.bugs, &vote, &self.own);
-        let best = if order.is_gt() { vote } else { self.own };
+        let best = if order.is_gt() && !self.waits_for_all { vote } else { self.own };
         self.votes.propose(ctx, best, VoteReason::Round);
     }
 
@@ -165,6 +178,9 @@ impl FastElection {
     fn start_finalize_wait_if_quorum(&mut self, ctx: &mut VoteContext) {
         let voters = self.agreeing_voters();
         if !self.quorums.is_quorum(ctx.bugs, voters.iter().copied()) {
+            return;
+        }
+        if !self.may_support(ctx.bugs, &self.votes.proposal) {
             return;
         }
         if ctx.bugs.has(Bug::NoFinalizeWait) {
@@ -193,10 +209,14 @@ impl FastElection {
         // The quorum can form in two ways:
         // - The sender has just finished this round, and servers that are still LOOKING count too.
         // - This server is late, and a quorum already leads or follows.
-        let won_this_round =
-            is_this_round && self.can_join(ctx.bugs, &self.votes.received, &ballot);
+        let won_this_round = is_this_round
+            && self.may_support(ctx.bugs, &ballot.vote)
+            && self.can_join(ctx.bugs, &self.votes.received, &ballot);
         if won_this_round || self.can_join(ctx.bugs, &self.votes.out_of_election, &ballot) {
             self.votes.elect(ctx, ballot.vote);
+        } else if self.waits_for_all {
+            self.adopt_if_all_are_heard(ctx);
+            self.start_finalize_wait_if_quorum(ctx);
         }
         VoteOutcome::OutOfElection
     }

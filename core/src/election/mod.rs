@@ -12,6 +12,7 @@
 //! | Adopt a better vote | `fast.rs` | `count_vote` |
 //! | End the election | `fast.rs` | `start_finalize_wait_if_quorum`, `restart_timer`, `on_timer` |
 //! | Join an established leader | `fast.rs` | `on_established_vote`, `can_join` |
+//! | Wait for all voters while empty | `fast/empty_voter.rs` | `may_support` |
 
 pub(crate) mod auth_fast;
 mod bugs;

@@ -84,6 +84,10 @@ impl Peer {
             return learner.revalidate(ctx, request);
         }
 
+        if !self.can_confirm_session(ctx, request.timeout_ms) {
+            return ctx.clients.refuse_revalidation(request.session, ctx.out);
+        }
+
         let Some(sessions) = self.session_tracker() else { return };
         let owner = SessionOwner { server: ctx.members.me(), via: None };
         let valid = sessions.revalidate(request, owner, ctx.now.mono);

@@ -102,6 +102,7 @@ impl Peer {
         ballot: PeerVote,
     ) -> Vec<ElectionEffect> {
         let now = ctx.now.mono;
+        self.notice_history(ctx, &ballot.vote);
         match &mut self.role {
             RoleState::Looking(Election::Fast(election)) => {
                 // A server that may have lost its data does not vote, because it may have forgotten
@@ -195,10 +196,14 @@ impl Peer {
                 ElectionEffect::SendTo(sid) => self.notify(ctx, sid, proposal),
                 // No quorum has agreed in time. If no peer has even received the vote, connections
                 // are missing and resending it would not help.
-                ElectionEffect::Nudge if self.has_delivered() => {
-                    effects.push_front(ElectionEffect::SendToAll)
+                ElectionEffect::Nudge => {
+                    self.report_awaited_voters(ctx);
+                    if self.has_delivered() {
+                        effects.push_front(ElectionEffect::SendToAll);
+                    } else {
+                        self.connect_all(ctx);
+                    }
                 }
-                ElectionEffect::Nudge => self.connect_all(ctx),
                 ElectionEffect::Poll { whom, xid } => {
                     let bytes = PollMessage::Ask { xid }.encode();
                     ctx.push(Effect::Datagram { to: whom, bytes });
@@ -242,7 +247,7 @@ impl Peer {
             election_epoch: self.round,
             peer_epoch: ctx.store.epochs().current,
         };
-        self.lead_or_follow(ctx, vote);
+        self.lead_or_follow(ctx, vote, ctx.effective_role());
     }
 
     /// Ends the election, whose result is `vote`.
@@ -257,18 +262,32 @@ impl Peer {
         self.end_read_only(ctx);
         ctx.milestone(Event::Elected { vote });
         self.round = vote.election_epoch;
-        self.lead_or_follow(ctx, vote);
+        if ctx.protects_standalone_data() && vote.zxid != ctx.store.last_zxid() {
+            return self.keep_standalone_data(ctx, vote.leader);
+        }
+        self.lead_or_follow(ctx, vote, self.role_under(ctx, &vote));
+    }
+
+    /// Returns the role in which this server joins the leader in `vote`. An empty voter that may
+    /// not support that leader first synchronizes as an observer.
+    fn role_under(&self, ctx: &Context, vote: &Vote) -> PeerRole {
+        match &self.role {
+            RoleState::Looking(Election::Fast(it)) if !it.may_support(ctx.store.bugs, vote) => {
+                PeerRole::Observer
+            }
+            _ => ctx.effective_role(),
+        }
     }
 
     /// Starts leading, or learning from the leader in `vote`. Either role begins with discovery.
-    fn lead_or_follow(&mut self, ctx: &mut Context, vote: Vote) {
+    fn lead_or_follow(&mut self, ctx: &mut Context, vote: Vote, role: PeerRole) {
         *ctx.vote = Some(vote);
         if vote.leader == ctx.members.me() {
             // Unlike `enter_role`, this reports the role before the events of `Leader::start`.
             ctx.milestone(Event::RoleChanged { role: Role::Leading, leader: Some(vote.leader) });
             self.role = RoleState::Leading(Leader::start(ctx));
         } else {
-            let learner = Learner::start(ctx, vote.leader);
+            let learner = Learner::start(ctx, vote.leader, role);
             self.enter_role(ctx, RoleState::Learning(Box::new(learner)));
         }
     }

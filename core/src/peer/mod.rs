@@ -11,14 +11,17 @@
 
 mod bugs;
 mod clients;
+mod contact;
 mod disk_timeout;
 mod election;
 mod election_port;
+mod empty_voter;
 mod inspect;
 mod old_revisions;
 mod pause;
 mod quorum_port;
 mod read_only;
+mod standalone_data;
 
 use alloc::boxed::Box;
 use alloc::collections::VecDeque;
@@ -56,6 +59,8 @@ pub struct Peer {
     queued_votes: VecDeque<(ServerId, PeerVote)>,
     /// The time of the most recent input.
     last_input_at: MonoTime,
+    /// When the leader or a quorum was last heard from. It may be half a tick out of date.
+    last_contact: MonoTime,
     /// The end of the last pause.
     resumption: Resumption,
     /// How long this server has been waiting for its disk.
@@ -96,6 +101,7 @@ impl Peer {
             read_only_at: None,
             queued_votes: VecDeque::new(),
             last_input_at: MonoTime(0),
+            last_contact: MonoTime(0),
             resumption: Resumption::default(),
             disk_waits: DiskWaits::default(),
         }
@@ -147,6 +153,7 @@ impl Peer {
             && !self.is_leaving_role()
         {
             learner.record_unreached_leader(ctx, why);
+            learner.back_off_if_refused(ctx, why);
         }
 
         let role_left = Event::RoleLeft { role: self.role(), why };
@@ -220,8 +227,13 @@ impl Peer {
         let in_role = self.resumption.exit_deadline().or_else(|| {
             earlier(self.role_deadline(config), self.disk_waits.apply_deadline(config))
         });
-        let deadlines =
-            [in_role, self.transport.deadline(), self.read_only_at, server.clients.deadline()];
+        let deadlines = [
+            in_role,
+            self.transport.deadline(),
+            self.read_only_at,
+            server.clients.deadline(),
+            self.contact_deadline(server),
+        ];
         deadlines.into_iter().fold(None, earlier)
     }
 

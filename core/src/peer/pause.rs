@@ -48,6 +48,7 @@ impl Peer {
             }
             return;
         }
+        self.exclude_pause_from_sessions(ctx, paused_ms);
         if self.may_have_waiting_input(ctx, paused_ms) {
             self.resumption.reads_until = ctx.now.mono.plus_ms(WAITING_INPUT_MS);
         }
@@ -59,6 +60,22 @@ impl Peer {
             return self.on_pause_before_revision_4(ctx);
         }
         self.on_input_gap(ctx, paused_ms);
+    }
+
+    /// Postpones the expiry of all sessions by the time since the last input, if a late timer shows
+    /// that this server has not run. It could not hear of their clients meanwhile.
+    fn exclude_pause_from_sessions(&mut self, ctx: &Context, gap_ms: u64) {
+        // With a very short tick, every timer would otherwise count as late.
+        let slack_ms = timer_slack_ms(ctx).max(WAITING_INPUT_MS);
+        if !ctx.config.precautions.requires_contact || gap_ms <= slack_ms {
+            return;
+        }
+        let is_late = |timer: MonoTime| ctx.now.mono > timer.plus_ms(slack_ms);
+        if self.role_deadline(ctx.config).is_some_and(is_late)
+            && let Some(sessions) = self.session_tracker()
+        {
+            sessions.postpone(gap_ms);
+        }
     }
 
     /// Expires the sessions that timed out during a pause. Must be called before every input, which

@@ -52,6 +52,11 @@ impl Peer {
         let outcome = if let RoleState::Leading(leader) = &mut self.role {
             leader.on_packet(ctx, conn, packet)
         } else if let Some(learner) = self.learner_for_connection(conn) {
+            let replaces_data = matches!(packet.kind, PacketKind::Trunc | PacketKind::Snap);
+            if replaces_data && ctx.protects_standalone_data() {
+                let leader = learner.leader();
+                return self.keep_standalone_data(ctx, leader);
+            }
             learner.on_packet(ctx, packet)
         } else {
             return;

@@ -24,7 +24,8 @@ use bytes::Bytes;
 pub use check::Check;
 pub use reader::{Reader, RecordingError};
 
-use crate::config::{ConfigError, LoadLimits, Revision, ServerConfig};
+use crate::config::defaults::setting_lines;
+use crate::config::{Config, ConfigError, Defaults, Revision, ServerConfig};
 use crate::process::Input;
 use crate::storage::FileId;
 use crate::types::{ConnId, Now, ServerId, WriteSeq, Xid};
@@ -119,7 +120,7 @@ pub struct Start {
     pub pid: u32,
     /// The seed of the server's random numbers.
     pub seed: u64,
-    /// The `zoo.cfg` that the process read; see [`server_config`] and [`has_load_limits`].
+    /// The `zoo.cfg` that the process read; see [`recorded_zoo_cfg`] and [`server_config`].
     pub zoo_cfg: String,
     /// The data files before recovery repaired them. Logs lack their preallocated zeros.
     pub files: Vec<(FileId, Bytes)>,
@@ -225,14 +226,27 @@ pub fn server_config(
     server: ServerId,
     revision: Revision,
 ) -> Result<ServerConfig, ConfigError> {
-    let mut config = ServerConfig::parse(zoo_cfg, Some(&server.to_string()))?;
+    let mut config = ServerConfig::parse(&replayed_zoo_cfg(zoo_cfg), Some(&server.to_string()))?;
     config.core.revision = revision;
     Ok(config)
 }
 
-/// Returns the [`Start::zoo_cfg`] of a server that has read `zoo_cfg` and applies `limits`.
-pub fn with_load_limits(zoo_cfg: &str, limits: LoadLimits) -> String {
-    format!("{zoo_cfg}{LOAD_LIMITS_HEADING}{}", limits.to_lines())
+/// Returns the [`Start::zoo_cfg`] of a server that has read `zoo_cfg` and applies `config`: the text
+/// without passwords, and then the values whose defaults depend on the release.
+pub fn recorded_zoo_cfg(zoo_cfg: &str, config: &Config) -> String {
+    let has_password = |line: &str| {
+        let key = line.split_once('=').map_or(line, |(key, _)| key);
+        key.to_ascii_lowercase().contains("password")
+    };
+    let text: String = zoo_cfg.split_inclusive('\n').filter(|line| !has_password(line)).collect();
+    let limits = config.load.limits().unwrap_or_default().to_lines();
+    format!("{text}{LOAD_LIMITS_HEADING}{limits}# Effective settings\n{}", setting_lines(config))
+}
+
+/// Returns the text from which a replay reads a [`Start::zoo_cfg`]. Releases up to 0.6.0 had
+/// ZooKeeper's defaults, and did not record them.
+pub fn replayed_zoo_cfg(zoo_cfg: &str) -> String {
+    Defaults::ZooKeeper.to_line() + zoo_cfg
 }
 
 /// Returns whether a recorded server applied the load limits of its [`Start::zoo_cfg`]. Releases up

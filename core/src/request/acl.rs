@@ -133,7 +133,10 @@ pub fn authenticate(
         "ip" => Some(Vec::new()), // the connection already has its IP identity
         "digest" if !features.without_digest => {
             let secret = decode_as_java(request.auth.as_deref()?);
-            let id = digest_id_with(features.digest_alg, &secret);
+            let id = match secret.split_once(HASHED) {
+                Some((user, hash)) if features.accepts_hashed_passwords => format!("{user}:{hash}"),
+                _ => digest_id_with(features.digest_alg, &secret),
+            };
             let is_super = super_digest == Some(&*id);
             let mut proved = Vec::from([Id { scheme: "digest".into(), id: id.into() }]);
             if is_super {
@@ -143,6 +146,15 @@ pub fn authenticate(
         }
         _ => None,
     }
+}
+
+/// Separates the user from the hash in credentials that [`hash_password`] has made.
+const HASHED: &str = ":{hashed}";
+
+/// Replaces the password in `user:password` by its hash. The result proves the same identity, but
+/// only with [`FeatureFlags::accepts_hashed_passwords`].
+pub fn hash_password(credentials: &[u8], alg: DigestAlg) -> String {
+    digest_id_with(alg, &decode_as_java(credentials)).replacen(':', HASHED, 1)
 }
 
 /// Decodes UTF-8 with U+FFFD for invalid bytes. Unlike Rust, Java replaces an encoded surrogate,

@@ -11,6 +11,7 @@ mod abandoned;
 mod auth;
 mod backpressure;
 mod bugs;
+mod contact;
 mod deferred;
 mod event_batch;
 mod handshake;
@@ -41,7 +42,7 @@ pub use self::refusals::{Refusal, RefusalCause};
 pub(crate) use self::stall::Stall;
 use self::turns::{Load, Turns};
 use crate::config::{
-    AuthConfig, Config, FeatureFlags, LoadControl, Membership, Revision, SessionConfig,
+    AuthConfig, Config, FeatureFlags, LoadControl, Membership, Precautions, Revision, SessionConfig,
 };
 use crate::conn_map::ConnMap;
 use crate::process::{Effect, Output};
@@ -49,6 +50,7 @@ use crate::reason::Reason;
 use crate::request::Request;
 use crate::request::acl::{AclChecker, initial_identities};
 use crate::request::sasl::Exchange;
+use crate::request::session_passwords::SessionPasswords;
 use crate::request::sessions::SessionTracker;
 use crate::sorted::{SortedMap, SortedSet};
 use crate::tree::watch::WatchTable;
@@ -113,6 +115,8 @@ pub struct Clients {
     max_per_address: u32,
     features: FeatureFlags,
     sessions: SessionConfig,
+    precautions: Precautions,
+    pub(crate) passwords: SessionPasswords,
     super_digest: Option<String>,
     auth_config: AuthConfig,
     ensemble_names: Option<SortedSet<String>>,
@@ -130,6 +134,8 @@ pub struct Clients {
     abandoned: AbandonedRequests,
     /// The connections of closed sessions that still have deferred output, and when each times out.
     closing: SortedMap<ConnId, MonoTime>,
+    /// No open global session has a shorter timeout, in milliseconds; see `contact`.
+    shortest_timeout_ms: Option<i32>,
     /// The local sessions, which only this server knows.
     local: SessionTracker,
     watches: WatchTable,
@@ -173,6 +179,8 @@ struct Connection {
     backpressure: Backpressure,
     /// Whether this server has expired the session, whose closeSession is not applied yet.
     is_expired: bool,
+    /// Whether a sync must precede the next write; see `abandoned`.
+    needs_sync: bool,
     /// Whether the connection is in the queue of [`Turns`].
     awaits_turn: bool,
     /// The rank of the connection's next request, while that is a large write that waits.
@@ -262,6 +270,8 @@ impl Clients {
                 local: config.sessions.local && membership.ensemble.is_some(),
                 ..config.sessions
             },
+            precautions: config.precautions,
+            passwords: SessionPasswords::Public,
             super_digest: config.super_digest.clone(),
             auth_config: config.auth.clone(),
             ensemble_names: config.ensemble_names.clone(),
@@ -274,6 +284,7 @@ impl Clients {
             revalidating: SortedMap::new(),
             abandoned: AbandonedRequests::default(),
             closing: SortedMap::new(),
+            shortest_timeout_ms: None,
             local: SessionTracker::new(config.tick_time_ms, iter::empty(), MonoTime(0)),
             watches: WatchTable::default(),
             outstanding: 0,
@@ -313,6 +324,7 @@ impl Clients {
         self.revalidating.clear();
         self.abandoned = AbandonedRequests::default();
         self.closing.clear();
+        self.shortest_timeout_ms = None;
         self.watches = WatchTable::default();
         self.outstanding = 0;
         self.turns.clear();
@@ -370,6 +382,7 @@ impl Clients {
             deferred: DeferredOutput::default(),
             backpressure: Backpressure::new(old_revisions::connection_limit(self.load)),
             is_expired: false,
+            needs_sync: false,
             awaits_turn: false,
             large_write: None,
             recent_bytes: RecentBytes::default(),

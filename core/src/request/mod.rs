@@ -15,6 +15,7 @@ pub mod read;
 pub mod reaper;
 pub mod reconfig;
 pub mod sasl;
+pub mod session_passwords;
 pub mod sessions;
 pub mod syncs;
 

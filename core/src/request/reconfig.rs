@@ -185,6 +185,7 @@ mod tests {
         lone_voter: false,
         digest_alg: crate::config::DigestAlg::SHA1,
         multi_address: false,
+        accepts_hashed_passwords: false,
         extended_types: false,
         skip_acl: false,
         enforce_quota: false,

@@ -248,7 +248,7 @@ fn encode_credential(text: &str) -> Vec<u8> {
 }
 
 /// Compares two byte strings in constant time.
-fn constant_time_eq(one: &[u8], other: &[u8]) -> bool {
+pub(super) fn constant_time_eq(one: &[u8], other: &[u8]) -> bool {
     one.len() == other.len() && one.iter().zip(other).fold(0, |sum, (a, b)| sum | (a ^ b)) == 0
 }
 

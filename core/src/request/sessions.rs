@@ -18,8 +18,10 @@ pub struct SessionTracker {
     tick_ms: u64,
     /// Extra time added to each timeout, in milliseconds, to allow for delayed session touches.
     grace_ms: u64,
+    /// The time that has not counted toward timeouts, in milliseconds.
+    excluded_ms: u64,
     sessions: PageMap<SessionId, TrackedSession>,
-    /// Sessions grouped by expiry time, in milliseconds since startup.
+    /// Sessions grouped by expiry time, in milliseconds since startup without `excluded_ms`.
     buckets: SortedMap<u64, PageMap<SessionId, ()>>,
 }
 
@@ -63,6 +65,7 @@ impl SessionTracker {
         let mut tracker = SessionTracker {
             tick_ms: u64::from(tick_ms.max(1)),
             grace_ms,
+            excluded_ms: 0,
             sessions: PageMap::new(),
             buckets: SortedMap::new(),
         };
@@ -179,7 +182,12 @@ impl SessionTracker {
 
     /// Returns the earliest time at which a session may expire.
     pub(crate) fn deadline(&self) -> Option<MonoTime> {
-        self.buckets.keys().next().map(|ms| MonoTime(ms * 1000))
+        self.buckets.keys().next().map(|ms| MonoTime((ms + self.excluded_ms) * 1000))
+    }
+
+    /// Postpones the expiry of every session.
+    pub(crate) fn postpone(&mut self, ms: u64) {
+        self.excluded_ms += ms;
     }
 
     /// Returns the expired sessions. They remain tracked as closing until the close is committed.
@@ -200,12 +208,13 @@ impl SessionTracker {
 
     /// Returns the session's expiry time, in milliseconds since startup.
     pub(crate) fn expires_at_ms(&self, session: SessionId) -> Option<u64> {
-        self.sessions.get(&session).filter(|tracked| !tracked.closing).map(|t| t.bucket)
+        let tracked = self.sessions.get(&session).filter(|tracked| !tracked.closing)?;
+        Some(tracked.bucket + self.excluded_ms)
     }
 
     fn expiry_bucket(&self, timeout_ms: i32, now: MonoTime) -> u64 {
         let timeout_ms = u64::try_from(timeout_ms).unwrap_or(0) + self.grace_ms;
-        ((now.as_ms() + timeout_ms) / self.tick_ms + 1) * self.tick_ms
+        ((now.as_ms() - self.excluded_ms + timeout_ms) / self.tick_ms + 1) * self.tick_ms
     }
 
     fn remove_from_bucket(&mut self, session: SessionId, bucket: u64) {

@@ -1,13 +1,13 @@
-//! Delays the next synchronization with a server that violated the protocol.
+//! Delays the next synchronization with a server that violated the protocol, or had to be refused.
 //!
-//! A protocol error usually recurs, and each retry may transfer a whole snapshot.
+//! Such a failure usually recurs, and each retry may transfer a whole snapshot.
 
 use crate::config::Config;
 use crate::limits::{BACKOFF_MAX_MS, BACKOFF_MIN_MS, BACKOFF_RESET_MS, SERVERS_MAX};
 use crate::sorted::SortedMap;
 use crate::types::{MonoTime, ServerId};
 
-/// The current backoff of each server that recently violated the protocol.
+/// The current backoff of each server with which synchronization has recently failed.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Backoff {
     delays: SortedMap<ServerId, Delay>,
@@ -20,7 +20,7 @@ struct Delay {
 }
 
 impl Backoff {
-    /// Records a protocol error of `sid` and returns the delay in ms, which doubles each time.
+    /// Records a failure with `sid` and returns the delay in ms, which doubles each time.
     pub(crate) fn record(&mut self, sid: ServerId, now: MonoTime, config: &Config) -> u64 {
         self.delays.retain(|_, delay| now < delay.until.plus_ms(BACKOFF_RESET_MS));
         let previous = self.delays.get(&sid).map(|delay| delay.ms);

@@ -53,6 +53,8 @@ pub struct Handover {
     pub(crate) failed_syncs: FailedSyncs,
     /// The recent failures to reach a leader.
     pub(crate) leader_retries: LeaderRetries,
+    /// Whether this server has received a vote with a nonzero epoch or zxid while it was empty.
+    pub(crate) has_seen_history: bool,
     /// The departures of the current input, which may be the last of a role.
     pub(crate) departures: DepartureSet,
     /// Session touches that the previous leader may not have received.

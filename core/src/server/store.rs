@@ -145,6 +145,12 @@ impl Store {
         self.last_logged() == Zxid::ZERO && self.epochs().current == Epoch(0)
     }
 
+    /// Returns whether all of this server's transactions are from before any ensemble's epoch.
+    pub(crate) fn has_only_run_standalone(&self) -> bool {
+        let last = self.last_logged();
+        last != Zxid::ZERO && last.epoch() == Epoch(0) && self.epochs().current == Epoch(0)
+    }
+
     /// Returns the zxid that clients see (`lastProcessedZxid`): that of the last applied
     /// transaction, or `(e,0)` on the server that established epoch `e`.
     pub(crate) fn last_processed(&self) -> Zxid {

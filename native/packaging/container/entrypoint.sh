@@ -41,7 +41,7 @@ settings() {
     if is_for_3_4; then admin_server=false; else admin_server=true; fi
     printf '%s=%s\n' \
         dataDir "$ZOO_DATA_DIR" \
-        dataLogDir "$ZOO_DATA_LOG_DIR" \
+        dataLogDir "$log_dir" \
         tickTime "${ZOO_TICK_TIME:-2000}" \
         initLimit "${ZOO_INIT_LIMIT:-5}" \
         syncLimit "${ZOO_SYNC_LIMIT:-2}" \
@@ -59,10 +59,10 @@ settings() {
 }
 
 # Prints the four-letter words that are allowed unless the configuration has a whitelist. ZooKeeper
-# 3.4 allows nearly all, and later versions only srvr.
+# 3.4 allows nearly all, and later versions only srvr. Those that list sessions or paths stay off.
 default_words() {
     if is_for_3_4; then
-        echo conf,cons,crst,dump,envi,gtmk,isro,mntr,ruok,srst,srvr,stat,stmk,wchs
+        echo conf,crst,envi,gtmk,isro,mntr,ruok,srst,srvr,stat,stmk,wchs
     elif ! has_line '^server\..*;'; then
         # The version is unknown. These are the words of health checks.
         echo isro,mntr,ruok,srvr,stat
@@ -91,30 +91,51 @@ create() {
     [ "$(id -u)" != 0 ] || chown zookeeper "$directory" "$file" 2>/dev/null || true
 }
 
-# Many Compose files mount only /data, so a recreated container has no transaction logs. ZooKeeper
-# then starts from its snapshots. Zablab does that only if the logs' directory exists.
-accept_lost_logs() {
-    [ -d "$ZOO_DATA_DIR/version-2" ] && [ ! -e "$ZOO_DATA_LOG_DIR/version-2" ] || return 0
-    grep -Fqsx "dataLogDir=$ZOO_DATA_LOG_DIR" "$zoo_cfg" || return 0
-    # If the logs are beside the snapshots, the server says how to move them.
-    [ -z "$(find "$ZOO_DATA_DIR/version-2" -name 'log.*')" ] || return 0
-    mkdir "$ZOO_DATA_LOG_DIR/version-2" 2>/dev/null || return 0
-    echo "warning: $ZOO_DATA_LOG_DIR has no transaction logs, so this server lacks the writes" \
-        "after its last snapshot. To keep them in the future, mount $ZOO_DATA_LOG_DIR too." >&2
+# Prints the mount point of the file system that has a directory.
+mount_of() {
+    mkdir -p "$1" 2>/dev/null || true
+    findmnt --noheadings --first-only --output TARGET --target "$1" || echo /
+}
+
+# Prints the directory for the transaction logs. Many Compose files mount only /data, so a new
+# server keeps its logs there unless they have a volume of their own. If the logs of existing data
+# are missing, the server refuses to start.
+choose_log_dir() {
+    beside_data=$ZOO_DATA_DIR/datalog
+    if [ -d "$beside_data/version-2" ]; then
+        echo "$beside_data"
+    elif [ -e "$ZOO_DATA_LOG_DIR/version-2" ] || [ -e "$ZOO_DATA_DIR/version-2" ]; then
+        echo "$ZOO_DATA_LOG_DIR"
+    else
+        case $(mount_of "$ZOO_DATA_LOG_DIR") in
+        / | "$(mount_of "$ZOO_DATA_DIR")") echo "$beside_data" ;;
+        *) echo "$ZOO_DATA_LOG_DIR" ;;
+        esac
+    fi
+}
+
+# Leads a mounted zoo.cfg that names the usual directory to the chosen one.
+link_log_dir() {
+    [ "$log_dir" != "$ZOO_DATA_LOG_DIR" ] && [ ! -e "$ZOO_DATA_LOG_DIR/version-2" ] || return 0
+    grep -Eqs "^[[:space:]]*dataLogDir[[:space:]=:]+$ZOO_DATA_LOG_DIR/?[[:space:]]*$" "$zoo_cfg" ||
+        return 0
+    mkdir -p "$log_dir/version-2" "$ZOO_DATA_LOG_DIR"
+    ln -s "$log_dir/version-2" "$ZOO_DATA_LOG_DIR/version-2"
 }
 
 # The lab is static files, and needs no configuration.
 if [ "${1:-}" != zablab-lab ]; then
+    log_dir=$(choose_log_dir)
     status=0
     create "$zoo_cfg" ZOO_CONF_DIR "$(settings)" || status=2
     create "$myid" ZOO_DATA_DIR "${ZOO_MY_ID:-1}" || status=3
     if [ $status != 0 ]; then
-        [ -w "$ZOO_DATA_LOG_DIR" ] ||
+        [ "$log_dir" != "$ZOO_DATA_LOG_DIR" ] || [ -w "$log_dir" ] ||
             echo "note: $ZOO_DATA_LOG_DIR (ZOO_DATA_LOG_DIR) must be writable too." >&2
         exit $status
     fi
 
-    [ -n "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] || accept_lost_logs
+    link_log_dir
 
     # zoo.cfg and the user's options take precedence over this one.
     words=$(default_words)

@@ -82,7 +82,7 @@ def pytest_terminal_summary(terminalreporter: "pytest.TerminalReporter") -> None
     terminalreporter.section("recordings of failed tests")
     for recording in recordings:
         terminalreporter.line(recording)
-    terminalreporter.line("They contain the data and credentials that clients sent.")
+    terminalreporter.line("They contain all data that clients sent.")
 
 
 def _new_ensemble(test: pytest.Item) -> Iterator[Ensemble]:

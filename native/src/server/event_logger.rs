@@ -23,6 +23,7 @@ pub use self::clients::{log_failed_login, log_refusal, log_slow_reader};
 pub use self::delays::OwnDelays;
 use self::election::{ElectionLog, Line};
 use self::peers::PeerContext;
+use crate::server::status::describe_awaited_voters;
 
 /// The interval in milliseconds during which repeated warnings are counted instead of logged.
 const REPEAT_INTERVAL_MS: u64 = 100;
@@ -214,6 +215,7 @@ fn log_event(event: &Event) {
         Event::MemberListDiffers { peer, peer_voters, own_voters } => {
             warn!("{}", peers::explain_member_lists(*peer, peer_voters, own_voters));
         }
+        Event::VotersAwaited { voters } => warn!("{}", describe_awaited_voters(voters)),
         Event::EpochProposed { epoch } => info!("proposed new epoch {epoch}"),
         Event::Established { epoch } => info!("established leadership in epoch {epoch}"),
         Event::SyncChosen { learner, peer_last, mode, to, entries } => info!(

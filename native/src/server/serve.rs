@@ -12,7 +12,9 @@ use tokio::signal::unix::{SignalKind, signal};
 use tracing::info;
 use zablab_core::config::{HostPort, ServerConfig};
 use zablab_core::endpoint::Endpoint;
+use zablab_core::request::session_passwords::{SessionPasswords, SessionSecret};
 use zablab_core::storage::VerifiedRecovery;
+use zablab_core::tree::Database;
 
 use crate::common::descriptors;
 use crate::common::failure::Failure;
@@ -29,9 +31,9 @@ use crate::server::inbox::{Event, Inbox, inbox};
 use crate::server::logging::{self, AuditLog};
 use crate::server::preflight::{self, Preflight, Purpose};
 use crate::server::script_variables::ConfigArgs;
-use crate::server::storage::{self, DataLock, Disk, LogThread, OpenError};
+use crate::server::storage::{self, DataLock, Disk, LogThread, OpenError, session_secret};
 
-/// The marker file that lets a new ensemble form with `db.autocreate=false`.
+/// The marker file that lets an empty server vote at once, for one start.
 /// `zkServer-initialize.sh` creates it in `dataDir`, while ZooKeeper looks for it in `dataLogDir`.
 const INITIALIZE: &str = "initialize";
 /// The operating system's source of random bytes.
@@ -100,7 +102,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
     if initialize.iter().any(|file| file.exists()) {
         info!("found the {INITIALIZE} file: this server can vote with an empty database");
-        config.core.autocreate = true;
+        config.core.allow_empty_vote();
     }
 
     // The recording must have the files as they are before recovery repairs them.
@@ -125,11 +127,14 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     remove_markers(&initialize)?;
 
     let seed = random_seed();
-    let recorder = pending_start.map(|start| start.record(seed)).unwrap_or_default();
+    let passwords = session_passwords(&config, &recovery.recovered.database)?;
+    let recorder = pending_start.map(|start| start.record(seed, &config, &passwords));
+    let recorder = recorder.unwrap_or_default();
     let mut endpoint =
         Endpoint::new(config.membership.clone(), config.core.clone(), recovery.recovered, seed);
     endpoint.set_recovery_summary(summary);
     endpoint.set_nonce_key(nonce_key);
+    endpoint.set_session_passwords(passwords);
     endpoint.set_whitelist(&config.four_letter_whitelist);
     let audit = if config.audits { Some(AuditLog::open(&variables.log_dir)?) } else { None };
 
@@ -170,6 +175,35 @@ fn run_core_thread(driver: Driver, runtime: Runtime) -> Result<(), Failure> {
         Ok(ExitReason::Failed(why)) => Err(Failure::general(why)),
         Err(_) => unreachable!("panics abort the process"),
     }
+}
+
+/// Loads the secret of the session passwords. A standalone server creates it on its first start.
+fn session_passwords(
+    config: &ServerConfig,
+    database: &Database,
+) -> Result<SessionPasswords, Failure> {
+    if !config.core.precautions.hides_passwords {
+        return Ok(SessionPasswords::Public);
+    }
+
+    let data_dir = Path::new(&config.data_dir);
+    let path = data_dir.join(session_secret::FILE_NAME);
+    let stored = session_secret::read(data_dir).map_err(|error| {
+        let advice = "restore the file, or remove it, which ends the current sessions";
+        Failure::data(format!("cannot read {}: {error}; {advice}", path.display()))
+    })?;
+    if config.membership.ensemble.is_some() {
+        return Ok(stored.map(SessionPasswords::FormerlySecret).unwrap_or_default());
+    }
+    if let Some(secret) = stored {
+        return Ok(SessionPasswords::Secret(secret));
+    }
+
+    let older_sessions = database.sessions.iter().map(|(session, _)| *session).collect();
+    let secret = SessionSecret { key: random_key()?, older_sessions };
+    session_secret::write(data_dir, &secret)
+        .map_err(|error| Failure::data(format!("cannot write {}: {error}", path.display())))?;
+    Ok(SessionPasswords::Secret(secret))
 }
 
 /// Removes the [`INITIALIZE`] files, which apply to one start only.

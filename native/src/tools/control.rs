@@ -355,7 +355,7 @@ fn launch(config_path: &Path, level: LevelFilter) -> Result<(), Failure> {
         .map_err(|reason| Failure::general(format!("{reason} (log: {})", log_file.display())))?;
 
     // Create the file with the directory's owner. The write below reports any error.
-    let _ = storage::create_new(pid_file);
+    let _ = storage::create_public(pid_file);
     fs::write(pid_file, server.id().to_string()).map_err(|error| {
         // Kill the server, because `stop` cannot find it without a pid file.
         let _ = server.kill().and_then(|()| server.wait());

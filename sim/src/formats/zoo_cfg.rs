@@ -37,7 +37,7 @@ pub(crate) const KEYS: [(&str, ToSetting); 19] = [
     ("localSessionsUpgradingEnabled", |it| Given::LocalSessionsUpgrading(it.sessions.upgrades)),
     ("extendedTypesEnabled", |it| Given::ExtendedTypes(it.features.extended_types)),
     ("enforceQuota", |it| Given::EnforceQuota(it.features.enforce_quota)),
-    ("sync.quorum", |it| Given::SyncQuorum(it.sync_quorum)),
+    ("sync.quorum", |it| Given::SyncQuorum(it.precautions.sync_quorum)),
     ("sync.cross_epoch", |it| Given::CrossEpoch(it.cross_epoch)),
 ];
 

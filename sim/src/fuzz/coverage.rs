@@ -42,7 +42,7 @@ macro_rules! kinds {
                 let drawn = DRAWN.iter().map(|(name, _)| Kind::Drawn(name));
                 let optional = OPTIONAL.iter().map(|(name, _)| Kind::Drawn(name));
                 let faults = [$(Kind::$fault,)*].into_iter().chain(drawn).chain(INCIDENTS);
-                faults.chain(optional).chain([DATA_SIZE, BACKLOG])
+                faults.chain(optional).chain([DATA_SIZE, BACKLOG, WIPE_VOTER])
             }
 
             /// Returns the display label. A fault's label contains no spaces.
@@ -101,12 +101,18 @@ kinds! {
 pub struct FaultSet(u64);
 
 impl FaultSet {
-    /// Every fault, including the incidents.
-    pub const EVERYTHING: FaultSet = FaultSet(u64::MAX);
+    /// Every fault that ZooKeeper's defaults survive, including the incidents.
+    pub const EVERYTHING: FaultSet = FaultSet(!WIPE_VOTER_BIT);
     /// The independent faults: all except [`Kind::Sites`], [`Kind::Durations`], the incidents,
     /// such as `hang-disk`, and the faults that would change the schedules of released seeds.
     pub const ALL: FaultSet = FaultSet(
-        !(SITES_BIT | DURATIONS_BIT | INCIDENT_BITS | OPTIONAL_BITS | DATA_SIZE_BIT | BACKLOG_BIT),
+        !(SITES_BIT
+            | DURATIONS_BIT
+            | INCIDENT_BITS
+            | OPTIONAL_BITS
+            | DATA_SIZE_BIT
+            | BACKLOG_BIT
+            | WIPE_VOTER_BIT),
     );
     /// No faults are enabled.
     pub const NONE: FaultSet = FaultSet(0);
@@ -173,7 +179,10 @@ pub(super) const INCIDENTS: [Kind; 9] = [
 pub(crate) const DATA_SIZE: Kind = Kind::Drawn("data-size");
 /// Lowers the limits on requests and batches, and lets requests wait for the leader's disk.
 pub(super) const BACKLOG: Kind = Kind::Drawn("backlog");
+/// Wipes a voter while no other is empty.
+pub const WIPE_VOTER: Kind = Kind::Drawn("wipe-voter");
 
+const WIPE_VOTER_BIT: u64 = BACKLOG_BIT >> 1;
 const BACKLOG_BIT: u64 = DATA_SIZE_BIT >> 1;
 const DATA_SIZE_BIT: u64 = FIRST_OPTIONAL_BIT >> 1;
 const FIRST_OPTIONAL_BIT: u64 = FIRST_INCIDENT_BIT >> OPTIONAL.len();
@@ -196,6 +205,7 @@ fn bit(fault: Kind) -> u64 {
         Kind::Durations => DURATIONS_BIT,
         DATA_SIZE => DATA_SIZE_BIT,
         BACKLOG => BACKLOG_BIT,
+        WIPE_VOTER => WIPE_VOTER_BIT,
         _ => Kind::faults().position(|other| other == fault).map_or(0, |place| 1 << place),
     }
 }

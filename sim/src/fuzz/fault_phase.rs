@@ -1,5 +1,6 @@
 //! Runs one schedule: chooses each step of its fault phase, and then heals the ensemble.
 
+use zablab_core::config::Defaults;
 use zablab_core::prng::Prng;
 use zablab_core::types::ServerId;
 
@@ -12,6 +13,7 @@ use super::reconnects::Reconnects;
 use super::schedule::Schedule;
 use super::site_faults::SiteFaults;
 use super::swarm::Swarm;
+use super::voter_wipes::VoterWipes;
 use super::workload::{self, RequestSource, Workload};
 use super::{Failure, FuzzParams, standalone};
 use crate::script::syntax::ast::Given;
@@ -81,6 +83,7 @@ struct FuzzRun {
     incidents: Incidents,
     reconnects: Reconnects,
     backlogs: Backlogs,
+    voter_wipes: VoterWipes,
     load: Workload,
 }
 
@@ -114,6 +117,9 @@ impl FuzzRun {
         let has_other_plan = incidents.is_planned() || swarm.requires_timely_delivery();
         let mut backlogs = Backlogs::new(plan, has_other_plan);
         given.extend(backlogs.initial_config());
+        if plan.defaults != Defaults::ZooKeeper {
+            given.push(Given::Defaults(plan.defaults));
+        }
         given.extend_from_slice(settings);
         given.push(Given::Clients(load.names()));
 
@@ -130,6 +136,7 @@ impl FuzzRun {
             incidents,
             reconnects,
             backlogs,
+            voter_wipes: VoterWipes::new(plan, has_other_plan),
             load,
         };
         (run, given)
@@ -178,6 +185,10 @@ impl FuzzRun {
         if let Demand::Fault(fault) = demand {
             self.swarm.cancel_queued_faults();
             return Some(Step::from(fault));
+        }
+
+        if let Some(step) = self.voter_wipes.next_step(world, coverage) {
+            return Some(step);
         }
 
         let is_calm = self.incidents.is_calm();

@@ -320,6 +320,7 @@ fn is_healed(world: &World) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use zablab_core::config::Defaults;
     use zablab_core::prng::Prng;
 
     use super::*;
@@ -334,7 +335,13 @@ mod tests {
         let script = script::parse(livelock).expect("the script is valid");
         let world = crate::runs::play(&script, false).expect("it passes").timeline.world().clone();
         let coverage = Coverage::new(world.config());
-        let plan = FuzzParams { servers: 3, seed: 1, bugs: Bugs::default(), faults: FaultSet::ALL };
+        let plan = FuzzParams {
+            servers: 3,
+            seed: 1,
+            bugs: Bugs::default(),
+            faults: FaultSet::ALL,
+            defaults: Defaults::ZooKeeper,
+        };
         let mut healer = Healer {
             execution: &mut Execution::new(world, coverage),
             steps_max: usize::MAX,

@@ -26,13 +26,15 @@ mod site_faults;
 mod standalone;
 mod swarm;
 mod targets;
+mod voter_wipes;
 mod workload;
 
 use std::fmt;
 
+use zablab_core::config::Defaults;
 use zablab_core::types::ServerId;
 
-pub use coverage::{Coverage, FaultSet, Kind};
+pub use coverage::{Coverage, FaultSet, Kind, WIPE_VOTER};
 pub(crate) use coverage::{DATA_SIZE, unexpected_stop};
 pub use fault_names::fault_aliases;
 pub use fault_phase::{FuzzReport, run, run_with_requests};
@@ -54,6 +56,8 @@ pub struct FuzzParams {
     pub bugs: Bugs,
     /// The enabled faults.
     pub faults: FaultSet,
+    /// The servers' defaults.
+    pub defaults: Defaults,
 }
 
 /// The ways in which a run can fail.

@@ -179,6 +179,7 @@ pub(super) fn server_of(world: &World, id: ClientId) -> Option<ServerId> {
 
 #[cfg(test)]
 mod tests {
+    use zablab_core::config::Defaults;
     use zablab_core::config::Revision;
     use zablab_core::sorted::SortedSet;
     use zablab_core::trace::Role;
@@ -201,7 +202,13 @@ mod tests {
         let faults: FaultSet = "reset,slow-disk".parse().expect("the fault names are valid");
         let bugs = Bugs::default();
         let seeds = LIKELY_SEEDS.into_iter().chain(1..=400);
-        let plans = seeds.map(move |seed| FuzzParams { servers, seed, bugs, faults });
+        let plans = seeds.map(move |seed| FuzzParams {
+            servers,
+            seed,
+            bugs,
+            faults,
+            defaults: Defaults::ZooKeeper,
+        });
         plans.map(move |plan| run_with_filter(plan, &settings, |_| true)).filter(|report| {
             matches!(&report.failure, Some(Failure::Broken(it)) if it.invariant == Invariant::K7)
         })

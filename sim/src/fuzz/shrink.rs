@@ -304,7 +304,9 @@ impl Shrinker {
             // These lines select the fault model, and make it safe to wipe a voter.
             let bounds_faults = match &self.given[position] {
                 Given::Revision(_) => self.checkpoints[0].1.config().timing.has_extended_faults(),
-                given => matches!(given, Given::Autocreate(_) | Given::Log { .. }),
+                given => {
+                    matches!(given, Given::Autocreate(_) | Given::Defaults(_) | Given::Log { .. })
+                }
             };
             // A latency is invalid without its sites.
             let is_referenced = matches!(self.given[position], Given::Site(..))

@@ -53,14 +53,14 @@ use std::fmt;
 use std::hash::{Hash, Hasher};
 
 use zablab_core::client::{CallError, CallId};
-use zablab_core::config::{ElectionAlg, Membership};
+use zablab_core::config::{ElectionAlg, Membership, Precautions};
 use zablab_core::paxos::{Ballot, DurableState, Proposal, Value};
 use zablab_core::quorum::Quorums;
 use zablab_core::sorted::SortedSet;
 use zablab_core::storage::{Recovered, Write};
 use zablab_core::trace::Event;
 use zablab_core::tree::Database;
-use zablab_core::types::{MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
+use zablab_core::types::{Epochs, MonoTime, Path, ServerId, SessionId, WriteSeq, Zxid};
 use zablab_core::wire::client::{Request, WatcherType};
 
 use crate::simulation::client::{Call, Outcome};
@@ -256,10 +256,12 @@ impl Checker {
         self
     }
 
-    /// Sets whether a leader confirms its leadership with a quorum before answering a sync.
+    /// Sets the rules with which the servers promise more than ZooKeeper, or wait where it does not.
     #[must_use]
-    pub(crate) fn with_sync_quorum(mut self, sync_quorum: bool) -> Self {
-        self.clients.set_sync_quorum(sync_quorum);
+    pub(crate) fn with_precautions(mut self, precautions: Precautions) -> Self {
+        self.clients.set_sync_quorum(precautions.sync_quorum);
+        self.replies.syncs_on_resume = precautions.syncs_on_resume;
+        self.shadow_state.waits_if_empty = precautions.waits_if_empty;
         self
     }
 
@@ -393,6 +395,11 @@ impl Checker {
     /// Returns true if the servers in `up` can elect a leader without any others.
     pub(crate) fn can_lead(&self, up: &[ServerId]) -> bool {
         self.shadow_state.can_lead(up.iter().copied())
+    }
+
+    /// Returns the epochs on the server's disk.
+    pub(crate) fn durable_epochs(&self, server: ServerId) -> Epochs {
+        self.shadow_state.durable_epochs(server)
     }
 
     /// Returns true if the server's recovery must match its recorded writes. This is false before

@@ -5,12 +5,13 @@
 //! beyond the end of their connection, and a transaction completes the session's oldest write if
 //! their xids are equal.
 //!
-//! That rule has a limit, which is exempt. If a client reuses an xid, and the older write with that
+//! That rule has a limit, which is exempt with ZooKeeper's defaults. If a client reuses an xid, and the older write with that
 //! xid is not in the server's queue, its transaction answers the newer write. The older write is
 //! missing if it went through another server, or through this one in an earlier role. The newer
 //! write has then left the queue too, so its transaction can answer a third write in the same way.
 
 use std::collections::VecDeque;
+use std::mem;
 
 use zablab_core::sorted::{SortedMap, SortedSet};
 use zablab_core::trace::{Event, Role};
@@ -30,6 +31,8 @@ pub(super) struct ReplyChecker {
     misdirected: SortedSet<(SessionId, Zxid)>,
     /// True if the servers run an old revision, in which a read may overtake a pending write.
     pub(super) allows_overtaking: bool,
+    /// True if a server sends a sync of its own before a resumed session's first write.
+    pub(super) syncs_on_resume: bool,
 }
 
 /// The requests that a server has passed on since it entered its role.
@@ -52,6 +55,8 @@ struct SessionQueue {
     /// The session's transactions that have answered no write yet. A reply can wait
     /// behind unread output, while the server applies further transactions.
     applied: PendingMap<Zxid, AppliedTxn>,
+    /// Whether such a sync is yet to be sent.
+    needs_sync: bool,
 }
 
 /// What must happen before a request is answered.
@@ -89,6 +94,7 @@ impl ReplyChecker {
         let queues = self.servers.entry(server).or_default();
         let queue = queues.sessions.entry(write.session).or_default();
         queue.writes.push_back(write);
+        queues.syncs_forwarded += u64::from(mem::take(&mut queue.needs_sync));
         // A stalled leader proposes a write even after its connection has been replaced.
         if origins.request(server, write.session, write.xid) == write {
             queue.unanswered.insert(write.xid, Awaited::Transaction);
@@ -108,7 +114,10 @@ impl ReplyChecker {
                 let is_learner = matches!(role, Role::Following | Role::Observing);
                 *queues = ServerQueues { is_learner, ..ServerQueues::default() };
             }
-            Event::SessionAttached { session, .. } => {
+            Event::SessionAttached { session, renewed, .. } => {
+                if renewed && self.syncs_on_resume {
+                    queues.sessions.entry(session).or_default().needs_sync = true;
+                }
                 if let Some(queue) = queues.sessions.get_mut(&session) {
                     queue.unanswered = PendingMap::default();
                     queue.applied = PendingMap::default();
@@ -194,7 +203,7 @@ impl ReplyChecker {
             // The xid of a write through an excluded server is not known.
             None => origins.is_unobserved(session),
         };
-        if has_same_xid && !txn.was_queued {
+        if has_same_xid && !txn.was_queued && !self.syncs_on_resume {
             self.misdirected.insert((session, txn.zxid));
             return;
         }
@@ -216,7 +225,9 @@ impl ServerQueues {
         } else {
             Awaited::Proposal(self.last_proposed)
         };
-        self.sessions.entry(session).or_default().unanswered.insert(xid, awaited);
+        let queue = self.sessions.entry(session).or_default();
+        queue.needs_sync = false;
+        queue.unanswered.insert(xid, awaited);
     }
 
     fn on_applied(&mut self, session: SessionId, zxid: Zxid, origin: Option<RequestId>) {

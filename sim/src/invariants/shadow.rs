@@ -149,6 +149,8 @@ pub(super) struct ShadowState {
     active_config: u64,
     /// True once any server has started with a static configuration other than the initial one.
     pub(super) files_differ: bool,
+    /// True if an empty voter may wait until all voters are up.
+    pub(super) waits_if_empty: bool,
     /// Every configuration that was proposed, by version.
     configs: SortedMap<u64, Quorums>,
     /// All histories that any log has ever held.
@@ -172,6 +174,7 @@ impl ShadowState {
             quorums,
             active_config: 0,
             files_differ: false,
+            waits_if_empty: false,
             configs: SortedMap::new(),
             histories: HistoryTree::new(),
             committed: vec![History::EMPTY],
@@ -258,8 +261,25 @@ impl ShadowState {
         let usable = up.clone().filter(|id| {
             !self.is_ahead_of_candidates(*id, up.clone())
                 && !self.is_in_later_round(*id, up.clone())
+                && !self.may_wait_for_voters(*id, up.clone())
         });
         self.is_quorum(usable.clone()) && up.clone().all(|id| self.is_quorum_of(id, usable.clone()))
+    }
+
+    /// Returns true if a server is empty, and one of its voters is not in `up` (decision 9).
+    fn may_wait_for_voters(
+        &self,
+        id: ServerId,
+        up: impl Iterator<Item = ServerId> + Clone,
+    ) -> bool {
+        let is_down = |voter| !up.clone().any(|it| it == voter);
+        self.waits_if_empty
+            && self.durable_epochs(id).current == Epoch(0)
+            && self.quorums_of(id).voters().any(is_down)
+    }
+
+    pub(super) fn durable_epochs(&self, id: ServerId) -> Epochs {
+        self.servers.get(&id).map(|server| server.durable.epochs).unwrap_or_default()
     }
 
     /// Returns true if a server votes only in a proposed configuration, and has a more recent

@@ -2,9 +2,9 @@
 
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
-    Config, ElectionAlg, HostPort, LoadControl, Membership, ProtocolConfig, Revision,
+    Config, ElectionAlg, FeatureFlags, HostPort, LoadControl, Membership, ProtocolConfig, Revision,
 };
-use zablab_core::recording::has_load_limits;
+use zablab_core::recording::{has_load_limits, replayed_zoo_cfg};
 use zablab_core::types::{ServerId, WallMs};
 
 use super::stop::Stop;
@@ -63,8 +63,9 @@ pub(super) fn server_settings(
     zoo_cfg: &str,
 ) -> Result<ServerSettings, Stop> {
     let invalid = |why: &str| Stop::damaged(&format!("the zoo.cfg of server {me} {why}"));
+    let text = replayed_zoo_cfg(zoo_cfg);
     let parse =
-        |keys: &[&str]| ProtocolConfig::parse(zoo_cfg, keys).map_err(|_| invalid("is invalid"));
+        |keys: &[&str]| ProtocolConfig::parse(&text, keys).map_err(|_| invalid("is invalid"));
     let keys = parse(&[])?.keys;
     let keys: Vec<&str> = keys.iter().filter(|it| it.is_known).map(|it| it.key.as_str()).collect();
     let ProtocolConfig { core, ensemble, .. } = parse(&keys)?;
@@ -91,7 +92,8 @@ pub(super) fn server_settings(
         file: STATIC_FILE.to_owned(),
     };
     let load = if has_load_limits(zoo_cfg) { core.load } else { LoadControl::Eager };
-    let config = Config { revision: world.timing.revision, load, ..core };
+    let features = FeatureFlags { accepts_hashed_passwords: true, ..core.features };
+    let config = Config { revision: world.timing.revision, load, features, ..core };
     Ok(ServerSettings { membership, config })
 }
 
@@ -109,7 +111,7 @@ fn timing(config: &Config, start_time: WallMs) -> Timing {
         autocreate: config.autocreate,
         log_diff_percent: config.log_diff_percent,
         cross_epoch: config.cross_epoch,
-        sync_quorum: config.sync_quorum,
+        precautions: config.precautions,
         revision: config.revision,
         sessions: config.sessions,
         reconfig: config.features.reconfig,

@@ -21,6 +21,7 @@ const GIVEN: &[&str] = &[
     "given snap-count 100",
     "given commit-log-count 3",
     "given cross-epoch trunc-diff",
+    "given defaults zablab",
     "given autocreate off",
     "given log-diff 500",
     "given sync-chunk-size 300",

@@ -5,8 +5,8 @@
 
 use zablab_core::config::dynamic::STATIC_FILE;
 use zablab_core::config::{
-    Config, CrossEpochSync, ElectionAlg, Ensemble, FeatureFlags, Hierarchy, HostPort, Membership,
-    PeerRole, Revision, ServerEntry, SessionConfig,
+    Config, CrossEpochSync, Defaults, ElectionAlg, Ensemble, FeatureFlags, Hierarchy, HostPort,
+    Membership, PeerRole, Precautions, Revision, ServerEntry, SessionConfig,
 };
 use zablab_core::process::PortKind;
 use zablab_core::quorum::{GroupId, Quorums};
@@ -146,8 +146,8 @@ pub struct Timing {
     pub history_part: u64,
     /// How to synchronize a learner whose history diverges within the `committedLog`.
     pub cross_epoch: CrossEpochSync,
-    /// Whether a `sync` request requires a quorum.
-    pub sync_quorum: bool,
+    /// The rules that are safer than ZooKeeper's.
+    pub precautions: Precautions,
     /// The protocol fixes that the servers apply.
     pub revision: Revision,
     /// The settings for local and read-only sessions.
@@ -185,7 +185,7 @@ impl Default for Timing {
             log_diff_percent: zablab_core::limits::LOG_DIFF_PERCENT,
             history_part: zablab_core::limits::HISTORY_CHUNK_BYTES,
             cross_epoch: CrossEpochSync::Snap,
-            sync_quorum: false,
+            precautions: Precautions::default(),
             revision: Revision::LATEST,
             sessions: SessionConfig::default(),
             election: ElectionAlg::Fast,
@@ -200,6 +200,14 @@ impl Default for Timing {
 }
 
 impl Timing {
+    /// Gives the settings whose defaults differ from ZooKeeper's the values of one set.
+    pub(crate) fn select_defaults(&mut self, defaults: Defaults) {
+        let mut config = Config::default();
+        defaults.apply_to(&mut config);
+        self.precautions = config.precautions;
+        self.enforce_quota = config.features.enforce_quota;
+    }
+
     /// Returns true from revision 3 on, whose fault model includes damaged sectors, hung disks and
     /// operator mistakes.
     pub(crate) fn has_extended_faults(&self) -> bool {
@@ -288,7 +296,7 @@ impl SimConfig {
             log_diff_percent: timing.log_diff_percent,
             history_part: timing.history_part,
             cross_epoch: timing.cross_epoch,
-            sync_quorum: timing.sync_quorum,
+            precautions: timing.precautions,
             revision: timing.revision,
             election: timing.election,
             features: FeatureFlags {

@@ -67,7 +67,7 @@ fn frames_do_not_depend_on_how_the_bytes_arrive() {
         assert!(without_names(&frames) == without_names(&expected), "{name}");
         assert_eq!(last_view, view, "{name}");
         let again = ask(&mut lab, Request::Frames(FramesRequest::new(0, 0, view.length)));
-        assert!(again.frames == expected[1..], "{name}");
+        assert!(without_names(&again.frames) == without_names(&expected[1..]), "{name}");
     }
 }
 

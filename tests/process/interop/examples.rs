@@ -175,7 +175,7 @@ fn kazoo_example_passes() {
     let dir = TempDir::new();
     copy_example("client-tests/test_kazoo.py", &dir);
     let mut up = zablab_in(&dir);
-    up.args(["up", "--temporary", "--fail-on-unfired", "--", "pytest"]);
+    up.args(["up", "--temporary", "--", "pytest"]);
     let printed = finish(up, "", TIMEOUT);
     assert!(printed.contains("= 7 passed"), "{printed}");
 }

@@ -3,17 +3,20 @@
 mod orders;
 mod overlaps;
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::ErrorKind;
 use std::net::SocketAddr;
 use std::process::Stdio;
+use std::sync::Mutex;
 
 use serde_json::{Value, json};
 use zablab_core::types::SessionId;
 use zablab_core::wire::client::{CreateMode, MultiOp, Request, XID_EVENT};
 use zablab_harness::requests::{create, create_ephemeral, new_znode};
 use zablab_harness::{
-    Control, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, Up, wait_until, zablab,
+    Control, RawSession, STARTUP_TIMEOUT, Session, TempDir, Timeouts, Up, lock_ignoring_poison,
+    wait_until, zablab,
 };
 use zablab_sim::recorded::{self, MarkerKind, StopReason};
 
@@ -22,6 +25,8 @@ struct Fixture {
     _up: Up,
     control: Control,
     addresses: Vec<SocketAddr>,
+    /// The sessions so far, with their passwords.
+    sessions: Mutex<BTreeMap<SessionId, Session>>,
     dir: TempDir,
 }
 
@@ -37,19 +42,25 @@ impl Fixture {
         let description: Value = serde_json::from_str(&line).expect("a line of JSON");
         let addresses = description["servers"].as_str().expect("a connect string").split(',');
         let addresses = addresses.map(|it| it.parse().expect("an address")).collect();
-        Fixture { _up: up, control: Control::open(dir.path()), addresses, dir }
+        Fixture {
+            _up: up,
+            control: Control::open(dir.path()),
+            addresses,
+            sessions: Mutex::default(),
+            dir,
+        }
     }
 
     /// Resumes `session` on server `id`, or creates a session. Returns `None` if it has expired.
     fn resume(&self, id: usize, session: SessionId) -> Option<RawSession> {
-        match RawSession::resume(
-            self.addresses[id - 1],
-            Session::with_id(session),
-            Timeouts::DEFAULT,
-        ) {
-            Err(error) if error.kind() == ErrorKind::NotFound => None,
-            result => Some(result.expect("a valid response")),
-        }
+        let known = lock_ignoring_poison(&self.sessions).get(&session).copied();
+        let session = known.unwrap_or(Session::with_id(session));
+        let client = match RawSession::resume(self.addresses[id - 1], session, Timeouts::DEFAULT) {
+            Err(error) if error.kind() == ErrorKind::NotFound => return None,
+            result => result.expect("a valid response"),
+        };
+        lock_ignoring_poison(&self.sessions).insert(client.session.id, client.session);
+        Some(client)
     }
 
     fn connect(&self, id: usize) -> RawSession {

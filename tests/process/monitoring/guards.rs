@@ -18,6 +18,14 @@ fn started(lines: &str) -> (Standalone, u16) {
 }
 
 #[test]
+fn commands_that_list_sessions_or_paths_need_the_whitelist() {
+    let (_server, port) = started("4lw.commands.whitelist=wchp\n");
+    let names = ["dump", "connections", "wchc", "watches_by_path", "ruok", "stats"];
+    let statuses = names.map(|name| curl(&url(port, name), &[]).0);
+    assert_eq!(statuses, [403, 403, 403, 200, 200, 200]);
+}
+
+#[test]
 fn server_runs_if_admin_server_cannot_start() {
     let other = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let taken = other.local_addr().expect("socket is bound").port();

@@ -21,6 +21,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::Parser;
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_core::types::ServerId;
 use zablab_sim::fuzz::{FaultSet, FuzzParams, Kind};
@@ -102,7 +103,13 @@ fn check_all(options: &Options) -> Result<Summary, String> {
     let faults = options.faults.unwrap_or_else(default_faults);
     for seed in (0..options.runs.unwrap_or(0)).map(|run| options.seed.wrapping_add(run)) {
         let bugs = options.bug.unwrap_or_default();
-        let params = FuzzParams { servers: options.servers, seed, bugs, faults };
+        let params = FuzzParams {
+            servers: options.servers,
+            seed,
+            bugs,
+            faults,
+            defaults: Defaults::ZooKeeper,
+        };
         checker.add(format!("seed {seed}"), Ok(Source::Fuzzer(params)))?;
     }
 

@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::FuzzParams;
@@ -172,8 +173,9 @@ fn runs_outside_the_specification_are_skipped_with_a_reason() {
 fn random_runs_and_a_recording_have_a_trace_of_steps_that_the_module_defines() {
     let bugs = Bugs::default();
     let faults = crate::default_faults();
-    let fuzzed =
-        [1, 2, 12].map(|seed| Source::Fuzzer(FuzzParams { servers: 3, seed, bugs, faults }));
+    let fuzzed = [1, 2, 12].map(|seed| {
+        Source::Fuzzer(FuzzParams { servers: 3, seed, bugs, faults, defaults: Defaults::ZooKeeper })
+    });
     let recording = Source::Recording(repository("sim/tests/recordings/failover.zrec"));
     for source in fuzzed.iter().chain([&recording]) {
         let trace = translate(source).expect("the run has a trace");

@@ -128,7 +128,8 @@ fn obstacle(given: &Given) -> Option<Obstacle> {
         Bug(_) => Some(BUG),
         Servers(_) | Observers(_) | Clients(_) | Established(_) | Revision(_) | Exercise(_) => None,
         Log { .. } | Snapshot(..) | AcceptedEpoch(..) | CurrentEpoch(..) => None,
-        Autocreate(_) | LogDiff(_) | Seed(_) | Scheduler(_) | Site(..) | Latency(..) => None,
+        Autocreate(_) | Defaults(_) | LogDiff(_) | Seed(_) | Scheduler(_) | Site(..)
+        | Latency(..) => None,
         Tick(_) | InitLimit(_) | SyncLimit(_) | MinSessionTimeout(_) | MaxSessionTimeout(_) => None,
         Delay(_) | Jitter(_) | FsyncTime(_) | FsyncJitter(_) | TcpTimeout(_) => None,
         _ => Some(SETTING),

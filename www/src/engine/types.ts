@@ -2337,6 +2337,7 @@ export const SENTENCES = {
   "vote.joined.outdated": ["Election", {from: "hosts", leader: "hosts", epoch: "epoch", zxid: "zxid", round: "text", ownLeader: "hosts", ownEpoch: "epoch", ownZxid: "zxid"}],
   "round.joined": ["Election", {from: "hosts", round: "text"}],
   "round.older": ["Election", {from: "hosts", round: "text"}],
+  "vote.awaited": ["Election", {servers: "hosts"}],
   "vote.recorded": ["Election", {from: "hosts", leader: "hosts"}],
   "vote.invalid": ["Election", {from: "hosts"}],
   "vote.returned": ["Election", {from: "hosts"}],

@@ -152,11 +152,13 @@ pub fn fuzz(context: &mut Context) -> Result {
         let first_seed = 1 + context.rotation % (whole / runs) * runs;
         let coverage_min = if runs == whole { coverage_min } else { 0 };
 
-        let mut fuzz = simulator.command();
-        fuzz.args(["fuzz", "--faults", "everything", "--jobs", "2"]);
-        fuzz.args([format!("--servers={servers}"), format!("--min-coverage={coverage_min}")]);
-        fuzz.args([format!("--seed={first_seed}"), format!("--runs={runs}")]);
-        context.run(fuzz.arg("--out").arg(root().join("target")))?;
+        for defaults in ["zookeeper", "zablab"] {
+            let mut fuzz = simulator.command();
+            fuzz.args(["fuzz", "--faults", "everything", "--jobs", "2", "--defaults", defaults]);
+            fuzz.args([format!("--servers={servers}"), format!("--min-coverage={coverage_min}")]);
+            fuzz.args([format!("--seed={first_seed}"), format!("--runs={runs}")]);
+            context.run(fuzz.arg("--out").arg(root().join("target")))?;
+        }
     }
     Ok(())
 }

@@ -55,7 +55,7 @@ fn numbers_and_booleans_are_parsed_like_java() {
         ("clientPort=0", "", "line 1: clientPort is 0"),
         ("clientPort=+3\nclientPortAddress=::", "", ""),
         ("enforceQuota=True", "enforceQuota=true", ""),
-        ("enforceQuota=yes", "", "line 1: enforceQuota is false"),
+        ("enforceQuota=yes", "enforceQuota=false", "line 1: enforceQuota is false"),
         ("db.autocreate=", "db.autocreate=false", "is false"),
         ("enforce.auth.enabled=no", "", "is false"),
         ("skipACL=true", "", "only \"yes\""),

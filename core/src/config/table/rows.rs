@@ -49,7 +49,8 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
         Both Word "4lw.commands.whitelist" Served("`srvr`")
             "Comma-separated four-letter words to enable, or `*` for all: `ruok srvr stat mntr \
             conf isro envi cons dump wchs wchc wchp dirs crst srst gtmk stmk hash`. `srvr` is \
-            always enabled.";
+            always enabled. The AdminServer too lists sessions and paths only if `cons`, `dump`, \
+            `wchc` or `wchp` is enabled.";
         Bare Word "readonlymode.enabled" Served("`false`")
             "Without a leader, accept read-only clients and serve their reads. Also enables \
             `isro`.";
@@ -62,8 +63,6 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
     "Znodes" {
         Both Word "extendedTypesEnabled" Served("`false`")
             "Enable TTL znodes. Limits the server id to 254.";
-        Both Word "enforceQuota" Served("`false`")
-            "Reject writes that exceed a hard quota.";
         Bare Word "znode.container.checkIntervalMs" Served("60000")
             "Interval between scans for empty containers and expired TTL znodes, in ms.";
         Bare Word "znode.container.maxPerMinute" Served("10000")
@@ -78,10 +77,10 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Directory for transaction logs.";
         Both Word "datadir.autocreate" Served("`true`")
             "Create missing data directories. If `false`, a missing directory prevents startup.";
-        Both Word "db.autocreate" Served("`true`")
-            "Let a server with an empty data directory vote. If `false`, it first syncs with a \
-            leader, unless `dataDir` or `dataLogDir` contains a file named `initialize`, which is \
-            deleted at startup.";
+        Both Word "db.autocreate" Served("see `election.wait_if_empty`")
+            "If `true`, a server with an empty data directory votes at once. If `false`, it first \
+            syncs with a leader. A file named `initialize` in `dataDir` or `dataLogDir` acts like \
+            `true` for one start, and is deleted.";
         Both Word "snapCount" Served("100000")
             "Transactions between snapshots; at least 2. The actual count is random, between half \
             and all of this value.";
@@ -100,6 +99,34 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "Hours between purges of old snapshots and logs; 0 or less: never.";
         File Word "autopurge.snapRetainCount" Served("3")
             "Number of snapshots that a purge retains; at least 3.";
+    }
+    "Safer defaults" {
+        File Word "defaults" Served("`zablab`")
+            "`zookeeper` turns the other keys of this section off, unless they are set. Of these \
+            keys, ZooKeeper has only `enforceQuota`.";
+        File Word "election.wait_if_empty" Served("`on`")
+            "Once an empty voter has seen a vote with data, it helps to elect a leader only while \
+            all other voters take part. Otherwise it joins an established leader.";
+        File Word "sync.keep_standalone_data" Served("`on`")
+            "A server that has only run standalone stops instead of following a leader that may \
+            lack its data.";
+        File Word "sync.back_off" Served("`on`")
+            "A learner that must refuse its leader's epoch waits before it tries again.";
+        File Word "sync.quorum" Served("`on`")
+            "The leader commits an empty transaction before it answers `sync`, so that a deposed \
+            leader cannot answer.";
+        File Word "session.sync_on_resume" Served("`on`")
+            "A `sync` precedes the first write of a resumed session, so that the write cannot get \
+            the reply to an older one with the same xid.";
+        File Word "session.require_contact" Served("`on`")
+            "Disconnect a client once the leader, or the leader's quorum, has been silent for two \
+            thirds of its session timeout, and for at least one tick. A leader's own pause does \
+            not count toward session timeouts.";
+        File Word "session.secret_passwords" Served("`on`")
+            "A standalone server derives session passwords from the file `sessionSecret` in \
+            `dataDir`, and not from the session id alone.";
+        Both Word "enforceQuota" Served("`true`")
+            "Reject writes that exceed a hard quota.";
     }
     "Ensemble" {
         File Word "server.N" Served("")
@@ -146,9 +173,6 @@ pub(super) const SECTIONS: &[(&str, &[Row])] = sections! {
             "A learner that is behind `committedLog` gets a DIFF from the transaction log, unless \
             the log files that it needs after the first one exceed this fraction of a snapshot's \
             size. 0: no limit. Negative: always send a snapshot.";
-        File Word "sync.quorum" Served("`off`")
-            "If `on`, the leader confirms its leadership with a quorum before answering `sync`. \
-            Zablab only.";
         File Word "sync.cross_epoch" Served("`snap`")
             "How to sync a learner whose log has diverged: `snap` sends a snapshot; `trunc_diff` \
             truncates the log and sends the difference. Zablab only.";

@@ -6,13 +6,62 @@
 //! transaction would then answer a new write. Source: ZooKeeper's `CommitProcessor`, whose
 //! `pendingRequests` are kept per session.
 //!
-//! As in ZooKeeper, a server knows only the requests that it has received in its current role.
+//! As in ZooKeeper, a server knows only the requests that it has received in its current role. A
+//! write that went through another server may still be on its way. With
+//! [`Precautions::syncs_on_resume`](crate::config::Precautions), a sync therefore precedes a resumed
+//! session's first write. It waits here, so no transaction answers a write until it has completed.
 
 use alloc::collections::VecDeque;
+use alloc::vec::Vec;
+use core::mem;
 
-use super::PendingRequest;
+use super::turns::Load;
+use super::{Clients, PendingRequest, WaitReason};
+use crate::request::{Origin, Request};
 use crate::tree::PageMap;
-use crate::types::SessionId;
+use crate::types::{ConnId, SessionId, Xid};
+use crate::wire::client::{self, OpCode, Response};
+
+/// The xid of the server's own sync. No client is answered with it.
+const OWN_SYNC_XID: Xid = Xid(i32::MIN);
+
+impl Clients {
+    /// Queues the sync that must precede `next`, if there is one, and returns it for the leader.
+    pub(super) fn sync_before(
+        &mut self,
+        conn: ConnId,
+        session: SessionId,
+        next: &PendingRequest,
+    ) -> Option<Request> {
+        if next.is_read() {
+            return None;
+        }
+        // The client's own sync has the same effect.
+        let needs_sync = mem::take(&mut self.connections.get_mut(&conn)?.needs_sync);
+        if !needs_sync || matches!(next.wait_reason, WaitReason::Sync(_)) {
+            return None;
+        }
+
+        let pending = PendingRequest {
+            xid: OWN_SYNC_XID,
+            op: OpCode::Sync.to_wire(),
+            size: 0,
+            load: Load::default(),
+            wait_reason: WaitReason::Sync(Response::Empty),
+            ..*next
+        };
+        self.outstanding += 1;
+        self.abandoned.push(session, pending);
+        Some(Request {
+            session,
+            cxid: OWN_SYNC_XID,
+            op: OpCode::Sync,
+            body: client::Request::Sync { path: "/".into() }.encode(),
+            auth: Vec::new(),
+            origin: Origin::ClientOf(self.me),
+        })
+    }
+}
 
 /// The abandoned requests of each session, oldest first. No queue is empty.
 #[derive(Clone, Debug, Default, Hash)]

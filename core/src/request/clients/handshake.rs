@@ -17,7 +17,7 @@ use crate::request::{Origin, Request};
 use crate::trace::Event;
 use crate::tree::Database;
 use crate::types::{ConnId, Now, SessionId, Xid};
-use crate::wire::client::{self, ConnectRequest, ConnectResponse, OpCode, session_password};
+use crate::wire::client::{self, ConnectRequest, ConnectResponse, OpCode};
 use crate::wire::quorum::{RevalidateReply, RevalidateRequest};
 
 /// The session id that asks for a new session in a request, and reports expiry in a response.
@@ -79,7 +79,7 @@ impl Clients {
 
         let params = SessionParams { session: request.session, timeout_ms, supports_read_only };
         let password = request.password.unwrap_or_default();
-        if password[..] != session_password(params.session) {
+        if !self.passwords.accepts(params.session, &password) {
             let what = format!("resuming session {}", params.session);
             self.record_failure(conn, &what, "wrong password", ctx.out);
             self.send_expired(ctx, conn, supports_read_only);
@@ -107,6 +107,15 @@ impl Clients {
             self.attach(ctx, conn, params, Attachment::Resumed);
         } else {
             self.reject_expired(ctx, conn, params);
+        }
+    }
+
+    /// Disconnects the client whose session waits to be revalidated by this server itself, which
+    /// has lost contact with its quorum.
+    pub(crate) fn refuse_revalidation(&mut self, session: SessionId, out: &mut Output<Effect>) {
+        self.revalidating.remove(&session);
+        if let Some(conn) = self.attaching.get(&session).copied() {
+            self.reject_unavailable(conn, session, Reason::NoContact, out);
         }
     }
 
@@ -210,7 +219,12 @@ impl Clients {
             self.disconnect(older, ctx.out);
         }
 
+        let renewed = attachment == Attachment::Resumed;
         if let Some(connection) = self.connections.get_mut(&conn) {
+            // On a lagging server, the session's createSession can end a revalidation.
+            let is_resumed =
+                renewed || matches!(connection.session_state, SessionState::Revalidating(_));
+            connection.needs_sync = is_resumed && self.precautions.syncs_on_resume;
             connection.session_state = SessionState::Open(params);
             connection.stats.established = ctx.now.wall;
             connection.stats.last_op = Some(OpCode::CreateSession.to_wire());
@@ -218,14 +232,14 @@ impl Clients {
             connection.stats.last_reply_ms = ctx.now.mono.as_ms();
         }
         self.by_session.insert(session, conn);
-        let renewed = attachment == Attachment::Resumed;
+        self.watch_timeout(params);
         ctx.out.event(|| Event::SessionAttached { session, conn, timeout_ms, renewed });
 
         let response = ConnectResponse {
             protocol_version: 0,
             timeout_ms,
             session,
-            password: Some(Bytes::copy_from_slice(&session_password(session))),
+            password: Some(Bytes::copy_from_slice(&self.passwords.password(session))),
             read_only: if supports_read_only {
                 Some(self.service == ServiceLevel::ReadOnly)
             } else {
@@ -244,7 +258,7 @@ impl Clients {
     }
 
     /// Closes a connection that the server cannot serve in its current state.
-    fn reject_unavailable(
+    pub(super) fn reject_unavailable(
         &mut self,
         conn: ConnId,
         session: SessionId,

@@ -78,7 +78,7 @@ impl Clients {
         }
 
         let received = ReceivedRequest { session, is_local, xid, op, body, decoded };
-        upstream.extend(self.queue_request(ctx, conn, received).map(UpstreamAction::Submit));
+        self.queue_request(ctx, conn, received, &mut upstream);
         upstream
     }
 
@@ -97,15 +97,16 @@ impl Clients {
     }
 
     /// Queues a request behind its session's earlier ones, which keeps the replies in order.
-    /// Returns the request for the leader, if it is a write or a sync.
+    /// A write or a sync is also added to `upstream`.
     fn queue_request(
         &mut self,
         ctx: &mut ClientContext,
         conn: ConnId,
         received: ReceivedRequest,
-    ) -> Option<Request> {
+        upstream: &mut Vec<UpstreamAction>,
+    ) {
         let ReceivedRequest { session, is_local, xid, op, body, decoded } = received;
-        let connection = self.connections.get(&conn)?;
+        let Some(connection) = self.connections.get(&conn) else { return };
         let is_malformed = decoded.is_err();
         let wait_reason = WaitReason::of(decoded, op, is_local);
 
@@ -138,9 +139,10 @@ impl Clients {
             identity_count: connection.auth.len(),
             wait_reason,
         };
+        upstream.extend(self.sync_before(conn, session, &pending).map(UpstreamAction::Submit));
+        upstream.extend(for_leader.map(UpstreamAction::Submit));
         self.enqueue(conn, pending);
         self.answer_reads(ctx, session, conn);
-        for_leader
     }
 }
 

@@ -97,6 +97,7 @@ impl Clients {
     ) -> UpstreamAction {
         let SessionParams { session, timeout_ms, .. } = params;
         self.local.remove(session);
+        self.watch_timeout(params);
         ctx.out.event(|| Event::LocalSessionUpgraded { session });
         self.create_session(session, timeout_ms)
     }

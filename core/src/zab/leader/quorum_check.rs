@@ -37,6 +37,17 @@ impl Leader {
         Err(RoleExitReason::QuorumLost)
     }
 
+    /// Returns the latest time since which a quorum of voters has sent packets.
+    pub(crate) fn last_quorum_contact(&self, ctx: &Context) -> MonoTime {
+        let voters = || self.learners.handlers.values().filter(|it| it.is_admitted() && it.votes());
+        let is_quorum_since = |time: &MonoTime| {
+            let heard = voters().filter(|it| it.last_packet_at >= *time).map(|it| it.sid);
+            ctx.members.is_quorum(heard.chain([ctx.members.me()]))
+        };
+        let times = voters().map(|it| it.last_packet_at).chain([ctx.now.mono]);
+        times.filter(is_quorum_since).max().unwrap_or_default()
+    }
+
     /// Returns when [`Leader::on_timer`] gives up for lack of a quorum if no packet arrives.
     pub(crate) fn quorum_deadline(&self, server: &Server) -> Option<MonoTime> {
         let Server { config, members, .. } = server;

@@ -62,7 +62,7 @@ impl Broadcast {
         session: SessionCheck,
     ) -> Result<(), RoleExitReason> {
         let is_sync = request.op == OpCode::Sync;
-        let proposes = !is_sync || ctx.config.sync_quorum;
+        let proposes = !is_sync || ctx.config.precautions.sync_quorum;
         if proposes && self.is_out_of_zxids(ctx) {
             return Err(RoleExitReason::CounterUsedUp);
         }
@@ -112,8 +112,11 @@ impl Broadcast {
     ) {
         // With `sync.quorum`, the request also waits for an empty transaction. Its commit proves
         // that a quorum still follows this leader.
-        let noop_txn =
-            if ctx.config.sync_quorum { Some(self.pipeline.prepare_noop(ctx.now)) } else { None };
+        let noop_txn = if ctx.config.precautions.sync_quorum {
+            Some(self.pipeline.prepare_noop(ctx.now))
+        } else {
+            None
+        };
         let after_zxid = self.pipeline.last_proposed();
         match from {
             Some(conn) => self.learner_syncs.push_back((after_zxid, conn)),

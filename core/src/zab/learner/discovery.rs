@@ -30,7 +30,7 @@ pub(super) enum Discovery {
 }
 
 impl Discovery {
-    /// Connects to the leader, after a delay if it violated the protocol recently.
+    /// Connects to the leader, after a delay if this server backs off from it.
     pub(super) fn begin(ctx: &mut Context, leader: &mut LeaderConnection) -> Discovery {
         let timeout_ms = retry_timeout_ms(ctx, *leader, RoleExitReason::LeaderUnreachable)
             .unwrap_or(ctx.config.init_limit_ms());

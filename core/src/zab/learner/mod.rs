@@ -79,9 +79,8 @@ impl LeaderConnection {
 
 impl Learner {
     /// Starts following or observing `leader` after an election.
-    pub(crate) fn start(ctx: &mut Context, leader: ServerId) -> Learner {
+    pub(crate) fn start(ctx: &mut Context, leader: ServerId, role: PeerRole) -> Learner {
         ctx.milestone(Event::PhaseEntered { phase: Phase::Discovery });
-        let role = ctx.effective_role();
         let touches = SessionTouches::begin(ctx);
 
         // Discovery sets the connection's id when it connects.
@@ -219,6 +218,19 @@ impl Learner {
                 ctx.record_departure(Departure::ShortRetry);
             }
         }
+    }
+
+    /// Delays the next attempt to follow a leader whose epoch this server must refuse. Every
+    /// election ends with that leader, until it fails.
+    pub(crate) fn back_off_if_refused(&self, ctx: &mut Context, why: RoleExitReason) {
+        if why == RoleExitReason::OldEpoch && ctx.config.precautions.backs_off {
+            ctx.handover.backoff.record(self.leader.sid, ctx.now.mono, ctx.config);
+        }
+    }
+
+    /// Returns when data last arrived from the leader.
+    pub(crate) fn last_heard(&self) -> MonoTime {
+        self.last_heard
     }
 
     /// Records that data arrived from the leader.

@@ -131,8 +131,8 @@ pub struct ExploreArgs {
     #[arg(long, default_value_t = DEFAULT_SERVERS)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..=9))]
     servers: u16,
-    /// Directory for the recording and the output of each failure. Recordings contain all data and
-    /// credentials of their run.
+    /// Directory for the recording and the output of each failure. Recordings contain all data of
+    /// their run.
     #[arg(long, value_name = "DIR", default_value = DEFAULT_OUTPUT)]
     output: PathBuf,
     /// Print the report as one line of JSON.

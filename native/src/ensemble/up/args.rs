@@ -7,6 +7,7 @@ use std::time::Duration;
 use clap::Args;
 use zablab_cli::{DurationParser, Unit};
 
+use super::setting::Setting;
 use crate::ensemble::connect::ConnectArgs;
 use crate::ensemble::fault::DEFAULT_DATA;
 
@@ -48,17 +49,24 @@ pub struct UpArgs {
     #[arg(long, value_name = "DURATION", allow_hyphen_values = true)]
     #[arg(default_value = "2s", value_parser = TICK_TIME)]
     tick_time: Duration,
+    /// A line for every server's zoo.cfg, such as syncLimit=2. Can be repeated.
+    #[arg(long = "set", value_name = "KEY=VALUE")]
+    pub settings: Vec<Setting>,
     /// Print the connect string, control address and token as one line of JSON once the servers
     /// are ready.
     #[arg(long)]
     pub json: bool,
     /// If the command fails, print its requests and save the recording, which contains all data
-    /// and credentials of the run.
+    /// of the run.
     #[arg(long, value_name = "FILE", requires = "command", conflicts_with = "no_record")]
     pub save_if_failed: Option<PathBuf>,
-    /// Exit with 1 if the command succeeds although a rule of `zablab fault` never fired.
+    /// Exit with 1 if the command succeeds although a rule of `zablab fault` never fired. This is
+    /// the default.
     #[arg(long, requires = "command")]
-    pub fail_on_unfired: bool,
+    fail_on_unfired: bool,
+    /// Only warn about a rule that never fired.
+    #[arg(long, requires = "command", conflicts_with = "fail_on_unfired")]
+    pub allow_unfired: bool,
     /// Run this command with ZABLAB_SERVERS and ZABLAB_CONTROL set, and exit with its exit code.
     /// The connect string replaces {servers} in its arguments.
     #[arg(last = true)]

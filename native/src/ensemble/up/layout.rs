@@ -6,9 +6,10 @@ use std::io;
 use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
-use zablab_core::config::HostPort;
+use zablab_core::config::{HostPort, ServerConfig};
 
 use super::UpArgs;
+use super::setting::Setting;
 use crate::common::failure::Failure;
 use crate::ensemble::live::{HOST, ServerSpec};
 use crate::ensemble::temporary::{PrivateDir, ReservedPorts};
@@ -25,6 +26,9 @@ const ELECTION_PORT_OFFSET: u16 = 2000;
 const DIR_PREFIX: &str = "server-";
 /// The `syncLimit` of ZooKeeper's sample configuration.
 const SYNC_LIMIT: u32 = 5;
+/// The four-letter words that list neither sessions nor paths.
+const FOUR_LETTER_WORDS: &str =
+    "conf,crst,dirs,envi,gtmk,hash,isro,mntr,ruok,srst,srvr,stat,stmk,wchs";
 
 /// Where an ensemble listens and keeps its files.
 #[derive(Debug)]
@@ -56,7 +60,14 @@ impl Layout {
             let members = members.map_err(Failure::config)?;
             Layout { members, data, http_port: args.http, _temporary: None }
         };
-        layout.members.iter_mut().for_each(|member| member.is_recorded = !args.no_record);
+        for member in &mut layout.members {
+            member.is_recorded = !args.no_record;
+            member.settings.clone_from(&args.settings);
+        }
+
+        let first = zoo_cfg(&layout.members[0], &layout.members);
+        ServerConfig::parse(&first, Some("1"))
+            .map_err(|error| Failure::config(format!("invalid --set: {error}")))?;
         Ok(layout)
     }
 
@@ -119,6 +130,8 @@ pub struct Member {
     pub sync_limit: u32,
     /// The server's `znode.container.checkIntervalMs`, unless it is the default.
     pub container_check_ms: Option<u64>,
+    /// The user's lines for `zoo.cfg`, which take precedence.
+    pub settings: Vec<Setting>,
 }
 
 impl Member {
@@ -207,6 +220,7 @@ fn members(
             is_recorded: true,
             sync_limit: SYNC_LIMIT,
             container_check_ms: None,
+            settings: Vec::new(),
         }
     };
     Ok((1..=count).map(member).collect())
@@ -244,6 +258,13 @@ fn path_error(path: &Path, error: &io::Error) -> String {
 }
 
 fn zoo_cfg(member: &Member, members: &[Member]) -> String {
+    let own = own_lines(member, members);
+    let kept = own.lines().filter(|line| !member.settings.iter().any(|it| it.replaces(line)));
+    let lines = kept.map(str::to_owned).chain(member.settings.iter().map(Setting::to_string));
+    lines.map(|line| line + "\n").collect()
+}
+
+fn own_lines(member: &Member, members: &[Member]) -> String {
     // Backslashes must be escaped in a properties file.
     let data_dir = member.data_dir().display().to_string().replace('\\', "\\\\");
     let Member { client_port, tick_ms, sync_limit, .. } = member;
@@ -256,7 +277,7 @@ fn zoo_cfg(member: &Member, members: &[Member]) -> String {
          dataDir={data_dir}\n\
          clientPort={client_port}\n\
          clientPortAddress={HOST}\n\
-         4lw.commands.whitelist=*\n\
+         4lw.commands.whitelist={FOUR_LETTER_WORDS}\n\
          admin.enableServer=false\n"
     );
     if member.is_recorded {

@@ -5,6 +5,7 @@
 
 mod args;
 pub(super) mod layout;
+mod setting;
 pub(super) mod test_command;
 mod voters;
 

@@ -56,8 +56,8 @@ pub fn check_arguments(args: &UpArgs) -> Result<(), String> {
 /// Runs the command to its end, with the connect string and the control file in its environment.
 ///
 /// # Errors
-/// Fails with the command's exit code, if the command cannot be started, or as `--fail-on-unfired`
-/// demands.
+/// Fails with the command's exit code, if the command cannot be started, or if a rule never
+/// fired.
 pub async fn run(args: &UpArgs, live: &Live, interrupt: &mut Interrupt) -> Result<(), Failure> {
     let Some(path) = &args.save_if_failed else {
         let status = run_to_end(args, live, interrupt).await?;
@@ -100,8 +100,10 @@ fn check_outcome(args: &UpArgs, live: &Live, status: ExitStatus) -> Result<(), F
     if !status.success() {
         return Err(status.signal().map_or(exit_with(status.code()), ended_by));
     }
-    if args.fail_on_unfired && !live.faults().rules.unfired().is_empty() {
-        return Err(Failure::general("the command succeeded, but a rule never fired"));
+    if !args.allow_unfired && !live.faults().rules.unfired().is_empty() {
+        return Err(Failure::general(
+            "the command succeeded, but a rule never fired; --allow-unfired accepts that",
+        ));
     }
     Ok(())
 }
@@ -136,8 +138,8 @@ fn save_recording(live: &Live, path: &Path) -> String {
     let incomplete = recording.status().message.map(|why| format!(" It ends early: {why}."));
     match recording.save(path) {
         Ok(()) => format!(
-            "saved the recording as {name}; open it in the lab. It contains the data and \
-             credentials that clients sent.{}",
+            "saved the recording as {name}; open it in the lab. It contains all data that \
+             clients sent.{}",
             incomplete.unwrap_or_default()
         ),
         Err(error) => format!("cannot save the recording as {name}: {error}"),

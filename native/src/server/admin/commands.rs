@@ -15,7 +15,7 @@ use axum::response::{Html, IntoResponse, Response};
 use serde_json::{Value, json};
 use zablab_core::config::AdminServer;
 
-use self::Action::{Always, Serving, Unsupported};
+use self::Action::{Always, Listing, Serving, Unsupported};
 use self::snapshot::SnapshotHandler;
 use super::web::{Handler, HttpRequest};
 use crate::server::inbox::Inbox;
@@ -29,6 +29,8 @@ enum Action {
     Always(fn(&Status) -> Value),
     /// Available only while the server is serving clients.
     Serving(StatusQuery, fn(&Status) -> Value),
+    /// Lists sessions or paths regardless of ACLs, so the whitelist must allow its four-letter word.
+    Listing(&'static str, StatusQuery, fn(&Status) -> Value),
     SetTraceMask,
     Snapshot,
     /// Not supported, for the given reason.
@@ -39,9 +41,9 @@ enum Action {
 const COMMANDS: [(&[&str], Action); 28] = [
     (&["configuration", "conf", "config"], Serving(State, server::configuration)),
     (&["connection_stat_reset", "crst"], Serving(StatusQuery::ResetClients, empty_response)),
-    (&["connections", "cons"], Serving(StatusQuery::Clients, clients::connections)),
+    (&["connections", "cons"], Listing("cons", StatusQuery::Clients, clients::connections)),
     (&["dirs"], Serving(State, server::directories)),
-    (&["dump"], Serving(StatusQuery::Database, clients::sessions)),
+    (&["dump"], Listing("dump", StatusQuery::Database, clients::sessions)),
     (&["environment", "env", "envi"], Always(server::environment)),
     (&["get_trace_mask", "gtmk"], Always(server::trace_mask)),
     (&["hash"], Serving(StatusQuery::Digests, server::digests)),
@@ -71,8 +73,8 @@ const COMMANDS: [(&[&str], Action); 28] = [
     (&["system_properties", "sysp"], Unsupported("Not supported without a JVM; use environment")),
     (&["voting_view"], Serving(State, ensemble::voting_view)),
     (&["watch_summary", "wchs"], Serving(StatusQuery::Watches, clients::watch_summary)),
-    (&["watches", "wchc"], Serving(StatusQuery::Watches, clients::watches)),
-    (&["watches_by_path", "wchp"], Serving(StatusQuery::Watches, clients::watches_by_path)),
+    (&["watches", "wchc"], Listing("wchc", StatusQuery::Watches, clients::watches)),
+    (&["watches_by_path", "wchp"], Listing("wchp", StatusQuery::Watches, clients::watches_by_path)),
     (&["zabstate"], Always(ensemble::zab_state)),
 ];
 
@@ -123,10 +125,18 @@ impl Commands {
     ) -> Result<Response, CommandError> {
         let fields = match action {
             Always(report) => report(&self.query_status(State)?),
-            Serving(question, report) => match self.query_status(question)? {
-                status if status.is_serving() => report(&status),
-                _ => return Err(CommandError(StatusCode::OK, NOT_SERVING.into())),
-            },
+            Listing(word, ..)
+                if !self.query_status(State)?.config.four_letter_whitelist.allows(word) =>
+            {
+                let why = format!("Not enabled: add {word} to 4lw.commands.whitelist");
+                return Err(CommandError(StatusCode::FORBIDDEN, why));
+            }
+            Serving(question, report) | Listing(_, question, report) => {
+                match self.query_status(question)? {
+                    status if status.is_serving() => report(&status),
+                    _ => return Err(CommandError(StatusCode::OK, NOT_SERVING.into())),
+                }
+            }
             Action::SetTraceMask => match parse_trace_mask(call) {
                 Ok(mask) => {
                     server::trace_mask(&self.query_status(StatusQuery::SetTraceMask(mask))?)

@@ -19,7 +19,7 @@ use zablab_core::config::{HostPort, PlainPort, ServerConfig};
 
 use super::client::{RESPONSE_TIMEOUT, connect_address};
 use crate::server::inbox::Inbox;
-use crate::server::status::{Status, StatusQuery};
+use crate::server::status::{Status, StatusQuery, describe_awaited_voters};
 
 /// The delay after a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);
@@ -73,8 +73,10 @@ fn report(status: &Status) -> String {
     let port = format_client_port(&status.config, &status.membership.client_addr);
     if status.is_listening && status.is_serving() {
         format!("{port}\nMode: {}", status.mode())
-    } else {
+    } else if status.view.awaited_voters.is_empty() {
         port
+    } else {
+        format!("{port}\nNote: {}", describe_awaited_voters(&status.view.awaited_voters))
     }
 }
 

@@ -348,7 +348,7 @@ impl Filter {
             let rest = &self.buffer.peek()[end..];
             let frame_max = match self.state {
                 State::Connecting => HANDSHAKE_MESSAGE_MAX,
-                State::Matching => self.frame_max,
+                State::Matching | State::LosingReply(..) => self.frame_max,
                 State::Silent => return steps,
                 _ => {
                     end += rest.len();
@@ -363,6 +363,10 @@ impl Filter {
             }
 
             let Some(payload) = rest.get(PREFIX_LEN..PREFIX_LEN + len) else { break };
+            if let State::LosingReply(..) = self.state {
+                end += PREFIX_LEN + len;
+                continue;
+            }
             if policy.logs_traffic && has_opcode(payload, OpCode::CloseSession) {
                 steps.extend(self.session.map(FilterStep::AnnounceClose));
             }

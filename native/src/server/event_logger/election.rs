@@ -204,7 +204,8 @@ impl ElectionLog {
                 )
             }
             VoteOutcome::OutOfElection => "counted for an existing leader".into(),
-            VoteOutcome::Noted | VoteOutcome::Answered | VoteOutcome::Ignored => "ignored".into(),
+            VoteOutcome::Noted => "recorded until all voters take part".into(),
+            VoteOutcome::Answered | VoteOutcome::Ignored => "ignored".into(),
         }
     }
 

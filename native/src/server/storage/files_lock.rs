@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 
 use tracing::{info, warn};
 
-use super::owner::create_new;
+use super::owner::create_public;
 use crate::common::file_system::{LockOutcome, try_lock};
 use crate::common::process::Process;
 
@@ -73,7 +73,7 @@ impl Drop for FilesLock {
 }
 
 fn open(path: &Path) -> io::Result<File> {
-    match create_new(path) {
+    match create_public(path) {
         // Fall back to read-only access, which is enough for locking except on NFS.
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             OpenOptions::new().append(true).open(path).or_else(|_| File::open(path))

@@ -17,7 +17,7 @@ use std::time::{Duration, Instant};
 
 use tracing::info;
 
-use super::owner::create_new;
+use super::owner::create_public;
 use crate::common::file_system::{LockOutcome, probe_lock, try_lock};
 use crate::common::process::Process;
 
@@ -81,7 +81,7 @@ pub fn in_use_message(data_dir: &Path, holder: impl Display) -> String {
 /// lock out the server's own user.
 fn open_or_create(data_dir: &Path) -> io::Result<File> {
     let path = lock_path(data_dir);
-    match create_new(&path) {
+    match create_public(&path) {
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             OpenOptions::new().write(true).open(path)
         }

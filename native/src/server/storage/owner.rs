@@ -1,12 +1,17 @@
-//! Transfers files created by root to the owner of the data, so that the server's user can open
-//! them.
+//! Creates files that other users cannot read. If root creates them, they go to the owner of the
+//! data, so that the server's user can open them.
 
-use std::fs::{self, File};
+use std::fs::{self, File, OpenOptions};
 use std::io;
-use std::os::unix::fs::{MetadataExt, fchown};
+use std::os::unix::fs::{MetadataExt, OpenOptionsExt, fchown};
 use std::path::Path;
 
 use crate::common::file_system::sync_dir;
+
+/// The mode of a file with data, before the umask. The group may read it, for backups.
+pub const DATA_FILE_MODE: u32 = 0o640;
+/// The usual mode, before the umask.
+const PUBLIC_FILE_MODE: u32 = 0o666;
 
 /// If root owns `created`, gives it the owner and group of `model`.
 pub fn copy_owner(created: &File, model: &Path) {
@@ -23,7 +28,20 @@ pub fn copy_owner(created: &File, model: &Path) {
 /// # Errors
 /// Fails if the file exists or cannot be created.
 pub fn create_new(path: &Path) -> io::Result<File> {
-    let created = File::create_new(path)?;
+    create_with_mode(path, DATA_FILE_MODE)
+}
+
+/// Like [`create_new`], for a file without data that the tools of other users read.
+///
+/// # Errors
+/// Fails if the file exists or cannot be created.
+pub fn create_public(path: &Path) -> io::Result<File> {
+    create_with_mode(path, PUBLIC_FILE_MODE)
+}
+
+fn create_with_mode(path: &Path, mode: u32) -> io::Result<File> {
+    let created =
+        OpenOptions::new().read(true).write(true).create_new(true).mode(mode).open(path)?;
     copy_owner(&created, parent(path));
     Ok(created)
 }

@@ -14,6 +14,7 @@ use std::time::{Duration, Instant};
 use clap::Args;
 use serde_json::{Value, json};
 use zablab_cli::{DurationParser, Unit};
+use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_sim::formats::zlab;
 use zablab_sim::fuzz::{Coverage, FaultSet, FuzzParams, FuzzReport, Kind, Schedule, ShrinkResult};
@@ -65,10 +66,15 @@ pub(crate) struct Options {
     #[arg(long = "bug", value_name = "NAME")]
     bugs: Vec<Bugs>,
     /// Faults to inject: everything, all, none, or a comma-separated list of names. "everything"
-    /// selects every fault listed below. "all" selects the independent ones, without sites,
-    /// durations and the incidents from damage-voter on [default: all, or those that --bug needs]
+    /// selects every fault listed below, but wipe-voter only with --defaults zablab. "all" selects
+    /// the independent ones, without sites, durations and the incidents from damage-voter on
+    /// [default: all, or those that --bug needs]
     #[arg(long, value_name = "LIST")]
     faults: Option<FaultSet>,
+    /// The servers' default settings: zookeeper, which the lab teaches, or zablab, which the real
+    /// server has.
+    #[arg(long, value_name = "SET", default_value = "zookeeper")]
+    defaults: Defaults,
     /// Number of worker threads.
     #[arg(long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = clap::value_parser!(u16).range(1..=256))]
@@ -115,11 +121,15 @@ impl Options {
     }
 
     fn faults(&self) -> FaultSet {
-        self.faults.unwrap_or_else(|| {
-            bug_search::faults_for(bug_set(&self.bugs))
+        match (self.faults, self.defaults) {
+            (Some(FaultSet::EVERYTHING), Defaults::Zablab) => {
+                FaultSet::EVERYTHING.with(fuzz::WIPE_VOTER)
+            }
+            (Some(faults), _) => faults,
+            (None, _) => bug_search::faults_for(bug_set(&self.bugs))
                 .parse()
-                .expect("the table names known faults")
-        })
+                .expect("the table names known faults"),
+        }
     }
 
     fn runs(&self) -> u64 {
@@ -132,6 +142,7 @@ impl Options {
             seed,
             bugs: bug_set(&self.bugs),
             faults: self.faults(),
+            defaults: self.defaults,
         }
     }
 }
@@ -499,7 +510,7 @@ mod tests {
 
     #[test]
     fn one_name_selects_every_fault() {
-        let faults = options("--faults everything").faults();
+        let faults = options("--faults everything --defaults zablab").faults();
         assert_eq!(Kind::faults().find(|fault| !faults.contains(*fault)), None);
     }
 }

@@ -33,6 +33,9 @@ pub(super) fn narrate(
         Event::ChallengeGiven { to, .. } => Restated(S::ChallengeSent { to }),
         Event::NotificationDistrusted { from, .. } => Restated(S::ChallengeFailed { from }),
         Event::NotificationAcked { to, .. } => Routine(S::VoteAcknowledged { to }),
+        Event::VotersAwaited { ref voters } => Restated(S::VotersAwaited {
+            servers: voters.iter().copied().map(Host::Server).collect(),
+        }),
         Event::MemberListDiffers { peer, .. } => Restated(S::MembersDiffer { peer }),
 
         Event::RoleLeft { why, .. } => {

@@ -42,6 +42,7 @@ sentences! {
         JoinedOutdated { votes: Comparison } = "vote.joined.outdated", Major, Decisive(Votes);
         RoundJoined { from: ServerId, round: ElectionEpoch } = "round.joined", Normal, Supporting(Election);
         RoundOlder { from: ServerId, round: ElectionEpoch } = "round.older", Normal, Supporting(Election);
+        VotersAwaited { servers: Vec<Host> } = "vote.awaited", Normal, Supporting(Election);
         VoteRecorded { from: ServerId, leader: ServerId } = "vote.recorded", Normal, Supporting(Election);
         VoteInvalid { from: ServerId } = "vote.invalid", Normal, Supporting(Election);
         VoteReturned { from: ServerId } = "vote.returned", Normal, Supporting(Election);

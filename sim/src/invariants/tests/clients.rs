@@ -2,6 +2,7 @@
 
 use expect_test::expect;
 use zablab_core::client::CallId;
+use zablab_core::config::Precautions;
 use zablab_core::trace::Event;
 use zablab_core::tree::{AclKey, Database, Znode};
 use zablab_core::types::{ConnId, MonoTime, ServerId, SessionId, WallMs, Xid, Zxid};
@@ -184,7 +185,8 @@ fn after_sync_at_deposed_leader(sync_quorum: bool) -> TestRun {
     let mut run = after_one_write();
     run.elect(2, 3, 2, z(1, 1));
     run.write(2, 3, z(2, 1));
-    run.checker = run.checker.with_sync_quorum(sync_quorum);
+    run.checker =
+        run.checker.with_precautions(Precautions { sync_quorum, ..Precautions::default() });
     run.start_write(CLIENT, 7);
     run.finish_write(7, z(2, 1));
     run.checker.on_client_call(ClientId(2), CallId(8), &Request::Sync { path: "/".into() });

@@ -12,6 +12,7 @@ pub(super) fn second_template(reason: Reason) -> &'static str {
         Reason::ClientAhead => "the client has seen a later zxid",
         Reason::SessionEnded => "the session has expired or was closed",
         Reason::NoLeader => "cannot validate the session without a leader",
+        Reason::NoContact => "cannot confirm the session without recent contact with a quorum",
         Reason::RequestTooLarge => {
             "invalid frame length {}: the maximum is {} (see jute.maxbuffer)"
         }

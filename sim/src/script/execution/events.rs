@@ -28,6 +28,7 @@ pub(crate) const EVENTS: &[(&str, &[&str])] = &[
     ("ChallengeGiven", &["to", "tag"]),
     ("NotificationDistrusted", &["from", "tag"]),
     ("NotificationAcked", &["to", "tag"]),
+    ("VotersAwaited", &["voters"]),
     ("Elected", &["vote"]),
     ("MemberListDiffers", &["peer", "peer_voters", "own_voters"]),
     // These two no longer occur, but released scripts may name them.

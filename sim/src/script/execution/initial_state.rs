@@ -124,8 +124,11 @@ impl InitialState {
         let mut builder = Builder::new(assign_client_ids(script));
         let lines = || script.lines.iter();
 
-        // Process the membership first, because other lines refer to individual servers.
+        // Process the membership and the defaults first, because other lines build on them.
         for line in lines() {
+            if let Command::Given(Given::Defaults(set)) = line.command {
+                builder.given.timing.select_defaults(set);
+            }
             if let Command::Given(given) = &line.command {
                 builder.apply_membership(given).map_err(|error| (line.number, error))?;
             }
@@ -317,7 +320,7 @@ impl Builder {
         let timing = &mut self.given.timing;
         match given {
             Given::Servers(_) | Given::Standalone | Given::Observers(_) | Given::Clients(_) => {}
-            Given::Joining(_) | Given::Site(..) => {}
+            Given::Joining(_) | Given::Site(..) | Given::Defaults(_) => {}
             Given::Latency(a, b, us) => self.given.sites.set_latency(&a.0, &b.0, *us),
             Given::Reconfig(on) => timing.reconfig = *on,
             Given::ExtendedTypes(on) => timing.extended_types = *on,
@@ -384,13 +387,16 @@ impl Builder {
             }
 
             Given::CrossEpoch(rule) => timing.cross_epoch = *rule,
-            Given::Autocreate(on) => timing.autocreate = *on,
+            Given::Autocreate(on) => {
+                timing.autocreate = *on;
+                timing.precautions.waits_if_empty &= !on;
+            }
             Given::LogDiff(percent) => timing.log_diff_percent = *percent,
             Given::SyncChunkSize(bytes) => timing.history_part = u64::from(*bytes),
             Given::ReadOnlyMode(on) => timing.sessions.read_only_mode = *on,
             Given::LocalSessions(on) => timing.sessions.local = *on,
             Given::LocalSessionsUpgrading(on) => timing.sessions.upgrades = *on,
-            Given::SyncQuorum(on) => timing.sync_quorum = *on,
+            Given::SyncQuorum(on) => timing.precautions.sync_quorum = *on,
             Given::Revision(revision) => timing.revision = *revision,
             Given::ElectionAlg(algorithm) => timing.election = *algorithm,
             Given::CommitLog(at, first, last) => {
@@ -563,6 +569,8 @@ impl Builder {
         let txn = GivenTxn::Create(SIZED_DATA_PATH.to_owned(), String::new(), None);
         for sid in servers.map(|(sid, _)| *sid).collect::<Vec<_>>() {
             self.append(sid, Zxid::new(Epoch(0), 1), Some(&txn)).expect("the log is empty");
+            // This transaction stands for an ensemble's data, although it is of epoch 0.
+            self.given.timing.precautions.keeps_standalone_data = false;
         }
         self
     }

@@ -4,7 +4,7 @@
 
 pub mod exercise;
 
-use zablab_core::config::{CrossEpochSync, ElectionAlg, Revision};
+use zablab_core::config::{CrossEpochSync, Defaults, ElectionAlg, Revision};
 use zablab_core::paxos::{Ballot, Proposal};
 use zablab_core::quorum::GroupId;
 use zablab_core::types::{Epoch, ServerId, Zxid};
@@ -213,7 +213,9 @@ pub enum Given {
     SnapCount(u32),
     /// `commitLogCount`: the number of committed transactions kept in memory for DIFF.
     CommitLogCount(u32),
-    /// Whether a server with an empty data directory may vote.
+    /// The defaults of the settings in which the real server differs from ZooKeeper.
+    Defaults(Defaults),
+    /// Whether a server with an empty data directory votes at once.
     Autocreate(bool),
     /// The size limit of the log files that a DIFF needs after the first, as a percentage of a
     /// snapshot's size (`snapshotSizeFactor`). With 0, no DIFF is read from the log.

@@ -97,6 +97,7 @@ impl Display for Given {
             Given::CommitLogCount(n) => write!(f, "commit-log-count {n}"),
             Given::CrossEpoch(CrossEpochSync::Snap) => write!(f, "cross-epoch snap"),
             Given::CrossEpoch(CrossEpochSync::TruncDiff) => write!(f, "cross-epoch trunc-diff"),
+            Given::Defaults(set) => write!(f, "defaults {set}"),
             Given::Autocreate(on) => write!(f, "autocreate {}", on_off(*on)),
             Given::LogDiff(percent) => write!(f, "log-diff {percent}"),
             Given::SyncChunkSize(bytes) => write!(f, "sync-chunk-size {bytes}"),

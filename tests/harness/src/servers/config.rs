@@ -54,8 +54,7 @@ impl Servers {
         fs::write(self.folder(id).join("zoo.cfg"), text + &self.settings + lines)
     }
 
-    /// Sets `db.autocreate`. Without it, a wiped server knows that it has lost its data, and does
-    /// not vote.
+    /// Sets `db.autocreate=false`, with which a wiped server does not vote, or restores the default.
     ///
     /// # Errors
     /// Fails if `zoo.cfg` cannot be changed.

@@ -29,7 +29,8 @@ pub enum Implementation {
 impl Implementation {
     /// Returns `size` stopped servers of this implementation, with further `settings`.
     pub fn ensemble(self, size: u16, settings: &str) -> Ensemble {
-        let mut ensemble = Ensemble::stopped(size, &format!("{SETTINGS}{settings}"));
+        let mut ensemble =
+            Ensemble::stopped(size, &format!("defaults=zookeeper\n{SETTINGS}{settings}"));
         if self == Implementation::ZooKeeper {
             for id in ensemble.ids() {
                 ensemble.set_program(id, zookeeper());

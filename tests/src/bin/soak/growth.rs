@@ -117,7 +117,7 @@ pub fn apply_steps(steps: &[Step], servers: &mut Servers, common: &SharedState) 
 /// # Errors
 /// Fails if a server cannot be started or its directory cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    let mut servers = create_servers(options, MAX_SERVER_ID, "sync.quorum=on\n")?;
+    let mut servers = create_servers(options, MAX_SERVER_ID, "")?;
     for id in 1..=3 {
         servers.configure(id, &[1, 2, 3])?;
         servers.inject(Fault::Start, &[id])?;

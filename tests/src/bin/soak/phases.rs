@@ -38,12 +38,12 @@ const BURST_EXPIRY_WAIT: Duration = Duration::from_secs(8);
 /// # Errors
 /// Fails if a server cannot be started or its files cannot be written.
 pub fn run(options: &Options, report: &Arc<Report>) -> io::Result<()> {
-    // ZooKeeper has neither `sync.quorum` nor a safe way to grow by rolling restarts.
+    // ZooKeeper has no safe way to grow by rolling restarts.
     let is_mixed = !options.zookeeper.is_empty();
     let mut servers = if is_mixed {
         create_servers(options, options.servers, EXTRA_CONFIG)?
     } else {
-        create_servers(options, growth::MAX_SERVER_ID, &format!("sync.quorum=on\n{EXTRA_CONFIG}"))?
+        create_servers(options, growth::MAX_SERVER_ID, EXTRA_CONFIG)?
     };
     let network = servers.enable_proxies(&servers.ids())?;
 

@@ -35,7 +35,7 @@ export function exactMatches(index: SearchIndex, text: string): IndexedDocument[
 
   // The most authoritative come first.
   const candidates = [
-    where((document) => document.group === SETTINGS_PAGE && defines(document)),
+    where(({ group, definedNames }) => group === SETTINGS_PAGE && definedNames?.some(isKey)),
     where(
       (document) => isCommand && document.group === COMMANDS_PAGE && hasTitle(document, literal),
     ),

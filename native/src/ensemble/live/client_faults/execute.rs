@@ -243,8 +243,8 @@ async fn expire(
     let id = SessionId(session.id);
     let mut reason = "the leader does not respond".to_owned();
     let attempts = async {
-        let address = |server: u16| &live.servers()[usize::from(server) - 1].client;
-        while let Err(error) = close_session(address(leader), id, session.timeout_ms).await {
+        let spec = |server: u16| &live.servers()[usize::from(server) - 1];
+        while let Err(error) = close_session(spec(leader), id, session.timeout_ms).await {
             reason = format!("server {leader}: {error}");
             sleep(RETRY_DELAY).await;
             leader = find_leader(live).await.unwrap_or(leader);

@@ -8,28 +8,36 @@ use std::io;
 use bytes::Bytes;
 use tokio::io::{AsyncReadExt, AsyncWriteExt};
 use tokio::net::TcpStream;
-use zablab_core::config::HostPort;
 use zablab_core::limits::HANDSHAKE_MESSAGE_MAX;
+use zablab_core::request::session_passwords::SessionPasswords;
 use zablab_core::types::{SessionId, Xid, Zxid};
 use zablab_core::wire::client::{
     ConnectRequest, ConnectResponse, ErrorCode, ReplyHeader, Request, encode_request,
-    session_password,
 };
 
+use crate::ensemble::live::ServerSpec;
 use crate::server::attach::filter::UP_PROTOCOL_VERSION;
+use crate::server::storage::session_secret;
 
-/// Closes `session` through the server at `addr`. Succeeds if the session has already ended.
+/// Closes `session` through `server`. Succeeds if the session has already ended.
 ///
 /// # Errors
 /// Fails if the server is not serving, or if the owner takes the session back first.
-pub async fn close_session(addr: &HostPort, session: SessionId, timeout_ms: i32) -> io::Result<()> {
-    let (mut stream, _) = crate::server::net::open(addr).await?;
+pub async fn close_session(
+    server: &ServerSpec,
+    session: SessionId,
+    timeout_ms: i32,
+) -> io::Result<()> {
+    let secret = session_secret::read(&server.data_dir)?;
+    let passwords = secret.map(SessionPasswords::Secret).unwrap_or_default();
+
+    let (mut stream, _) = crate::server::net::open(&server.client).await?;
     let connect = ConnectRequest {
         protocol_version: UP_PROTOCOL_VERSION,
         last_zxid_seen: Zxid::default(),
         timeout_ms,
         session,
-        password: Some(Bytes::copy_from_slice(&session_password(session))),
+        password: Some(Bytes::copy_from_slice(&passwords.password(session))),
         read_only: None,
     };
 

@@ -7,12 +7,15 @@ use std::time::Duration;
 
 use axum::response::{IntoResponse, Response};
 use tokio::time::sleep;
+use zablab_core::config::ServerConfig;
+use zablab_core::recording::recorded_zoo_cfg;
 use zablab_core::recording::{Content, ExitCause};
 use zablab_core::types::ServerId;
 
 use super::{Recording, RecordingStatus};
 use crate::common::text;
 use crate::ensemble::live::Live;
+use crate::ensemble::live::ServerSpec;
 use crate::ensemble::live::action::Action;
 use crate::ensemble::live::api::{ApiError, ApiRequest, stream_response};
 use crate::ensemble::live::partition::{BlockedLinks, Link};
@@ -30,9 +33,8 @@ impl Live {
     /// Replaces the recording with a new one, unless recording is disabled. No server may run.
     pub(in crate::ensemble::live) fn start_recording(&self) {
         if self.options.records {
-            // A server whose `zoo.cfg` is unreadable fails to start, and reports the cause.
-            let configs =
-                self.servers().iter().map(|it| text::read(&it.config).unwrap_or_default());
+            // A server whose `zoo.cfg` is unreadable or invalid fails to start, and reports why.
+            let configs = self.servers().iter().map(|it| recorded_config(it).unwrap_or_default());
             let recording = Arc::new(Recording::create(&self.options.data, configs.collect()));
             *self.recording.lock().unwrap_or_else(PoisonError::into_inner) = recording;
         }
@@ -114,4 +116,11 @@ pub fn stream(live: &Live, request: &ApiRequest) -> Result<Response, ApiError> {
 pub fn snapshot(live: &Live) -> Result<Response, ApiError> {
     let bytes = live.recording().snapshot();
     Ok(bytes.map_err(|error| ApiError::not_possible(error.to_string()))?.into_response())
+}
+
+/// Returns a server's `zoo.cfg` as a recording has it.
+fn recorded_config(server: &ServerSpec) -> Option<String> {
+    let zoo_cfg = text::read(&server.config).ok()?;
+    let config = ServerConfig::parse(&zoo_cfg, Some(&server.id.to_string())).ok()?;
+    Some(recorded_zoo_cfg(&zoo_cfg, &config.core))
 }

@@ -6,6 +6,7 @@
 
 use std::fs::{self, OpenOptions};
 use std::io;
+use std::os::unix::fs::OpenOptionsExt;
 use std::path::Path;
 use std::process::Stdio;
 
@@ -14,6 +15,7 @@ use tracing::level_filters::LevelFilter;
 
 use super::Exit;
 use crate::ensemble::live::ServerSpec;
+use crate::server::storage::DATA_FILE_MODE;
 
 /// A server process that has not been reaped yet.
 pub struct Child {
@@ -29,7 +31,8 @@ pub fn spawn(
     on_exit: impl FnOnce(Exit) + Send + 'static,
 ) -> io::Result<Child> {
     // Captures output that bypasses the logger, such as a panic message.
-    let errors = OpenOptions::new().create(true).append(true).open(&server.log)?;
+    let errors =
+        OpenOptions::new().create(true).append(true).mode(DATA_FILE_MODE).open(&server.log)?;
 
     let path = std::env::current_exe()?;
     // On Linux, the path is invalid once the binary has been rebuilt or upgraded.

@@ -32,6 +32,7 @@ fn view(role: Role) -> ServerView {
         vote: None,
         tally: vec![],
         out_of_election: vec![],
+        awaited_voters: Vec::new(),
         last_logged: Zxid(0x1_0000_0007),
         last_durable: Zxid(0x1_0000_0007),
         last_applied: Zxid(0x1_0000_0007),

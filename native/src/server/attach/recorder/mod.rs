@@ -4,6 +4,7 @@
 //! never affects the server.
 
 pub mod file;
+mod redaction;
 mod start;
 
 use std::mem;
@@ -17,6 +18,7 @@ use zablab_core::recording::{Batch, Check, Content, EndReason, Record, RecordedI
 use zablab_core::types::{ConnId, Now, ServerId, Xid};
 
 use self::file::{Ending, RecordingFile, now_us};
+use self::redaction::Redaction;
 pub use self::start::PendingStart;
 use crate::server::net::BindObserver;
 
@@ -54,10 +56,11 @@ struct Active {
     is_urgent: bool,
     /// The quorum and election connections, and whether each is known to lead to a server.
     peers: FxHashMap<ConnId, bool>,
+    redaction: Redaction,
 }
 
 impl Recorder {
-    fn new(file: RecordingFile, server: ServerId) -> Recorder {
+    fn new(file: RecordingFile, server: ServerId, redaction: Redaction) -> Recorder {
         Recorder(Some(Box::new(Active {
             file: Arc::new(file),
             server,
@@ -68,6 +71,7 @@ impl Recorder {
             encoded: Vec::new(),
             is_urgent: false,
             peers: FxHashMap::default(),
+            redaction,
         })))
     }
 
@@ -87,6 +91,10 @@ impl Recorder {
                 let len = u32::try_from(chunk.len()).expect("reads are far smaller than 4 GiB");
                 RecordedInput::PeerBytes { conn, len }
             }
+            Input::Bytes { conn, ref chunk } => {
+                let chunk = active.redaction.input(conn, chunk.clone());
+                RecordedInput::Input(Input::Bytes { conn, chunk })
+            }
             Input::Reloaded { ticket, .. } => RecordedInput::Reloaded { ticket },
             _ => RecordedInput::Input(input.clone()),
         };
@@ -94,7 +102,10 @@ impl Recorder {
             Input::ConnUp { conn, port: PortKind::Quorum | PortKind::Election, .. } => {
                 active.peers.insert(conn, conn.is_outgoing());
             }
-            Input::ConnDown { conn } => drop(active.peers.remove(&conn)),
+            Input::ConnUp { conn, port: PortKind::Client, .. } => {
+                active.redaction.on_connected(conn)
+            }
+            Input::ConnDown { conn } => active.forget(conn),
             _ => {}
         }
         active.push(recorded);
@@ -112,12 +123,12 @@ impl Recorder {
         let Some(active) = &mut self.0 else { return };
         for effect in effects {
             active.is_urgent = true;
-            active.check.add(effect);
+            active.check.add(active.redaction.effect(effect).as_ref().unwrap_or(effect));
             match effect {
                 Effect::Known { conn } => {
                     active.peers.entry(*conn).and_modify(|is_known| *is_known = true);
                 }
-                Effect::Disconnect { conn } => drop(active.peers.remove(conn)),
+                Effect::Disconnect { conn } => active.forget(*conn),
                 _ => {}
             }
         }
@@ -126,6 +137,7 @@ impl Recorder {
     /// Records that an injected fault dropped a request, given with its length prefix.
     pub fn lost_request(&mut self, conn: ConnId, frame: Bytes) {
         if let Some(active) = &mut self.0 {
+            let frame = active.redaction.input(conn, frame);
             active.push(RecordedInput::LostRequest { conn, frame });
         }
     }
@@ -174,6 +186,11 @@ impl Recorder {
 }
 
 impl Active {
+    fn forget(&mut self, conn: ConnId) {
+        self.peers.remove(&conn);
+        self.redaction.on_closed(conn);
+    }
+
     fn push(&mut self, input: RecordedInput) {
         if self.inputs.is_empty() {
             self.time_us = now_us();

@@ -5,12 +5,14 @@ use std::path::Path;
 use bytes::Bytes;
 use tracing::{info, warn};
 use zablab_core::config::{Revision, ServerConfig};
-use zablab_core::recording::{Content, EndReason, Start, server_config, with_load_limits};
+use zablab_core::recording::{Content, EndReason, Start, recorded_zoo_cfg, server_config};
+use zablab_core::request::session_passwords::SessionPasswords;
 use zablab_core::storage::txnlog::HEADER_LEN;
 use zablab_core::storage::{FileId, PurgePlan, ReadError};
 use zablab_core::types::ServerId;
 
 use super::file::{Ending, RecordingFile};
+use super::redaction::Redaction;
 use super::{Recorder, START_DATA_BYTES_MAX};
 use crate::common::text;
 use crate::server::storage::{Disk, PlannedPurge, Reader, is_copied_mark};
@@ -55,11 +57,20 @@ impl PendingStart {
     }
 
     /// Records the start, and returns the recorder for the server's inputs.
-    pub fn record(self, seed: u64) -> Recorder {
+    pub fn record(
+        self,
+        seed: u64,
+        config: &ServerConfig,
+        passwords: &SessionPasswords,
+    ) -> Recorder {
         let PendingStart { file, server, zoo_cfg, files } = self;
         let start = Start { pid: std::process::id(), seed, zoo_cfg, files };
         file.append_record(server, Content::Start(start));
-        Recorder::new(file, server)
+        Recorder::new(
+            file,
+            server,
+            Redaction::new(passwords.clone(), config.core.features.digest_alg),
+        )
     }
 }
 
@@ -81,7 +92,7 @@ fn read_zoo_cfg(server: ServerId, config: &ServerConfig) -> Result<String, Endin
 
     let path = &config.membership.file;
     let zoo_cfg = text::read(Path::new(path)).map_err(|error| unreadable(server, path, error))?;
-    let zoo_cfg = with_load_limits(&zoo_cfg, config.core.load.limits().unwrap_or_default());
+    let zoo_cfg = recorded_zoo_cfg(&zoo_cfg, &config.core);
     let is_same = server_config(&zoo_cfg, server, Revision::LATEST).is_ok_and(|mut replayed| {
         replayed.membership.file.clone_from(path);
         (&replayed.membership, &replayed.core, replayed.files)

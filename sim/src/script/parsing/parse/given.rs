@@ -27,7 +27,7 @@ const SETTINGS: &str = "servers observers standalone clients seed scheduler tick
     election-alg reconfig skip-acl joining group weight clock-ppm accepted-epoch current-epoch log \
     snapshot round counter commit-log bug paxos promised accepted site latency title question \
     answer hide-future extended-types enforce-quota data-size link-speed disk-speed \
-    global-outstanding-limit max-batch-size container-check-interval";
+    global-outstanding-limit max-batch-size container-check-interval defaults";
 
 pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
     let what = tokens.word("a setting name")?;
@@ -94,6 +94,10 @@ pub(super) fn parse_given(tokens: &mut Tokens) -> Result<Given, SyntaxError> {
         "log-diff" => Ok(Given::LogDiff(tokens.number_u32("percent", 0)?)),
         "sync-chunk-size" => Ok(Given::SyncChunkSize(tokens.number_u32("bytes", 1)?)),
 
+        "defaults" => match tokens.word("zablab or zookeeper")?.parse() {
+            Ok(set) => Ok(Given::Defaults(set)),
+            Err(_) => tokens.error_at_previous(Expected::Either(&["zablab", "zookeeper"])),
+        },
         "autocreate" => Ok(Given::Autocreate(on_off(tokens)?)),
         "read-only-mode" => Ok(Given::ReadOnlyMode(on_off(tokens)?)),
         "local-sessions" => Ok(Given::LocalSessions(on_off(tokens)?)),

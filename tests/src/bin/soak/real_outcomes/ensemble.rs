@@ -69,7 +69,7 @@ impl Real {
         let timeout = SESSION_TIMEOUT.as_millis();
         let Timing { init_limit, sync_limit, .. } = config.timing;
         let lines = format!(
-            "standaloneEnabled=false\ninitLimit={init_limit}\nsyncLimit={sync_limit}\n\
+            "defaults=zookeeper\nstandaloneEnabled=false\ninitLimit={init_limit}\nsyncLimit={sync_limit}\n\
              maxSessionTimeout={timeout}\nsnapshotSizeFactor={factor}\n{padding}"
         );
 
