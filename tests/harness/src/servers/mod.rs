@@ -169,7 +169,7 @@ impl Servers {
     }
 
     /// Returns what server `id` has logged since it last started.
-    pub(crate) fn log(&self, id: u16) -> String {
+    pub fn log(&self, id: u16) -> String {
         self.server(id).log()
     }
 

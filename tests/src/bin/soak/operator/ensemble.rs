@@ -175,10 +175,18 @@ impl Ensemble {
             return self.episode.exits.get(&id).copied().flatten();
         }
         let has_quorum = 2 * running.len() > list.len();
-        if has_quorum {
-            return None;
+        if !has_quorum {
+            return self.episode.exits.values().find_map(|refusal| *refusal);
         }
-        self.episode.exits.values().find_map(|refusal| *refusal)
+
+        let mut absent = list.iter().filter(|member| !running.contains(member));
+        let is_awaited = absent.any(|member| running.iter().any(|id| self.waits_for(*id, *member)));
+        is_awaited.then_some(Refusal::EmptyVoter)
+    }
+
+    /// Returns whether server `id` has said since its start that it waits for `member`.
+    fn waits_for(&self, id: u16, member: u16) -> bool {
+        self.servers.log(id).contains(&format!("so it waits for server {member} "))
     }
 
     fn replace_disk(&mut self, id: u16, autocreate: bool) -> io::Result<()> {

@@ -82,7 +82,7 @@ pub enum Step {
     Wipe {
         /// The server.
         role: Role,
-        /// The value of `db.autocreate`.
+        /// False for `db.autocreate=false`, and true for the default.
         autocreate: bool,
     },
     /// Removes members from the server's `zoo.cfg`.
@@ -118,8 +118,9 @@ impl fmt::Display for Step {
             Step::Inject(fault, role) => write!(out, "{fault} {role:?}"),
             Step::CrashAll => write!(out, "crash all"),
             Step::PowerOffAll(tears) => write!(out, "power-off all, {tears:?}"),
-            Step::Wipe { role, autocreate } => {
-                write!(out, "wipe {role:?}, db.autocreate={autocreate}")
+            Step::Wipe { role, autocreate: true } => write!(out, "wipe {role:?}"),
+            Step::Wipe { role, autocreate: false } => {
+                write!(out, "wipe {role:?}, db.autocreate=false")
             }
             other => write!(out, "{other:?}"),
         }

@@ -52,6 +52,8 @@ pub enum Refusal {
     /// A server whose disk is completely full exits at startup with code 3, and names the space
     /// that recovery needs. The remedy is to free that space.
     NoSpace,
+    /// An empty voter waits for a member that is down, and names it. The remedy is to start that.
+    EmptyVoter,
 }
 
 impl Refusal {
@@ -61,6 +63,7 @@ impl Refusal {
             Refusal::DamagedLog => "refusals of a damaged log",
             Refusal::FailedWrite => "exits after a failed write",
             Refusal::NoSpace => "refusals of a full disk",
+            Refusal::EmptyVoter => "waits of an empty voter",
         }
     }
 }
@@ -124,7 +127,9 @@ impl Outcome {
     pub fn check_recovery(&mut self) {
         let episode = self.episodes;
         let current = || self.symptoms.iter().filter(|(_, it)| it.episode == episode);
-        let has_refused = current().any(|(_, context)| context.refusal.is_some());
+        // No wait can restore the writes that were only on wiped disks.
+        let promises_recovery = |refusal| refusal != Refusal::EmptyVoter;
+        let has_refused = current().any(|(_, it)| it.refusal.is_some_and(promises_recovery));
         let failure = current().find(|(symptom, context)| {
             context.refusal.is_none() && !matches!(symptom, Symptom::Unavailable(_))
         });
