@@ -92,7 +92,8 @@ fn a_server_backs_off_from_a_leader_that_it_refuses() {
 
 #[test]
 fn the_fuzzer_finds_the_loss_by_a_wiped_voter_only_with_zookeepers_defaults() {
-    let (bugs, faults) = (Bugs::default(), FaultSet::ALL.with(WIPE_VOTER));
+    let bugs = Bugs::default();
+    let faults = FaultSet::ALL.with(WIPE_VOTER);
     let failure =
         |seed, defaults| fuzz::run(FuzzParams { servers: 3, seed, bugs, faults, defaults }).failure;
     let loses_history =

@@ -417,6 +417,21 @@ fn the_sentences_about_late_followers_are_true() {
     checker.assert_all_true();
 }
 
+/// Live mode shows servers that have these defaults.
+#[test]
+fn the_sentences_are_true_with_the_real_servers_defaults() {
+    let mut checker = Checker::new();
+    for seed in bad_seeds(crate::sweep::cases(40)) {
+        let generate = if seed % 2 == 0 { free_play::script } else { free_play::slow_script };
+        let script = generate(seed).replacen('\n', "\ngiven defaults zablab\n", 1);
+        if setting("TRUTH_SEED").is_some() {
+            println!("{script}");
+        }
+        checker.check_frames(&format!("defaults seed {seed}"), &script, record_any_run(&script));
+    }
+    checker.assert_all_true();
+}
+
 #[test]
 fn endings_and_fates_are_true_with_every_kind_of_fault() {
     let mut checker = Checker::new();

@@ -39,7 +39,9 @@ impl Core {
              maxClientCnxns=0\nextendedTypesEnabled=true\n\
              znode.container.checkIntervalMs=2000000000\n\
              DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=\n";
-        let config = ServerConfig::parse(zoo_cfg, None).expect("valid zoo.cfg");
+        // The test lets time pass in jumps, which the real server's defaults take for pauses.
+        let zoo_cfg = format!("session.require_contact=off\n{zoo_cfg}");
+        let config = ServerConfig::parse(&zoo_cfg, None).expect("valid zoo.cfg");
         let recovered = Recovered::from_snapshot(Database::initial());
         let mut core = Core {
             endpoint: Endpoint::new(config.membership, config.core, recovered, 1),

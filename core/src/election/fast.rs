@@ -147,7 +147,7 @@ impl FastElection {
         let outcome = if vote.election_epoch > self.round() {
             self.join_round(ctx, vote);
             VoteOutcome::JoinedRound
-        } else if order.is_gt() && self.waits_for_all {
+        } else if self.waits_for_all && from != self.me {
             VoteOutcome::Noted
         } else if order.is_gt() {
             self.votes.propose(ctx, vote, reason);

@@ -63,7 +63,7 @@ impl Peer {
     }
 
     /// Postpones the expiry of all sessions by the time since the last input, if a late timer shows
-    /// that this server has not run. It could not hear of their clients meanwhile.
+    /// that this server has not run. It could receive no heartbeat meanwhile.
     fn exclude_pause_from_sessions(&mut self, ctx: &Context, gap_ms: u64) {
         // With a very short tick, every timer would otherwise count as late.
         let slack_ms = timer_slack_ms(ctx).max(WAITING_INPUT_MS);

@@ -231,8 +231,8 @@ pub fn server_config(
     Ok(config)
 }
 
-/// Returns the [`Start::zoo_cfg`] of a server that has read `zoo_cfg` and applies `config`: the text
-/// without passwords, and then the values whose defaults depend on the release.
+/// Returns the [`Start::zoo_cfg`] of a server that has read `zoo_cfg` and applies `config`: the
+/// text without passwords, and then the values whose defaults depend on the release.
 pub fn recorded_zoo_cfg(zoo_cfg: &str, config: &Config) -> String {
     let has_password = |line: &str| {
         let key = line.split_once('=').map_or(line, |(key, _)| key);

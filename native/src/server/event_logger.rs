@@ -21,9 +21,9 @@ use zablab_core::types::{MonoTime, ServerId};
 
 pub use self::clients::{log_failed_login, log_refusal, log_slow_reader};
 pub use self::delays::OwnDelays;
+pub use self::election::describe_awaited_voters;
 use self::election::{ElectionLog, Line};
 use self::peers::PeerContext;
-use crate::server::status::describe_awaited_voters;
 
 /// The interval in milliseconds during which repeated warnings are counted instead of logged.
 const REPEAT_INTERVAL_MS: u64 = 100;

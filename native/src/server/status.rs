@@ -250,14 +250,3 @@ pub fn op_abbreviation(op: Option<i32>) -> &'static str {
         _ => "NA",
     }
 }
-
-/// Explains the wait of an empty voter, for its log and for `zablab status`.
-pub fn describe_awaited_voters(voters: &[ServerId]) -> String {
-    let voters: Vec<String> = voters.iter().map(|sid| format!("server {sid}")).collect();
-    format!(
-        "this server has no data, but another has, so it waits for {} before it helps to elect a \
-         leader. To skip the wait, which loses any write that only the missing servers have, \
-         restart it with a file named initialize in dataDir, or with db.autocreate=true",
-        voters.join(" and ")
-    )
-}

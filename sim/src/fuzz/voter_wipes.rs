@@ -16,7 +16,7 @@ use crate::simulation::world::World;
 const SEED_MASK: u64 = 0xe397_e397_e397_e397;
 /// A step wipes a voter with probability 1/N.
 const WIPE_ONE_IN: u64 = 100;
-/// With fewer voters, the others are no quorum.
+/// With fewer voters, the others do not form a quorum.
 const VOTERS_MIN: usize = 3;
 
 /// Generates the wipes of one run.

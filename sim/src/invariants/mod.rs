@@ -256,7 +256,8 @@ impl Checker {
         self
     }
 
-    /// Sets the rules with which the servers promise more than ZooKeeper, or wait where it does not.
+    /// Sets the rules with which the servers promise more than ZooKeeper, or wait where it does
+    /// not.
     #[must_use]
     pub(crate) fn with_precautions(mut self, precautions: Precautions) -> Self {
         self.clients.set_sync_quorum(precautions.sync_quorum);

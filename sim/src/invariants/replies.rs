@@ -5,10 +5,11 @@
 //! beyond the end of their connection, and a transaction completes the session's oldest write if
 //! their xids are equal.
 //!
-//! That rule has a limit, which is exempt with ZooKeeper's defaults. If a client reuses an xid, and the older write with that
-//! xid is not in the server's queue, its transaction answers the newer write. The older write is
-//! missing if it went through another server, or through this one in an earlier role. The newer
-//! write has then left the queue too, so its transaction can answer a third write in the same way.
+//! That rule has a limit, which is exempt with ZooKeeper's defaults. If a client reuses an xid, and
+//! the older write with that xid is not in the server's queue, its transaction answers the newer
+//! write. The older write is missing if it went through another server, or through this one in an
+//! earlier role. The newer write has then left the queue too, so its transaction can answer a third
+//! write in the same way.
 
 use std::collections::VecDeque;
 use std::mem;

@@ -5,8 +5,9 @@ use zablab_core::paxos::{PaxosCommand, Proposal, Stage};
 use zablab_core::storage::StorageDir;
 use zablab_core::trace::{Phase, Role};
 use zablab_core::types::{Epoch, Zxid};
-use zablab_core::view::TimerKind;
+use zablab_core::view::{TallyView, TimerKind};
 use zablab_core::wire::client::OpCode;
+use zablab_core::wire::election::PeerState;
 use zablab_sim::Step;
 use zablab_sim::frames::sentence::{Commit, Sentence as S, SyncRange};
 use zablab_sim::simulation::fault::FaultEffect;
@@ -366,6 +367,12 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         | S::LearnerProtocolError { .. }
         | S::LearnerSlow { .. }
         | S::LearnerUnidentified => leads || was?.role == Role::Leading,
+        S::VotersAwaited { ref servers } => {
+            let looks = |it: &&TallyView| it.state == PeerState::Looking;
+            let heard: Vec<Host> =
+                now?.tally.iter().filter(looks).map(|it| Host::Server(it.voter)).collect();
+            now?.epochs.current.0 == 0 && servers.iter().all(|it| !heard.contains(it))
+        }
         S::MembersDiffer { peer } => {
             after.node(sid)?.membership().ensemble != after.node(peer)?.membership().ensemble
         }

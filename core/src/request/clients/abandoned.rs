@@ -8,8 +8,9 @@
 //!
 //! As in ZooKeeper, a server knows only the requests that it has received in its current role. A
 //! write that went through another server may still be on its way. With
-//! [`Precautions::syncs_on_resume`](crate::config::Precautions), a sync therefore precedes a resumed
-//! session's first write. It waits here, so no transaction answers a write until it has completed.
+//! [`Precautions::syncs_on_resume`](crate::config::Precautions), a sync therefore precedes a
+//! resumed session's first write. It waits here, so no transaction answers a write until it has
+//! completed.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;

@@ -35,8 +35,10 @@ impl FromStr for Setting {
     type Err = String;
 
     fn from_str(line: &str) -> Result<Setting, String> {
-        let parts = line.split_once('=').filter(|_| !line.contains(['\n', '\r']));
-        let (key, value) = parts.ok_or("expected KEY=VALUE on one line")?;
+        if line.contains(['\n', '\r']) {
+            return Err("expected KEY=VALUE on one line".into());
+        }
+        let (key, value) = line.split_once('=').ok_or("expected KEY=VALUE")?;
         let key = key.trim();
 
         let is_key = |own: &str| key == own || (own.ends_with('.') && key.starts_with(own));

@@ -29,7 +29,8 @@ enum Action {
     Always(fn(&Status) -> Value),
     /// Available only while the server is serving clients.
     Serving(StatusQuery, fn(&Status) -> Value),
-    /// Lists sessions or paths regardless of ACLs, so the whitelist must allow its four-letter word.
+    /// Lists sessions or paths regardless of ACLs, so the whitelist must allow its four-letter
+    /// word.
     Listing(&'static str, StatusQuery, fn(&Status) -> Value),
     SetTraceMask,
     Snapshot,

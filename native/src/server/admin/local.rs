@@ -18,8 +18,9 @@ use tracing::info;
 use zablab_core::config::{HostPort, PlainPort, ServerConfig};
 
 use super::client::{RESPONSE_TIMEOUT, connect_address};
+use crate::server::event_logger::describe_awaited_voters;
 use crate::server::inbox::Inbox;
-use crate::server::status::{Status, StatusQuery, describe_awaited_voters};
+use crate::server::status::{Status, StatusQuery};
 
 /// The delay after a failed `accept`.
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(100);

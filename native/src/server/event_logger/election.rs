@@ -3,6 +3,17 @@
 //! A notification that repeats the previous one of its sender is left out, so an outage adds only a
 //! reminder at growing intervals.
 
+/// Explains the wait of an empty voter, for its log and for `zablab status`.
+pub fn describe_awaited_voters(voters: &[ServerId]) -> String {
+    let voters: Vec<String> = voters.iter().map(|sid| format!("server {sid}")).collect();
+    format!(
+        "this server has no data, but another has, so it waits for {} before it helps to elect a \
+         leader. To skip the wait, which loses any write that only the missing servers have, \
+         restart it with a file named initialize in dataDir, or with db.autocreate=true",
+        voters.join(" and ")
+    )
+}
+
 #[cfg(test)]
 mod tests;
 
@@ -204,7 +215,7 @@ impl ElectionLog {
                 )
             }
             VoteOutcome::OutOfElection => "counted for an existing leader".into(),
-            VoteOutcome::Noted => "recorded until all voters take part".into(),
+            VoteOutcome::Noted => "recorded".into(),
             VoteOutcome::Answered | VoteOutcome::Ignored => "ignored".into(),
         }
     }

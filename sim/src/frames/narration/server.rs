@@ -101,8 +101,8 @@ pub(super) fn narrate(
         }),
         Event::ClientRefused { ref why, .. } => {
             let sentence = S::ClientRejected { why: why.clone() };
-            // Not routine: this refusal is what prevents the client from seeing older state.
-            if why.reason == Some(Reason::ClientAhead) {
+            // Not routine: these refusals keep the client from seeing older state, or a lost lock.
+            if matches!(why.reason, Some(Reason::ClientAhead | Reason::NoContact)) {
                 Restated(sentence)
             } else {
                 Routine(sentence)

@@ -54,7 +54,8 @@ impl Servers {
         fs::write(self.folder(id).join("zoo.cfg"), text + &self.settings + lines)
     }
 
-    /// Sets `db.autocreate=false`, with which a wiped server does not vote, or restores the default.
+    /// Sets `db.autocreate=false`, with which a wiped server does not vote, or restores the
+    /// default.
     ///
     /// # Errors
     /// Fails if `zoo.cfg` cannot be changed.

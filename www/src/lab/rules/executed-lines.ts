@@ -264,6 +264,7 @@ const RULES: Partial<Record<SentenceKey, Rule | null>> = {
   "elected.joins": only("vote.follow", "leader"),
   "elected.joins.outdated": only("vote.follow", "leader"),
   // A server that is not LOOKING only replies.
+  "vote.awaited": null,
   "vote.answered": null,
   "vote.answered.self": null,
   "vote.answered.you": null,

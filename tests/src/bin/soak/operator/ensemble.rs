@@ -181,7 +181,7 @@ impl Ensemble {
 
         let mut absent = list.iter().filter(|member| !running.contains(member));
         let is_awaited = absent.any(|member| running.iter().any(|id| self.waits_for(*id, *member)));
-        is_awaited.then_some(Refusal::EmptyVoter)
+        if is_awaited { Some(Refusal::EmptyVoter) } else { None }
     }
 
     /// Returns whether server `id` has said since its start that it waits for `member`.
