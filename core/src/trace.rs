@@ -290,7 +290,7 @@ pub enum RoleExitReason {
     Reconfigured,
 }
 
-/// The reason why the leader rejected a learner.
+/// Why the leader rejected a learner. Scripts and trace hashes know the last four as one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum LearnerRejection {
@@ -302,8 +302,18 @@ pub enum LearnerRejection {
     NewerConfig,
     /// The learner violated the protocol.
     ProtocolError,
-    /// The learner timed out or fell too far behind.
-    TooSlow,
+    /// The learner has sent nothing for syncLimit.
+    #[cfg_attr(feature = "serde", serde(rename = "TooSlow"))]
+    Silent,
+    /// The learner answers pings, but has not acknowledged a proposal within syncLimit.
+    #[cfg_attr(feature = "serde", serde(rename = "TooSlow", skip_deserializing))]
+    Unacknowledged,
+    /// The learner has not synchronized within initLimit.
+    #[cfg_attr(feature = "serde", serde(rename = "TooSlow", skip_deserializing))]
+    Unsynchronized,
+    /// The transactions that the learner lacks have left the leader's log.
+    #[cfg_attr(feature = "serde", serde(rename = "TooSlow", skip_deserializing))]
+    BehindLog,
 }
 
 /// The method by which a learner is synchronized.

@@ -14,8 +14,10 @@ use zablab_core::wire::client::ErrorCode;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::formats::input::TextKind;
-use crate::frames::beats::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
-use crate::frames::sentence::{Importance, LessonCue, Sentence, SentenceArg, Subject, Topic};
+use crate::frames::beats::{BeatFrame, BeatKind, LineFrame, LineKind, SETTLED_MS, TOGETHER_MS};
+use crate::frames::sentence::{
+    Batch, Importance, LessonCue, Sentence, SentenceArg, Subject, Topic,
+};
 use crate::frames::snapshot_work::SnapshotFrame;
 use crate::frames::{
     AclEntry, CallFrame, ClaimFrame, ClientFrame, ClientState, CommittedTreeFrame, ConsoleFrame,
@@ -69,7 +71,7 @@ export type SentenceKey = keyof typeof SENTENCES;
 export type Narration = {
   key: SentenceKey; host?: Host; args: { [name: string]: SentenceArg };
   subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine; is_caption?: boolean;
-  departure?: string;
+  departure?: string; batch?: Batch;
 };
 
 /** The response to a request. */
@@ -187,8 +189,11 @@ pub fn types() -> String {
     file.text += &sentences();
     file.add::<QuorumReached>();
     file.add::<MessageOutcome>();
+    file.add::<Batch>();
     file.add::<BeatFrame>();
     file.add::<BeatKind>();
+    file.add::<LineFrame>();
+    file.add::<LineKind>();
 
     file.add::<editor::EditorTask>();
     file.add::<editor::EditorReply>();

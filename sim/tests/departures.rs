@@ -49,7 +49,7 @@ fn in_frames(script: &str) -> Vec<&'static str> {
 fn in_ending(script: &str) -> Vec<Departure> {
     let script = script::parse(script).expect("the script is valid");
     match Transcript::from_script(&script).expect("the script runs").outcome {
-        Outcome::Ending(ending) => ending.departures,
+        Outcome::Ending(ending, _) => ending.departures,
         other => panic!("the run has no ending: {other:?}"),
     }
 }

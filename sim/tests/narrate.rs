@@ -41,7 +41,7 @@ fn assert_in_order(output: &str, parts: &[&str]) {
 }
 
 #[test]
-fn a_failover_has_its_beats_and_ends_with_the_situation() {
+fn a_failover_has_its_lines_and_ends_with_the_situation() {
     let output =
         narrate("failover", &["given servers 3; start all; advance 1s; crash 3; advance 1s"], 0);
     assert!(
@@ -50,14 +50,16 @@ fn a_failover_has_its_beats_and_ends_with_the_situation() {
     );
     assert_in_order(&output, &["S3 wins", "\n1.000 s  ", "S2 wins", "S2 proposes epoch 2"]);
     assert!(
-        output.ends_with("At the end (2.000 s):\n  S1 and S2 serve writes.\n  S3 is down.\n"),
+        output.ends_with(
+            "At the end (2.000 s):\n  S2 leads, and S1 and S2 serve writes.\n  S3 is down.\n"
+        ),
         "{output}"
     );
 }
 
 /// `www/tests/engine/beats.test.ts` checks the page against the same times.
 #[test]
-fn beats_are_those_of_the_page() {
+fn lines_are_those_of_the_page() {
     let script = include_str!("beats.txt");
     save("beats", script);
     let (_, output) = run(&["beats"]);
@@ -65,6 +67,40 @@ fn beats_are_those_of_the_page() {
         output.lines().filter_map(|line| Some(line.split_once(" s  ")?.0.trim())).collect();
     let expected = script.lines().filter_map(|line| line.strip_prefix("# At: "));
     assert_eq!(times, expected.flat_map(str::split_whitespace).collect::<Vec<_>>());
+}
+
+#[test]
+fn each_loser_of_an_election_has_its_reason() {
+    let logs = "given servers 5; given log all: (1,1)..(1,8); given log 1..3: (1,9)";
+    let output = narrate("losers", &[logs, "start all; advance 1s"], 0);
+    assert_in_order(
+        &output,
+        &["S3 wins", "S1 and S2 have the same", "S4 and S5 lose by their zxid"],
+    );
+}
+
+#[test]
+fn a_line_covers_its_whole_batch() {
+    let writes = r#"c1: create /a; advance 2s; c1: set /a "x"; c1: set /a "y"; advance 1s"#;
+    let output = narrate("batch", &[CONNECTED, writes], 0);
+    let parts = ["“x” and “y” with zxids 1:3 to 1:4", "log 1:3 to 1:4", "commits 1:3 to 1:4"];
+    assert_in_order(&output, &parts);
+}
+
+#[test]
+fn the_commits_of_a_workload_are_told_or_counted() {
+    let writes = "c1: create /n sequential; advance 200ms; ".repeat(30);
+    let output = narrate("workload", &[CONNECTED, &writes], 0);
+    let (told, counted) = output.split_once("Further commits: ").expect("a line counts them");
+    let counted: usize = counted.split('.').next().and_then(|it| it.parse().ok()).expect("a count");
+    assert_eq!(told.matches(" commits ").count() + counted, 30, "{output}");
+}
+
+#[test]
+fn a_client_moves_to_any_server_and_keeps_its_session() {
+    let output =
+        narrate("move", &[CONNECTED, "c1: move-to 1; advance 3s; c1: move-to 2; advance 3s"], 0);
+    assert_in_order(&output, &["to S1, and keeps its session", "to S2, and keeps its session"]);
 }
 
 #[test]
@@ -76,10 +112,16 @@ fn a_partition_is_one_caption_even_as_the_last_action() {
 
 #[test]
 fn a_quiet_period_is_stated_and_a_bad_run_ends_with_its_harm() {
-    let output = narrate("no-quorum", &[CONNECTED, "crash 2,3; advance 5s"], 0);
+    let output = narrate("no-quorum", &[CONNECTED, "crash 2,3; advance 5s; c1: get /"], 0);
     assert_in_order(
         &output,
-        &["S2 and S3 crash", " s  The ensemble has no quorum", "At the end", "has no quorum"],
+        &[
+            "S2 and S3 crash",
+            " s  The ensemble cannot commit",
+            "C1 calls",
+            "At the end",
+            "has no quorum",
+        ],
     );
 }
 

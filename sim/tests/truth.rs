@@ -12,6 +12,7 @@ mod endings;
 mod facts;
 pub mod free_play;
 mod histories;
+mod lines;
 mod paxos;
 mod paxos_states;
 mod phrases;
@@ -108,7 +109,8 @@ const REGRESSIONS: &[(&str, &str)] = &[
 fn statements(frame: &Frame) -> impl Iterator<Item = &Statement> {
     let situation = frame.situation.iter().flat_map(|situation| {
         let reasons = situation.waits.iter().flat_map(|wait| &wait.reasons);
-        situation.outcome.iter().chain([&situation.service]).chain(reasons.map(|it| &it.item))
+        let stated = situation.outcome.iter().chain([&situation.service]);
+        stated.chain(&situation.open_writes).chain(reasons.map(|it| &it.item))
     });
     frame.narration.iter().chain(frame.summary.iter().flatten()).chain(situation)
 }
@@ -178,7 +180,8 @@ const ASSUME_ONE_ENSEMBLE: &[&str] = &[
     "members.differ",
     "phase.epoch",
     "phase.persisted",
-    "phase.win.tie",
+    "phase.loses.id",
+    "phase.loses.zxid",
     "state.unavailable",
     "wait.quorum",
 ];

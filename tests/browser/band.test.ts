@@ -48,6 +48,8 @@ function disagreements(): string[] {
   if (tally.includes("in its last election")) return found.map(atStep);
   const cards = document.querySelectorAll("[data-pane]:not([data-pane=logs], [data-pane=rule])");
   if (cards.length > 1) found.push(`the band has ${cards.length} cards`);
+  // A line of the transcript keeps the evidence of its deciding step.
+  if (picture.line ?? picture.isAtRest) return found.map(atStep);
   const isLeaderWaiting = trays.some(({ up }) => up?.role === "Leading");
   if (isLeaderWaiting && cards.length === 0) found.push("the band has no card");
   const tray = trays.find(({ sid }) => new RegExp(`(at|by|with) S${sid}`).test(tally))?.up?.tray;
@@ -201,7 +203,7 @@ test.for(["desktop", "phone"] as const)(
   "on a %s, no panel moves when the caption becomes an ending",
   async (size, { lab }) => {
     const { page, close } = await lab.open({ calm: true, route: "#/lab", size: SIZES[size] });
-    await page.locator("[data-row]").first().waitFor();
+    await page.locator("[data-transcript]").waitFor();
     const before = await places(page);
     await page.evaluate(async () => {
       const { lab } = window.zablab;

@@ -64,7 +64,7 @@ test("the embed code shows the shared step, lets the page scroll, and ignores ot
   expect(await Promise.all(embeds.map((embed) => axeFindings(embed)))).toEqual([[]]);
   await send(page, { do: "seek", position: 0 });
   await frame.getByRole("button", { name: "Transcript" }).click();
-  await frame.getByRole("dialog").getByRole("listitem").nth(11).waitFor();
+  await frame.getByRole("dialog").getByRole("listitem").nth(1).waitFor();
   await page.keyboard.press("Escape");
   expect(await position()).toBe(shared.position);
   expect(await frame.getByRole("link", { name: "Open in Zablab" }).getAttribute("href")).toMatch(

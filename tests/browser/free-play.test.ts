@@ -25,9 +25,9 @@ async function distance(a: Locator, b: Locator): Promise<number> {
   );
 }
 
-test("after an election, one button returns to the reason for its result", async ({ lab }) => {
+test("after an election, its line gives the reason, and a click replays it", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lab", size: { width: 1366, height: 768 } });
-  const why = button(page, /^Why S\d won$/);
+  const why = button(page, /^S2 wins the election.*lower id/);
   const crash = async (host: string): Promise<void> => {
     await page.locator(`button[data-host=${host}]`).click();
     await button(page, "Crash").click();
@@ -39,12 +39,15 @@ test("after an election, one button returns to the reason for its result", async
   await crash("s3");
   await until(page, "S2 leads", ({ servers }) => servers[1]?.role === "Leading");
   await fastForward(page, () => window.zablab.lab.resting);
-  await button(page, "Why S2 won").click();
-  await page.locator(".narration .text", { hasText: /S2 wins.*highest id/ }).waitFor();
+  const end = await page.evaluate(() => window.zablab.lab.position);
+  await why.click();
+  await page.locator(".narration .text", { hasText: "S1 switches its vote to S2" }).waitFor();
+  await fastForward(page, () => window.zablab.lab.resting);
+  expect(await page.evaluate(() => window.zablab.lab.position)).toBe(end);
 
-  // No election has followed the next action.
   await crash("s1");
-  await why.waitFor({ state: "detached" });
+  await page.locator("[data-transcript]", { hasText: "S1 crashes" }).waitFor();
+  expect(await why.count()).toBe(1);
   await close();
 });
 
@@ -112,7 +115,7 @@ test.for(["desktop", "phone"] as const)(
 
     await expectActionsInReach(3);
     await acting(page, () => change(/^Add a client/));
-    expect(await lastStep(page)).toBe("c2: connect 2,3,1");
+    expect(await lastStep(page)).toMatch(/^c2: connect 2,3,1/);
     await change(/^Add a server/);
     await expectHosts(4, 2);
     await change(/^Add a server/);
@@ -160,24 +163,24 @@ test.for([
   },
 );
 
-test("on a low phone, the evidence, the rule and the whole logs are one tap away", async ({
+test("on a low phone, the transcript, the rule and the whole logs are one tap away", async ({
   lab,
 }) => {
   const size = { width: 390, height: 664 };
   const { page, close } = await lab.open({ calm: true, route: "#/lab", size });
   await opened(page);
-  await button(page, "Show the evidence").waitFor();
+  await button(page, "Show the transcript").waitFor();
   expect(await axeFindings(page, { within: "[data-band]" })).toEqual([]);
 
-  await button(page, "Show the evidence").click();
-  await page.getByText("Votes, ACKs and timeouts appear here").waitFor();
+  await button(page, "Show the transcript").click();
+  await page.getByText("What follows is listed here").waitFor();
   await button(page, "Show the logs").click();
 
   await button(page, "Show the rule").click();
   await page.locator("[data-pane=rule]").waitFor();
   await button(page, "Hide the rule").click();
 
-  await button(page, "Show the evidence").waitFor();
+  await button(page, "Show the transcript").waitFor();
   await page.locator("[data-row=s1]").click();
   await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
   await close();

@@ -109,6 +109,7 @@ test("the keyboard reaches events, messages and log entries", async ({ lab }) =>
   };
   await play(page, await lesson("scenarios/sync/sync-trunc-diff"), '"kind":"TRUNC"');
   await page.getByRole("tab", { name: "Events" }).click();
+  await panel.getByRole("button", { name: "Show all events" }).click();
   await panel
     .getByRole("heading", { name: /^Election \d\.\d+ s$/ })
     .first()

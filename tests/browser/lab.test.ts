@@ -18,7 +18,8 @@ function controls(page: Page): Promise<string[]> {
     .filter({ visible: true })
     .evaluateAll((all) =>
       all
-        .filter((element) => !element.closest("[data-stage], header a, header [role=search]"))
+        .filter((element) => !element.closest("[data-stage], [data-transcript]"))
+        .filter((element) => !element.closest("header a, header [role=search]"))
         .map((element) => element.ariaLabel ?? element.textContent),
     );
 }
@@ -50,7 +51,7 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   await prepare(page, ...SERVING);
   await button(page, "Write pink").waitFor();
   await button(page, "Play").waitFor();
-  // A write adds Undo and its phases.
+  // A write adds Undo.
   for (const line of ["c1: create /a", "crash 3", "start 3"]) {
     await page.evaluate(async (line) => {
       await window.zablab.lab.edits.act(line);
@@ -71,7 +72,7 @@ test("the frame has at most 29 controls, and its panels resize, fold and present
   });
   await button(page, "Why?").waitFor();
   const stuck = await controls(page);
-  expect(stuck.join()).toMatch(/Undo.*Last write.*Branch|Undo.*Branch.*Last write/s);
+  expect(stuck.join()).toMatch(/Undo.*Branch/s);
   expect(stuck.length, stuck.join(", ")).toBeLessThanOrEqual(29);
   await page.evaluate(() => window.zablab.lab.player.stepBack());
 

@@ -29,10 +29,13 @@ function recordCaptions(): void {
   requestAnimationFrame(sample);
 }
 
-test("captions stay for their reading time, and an action resumes an idle run", async ({ lab }) => {
+test("captions can wait for the reader, and an action resumes an idle run", async ({ lab }) => {
   const { page, close } = await lab.open({ greeted: true });
   await opened(page);
-  await page.evaluate(() => window.zablab.lab.player.setSpeed(4));
+  await page.evaluate(() => {
+    window.zablab.lab.player.setSpeed(4);
+    window.zablab.lab.player.configure({ waitsForReader: true });
+  });
   const untilIdle = (): Promise<void> => fastForward(page, () => window.zablab.lab.idle);
 
   // Space controls playback even on a selected server. It must not trigger one of its actions.

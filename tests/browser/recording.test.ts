@@ -106,7 +106,7 @@ test("a real write and election are replayed, branched, saved and reopened", asy
   await card(page, killed).click();
   await press(page, "Kill");
   await openPanel(page, "Events");
-  await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast · epoch 2").waitFor();
+  await page.getByRole("tabpanel", { name: "Events" }).getByText("serving in epoch 2").waitFor();
   await ensemble.perform("wait");
   const winner = (await ensemble.status()).leader ?? 0;
   await press(page, "Replay the last election");
@@ -193,7 +193,11 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
   await waitFor(page, () => window.zablabLive.lab.backend.current);
   await banner(page, "Real servers");
   await openPanel(page, "Events");
-  await page.getByRole("tabpanel", { name: "Events" }).getByText("Broadcast").first().waitFor();
+  await page
+    .getByRole("tabpanel", { name: "Events" })
+    .getByText("starts serving")
+    .first()
+    .waitFor();
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
   await close();
 });

@@ -7,7 +7,7 @@ import { SCRIPT_HEADER } from "../../www/src/engine/model/setups/presets";
 import { runFor } from "./clock";
 import { test } from "./fixtures";
 import { axeFindings, SIZES } from "./harness";
-import { opened, state, until } from "./reader";
+import { opened, until } from "./reader";
 
 const ELECTION = `${SCRIPT_HEADER}
 given servers 5
@@ -139,7 +139,7 @@ async function checkHoverExplains(page: Page): Promise<void> {
     .poll(
       async () => {
         await page.mouse.move(
-          ...(await centerOf(page.locator("[data-item=s2] [data-topic=value]"))),
+          ...(await centerOf(page.locator("[data-item=s1] [data-topic=value]"))),
           { steps: 2 },
         );
         await runFor(page, 600);
@@ -147,7 +147,7 @@ async function checkHoverExplains(page: Page): Promise<void> {
       },
       { timeout: 20_000 },
     )
-    .toEqual(["/config: On S2, this znode has the value “old”."]);
+    .toEqual(["/config: On S1, this znode has the value “new”."]);
   expect(await tooltip.evaluate((element) => element.matches(":popover-open"))).toBe(true);
   expect(await axeFindings(page, { within: "[data-stage]" })).toEqual([]);
 }
@@ -257,10 +257,9 @@ async function checkPiecesStayInPlace(page: Page): Promise<void> {
 
 async function checkCrashDuringWrite(page: Page): Promise<void> {
   await page.getByRole("toolbar").getByRole("button", { name: "Write", exact: true }).click();
-  await page.getByRole("button", { name: "Last write" }).click();
-  await page.getByRole("button", { name: "Crash the leader at Commit" }).click();
+  await until(page, "COMMIT is sent", ({ flights }) => flights.some((it) => it.kind === "COMMIT"));
+  await page.evaluate(() => window.zablab.lab.edits.act("crash 3"));
   await until(page, "S3 is down", ({ servers }) => servers[2] === null);
-  expect((await state(page)).flights.map(({ kind }) => kind)).toContain("COMMIT");
 }
 
 async function checkViewOfOneServer(page: Page): Promise<void> {
@@ -281,7 +280,7 @@ async function checkViewOfOneServer(page: Page): Promise<void> {
 }
 
 // The checks share one page, because opening a page is slow. Each continues from the one before.
-test("the band, a server's view and a write's phases stay off the stage", async ({ lab }) => {
+test("the band and a server's view stay off the stage", async ({ lab }) => {
   const { page, close } = await lab.open(FREE_PLAY);
   await checkBandComparesVotes(page);
   await checkPiecesStayInPlace(page);

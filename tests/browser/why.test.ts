@@ -19,7 +19,7 @@ test.for(["desktop", "phone"] as const)(
       await lab.player.runUntilQuiet();
       return position;
     });
-    await page.locator("[data-ending=cut-off]").waitFor();
+    await page.locator(".narration", { hasText: "S2 has 1 of the 2 votes it needs" }).waitFor();
 
     await page.locator("[data-host=s2]").press("Enter");
     await page.getByRole("button", { name: "Why?" }).press("Enter");

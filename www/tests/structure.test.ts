@@ -24,6 +24,7 @@ const ORDER = [
   "lab/timeline",
   "lab/what-if",
   "lab/rules",
+  "lab/transcript",
   "lab/band",
   "lab/inspector",
   "lab/console",

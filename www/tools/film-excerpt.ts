@@ -1,9 +1,8 @@
-// Plays an excerpt with the page's player of beats, without a lab or a clock.
+// Plays an excerpt with the page's player, without a lab or a clock.
 import { type Picture, pictureAt } from "../src/engine/model/picture/picture";
-import { BeatPlayer } from "../src/engine/model/playback/beats/beat-player.svelte";
+import { BeatShow, type BeatStage } from "../src/engine/model/playback/beats/beat-show";
 import type { Excerpt } from "../src/engine/model/playback/beats/excerpt";
-import { nextSegmentsIn } from "../src/engine/model/playback/beats/next-segments";
-import { planOpening } from "../src/engine/model/playback/beats/plan-beat";
+import { SegmentPlayer } from "../src/engine/model/playback/segment-player";
 import type { BranchRecord } from "../src/engine/model/record/branch-record";
 import { START } from "../src/engine/model/record/cursor";
 import { captionOf, readingTime } from "../src/i18n/caption";
@@ -19,30 +18,28 @@ export function filmExcerpt(record: BranchRecord, excerpt: Excerpt): Film {
     pictureAt(
       record,
       { ...START, position: at.position },
-      { heartbeats: false, reducedMotion: false, narrates: "phase", caption: player.caption },
+      { heartbeats: false, reducedMotion: false, narrates: "phase", caption: stage.caption },
     ) as Picture;
-  const player: BeatPlayer = new BeatPlayer({
-    moveTo: (instant) => {
-      at = instant;
-      return true;
-    },
+  const stage: BeatStage = {
+    caption: null,
+    motion: null,
+    isPassing: false,
     readingMs: () => readingTime(picture()),
-  });
-  player.start(at, new Map());
-  player.add(planOpening(record, excerpt));
+  };
+  const moveTo = (instant: typeof at): boolean => Boolean((at = instant));
+  const show = new BeatShow(record, stage, { at, pace: excerpt.beatPace, moveTo });
+  const player = new SegmentPlayer(() => show.playExcerpt(excerpt));
 
   const captions: string[] = [];
   for (let ms = 0; ; ms += FRAME_MS) {
-    if (player.isEmpty) player.add(nextSegmentsIn(record, excerpt, player.end ?? at));
-    if (player.isEmpty && player.isRead) return { captions, ms };
-
-    const before = player.caption;
-    player.advance(record, FRAME_MS);
-    if (player.caption === before) continue;
-    // The decision is added to the caption of its causes.
-    const { text } = captionOf(picture());
-    const isCounting = before?.interlude?.is === "fastForward" && player.isPassing;
-    if (isCounting || text.startsWith(captions.at(-1) ?? "")) captions.pop();
-    captions.push(text);
+    const before = stage.caption;
+    const isPlaying = player.advance(FRAME_MS);
+    if (stage.caption !== before) {
+      // The decision is added to the caption of its causes.
+      const { text } = captionOf(picture());
+      if (text.startsWith(captions.at(-1) ?? "")) captions.pop();
+      captions.push(text);
+    }
+    if (!isPlaying) return { captions, ms };
   }
 }

@@ -8,6 +8,7 @@ use zablab_core::types::ServerId;
 
 use super::action_details::ActionDetails;
 use super::ballots::ballot_frames;
+use super::beats::NarratedStep;
 use super::beliefs::Beliefs;
 use super::console::Consoles;
 use super::ensemble::ensemble_frame;
@@ -21,6 +22,7 @@ use super::frame::{
 };
 use super::log_entries::{StoredLog, transactions};
 use super::messages::{held_messages, in_flight_messages, message_changes};
+use super::narration::Narration;
 use super::old_votes::VotesInFlight;
 use super::overview::{ClientFateFrame, EndingFrame, EnsembleFrame, LinkDirection, SituationFrame};
 use super::positions::Positions;
@@ -127,7 +129,7 @@ impl FrameBuilder {
     /// Returns a full frame of the last observed state. `events` are the events of the initial
     /// state.
     pub fn frame_of_state(&self, world: &World, events: &[TraceEvent]) -> Frame {
-        let (narration, noise) =
+        let Narration { statements: narration, is_routine: noise, .. } =
             narration::narrate_step(&self.step_context(world, events, &SortedMap::new()));
         let sent = in_flight_messages(world);
         Frame {
@@ -226,7 +228,8 @@ impl FrameBuilder {
             ..context
         };
         let compared = votes::vote_decisions(&context);
-        let (mut narration, mut noise) = narration::narrate_step(&context);
+        let Narration { statements: mut narration, of_events, is_routine: mut noise } =
+            narration::narrate_step(&context);
         if noise && !beliefs.is_empty() {
             // A belief that has become false replaces a routine sentence.
             narration.clear();
@@ -235,8 +238,17 @@ impl FrameBuilder {
         narration.extend(beliefs);
 
         let discards = new_discards(world, self.positions);
-        let decisive = if noise { &[][..] } else { &narration };
-        let decide = |ensemble| beats::decide(&context, step, decisive, ensemble, &discards);
+        let decide = |ensemble| {
+            beats::decide(&NarratedStep {
+                scene: &context,
+                step,
+                narration: if noise { &[] } else { &narration },
+                of_events: &of_events,
+                ensemble,
+                discards: &discards,
+                sent: &sent,
+            })
+        };
         let (decision, summary) = self.ensemble.as_ref().and_then(decide).unzip();
         let arrival = beats::arrival(&context);
         let situation = self.current_situation(world);
@@ -372,6 +384,11 @@ impl FrameBuilder {
     /// Returns the harm that the caption of the last observed state has.
     pub(crate) fn ending(&self) -> Option<&EndingFrame> {
         self.situation.as_ref()?.ending.as_ref()
+    }
+
+    /// Returns the writes that have no outcome in the last observed state.
+    pub(crate) fn open_writes(&self) -> &[Statement] {
+        self.situation.as_ref().map_or(&[], |it| &it.open_writes)
     }
 
     /// Returns the harms besides that one.

@@ -12,6 +12,7 @@
 pub(crate) mod action_details;
 mod api_calls;
 mod ballots;
+mod batches;
 pub(crate) mod beats;
 mod beliefs;
 mod claims;
@@ -55,6 +56,7 @@ mod sync_progress;
 mod tallies;
 mod tally_frame;
 mod timeline_marks;
+mod verdicts;
 mod violations;
 mod votes;
 mod znodes;

@@ -177,6 +177,10 @@ pub struct SituationFrame {
     /// The caption while nothing changes: who serves, and what is missing.
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub outcome: Vec<Statement>,
+    /// The writes that a fault has left without an outcome so far.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
+    pub open_writes: Vec<Statement>,
     /// The hosts that are waiting or stopped. `outcome` is about the first one.
     pub waits: Vec<WaitFrame>,
     /// The worst thing that has gone wrong, if anything has.

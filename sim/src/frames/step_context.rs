@@ -1,7 +1,7 @@
 //! The context for narrating a step: its events, and the state before and after it.
 
 use zablab_core::departure::Departure;
-use zablab_core::paxos::Stage;
+use zablab_core::paxos::{Ballot, Stage};
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, Zxid};
@@ -53,9 +53,12 @@ pub(super) struct PreviousState {
     /// True if it had a quorum of votes, and waited for a better one.
     pub(super) is_deciding: bool,
     pub(super) last_logged: Zxid,
+    pub(super) last_durable: Zxid,
     pub(super) last_applied: Zxid,
     /// The proposer stage, for a Paxos process.
     pub(super) stage: Option<Stage>,
+    /// The highest number that a Paxos acceptor has promised.
+    pub(super) promised: Option<Ballot>,
     /// The highest round that a Paxos proposer has used.
     pub(super) used_round: u32,
     /// The number of rejections that a Paxos proposer has counted.
@@ -68,6 +71,7 @@ impl PreviousState {
         let Some(up) = &frame.up else {
             return PreviousState {
                 stage: paxos.map(|up| up.stage),
+                promised: paxos.and_then(|up| up.promised),
                 used_round: paxos.map_or(0, |up| up.used_round),
                 rejections: paxos.map_or(0, |up| up.rejected.len()),
                 ..PreviousState::default()
@@ -79,6 +83,7 @@ impl PreviousState {
             quorum: up.tray.clone(),
             is_deciding: is_deciding(up),
             last_logged: up.last_logged,
+            last_durable: up.last_durable,
             last_applied: up.last_applied,
             ..PreviousState::default()
         }
@@ -173,16 +178,22 @@ impl StepContext<'_> {
         self.up(sid)?.vote
     }
 
-    /// Returns the number of servers on which a transaction is durable.
-    pub(super) fn durable_replica_count(&self, zxid: Zxid) -> u32 {
-        let has = |server: &&ServerFrame| {
+    /// Returns the servers on which a transaction is durable.
+    pub(super) fn durable_replicas(&self, zxid: Zxid) -> Group {
+        let has = |server: &ServerFrame| {
             let has_zxid = |entry: &&LogEntry| entry.zxid == zxid;
             let state = server.log.iter().rev().find(has_zxid).map(|entry| entry.state);
-            state.is_some_and(|state| !matches!(state, LogEntryState::Memory | LogEntryState::Torn))
-                || server.up.as_ref().is_some_and(|up| up.last_durable >= zxid)
+            let is_unwritten = |state| matches!(state, LogEntryState::Memory | LogEntryState::Torn);
+            // A later transaction of the same epoch cannot be durable without this one.
+            let is_covered = |up: &ServerState| {
+                up.last_durable >= zxid && up.last_durable.epoch() == zxid.epoch()
+            };
+            state.is_some_and(|state| !is_unwritten(state))
+                || server.up.as_ref().is_some_and(is_covered)
         };
-        let holders = self.servers.values().filter(has);
-        holders.filter(|server| !self.has_failed_to_sync(server.sid, zxid)).count() as u32
+        self.group(&|sid| {
+            self.servers.get(&sid).is_some_and(has) && !self.has_failed_to_sync(sid, zxid)
+        })
     }
 
     /// Returns true if an injected bug makes a server take a record for durable that is not.

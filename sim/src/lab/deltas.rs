@@ -141,6 +141,7 @@ fn differs_only_in_waits(one: &SituationFrame, other: &SituationFrame) -> bool {
     let SituationFrame {
         service,
         outcome,
+        open_writes,
         waits: _,
         ending,
         other_harms,
@@ -150,8 +151,8 @@ fn differs_only_in_waits(one: &SituationFrame, other: &SituationFrame) -> bool {
     } = one;
     (service, outcome, ending, has_weights)
         == (&other.service, &other.outcome, &other.ending, &other.has_weights)
-        && (other_harms, client_fates, outage)
-            == (&other.other_harms, &other.client_fates, &other.outage)
+        && (open_writes, other_harms, client_fates, outage)
+            == (&other.open_writes, &other.other_harms, &other.client_fates, &other.outage)
 }
 
 /// Makes `known` equal to `now`. Returns the range that it kept, and the items that it gained.

@@ -123,6 +123,8 @@ pub struct Client {
     session_count: u32,
     /// The session's server index that maps to the first entry of `servers`.
     first_index: Option<usize>,
+    /// The server of the next connection attempt, if the user has chosen one.
+    pub(crate) chosen_server: Option<ServerId>,
     /// True while the client is deliberately disconnected.
     pub(crate) away: bool,
     /// Set while the client mirrors a real one. It then has no timers and sends nothing itself.
@@ -311,12 +313,20 @@ impl Client {
         self.servers = servers.to_vec();
         self.options = (timeout_ms, read_only);
         self.first_index = None;
+        self.chosen_server = None;
     }
 
     /// Maps the server index that the session is connecting to onto a server id. The session picks
     /// its first index at random; that index maps to the first server, so that scripts can predict
     /// it.
     pub(crate) fn resolve_server(&mut self, index: usize) -> Option<ServerId> {
+        if let Some(chosen) = self.chosen_server.take() {
+            // A server that the list lacks takes the place of the first one.
+            let place = self.servers.iter().position(|sid| *sid == chosen).unwrap_or(0);
+            self.servers[place] = chosen;
+            self.servers.rotate_left(place);
+            self.first_index = None;
+        }
         self.first_index.get_or_insert(index);
         self.server(index)
     }

@@ -23,6 +23,8 @@ pub enum ClientOp {
     /// Closes the connection but keeps the session. The client does not reconnect until the next
     /// `Connect`.
     Disconnect,
+    /// Closes the connection, and resumes the session at a server.
+    MoveTo(ServerId),
     /// Closes the session.
     Close,
     /// Runs a recipe operation, such as acquiring a lock.
@@ -34,6 +36,13 @@ pub enum ClientOp {
     /// Changes how the client behaves when it reconnects.
     #[serde(rename = "Cli", serialize_with = "serialize_trait", skip_deserializing)]
     OnReconnect(ReconnectTrait),
+}
+
+impl ClientOp {
+    /// Returns true if the client gives up its connection, and keeps its session.
+    pub(crate) fn ends_connection(&self) -> bool {
+        matches!(self, ClientOp::Disconnect | ClientOp::MoveTo(_))
+    }
 }
 
 /// A trace has the operation as a console line, on which stored hashes depend.

@@ -29,6 +29,8 @@ without_condition! {
     ClientCommand, ClientTraitAdded, Rerun,
     PaxosPrepare, PaxosAccept, PaxosPropose, DiskReadsHeld, DiskSlow, DiskFailing,
     EditedConfig, VoteForged, MessageDuplicated, MessageRetimed, TableFault,
+    // These count earlier lines, which `narrate.rs` checks.
+    RepeatedCommits, RepeatedElections, RepeatedDecisions,
     // The world does not expose the state of a recipe or a poll.
     RecipeBusy, RecipeUnknown, RecipeFailed, RecipeLeft, PollEnded,
     // These occur only in recordings of real servers.
@@ -44,9 +46,12 @@ macro_rules! summaries {
         any_of! {
             ServersStart, ServersCrash, LeaderCrashes, LeaderCrashesWriting, ElectionAfterClose,
             ElectionAfterTimeout, QuorumWaits, QuorumAbandoned, ZxidStartsEpoch, EpochBeatsZxid,
-            WinsByEpoch, WinsByZxid, WinsById, WinsTie, NewEpoch, Discards, Persisted, IsChosen,
+            Wins, LosesByEpoch, LosesByZxid, LosesById, NewEpoch, Discards, Persisted, IsChosen,
+            AcceptanceIsPromise, IsBlocked, IsHeld, AwaitedAnswer, PassesPartition, TakesNoPart,
+            SessionKept, SessionMoved, VotesForDown, VotesForCutOff, CountsOldAcks,
             WriteKept, WriteLost,
-            PendingWriteKept, PendingWriteLost, WriteNeverProposed, WriteUnanswered, SessionEnded,
+            GotConnectionLoss, HasNoAnswer, WriteOnDisks, WriteOnNoDisk, WriteNotProposed,
+            WriteNeverProposed, WriteUnanswered, SessionEnded,
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,
             DisksFailing, Unavailable, VotesMissing, AwaitsVotes, AwaitsBetterVote,
             AwaitsLeaderVote, AwaitsAnyLeader, AwaitsDisk, AwaitsFollowers, LeadsWithoutQuorum,
@@ -365,8 +370,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::LearnerUnknown { .. }
         | S::LearnerNewerConfig { .. }
         | S::LearnerProtocolError { .. }
-        | S::LearnerSlow { .. }
+        | S::LearnerUnsynchronized { .. }
+        | S::LearnerBehindLog { .. }
         | S::LearnerUnidentified => leads || was?.role == Role::Leading,
+        S::LearnerSilent { learner } => was?.learners.iter().any(|it| it.sid == learner),
+        S::LearnerOwesAck { learner } => was?.learners.iter().any(|it| {
+            it.sid == learner && it.last_acked < was.map_or(Zxid::ZERO, |it| it.last_logged)
+        }),
         S::VotersAwaited { ref servers } => {
             let looks = |it: &&TallyView| it.state == PeerState::Looking;
             let heard: Vec<Host> =
@@ -483,7 +493,11 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         }
         S::ClientConnectingAny { count } => client?.server(count as usize) == client?.server(0),
         S::ClientConnected { server } => server_of(after, host)? == server,
-        S::ClientDisconnecting => server_of(after, host).is_none(),
+        S::ClientDisconnecting | S::ClientMoving { .. } => server_of(after, host).is_none(),
+        S::ClientMovingInVain { server } => {
+            let serves = after.node(server)?.process().is_some_and(|it| it.is_serving());
+            server_of(after, host).is_none() && (!serves || after.net().is_paused(Server(server)))
+        }
         // The loss of a connection must be given its cause.
         S::Disconnected => server_of(after, host).is_none() && server_of(before, host).is_none(),
         S::DisconnectedTimeout { server } => it.leaves(server)? && it.is_read_timeout()?,

@@ -25,10 +25,7 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
     let serves = |sid| process(after, sid).is_some_and(|it| it.is_serving());
     let is_down = |sid| after.node(sid).is_some_and(|it| !it.is_up());
     let is_pending = |op| calls(after, host, op).any(|call| call.returned.is_none());
-    let is_unanswered = |op| {
-        let mut outcomes = calls(after, host, op).filter_map(|call| call.returned.as_ref());
-        outcomes.any(|(_, it)| it.result == Err(CallError::ConnectionLoss))
-    };
+    let is_called = |op| calls(after, host, op).next().is_some();
     let is_kept = |leader, zxid| it.is_committed(zxid) && is_durable(after, leader, zxid);
     let is_lost = |leader, zxid| serves(leader) && !is_durable(after, leader, zxid);
     let serves_promptly = |member| {
@@ -49,14 +46,23 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             false
         }
         S::ElectionAfterClose { leader } => was?.leader? == leader && it.has_lost_leader(),
-        S::ElectionAfterTimeout { leader } => was?.leader? == leader && it.closed_by().is_none(),
-        S::WinsByEpoch { epoch } => {
-            leads
-                && was?.epochs.current == epoch
-                && voters(it)?.all(|it| it.epochs.current <= epoch)
+        S::ElectionAfterTimeout { leader, seconds } => {
+            was?.leader? == leader && it.closed_by().is_none() && micros(seconds) <= after.now().0
         }
-        S::WinsByZxid { zxid, other, second } => {
-            is_newest(it, zxid)? && zxid > second && last_zxid(&after.view(other)?) == second
+        S::Wins => leads && was?.role == Role::Looking,
+        S::LosesByEpoch { leader, epoch, best } => {
+            has_lost_to(it, leader)? && epoch < best && before.view(leader)?.epochs.current == best
+        }
+        S::LosesByZxid { leader, zxid, best } => {
+            let winner = before.view(leader)?;
+            has_lost_to(it, leader)?
+                && (last_zxid(now?), winner.vote?.zxid) == (zxid, best)
+                && zxid < best
+        }
+        S::LosesById { leader } => {
+            has_lost_to(it, leader)?
+                && sid < leader
+                && last_zxid(now?) == before.view(leader)?.vote?.zxid
         }
         S::QuorumWaits { leader, ms } => {
             let due = timer(after, sid, TimerKind::Decide)?;
@@ -80,18 +86,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             };
             adopted.zxid < zxid && before.nodes().any(|(sid, _)| was_held(sid))
         }
-        S::WinsById => {
-            let zxid = now?.vote?.zxid;
-            leads && voters(it)?.all(|it| last_zxid(&it) == zxid && it.me <= sid)
-        }
-        S::WinsTie { zxid, other } => {
-            // A voter with a higher zxid has lost by its epoch.
-            let epoch = now?.vote?.peer_epoch;
-            now?.vote?.zxid == zxid
-                && voters(it)?.all(|it| last_zxid(&it) <= zxid || it.epochs.current < epoch)
-                && other < sid
-                && last_zxid(&after.view(other)?) == zxid
-        }
         S::NewEpoch { epoch } => leads && epoch > was?.epochs.accepted,
         S::Discards { zxid, .. } => {
             let is_replacement = |sent: &&&MessageFrame| matches!(&*sent.kind, "TRUNC" | "SNAP");
@@ -108,11 +102,55 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             after.checker().chosen().is_some()
                 && after.config().acceptors().any(|it| holds_value(&it))
         }
-        S::WriteKept { ref op, zxid, leader } => is_unanswered(op) && is_kept(leader, zxid),
-        S::WriteLost { ref op, zxid, leader } => is_unanswered(op) && is_lost(leader, zxid),
-        S::PendingWriteKept { ref op, zxid, leader } => is_pending(op) && is_kept(leader, zxid),
-        S::PendingWriteLost { ref op, zxid, leader } => is_pending(op) && is_lost(leader, zxid),
-        S::WriteNeverProposed { ref op } | S::WriteUnanswered { ref op } => is_unanswered(op),
+        S::AcceptanceIsPromise { ballot } => after.paxos(sid)?.promised >= Some(ballot),
+        S::IsBlocked { ref packet, to } => it
+            .frame
+            .sent
+            .iter()
+            .any(|it| (&it.kind, it.to) == (packet, to) && net.is_link_blocked(it.from, to)),
+        S::IsHeld { ref packet, to } => it
+            .frame
+            .sent
+            .iter()
+            .any(|it| (&it.kind, it.to) == (packet, to) && held(after).contains(&it.id)),
+        S::AwaitedAnswer { .. } => server_of(before, host).is_none(),
+        S::PassesPartition { server } => {
+            let is_cut = |other| net.is_link_blocked(Server(server), Server(other));
+            server_of(after, host)? == server && after.nodes().any(|(other, _)| is_cut(other))
+        }
+        S::TakesNoPart { leader } => is_looking && net.is_link_blocked(host, Server(leader)),
+        S::VotesForDown { leader } => now?.vote?.leader == leader && is_down(leader),
+        S::VotesForCutOff { leader } => {
+            now?.vote?.leader == leader && net.is_link_blocked(Server(leader), host)
+        }
+        S::CountsOldAcks { epoch } => {
+            let is_newer = |other| after.view(other).is_some_and(|it| it.epochs.current >= epoch);
+            leads
+                && !is_newer(sid)
+                && after.nodes().any(|(other, _)| is_newer(other) || is_down(other))
+        }
+        S::SessionKept { server } | S::SessionMoved { server } => {
+            server_of(after, host)? == server
+                && session_of(before, host)? == session_of(after, host)?
+        }
+        S::WriteKept { ref op, zxid, leader } => is_called(op) && is_kept(leader, zxid),
+        S::WriteLost { ref op, zxid, leader } => is_called(op) && is_lost(leader, zxid),
+        S::WriteUnanswered { ref op, zxid } => is_called(op) && it.is_committed(zxid),
+        // `lines.rs` checks that such a write is in no log.
+        S::WriteNeverProposed { ref op } | S::WriteNotProposed { ref op } => is_called(op),
+        S::GotConnectionLoss => {
+            let mut outcomes =
+                client_of(after, host)?.history().iter().filter_map(|it| it.returned.as_ref());
+            outcomes.any(|(_, it)| it.result == Err(CallError::ConnectionLoss))
+        }
+        S::HasNoAnswer => client_of(after, host)?.pending() > 0,
+        S::WriteOnDisks { zxid, ref servers, .. } => {
+            let may_have = |sid| is_down(sid) || is_durable(after, sid, zxid);
+            servers.iter().all(|it| matches!(*it, Server(sid) if may_have(sid)))
+        }
+        S::WriteOnNoDisk { zxid, .. } => after
+            .nodes()
+            .all(|(sid, _)| record(after, sid, zxid).is_none() || !is_durable(after, sid, zxid)),
         S::SessionEnded { .. } => {
             let open = &process(after, sid)?.database().sessions;
             let is_closing = |it: &LogRecord| matches!(it.txn, Txn::CloseSession { .. });
@@ -297,14 +335,8 @@ fn last_zxid(server: &View) -> Zxid {
     server.last_logged.max(server.last_processed)
 }
 
-/// Returns the running servers whose votes have elected the host.
-fn voters<'a>(it: &'a Facts<'_>) -> Option<impl Iterator<Item = View> + 'a> {
-    let votes = it.was.as_ref()?.tally.iter().filter(|vote| vote.vote.leader == it.sid);
-    Some(votes.filter_map(|vote| it.before.view(vote.voter)))
-}
-
-fn is_newest(it: &Facts<'_>, zxid: Zxid) -> Option<bool> {
-    Some(it.now.as_ref()?.vote?.zxid == zxid && voters(it)?.all(|it| last_zxid(&it) <= zxid))
+fn has_lost_to(it: &Facts<'_>, leader: ServerId) -> Option<bool> {
+    Some(it.now.as_ref()?.vote?.leader == leader && it.after.role(leader)? == Role::Leading)
 }
 
 /// Returns true if neither a server's disk nor its link to the host delays a write.

@@ -70,7 +70,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[START, "a: create /y; crash 3; advance 3s"],
         "write-failed",
-        "The next leader did not have it.",
+        "It will never be committed.",
         &["crash 3"],
     ),
     (

@@ -234,6 +234,7 @@ impl Derivation {
             ClientOp::Request(Request::Auth { .. })
             | ClientOp::Recipe(_)
             | ClientOp::Cli(_)
+            | ClientOp::MoveTo(_)
             | ClientOp::OnReconnect(_) => {
                 return Err(CLIENT);
             }

@@ -32,8 +32,7 @@
     if (signal.aborted) return;
     status = start === null ? "failed" : "open";
     if (start === null) return;
-    const { reduced, heartbeats, everyMessage } = settings;
-    lab.player.configure({ reducedMotion: reduced, byBeat: !everyMessage, heartbeats });
+    lab.player.configure({ reducedMotion: settings.reduced });
     lab.player.playFrom(start);
   }
 

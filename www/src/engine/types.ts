@@ -674,6 +674,10 @@ service: Narration,
  */
 outcome: Array<Narration>, 
 /**
+ * The writes that a fault has left without an outcome so far.
+ */
+open_writes?: Array<Narration>, 
+/**
  * The hosts that are waiting or stopped. `outcome` is about the first one.
  */
 waits: Array<WaitFrame>, 
@@ -2475,7 +2479,10 @@ export const SENTENCES = {
   "learner.unknown": ["Role", {learner: "hosts"}],
   "learner.newer.config": ["Role", {learner: "hosts"}],
   "learner.protocol.error": ["Role", {learner: "hosts"}],
-  "learner.slow": ["Role", {learner: "hosts"}],
+  "learner.silent": ["Role", {learner: "hosts"}],
+  "learner.unacked": ["Role", {learner: "hosts"}],
+  "learner.unsynced": ["Role", {learner: "hosts"}],
+  "learner.behind": ["Role", {learner: "hosts"}],
   "learner.unidentified": ["Role", {}],
   "members.differ": ["Role", {peer: "hosts"}],
   "config.proposed": ["Role", {version: "zxid"}],
@@ -2535,6 +2542,8 @@ export const SENTENCES = {
   "client.connecting": ["Client", {servers: "hosts"}],
   "client.connecting.any": ["Client", {count: "number"}],
   "client.connected": ["Client", {server: "hosts"}],
+  "client.moving": ["Client", {server: "hosts"}],
+  "client.moving.unserved": ["Client", {server: "hosts"}],
   "client.disconnecting": ["Client", {}],
   "disconnected": ["Client", {}],
   "disconnected.timeout": ["Client", {server: "hosts"}],
@@ -2660,25 +2669,39 @@ export const SENTENCES = {
   "phase.crash.leader": ["Phase", {}],
   "phase.crash.writing": ["Phase", {client: "hosts", op: "op"}],
   "phase.election.closed": ["Phase", {leader: "hosts"}],
-  "phase.election.timeout": ["Phase", {leader: "hosts"}],
+  "phase.election.timeout": ["Phase", {leader: "hosts", seconds: "text"}],
   "phase.quorum": ["Phase", {leader: "hosts", ms: "number"}],
   "phase.quorum.abandoned": ["Phase", {leader: "hosts", ms: "number"}],
   "phase.zxid.start": ["Phase", {zxid: "zxid"}],
   "phase.zxid.beaten": ["Phase", {other: "hosts", zxid: "zxid"}],
-  "phase.win.epoch": ["Phase", {epoch: "epoch"}],
-  "phase.win.zxid": ["Phase", {zxid: "zxid", other: "hosts", second: "zxid"}],
-  "phase.win.id": ["Phase", {}],
-  "phase.win.tie": ["Phase", {zxid: "zxid", other: "hosts"}],
+  "phase.win": ["Phase", {}],
+  "phase.loses.epoch": ["Phase", {leader: "hosts", epoch: "epoch", bestEpoch: "epoch"}],
+  "phase.loses.zxid": ["Phase", {leader: "hosts", zxid: "zxid", best: "zxid"}],
+  "phase.loses.id": ["Phase", {leader: "hosts"}],
   "phase.epoch": ["Phase", {epoch: "epoch"}],
   "phase.discards": ["Phase", {zxid: "zxid", count: "number"}],
   "phase.persisted": ["Phase", {zxid: "zxid"}],
   "phase.chosen": ["Phase", {value: "text"}],
+  "phase.accept.promises": ["Phase", {ballot: "ballot"}],
+  "phase.blocked": ["Phase", {packet: "text", to: "hosts"}],
+  "phase.held": ["Phase", {packet: "text", to: "hosts"}],
+  "phase.unanswered": ["Phase", {server: "hosts", seconds: "text"}],
+  "phase.passes.partition": ["Phase", {server: "hosts"}],
+  "phase.cut.off": ["Phase", {leader: "hosts"}],
+  "phase.candidate.down": ["Phase", {leader: "hosts"}],
+  "phase.candidate.cut.off": ["Phase", {leader: "hosts"}],
+  "phase.old.acks": ["Phase", {epoch: "epoch"}],
+  "phase.moved": ["Phase", {server: "hosts"}],
+  "phase.reconnected": ["Phase", {server: "hosts"}],
   "phase.write.kept": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
   "phase.write.lost": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
-  "phase.pending.kept": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
-  "phase.pending.lost": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
   "phase.write.unproposed": ["Phase", {op: "op"}],
-  "phase.write.unanswered": ["Phase", {op: "op"}],
+  "phase.write.unanswered": ["Phase", {op: "op", zxid: "zxid"}],
+  "phase.write.told": ["Phase", {}],
+  "phase.write.untold": ["Phase", {}],
+  "phase.repeated.commits": ["Phase", {count: "number"}],
+  "phase.repeated.elections": ["Phase", {count: "number"}],
+  "phase.repeated": ["Phase", {count: "number"}],
   "phase.session.ended": ["Phase", {client: "hosts"}],
   "phase.reconfig.voters": ["Phase", {servers: "hosts", count: "number"}],
   "phase.reconfig.observers": ["Phase", {servers: "hosts", count: "number"}],
@@ -2695,6 +2718,9 @@ export const SENTENCES = {
   "state.failing": ["Situation", {servers: "hosts", count: "number"}],
   "state.unavailable": ["Situation", {}],
   "state.stuck": ["Situation", {}],
+  "open.logged": ["Situation", {op: "op", zxid: "zxid", servers: "hosts"}],
+  "open.unlogged": ["Situation", {op: "op", zxid: "zxid"}],
+  "open.unproposed": ["Situation", {op: "op"}],
   "wait.votes.missing": ["Situation", {servers: "hosts", count: "number", need: "number"}],
   "wait.votes": ["Situation", {leader: "hosts", have: "number", need: "number", all: "number"}],
   "wait.better": ["Situation", {leader: "hosts"}],
@@ -3033,6 +3059,27 @@ tray: QuorumProgress, };
 export type MessageOutcome = "delivered" | "lost";
 
 /**
+ * Consecutive requests or transactions that one sentence covers. The sentence names the last.
+ */
+export type Batch = { 
+/**
+ * Their number.
+ */
+count: number, 
+/**
+ * The first zxid, if they have zxids.
+ */
+first: Zxid | null, 
+/**
+ * The start of the data that each one writes. Empty if some have none, or they are many.
+ */
+values: Array<string>, 
+/**
+ * True if their operations or paths differ.
+ */
+is_mixed: boolean, };
+
+/**
  * A beat as far as it is known at one of its steps.
  */
 export type BeatFrame = { kind: BeatKind, 
@@ -3055,12 +3102,38 @@ counter?: Sid,
 /**
  * The caption, if it includes sentences of earlier steps. Otherwise, see the step's `summary`.
  */
-sentences?: Array<Narration>, };
+sentences?: Array<Narration>, 
+/**
+ * The line that it begins or continues.
+ */
+line?: LineFrame, };
 
 /**
  * What a beat is about. If a step decides several things, the first of these counts.
  */
-export type BeatKind = "fault" | "call" | "role" | "election" | "join" | "established" | "expiry" | "history" | "commit" | "proposal" | "syncMode" | "epochQuorum" | "newEpoch" | "epochAccepted" | "vote" | "voteQuorum" | "result" | "apply" | "log" | "ballot" | "answer" | "other" | "wait";
+export type BeatKind = "fault" | "call" | "role" | "dismissal" | "election" | "join" | "established" | "expiry" | "history" | "commit" | "proposal" | "syncMode" | "epochQuorum" | "newEpoch" | "epochAccepted" | "vote" | "voteQuorum" | "connection" | "reply" | "result" | "apply" | "log" | "forward" | "read" | "ballot" | "answer" | "other" | "verdict" | "wait";
+
+/**
+ * A line as far as it is known at one of its beats.
+ */
+export type LineFrame = { kind: LineKind, 
+/**
+ * The first step of its first beat. It identifies the line.
+ */
+since: number, 
+/**
+ * The first step of its deciding beat. The lines are in this order.
+ */
+at: number, sentences: Array<Narration>, 
+/**
+ * For an action: the state in which the run had come to rest, unless that has been told.
+ */
+rested?: Array<Narration>, };
+
+/**
+ * The subject of a line.
+ */
+export type LineKind = "action" | "detection" | "election" | "discovery" | "synchronization" | "proposal" | "commit" | "verdict" | "connection" | "result" | "other" | "repetition";
 
 /**
  * A request of the editor.
@@ -4827,7 +4900,7 @@ export type SentenceKey = keyof typeof SENTENCES;
 export type Narration = {
   key: SentenceKey; host?: Host; args: { [name: string]: SentenceArg };
   subject: Subject; importance: Importance; cue: LessonCue; trace?: TraceLine; is_caption?: boolean;
-  departure?: string;
+  departure?: string; batch?: Batch;
 };
 
 /** The response to a request. */

@@ -1,4 +1,4 @@
-// The parts of a beat's caption around its decision: what travels, what is stopped, and what passes.
+// The part of a beat's caption before its decision: what travels, and what passes.
 import { groupBy } from "../engine/model/group-by";
 import type { BeatCaption, Interlude } from "../engine/model/picture/beat-view";
 import type { Host, MessageFrame } from "../engine/types";
@@ -22,29 +22,19 @@ export function beginningOf(caption: BeatCaption, context: Context): Sentence[] 
   if (interlude && sentences.length > 0) return [];
   if (interlude) return [sentence(interludeParts(interlude, context))];
 
-  // The first message of a queue names it, as DIFF does.
-  const [first] = causes;
-  if (!first) return [];
-  const senders = distinct(
-    causes.filter(({ kind }) => kind === first.kind).map(({ from }) => from),
-  );
-  const name = first.kind === first.kind.toUpperCase() ? [first.kind] : tParts("word.someMessage");
-  const args = { from: groupName(senders, context), count: senders.length, name };
-  const parts = tParts(`travel.${caption.areSendersDown ? "earlier" : wordingOf(first)}`, args);
-  return [sentence(parts, distinct(causes.flatMap(({ from, to }) => [from, to])))];
-}
-
-/** Returns what the caption says about the decision's messages that do not get through. */
-export function stoppedSentences({ stopped = [] }: BeatCaption, context: Context): Sentence[] {
-  const groups = groupBy(stopped, ({ message, isHeld }) => `${message.kind} ${isHeld}`);
-  return [...groups.values()].flatMap((alike) => {
+  // The first message on a link names its queue, as DIFF does.
+  const isFirstOnLink = (one: MessageFrame): boolean =>
+    causes.find(({ from, to }) => from === one.from && to === one.to) === one;
+  const kinds = groupBy(causes.filter(isFirstOnLink), ({ kind }) => kind);
+  return [...kinds.values()].flatMap((alike) => {
     const [first] = alike;
     if (!first) return [];
-    const receivers = distinct(alike.map(({ message }) => message.to));
-    const { family, kind } = first.message;
-    const name = family === "client" ? tParts("word.theMessage") : [kind];
-    const args = { name, to: hostList(receivers, context) };
-    return sentence(tParts(first.isHeld ? "caption.held" : "caption.blocked", args), receivers);
+    const senders = distinct(alike.map(({ from }) => from));
+    const isNamed = first.kind === first.kind.toUpperCase();
+    const name = isNamed ? [first.kind] : tParts("word.someMessage");
+    const args = { from: groupName(senders, context), count: senders.length, name };
+    const parts = tParts(`travel.${caption.areSendersDown ? "earlier" : wordingOf(first)}`, args);
+    return sentence(parts, distinct(alike.flatMap(({ from, to }) => [from, to])));
   });
 }
 
@@ -72,10 +62,9 @@ function wordingOf({ family, kind, state, reply, ballot }: MessageFrame): Wordin
 function interludeParts(interlude: Interlude, context: Context): Part[] {
   switch (interlude.is) {
     case "wait":
+    case "fastForward":
       return tParts("caption.waiting");
     case "sessionWait":
       return tParts("caption.sessionWait", { host: hostList([interlude.client], context) });
-    case "fastForward":
-      return tParts(`caption.fastForward.${interlude.of}`, { count: interlude.count });
   }
 }

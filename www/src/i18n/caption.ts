@@ -4,7 +4,7 @@ import { called } from "../engine/model/hosts";
 import type { Picture } from "../engine/model/picture/picture";
 import { messagesOf } from "../engine/model/record/branch-record";
 import { captionItem } from "./caption-priority";
-import { beginningOf, stoppedSentences } from "./beat-caption";
+import { beginningOf } from "./beat-caption";
 import { foldSentences } from "./groups";
 import { type Context, narrate, type Sentence } from "./narrate";
 import { joinSentenceParts, textOf } from "./parts";
@@ -23,17 +23,15 @@ const EMPTY: Sentence = { parts: [], text: "", hosts: [], message: null };
 
 /** Returns the caption at the cursor: that of the beat, or else that of the last narrated step. */
 export function captionOf(picture: Picture): Sentence {
-  const { summary = [], narrated, beat } = picture;
+  const { narrated, line } = picture;
+  const [summary = [], beat] = line ? [line.sentences] : [picture.summary, picture.beat];
   if (summary.length === 0 && !beat) return captionFor(picture, narrated?.narration ?? []);
 
   const context = contextOf(picture, narrated?.narration ?? []);
   const decided = foldSentences(summary, context);
-  const omitted = decided.splice(0, Math.max(0, decided.length - SENTENCES_MAX)).length;
-  const all = [
-    ...(beat ? beginningOf(beat, context) : []),
-    ...decided,
-    ...(beat ? stoppedSentences(beat, context) : []),
-  ];
+  const excess = line || picture.isAtRest ? 0 : Math.max(0, decided.length - SENTENCES_MAX);
+  const omitted = decided.splice(0, excess).length;
+  const all = [...(beat ? beginningOf(beat, context) : []), ...decided];
   const more = omitted > 0 ? [tParts("caption.more", { count: omitted })] : [];
   const parts = joinSentenceParts([...all.map((sentence) => sentence.parts), ...more]);
   const hosts = [...new Set((decided.length > 0 ? decided : all).flatMap((one) => one.hosts))];
@@ -45,7 +43,9 @@ export const foldedSentences = (scene: Scene, items: readonly Narration[]): Sent
   foldSentences(items, contextOf(scene, items));
 
 /** Returns the items that the caption at the cursor consists of. */
-export function captionItems({ summary = [], narrated, beat }: Picture): readonly Narration[] {
+export function captionItems(picture: Picture): readonly Narration[] {
+  const { summary = [], narrated, beat, line } = picture;
+  if (line) return line.sentences;
   if (summary.length > 0 || beat) return summary;
   const item = captionItem(narrated?.narration ?? []);
   return item ? [item] : [];

@@ -2,7 +2,7 @@
 // (sim/src/frames/narration); this module only chooses the words.
 import { serverHost } from "../engine/model/hosts";
 import type { PlaceholderOf } from "../engine/sentences";
-import type { Host, MessageFrame, Narration, SentenceArg, Zxid } from "../engine/types";
+import type { Batch, Host, MessageFrame, Narration, SentenceArg, Zxid } from "../engine/types";
 import { errorName, shortPath, zxidText } from "./format-fields";
 import { type Args, formatList, formatNumber, formatZxid, type PartArgs } from "./format";
 import type { Key } from "./keys";
@@ -12,7 +12,7 @@ import type lesson from "../../../messages/zh-CN/lesson.json";
 import type narration from "../../../messages/zh-CN/narration.json";
 import type recording from "../../../messages/zh-CN/recording.json";
 import { isName, type Name, type Part, textOf } from "./parts";
-import { currentLanguage, t, tOptional, tPartsUntyped } from "./t.svelte";
+import { currentLanguage, isKey, t, tOptional, tParts, tPartsUntyped } from "./t.svelte";
 
 /** `t` accepts only English keys, so a sentence that lacks either message is a type error. */
 type ChineseKey = keyof (typeof narration &
@@ -45,6 +45,7 @@ export type Context = {
 const EPOCHS: Record<PlaceholderOf<"epoch">, true> = {
   epoch: true,
   ownEpoch: true,
+  bestEpoch: true,
   oldEpoch: true,
   promised: true,
 };
@@ -66,6 +67,7 @@ export function narrate(
     args[placeholder] = placeholderValue(placeholder, arg, context);
     if ("message" in arg) message = arg.message;
   }
+  if (item.batch) Object.assign(args, batchArgs(item.batch, args));
   const hosts = new Set(Object.values(args).flatMap(hostsIn));
 
   // A server can be its own candidate.
@@ -76,8 +78,25 @@ export function narrate(
   }
 
   Object.assign(args, names);
-  const parts = tPartsUntyped(wording ?? (`step.${item.key}` satisfies ChineseKey), args);
+  const forBatch = `batch.${item.key}`;
+  const own = `step.${item.key}` satisfies ChineseKey;
+  const isBatch = (item.batch?.count ?? 1) > 1 && isKey(forBatch);
+  const parts = tPartsUntyped(wording ?? (isBatch ? forBatch : own), args);
   return { parts, text: textOf(parts), hosts: [...hosts], message };
+}
+
+/** Makes the operation and the zxid of a sentence stand for its whole batch. */
+function batchArgs({ count, first, values, is_mixed }: Batch, { op, zxid }: PartArgs): PartArgs {
+  const args: Record<string, PartArgs[string]> = {};
+  if (zxid && first && count > 1)
+    args["zxid"] = tParts("word.range", { first: [zxidPart(first)], last: zxid });
+  if (op === undefined || typeof op === "number") return args;
+
+  const names = values.map((value): Name => ({ is: "value", value, text: `“${value}”` }));
+  if (is_mixed) args["op"] = tParts("word.requests", { count });
+  else if (names.length > 0) args["op"] = [...op, " ", ...formatList(names, currentLanguage())];
+  else if (count > 1) args["op"] = [`${count} × `, ...op];
+  return args;
 }
 
 /** Words an argument for a text that has no typed names. */

@@ -8,6 +8,7 @@ export type Name = { text: string } & (
   | { is: "zxid"; zxid: Zxid }
   | { is: "epoch"; epoch: number }
   | { is: "path"; path: string }
+  | { is: "value"; value: string }
 );
 
 /** A string is plain text, whatever it looks like. */

@@ -51,9 +51,10 @@
   const narrated = $derived(lab.stepPicture?.narrated);
   const summary = $derived(lab.stepPicture?.summary);
   const beat = $derived(lab.stepPicture?.beat);
+  const line = $derived(lab.stepPicture?.line);
   const endingFrame = $derived(lab.stepPicture?.ending);
   const content = $derived.by((): Content => {
-    void [frame, narrated, summary, beat, endingFrame];
+    void [frame, narrated, summary, beat, line, endingFrame];
     const picture = untrack(() => lab.stepPicture);
     const ending = picture && endingFrame ? statedEnding(picture) : null;
     const hasCaption = picture && (!ending || hasNews(picture));

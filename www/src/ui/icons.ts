@@ -49,6 +49,7 @@ export const ICONS = {
   present: "M3 4h14v9H3zM10 13v4M7 17h6",
   redo: "M12.5 4.5 16 8l-3.5 3.5M16 8H8.5a4 4 0 0 0 0 8H11",
   release: "M5 4v12M9 4.5 16 10 9 15.5Z",
+  logs: "M3.5 4.5h5v4h-5zM11.5 4.5h5v4h-5zM3.5 11.5h5v4h-5zM11.5 11.5h5v4h-5z",
   restart: "M15.5 6.5A6.5 6.5 0 1 0 16.5 10M16 3v4h-4",
   search: "M9 3.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 0 0 0-11ZM13 13l4 4",
   settings: "M3 6h7M14 6h3M3 14h3M10 14h7M12 4v4M8 12v4",

@@ -1,4 +1,4 @@
-// A task's turns play in the beats of free play, as far as the lesson has introduced them.
+// A task's turns flow like free play, as far as the lesson has introduced them.
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
 import { openLesson } from "../../src/course/lesson/open-lesson";
@@ -55,13 +55,14 @@ const textsOf = (shots: readonly Shot[]): string[] => [
 test("a cause travels as a token before the caption states its decision", async () => {
   const { act } = await openTask("leader-election/elect-s3");
   const shots = await act("crash 2");
-  const hop = shots.filter(({ text }) => text === "S3 sends its vote.");
-  const places = hop.flatMap(({ flights }) =>
-    flights.filter(({ isBackground }) => !isBackground).map(({ progress }) => progress),
-  );
+  const decided = shots.findIndex(({ text }) => text.includes("S1 switches its vote"));
+  const places = shots
+    .slice(0, decided)
+    .flatMap(({ flights }) => flights)
+    .filter(({ flight, isBackground }) => !isBackground && flight.from === "s3")
+    .map(({ progress }) => progress);
   expect(places.length * FRAME_MS).toBeGreaterThanOrEqual(600);
   expect(places).toEqual([...new Set(places)].sort((a, b) => a - b));
-  expect(shots[shots.indexOf(defined(hop.at(-1))) + 1]?.text).toContain("S1 switches its vote");
 });
 
 test("what the lesson has not introduced passes without a caption, and quickly", async () => {
@@ -73,10 +74,9 @@ test("what the lesson has not introduced passes without a caption, and quickly",
 });
 
 test("a turn that leaves a quorum unfinished ends with its count", async () => {
-  const { attempt, watch } = await openTask("write-path/two-deliveries");
-  expect(textsOf(await watch(attempt.offer("to-s2"))).at(-1)).toMatch(
-    /^S2 sends ACK\..*2 so far, 3 needed/,
-  );
+  const { attempt, player, watch } = await openTask("write-path/two-deliveries");
+  await watch(attempt.offer("to-s2"));
+  expect(textOf(player.caption?.parts() ?? [])).toMatch(/2 so far, 3 needed/);
 });
 
 test("a turn ends at the same instant whether it is watched or skipped", async () => {
@@ -102,7 +102,7 @@ test("Replay repeats a turn, and the scrubber stops at each of its decisions", a
   for (const { position, parts } of player.captions) {
     player.seek(position);
     expect([lab.position, lab.playing]).toEqual([position, false]);
-    expect(first.join(" ")).toContain(textOf(parts()));
+    expect(textOf(player.caption?.parts() ?? [])).toBe(textOf(parts()));
   }
 
   player.replay();

@@ -4,14 +4,17 @@ import { expect, test } from "vitest";
 import script from "../../../sim/tests/beats.txt?raw";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { SCRIPT_HEADER } from "../../src/engine/model/setups/presets";
+import { rowsOf } from "../../src/lab/transcript/rows";
 import { defined } from "../support/defined";
 import { played } from "../support/played";
 import { loadCore, realPort } from "../support/real";
 
-test("the page has the beats that `run --narrate` prints", async () => {
+test("the page has the lines that `run --narrate` prints", async () => {
   await loadCore();
   const { record } = await played(script);
-  const times = record.beats(Infinity).map(({ at_us }) => (at_us / 1e6).toFixed(3));
+  const times = rowsOf(record, record.lines.upTo(Infinity)).map(({ at_us }) =>
+    (at_us / 1e6).toFixed(3),
+  );
   expect(times).toEqual(script.match(/\d+\.\d{3}/g));
 });
 

@@ -169,7 +169,6 @@ describe.each(Array.from({ length: RANDOM_RUNS }, (_, seed) => seed + 1))("run %
 test("on request, a calm lab plays an idle hour in real time, and keeps few frames", async () => {
   const play = virtualClock();
   const lab = await idleLab(3);
-  lab.player.configure({ restsEarly: true });
   lab.player.setSpeed(4);
   await play(lab, 10_000);
   expect([lab.playing, lab.idle]).toEqual([true, true]);

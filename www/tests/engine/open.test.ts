@@ -56,7 +56,9 @@ test("a transcript has the texts of a story up to the cursor", async () => {
   await open(titled.replace("# Elected", "# Elected\n# S3 has the highest id."));
   await lab.player.reach(defined(lab.ownStory).end);
   lab.player.seekPosition(defined(lab.ownStory).end);
-  expect(transcriptText(lab)).toMatch(/S3 wins.*\nElected\nS3 has the highest id.\n.*S3 crashes/s);
+  expect(transcriptText(lab)).toMatch(
+    /S3 wins.*\nElected\nS3 has the highest id.\n.*S3, the leader, crashes/s,
+  );
   lab.player.seekPosition(1);
   expect(transcriptText(lab)).not.toContain("Elected");
 });

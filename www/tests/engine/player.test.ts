@@ -1,53 +1,51 @@
-import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import {
-  advance,
   AHEAD_MS,
-  allSilent,
   clampSpeed,
   SPEED_MAX,
   SPEED_MIN,
   wantsMore,
 } from "../../src/engine/model/playback/playback-speed";
-import { SILENCE_US, SILENCES_MAX, TimeMap } from "../../src/engine/model/record/time-map";
+import { NEXT_FRAME, SegmentPlayer } from "../../src/engine/model/playback/segment-player";
+import { TimeMap } from "../../src/engine/model/record/time-map";
 
-const number = fc.double({ min: 0, max: 5_000, noNaN: true });
+afterEach(() => vi.unstubAllGlobals());
 
-describe("playback", () => {
-  test("never moves backwards, past the end, or while paused", () => {
-    fc.assert(
-      fc.property(
-        fc.boolean(),
-        number,
-        number,
-        number,
-        fc.boolean(),
-        (playing, display_ms, dt, end, done) => {
-          const before = { playing, speed: 1, display_ms };
-          const after = advance(before, dt, end, done);
-          if (!playing) {
-            expect(after).toEqual(before);
-            return;
-          }
-          expect(after.display_ms).toBeGreaterThanOrEqual(display_ms);
-          expect(after.display_ms).toBeLessThanOrEqual(Math.max(display_ms, end));
-          expect(after.playing).toBe(after.display_ms < end || !done);
-        },
-      ),
+describe("the player", () => {
+  test("carries the rest of a frame into the next segment, unless that must be drawn", () => {
+    const shown: string[] = [];
+    const segment = (name: string) => ({
+      ms: 100,
+      show: (share: number) => shown.push(`${name} ${share}`),
+    });
+    const player = new SegmentPlayer(function* () {
+      yield* [segment("a"), segment("b"), NEXT_FRAME, segment("c")];
+    });
+    expect([150, 90, 20, 80].map((ms) => player.advance(ms))).toEqual([true, true, true, false]);
+    expect(shown).toEqual(["a 1", "b 0.5", "b 1", "c 0.2", "c 1"]);
+  });
+
+  test("follows the speed, does not jump after the page was hidden, and resumes its plan", () => {
+    const frames: FrameRequestCallback[] = [];
+    vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
+    vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
+    let ms = 0;
+    const player = new SegmentPlayer(
+      function* () {
+        yield { ms: 1_000, show: (share) => (ms = Math.round(share * 1_000)) };
+      },
+      () => 2,
     );
-  });
-
-  test("follows the speed, but does not jump after the page was hidden", () => {
-    const play = { playing: true, speed: 2, display_ms: 10 };
-    expect(advance(play, 16, 1_000, false).display_ms).toBe(42);
-    expect(advance(play, 60_000, 1_000, false).display_ms).toBe(210);
-    expect(advance(play, -5, 1_000, false).display_ms).toBe(10);
-  });
-
-  test("waits at the end for more steps, and stops if there are none", () => {
-    const play = { playing: true, speed: 1, display_ms: 95 };
-    expect(advance(play, 16, 100, false)).toMatchObject({ display_ms: 100, playing: true });
-    expect(advance(play, 16, 100, true)).toMatchObject({ display_ms: 100, playing: false });
+    const at = (now: number) => {
+      for (const frame of frames.splice(0)) frame(now);
+      return ms;
+    };
+    player.run();
+    expect([0, 16, 60_000].map(at)).toEqual([0, 32, 232]);
+    player.stop();
+    expect(at(60_016)).toBe(232);
+    player.run();
+    expect([70_000, 70_010].map(at)).toEqual([232, 252]);
   });
 
   test("clamps the speed", () => {
@@ -74,13 +72,5 @@ describe("simulating ahead", () => {
     expect(wantsMore(timeMapOf(2_001, 1, false), 0, 0, 1)).toBe(false);
     expect(wantsMore(timeMapOf(5, 2_000_000, false), 0, 0, 1)).toBe(false);
     expect(wantsMore(timeMapOf(5, 1_000, false), 0, 0, 1)).toBe(true);
-  });
-
-  test("ends after a long silence, counted from the start of playback", () => {
-    const timeMap = timeMapOf(SILENCES_MAX + 1, SILENCE_US, false);
-    expect(allSilent(timeMap, 0)).toBe(true);
-    expect(allSilent(timeMap, timeMap.stopCount)).toBe(false);
-    timeMap.append(timeMap.lastTime + 1, true);
-    expect(allSilent(timeMap, 0)).toBe(false);
   });
 });

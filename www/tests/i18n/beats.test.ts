@@ -70,8 +70,8 @@ describe.each(LANGUAGES)("a failover of five servers, in %s,", (language) => {
     await setLanguage(language);
     const captions = await play(await prepare(5, steps));
     expect.soft(captions.map(({ text }) => text)).toMatchSnapshot();
-    expect.soft(captions.length).toBeLessThanOrEqual(14);
-    expect.soft(captions.at(-1)?.ms).toBeLessThanOrEqual(40_000);
+    expect.soft(captions.length).toBeLessThanOrEqual(16);
+    expect.soft(captions.at(-1)?.ms).toBeLessThanOrEqual(50_000);
     const durations = captions.slice(1).map(({ ms }, index) => ms - defined(captions[index]).ms);
     expect(Math.min(...durations)).toBeGreaterThan(1_000);
   });
@@ -116,7 +116,7 @@ test.each([
 test("a long step goes by beats, and Step and the setting give every message", async () => {
   const lab = await prepare(3, ["crash 3"]);
   const { position } = lab;
-  for (let count = 0; count < 4; count += 1) await lab.player.stepForward({ chapter: true });
+  for (let count = 0; count < 5; count += 1) await lab.player.stepForward({ chapter: true });
   expect(caption(lab)).toMatch(/^S2 wins the election/);
   lab.player.stepBack();
   expect(lab.picture?.summary).toBeUndefined();

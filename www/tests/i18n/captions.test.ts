@@ -43,8 +43,9 @@ test("every message of the narration belongs to a sentence", () => {
   expect(keys.filter((key) => !(key in SENTENCES))).toEqual([]);
 });
 
-/** These sentences state a harm, a rule or a limit, and so need no actor. */
-const STATES_A_RULE = /^(ending|quorum|phase\.zxid)\.|^phase\.chosen$|^cause\.(init|sync)Limit$/;
+/** These sentences state a harm, a rule, a limit, an obstacle or a count, and so need no actor. */
+const STATES_A_RULE =
+  /^(ending|quorum|phase\.zxid)\.|^phase\.(chosen|blocked|held|repeated.*)$|^cause\.(init|sync)Limit$/;
 
 describe.each(LANGUAGES)("in %s", (language) => {
   test("every sentence is short, begins with the actor, and uses only its arguments", async () => {

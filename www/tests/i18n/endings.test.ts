@@ -228,7 +228,9 @@ test("a past harm stays the ending, but does not return to the caption after an 
 
   await lab.player.runUntilQuiet();
   lab.player.narrate("situation");
-  expect(fullCaptionOf(defined(lab.stepPicture))).toBe("S1 and S3 serve writes. S2 is down.");
+  expect(fullCaptionOf(defined(lab.stepPicture))).toBe(
+    "S3 leads, and S1 and S3 serve writes. S2 is down.",
+  );
 });
 
 test.each([

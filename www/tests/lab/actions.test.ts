@@ -13,6 +13,7 @@ import { EXAMPLES as RUNS } from "../../src/app/example-runs";
 import { isKey } from "../../src/i18n/t.svelte";
 import type { Lab } from "../../src/engine/model/lab.svelte";
 import type { Selection } from "../../src/engine/model/picture/picture";
+import { defined } from "../support/defined";
 import { item, frame } from "../support/frames";
 import { loadCore } from "../support/real";
 import { ACKING, labAfter, pictureOf, PROPOSING, SERVING, stepUntil } from "../support/scripted";
@@ -65,9 +66,10 @@ describe("the primary actions", () => {
   test("of a client follow its session", async () => {
     const lab = await labAfter(...SERVING);
     expect(primary(lab, clientOf(lab))).toEqual(["write", "readValue", "request"]);
-    await run(lab, "switchServer", clientOf(lab));
+    const { effect } = defined(actionsFor(clientOf(lab), pictureOf(lab)).moves?.at(-1));
+    for (const line of "lines" in effect ? effect.lines : []) await lab.edits.act(line);
     await stepUntil(lab, "state(c1) == CONNECTED");
-    expect(pictureOf(lab).clients[0]?.server).not.toBe(1);
+    expect(pictureOf(lab).clients[0]?.server).toBe(3);
     await run(lab, "pause", clientOf(lab));
     expect(primary(lab, clientOf(lab))).toEqual(["resume", "crash"]);
     await run(lab, "resume", clientOf(lab));

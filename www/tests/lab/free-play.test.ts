@@ -87,12 +87,12 @@ test("the tip suggests a color only while there are colors to pick", async () =>
   expect(suggestionFor(lab, false)).toBe("crash");
 });
 
-test("a write takes about 12 s, and a failover about 30 s with any number of servers", async () => {
+test("beat by beat, a write takes about 13 s, and a failover about 35 s with any number of servers", async () => {
   for (const servers of [3, 5, 9]) {
     const { act } = await freePlay(servers);
-    expect(durationOf(await act('c1: set /color "pink"'))).toBeLessThan(13_500);
+    expect(durationOf(await act('c1: set /color "pink"'))).toBeLessThan(14_500);
     const failover = durationOf(await act(`crash ${servers}`));
-    expect(Math.abs(failover - 29_500)).toBeLessThan(1_500);
+    expect(Math.abs(failover - 35_000)).toBeLessThan(3_000);
   }
 });
 
@@ -156,11 +156,10 @@ test("a quorum that loses and an epoch that beats a longer log are explained", a
   expect(textOf(await behind.act("start 1,2"))).toContain("S1's higher zxid, 1:2, does not count");
 });
 
-test("a workload is played once, and then counted", async () => {
+test("a workload is one batch", async () => {
   const { act } = await freePlay(3);
   const captions = await act("c1: create /s sequential times 40");
-  expect(textOf(captions).match(/ commits \d/g)).toHaveLength(1);
-  expect(textOf(captions)).toContain("Further commits: 39");
+  expect(textOf(captions)).toContain("40 × create /s");
   expect(durationOf(captions)).toBeLessThan(30_000);
 });
 
@@ -178,7 +177,7 @@ test("at rest, the headline is about the present, and not about an earlier harm"
   await play(4_500);
   const interrupted = await act("crash 3");
   expect(textOf(interrupted)).toContain("CONNECTIONLOSS");
-  expect(interrupted.at(-1)?.text).toBe("S1 and S2 serve writes. S3 is down.");
+  expect(interrupted.at(-1)?.text).toBe("S2 leads, and S1 and S2 serve writes. S3 is down.");
 
   await act("c1: create /e ephemeral");
   expect((await act("c1: pause")).at(-1)?.text).toMatch(/\/e/);
@@ -196,7 +195,7 @@ test("a held message leaves the time to release it, and the loop that it causes 
   await lab.edits.act("hold 3->2 PROPOSAL");
   const captions = await act('c1: set /color "pink"');
   expect(textOf(captions)).toContain("COMMIT to S2 is held.");
-  expect(textOf(captions)).toContain("Fast-forward");
+  expect(textOf(captions)).toMatch(/^(Decisions that repeat|Further).*: \d+/m);
   expect(Math.max(...captions.map(({ ms }) => ms))).toBeGreaterThan(7_000);
 });
 

@@ -1,7 +1,7 @@
 // What the stage shows of time and knowledge, on runs of the real simulator.
 import { beforeAll, describe, expect, test } from "vitest";
 
-import { phasesOf, writeLines } from "../../src/lab/actions/quick-write";
+import { writeLines } from "../../src/lab/actions/quick-write";
 import {
   drainRate,
   isRunningOut,
@@ -199,18 +199,14 @@ test("a write keeps its value on its way through a follower", async () => {
   expect(values).toEqual(["lime", "lime", "lime", "lime"]);
 });
 
-test("a write creates its znode, changes its color, and has five phases in order", async () => {
+test("a write creates its znode, and then changes its color", async () => {
   const lab = await labAfter(...STARTED);
   const values = [];
   for (let count = 0; count < 2; count += 1) {
-    // The reply to this read is not the write's.
-    await lab.edits.act("c1: exists /");
     const picture = pictureOf(lab);
     for (const line of picture.clients.flatMap((client) => writeLines(client, "/a b", picture)))
       expect(await lab.edits.act(line), line).toBe(true);
-    const phases = phasesOf(lab, lab.position);
-    expect([...phases.keys()]).toEqual(["request", "proposal", "ack", "commit", "reply"]);
-    lab.player.seekPosition(phases.get("reply") ?? 0);
+    await lab.player.advanceBy(500);
     values.push(pictureOf(lab).data.committed.get("/a b")?.data);
   }
   expect(values).toEqual(["cyan", "pink"]);

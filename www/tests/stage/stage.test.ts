@@ -277,7 +277,7 @@ describe("content", () => {
       `${SCRIPT_HEADER}\ngiven servers 4\nstart all\npartition 1,2 from 3,4\nrun for 1s\n`,
       ({ cuts }) => cuts.length === 8,
     );
-    expect(statusForms(picture)).toEqual(["4/4 up · no quorum"]);
+    expect(statusForms(picture)).toEqual(["4/4 up, but no quorum"]);
   });
 
   test("without the status, an ensemble that is too small says how many it needs", async () => {

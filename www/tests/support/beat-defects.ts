@@ -25,7 +25,7 @@ function newsOf(record: BranchRecord, frame: Frame): RegExp[] {
     const applied = log.find(({ zxid }) => formatZxid(zxid) === formatZxid(up.last_applied));
     const isNew = was?.serving && formatZxid(was.last_applied) !== formatZxid(up.last_applied);
     if (isNew && applied?.op === "set")
-      news.push(new RegExp(`commits ${formatZxid(applied.zxid)}`));
+      news.push(new RegExp(`commits (\\d+:\\d+ to )?${formatZxid(applied.zxid)}`));
   }
   if (frame.discards?.some(({ entries }) => entries.length > 0)) news.push(/discards? /);
   if (frame.mark === "expired") news.push(/session/);

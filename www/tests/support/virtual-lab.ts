@@ -13,11 +13,11 @@ export const FRAME_MS = 50;
 export type Shown = { text: string; ms: number };
 
 /** Opens a script at rest. The test must call `vi.unstubAllGlobals` afterwards. */
-export async function virtualLab(script: string) {
+export async function virtualLab(script: string, hasTranscript = false) {
   const frames: FrameRequestCallback[] = [];
   vi.stubGlobal("requestAnimationFrame", (frame: FrameRequestCallback) => frames.push(frame));
   vi.stubGlobal("cancelAnimationFrame", () => frames.splice(0));
-  const lab = new Lab(realPort(), { ...WORKBENCH_PLAYBACK, byBeat: true });
+  const lab = new Lab(realPort(), { ...WORKBENCH_PLAYBACK, byBeat: true, hasTranscript });
   expect(await lab.opener.openAtRest(script)).toBe(true);
   let now = 0;
 

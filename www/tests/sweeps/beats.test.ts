@@ -1,14 +1,15 @@
 // Plays random sequences of free play's actions on a virtual clock, and checks each picture.
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
-import type { Lab } from "../../src/engine/model/lab.svelte";
+import { Lab } from "../../src/engine/model/lab.svelte";
 import { freePlayScript } from "../../src/engine/model/setups/free-play";
 import { PAXOS_DEFAULT, paxosScript } from "../../src/engine/model/setups/paxos-presets";
 import { writeLines } from "../../src/lab/actions/quick-write";
+import { transcriptText } from "../../src/lab/export/transcript";
 import { falseCaptions, missedNews, unsteadyCauses } from "../support/beat-defects";
 import { defined } from "../support/defined";
 import { casesOfPart, sweepOf } from "../support/part";
-import { loadCore } from "../support/real";
+import { loadCore, realPort } from "../support/real";
 import { virtualLab } from "../support/virtual-lab";
 import { Dice } from "../support/wander";
 
@@ -65,7 +66,8 @@ test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
     seed % 6 === 0
       ? paxosScript({ ...PAXOS_DEFAULT, acceptors: dice.one([3, 5]) })
       : freePlayScript({ servers: 2 + (seed % 6), clients: 1 + dice.below(2) });
-  const { lab, play } = await virtualLab(script);
+  const flows = seed % 6 !== 0 && seed % 4 < 2;
+  const { lab, play } = await virtualLab(script, flows);
 
   const done = [];
   for (let count = 0; count < ACTIONS; count += 1) {
@@ -79,10 +81,17 @@ test.each(casesOfPart(SEEDS))("seed %i", async (seed) => {
     const defects = [
       missedNews(record, pictures),
       unsteadyCauses(pictures),
-      falseCaptions(pictures),
+      // A line stays after its step. `sim/tests/truth/lines.rs` checks it there.
+      flows ? [] : falseCaptions(pictures),
     ];
     expect(defects.flat().join("\n"), done.join("; ")).toBe("");
     if (isPatient) expect(lab.playing, done.join("; ")).toBe(false);
   }
+
+  const reloaded = new Lab(realPort());
+  const link = defined(await lab.queries.exportAs("zlab")).text;
+  expect(await reloaded.opener.openLink(link, lab.queries.viewState())).toBe(true);
+  expect(transcriptText(reloaded), done.join("; ")).toBe(transcriptText(lab));
+  reloaded.dispose();
   lab.dispose();
 });

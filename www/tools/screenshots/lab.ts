@@ -52,7 +52,7 @@ export async function lab(open: OpenTab): Promise<void> {
   await tab.save("lab-logs", page.locator("main"));
 
   await tab.choose("view.diagram");
-  await tab.pressUntil("PageUp", tab.message("step.phase.win.id", { host: "S2" }));
+  await tab.pressUntil("PageUp", tab.message("step.phase.win", { host: "S2" }));
   await tab.choose("diagram.zoomIn", "diagram.zoomIn");
   await tab.save("lab-diagram", page.locator("main"));
 

@@ -28,6 +28,8 @@ export function resolverOf(states: readonly Frame[]): Resolve {
         return Number(text) <= lastEpoch ? { is, text, epoch: Number(text) } : null;
       case "path":
         return paths.has(text) ? { is, text, path: text } : null;
+      case "value":
+        return null;
     }
   };
 }

@@ -108,7 +108,7 @@ impl Learners {
         let (Some(last), Some(part)) = (new.last(), part) else {
             // The next transactions are no longer in the log: a snapshot replaced them or the file
             // was deleted. The learner reconnects and receives a snapshot.
-            return self.refuse(ctx, conn, LearnerRejection::TooSlow);
+            return self.refuse(ctx, conn, LearnerRejection::BehindLog);
         };
 
         for record in new {

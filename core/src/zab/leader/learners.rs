@@ -375,18 +375,22 @@ impl Learners {
         let now = ctx.now.mono;
         let mut timed_out = Vec::new();
         for (conn, handler) in self.handlers.iter() {
-            if handler.has_timed_out(ctx.config, now) || handler.owes_ack(ctx.config, now) {
-                timed_out.push((*conn, self.is_superseded(*conn, handler)));
-            }
+            let why = match handler.has_timed_out(ctx.config, now) {
+                true if handler.is_ready() => LearnerRejection::Silent,
+                true => LearnerRejection::Unsynchronized,
+                false if handler.owes_ack(ctx.config, now) => LearnerRejection::Unacknowledged,
+                false => continue,
+            };
+            timed_out.push((*conn, why, self.is_superseded(*conn, handler)));
         }
 
-        for (conn, is_superseded) in timed_out {
+        for (conn, why, is_superseded) in timed_out {
             if is_superseded {
                 // The learner is alive on a newer connection, so there is nothing to report.
                 self.on_disconnected(conn);
                 ctx.push(Effect::Disconnect { conn });
             } else {
-                self.refuse(ctx, conn, LearnerRejection::TooSlow);
+                self.refuse(ctx, conn, why);
             }
         }
     }

@@ -140,7 +140,9 @@ impl OwnDelays {
         why: LearnerRejection,
         reason: String,
     ) -> String {
-        if why == LearnerRejection::TooSlow { self.with_own_delay(now, reason) } else { reason }
+        use LearnerRejection::{Silent, Unacknowledged, Unsynchronized};
+        let is_timeout = matches!(why, Silent | Unacknowledged | Unsynchronized);
+        if is_timeout { self.with_own_delay(now, reason) } else { reason }
     }
 
     fn with_own_delay(&self, now: MonoTime, reason: String) -> String {

@@ -154,24 +154,23 @@ impl PeerContext {
                 ensemble.map_or(0, |it| it.version)
             ),
             LearnerRejection::ProtocolError => "it violated the protocol".into(),
-            LearnerRejection::TooSlow => self.explain_timeout(learner, config),
-        }
-    }
-
-    fn explain_timeout(&self, learner: ServerId, config: &Config) -> String {
-        // Only a tick times learners out.
-        let Some(learners) = &self.learners else {
-            return "the transactions that it lacks have left this leader's log; it will receive a \
-                    snapshot"
-                .into();
-        };
-        match learners.iter().find(|it| it.sid == learner && it.synced) {
-            Some(LearnerView { last_acked, .. }) => format!(
-                "it did not respond or acknowledge a proposal within {}; its last ACK was for \
-                 {last_acked}",
-                sync_limit(config)
-            ),
-            None => format!("it did not synchronize within {}", init_limit(config)),
+            LearnerRejection::Silent | LearnerRejection::Unacknowledged => {
+                let view = self.learners.iter().flatten().find(|it| it.sid == learner && it.synced);
+                let last_ack = view.map(|it| format!("; its last ACK was for {}", it.last_acked));
+                format!(
+                    "it did not respond or acknowledge a proposal within {}{}",
+                    sync_limit(config),
+                    last_ack.unwrap_or_default()
+                )
+            }
+            LearnerRejection::Unsynchronized => {
+                format!("it did not synchronize within {}", init_limit(config))
+            }
+            LearnerRejection::BehindLog => {
+                "the transactions that it lacks have left this leader's log; it will receive a \
+                 snapshot"
+                    .into()
+            }
         }
     }
 

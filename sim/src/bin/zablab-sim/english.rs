@@ -153,11 +153,11 @@ impl English {
     fn about_group(&self, statement: &Statement, names: &str) -> Option<String> {
         const ANY_HOST: &str = "\u{0}";
         let word = |form: &str, group: &str| {
-            let mut args = statement.sentence.args();
+            let mut args = self.args(statement);
             let group = SentenceArg::Text(group.to_owned());
             args.0.insert(0, (if form == "several" { "group" } else { "host" }, group));
             args.0.extend(statement.host.map(|host| ("host", SentenceArg::Hosts(vec![host]))));
-            self.format(&format!("{form}.{}", statement.sentence.key()), &args)
+            self.format(&self.key(form, statement), &args)
         };
         if let Some(form) = ["several", "plural"].iter().find(|it| self.has_form(it, statement)) {
             return Some(word(form, names));
@@ -172,11 +172,40 @@ impl English {
     }
 
     pub(crate) fn statement(&self, statement: &Statement) -> String {
-        let mut args = statement.sentence.args();
+        let mut args = self.args(statement);
         if let Some(host) = statement.host {
             args.0.push(("host", SentenceArg::Hosts(vec![host])));
         }
-        self.format(&format!("step.{}", statement.sentence.key()), &args)
+        self.format(&self.key("step", statement), &args)
+    }
+
+    /// Returns the key of a statement's message. Some have another one for several requests.
+    fn key(&self, form: &str, statement: &Statement) -> String {
+        let is_several = statement.batch.as_ref().is_some_and(|it| it.count > 1);
+        let is_batch = form == "step" && is_several && self.has_form("batch", statement);
+        format!("{}.{}", if is_batch { "batch" } else { form }, statement.sentence.key())
+    }
+
+    /// Returns a statement's arguments, with the operation and the zxid of its whole batch.
+    fn args(&self, statement: &Statement) -> Args {
+        let mut args = statement.sentence.args();
+        let Some(batch) = &statement.batch else { return args };
+        let count = batch.count.to_string();
+        let values: Vec<String> = batch.values.iter().map(|it| format!("“{it}”")).collect();
+        for (name, arg) in &mut args.0 {
+            let own = self.arg(arg);
+            let text = match (*name, batch.first) {
+                ("zxid", Some(first)) if batch.count > 1 => {
+                    self.wrap("word.range", &[("first", &zxid_text(first)), ("last", &own)])
+                }
+                ("op", _) if batch.is_mixed => self.wrap("word.requests", &[("count", &count)]),
+                ("op", _) if !values.is_empty() => format!("{own} {}", list(&values)),
+                ("op", _) if batch.count > 1 => format!("{count} × {own}"),
+                _ => continue,
+            };
+            *arg = SentenceArg::Text(text);
+        }
+        args
     }
 
     /// Words a harm in one line, followed by the rules of Zablab's own that it may depend on.

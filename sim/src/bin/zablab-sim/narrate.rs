@@ -1,4 +1,4 @@
-//! `zablab-sim run --narrate`: prints a run's beats with their times, and its ending.
+//! `zablab-sim run --narrate`: prints a run's transcript with their times, and its ending.
 
 use std::path::Path;
 
@@ -10,39 +10,28 @@ use zablab_sim::lab::transcript::{Outcome, Transcript};
 
 use crate::english::English;
 
-/// Fewer repeated beats in a row are printed, and not counted.
-const REPETITIONS_MIN: usize = 3;
-
 /// Prints the name of one of several files.
 pub(crate) fn print_heading(path: &Path) {
     print_line!("\n==> {} <==", printable(&path.to_string_lossy()));
 }
 
-/// Prints each sentence on a line of its own. The first line of a caption has the time.
+/// Prints each sentence on a line of its own. The first of each phase has the time.
 /// `failed_line` is set if the transcript ends there, and not with its script.
 pub(crate) fn print(transcript: Transcript, failed_line: Option<u32>) {
     let english = English::new(transcript.names);
     let end = seconds(transcript.end);
     let width = end.len();
     let mut named = Vec::new();
-    for beats in transcript.moments.chunk_by(|a, b| a.is_repeated && b.is_repeated) {
-        if beats.len() >= REPETITIONS_MIN {
-            let count = beats.len().to_string();
-            let text = english.wrap("caption.repeated", &[("count", &count)]);
-            print_line!("{:>width$}  {text}", seconds(beats[0].at));
-            continue;
+    for line in &transcript.lines {
+        let mut time = seconds(line.at);
+        for sentence in english.caption(&line.statements) {
+            print_line!("{time:>width$}  {}", printable(&sentence));
+            time.clear();
         }
-        for beat in beats {
-            let mut time = seconds(beat.at);
-            for sentence in english.caption(&beat.statements) {
-                print_line!("{time:>width$}  {}", printable(&sentence));
-                time.clear();
-            }
-            for departure in beat.statements.iter().filter_map(Statement::departure) {
-                if !named.contains(&departure) {
-                    named.push(departure);
-                    print_line!("{time:>width$}  {}", english.departure(departure));
-                }
+        for departure in line.statements.iter().filter_map(Statement::departure) {
+            if !named.contains(&departure) {
+                named.push(departure);
+                print_line!("{time:>width$}  {}", english.departure(departure));
             }
         }
     }
@@ -77,7 +66,7 @@ pub(crate) fn print_section(heading: &str, lines: &[String]) {
 
 fn outcome_departures(outcome: &Outcome) -> Vec<Departure> {
     let mut departures = match outcome {
-        Outcome::Ending(ending) => ending.departures.clone(),
+        Outcome::Ending(ending, _) => ending.departures.clone(),
         Outcome::Situation(statements) => {
             statements.iter().filter_map(Statement::departure).collect()
         }
@@ -89,9 +78,10 @@ fn outcome_departures(outcome: &Outcome) -> Vec<Departure> {
 
 fn outcome_sentences(english: &English, outcome: &Outcome) -> Vec<String> {
     match outcome {
-        Outcome::Ending(ending) => {
+        Outcome::Ending(ending, situation) => {
             let mut sentences = vec![english.statement(&ending.harm)];
             sentences.extend(english.caption(&ending.mechanism));
+            sentences.extend(english.caption(situation));
             sentences
         }
         Outcome::Situation(statements) => english.caption(statements),

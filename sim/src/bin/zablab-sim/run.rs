@@ -28,7 +28,7 @@ pub(crate) struct Options {
     /// Print every event as a JSON line.
     #[arg(long)]
     trace: bool,
-    /// Print the run's beats with their simulated times, and its ending.
+    /// Print the run's transcript with its simulated times, and its ending.
     #[arg(long, conflicts_with = "trace")]
     narrate: bool,
     /// Update the expected output blocks in the scripts.

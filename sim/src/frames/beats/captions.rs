@@ -1,85 +1,174 @@
 //! Words a decision. Most keep the sentence of their step, and some get one that says more.
 
 use zablab_core::trace::{Event, Role, RoleExitReason};
-use zablab_core::types::{ServerId, SessionId};
+use zablab_core::types::{MonoTime, ServerId, SessionId, Zxid};
 use zablab_core::wire::client::OpCode;
 
 use super::{BeatKind, elections};
+use crate::frames::batches::append;
+use crate::frames::frame::{MessageCategory, MessageFrame};
+use crate::frames::messages::held_messages;
 use crate::frames::overview::EnsembleFrame;
 use crate::frames::reconfig;
-use crate::frames::sentence::{Importance, Operation, Sentence, Statement, caption_index};
+use crate::frames::sentence::{Batch, Decimal, Importance, Sentence, Statement, caption_index};
 use crate::frames::step_context::StepContext;
 use crate::frames::sync_frame::DiscardFrame;
+use crate::frames::verdicts::{operation_of, settled_writes};
 use crate::simulation::fault::Fault;
 use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::simulation::world::history::{PendingWrite, WriteProgress};
-
-/// The most interrupted writes whose outcomes fit in one caption.
-const OUTCOMES_MAX: usize = 2;
+use crate::simulation::world::history::{Attempt, PendingWrite, WriteProgress};
 
 /// A step, with what its frame says.
-pub(super) struct NarratedStep<'a> {
-    pub(super) scene: &'a StepContext<'a>,
-    pub(super) step: &'a Step,
-    pub(super) narration: &'a [Statement],
-    pub(super) ensemble: &'a EnsembleFrame,
-    pub(super) discards: &'a [DiscardFrame],
+pub(in crate::frames) struct NarratedStep<'a> {
+    pub(in crate::frames) scene: &'a StepContext<'a>,
+    pub(in crate::frames) step: &'a Step,
+    pub(in crate::frames) narration: &'a [Statement],
+    /// The index of each narrated event, with its sentence.
+    pub(in crate::frames) of_events: &'a [(usize, Statement)],
+    pub(in crate::frames) ensemble: &'a EnsembleFrame,
+    pub(in crate::frames) discards: &'a [DiscardFrame],
+    pub(in crate::frames) sent: &'a [MessageFrame],
 }
 
-/// Returns the caption of a fault or a call. It is empty if the step's own caption says as much.
-pub(super) fn of_action(it: &NarratedStep<'_>) -> Vec<Statement> {
+/// Returns an event's sentence, with the requests or transactions that it covers.
+pub(super) fn of_event(scene: &StepContext<'_>, event: &TraceEvent, own: &Statement) -> Statement {
+    let batch = match (&event.what, event.host) {
+        (EventKind::Core(core), Some(Host::Server(sid))) => batch_of(scene, sid, core),
+        (&EventKind::ClientCalled { call, .. }, Some(Host::Client(id))) => {
+            Some(Batch::of_call(scene, (id, call), None))
+        }
+        (&EventKind::ClientReturned { call, .. }, Some(Host::Client(id))) => match own.sentence {
+            Sentence::ResultZxid { zxid } => Some(Batch::of_call(scene, (id, call), Some(zxid))),
+            Sentence::ResultUnknown => Some(Batch::of_call(scene, (id, call), None)),
+            _ => None,
+        },
+        _ => None,
+    };
+    Statement { batch: batch.map(Box::new), ..own.clone() }
+}
+
+fn batch_of(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> Option<Batch> {
+    let range = |first, last| Some(Batch::of_log(scene, sid, first, last));
+    match *event {
+        Event::Requested { session, xid, .. } => {
+            let mut writes = scene.world.history().writes.iter();
+            let write = writes.find(|it| it.progress == WriteProgress::Received(session, xid))?;
+            Some(Batch::of_call(scene, (write.client, write.call), None))
+        }
+        Event::Proposed { zxid, .. } | Event::Appended { zxid, .. } => range(zxid, zxid),
+        Event::Synced { last_logged, .. } => {
+            let durable = scene.before.get(&sid)?.last_durable;
+            let first_of_epoch = Zxid::new(last_logged.epoch(), 1);
+            range(first_of_epoch.max(Zxid(durable.0 + 1)), last_logged)
+        }
+        // Only the last commit of a step is narrated.
+        Event::Committed { zxid: last } => {
+            scene.core_events(Host::Server(sid)).find_map(|event| match *event {
+                Event::Committed { zxid } => range(zxid, last),
+                _ => None,
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the caption of a fault or a call. `errors` are those that it causes at once.
+pub(super) fn of_action(it: &NarratedStep<'_>, errors: Vec<Statement>) -> Vec<Statement> {
     let NarratedStep { scene, step, narration, .. } = *it;
     let mut caption = Vec::new();
     if !narration.iter().any(is_critical) {
         caption.extend(scene.events.iter().filter_map(|event| start_or_crash(it, event)));
         if caption.is_empty() {
-            // The step's own caption would describe a consequence: the first vote.
-            let is_start = |it: &&Statement| {
-                matches!(it.sentence, Sentence::Started { .. } | Sentence::StartedEmpty { .. })
-            };
-            let start = narration.iter().find(is_start).cloned();
-            caption.extend(start.or_else(|| client_partition(scene, step)));
+            caption.extend(first_event(it).or_else(|| client_partition(scene, step)));
         }
     }
-
-    let remarks = remarks(it);
-    if caption.is_empty() && !remarks.is_empty() {
+    if caption.is_empty() {
         caption.extend(caption_index(narration).map(|index| narration[index].clone()));
     }
-    caption.extend(remarks);
+
+    let is_call = matches!(step, Step::Act { .. } | Step::Ask { .. } | Step::AskPhase { .. });
+    let stopped = if is_call { stopped_messages(it) } else { Vec::new() };
+    let errors: Vec<Statement> = errors.into_iter().filter(|it| !states(&caption, it)).collect();
+    for statement in errors.into_iter().chain(stopped).chain(remarks(it)) {
+        append(&mut caption, statement);
+    }
     caption
+}
+
+fn states(caption: &[Statement], statement: &Statement) -> bool {
+    caption.iter().any(|it| (it.host, &it.sentence) == (statement.host, &statement.sentence))
+}
+
+/// Returns the sentence of a start or a client's command. The step's own caption could describe a
+/// consequence, such as the first vote.
+fn first_event(it: &NarratedStep<'_>) -> Option<Statement> {
+    let (index, statement) = it.of_events.first()?;
+    let event = &it.scene.events[*index];
+    let is_cause = matches!(
+        event.what,
+        EventKind::Started { .. } | EventKind::ClientActed { .. } | EventKind::ClientCalled { .. }
+    );
+    let is_start = |it: &&Statement| {
+        matches!(it.sentence, Sentence::Started { .. } | Sentence::StartedEmpty { .. })
+    };
+    let start = it.narration.iter().find(is_start).cloned();
+    start.or_else(|| is_cause.then(|| of_event(it.scene, event, statement)))
 }
 
 /// Returns the caption of any other step, given the sentences that state its decision.
 pub(super) fn of_decision(
     it: &NarratedStep<'_>,
     kind: BeatKind,
-    decided: Vec<Statement>,
+    mut decided: Vec<Statement>,
 ) -> Vec<Statement> {
-    let mut caption = most_important(decided);
-    if matches!(kind, BeatKind::History | BeatKind::Log | BeatKind::Apply | BeatKind::Role) {
-        // Each of them states the same decision. A discard is the last, and says the most.
-        let index = if it.discards.is_empty() { 0 } else { caption.len().saturating_sub(1) };
-        caption = Vec::from_iter(caption.into_iter().nth(index));
+    use BeatKind as K;
+    match kind {
+        // The lost connection is the cause of the errors.
+        K::Connection => decided.sort_by_key(|it| it.sentence == Sentence::ResultUnknown),
+        K::Reply | K::Result | K::Proposal | K::Log => {}
+        _ => decided = most_important(decided),
     }
-    caption = caption.into_iter().flat_map(|statement| reworded(it, kind, statement)).collect();
+    if matches!(kind, K::History | K::Role) {
+        // Each of them states the same decision. A discard is the last, and says the most.
+        let index = if it.discards.is_empty() { 0 } else { decided.len().saturating_sub(1) };
+        decided = Vec::from_iter(decided.into_iter().nth(index));
+    }
+    let mut caption = Vec::new();
+    for statement in decided.into_iter().flat_map(|statement| reworded(it, kind, statement)) {
+        append(&mut caption, statement);
+    }
 
-    if kind != BeatKind::History || it.discards.is_empty() {
+    if kind != K::History || it.discards.is_empty() {
         for alarm in it.narration.iter().filter(|statement| is_critical(statement)) {
-            if !caption.contains(alarm) {
+            if !states(&caption, alarm) {
                 caption.retain(|other| other.host != alarm.host || is_critical(other));
                 caption.push(alarm.clone());
             }
         }
     }
-    let remarks = remarks(it);
-    // A write's outcome says that its client got no answer, and what became of it.
-    let has_outcome = |it: &Statement| remarks.iter().any(|remark| remark.host == it.host);
-    caption.retain(|it| !(it.sentence == Sentence::ResultUnknown && has_outcome(it)));
-    caption.extend(remarks);
+    if matches!(kind, K::Forward | K::Proposal | K::Log | K::Commit | K::Ballot | K::Answer) {
+        caption.extend(stopped_messages(it));
+    }
+    caption.extend(remarks(it));
     caption
+}
+
+/// Names the messages of this step that a partition blocks, or that a rule holds.
+fn stopped_messages(it: &NarratedStep<'_>) -> Vec<Statement> {
+    let world = it.scene.world;
+    let held = if it.scene.has_holds { held_messages(world) } else { Vec::new() };
+    let mut statements = Vec::new();
+    for message in it.sent.iter().filter(|it| !it.quiet && it.family != MessageCategory::Election) {
+        let (packet, to) = (message.kind.clone(), message.to);
+        if held.contains(&message.id) {
+            append(&mut statements, Sentence::IsHeld { packet, to }.in_general());
+        } else if world.net().is_link_blocked(message.from, to) {
+            append(&mut statements, Sentence::IsBlocked { packet, to }.in_general());
+        }
+    }
+    statements
 }
 
 /// Returns nothing instead of the step's own caption, so that a frame does not have it twice.
@@ -112,35 +201,77 @@ fn remarks(it: &NarratedStep<'_>) -> Vec<Statement> {
     // Nothing else explains why such a session outlasts its timeout.
     let is_prolonged =
         |it: &&Statement| matches!(it.sentence, Sentence::SilentSessionRestarted { .. });
-    let mut remarks = write_outcomes(it.scene);
+    let mut remarks = settled_writes(it.scene);
     remarks.extend(it.narration.iter().find(is_prolonged).cloned());
     remarks
 }
 
 /// Returns the sentences that say more about a decision than its own does, or else that one.
 fn reworded(it: &NarratedStep<'_>, kind: BeatKind, statement: Statement) -> Vec<Statement> {
-    let Some(host @ Host::Server(sid)) = statement.host else { return vec![statement] };
-    let mut events = it.scene.core_events(host);
-    let sentences = match statement.sentence {
-        Sentence::AckSent { zxid, .. } => vec![Sentence::Persisted { zxid }],
-        Sentence::ValueChosen { ballot, value, .. } => {
-            let accepted = Sentence::ValueAccepted { ballot, value: value.clone() };
-            return vec![accepted.at(host), Sentence::IsChosen { value }.in_general()];
+    let scene = it.scene;
+    let Some(host) = statement.host else { return vec![statement] };
+    let instead = |sentence| vec![Statement { sentence, event: None, ..statement.clone() }];
+    let mut caption = match (&statement.sentence, host) {
+        (&Sentence::AckSent { zxid, .. }, _) => instead(Sentence::Persisted { zxid }),
+        (&Sentence::ClientConnected { server }, _)
+            if scene.world.history().of(host).has_resumed =>
+        {
+            if scene.world.history().of(host).chosen == Some(server) {
+                instead(Sentence::SessionMoved { server })
+            } else {
+                explain_move(scene, host, server, instead(Sentence::SessionKept { server }))
+            }
         }
-        _ if is_critical(&statement) => Vec::new(),
-        _ => events.find_map(|event| explain(it, kind, sid, event)).unwrap_or_default(),
+        (Sentence::ValueChosen { ballot, value, .. }, _) => {
+            let mut caption =
+                instead(Sentence::ValueAccepted { ballot: *ballot, value: value.clone() });
+            caption.push(Sentence::IsChosen { value: value.clone() }.in_general());
+            caption
+        }
+        (_, Host::Server(sid)) if !is_critical(&statement) => {
+            let mut events = scene.core_events(host);
+            let explained = events.find_map(|event| explain(it, kind, sid, event));
+            let with_departure = |it| Statement { departure: statement.departure, ..it };
+            explained.into_iter().flatten().map(with_departure).collect()
+        }
+        _ => Vec::new(),
     };
-
-    let departure = statement.departure;
-    let with_departure = |sentence: Sentence| Statement { departure, ..sentence.at(host) };
-    let mut caption: Vec<Statement> = sentences.into_iter().map(with_departure).collect();
     if caption.is_empty() {
         caption.push(statement);
     }
-    if matches!(kind, BeatKind::Vote | BeatKind::Election) {
-        caption.extend(elections::surprises(it.scene, &caption[0]));
-    }
+
+    let surprises: Vec<Statement> = match kind {
+        BeatKind::Vote | BeatKind::Election => {
+            caption.iter().flat_map(|it| elections::surprises(scene, it)).collect()
+        }
+        BeatKind::Answer => Vec::from_iter(implied_promise(scene, host)),
+        BeatKind::Commit => Vec::from_iter(late_commit(scene, host)),
+        _ => Vec::new(),
+    };
+    surprises.into_iter().for_each(|surprise| append(&mut caption, surprise));
     caption
+}
+
+/// A deposed leader can still commit with the ACKs that were on their way.
+fn late_commit(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
+    let (epoch, _) = scene.world.committed().established?;
+    let is_late =
+        |event: &Event| matches!(event, Event::Committed { zxid } if zxid.epoch() < epoch);
+    let is_deposed = matches!(host, Host::Server(sid)
+        if scene.is_leader(sid) && scene.up(sid)?.epochs.accepted < epoch);
+    (is_deposed && scene.has_event(host, &is_late))
+        .then(|| Sentence::CountsOldAcks { epoch }.at(host))
+}
+
+/// An acceptor that accepts a proposal also promises its number, even without a PREPARE.
+fn implied_promise(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
+    let Host::Server(sid) = host else { return None };
+    scene.core_events(host).find_map(|event| match *event {
+        Event::ValueAccepted { ballot, .. } if scene.before.get(&sid)?.promised < Some(ballot) => {
+            Some(Sentence::AcceptanceIsPromise { ballot }.at(host))
+        }
+        _ => None,
+    })
 }
 
 /// Returns the sentences for an event of server `sid`, if they explain a decision of this kind.
@@ -149,8 +280,9 @@ fn explain(
     kind: BeatKind,
     sid: ServerId,
     event: &Event,
-) -> Option<Vec<Sentence>> {
+) -> Option<Vec<Statement>> {
     let scene = it.scene;
+    let host = Host::Server(sid);
     let is_reconfig = matches!(
         (kind, event),
         (BeatKind::Proposal, Event::Proposed { .. })
@@ -160,22 +292,28 @@ fn explain(
     );
     let changes = if is_reconfig { reconfig::summarize(scene, sid, event) } else { Vec::new() };
     if !changes.is_empty() {
-        return Some(changes);
+        return Some(changes.into_iter().map(|it| it.at(host)).collect());
     }
 
     let sentence = match (kind, event) {
         (BeatKind::Role, Event::RoleLeft { why, role: Role::Following })
-            if !it.ensemble.available && !scene.is_settling_slowly(sid) =>
+            if !scene.is_settling_slowly(sid) =>
         {
-            let leader = scene.world.history().of(Host::Server(sid)).upstream?;
+            let past = scene.world.history().of(host);
+            let leader = past.upstream?;
             match why {
-                RoleExitReason::LeaderLost => Sentence::ElectionAfterClose { leader },
-                RoleExitReason::LeaderSilent => Sentence::ElectionAfterTimeout { leader },
+                RoleExitReason::LeaderLost if !it.ensemble.available => {
+                    Sentence::ElectionAfterClose { leader }
+                }
+                RoleExitReason::LeaderSilent => {
+                    let seconds = whole_seconds(past.heard_at, scene.world.now());
+                    Sentence::ElectionAfterTimeout { leader, seconds }
+                }
                 _ => return None,
             }
         }
         (BeatKind::Election, Event::Elected { vote }) if vote.leader == sid => {
-            elections::explain_win(scene, vote)?
+            return elections::explain_win(scene, vote);
         }
         (BeatKind::NewEpoch, &Event::EpochProposed { epoch }) => Sentence::NewEpoch { epoch },
         (BeatKind::Commit, &Event::Applied { op, session, error: 0, .. })
@@ -185,7 +323,35 @@ fn explain(
         }
         _ => return None,
     };
-    Some(vec![sentence])
+    Some(vec![sentence.at(host)])
+}
+
+/// Adds what has delayed a client's move to a server, and why a partition has not prevented it.
+fn explain_move(
+    scene: &StepContext<'_>,
+    client: Host,
+    server: ServerId,
+    mut caption: Vec<Statement>,
+) -> Vec<Statement> {
+    let net = scene.world.net();
+    if let Some(Attempt { server, from, to }) = scene.world.history().of(client).unanswered {
+        let seconds = whole_seconds(from, to);
+        caption.insert(0, Sentence::AwaitedAnswer { server, seconds }.at(client));
+    }
+
+    let blocked_for = |host| {
+        scene.servers.keys().filter(|sid| net.is_link_blocked(host, Host::Server(**sid))).count()
+    };
+    if 2 * blocked_for(Host::Server(server)) >= scene.servers.len() && blocked_for(client) == 0 {
+        caption.push(Sentence::PassesPartition { server }.at(client));
+    }
+    caption
+}
+
+/// Rounds down, so that servers that have waited together share a sentence.
+fn whole_seconds(from: MonoTime, to: MonoTime) -> Decimal {
+    let tenths = to.0.saturating_sub(from.0) / 100_000;
+    if tenths >= 20 { Decimal(tenths - tenths % 10, 1) } else { Decimal(tenths, 1) }
 }
 
 /// Names all servers that start or crash together, and the write that a leader's crash interrupts.
@@ -253,33 +419,4 @@ fn client_partition(scene: &StepContext<'_>, step: &Step) -> Option<Statement> {
 fn session_end(scene: &StepContext<'_>, session: SessionId) -> Option<Sentence> {
     let client = Host::Client(scene.world.committed().owner(session)?);
     Some(Sentence::SessionEnded { client })
-}
-
-/// Returns the outcomes of the interrupted writes that this step has settled.
-fn write_outcomes(scene: &StepContext<'_>) -> Vec<Statement> {
-    let world = scene.world;
-    let leader = world.committed().established.map(|(_, leader)| leader);
-    let mut outcomes = Vec::new();
-    for write in world.history().writes.iter().filter(|it| it.is_settled).take(OUTCOMES_MAX) {
-        let op = operation_of(write);
-        let is_abandoned = write.abandoned_in.is_some();
-        let sentence = match (write.progress, leader) {
-            (WriteProgress::Committed(_), _) => Sentence::WriteUnanswered { op },
-            (WriteProgress::Proposed { zxid, .. }, Some(leader)) => {
-                match (world.is_in_history(leader, zxid), is_abandoned) {
-                    (true, true) => Sentence::WriteKept { op, zxid, leader },
-                    (true, false) => Sentence::PendingWriteKept { op, zxid, leader },
-                    (false, true) => Sentence::WriteLost { op, zxid, leader },
-                    (false, false) => Sentence::PendingWriteLost { op, zxid, leader },
-                }
-            }
-            _ => Sentence::WriteNeverProposed { op },
-        };
-        outcomes.push(sentence.at(Host::Client(write.client)));
-    }
-    outcomes
-}
-
-fn operation_of(write: &PendingWrite) -> Operation {
-    Operation(write.op, write.path.as_ref().map(|path| (**path).to_owned()))
 }

@@ -1,57 +1,57 @@
 //! Decides whether a step changes what a learner can see: a role, a vote, an epoch, a log,
 //! a commit, a session, or what a client knows. Heartbeats, retries and rejected votes do not.
 
-use zablab_core::trace::Role;
-use zablab_core::types::ServerId;
+use zablab_core::client::CallError;
+use zablab_core::trace::Event;
+use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::OpCode;
+use zablab_core::wire::quorum::PacketKind;
 
 use super::captions::{self, NarratedStep};
 use super::step_notes::{About, Decision};
 use super::{BeatKind, elections};
-use crate::frames::overview::{EnsembleFrame, EnsemblePhase};
-use crate::frames::sentence::{Importance, LessonCue, Sentence as S, Statement, Subject};
+use crate::frames::sentence::Statement;
 use crate::frames::step_context::StepContext;
-use crate::frames::sync_frame::DiscardFrame;
-use crate::simulation::ids::Host;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::step::Step;
-use crate::simulation::trace::EventKind;
+use crate::simulation::trace::{EventKind, TraceEvent};
 
 /// Returns a step's decision and its caption. The caption is empty if the step's own is the same.
-pub(in crate::frames) fn decide(
-    scene: &StepContext<'_>,
-    step: &Step,
-    narration: &[Statement],
-    ensemble: &EnsembleFrame,
-    discards: &[DiscardFrame],
-) -> Option<(Decision, Vec<Statement>)> {
-    let it = NarratedStep { scene, step, narration, ensemble, discards };
+pub(in crate::frames) fn decide(it: &NarratedStep<'_>) -> Option<(Decision, Vec<Statement>)> {
+    let NarratedStep { scene, step, narration, .. } = *it;
+    let mut found: Vec<(BeatKind, About, Statement)> = Vec::new();
+    for (index, statement) in it.of_events {
+        let event = &scene.events[*index];
+        if let Some((kind, about)) = classify(scene, event) {
+            let about = about.unwrap_or(About::Sentence(statement.sentence.key()));
+            found.push((kind, about, captions::of_event(scene, event, statement)));
+        }
+    }
+
     let is_by_timer = matches!(step, Step::Tick { .. });
     if let Some(kind) = action_kind(step)
         && let Some(first) = narration.first()
     {
-        let host = first.host;
-        let decision = Decision { kind, about: About::Anything, host, is_by_timer };
-        return Some((decision, captions::of_action(&it)));
+        let decision = Decision { kind, about: About::Anything, host: first.host, is_by_timer };
+        let errors = found.into_iter().filter(|it| it.0 == BeatKind::Connection);
+        let caption = captions::of_action(it, errors.map(|(.., statement)| statement).collect());
+        return Some((decision, captions::unless_own(caption, narration)));
     }
 
-    let mut found: Vec<(BeatKind, About, Statement)> = Vec::new();
-    for statement in narration {
-        found
-            .extend(classify(&it, statement).map(|(kind, about)| (kind, about, statement.clone())));
-    }
     found.extend(elections::new_quorum(scene).map(|(candidate, statement)| {
         (BeatKind::VoteQuorum, About::Candidate(candidate), statement)
     }));
-    for discard in discards {
-        found.extend(
-            captions::of_discard(discard).map(|it| (BeatKind::History, About::Anything, it)),
-        );
-    }
+    let discards = it.discards.iter().filter_map(captions::of_discard);
+    found.extend(discards.map(|it| (BeatKind::History, About::Anything, it)));
 
     let first = found.iter().min_by_key(|(kind, ..)| *kind);
     let (kind, about) = first.map_or((BeatKind::Other, About::Anything), |it| (it.0, it.1));
-    let decided = found.into_iter().filter(|it| it.0 == kind).map(|(.., statement)| statement);
-    let caption = captions::of_decision(&it, kind, decided.collect());
+    let decided: Vec<Statement> =
+        found.into_iter().filter(|it| it.0 == kind).map(|(.., statement)| statement).collect();
+    let is_verdict = decided.is_empty() && !narration.iter().any(captions::is_critical);
+    let caption = captions::of_decision(it, kind, decided);
+
+    let kind = if is_verdict { BeatKind::Verdict } else { kind };
     let host = caption.first()?.host;
     Some((Decision { kind, about, host, is_by_timer }, captions::unless_own(caption, narration)))
 }
@@ -64,137 +64,129 @@ fn action_kind(step: &Step) -> Option<BeatKind> {
     }
 }
 
-/// Returns the decision that a sentence states, if any.
-fn classify(it: &NarratedStep<'_>, statement: &Statement) -> Option<(BeatKind, About)> {
-    let (subject, importance, cue) = statement.sentence.class();
-    let by_sentence = |kind| Some((kind, About::Sentence(statement.sentence.key())));
-    let is_major = importance as u32 >= Importance::Major as u32;
-    match (subject, statement.host) {
-        (Subject::Election | Subject::OlderElection, Some(Host::Server(sid))) => {
-            elections::classify(it.scene, sid, &statement.sentence)
-        }
-        (Subject::Paxos, _) => classify_paxos(&statement.sentence, cue),
-        (Subject::Client, Some(host)) if is_client_news(it, host) => by_sentence(BeatKind::Result),
-        (Subject::Client, _) => None,
-        (Subject::Recipe, _) => by_sentence(BeatKind::Result),
-        (_, Some(Host::Server(sid)))
-            if let Some(decision) = classify_zab(it.scene, sid, &statement.sentence) =>
-        {
-            Some(decision)
-        }
-        (Subject::Role, Some(Host::Server(sid))) if has_left_role(it.scene, sid, is_major) => {
-            by_sentence(BeatKind::Role)
-        }
-        (Subject::Role, _) if !is_major => None,
-        (Subject::Broadcast, _) => None,
-        (Subject::Recording, _) => by_sentence(BeatKind::Other),
-        _ if is_major || matches!(cue, LessonCue::Decisive(_)) => by_sentence(BeatKind::Other),
+/// A kind of decision, and what distinguishes it from others. By default, its sentence does.
+type Class = (BeatKind, Option<About>);
+
+const OTHER: Option<Class> = Some((BeatKind::Other, None));
+
+/// Returns the decision that an event stands for, if any.
+fn classify(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Class> {
+    use EventKind as E;
+    match (&event.what, event.host) {
+        (E::Core(core), Some(Host::Server(sid))) => classify_server(scene, sid, core),
+        (E::FaultInjected(_) | E::Crashed { .. } | E::SnapshotWorkBegan { .. }, _) => OTHER,
+        (E::Started { .. }, Some(Host::Server(sid))) if scene.world.paxos(sid).is_none() => OTHER,
+        // A Paxos proposer reacts to a reply without an event of its own.
+        (E::MessageDelivered { .. } | E::DiskSynced { .. }, _) => OTHER,
+        (what, Some(Host::Client(id))) => Some((classify_client(scene, id, what)?, None)),
         _ => None,
     }
 }
 
-fn has_left_role(scene: &StepContext<'_>, sid: ServerId, is_major: bool) -> bool {
-    is_major && matches!(scene.role(sid), Some(Role::Looking | Role::Settling))
-}
-
-/// Classifies the sentences of discovery, synchronization and broadcast.
-fn classify_zab(scene: &StepContext<'_>, sid: ServerId, sentence: &S) -> Option<(BeatKind, About)> {
-    use BeatKind as K;
-    let anything = |kind| Some((kind, About::Anything));
+fn classify_server(scene: &StepContext<'_>, sid: ServerId, event: &Event) -> Option<Class> {
+    use {BeatKind as K, Event as E};
+    let about = |kind, about| Some((kind, Some(about)));
+    let anything = |kind| about(kind, About::Anything);
     // A new session is one beat, when its client is connected.
     let of_write = |kind, zxid| {
-        let log = &scene.servers.get(&sid)?.log;
-        if log.iter().rev().any(|entry| entry.zxid == zxid && entry.op == "session") {
-            return None;
-        }
-        Some((kind, About::Zxid(zxid)))
+        if opens_session(scene, sid, zxid) { None } else { about(kind, About::Zxid(zxid)) }
     };
-    match *sentence {
-        S::EpochProposed { .. } | S::EpochChosen { .. } => anything(K::NewEpoch),
-        S::EpochAccepted { .. } => anything(K::EpochAccepted),
-        S::InitialHistory { .. } | S::InitialHistoryEmpty { .. } => anything(K::EpochQuorum),
-        S::Truncated { .. }
-        | S::SnapshotInstalled { .. }
-        | S::HistoryEmpty { .. }
-        | S::HistoryDiscarded { .. }
-        | S::HistorySame { .. }
-        | S::HistoryNew { .. } => anything(K::History),
-        S::Established { .. } | S::EstablishedUncounted { .. } => anything(K::Established),
-        S::ExpiryProposed { .. }
-        | S::ExpiryProposedOld { .. }
-        | S::ExpiryNotProposed { .. }
-        | S::ExpiryStarted { .. }
-        | S::LocalExpired { .. } => anything(K::Expiry),
+    let is_leader = scene.is_leader(sid);
 
-        S::Proposed { zxid, .. }
-        | S::ProposedAlone { zxid, .. }
-        | S::ProposedError { zxid, .. } => of_write(K::Proposal, zxid),
-        S::Logged { zxid } | S::AckSent { zxid, .. } => of_write(K::Log, zxid),
-        S::Committed { ref commit } | S::CommittedByOwnAck { ref commit } => {
-            of_write(K::Commit, commit.zxid)
+    match *event {
+        E::NotificationReceived { .. } | E::VoteChanged { .. } => {
+            about(K::Vote, About::Candidate(elections::adopted_candidate(scene, sid, event)?))
         }
-        S::CommittedUnwritten { ref commit } => Some((K::Commit, About::Zxid(commit.zxid))),
-        S::CommittedUncounted { zxid } | S::CommittedError { zxid, .. } => {
+        E::Elected { vote } => about(K::Election, About::Candidate(vote.leader)),
+        E::LeaderDesignated { leader } if leader == sid => {
+            about(K::Election, About::Candidate(leader))
+        }
+        E::RoleLeft { .. }
+        | E::DiskTimedOut { .. }
+        | E::DiskFellBehind { .. }
+        | E::PauseDetected { .. }
+        | E::ListenFailed => Some((K::Role, None)),
+        E::LearnerRefused { .. } => Some((K::Dismissal, None)),
+
+        E::EpochProposed { .. } => anything(K::NewEpoch),
+        E::AcceptedEpochSet { .. } if !is_leader => anything(K::EpochAccepted),
+        E::HistoryAdopted { .. } if is_leader => anything(K::EpochQuorum),
+        E::SyncChosen { .. } => anything(K::SyncMode),
+        E::HistoryAdopted { .. } | E::Truncated { .. } | E::SnapshotInstalled { .. } => {
+            anything(K::History)
+        }
+        E::Established { .. } => anything(K::Established),
+
+        E::Requested { op, .. } => Some((classify_request(scene, sid, op)?, None)),
+        E::Proposed { zxid, .. } => of_write(K::Proposal, zxid),
+        E::Appended { zxid, .. } | E::Synced { last_logged: zxid, .. } => of_write(K::Log, zxid),
+        E::Committed { zxid } if scene.up(sid)?.leader.is_none_or(|it| it == sid) => {
             of_write(K::Commit, zxid)
         }
-        S::CommitApplied { zxid, .. } | S::CommitLearned { zxid } => of_write(K::Apply, zxid),
+        E::Committed { zxid } => of_write(K::Apply, zxid),
+        E::SessionExpired { .. } | E::LocalSessionEnded { expired: true, .. } => {
+            anything(K::Expiry)
+        }
 
-        S::RequestForwarded { ref op, .. } if op.0 == OpCode::CreateSession.to_wire() => None,
-        S::RequestForwarded { .. }
-        | S::RequestServed { .. }
-        | S::Started { .. }
-        | S::StartedEmpty { .. }
-        | S::LearnerSlow { .. }
-        | S::LearnerAhead { .. }
-        | S::LocalClosed { .. }
-        | S::ReadonlyEntered => Some((K::Other, About::Sentence(sentence.key()))),
-        S::LeaderDesignated { leader } if leader == sid => {
-            Some((K::Election, About::Candidate(leader)))
-        }
-        _ if matches!(sentence.class(), (Subject::SyncMode, Importance::Major, _)) => {
-            anything(K::SyncMode)
-        }
+        E::BallotBegun { ballot }
+        | E::PhaseRepeated { ballot, .. }
+        | E::ValueProposed { ballot, .. } => about(K::Ballot, About::Ballot(ballot)),
+        E::PromiseGiven { ballot, .. }
+        | E::BallotRefused { ballot, .. }
+        | E::ValueAccepted { ballot, .. } => about(K::Answer, About::Ballot(ballot)),
+
+        E::MemberListDiffers { .. }
+        | E::ConfigActivated { .. }
+        | E::LeaderDesignated { .. }
+        | E::ClientRefused { .. }
+        | E::LocalSessionEnded { .. }
+        | E::ReadOnlyBegan
+        | E::ValueLearned { .. }
+        | E::ReadEnded { .. } => OTHER,
         _ => None,
     }
 }
 
-fn classify_paxos(sentence: &S, cue: LessonCue) -> Option<(BeatKind, About)> {
-    match *sentence {
-        S::BallotStarted { ballot }
-        | S::PhaseRepeated { ballot, .. }
-        | S::ValueOwn { ballot, .. }
-        | S::ValueAdopted { ballot, .. } => Some((BeatKind::Ballot, About::Ballot(ballot))),
-        S::PromiseEmpty { ballot, .. }
-        | S::PromiseWithValue { ballot, .. }
-        | S::BallotRejected { ballot, .. }
-        | S::ValueAccepted { ballot, .. }
-        | S::ValueAcceptedUnchosen { ballot, .. }
-        | S::ValueChosen { ballot, .. } => Some((BeatKind::Answer, About::Ballot(ballot))),
-        S::PaxosBacksOff { .. } => Some((BeatKind::Other, About::Sentence(sentence.key()))),
-        _ if matches!(cue, LessonCue::Skipped) => None,
-        _ => Some((BeatKind::Other, About::Sentence(sentence.key()))),
+fn opens_session(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> bool {
+    let mut log = scene.servers.get(&sid).into_iter().flat_map(|it| it.log.iter().rev());
+    log.any(|entry| entry.zxid == zxid && entry.op == "session")
+}
+
+/// A request that its server neither forwards nor answers has a later beat.
+fn classify_request(scene: &StepContext<'_>, sid: ServerId, op: i32) -> Option<BeatKind> {
+    let host = Host::Server(sid);
+    if op == OpCode::CreateSession.to_wire() {
+        None
+    } else if !scene.recipients(host, PacketKind::Request).is_empty() {
+        Some(BeatKind::Forward)
+    } else if scene.has_event(host, &|it| matches!(it, Event::Replied { error: 0, .. })) {
+        Some(BeatKind::Read)
+    } else {
+        None
     }
 }
 
-/// Returns true if a client has learned something that a later beat does not state better.
-fn is_client_news(it: &NarratedStep<'_>, host: Host) -> bool {
-    let NarratedStep { scene, ensemble, .. } = it;
-    let history = scene.world.history();
-    let is_failover = !ensemble.available && ensemble.phase != EnsemblePhase::NoQuorum;
-    let mut events = scene.events.iter().filter(|event| event.host == Some(host));
-    events.any(|event| match (&event.what, host) {
-        (EventKind::ClientNotified { .. } | EventKind::ClientExpired, _) => true,
-        // A failover makes every client reconnect.
-        (EventKind::ClientConnected { .. }, _) => !history.of(host).has_changed_epoch,
-        (EventKind::ClientDisconnected, _) => {
-            ensemble.available && history.of(host).interrupted == Some(history.step)
+fn classify_client(scene: &StepContext<'_>, id: ClientId, event: &EventKind) -> Option<BeatKind> {
+    use EventKind as E;
+    match event {
+        E::ClientConnected { .. } | E::ClientDisconnected | E::ClientExpired | E::ClientClosed => {
+            Some(BeatKind::Connection)
         }
-        (EventKind::ClientReturned { call, .. }, Host::Client(id)) => {
-            // The outcome of a write that a failover interrupts is narrated when it is certain.
-            let is_in_doubt = is_failover && history.writes.iter().any(|it| it.call == *call);
-            let client = scene.clients.get(&id);
-            !is_in_doubt && client.is_some_and(|it| it.claims.iter().all(|claim| claim.held))
+        E::ClientNotified { .. } | E::RecipeTold { .. } => Some(BeatKind::Result),
+        E::ClientReturned { call, outcome } => {
+            let client = scene.clients.get(&id)?;
+            let is_part_of_recipe =
+                !client.pending.is_empty() && client.claims.iter().any(|claim| !claim.held);
+            let request = scene.world.client(id)?.call(*call).map(|it| &it.request);
+            match outcome.result {
+                Err(CallError::ConnectionLoss | CallError::SessionExpired) => {
+                    Some(BeatKind::Connection)
+                }
+                _ if is_part_of_recipe => None,
+                _ if request.is_some_and(|it| it.op().is_write()) => Some(BeatKind::Reply),
+                _ => Some(BeatKind::Result),
+            }
         }
-        _ => false,
-    })
+        _ => None,
+    }
 }

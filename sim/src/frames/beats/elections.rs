@@ -2,12 +2,10 @@
 
 use zablab_core::config::ElectionAlg;
 use zablab_core::limits::FINALIZE_WAIT_MS;
-use zablab_core::trace::{Event, Role};
+use zablab_core::trace::{Event, Role, VoteOutcome, VoteReason};
 use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 
-use super::BeatKind;
-use super::step_notes::About;
 use crate::frames::faults::can_communicate;
 use crate::frames::frame::{QuorumKind, QuorumSlotState};
 use crate::frames::overview::VoteField;
@@ -17,41 +15,27 @@ use crate::frames::votes::{first_difference, vote_for_self, vote_sort_key};
 use crate::simulation::ids::Host;
 use crate::simulation::trace::EventKind;
 
-/// Returns the decision that a sentence about the election of `sid` states, if any.
-pub(super) fn classify(
+/// Returns the candidate to which an event has switched a voter's vote, if that vote will last.
+pub(super) fn adopted_candidate(
     scene: &StepContext<'_>,
     sid: ServerId,
-    sentence: &Sentence,
-) -> Option<(BeatKind, About)> {
-    use Sentence as S;
-    match *sentence {
-        S::ElectedItself
-        | S::ElectedItselfEarly
-        | S::ElectedByFollowers
-        | S::ElectedByOutdated { .. }
-        | S::ElectionWon { .. } => Some((BeatKind::Election, About::Candidate(sid))),
-        S::ElectedOther { leader }
-        | S::ElectedOtherEarly { leader }
-        | S::JoinedLeader { leader }
-        | S::JoinedFormerLeader { leader }
-        | S::ElectionEnded { leader } => Some((BeatKind::Election, About::Candidate(leader))),
-        S::AdoptedById { .. }
-        | S::AdoptedByZxid { .. }
-        | S::AdoptedByEpoch { .. }
-        | S::AdoptedByWeight { .. }
-        | S::AdoptedByZxidAlone { .. }
-        | S::AdoptedByIdAlone { .. }
-        | S::AdoptedOutdated { .. }
-        | S::JoinedForOther { .. }
-        | S::VoteChanged { .. } => {
-            let vote = scene.vote(sid)?;
-            if is_about_to_change(scene, sid, &vote) && abandoned_candidate(scene, sid).is_none() {
-                return None;
-            }
-            Some((BeatKind::Vote, About::Candidate(vote.leader)))
+    event: &Event,
+) -> Option<ServerId> {
+    let vote = scene.vote(sid)?;
+    let is_adopted = match *event {
+        Event::VoteChanged { reason, .. } => reason != VoteReason::OwnVote,
+        Event::NotificationReceived { vote: received, verdict, .. } => {
+            matches!(verdict, VoteOutcome::Adopted(_) | VoteOutcome::JoinedRound)
+                && received.leader == vote.leader
+                && vote.leader != sid
         }
-        _ => None,
+        _ => false,
+    };
+    if !is_adopted || !scene.world.checker().quorums().is_voter(sid) {
+        return None;
     }
+    let lasts = !is_about_to_change(scene, sid, &vote) || abandoned_candidate(scene, sid).is_some();
+    lasts.then_some(vote.leader)
 }
 
 /// Returns true if a server within reach has a better vote, or is the established leader.
@@ -116,7 +100,7 @@ pub(super) fn new_quorum(scene: &StepContext<'_>) -> Option<(ServerId, Statement
 pub(super) fn surprises(scene: &StepContext<'_>, statement: &Statement) -> Vec<Statement> {
     let explanation = match statement.sentence {
         Sentence::AdoptedByZxid { ref votes } => start_of_epoch(votes.zxid),
-        Sentence::WinsByZxid { zxid, .. } => start_of_epoch(zxid),
+        Sentence::LosesByZxid { best, .. } => start_of_epoch(best),
         Sentence::AdoptedByEpoch { ref votes } if votes.own_zxid > votes.zxid => {
             Some(Sentence::EpochBeatsZxid { other: votes.own_leader, zxid: votes.own_zxid })
         }
@@ -130,7 +114,19 @@ pub(super) fn surprises(scene: &StepContext<'_>, statement: &Statement) -> Vec<S
     {
         surprises.push(Sentence::QuorumAbandoned { leader, ms }.at(host));
     }
+    surprises.extend(statement.host.and_then(|host| lost_candidate(scene, host)));
     surprises
+}
+
+/// A vote outlives its candidate, because an election has no heartbeats.
+fn lost_candidate(scene: &StepContext<'_>, host: Host) -> Option<Statement> {
+    let Host::Server(sid) = host else { return None };
+    let leader = scene.vote(sid)?.leader;
+    if scene.up(leader).is_none() {
+        return Some(Sentence::VotesForDown { leader }.at(host));
+    }
+    let is_blocked = scene.world.net().is_link_blocked(Host::Server(leader), host);
+    is_blocked.then(|| Sentence::VotesForCutOff { leader }.at(host))
 }
 
 fn start_of_epoch(zxid: Zxid) -> Option<Sentence> {
@@ -140,8 +136,8 @@ fn start_of_epoch(zxid: Zxid) -> Option<Sentence> {
     Some(Sentence::ZxidStartsEpoch { zxid })
 }
 
-/// Compares the winner with the servers that voted for it.
-pub(super) fn explain_win(scene: &StepContext<'_>, winner: &Vote) -> Option<Sentence> {
+/// Names the winner, and says why each server that has voted for it has lost.
+pub(super) fn explain_win(scene: &StepContext<'_>, winner: &Vote) -> Option<Vec<Statement>> {
     let world = scene.world;
     let mut rivals = Vec::new();
     let next = world.node(winner.leader)?.process()?.membership().next.as_ref();
@@ -178,13 +174,24 @@ pub(super) fn explain_win(scene: &StepContext<'_>, winner: &Vote) -> Option<Sent
         return None;
     }
 
-    let is_tie = |rival: &Vote| first_difference(winner, rival) == VoteField::Id;
-    let other = second.leader;
-    let zxid = winner.zxid;
-    Some(match first_difference(winner, second) {
-        VoteField::Epoch => Sentence::WinsByEpoch { epoch: winner.peer_epoch },
-        VoteField::Zxid => Sentence::WinsByZxid { zxid, other, second: second.zxid },
-        _ if rivals.iter().all(is_tie) => Sentence::WinsById,
-        _ => Sentence::WinsTie { zxid, other },
-    })
+    let leader = winner.leader;
+    let why = |rival: &Vote| match first_difference(winner, rival) {
+        VoteField::Epoch => {
+            Sentence::LosesByEpoch { leader, epoch: rival.peer_epoch, best: winner.peer_epoch }
+        }
+        VoteField::Zxid => Sentence::LosesByZxid { leader, zxid: rival.zxid, best: winner.zxid },
+        _ => Sentence::LosesById { leader },
+    };
+    let mut statements = vec![Sentence::Wins.at(Host::Server(leader))];
+    statements.extend(rivals.iter().map(|rival| why(rival).at(Host::Server(rival.leader))));
+
+    let is_blocked =
+        |one, other| world.net().is_link_blocked(Host::Server(one), Host::Server(other));
+    let is_cut_off = |sid: &ServerId| {
+        is_blocked(*sid, leader) && rivals.iter().all(|rival| is_blocked(*sid, rival.leader))
+    };
+    let looking = scene.servers.keys().filter(|sid| scene.role(**sid) == Some(Role::Looking));
+    let absent = looking.copied().filter(|sid| is_candidate(*sid)).filter(is_cut_off);
+    statements.extend(absent.map(|sid| Sentence::TakesNoPart { leader }.at(Host::Server(sid))));
+    Some(statements)
 }

@@ -9,14 +9,16 @@ use zablab_core::sorted::SortedSet;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::captions::is_critical;
+use super::lines::{Lines, Told};
 use super::repetitions::Repetitions;
 use super::step_notes::{About, Arrival, Decision};
 use super::{BeatFrame, BeatKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::action_details::Target;
+use crate::frames::batches::append;
 use crate::frames::frame::{Frame, MessageOutcome};
 use crate::frames::message_id::MessageId;
 use crate::frames::overview::SituationFrame;
-use crate::frames::sentence::{Statement, Subject, caption_index};
+use crate::frames::sentence::{Sentence, Statement, Subject, caption_index};
 use crate::simulation::ids::Host;
 
 /// The most arrivals that are kept for a later decision.
@@ -38,6 +40,13 @@ struct State {
     /// The messages that have arrived since the beat before `last`, with their positions.
     inbox: Arc<Vec<(u64, Arrival)>>,
     repetitions: Repetitions,
+    lines: Lines,
+    /// The lines without `last`, which each of its steps adds anew.
+    lines_before: Lines,
+    /// What a transcript says about the current situation.
+    at_rest: Arc<[Statement]>,
+    /// The time of its last change, and what it said before that time.
+    earlier: (MonoTime, Arc<[Statement]>),
     /// The caption of the current situation.
     outcome: Arc<[Statement]>,
     has_waits: bool,
@@ -50,7 +59,11 @@ struct Beat {
     /// The decision that stands for the beat, and the time of its first one.
     decision: Decision,
     since: MonoTime,
+    /// Its first step, and its last one.
+    start: u64,
     position: u64,
+    /// The state in which the run had come to rest before it.
+    rested: Arc<[Statement]>,
     action_name: Option<String>,
     hosts: Vec<Host>,
     caption: Vec<Statement>,
@@ -62,14 +75,13 @@ struct Beat {
 impl BeatFinder {
     /// Returns the beat to which the next frame belongs, if any.
     pub(crate) fn observe(&mut self, frame: &Frame) -> Option<BeatFrame> {
-        if let Some(situation) = &frame.situation {
-            self.update_situation(situation);
-        }
-
         self.omit_changed_votes(frame);
         let beat = decision_of(frame).and_then(|(decision, caption)| {
             Arc::make_mut(&mut self.0).add_decision(frame, decision, caption)
         });
+        if let Some(situation) = &frame.situation {
+            self.update_situation(frame.at_us, situation);
+        }
         if beat.is_none()
             && let Some(arrival) = &frame.arrival
         {
@@ -101,18 +113,9 @@ impl BeatFinder {
         true
     }
 
-    /// Returns the caption of the last beat.
-    pub(crate) fn caption(&self) -> &[Statement] {
-        match (&self.0.last, &self.0.stated) {
-            (Some(last), _) => &last.caption,
-            (None, Some((stated, _))) => stated,
-            (None, None) => &[],
-        }
-    }
-
-    /// Returns the caption of the current situation.
-    pub(crate) fn situation(&self) -> &[Statement] {
-        &self.0.outcome
+    /// Returns what a transcript says about the current situation.
+    pub(crate) fn at_rest(&self) -> &[Statement] {
+        &self.0.at_rest
     }
 
     /// Not each change of a vote is a decision. If the last beat continues, it must not name a
@@ -138,17 +141,18 @@ impl BeatFinder {
         }
     }
 
-    fn update_situation(&mut self, situation: &SituationFrame) {
-        let has_waits = !situation.waits.is_empty();
-        if has_waits != self.0.has_waits {
-            Arc::make_mut(&mut self.0).has_waits = has_waits;
+    fn update_situation(&mut self, at: MonoTime, situation: &SituationFrame) {
+        let state = Arc::make_mut(&mut self.0);
+        state.has_waits = !situation.waits.is_empty();
+        let previous = std::mem::replace(&mut state.at_rest, situation.at_rest().into());
+        if state.earlier.0 != at {
+            state.earlier = (at, previous);
         }
-        if *self.0.outcome == *situation.outcome {
+        if *state.outcome == *situation.outcome {
             return;
         }
 
         // An outcome that has been stated shares its allocation, so that a pointer identifies it.
-        let state = Arc::make_mut(&mut self.0);
         state.outcome = match &state.stated {
             Some((stated, _)) if **stated == *situation.outcome => Arc::clone(stated),
             _ => situation.outcome.as_slice().into(),
@@ -185,16 +189,23 @@ impl State {
             Arc::make_mut(&mut self.inbox).retain(|(position, _)| *position > previous);
         }
 
+        if continued.is_none() {
+            self.lines_before = self.lines.clone();
+        }
+        let known_omitted = self.repetitions.without_known_explanations(caption);
+        let is_repeated = self.repetitions.add(at, decision.kind, caption);
         let part = Beat {
             decision,
             since: at,
+            start: frame.position,
             position: frame.position,
+            rested: self.rested_before(at),
             action_name,
             hosts: Vec::from_iter(decision.host),
-            caption: self.repetitions.without_known_explanations(caption),
+            caption: known_omitted,
             causes: self.take_causes(frame, &decision),
             counter: decision.counter(),
-            is_repeated: self.repetitions.add(at, decision.kind, caption),
+            is_repeated: is_repeated && !self.lines_before.continues_news(decision.kind, at),
         };
         let follows_wait = self.last.is_none() && self.stated.as_ref().is_some_and(|it| it.1 == at);
         let replaces = continued.is_some() || follows_wait;
@@ -206,19 +217,38 @@ impl State {
         if !beat.is_repeated {
             self.news = Some(at);
         }
+        let kind = match beat.decision.kind {
+            BeatKind::Election if !beat.decision.is_by_candidate() => BeatKind::Join,
+            kind => kind,
+        };
+        self.lines = self.lines_before.clone();
+        let line = self.lines.add(&Told {
+            kind,
+            start: (beat.start, beat.since),
+            caption: &beat.caption,
+            is_repeated: beat.is_repeated,
+            rested: &beat.rested,
+        });
         let found = BeatFrame {
-            kind: match beat.decision.kind {
-                BeatKind::Election if !beat.decision.is_by_candidate() => BeatKind::Join,
-                kind => kind,
-            },
+            kind,
             replaces,
             is_repeated: beat.is_repeated,
             causes: beat.causes.clone(),
             counter: beat.counter,
             sentences: if beat.caption == caption { Vec::new() } else { without_events(&beat) },
+            line: line.map(Box::new),
         };
         self.last = Some(Arc::new(beat));
         Some(found)
+    }
+
+    /// The first steps of an action, such as a partition, already change the situation.
+    fn rested_before(&self, at: MonoTime) -> Arc<[Statement]> {
+        match &self.earlier {
+            _ if self.last.is_some() => Arc::default(),
+            (changed_at, earlier) if *changed_at == at => Arc::clone(earlier),
+            _ => Arc::clone(&self.at_rest),
+        }
     }
 
     /// Notes a decision. Returns true if other servers have just made the same one.
@@ -226,7 +256,7 @@ impl State {
         use BeatKind as K;
         let is_shared = matches!(
             decision.kind,
-            K::Vote | K::VoteQuorum | K::Election | K::EpochAccepted | K::Log | K::Apply
+            K::Vote | K::VoteQuorum | K::Election | K::EpochAccepted | K::Apply
         );
         if !is_shared {
             return false;
@@ -278,7 +308,7 @@ impl Beat {
             // A proposer first writes its number to disk.
             (BeatKind::Call, BeatKind::Ballot) => own.host == next.host,
             (own, next) if own != next => false,
-            (BeatKind::Log | BeatKind::Apply | BeatKind::History, _) => true,
+            (kind, _) if has_batches(kind) || kind == BeatKind::History => true,
             _ => own.about == next.about && is_new_host,
         }
     }
@@ -291,26 +321,34 @@ impl Beat {
         if part.decision.is_by_candidate() {
             return Beat {
                 since: self.since,
+                start: self.start,
                 hosts: self.hosts,
                 is_repeated: self.is_repeated,
                 ..part
             };
         }
         if self.decision.is_by_candidate() || self.decision.kind != part.decision.kind {
+            self.caption.extend(part.caption.into_iter().filter(is_obstacle));
             return self;
         }
 
         if is_action(part.decision.kind) {
             self.caption.retain(|old| !part.caption.iter().any(|new| replaces(new, old)));
-        } else {
+        } else if !has_batches(part.decision.kind) {
             self.caption.retain(|old| old.host != part.decision.host || is_critical(old));
         }
-        // A general remark comes after what it explains.
-        self.caption.retain(|old| !part.caption.contains(old));
-        self.caption.extend(part.caption);
+        for statement in part.caption {
+            append(&mut self.caption, statement);
+        }
         self.causes.extend(part.causes);
         self
     }
+}
+
+/// Returns true if a host's consecutive decisions of this kind are one beat.
+fn has_batches(kind: BeatKind) -> bool {
+    use BeatKind as K;
+    matches!(kind, K::Forward | K::Proposal | K::Log | K::Commit | K::Apply | K::Reply)
 }
 
 fn is_action(kind: BeatKind) -> bool {
@@ -329,6 +367,10 @@ fn decision_of(frame: &Frame) -> Option<(Decision, &[Statement])> {
 /// The trace events stay with the frames of their own steps.
 fn without_events(beat: &Beat) -> Vec<Statement> {
     beat.caption.iter().map(|it| Statement { event: None, ..it.clone() }).collect()
+}
+
+fn is_obstacle(statement: &Statement) -> bool {
+    matches!(statement.sentence, Sentence::IsBlocked { .. } | Sentence::IsHeld { .. })
 }
 
 /// Returns what an action does, without its subject.
@@ -351,8 +393,8 @@ fn action_name(frame: &Frame) -> Option<String> {
 
 /// "S1 and S2 crash" replaces "S1 crashes", as each later step of one action names more hosts.
 fn replaces(new: &Statement, old: &Statement) -> bool {
-    if new == old {
-        return true;
+    if new.batch.is_some() && old.batch.is_some() {
+        return false;
     }
     let hosts = hosts_of(new);
     let old_hosts = hosts_of(old);

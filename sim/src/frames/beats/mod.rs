@@ -2,13 +2,14 @@
 //!
 //! A step is a decision if it changes what a learner can see, which depends only on that step
 //! ([`decisions`]). The [`finder`] reads the frames in order, and joins equal decisions at several
-//! hosts into one beat.
+//! hosts into one beat. The beats of one phase share one of the transcript's [`lines`].
 
 mod captions;
 mod causes;
 mod decisions;
 mod elections;
 mod finder;
+mod lines;
 mod repetitions;
 mod step_notes;
 
@@ -17,6 +18,7 @@ use zablab_core::types::ServerId;
 
 use super::message_id::MessageId;
 use super::sentence::Statement;
+pub(super) use captions::NarratedStep;
 pub(super) use causes::arrival;
 pub(super) use decisions::decide;
 pub(crate) use finder::BeatFinder;
@@ -38,6 +40,8 @@ pub(crate) enum BeatKind {
     Call,
     /// A server leaves its role.
     Role,
+    /// A leader disconnects a learner.
+    Dismissal,
     /// A candidate wins.
     Election,
     /// Servers choose their leader, without that leader deciding anything.
@@ -57,15 +61,25 @@ pub(crate) enum BeatKind {
     EpochAccepted,
     Vote,
     VoteQuorum,
-    /// A client gets a result or an event.
+    /// A client gains or loses its connection or its session.
+    Connection,
+    /// A client gets the result of a write.
+    Reply,
+    /// A client gets any other result, or an event.
     Result,
     Apply,
     Log,
+    /// A learner passes a request on to its leader.
+    Forward,
+    /// A server answers a request by itself.
+    Read,
     /// A Paxos proposer begins a phase.
     Ballot,
     /// A Paxos acceptor answers a request.
     Answer,
     Other,
+    /// The outcome of an interrupted write becomes certain.
+    Verdict,
     /// Nothing has been decided for a while, and the caption states the situation.
     Wait,
 }
@@ -95,6 +109,10 @@ pub(crate) struct BeatFrame {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
     pub(crate) sentences: Vec<Statement>,
+    /// The line that it begins or continues.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub(crate) line: Option<Box<LineFrame>>,
 }
 
 impl BeatFrame {
@@ -106,6 +124,48 @@ impl BeatFrame {
             causes: Vec::new(),
             counter: None,
             sentences: Vec::new(),
+            line: None,
         }
     }
+}
+
+/// The subject of a line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum LineKind {
+    /// A fault, a repair or a call, which is the heading of the lines that follow.
+    Action,
+    Detection,
+    Election,
+    Discovery,
+    Synchronization,
+    Proposal,
+    Commit,
+    /// The outcome of an interrupted write.
+    Verdict,
+    /// A client's connection or session.
+    Connection,
+    /// A read, a watch or a recipe.
+    Result,
+    Other,
+    /// A count of decisions that repeat earlier ones.
+    Repetition,
+}
+
+/// A line as far as it is known at one of its beats.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub(crate) struct LineFrame {
+    pub(crate) kind: LineKind,
+    /// The first step of its first beat. It identifies the line.
+    pub(crate) since: u64,
+    /// The first step of its deciding beat. The lines are in this order.
+    pub(crate) at: u64,
+    #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
+    pub(crate) sentences: Vec<Statement>,
+    /// For an action: the state in which the run had come to rest, unless that has been told.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<Narration>"))]
+    pub(crate) rested: Vec<Statement>,
 }

@@ -12,7 +12,7 @@ use crate::frames::sentence::{Sentence, Statement};
 use crate::simulation::ids::Host;
 
 /// More calls than this without a pause are a workload, and not a user's single actions.
-const SINGLE_CALLS_MAX: u32 = 3;
+const SINGLE_CALLS_MAX: u32 = 8;
 
 /// What has been decided since the last action that starts something new.
 #[derive(Clone, Debug, Default)]

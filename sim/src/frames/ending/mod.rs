@@ -367,7 +367,7 @@ impl EndingFrame {
 
 /// Returns a statement that is about no single host.
 fn general(sentence: Sentence) -> Statement {
-    Statement { host: None, sentence, event: None, departure: None }
+    sentence.in_general()
 }
 
 /// Returns what is in the way of a host, without the states that each attempt passes through.

@@ -18,7 +18,9 @@ pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Cho
     let calls = scene.events.iter().any(|it| matches!(it.what, EventKind::ClientCalled { .. }));
     let client = scene.world.client(id);
     let lacks_session = match op {
-        ClientOp::Recipe(_) | ClientOp::Disconnect => client.is_none_or(|it| it.needs_session()),
+        ClientOp::Recipe(_) | ClientOp::Disconnect | ClientOp::MoveTo(_) => {
+            client.is_none_or(|it| it.needs_session())
+        }
         ClientOp::Close => client.is_none_or(|it| it.session().is_none()),
         _ => false,
     };
@@ -49,6 +51,15 @@ pub(super) fn acted(scene: &StepContext<'_>, id: ClientId, op: &ClientOp) -> Cho
             })
         }
         ClientOp::Disconnect => Restated(S::ClientDisconnecting),
+        &ClientOp::MoveTo(server) => {
+            let is_paused = scene.world.net().is_paused(Host::Server(server));
+            let accepts = scene.up(server).is_some_and(|up| up.serving || up.read_only);
+            Restated(if accepts && !is_paused {
+                S::ClientMoving { server }
+            } else {
+                S::ClientMovingInVain { server }
+            })
+        }
         ClientOp::Close => Restated(S::ClientClosing),
     }
 }

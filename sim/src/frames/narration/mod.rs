@@ -45,40 +45,51 @@ enum Choice {
     Omitted,
 }
 
-/// Returns a step's narration, and whether it consists only of a routine event.
-pub(super) fn narrate_step(scene: &StepContext<'_>) -> (Vec<Statement>, bool) {
-    let mut narration = Vec::new();
+/// A step's sentences.
+pub(super) struct Narration {
+    pub(super) statements: Vec<Statement>,
+    /// The index of each narrated event, with the sentence that states it.
+    pub(super) of_events: Vec<(usize, Statement)>,
+    /// True if `statements` has only a routine event.
+    pub(super) is_routine: bool,
+}
+
+pub(super) fn narrate_step(scene: &StepContext<'_>) -> Narration {
+    let mut statements = Vec::new();
+    let mut of_events = Vec::new();
     let mut routine = None;
     for (index, event) in scene.events.iter().enumerate() {
         let departure = scene.departure(event);
-        let summary = |sentence| Statement { host: event.host, sentence, event: None, departure };
+        let summary =
+            |sentence: Sentence| Statement { host: event.host, departure, ..sentence.in_general() };
         let restated = |sentence| Statement { event: Some(event.clone()), ..summary(sentence) };
+        let first = statements.len();
         match recorded::narrate(scene, event).unwrap_or_else(|| narrate_event(scene, index)) {
-            Summary(sentence) => narration.push(summary(sentence)),
+            Summary(sentence) => statements.push(summary(sentence)),
             Choice::Detailed(sentence, detail) => {
-                narration.push(summary(sentence));
-                narration.extend(detail.map(|detail| summary(*detail)));
+                statements.push(summary(sentence));
+                statements.extend(detail.map(|detail| summary(*detail)));
             }
-            Choice::About(host, sentence) => narration.push(sentence.at(host)),
-            Restated(sentence) => narration.push(restated(sentence)),
+            Choice::About(host, sentence) => statements.push(sentence.at(host)),
+            Restated(sentence) => statements.push(restated(sentence)),
             Routine(sentence) => routine = Some(restated(sentence)),
             Omitted => {}
         }
-        narration.append(&mut silent_sessions::narrate_restarted_timeouts(scene.world, event));
+        of_events.extend(statements.get(first).map(|it| (index, it.clone())));
+        statements.append(&mut silent_sessions::narrate_restarted_timeouts(scene.world, event));
     }
 
     // Of equally important sentences the last is the caption, which would be the resulting crash.
     if let Some(Sentence::PowerLost { .. } | Sentence::PowerLostSyncing { .. }) =
-        narration.first().map(|it| &it.sentence)
+        statements.first().map(|it| &it.sentence)
     {
-        let cause = narration.remove(0);
-        narration.push(cause);
+        let cause = statements.remove(0);
+        statements.push(cause);
     }
 
-    match routine {
-        Some(statement) if narration.is_empty() => (vec![statement], true),
-        _ => (narration, false),
-    }
+    let is_routine = routine.is_some() && statements.is_empty();
+    statements.extend(routine.filter(|_| is_routine));
+    Narration { statements, of_events, is_routine }
 }
 
 fn narrate_event(scene: &StepContext<'_>, index: usize) -> Choice {

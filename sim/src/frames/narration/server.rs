@@ -204,7 +204,10 @@ fn learner_rejected(learner: ServerId, why: LearnerRejection) -> S {
         LearnerRejection::Unknown => S::LearnerUnknown { learner },
         LearnerRejection::NewerConfig => S::LearnerNewerConfig { learner },
         LearnerRejection::ProtocolError => S::LearnerProtocolError { learner },
-        LearnerRejection::TooSlow => S::LearnerSlow { learner },
+        LearnerRejection::Silent => S::LearnerSilent { learner },
+        LearnerRejection::Unacknowledged => S::LearnerOwesAck { learner },
+        LearnerRejection::Unsynchronized => S::LearnerUnsynchronized { learner },
+        LearnerRejection::BehindLog => S::LearnerBehindLog { learner },
     }
 }
 

@@ -141,7 +141,7 @@ pub(super) fn committed(scene: &StepContext<'_>, sid: ServerId, zxid: Zxid) -> C
 
     match (scene.majority(sid, QuorumKind::Acks), by) {
         (Some(quorum), Some(by)) if !to.is_empty() && !follows_reconfig => {
-            let commit = Commit { zxid, by, disks: scene.durable_replica_count(zxid), to, quorum };
+            let commit = Commit { zxid, by, disks: scene.durable_replicas(zxid).count, to, quorum };
             Summary(if commit.disks < commit.quorum.have {
                 // A faulty disk or an injected bug acknowledged a write that is not durable.
                 S::CommittedUnwritten { commit }

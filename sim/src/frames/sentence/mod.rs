@@ -4,6 +4,7 @@ use serde::Serialize;
 use serde::ser::{SerializeMap, Serializer};
 use zablab_core::departure::Departure;
 use zablab_core::reason::Reason;
+use zablab_core::types::Zxid;
 
 use crate::simulation::ids::Host;
 use crate::simulation::trace::TraceEvent;
@@ -98,6 +99,22 @@ pub struct Statement {
     pub event: Option<TraceEvent>,
     /// The departure from ZooKeeper that took effect on the host in this step.
     pub(crate) departure: Option<Departure>,
+    /// The requests or transactions that its `{op}` and `{zxid}` stand for.
+    pub batch: Option<Box<Batch>>,
+}
+
+/// Consecutive requests or transactions that one sentence covers. The sentence names the last.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct Batch {
+    /// Their number.
+    pub count: u32,
+    /// The first zxid, if they have zxids.
+    pub first: Option<Zxid>,
+    /// The start of the data that each one writes. Empty if some have none, or they are many.
+    pub values: Vec<String>,
+    /// True if their operations or paths differ.
+    pub is_mixed: bool,
 }
 
 impl Statement {
@@ -190,12 +207,12 @@ pub(crate) enum Topic {
 impl Sentence {
     /// Returns a statement about a host.
     pub(crate) fn at(self, host: Host) -> Statement {
-        Statement { host: Some(host), sentence: self, event: None, departure: None }
+        Statement { host: Some(host), ..self.in_general() }
     }
 
     /// Returns a statement about no host in particular.
     pub(crate) fn in_general(self) -> Statement {
-        Statement { host: None, sentence: self, event: None, departure: None }
+        Statement { host: None, sentence: self, event: None, departure: None, batch: None }
     }
 
     /// Returns the code of the message that the sentence quotes.
@@ -239,7 +256,7 @@ impl Serialize for Statement {
 
 impl Serialize for StatementForm<'_> {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        let Statement { host, sentence, event, .. } = self.statement;
+        let Statement { host, sentence, event, batch, .. } = self.statement;
         let (subject, importance, cue) = sentence.class();
         let mut map = out.serialize_map(None)?;
         map.serialize_entry("key", sentence.key())?;
@@ -255,6 +272,9 @@ impl Serialize for StatementForm<'_> {
         }
         if let Some(departure) = self.statement.departure() {
             map.serialize_entry("departure", &departure)?;
+        }
+        if let Some(batch) = batch {
+            map.serialize_entry("batch", batch)?;
         }
         if let Some(event) = event {
             map.serialize_entry("trace", &trace_line(event, &[sentence.reason()]))?;

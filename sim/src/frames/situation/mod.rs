@@ -15,6 +15,7 @@ use super::ensemble::is_own_quorum;
 use super::overview::{EnsembleFrame, OutageFrame, ReasonFrame, SituationFrame, WaitFrame};
 use super::sentence::{Sentence, Statement};
 use super::step_context::StepContext;
+use super::verdicts;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
 pub(super) use clients::lacks_usable_server;
@@ -84,7 +85,14 @@ pub(super) fn situation(
     let outcome = outcome(&service, faults, waits.first(), best.0);
     let has_weights = !has_equal_votes(scene.world);
     let outage = latest_outage(scene.world, position);
-    SituationFrame { waits, has_weights, outage, ..SituationFrame::new(service, outcome) }
+    let open_writes = verdicts::open_writes(scene, ensemble);
+    SituationFrame {
+        waits,
+        open_writes,
+        has_weights,
+        outage,
+        ..SituationFrame::new(service, outcome)
+    }
 }
 
 /// Returns `None` also for an outage that ended before the first position.
@@ -112,16 +120,23 @@ pub(super) fn paxos_situation(world: &World) -> Option<SituationFrame> {
     }
     let is_chosen = world.checker().chosen().is_some();
     let sentence = if is_chosen { Sentence::SomethingChosen } else { Sentence::NothingChosen };
-    let service = Statement { host: None, sentence, event: None, departure: None };
+    let service = sentence.in_general();
     let outcome = vec![service.clone()];
     Some(SituationFrame::new(service, outcome))
 }
 
 impl SituationFrame {
+    /// Returns the last line of a transcript: who serves, who is left out, and the open writes.
+    pub(crate) fn at_rest(&self) -> Vec<Statement> {
+        let others = self.outcome.iter().filter(|it| **it != self.service);
+        [&self.service].into_iter().chain(others).chain(&self.open_writes).cloned().collect()
+    }
+
     fn new(service: Statement, outcome: Vec<Statement>) -> SituationFrame {
         SituationFrame {
             service,
             outcome,
+            open_writes: Vec::new(),
             waits: Vec::new(),
             ending: None,
             other_harms: Vec::new(),
@@ -198,7 +213,9 @@ fn outcome(
     }
     match &outcome[..] {
         [_, wait] if causes.iter().all(|it| is_evident(&wait.sentence, &it.sentence)) => {
-            causes.clear()
+            // While others serve, nothing else would mention the servers that are down.
+            let is_served = service.sentence != Sentence::Unavailable;
+            causes.retain(|it| is_served && matches!(it.sentence, Sentence::CauseDown { .. }));
         }
         [_, _] => _ = outcome.remove(0),
         // Only in Zablab does a slow disk outside the quorum delay its server's clients.
@@ -253,12 +270,7 @@ fn service(delays: &mut Obstacles<'_>) -> Statement {
         if let Some(leader) = ensemble.leader.filter(|sid| scene.world.leads_quorum(*sid)) {
             add_ack_delays(leader, delays);
         }
-        return Statement {
-            host: None,
-            sentence: Sentence::Unavailable,
-            event: None,
-            departure: None,
-        };
+        return Sentence::Unavailable.in_general();
     };
 
     let mut prompt = scene.world.supporters(leader);

@@ -23,12 +23,8 @@ pub(in crate::frames) fn explain_quorum_rule(
     reachable: &[ServerId],
 ) -> Vec<Statement> {
     let quorums = scene.world.checker().quorums();
-    let statement = |sentence| Statement {
-        host: from.map(Host::Server),
-        sentence,
-        event: None,
-        departure: None,
-    };
+    let statement =
+        |sentence: Sentence| Statement { host: from.map(Host::Server), ..sentence.in_general() };
     if has_equal_votes(scene.world) {
         let all = quorums.voter_weights().count() as u32;
         if all < 2 {

@@ -1,9 +1,9 @@
-//! The beats and the ending of a whole run, for `zablab-sim run --narrate`.
+//! The lines and the ending of a whole run, for `zablab-sim run --narrate`.
 //!
 //! The sentences come from the lab's frames, and the caller words them. This module is public only
 //! for that program, and may change in any release.
 
-mod beats;
+mod lines;
 mod names;
 
 use zablab_core::types::MonoTime;
@@ -19,15 +19,15 @@ use crate::runs::runner::play_unchecked;
 use crate::runs::saved_run::{build_recording, moves_to_cursor};
 use crate::script::syntax::ast::Script;
 use crate::why::observe;
-use beats::Beats;
-pub(crate) use beats::KeyMoment;
+pub use lines::Line;
+use lines::Lines;
 pub use names::Names;
 
 /// What the lab says about a run.
 #[derive(Debug)]
 pub struct Transcript {
-    /// The beats, in order.
-    pub moments: Vec<KeyMoment>,
+    /// The lines, in order.
+    pub lines: Vec<Line>,
     /// The time after the last step.
     pub end: MonoTime,
     /// The state at that time.
@@ -43,8 +43,8 @@ pub struct Transcript {
 /// The state in which a run ends.
 #[derive(Debug)]
 pub enum Outcome {
-    /// The run has gone wrong.
-    Ending(Box<EndingFrame>),
+    /// The run has gone wrong. What that leaves unsaid about the situation follows.
+    Ending(Box<EndingFrame>, Vec<Statement>),
     /// The situation of a ZooKeeper ensemble.
     Situation(Vec<Statement>),
     /// The value that Paxos has chosen, if any.
@@ -73,22 +73,27 @@ impl Transcript {
         let world = run.timeline.world();
         let is_paxos = world.config().acceptors().next().is_some();
         let mut names = Names::new(run.client_names(), is_paxos);
-        let mut beats = Beats::default();
+        let mut lines = Lines::default();
         for_each_frame(&run, |frame| {
             names.observe(frame);
-            beats.observe(frame);
+            lines.observe(frame);
         });
 
         let (_, frames) = observe(world, true);
         let other_harms = frames.other_harms().to_vec();
         let client_fates = frames.client_fates().to_vec();
         let outcome = match frames.ending() {
-            Some(ending) => Outcome::Ending(Box::new(ending.clone())),
+            Some(ending) => {
+                let is_over = !is_paxos && !ending.breaks_guarantee && !ending.is_lasting_outage;
+                let open_writes = || frames.open_writes().to_vec();
+                let situation = if is_over { lines.at_rest().to_vec() } else { open_writes() };
+                Outcome::Ending(Box::new(ending.clone()), situation)
+            }
             None if is_paxos => Outcome::Chosen(world.checker().chosen().map(ToString::to_string)),
-            None => Outcome::Situation(beats.situation().to_vec()),
+            None => Outcome::Situation(lines.at_rest().to_vec()),
         };
         Ok(Transcript {
-            moments: beats.finish(),
+            lines: lines.finish(),
             end: world.now(),
             outcome,
             other_harms,

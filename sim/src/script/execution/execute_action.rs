@@ -369,6 +369,9 @@ impl Executor<'_> {
                 self.target.apply(&Step::Act { client, op });
             }
             action => {
+                if let ClientAction::MoveTo(sid) = action {
+                    self.check_servers(&[*sid])?;
+                }
                 let Some((op, times)) = client_requests::action_to_op(action) else {
                     return Ok(());
                 };

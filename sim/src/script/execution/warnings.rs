@@ -61,8 +61,8 @@ pub(crate) enum NoEffect {
     #[error("no effect: the server is not a serving leader")]
     NotLeading,
     #[error(
-        "the live session keeps its original servers and options; close it first, or list several \
-         servers in its first `connect` and move it with `reset CLIENT SERVER`"
+        "the live session keeps its original servers and options; close it first, or use \
+         `move-to SERVER`"
     )]
     LiveSession,
     #[error("no effect: this is already the case")]

@@ -6,14 +6,15 @@ use zablab_core::txn::Acl;
 
 use super::error::{Expected, KeywordList, SyntaxError};
 use super::lexer::{Token, Tokens};
-use super::parse_args::{optional_string, repeat_count, server_set};
+use super::parse_args::{optional_string, repeat_count, server_set, sid};
 use crate::script::VALUE_LEN_MAX;
 use crate::script::syntax::ast::{ClientAction, Data, MultiPart, Read, Write};
 use crate::script::syntax::reconfig;
 
 /// The operations that the editor completes and suggests, besides those of recipes.
-const OPERATIONS: &str = "connect disconnect crash pause resume close create set delete multi get \
-    exists children sync auth get-acl set-acl add-watch remove-watches reconfig cli on-reconnect";
+const OPERATIONS: &str = "connect disconnect move-to crash pause resume close create set delete \
+    multi get exists children sync auth get-acl set-acl add-watch remove-watches reconfig cli \
+    on-reconnect";
 
 pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxError> {
     let word = tokens.word("a client operation")?;
@@ -26,6 +27,7 @@ pub(crate) fn client_action(tokens: &mut Tokens) -> Result<ClientAction, SyntaxE
             Ok(ClientAction::Connect { to, timeout_us, read_only })
         }
         "disconnect" => Ok(ClientAction::Disconnect),
+        "move-to" => Ok(ClientAction::MoveTo(sid(tokens)?)),
         "crash" => Ok(ClientAction::Crash),
         "pause" => Ok(ClientAction::Pause),
         "resume" => Ok(ClientAction::Resume),

@@ -5,6 +5,7 @@ use std::fmt::{self, Display, Formatter};
 use zablab_core::client::{ReconnectTrait, acl_text};
 use zablab_core::recipes::{RecipeCommand, WaitPolicy};
 use zablab_core::txn::Acl;
+use zablab_core::types::ServerId;
 
 use super::args::{Duration, Quoted, ServerSelector};
 use super::reconfig::Reconfig;
@@ -23,6 +24,8 @@ pub enum ClientAction {
     },
     /// Closes the connection but keeps the session.
     Disconnect,
+    /// Resumes the session at a server.
+    MoveTo(ServerId),
     /// Terminates the client without closing its session.
     Crash,
     /// Pauses the client.
@@ -159,6 +162,7 @@ impl ClientAction {
         match self {
             ClientAction::Connect { .. } => "connect",
             ClientAction::Disconnect => "disconnect",
+            ClientAction::MoveTo(_) => "move-to",
             ClientAction::Crash => "crash",
             ClientAction::Pause => "pause",
             ClientAction::Resume => "resume",
@@ -211,6 +215,7 @@ impl Display for ClientAction {
                 f.write_str(if *read_only { " read-only" } else { "" })
             }
             ClientAction::Disconnect => write!(f, "disconnect"),
+            ClientAction::MoveTo(sid) => write!(f, "move-to {sid}"),
             ClientAction::Crash => write!(f, "crash"),
             ClientAction::Pause => write!(f, "pause"),
             ClientAction::Resume => write!(f, "resume"),

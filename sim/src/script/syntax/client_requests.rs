@@ -27,6 +27,7 @@ pub(crate) fn action_to_op(action: &ClientAction) -> Option<(ClientOp, u32)> {
             return None;
         }
         ClientAction::Disconnect => (ClientOp::Disconnect, 1),
+        ClientAction::MoveTo(sid) => (ClientOp::MoveTo(*sid), 1),
         ClientAction::Close => (ClientOp::Close, 1),
         ClientAction::OnReconnect(added) => (ClientOp::OnReconnect(*added), 1),
         ClientAction::Cli(line) => (ClientOp::Cli(line.clone()), 1),
@@ -136,6 +137,7 @@ pub(super) fn op_to_action(op: &ClientOp) -> Option<ClientAction> {
             ClientAction::Connect { to, timeout_us, read_only: *read_only }
         }
         ClientOp::Disconnect => ClientAction::Disconnect,
+        ClientOp::MoveTo(sid) => ClientAction::MoveTo(*sid),
         ClientOp::Close => ClientAction::Close,
         ClientOp::OnReconnect(added) => ClientAction::OnReconnect(*added),
         ClientOp::Cli(line) => ClientAction::Cli(line.clone()),

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use zablab_core::client::{CallId, Effect, Input, ReconnectTrait, SessionState};
 use zablab_core::process::{Output, PortKind, Process};
 use zablab_core::recipes::{Action, Recipes};
-use zablab_core::types::{Now, ServerId, WallMs};
+use zablab_core::types::{ConnId, Now, ServerId, WallMs};
 use zablab_core::wire::client::{Request, Response};
 
 use super::World;
@@ -48,6 +48,10 @@ impl World {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 self.disconnect_client(id);
             }
+            ClientOp::MoveTo(sid) => {
+                self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
+                self.move_client(id, *sid);
+            }
             ClientOp::Close => {
                 self.record(Some(host), EventKind::ClientActed { op: Arc::clone(op) });
                 self.client_input(id, Input::Close);
@@ -80,7 +84,7 @@ impl World {
     pub(super) fn kill_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.kill();
-        self.history.writes.forget(id, |_| true);
+        self.history.writes.on_killed(id, &self.committed);
         self.history.failed_writes.on_killed(id);
         self.net.crash(self.now, Host::Client(id));
         self.net.set_paused(Host::Client(id), false);
@@ -117,7 +121,22 @@ impl World {
     fn disconnect_client(&mut self, id: ClientId) {
         let Some(client) = self.clients.get_mut(&id) else { return };
         client.away = true;
-        let conns = self.net.conns_of(Host::Client(id));
+        self.close_connections(id, None);
+    }
+
+    fn move_client(&mut self, id: ClientId, sid: ServerId) {
+        let Some(client) = self.clients.get_mut(&id).filter(|it| !it.needs_session()) else {
+            return;
+        };
+        client.away = false;
+        client.chosen_server = Some(sid);
+        let deferred = client.deferred_conn.take();
+        self.close_connections(id, deferred);
+    }
+
+    fn close_connections(&mut self, id: ClientId, deferred: Option<ConnId>) {
+        let mut conns = self.net.conns_of(Host::Client(id));
+        conns.extend(deferred);
         self.net.crash(self.now, Host::Client(id));
         for conn in conns {
             self.client_input(id, Input::ConnDown { conn });
@@ -208,7 +227,7 @@ impl World {
     fn run_client_effect(&mut self, id: ClientId, effect: Effect) {
         let host = Host::Client(id);
         let Some(client) = self.clients.get_mut(&id) else { return };
-        let is_real = client.real.is_some();
+        let (is_real, chosen) = (client.real.is_some(), client.chosen_server);
 
         match effect {
             // Only the recording says what a real client does on the network.
@@ -217,12 +236,14 @@ impl World {
             Effect::Connect { conn, server } => match client.resolve_server(server) {
                 _ if client.away => client.deferred_conn = Some(conn),
                 Some(sid) => {
+                    self.history.on_connecting(id, sid, chosen == Some(sid), self.now);
                     self.net.open(self.now, host, conn, Host::Server(sid), PortKind::Client);
                 }
                 None => {}
             },
             Effect::Disconnect { conn } => {
                 client.deferred_conn.take_if(|wanted| *wanted == conn);
+                self.history.on_giving_up(id, self.now);
                 self.net.close(self.now, host, conn);
             }
             Effect::Send { conn, frame } => _ = self.send(host, conn, vec![frame]),

@@ -7,10 +7,13 @@ use zablab_core::types::{ServerId, Zxid};
 use zablab_core::wire::client::OpCode;
 
 use super::World;
-use super::history::WriteProgress;
+use super::history::{PendingWrite, WriteProgress};
 use crate::simulation::client::Outcome;
 use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::link::{EndState, Link};
+use crate::simulation::node::Node;
 use crate::simulation::trace::EventKind;
+use zablab_core::process::PortKind;
 
 impl World {
     pub(super) fn track_client(&mut self, id: ClientId, event: &EventKind) {
@@ -89,6 +92,12 @@ impl World {
 
     /// Records the outcomes of interrupted writes that the current step has revealed.
     pub(super) fn track_settled_writes(&mut self) {
+        let writes = self.history.writes.all().iter();
+        let lost: Vec<CallId> = writes.filter(|it| self.is_lost(it)).map(|it| it.call).collect();
+        for call in lost {
+            self.history.writes.on_lost(call);
+        }
+
         let mut outcomes = Vec::new();
         for write in self.history.writes.iter().filter(|write| write.is_settled) {
             let is_applied = match (write.progress, self.committed.established) {
@@ -103,6 +112,22 @@ impl World {
         for (call, is_applied) in outcomes {
             self.history.failed_writes.on_settled(call, is_applied, self.now);
         }
+    }
+
+    /// Returns true if nothing can take an abandoned write to a leader that would propose it.
+    fn is_lost(&self, write: &PendingWrite) -> bool {
+        let Some((sid, step)) = write.abandoned_at() else {
+            return write.is_undeliverable(&self.net);
+        };
+        let host = Host::Server(sid);
+        // A forwarded request can still arrive on a connection that only its sender has closed.
+        let may_deliver = |link: &Link| {
+            (link.port, link.opener.host) == (PortKind::Quorum, host)
+                && (link.opener.state, link.acceptor.state) == (EndState::Closed, EndState::Open)
+        };
+        self.history.of(host).interrupted.is_some_and(|it| it >= step)
+            && !self.net.links().any(|(_, link)| may_deliver(link))
+            && !self.nodes.values().filter_map(Node::process).any(|it| it.holds_requests())
     }
 
     /// Returns true if an established leader has a transaction of an earlier epoch.

@@ -16,7 +16,6 @@ use crate::simulation::client::Client;
 use crate::simulation::fault::Fault;
 use crate::simulation::ids::{ClientId, Host, PeerPort, Side};
 use crate::simulation::node::Node;
-use crate::simulation::op::ClientOp;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
 impl World {
@@ -132,7 +131,7 @@ impl World {
             EventKind::ClientConnected { session, .. } => self.track_connected(id, *session),
             EventKind::ClientDisconnected => self.track_disconnected(id),
             EventKind::ClientExpired => self.track_told_expired(id),
-            EventKind::ClientActed { op } if **op == ClientOp::Disconnect => {
+            EventKind::ClientActed { op } if op.ends_connection() => {
                 if let Some(contact) = self.history.sessions.contacts.get_mut(&id) {
                     contact.is_comparable = false;
                 }
@@ -219,7 +218,7 @@ impl World {
         }
         contact.disconnected_at = Some(self.now);
         // A deliberate disconnect begins no interruption, but outdates an earlier one.
-        let is_deliberate = self.client(id).is_some_and(|client| client.away);
+        let is_deliberate = self.client(id).is_some_and(|it| it.away || it.chosen_server.is_some());
         if !is_deliberate || self.history.sessions.interruptions.contains_key(&id) {
             self.interrupt_session(id);
         }

@@ -50,7 +50,7 @@ impl PlannedFault {
         let end = self.repair(plan).map_or(plan.operations.len(), |repair| repair.start);
         (self.operations.end..end).find(|index| match plan.operations[*index].steps.first() {
             Some(Step::Act { op, .. }) => {
-                !matches!(**op, ClientOp::Connect { .. } | ClientOp::Disconnect)
+                !matches!(**op, ClientOp::Connect { .. }) && !op.ends_connection()
             }
             step => matches!(step, Some(Step::Ask { .. } | Step::AskPhase { .. })),
         })

@@ -7,7 +7,6 @@
 
 use super::trial::{QUIET_US, has_disk_work};
 use crate::script::{ActionTarget, Failure};
-use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::{Progress, Rerun};
@@ -197,7 +196,7 @@ impl WindowSearch {
 
 fn is_request(operation: &Operation) -> bool {
     match operation.steps.first() {
-        Some(Step::Act { op, .. }) => **op != ClientOp::Disconnect,
+        Some(Step::Act { op, .. }) => !op.ends_connection(),
         Some(Step::Ask { .. } | Step::AskPhase { .. }) => true,
         _ => false,
     }

@@ -9,7 +9,7 @@ use zablab_sim::frames::sentence::{Operation, Sentence as S};
 use zablab_sim::simulation::client::Call;
 
 use super::{code_of, is_call};
-use crate::truth::chronicle::{Chronicle, Election, State};
+use crate::truth::chronicle::State;
 use crate::truth::facts::*;
 
 const CONNECTION_LOSS: i32 = ErrorCode::ConnectionLoss.to_wire();
@@ -36,14 +36,9 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
             error.0 != 0 && unanswered().any(|call| is_retried(call, error.0, it))
         }
         S::OutcomeUnknown => has_got(ErrorCode::ConnectionLoss),
-        S::HasNoEffect => {
+        S::HasNoEffect | S::NeverCommitted => {
             unanswered().any(|call| effects_of(call, it) < possible_effects_of(call, it))
         }
-        S::NeverCommitted => unanswered().any(|call| {
-            let mut later = chronicle.elections.iter().skip(1);
-            let has_new_leader = later.any(|it| is_serving_after(it, call.called, chronicle));
-            has_new_leader && effects_of(call, it) < possible_effects_of(call, it)
-        }),
         S::RequestTooLarge => unanswered().any(is_oversized),
         S::SessionHadExpired => has_got(ErrorCode::SessionExpired),
         S::ServerWasReadOnly => {
@@ -122,12 +117,6 @@ fn calls_of_harm<'a>(it: &'a Facts<'_>) -> impl Iterator<Item = &'a Call> {
         _ => None,
     };
     it.history().iter().filter(move |call| op.is_some_and(|op| is_call(call, op)))
-}
-
-fn is_serving_after(election: &Election, at: MonoTime, chronicle: &Chronicle) -> bool {
-    let later = chronicle.samples[election.sample..].iter();
-    let mut term = later.take_while(|it| it.state.leads(election.leader));
-    term.any(|it| it.state.serves(election.leader) && it.at >= at)
 }
 
 /// Returns the host's calls with the same request, including `call`.

@@ -1,10 +1,14 @@
 // Plays a part of a run, by its own timing or in the simulator's beats, and keeps it for review.
 // While attached, it drives the lab's playback.
 import type { LabWith } from "../../engine/model/api";
+import { playExcerpt } from "../../engine/model/playback/beats/beat-plans";
 import type { Excerpt } from "../../engine/model/playback/beats/excerpt";
+import type { Playback } from "../../engine/model/playback/playback.svelte";
+import type { Plan } from "../../engine/model/playback/segment-player";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
 import type { Cursor } from "../../engine/model/record/cursor";
-import { instantAt, timeAt, type Timing } from "./timing";
+import type { Place, TimeMap } from "../../engine/model/record/time-map";
+import { durationOf, instantAt, timeAt, type Timing } from "./timing";
 
 export const isTimed = <Clip extends Timing | Excerpt>(clip: Clip): clip is Extract<Clip, Timing> =>
   "segments" in clip;
@@ -21,6 +25,8 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
   #now = $state(0);
   /** The cursor as the player left it. */
   #cursor = $state.raw<Cursor | null>(null);
+  /** Restores the place and the clip that an aside has replaced. */
+  #return: (() => void) | null = null;
 
   /** `onplay` is called if the user presses Play while there is nothing to play. */
   constructor(lab: LabWith<"player" | "select">, onplay: () => void) {
@@ -67,7 +73,7 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
 
   /** Takes over the lab's playback. */
   attach(): void {
-    this.lab.player.setDriver((ms) => this.#advance(ms));
+    this.lab.player.setDriver((playback) => this.#plan(playback));
   }
 
   detach(): void {
@@ -101,6 +107,23 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
     this.seek(this.clip.from);
     this.#show(0);
     this.lab.player.play();
+  }
+
+  /** Reviews an earlier part of the run, and then returns to the cursor. */
+  playAside(aside: Clip): void {
+    const { clip, lab } = this;
+    const { position } = lab;
+    const restore =
+      this.#return ??
+      (() => {
+        this.keep(clip);
+        lab.player.seekPosition(position);
+      });
+    this.keep(aside);
+    this.#isReviewing = true;
+    this.#return = restore;
+    this.#show(0);
+    lab.player.play();
   }
 
   /** Pauses at a time of a timed clip. */
@@ -139,47 +162,54 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
 
   #end(hasArrived: boolean): void {
     const resolve = this.#resolve;
+    if (hasArrived && this.clip) this.#return?.();
+    this.#return = null;
     this.#resolve = null;
     this.#isReviewing = false;
     this.#skipsFrom_us = null;
     this.lab.player.pause();
+    this.lab.player.replan();
     resolve?.(hasArrived);
   }
 
-  /** Moves the cursor on by one frame of `ms`. */
-  #advance(ms: number): void {
-    const { lab, clip } = this;
+  /** Playback continues from wherever the user has moved the cursor. */
+  *#plan(playback: Playback): Plan {
+    const { lab } = this;
+    const clip: Timing | Excerpt | null = this.clip;
     if (!this.busy && !this.#isReviewing) {
       lab.player.pause();
       return this.#onplay();
     }
     if (!clip || !lab.recording) return this.cancel();
+    if (isTimed(clip)) return yield* this.#playTimed(playback, clip, lab.recording.timeMap);
+    if (lab.position > clip.to) return this.finish();
 
-    const timing: Timing | Excerpt = clip;
-    if (!isTimed(timing)) return this.#advanceExcerpt(timing, ms);
-
-    // Playback continues from wherever the user has moved the cursor.
-    const now = this.isDisplaced ? timeAt(timing, lab.recording.timeMap, lab.cursor) : this.#now;
-    if (!this.#show(now + ms)) this.finish();
+    let before_us = lab.picture?.at_us ?? 0;
+    yield* playExcerpt(playback, clip, () => {
+      const { interlude, sentences = [] } = playback.caption ?? {};
+      const isWaiting = interlude?.is === "wait" && sentences.length === 0;
+      this.#skipsFrom_us = isWaiting ? (this.#skipsFrom_us ?? before_us) : null;
+      this.#cursor = lab.cursor;
+      before_us = lab.picture?.at_us ?? 0;
+    });
+    // Unlike `finish`, this leaves the messages where they are.
+    this.#end(true);
   }
 
-  #advanceExcerpt(excerpt: Excerpt, ms: number): void {
-    const { lab } = this;
-    if (lab.position > excerpt.to) return this.finish();
-    const before_us = lab.picture?.at_us ?? 0;
-    // Unlike `finish`, this leaves the messages where they are.
-    if (!lab.player.advanceExcerpt(excerpt, ms)) return this.#end(true);
-
-    const { interlude, sentences = [] } = lab.stepPicture?.beat ?? {};
-    const isWaiting = interlude?.is === "wait" && sentences.length === 0;
-    this.#skipsFrom_us = isWaiting ? (this.#skipsFrom_us ?? before_us) : null;
-    this.#cursor = lab.cursor;
+  *#playTimed(playback: Playback, timing: Timing, timeMap: TimeMap): Plan {
+    const from = this.isDisplaced ? timeAt(timing, timeMap, this.lab.cursor) : this.#now;
+    const ms = durationOf(timing.segments) - from;
+    playback.caption = null;
+    playback.motion = null;
+    yield { ms, show: (share) => this.#show(from + share * ms, (place) => playback.show(place)) };
+    this.finish();
   }
 
   /** Places the cursor at a time of the clip, or at an excerpt's start. False after the end. */
-  #show(ms: number): boolean {
+  #show(ms: number, move?: (place: Place) => void): boolean {
     const { lab } = this;
     const clip: Timing | Excerpt | null = this.clip;
+    if (!move) lab.player.replan();
     if (clip && !isTimed(clip)) {
       if (lab.position !== clip.from) lab.player.seekPosition(clip.from);
       this.#cursor = lab.cursor;
@@ -190,7 +220,8 @@ export class ClipPlayback<Clip extends Timing | Excerpt> {
     if (!instant) return false;
 
     const { position, fraction, skipsFrom_us } = instant;
-    if (position !== lab.cursor.position || fraction !== lab.cursor.fraction)
+    if (move) move({ position, fraction });
+    else if (position !== lab.cursor.position || fraction !== lab.cursor.fraction)
       lab.player.seekPosition(position, fraction);
     this.#now = ms;
     this.#skipsFrom_us = skipsFrom_us;

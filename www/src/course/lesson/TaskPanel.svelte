@@ -6,6 +6,7 @@
   import { currentLanguage, t } from "../../i18n/t.svelte";
   import type { LabWith } from "../../engine/model/api";
   import { actionLabel, capitalize } from "../../lab/timeline/action-label";
+  import Transcript from "../../lab/transcript/Transcript.svelte";
   import Icon from "../../ui/Icon.svelte";
   import type { TaskAttempt } from "./task-attempt.svelte";
   import Paragraphs from "./Paragraphs.svelte";
@@ -155,6 +156,16 @@
       <p {@attach reveal}><RichText text={hint} /></p>
     {/each}
   </div>
+  {#if attempt.hasBegun && !brief}
+    <div class="lines flex-column">
+      <Transcript
+        {lab}
+        after={attempt.task.position}
+        told={(line) => attempt.told(line)}
+        onreplay={(line) => void attempt.replayLine(line)}
+      />
+    </div>
+  {/if}
 </div>
 
 <style>
@@ -164,6 +175,11 @@
   .feedback {
     display: grid;
     gap: 0.625rem;
+  }
+
+  .lines {
+    max-height: 14rem;
+    font-size: var(--t-14);
   }
 
   .task {

@@ -1,15 +1,18 @@
 // Plays a part of a lesson's run: a prepared one by its cues, and a task's turn in beats.
+import { excerptOf } from "../../engine/model/playback/beats/excerpt";
+import { FLOW } from "../../engine/model/playback/beats/pace";
 import { isAction } from "../../engine/model/record/beats";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { Line } from "../../engine/model/record/lines";
 import type { Host } from "../../engine/types";
-import { captionOf } from "../../i18n/caption";
-import type { Part } from "../../i18n/parts";
+import { captionOf, foldedSentences } from "../../i18n/caption";
+import { joinSentenceParts, type Part } from "../../i18n/parts";
 import { beatParts } from "../clips/beat-parts";
 import { ClipPlayback, isTimed } from "../clips/clip-playback.svelte";
 import { actorsOf, cueParts } from "./caption-cues";
 import { withoutUnseenServer } from "./introduced-wording";
 import type { Pace } from "./layout";
-import { type BeatClip, planBeatClip } from "./lesson-beats";
+import { type BeatClip, planBeatClip, toldOfLine } from "./lesson-beats";
 import { type Clip, planClip } from "./playback-pace";
 
 export type LessonClip = Clip | BeatClip;
@@ -28,11 +31,32 @@ export class ClipPlayer extends ClipPlayback<LessonClip> {
     return this.clip && record ? captionsOf(record, this.clip) : [];
   });
 
+  /** In a turn that flows, the last line that the learner is told, except during a wait. */
+  readonly #flowingLine: ClipCaption | null = $derived.by(() => {
+    const { clip, lab } = this;
+    const { stepPicture: picture, position, recording } = lab;
+    if (!clip || isTimed(clip) || !clip.beatPace?.flows) return null;
+    if (!picture || !recording || picture.beat?.interlude) return null;
+
+    const lines = clip.beats.flatMap((beat) => (beat.position <= position && beat.line) || []);
+    const line = recording.record.lines.at(lines.at(-1)?.since ?? -1, position);
+    if (!line) return null;
+    const items = toldOfLine(line, clip.pace);
+    const parts = joinSentenceParts(foldedSentences(picture, items).map((one) => one.parts));
+    const worded = withoutUnseenServer(parts, clip.pace, picture.servers.length);
+    const isAction = line.kind === "action";
+    const actors = isAction ? [] : items.flatMap(({ host }) => host ?? []);
+    return parts.length > 0 ? { position, isAction, actors, parts: () => worded } : null;
+  });
+
   /** The caption of the beat that is playing, or else the last one up to the cursor. */
   readonly caption: ClipCaption | null = $derived.by(() => {
     const { stepPicture: picture, position } = this.lab;
     const last = this.captions.findLast((one) => one.position <= position) ?? null;
     if (!picture?.beat || !this.clip) return last;
+
+    const line = this.#flowingLine;
+    if (line) return line;
 
     const { parts, hosts } = captionOf(picture);
     const worded = withoutUnseenServer(parts, this.clip.pace, picture.servers.length);
@@ -55,7 +79,20 @@ export class ClipPlayer extends ClipPlayback<LessonClip> {
   playBeats(to: number, pace: Pace, isOpened = false): Promise<boolean> {
     // A figure has its own labels, and no captions.
     if (pace.view === "none") return this.play(to, pace);
-    return this.#playTo(to, (record, from) => planBeatClip(record, from, to, pace, isOpened));
+    return this.#playTo(to, (record, from) => ({
+      ...planBeatClip(record, from, to, pace, isOpened),
+      // Paxos has no phases that a line could sum up.
+      ...(!this.lab.stepPicture?.servers[0]?.paxos && { beatPace: FLOW }),
+    }));
+  }
+
+  /** Plays a line's phase beat by beat, and returns. */
+  replayLine(line: Line, pace: Pace): void {
+    const record = this.lab.recording?.record;
+    if (!record || this.busy) return;
+    const { from, to } = excerptOf(record, line);
+    const end = Math.min(to, this.lab.seenPosition);
+    this.playAside(planBeatClip(record, from, end, pace, line.kind === "action"));
   }
 
   #playTo(to: number, plan: (record: BranchRecord, from: number) => LessonClip): Promise<boolean> {

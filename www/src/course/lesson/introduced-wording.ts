@@ -37,7 +37,7 @@ export function plainItem(item: Narration, parts: ReadonlySet<Part>): Worded {
   if (round && !parts.has("rounds")) return { ...item, wording: `lesson.plain.${round}` };
 
   if (!parts.has("logs")) {
-    if (item.key.startsWith("phase.win.")) return { ...item, wording: "lesson.plain.win" };
+    if (item.key === "phase.win") return { ...item, wording: "lesson.plain.win" };
     if (item.key === "started") return { ...item, wording: "lesson.plain.started" };
   }
   return { ...item, key: plainKey(item.key, parts) };

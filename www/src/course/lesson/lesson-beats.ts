@@ -1,8 +1,16 @@
 // Chooses the beats of a task's turn: those that the learner can follow with what the lesson shows.
-import { type BeatKind, Importance, type Narration, type Topic } from "../../engine/types";
+import {
+  type BeatKind,
+  Importance,
+  type LineKind,
+  type Narration,
+  type Topic,
+} from "../../engine/types";
 import { decisionsIn, type Excerpt } from "../../engine/model/playback/beats/excerpt";
 import { type Beat, isAction } from "../../engine/model/record/beats";
 import type { BranchRecord } from "../../engine/model/record/branch-record";
+import type { Line } from "../../engine/model/record/lines";
+import type { Worded } from "../../i18n/narrate";
 import { plainItem, showsTopic } from "./introduced-wording";
 import type { Pace, Speed } from "./layout";
 import { drawsMessage, isClient } from "./playback-pace";
@@ -14,6 +22,7 @@ const TOPICS: Record<BeatKind, Topic> = {
   fault: "Any",
   call: "Any",
   role: "Roles",
+  dismissal: "Timers",
   election: "Roles",
   join: "Roles",
   established: "Roles",
@@ -27,7 +36,12 @@ const TOPICS: Record<BeatKind, Topic> = {
   epochAccepted: "Discovery",
   vote: "Votes",
   voteQuorum: "Election",
+  connection: "Clients",
+  reply: "Clients",
   result: "Clients",
+  verdict: "Clients",
+  forward: "Broadcast",
+  read: "Roles",
   apply: "Broadcast",
   log: "Broadcast",
   ballot: "Any",
@@ -43,6 +57,33 @@ const OMITTED: Record<Speed, readonly BeatKind[]> = {
   fast: ["voteQuorum", "log", "newEpoch"],
 };
 
+/** The beat whose topic a line has. */
+const DECIDING: Record<LineKind, BeatKind> = {
+  action: "call",
+  detection: "role",
+  election: "election",
+  discovery: "newEpoch",
+  synchronization: "history",
+  proposal: "proposal",
+  commit: "commit",
+  verdict: "verdict",
+  connection: "connection",
+  result: "result",
+  other: "other",
+  repetition: "other",
+};
+
+function toldItems(items: readonly Narration[], kind: BeatKind, pace: Pace): Worded[] {
+  const isAction = kind === "call" || kind === "fault";
+  return items
+    .filter((item, index) => (isAction && index === 0) || isTold(item, kind, pace))
+    .map((item) => plainItem(item, pace.parts));
+}
+
+/** Returns what the learner is told of a line. */
+export const toldOfLine = ({ sentences, kind }: Line, pace: Pace): Worded[] =>
+  toldItems(sentences, DECIDING[kind], pace);
+
 /** `isOpened` begins with the user's own action at `from`. */
 export function planBeatClip(
   record: BranchRecord,
@@ -52,9 +93,7 @@ export function planBeatClip(
   isOpened = false,
 ): BeatClip {
   const beats = decisionsIn(record, from, to, isOpened).flatMap((beat) => {
-    const sentences = beat.sentences
-      .filter((item, index) => (isAction(beat) && index === 0) || isTold(item, beat, pace))
-      .map((item) => plainItem(item, pace.parts));
+    const sentences = toldItems(beat.sentences, beat.kind, pace);
     // Each action is a move of the task, even if it resembles an earlier one.
     const isRepeated = beat.isRepeated && !isAction(beat);
     return sentences.length > 0 ? { ...beat, sentences, isRepeated } : [];
@@ -95,7 +134,7 @@ function openCount(record: BranchRecord, after: number, to: number, pace: Pace):
   return null;
 }
 
-function isTold(item: Narration, { kind }: Beat, { parts, speed }: Pace): boolean {
+function isTold(item: Narration, kind: BeatKind, { parts, speed }: Pace): boolean {
   const { cue, host, args, importance } = item;
   if (OMITTED[speed].includes(kind)) return false;
   if (cue.is === "Decisive") return showsTopic(cue.topic, parts);
@@ -103,7 +142,9 @@ function isTold(item: Narration, { kind }: Beat, { parts, speed }: Pace): boolea
 
   if (speed !== "full" && importance <= Importance.Minor) return false;
   const topic = host !== undefined && isClient(host) ? "Clients" : TOPICS[kind];
-  // An election's result has a plain wording, and the remarks on its zxids have none.
-  const isAboutZxid = kind !== "election" && Object.values(args).some((arg) => "zxid" in arg);
-  return showsTopic(topic, parts) && (!isAboutZxid || showsTopic("Writes", parts));
+  const isAboutZxid =
+    item.key.startsWith("phase.loses.") || Object.values(args).some((arg) => "zxid" in arg);
+  // A verdict names a zxid only as its evidence.
+  const needsLogs = isAboutZxid && topic !== "Clients";
+  return showsTopic(topic, parts) && (!needsLogs || showsTopic("Writes", parts));
 }

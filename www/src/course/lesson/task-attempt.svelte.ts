@@ -4,7 +4,9 @@ import type { ActionId } from "../../lab/actions/available-actions";
 import type { HistoryEntry, LabWith, ViewState } from "../../engine/model/api";
 import { digest } from "../../engine/model/storage/student-work";
 import { asVersion1 } from "../../engine/model/storage/version-1-script";
-import type { ActionDetails } from "../../engine/types";
+import type { Line } from "../../engine/model/record/lines";
+import type { ActionDetails, Narration } from "../../engine/types";
+import { toldOfLine } from "./lesson-beats";
 import type { Pace } from "./layout";
 import type { ClipPlayer } from "./clip-player.svelte";
 import type { Condition, Task } from "./steps";
@@ -104,6 +106,16 @@ export class TaskAttempt {
   get actions(): readonly ActionId[] {
     const { actions, offers } = this.section;
     return actions ?? (offers.size > 0 ? [] : DEFAULT_ACTIONS);
+  }
+
+  /** Returns what the transcript says of a line, with the terms that the lesson has introduced. */
+  told(line: Line): readonly Narration[] {
+    return this.#pace.view === "none" ? [] : toldOfLine(line, this.#pace);
+  }
+
+  async replayLine(line: Line): Promise<void> {
+    if (this.#isBusy) await this.skipTurn();
+    this.#player.replayLine(line, this.#pace);
   }
 
   /** Changes at the start and at the end of each turn. */

@@ -233,7 +233,7 @@ export class LabView {
 
   /** True while playback moves on, and does not wait for a caption to be read. */
   get passing(): boolean {
-    return this.#playback.passing;
+    return this.#playback.playing && this.#playback.isPassing;
   }
 
   /** True if playback stopped by itself. It resumes at the next action. */
@@ -255,6 +255,26 @@ export class LabView {
 
   waitsFor(reason: Wait): boolean {
     return this.#playback.waits.includes(reason);
+  }
+
+  get hasTranscript(): boolean {
+    return this.#playback.options.hasTranscript;
+  }
+
+  /** True if playback waits for each caption, although the run has a transcript. */
+  get waitsForReader(): boolean {
+    return this.#playback.options.waitsForReader;
+  }
+
+  /** The line that is being replayed, and the position to which playback then returns. */
+  get replayed(): { since: number; home: number } | null {
+    const { home } = this.#playback;
+    return home ? { since: home.line, home: home.cursor.position } : null;
+  }
+
+  /** The last position of the current branch that the user has seen. */
+  get seenPosition(): number {
+    return this.#timeline.seenPosition;
   }
 
   /** From 0.25 to 4. */

@@ -2,6 +2,7 @@
 import { type Port, startWorker } from "../worker-client";
 import { BranchingRun } from "./record/branching-run";
 import type { Selection } from "./picture/picture";
+import { playRun } from "./playback/beats/beat-plans";
 import { Playback, type PlaybackOptions } from "./playback/playback.svelte";
 import { Player } from "./playback/player";
 import {
@@ -28,7 +29,7 @@ export type LabOptions<Backend extends RunBackend = RunBackend> = Partial<Playba
 
 function createState(port: Port, RunClass: typeof BranchingRun): LabState {
   const session = new SimulatorSession(port, () => playback.pause(), RunClass);
-  const playback: Playback = new Playback(session);
+  const playback: Playback = new Playback(session, playRun);
   const selection = new SelectionState(playback);
   const timeline = new TimelineData(session, playback);
   const commands = new RunCommands(session, playback, selection);

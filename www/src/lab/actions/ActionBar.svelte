@@ -1,6 +1,6 @@
 <!-- The actions of the selection: at most three buttons, and a menu with the rest. -->
 <script lang="ts">
-  import { onDestroy } from "svelte";
+  import { onDestroy, untrack } from "svelte";
 
   import { hostName } from "../../engine/model/hosts";
   import { FORMS } from "../../engine/action-definitions";
@@ -67,12 +67,21 @@
       icon: "heal" as const,
       onselect: () => void actions.run({ lines }),
     })),
+    ...(isBeside ? [] : (available.moves ?? [])).flatMap(({ sid, isCurrent, effect }) => {
+      const onselect = (): void => void actions.run(effect);
+      return isCurrent
+        ? []
+        : { label: `${t("action.moveTo")} S${sid}`, icon: "restart" as const, onselect };
+    }),
     ...available.more.map((action) => ({
       label: label(action),
       icon: ACTION_ICONS[action.id],
       onselect: () => void actions.run(action.effect),
     })),
   ];
+
+  // The menu must not change under the pointer.
+  const items = $derived(open ? untrack(entries) : []);
 
   const buttons = (): HTMLElement[] => [...bar.querySelectorAll<HTMLElement>(":scope > button")];
 
@@ -136,6 +145,23 @@
       {label(action)}
     </button>
   {/each}
+  {#if available.moves && isBeside}
+    <div class="moves" role="group" aria-label={t("action.moveTo")}>
+      <span class="muted">{t("action.moveTo")}</span>
+      {#each available.moves as { sid, isCurrent, effect } (sid)}
+        <button
+          class="button quiet strong"
+          data-move-to={sid}
+          aria-pressed={isCurrent}
+          disabled={isCurrent}
+          onmousedown={(event) => event.preventDefault()}
+          onclick={() => void actions.run(effect)}
+        >
+          S{sid}
+        </button>
+      {/each}
+    </div>
+  {/if}
   {#if available.more.length > 0}
     {#if temporary.length > 0 && !picture.real}
       <button
@@ -152,7 +178,7 @@
     <Menu
       label={t("actions.more")}
       class="button quiet strong more {isBeside ? '' : 'icon'}"
-      items={open ? entries() : []}
+      {items}
       bind:open
     >
       {#snippet trigger()}<Icon name="more" size={16} />{#if isBeside}{t(
@@ -209,6 +235,26 @@
     justify-content: start;
     gap: 0.3125rem;
     padding: 0 0.5rem;
+  }
+
+  .moves {
+    display: flex;
+    flex-wrap: wrap;
+    grid-column: 1 / -1;
+    align-items: center;
+    max-width: 17rem;
+    padding-left: 0.5rem;
+  }
+
+  @media (pointer: coarse) {
+    .moves span {
+      flex-basis: 100%;
+    }
+  }
+
+  .moves .button {
+    min-width: var(--control);
+    padding: 0 0.25rem;
   }
 
   .beside > .duration {

@@ -1,7 +1,9 @@
 <!-- The menu that lists the active faults, and offers those that need no selection. -->
 <script lang="ts">
+  import { untrack } from "svelte";
+
   import { t } from "../../i18n/t.svelte";
-  import type { LabView } from "../../engine/model/api";
+  import type { LabWith } from "../../engine/model/api";
   import { hasStarted, serverHost } from "../../engine/model/hosts";
   import Icon from "../../ui/Icon.svelte";
   import type { MenuEntry } from "../../ui/menu";
@@ -11,7 +13,7 @@
   import type { ActionController } from "./action-controller.svelte";
   import { canHeal } from "./action-conditions";
 
-  let { lab, actions }: { lab: LabView; actions: ActionController } = $props();
+  let { lab, actions }: { lab: LabWith<"player">; actions: ActionController } = $props();
 
   let open = $state(false);
 
@@ -33,6 +35,14 @@
   /** These faults share one entry. */
   const needsHeal = ({ kind, lines }: ActiveFault): boolean =>
     kind === "Blocked" || lines[0] === "heal";
+
+  // The menu must not change under the pointer.
+  const items = $derived(open ? untrack(entries) : []);
+  $effect(() => {
+    if (!open) return;
+    untrack(() => lab.player.wait("faults", true));
+    return () => untrack(() => lab.player.wait("faults", false));
+  });
 
   function entries(): MenuEntry[] {
     const { picture } = lab;
@@ -110,7 +120,7 @@
   <Menu
     label={count > 0 ? t("actions.faults.count", { count }) : t("actions.faults")}
     align="end"
-    items={open ? entries() : []}
+    {items}
     bind:open
   >
     {#snippet trigger()}

@@ -6,11 +6,9 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import ActiveFaults from "./ActiveFaults.svelte";
   import ConsoleButton from "./ConsoleButton.svelte";
-  import ElectionResult from "./ElectionResult.svelte";
   import type { ActionController } from "./action-controller.svelte";
   import { isPaxos } from "./action-conditions";
   import UndoRedo from "./UndoRedo.svelte";
-  import WritePhases from "./WritePhases.svelte";
 
   let { lab, actions }: { lab: LabWith<"player" | "edits" | "opener">; actions: ActionController } =
     $props();
@@ -26,9 +24,7 @@
       <Icon name="undo" size={16} /><span>{t("size.return")}</span>
     </button>
   {/if}
-  {#if !lab.stepPicture?.real}<ElectionResult {lab} />{/if}
   <UndoRedo {lab} />
-  {#if !lab.stepPicture?.real}<WritePhases {lab} />{/if}
   {#if !viewport.phone && !(lab.stepPicture && isPaxos(lab.stepPicture))}<ConsoleButton />{/if}
   <ActiveFaults {lab} {actions} />
 </div>

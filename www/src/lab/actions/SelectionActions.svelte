@@ -96,6 +96,18 @@
   );
   const showsBar = $derived(!dismissed || (isBeside && isHeld));
 
+  // The learner can aim. In a task, playback stops by itself for each turn.
+  const isHostSelected = $derived(selection?.kind === "server" || selection?.kind === "client");
+  const isChoosing = $derived(
+    (showsBar && isHostSelected) ||
+      (pending !== null && pending.kind !== "message") ||
+      Boolean(form ?? dialog),
+  );
+  $effect(() => {
+    const waits = isChoosing && !turnBased;
+    untrack(() => lab.player.wait("menu", waits));
+  });
+
   const runs = $derived(lab.runs);
   $effect(() => {
     void runs;

@@ -17,7 +17,13 @@ import { clearNotice, showNotice } from "./notice.svelte";
 import type { PendingAction, TargetedAction } from "./choose-target";
 import { canHeal, canSplitIntoGroups } from "./action-conditions";
 import { retimeStep, type Retiming } from "./retime-message";
-import { connectLine, linkLines, newClientName, startingAt, withDuration } from "./script-lines";
+import {
+  lastingConnectLine,
+  linkLines,
+  newClientName,
+  startingAt,
+  withDuration,
+} from "./script-lines";
 
 const hostsOf = (sids: readonly Sid[]): ReadonlySet<Host> => new Set(sids.map(serverHost));
 
@@ -244,7 +250,7 @@ export class ActionController implements CommandTarget {
     const [first] = homeOrder(sids)
       .filter((sid) => servers.some((server) => server.sid === sid && isUp(server)))
       .sort((a, b) => load(a) - load(b));
-    void this.run({ lines: [connectLine(newClientName(clients), startingAt(first, sids))] });
+    void this.run({ lines: [lastingConnectLine(newClientName(clients), startingAt(first, sids))] });
   }
 
   healAll(): void {

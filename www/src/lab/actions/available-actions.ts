@@ -28,7 +28,7 @@ import {
   needsConnect,
 } from "./action-conditions";
 import type { Retiming } from "./retime-message";
-import { connectLine, linkLines } from "./script-lines";
+import { linkLines } from "./script-lines";
 
 export const ACTION_ICONS = {
   crash: "crash",
@@ -66,7 +66,6 @@ export const ACTION_ICONS = {
   command: "list",
   connect: "heal",
   addClient: "plus",
-  switchServer: "restart",
   disconnect: "cut",
   close: "crash",
   expire: "clock",
@@ -115,7 +114,12 @@ export type Effect =
 export type Action = { id: ActionId; effect: Effect; fault?: FaultName };
 
 /** `primary` has at most three actions, which are shown as buttons. `more` goes in a menu. */
-export type Actions = { primary: Action[]; more: Action[] };
+export type Actions = {
+  primary: Action[];
+  more: Action[];
+  /** For a client, one way to each server. */
+  moves?: { sid: Sid; isCurrent: boolean; effect: Effect }[];
+};
 
 const PRIMARY_MAX = 3;
 const NONE: Actions = { primary: [], more: [] };
@@ -314,12 +318,12 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
   // A paused client ignores requests.
   if (paused) return arrange([run("resume", `${name}: resume`), crash], [allFaults]);
 
-  // A session keeps its original server list, and continues with the next server in it.
-  const reconnect = connectLine(
-    name,
-    picture.servers.map(({ sid }) => sid),
-  );
-  return arrange(
+  const moves = picture.servers.map(({ sid }) => ({
+    sid,
+    isCurrent: connected && sid === client.server,
+    effect: { lines: [`${name}: move-to ${sid}`] },
+  }));
+  const actions = arrange(
     [
       { id: "write", effect: { access: "write", client: host } },
       { id: "readValue", effect: { access: "read", client: host } },
@@ -330,14 +334,13 @@ function clientActions(client: ClientFrame, picture: Picture): Actions {
     ],
     [
       open("command", { kind: "clientCommand", client: host }),
-      inSession && connected && run("switchServer", `${name}: disconnect`, reconnect),
-      inSession && !connected && run("switchServer", reconnect),
       connected && run("disconnect", `${name}: disconnect`),
       inSession && run("expire", `pause-until-expired ${name}`),
       crash,
       allFaults,
     ],
   );
+  return inSession ? { ...actions, moves } : actions;
 }
 
 function messageActions({ flight, held, cut }: FlightNow, picture: Picture): Actions {

@@ -1,5 +1,5 @@
 // Builds the script lines that actions send to the simulator (docs/reference/scripts.md).
-import { SCRIPT_LINE_MAX } from "../../engine/model/setups/script-text";
+import { LASTING_SESSION, SCRIPT_LINE_MAX } from "../../engine/model/setups/script-text";
 import type { ClientFrame, Sid } from "../../engine/types";
 
 export const isTooLong = (line: string): boolean => [...line].length > SCRIPT_LINE_MAX;
@@ -13,6 +13,10 @@ export const withDuration = (line: string, seconds: number | null): string =>
 
 export const connectLine = (client: string, servers: readonly Sid[]): string =>
   `${client}: connect ${servers.join(",")}`;
+
+/** Like `connectLine`, for a session that outlasts a failover. */
+export const lastingConnectLine = (client: string, servers: readonly Sid[]): string =>
+  `${connectLine(client, servers)} ${LASTING_SESSION}`;
 
 /** Rotates the list of servers so that a client tries `first` before the others. */
 export function startingAt(first: Sid | undefined, servers: readonly Sid[]): Sid[] {

@@ -1,6 +1,8 @@
-<!-- The evidence beside or under the stage: the logs, one card for the step, and its rule on request.
-  It fills its parent. -->
+<!-- The evidence beside or under the stage: the logs, the transcript, one card for the step, and its
+  rule on request. It fills its parent. -->
 <script lang="ts">
+  import type { Snippet } from "svelte";
+
   import type { Host } from "../../engine/types";
   import type { LabView } from "../../engine/model/api";
   import { t } from "../../i18n/t.svelte";
@@ -27,6 +29,10 @@
     hasRuleButton?: boolean;
     /** Enlarges the band, for a projector. */
     zoom?: number;
+    /** Its argument is the card, if there is room for that under the current line. */
+    transcript?: Snippet<[Snippet | undefined]> | undefined;
+    /** Shows the transcript with more room. */
+    onexpand?: (() => void) | undefined;
     onentry?: (() => void) | undefined;
     /** Returns from the evidence to the ends of the logs. */
     onfold?: (() => void) | undefined;
@@ -39,11 +45,13 @@
     isRuleOpen = $bindable(false),
     hasRuleButton = true,
     zoom = 1,
+    transcript,
+    onexpand,
     onentry,
     onfold,
   }: Props = $props();
 
-  const ICONS = { logs: "list", evidence: "check" } as const;
+  const ICONS = { lines: "list", logs: "logs", evidence: "check" } as const;
 
   let size = $state.raw(UNMEASURED);
   /** The pane that the user has asked for, if only one fits. */
@@ -67,13 +75,26 @@
   const isPaxos = $derived(lab.stepPicture?.servers[0]?.paxos !== undefined);
   const { shape, logs, evidence } = $derived.by(() => {
     const space = {
-      width: size.width / zoom - (onfold ? CHOICES_WIDTH : 0),
+      width: size.width / zoom - (onfold || transcript ? CHOICES_WIDTH : 0),
       height: size.height / zoom,
     };
     const isLow = space.height <= LOW_HEIGHT + 1;
-    return arrangePanes(space, hasLogs && !isLow && !isPaxos ? servers : 0, showsRule);
+    const count = hasLogs && !isLow && !isPaxos ? servers : 0;
+    return arrangePanes(space, count, showsRule || transcript !== undefined);
   });
-  const only = $derived(shape === "either" ? (chosen ?? (kind ? "evidence" : "logs")) : null);
+  /** The panes that take turns. */
+  const panes = $derived.by((): (keyof typeof ICONS)[] => {
+    if (shape === "column") return [];
+    const others = shape === "either" ? (["logs", "evidence"] as const) : (["evidence"] as const);
+    if (transcript) return ["lines", ...others];
+    return shape === "either" ? [...others] : [];
+  });
+  const only = $derived.by(() => {
+    if (panes.length === 0) return null;
+    if (chosen && panes.includes(chosen)) return chosen;
+    if (transcript) return showsRule ? "evidence" : "lines";
+    return kind ? "evidence" : "logs";
+  });
   const units = (count: number): string => `calc(${count} * var(--unit))`;
 
   /** A rule can be longer than its room in a column. */
@@ -90,16 +111,30 @@
   }
 </script>
 
+{#snippet cardPane()}
+  <div class="card flex-column" data-pane={kind} style:max-width={units(evidence.width)}>
+    {#if kind === "calls" && spotlight}
+      <div class="flex-column" style:height={units(evidence.height)}>
+        <BandCalls {lab} {spotlight} />
+      </div>
+    {:else if card}
+      <EvidenceCard {lab} {card} {viewpoint} space={evidence} />
+    {:else if !lab.futureHidden && !showsRule && !(transcript && shape === "column")}
+      <p class="muted">{t("band.empty")}</p>
+    {/if}
+  </div>
+{/snippet}
+
 <section
   class={shape}
-  class:foldable={onfold}
+  class:foldable={onfold || only}
   aria-label={t("band.label")}
   data-band
   style:--unit="{zoom / 16}rem"
   style:--padding={units(PADDING.x)}
   {@attach measure((measured) => (size = measured))}
 >
-  {#if logs && only !== "evidence" && lab.stepPicture}
+  {#if logs && (shape !== "either" || only === "logs") && lab.stepPicture}
     <div
       class="logs"
       data-pane="logs"
@@ -117,45 +152,42 @@
     </div>
   {/if}
   {#if size.width > 0 && only !== "logs"}
-    <div class="evidence">
-      <div class="card flex-column" data-pane={kind} style:max-width={units(evidence.width)}>
-        {#if kind === "calls" && spotlight}
-          <div class="flex-column" style:height={units(evidence.height)}>
-            <BandCalls {lab} {spotlight} />
-          </div>
-        {:else if card}
-          <EvidenceCard {lab} {card} {viewpoint} space={evidence} />
-        {:else if !lab.futureHidden && !showsRule}
-          <p class="muted">{t("band.empty")}</p>
-        {/if}
-      </div>
-      {#if !lab.futureHidden}
+    {@const hasLines = transcript && only !== "evidence"}
+    <div class="evidence" class:lines={hasLines}>
+      {#if hasLines}
+        {@render transcript(only ? undefined : cardPane)}
+      {:else}
+        {@render cardPane()}
+      {/if}
+      {#if !lab.futureHidden && only !== "lines"}
         <div class="rule" {@attach revealCurrentLine}>
           <StepRule {rule} isOpen={showsRule} ontoggle={hasRuleButton ? toggleRule : null} />
         </div>
       {/if}
     </div>
   {/if}
-  {#if only}
-    <div class="choices">
-      {#each ["logs", "evidence"] as const as pane (pane)}
-        <button
-          class="button quiet icon"
-          aria-label={t(`band.show.${pane}`)}
-          title={t(`band.show.${pane}`)}
-          aria-pressed={pane === only}
-          onclick={() => (chosen = pane)}
-        >
-          <Icon name={ICONS[pane]} size={16} />
-        </button>
-      {/each}
-    </div>
-  {:else if onfold}
+  {#if onfold}
     {@const name = t("band.show.logs")}
     <div class="choices">
       <button class="button quiet icon" aria-label={name} title={name} onclick={onfold}>
         <Icon name={ICONS.logs} size={16} />
       </button>
+    </div>
+  {:else if only}
+    <div class="choices">
+      {#each panes as pane (pane)}
+        {@const expands = pane === "lines" && only === pane && onexpand}
+        {@const name = t(expands ? "band.show.allLines" : `band.show.${pane}`)}
+        <button
+          class="button quiet icon"
+          aria-label={name}
+          title={name}
+          aria-pressed={expands ? undefined : pane === only}
+          onclick={expands || (() => (chosen = pane))}
+        >
+          <Icon name={expands ? "expand" : ICONS[pane]} size={16} />
+        </button>
+      {/each}
     </div>
   {/if}
 </section>
@@ -247,6 +279,38 @@
   .column .card {
     flex: none;
     min-height: calc(72 * var(--unit));
+  }
+
+  section .evidence.lines {
+    display: flex;
+    flex-flow: column nowrap;
+    overflow: hidden;
+  }
+
+  .column .evidence.lines {
+    padding-top: calc(6 * var(--unit));
+    font-size: calc(13.5 * var(--unit));
+  }
+
+  .foldable .evidence.lines {
+    padding-right: 0.5em;
+  }
+
+  .row .evidence.lines > :global(*) {
+    flex-basis: auto;
+  }
+
+  .lines .rule {
+    flex: 0 1 auto;
+    max-height: 50%;
+  }
+
+  .column .lines .card {
+    min-height: 0;
+  }
+
+  .column .lines .card:not(:empty) {
+    padding: 0.2em 0 0.5em 0.85em;
   }
 
   .choices {

@@ -23,7 +23,9 @@
   const logs = $derived(drawLogEnds(picture, size));
 
   const buttons = $derived([
-    { name: t("band.show.step"), icon: "check", onclick: onevidence },
+    lab.hasTranscript
+      ? ({ name: t("band.show.lines"), icon: "list", onclick: onevidence } as const)
+      : ({ name: t("band.show.step"), icon: "check", onclick: onevidence } as const),
     { name: t("band.rule.show"), icon: "book", onclick: onrule },
   ] as const);
 </script>

@@ -12,7 +12,7 @@ import {
 } from "../../engine/model/picture/timer-deadlines";
 import { deduplicator } from "../../ui/cache";
 import { buffered } from "../../ui/buffered.svelte";
-import { chosenCards, type ChosenEvidence, electionCards } from "./chosen-evidence";
+import { chosenCards, type ChosenEvidence, electionCards, lineCards } from "./chosen-evidence";
 import { type Card, cardsAt, lastRuleCard, visiblePart } from "./evidence";
 import { electionsAt } from "./last-election";
 
@@ -66,6 +66,9 @@ export function followCards(source: () => BandSource): { readonly current: Card[
       const cards = chosenCards(lab, context, chosen, deadline);
       if (cards.length > 0 || !needsCard) return keep(cards);
     }
+
+    if (picture.isAtRest && !needsCard && !viewpoint) return keep([]);
+    if (picture.line && !viewpoint) return keep(lineCards(lab, context, picture.line, needsCard));
 
     const decided = electionCards(lab, context, justDecided(lab, picture));
     const found = decided.length > 0 ? decided : cardsAt(context, deadline);

@@ -3,9 +3,18 @@
 import type { Sid } from "../../engine/types";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
+import { sidOf } from "../../engine/model/hosts";
 import { pictureAt } from "../../engine/model/picture/picture";
+import type { Line } from "../../engine/model/record/lines";
 import type { ChosenEvidence } from "../../stage/subject";
-import { type Card, type Context, decisionCards, lastRuleCard, visiblePart } from "./evidence";
+import {
+  type Card,
+  cardsAt,
+  type Context,
+  decisionCards,
+  lastRuleCard,
+  visiblePart,
+} from "./evidence";
 import { electionsAt } from "./last-election";
 
 export type { ChosenEvidence };
@@ -39,6 +48,31 @@ export function electionCards(lab: LabView, context: Context, sid: Sid | undefin
   const card = cards.find(({ tally }) => tally);
   if (!card || card.tally?.progress.candidate !== leader) return [];
   return [{ ...card, note: t("band.lastElection") }];
+}
+
+/** The count or the comparison that has decided a line of the transcript. */
+export function lineCards(lab: LabView, context: Context, line: Line, needsRule: boolean): Card[] {
+  const record = lab.recording?.record;
+  if (!record) return [];
+  const last = Math.min(record.beatAfter(line.at - 1)?.position ?? line.at, line.position);
+  const beat = record.beatSoFar(last);
+  const host = sidOf(beat?.sentences[0]?.host ?? "");
+  const cursor = { ...context.picture.cursor, position: last, fraction: 0 };
+  const picture = pictureAt(record, cursor, { ...STILL, narrates: "phase" });
+  if (!beat || !picture) return [];
+
+  const then = { ...context, picture, narrated: last, selection: null };
+  const isOfBeat = ({ kind, tally }: Card): boolean =>
+    beat.kind === "vote"
+      ? kind === "comparison"
+      : // The stage goes on to count ACKEPOCH, while that line is still the current one.
+        line.kind !== "discovery" && tally?.sid === (beat.counter ?? null);
+  const cards =
+    beat.kind === "election"
+      ? electionCards(lab, then, host ?? undefined).map((card) => ({ ...card, note: "" }))
+      : cardsAt(then, null).filter(isOfBeat);
+  const rule = needsRule && cards.length === 0 ? lastRuleCard(then) : null;
+  return rule ? [rule] : cards;
 }
 
 function latestCard(lab: LabView, context: Context, { kind, server }: ChosenEvidence): Card[] {

@@ -1,19 +1,27 @@
-// The narration up to the cursor as plain text.
-import { narrationText } from "../../stage/diagram/event-rows";
+// The transcript up to the cursor as plain text.
 import { bugWarning } from "../../i18n/bugs";
 import { formatSeconds } from "../../i18n/format";
+import { textOf } from "../../i18n/parts";
 import { t } from "../../i18n/t.svelte";
 import type { LabView } from "../../engine/model/api";
+import { restRow, rowsOf } from "../transcript/rows";
 
 type Line = { position: number; time: string; text: string };
 
-/** Returns the last `limit` narrated steps, oldest first. */
-export const transcriptLines = (lab: LabView, limit: number): Line[] =>
-  lab.narratedSteps(limit).map(({ position, at_us, narration }) => ({
-    position,
+/** Returns the last `limit` lines, oldest first, and the state at the cursor. */
+export function transcriptLines({ recording, position }: LabView, limit: number): Line[] {
+  if (!recording) return [];
+  const { record } = recording;
+  const rows = [
+    ...rowsOf(record, record.lines.upTo(position, limit)),
+    ...restRow(record, position),
+  ];
+  return rows.map(({ line, position, at_us, parts }) => ({
+    position: line?.at ?? position,
     time: formatSeconds(at_us, 3),
-    text: narrationText(lab, narration),
+    text: textOf(parts),
   }));
+}
 
 /** The author's texts up to the cursor. They belong to the run's first branch. */
 function storyLines({ ownStory, cursor }: LabView): { position: number; line: string }[] {

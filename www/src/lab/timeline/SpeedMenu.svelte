@@ -37,6 +37,17 @@
           </button>
         {/each}
       </div>
+      {#if lab.hasTranscript}
+        <label class="row option">
+          <input
+            type="checkbox"
+            checked={lab.waitsForReader}
+            onchange={(event) =>
+              lab.player.configure({ waitsForReader: event.currentTarget.checked })}
+          />
+          {t("timeline.speed.beats")}
+        </label>
+      {/if}
       <h2 id="{id}-advance">{t("timeline.advance")}</h2>
       <div class="row" role="group" aria-labelledby="{id}-advance">
         {#each PRESET_SECONDS as preset (preset)}
@@ -105,6 +116,11 @@
     align-items: center;
     gap: 0.375rem;
     margin-bottom: 0.5rem;
+  }
+
+  .option {
+    min-height: var(--control);
+    margin: 0.25rem 0 0;
   }
 
   .row > .button {

@@ -18,7 +18,7 @@
   import { linePath } from "../../stage/ensemble/geometry";
   import { HIDDEN_AT, type Level } from "../../stage/ensemble/detail-levels";
   import Stage from "../../stage/ensemble/Stage.svelte";
-  import { CaptionPace, isRecovering, shownFlights } from "./caption-pace";
+  import { CaptionPace, isRecovering, playDoor, shownFlights } from "./caption-pace";
   import { doorCaption } from "./caption";
   import { isNearTapTime, linesOf, seekRecordedResult, seekTapTime, type Tap } from "./first-taps";
   import { doorOverlay, placesOf } from "./overlay";
@@ -32,8 +32,6 @@
   };
   let { level, reduced, recorded }: Props = $props();
 
-  /** Idle time passes at twice its real speed, in µs per ms, so that heartbeats can be followed. */
-  const IDLE_RATE = 2000;
   /** The heartbeats go on for this long after the last event. */
   const REST_MS = 4000;
 
@@ -42,7 +40,6 @@
   const core = startWorker();
   const lab = new Lab(
     untrack(() => (recorded ? ahead(core, recorded, recorded.then(loadFirstTaps)) : core)),
-    { idleRate: IDLE_RATE },
   );
   // For the browser tests and the developer console.
   Object.defineProperty(window, "zablabDoor", { value: { lab }, configurable: true });
@@ -139,7 +136,8 @@
   $effect(() => lab.player.configure({ reducedMotion: reduced }));
   $effect(() => {
     const pace = new CaptionPace(lab, (shown) => doorCaption(shown, returned));
-    lab.player.configure({ pace: level === "simple" ? (ms) => pace.rate(ms) : null });
+    const isPaced = level === "simple";
+    lab.player.setDriver((playback) => playDoor(playback, isPaced ? pace : null));
   });
   $effect(() => {
     if (isRecorded && isNearTapTime(lab)) untrack(() => lab.player.pause());

@@ -3,12 +3,18 @@
 import { readingMs } from "../../i18n/reading-time";
 import type { LabView } from "../../engine/model/api";
 import { type FlightNow, type Picture, pictureAt } from "../../engine/model/picture/picture";
+import { QUIET_US } from "../../engine/model/playback/playback-speed";
+import type { Playback } from "../../engine/model/playback/playback.svelte";
+import type { Plan } from "../../engine/model/playback/segment-player";
+import { playSlice, SLICE_MS } from "../../engine/model/playback/step-plans";
 import { writtenValue } from "../../stage/pieces/plain-message";
 
 /** The share of its reading time for which a caption stays at least. */
 const READING_SHARE = 0.7;
 /** The rates in display ms per ms. Playback pauses instead of going below `slowest`. */
 const RATES = { slowest: 0.6, votes: 0.7, messages: 1, unseen: 8 };
+/** The highest speed at which idle time is skipped, in simulated µs per ms. */
+const IDLE_RATE = 2000;
 /** A caption that lasts for more stops than this needs no slowing down. */
 const STOPS_AHEAD_MAX = 120;
 
@@ -95,6 +101,18 @@ export class CaptionPace {
     }
     return null;
   }
+}
+
+/** Without a pace, it plays in display time. It rests after a long silence. */
+export function* playDoor(playback: Playback, pace: CaptionPace | null): Plan {
+  const { timeMap } = playback;
+  if (!timeMap) return;
+  const start_us = timeMap.time(playback.cursor);
+  const silence_us = (): number =>
+    timeMap.time(playback.cursor) - Math.max(start_us, timeMap.timeAt(timeMap.lastEvent));
+  while (!playback.atEnd && silence_us() < QUIET_US)
+    yield* playSlice(playback, pace?.rate(SLICE_MS) ?? 1, IDLE_RATE);
+  playback.rest();
 }
 
 function fastestRate(picture: Picture): number {

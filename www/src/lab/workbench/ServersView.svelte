@@ -4,7 +4,7 @@
   import { t } from "../../i18n/t.svelte";
   import type { LabView } from "../../engine/model/api";
   import type { Picture, Selection } from "../../engine/model/picture/picture";
-  import { hiddenAt } from "../../stage/ensemble/detail-levels";
+  import { hiddenAt, type StagePart } from "../../stage/ensemble/detail-levels";
   import type { Dragged } from "../../stage/ensemble/drag-to-partition-or-delay";
   import type { Arrangement, Corners } from "../../stage/ensemble/layout/types";
   import type { Overlay, StageGeometry } from "../../stage/ensemble/scene-items";
@@ -67,7 +67,12 @@
   const isSplit = $derived(viewpoint !== null && width >= SPLIT_WIDTH * remInPixels());
   const { bugs } = $derived(lab);
   const truncated = $derived(truncatedAt(lab, lab.position));
-  const hidden = $derived(hiddenAt(workspace.level, lab.futureHidden, omitsLogs));
+  const hidden = $derived.by((): StagePart[] => {
+    const parts = hiddenAt(workspace.level, lab.futureHidden, omitsLogs);
+    if (!lab.hasTranscript || workspace.spotlight) return parts;
+    // Under the stage, the transcript takes the place of the band's comparison.
+    return [...parts.filter((part) => viewport.wide || part !== "comparison"), "further-notes"];
+  });
   const buttons = $derived(
     hasColorButtons ? COLOR_BUTTONS[viewport.touch ? "touch" : "mouse"] : undefined,
   );

@@ -307,6 +307,8 @@
   <div
     class="board board-frame"
     class:beside={isBeside}
+    class:told={viewport.phone && lab.hasTranscript && band > 0}
+    style:--band-height={rem(band * zoom)}
     {@attach measure((size) => (board = size))}
   >
     <div
@@ -415,7 +417,7 @@
       {customCaption}
     />
     {#if band > 0}
-      <div class="band" style:height={rem(band * zoom)}>{@render evidence()}</div>
+      <div class="band">{@render evidence()}</div>
     {/if}
   </div>
 </div>
@@ -475,6 +477,15 @@
       / minmax(0, 1fr) auto;
   }
 
+  /* The caption is the last line of the transcript, from which a long one takes its room. */
+  .told {
+    grid-template:
+      "view side" minmax(0, calc(100% - var(--band-height) - 4.75rem))
+      "band side" minmax(2.75rem, 1fr)
+      "caption side" auto
+      / minmax(0, 1fr) auto;
+  }
+
   .view {
     position: relative;
     grid-area: view;
@@ -493,6 +504,7 @@
 
   .band {
     grid-area: band;
+    height: var(--band-height);
     border-top: 1px solid var(--hair);
     background: var(--surface);
     box-sizing: content-box;
@@ -500,8 +512,13 @@
     will-change: opacity;
   }
 
+  .told .band {
+    height: auto;
+  }
+
   .beside .band {
     grid-area: side;
+    height: auto;
     border-top: 0;
     border-left: 1px solid var(--hair);
     box-sizing: border-box;

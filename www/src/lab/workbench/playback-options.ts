@@ -2,4 +2,4 @@
 import type { LabOptions } from "../../engine/model/lab.svelte";
 import { readingTime } from "../../i18n/caption";
 
-export const WORKBENCH_PLAYBACK = { readingTime, restsEarly: true } satisfies LabOptions;
+export const WORKBENCH_PLAYBACK = { readingTime } satisfies LabOptions;

@@ -9,21 +9,22 @@ const GAP = 6;
 const MARGIN = 4;
 /** `cost` is that of one unit of a link's length within `margin` of the controls, in square units. */
 type LinkClearance = { cost: number; margin: number };
-const PASSING: LinkClearance = { cost: 6, margin: 0 };
-/** Controls that stay while the run plays must not hide the messages beside a link. */
+/** A menu must not hide the message that the learner aims at. */
+const PASSING: LinkClearance = { cost: 400, margin: 12 };
+/** Controls that stay while the run plays also avoid the names beside a link. */
 const PERMANENT: LinkClearance = { cost: 100, margin: 40 };
 /** The cost of one unit of distance, in square units. */
 const DISTANCE_COST = 40;
 /** The first control is the usual one, so the distance is measured to its middle. */
 const FIRST_CONTROL = { x: 48, y: 20 };
 /** Hiding the selected piece is worse than hiding any other. */
-const OWN_WEIGHT = 20;
+const OWN_WEIGHT = 1000;
 /** Hiding a piece is worse than hiding text. */
 const PIECE_WEIGHT = 6;
 
 /** Beyond this distance, covering something is better than standing further away. */
 const REACH = 125;
-const BEYOND_REACH_WEIGHT = 20;
+const BEYOND_REACH_WEIGHT = 200;
 
 const reachCost = (length: number): number =>
   DISTANCE_COST * (length + BEYOND_REACH_WEIGHT * Math.max(0, length - REACH));

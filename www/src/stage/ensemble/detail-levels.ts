@@ -7,7 +7,7 @@
  * not partitioned. `comparison` are the two votes that a server has compared.
  * `reasons` are all notes that foretell the next event, and `forecasts` those that name a
  * synchronization. `long-key` is the longer wording of the key. Without `faces`, a piece keeps its
- * id, and its value is a note.
+ * id, and its value is a note. Without `further-notes`, a server has its role and one note.
  */
 export type StagePart =
   | "roles"
@@ -26,6 +26,7 @@ export type StagePart =
   | "names"
   | "timers"
   | "long-key"
+  | "further-notes"
   | "status";
 
 export const LEVELS = ["simple", "protocol"] as const;

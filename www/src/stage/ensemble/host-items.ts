@@ -173,16 +173,33 @@ function serverNotes(server: ServerFrame, own: Note[], context: CellContext): No
   const count = counts.find(({ sid }) => sid === server.sid);
   const cell = layout.servers.get(host);
   const seats = count && cell && countNote(count, layout.metrics, cell);
-  return [
-    ...(showsVoteCards(hidden) ? voteNotes(server, compared, layout.metrics, voteForm) : []),
-    // Two compared votes need the room more.
-    ...(seats ? [{ ...seats, isOptional: compared !== undefined }] : []),
+  const votes = showsVoteCards(hidden) ? voteNotes(server, compared, layout.metrics, voteForm) : [];
+  // Two compared votes need the room more.
+  const counted = seats ? [{ ...seats, isOptional: compared !== undefined }] : [];
+  const flags = flagsOf(server, context);
+  const notesOf = (some: readonly Flag[]): Note[] =>
+    some.map((one) => flagNote(one, layout.metrics));
+  const timers = [...timerNotes(host, picture, hasReasons), ...(linkNotes.get(host) ?? [])];
+  const forecasts = hasForecasts(hidden) ? forecastNotes(server.sid, picture) : [];
+  if (!hidden.includes("further-notes"))
+    return [...votes, ...counted, ...own, ...notesOf(flags), ...timers, ...forecasts];
+
+  // A count with a second voter says more than the vote, and the timeline names the phase.
+  const isCounting = count !== undefined && count.tray.have > 1 && !compared;
+  const isAboutToCommit = picture.flights.some(
+    ({ flight, cut, held }) => flight.to === host && flight.kind === "COMMIT" && !cut && !held,
+  );
+  const lasting = flags.filter(({ topic }) => topic !== "stale" || !isAboutToCommit);
+  const [first] = [
+    ...notesOf(lasting.filter(({ tone, icon }) => tone === "violation" || icon === "pause")),
+    ...(isCounting ? counted : [...votes, ...counted]),
+    ...notesOf(lasting.filter(({ icon }) => icon !== "sync")),
+    ...timers,
+    ...(server.up ? forecasts : []),
     ...own,
-    ...flagsOf(server, context).map((flag) => flagNote(flag, layout.metrics)),
-    ...timerNotes(host, picture, hasReasons),
-    ...(linkNotes.get(host) ?? []),
-    ...(hasForecasts(hidden) ? forecastNotes(server.sid, picture) : []),
+    ...notesOf(lasting),
   ];
+  return first ? [first] : [];
 }
 
 /** `all` includes the servers that a viewpoint leaves out. */

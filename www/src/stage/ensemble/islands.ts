@@ -1,11 +1,11 @@
 // Draws the sides of a partition as islands, and under each side, or the whole ensemble, its voters.
 import type { Picture } from "../../engine/model/picture/picture";
-import { type Box, explained, type Mark } from "../pieces/marks";
+import { explained, type Mark } from "../pieces/marks";
 import { type CountLine, shortageLine, votersLine } from "./counts";
 import { crackIn } from "./crack";
 import type { StagePart } from "./detail-levels";
 import { outline } from "./geometry";
-import type { Layout } from "./layout";
+import { gapsOf, type Layout } from "./layout";
 import type { Frame } from "./layout/types";
 import type { Link } from "./links";
 import { type Majority, majorityCaption, majorityMarks } from "./majorities";
@@ -21,15 +21,10 @@ export type IslandContent = {
   isBySize: boolean;
 };
 
-export function partitionOf({ islands, shape }: Layout): Partition | null {
+export function partitionOf(layout: Layout): Partition | null {
+  const { islands } = layout;
   if (islands.length < 2) return null;
-  const gaps = islands.slice(1).map(({ box: next }, index): Box => {
-    const { x, y, width, height } = islands[index]?.box ?? next;
-    return shape === "rows"
-      ? { x, y: y + height, width, height: next.y - y - height }
-      : { x: x + width, y, width: next.x - x - width, height };
-  });
-  return { sides: islands.map(({ hosts }) => hosts), gaps };
+  return { sides: islands.map(({ hosts }) => hosts), gaps: gapsOf(layout) };
 }
 
 function captionItem({ caption, index }: Frame, notes: Note[], name: string): Item[] {

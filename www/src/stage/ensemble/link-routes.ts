@@ -14,7 +14,7 @@ import {
   lengthInside,
   segmentsOf,
 } from "./geometry";
-import { type Cell, cellOf, type Layout } from "./layout";
+import { type Cell, cellOf, gapsOf, type Layout } from "./layout";
 import { slotsOf } from "./layout/cell";
 
 export type Track = Curve & {
@@ -36,8 +36,9 @@ const BENDS = [0, 30, 60, 90, 120, 155, 190, 230, 270].flatMap((bend) =>
 );
 /** The distance of the middle of a link from a text or a timer ring. */
 const CLEARANCE = 5;
-/** The costs of entering a piece and of leaving the stage, as lengths of link behind text. */
+/** The costs of entering a piece or a partition and of leaving the stage, as lengths of link behind text. */
 const PIECE_COST = 4;
+const GAP_COST = 20;
 const OUTSIDE_COST = 1000;
 /** The radius of a server's piece as a share of its size, and the most that a pawn hides. */
 const SERVER_RIM = 0.42;
@@ -180,6 +181,9 @@ function flattestCurve(layout: Layout, start: Cell, end: Cell): Track {
   const cells = [...layout.servers.values(), ...layout.clients.values()];
   const pieces = cells.filter((cell) => cell !== start && cell !== end);
   const captions = [...layout.islands, ...layout.sites].map(({ caption }) => caption);
+  // A partition between servers does not stop a client above it, whose link goes around.
+  const gaps =
+    layout.shape === "ring" ? gapsOf(layout).filter(({ y }) => Math.min(from.y, to.y) < y) : [];
   const texts = [...cells.flatMap(slotsOf), ...captions, ...layout.reserved].map((box) =>
     grown(box, CLEARANCE),
   );
@@ -190,8 +194,10 @@ function flattestCurve(layout: Layout, start: Cell, end: Cell): Track {
       const depth = zone.width / 2 + CLEARANCE - distanceToLine(anchor, points);
       cost += PIECE_COST * Math.max(0, depth) ** 2;
     }
-    for (const [a, b] of segmentsOf(points))
+    for (const [a, b] of segmentsOf(points)) {
       for (const box of texts) cost += lengthInside(a, b, box);
+      for (const gap of gaps) cost += GAP_COST * lengthInside(a, b, gap);
+    }
     return cost;
   };
 

@@ -96,10 +96,11 @@ export function linksOf(layout: Layout, picture: Picture, partition: Partition |
     sidesOf([...layout.servers.keys()], picture.cuts).length > 1;
 
   const connect = (link: Link): boolean => (link.connected = true);
-  const running = new Set(picture.servers.flatMap(({ sid, up }) => (up ? [sid] : [])));
-  for (const { sid, up } of picture.servers) {
-    const leader = up?.leader ?? null;
-    if (leader !== null && running.has(leader)) add(serverHost(sid), serverHost(leader), connect);
+  for (const { sid, up, paused } of picture.servers) {
+    const leader = picture.servers.find((one) => one.sid === up?.leader);
+    // A paused follower does not notice that its leader has closed the connection.
+    const isDropped = paused && !leader?.up?.learners.some((learner) => learner.sid === sid);
+    if (leader?.up && !isDropped) add(serverHost(sid), serverHost(leader.sid), connect);
   }
   for (const { host, state, server } of picture.clients) {
     if (state === "Connected" && server !== null) add(host, serverHost(server), connect);

@@ -34,6 +34,7 @@ function layoutOf(picture: Picture, options: SceneOptions): Layout | null {
   const hasLogs = picture.set?.hasLogs ?? (!hidden.includes("logs") && !options.omitsLogs);
   const comparesState = hasLogs && servers.length <= LINE_UP_MAX;
   const hasCount = !hidden.includes("count") && !hidden.includes("tally");
+  const isCalm = hidden.includes("further-notes");
   // A host does not know of a partition.
   const [seats = [], ...otherSeats] = seatsOf(picture, viewpoint ? [] : picture.cuts);
   return layOut({
@@ -45,7 +46,9 @@ function layoutOf(picture: Picture, options: SceneOptions): Layout | null {
     // Paxos has a shape of its own, except among peers, who all talk to each other.
     arrangement: isPaxos ? "ring" : (options.arrangement ?? (comparesState ? "line-up" : "ring")),
     seats,
-    otherSeats,
+    // The next partition of such a run is not known yet.
+    otherSeats: isCalm ? [] : otherSeats,
+    isCalm,
     column: isPaxos ? "acceptor" : hasLogs ? "log" : null,
     hasVoteCards: picture.set?.hasVotes ?? showsVoteCards(hidden),
     countLines: isPaxos ? 2 : Number(hasCount),

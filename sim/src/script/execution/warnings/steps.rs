@@ -94,7 +94,7 @@ fn check_client_op(client: Option<&Client>, op: &ClientOp) -> Option<NoEffect> {
                 None
             }
         }
-        (ClientOp::Disconnect | ClientOp::Close, Some(_)) => None,
+        (ClientOp::Disconnect | ClientOp::MoveTo(_) | ClientOp::Close, Some(_)) => None,
     }
 }
 

@@ -154,7 +154,7 @@ impl ClientAction {
     fn traits(&self) -> ActionTraits {
         match self {
             ClientAction::Pause => TIMED_FAULT,
-            ClientAction::Crash | ClientAction::Disconnect => FAULT,
+            ClientAction::Crash | ClientAction::Disconnect | ClientAction::MoveTo(_) => FAULT,
             ClientAction::Resume | ClientAction::Close => REPAIR,
             ClientAction::OnReconnect(_) => DISRUPTIVE_REQUEST,
             _ if self.is_reconfig() => DISRUPTIVE_REQUEST,

@@ -30,7 +30,7 @@ mod writes;
 use zablab_core::client::CallId;
 use zablab_core::reason::Reason;
 use zablab_core::trace::{Event, LearnerRejection, Phase, Role, RoleExitReason};
-use zablab_core::types::{Epoch, MonoTime, ServerId};
+use zablab_core::types::{MonoTime, ServerId, SessionId};
 use zablab_core::wire::election::PeerState;
 
 use super::claims::Overlap;
@@ -66,6 +66,8 @@ pub(crate) use writes::{PendingWrite, PendingWrites, WriteProgress};
 
 /// The most outages, lost sessions and double holders that are remembered, of each kind.
 const RECENT_MAX: usize = 64;
+/// An attempt to connect that fails sooner is not remembered.
+const UNANSWERED_MS: u64 = 1000;
 
 /// The recent past of a run. Steps are identified by the value of `step` during them.
 #[derive(Clone, Debug, Default)]
@@ -132,10 +134,16 @@ pub(crate) struct HostHistory {
     joined: u64,
     /// Whether a server is in the broadcast phase, or a client is connected.
     is_active: bool,
-    /// The established epoch when a client last connected.
-    epoch: Option<Epoch>,
-    /// True if the client's last two connections were made in different epochs.
-    pub(crate) has_changed_epoch: bool,
+    /// The session with which a client last connected.
+    session: Option<SessionId>,
+    /// True if the client's last two connections had the same session.
+    pub(crate) has_resumed: bool,
+    /// The server to which a client has been told to move, until it tries another.
+    pub(crate) chosen: Option<ServerId>,
+    /// A client's current attempt to connect.
+    attempt: Option<(ServerId, MonoTime)>,
+    /// Its last attempt that got no answer, since it lost its previous connection.
+    pub(crate) unanswered: Option<Attempt>,
     /// The step in which the host last stopped being active, or started.
     pub(crate) interrupted: Option<u64>,
     /// The step of the last fault before that, on the host or between it and its leader.
@@ -150,6 +158,8 @@ pub(crate) struct HostHistory {
     pub(crate) left_role: Option<MonoTime>,
     /// The time at which the host started or last stopped being active.
     pub(crate) inactive_since: MonoTime,
+    /// The time at which a server last joined a leader, or received a packet.
+    pub(crate) heard_at: MonoTime,
     pub(crate) retries: Option<Retries>,
     /// Why the leader has closed this learner's current connection.
     rejection: Option<RoleFailure>,
@@ -157,6 +167,14 @@ pub(crate) struct HostHistory {
     pub(crate) stop: Option<Stop>,
     pub(crate) stopped_at: MonoTime,
     pub(crate) refusals: Option<Refusals>,
+}
+
+/// A client's attempt to connect to a server.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Attempt {
+    pub(crate) server: ServerId,
+    pub(crate) from: MonoTime,
+    pub(crate) to: MonoTime,
 }
 
 impl HostHistory {
@@ -199,7 +217,7 @@ impl History {
     }
 
     pub(super) fn on_event(&mut self, event: &TraceEvent, net: &Net, committed: &CommittedState) {
-        self.writes.on_event(event, committed);
+        self.writes.on_event(self.step, event, committed);
         self.ballots.on_event(event);
         self.answers.on_event(event);
         self.service.on_event(event);
@@ -231,13 +249,12 @@ impl History {
             (EventKind::ClientConnected { server, session }, Host::Client(id)) => {
                 self.sessions.on_connected(id, *session, *server);
                 let client = self.of_mut(host);
-                let epoch = committed.established.map(|it| it.0);
-                client.has_changed_epoch = client.epoch.is_some() && client.epoch != epoch;
+                client.has_resumed = client.session.replace(*session) == Some(*session);
                 client.upstream = Some(*server);
                 client.joined = step;
                 client.is_active = true;
-                client.epoch = epoch;
                 client.refusals = None;
+                client.attempt = None;
             }
             (EventKind::ClientDisconnected, _) if self.of(host).is_active => {
                 self.interrupt(host, event.at);
@@ -247,6 +264,28 @@ impl History {
             }
             (EventKind::Core(core), Host::Server(sid)) => self.on_server_event(sid, core, event.at),
             _ => {}
+        }
+    }
+
+    pub(super) fn on_connecting(
+        &mut self,
+        id: ClientId,
+        server: ServerId,
+        is_chosen: bool,
+        now: MonoTime,
+    ) {
+        let client = self.of_mut(Host::Client(id));
+        client.attempt = Some((server, now));
+        client.chosen = is_chosen.then_some(server);
+    }
+
+    /// Notes that a client closes a connection by its own decision.
+    pub(super) fn on_giving_up(&mut self, id: ClientId, to: MonoTime) {
+        let client = self.of_mut(Host::Client(id));
+        if let Some((server, from)) = client.attempt.take()
+            && to >= from.plus_ms(UNANSWERED_MS)
+        {
+            client.unanswered = Some(Attempt { server, from, to });
         }
     }
 
@@ -296,8 +335,10 @@ impl History {
                 let server = self.of_mut(host);
                 server.upstream = leader.or(Some(sid));
                 server.joined = step;
+                server.heard_at = now;
                 server.rejection = None;
             }
+            Event::PacketReceived { .. } => self.of_mut(host).heard_at = now,
             Event::PhaseEntered { phase: Phase::Broadcast } => {
                 let server = self.of_mut(host);
                 server.is_active = true;
@@ -374,6 +415,7 @@ impl History {
         now.is_active = false;
         now.interrupted = Some(step);
         now.inactive_since = at;
+        now.unanswered = None;
     }
 }
 

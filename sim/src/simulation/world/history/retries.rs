@@ -47,7 +47,10 @@ impl RoleFailure {
             LearnerRejection::Unknown => RoleFailure::UnknownId,
             LearnerRejection::NewerConfig => RoleFailure::NewerConfig,
             LearnerRejection::ProtocolError => RoleFailure::ProtocolError,
-            LearnerRejection::TooSlow => RoleFailure::Timeout,
+            LearnerRejection::Silent
+            | LearnerRejection::Unacknowledged
+            | LearnerRejection::Unsynchronized
+            | LearnerRejection::BehindLog => RoleFailure::Timeout,
         }
     }
 }

@@ -5,6 +5,7 @@ import type { BranchLabel } from "../record/branches";
 import type { Cursor } from "../record/cursor";
 import { EMPTY_HISTORY, UndoStack, type HistoryState } from "./undo-stack.svelte";
 import { reach, runUntilQuiet } from "../playback/seek-and-step";
+import type { Narrates } from "../picture/picture";
 import type { Playback } from "../playback/playback.svelte";
 import { AHEAD_US, CHUNK_STEPS } from "../playback/playback-speed";
 import type {
@@ -23,6 +24,8 @@ export type ViewState = {
   cursor: Cursor;
   labels: BranchLabel[];
   history: HistoryState;
+  /** What the caption describes. */
+  narrates?: Narrates;
   source?: string | null;
   title?: string | null;
   /** The exercise, once it has been answered. The link then holds only its solution. */
@@ -111,6 +114,7 @@ export class RunCommands {
       cursor: this.#playback.cursor,
       labels: branches.labels(),
       history: this.history.state,
+      narrates: this.#playback.narrates,
       source: this.source,
       title: this.title,
       ...(exercise?.guess !== undefined && { answered: exercise }),
@@ -118,7 +122,7 @@ export class RunCommands {
   }
 
   /** Restores the state that the open link does not contain. */
-  restore({ cursor, labels, history, source = null }: ViewState): Promise<boolean> {
+  restore({ cursor, labels, history, narrates, source = null }: ViewState): Promise<boolean> {
     this.source = source;
     const playback = this.#playback;
     return this.#enqueue(async (run) => {
@@ -133,6 +137,7 @@ export class RunCommands {
       const position = Math.min(cursor.position, (playback.record?.length ?? 1) - 1);
       await simulateAhead(run, { ...cursor, position });
       playback.move({ ...cursor, position });
+      if (narrates) playback.narrate(narrates);
     });
   }
 
@@ -214,7 +219,7 @@ export class RunCommands {
     });
     if (!succeeded || (link !== null && !(await this.open({ zlab: link })))) return false;
     if (link !== null) this.title = name;
-    playback.narrateSituation();
+    playback.narrate("situation");
     return true;
   }
 

@@ -64,7 +64,7 @@ export class RunOpener {
     if (!(await this.openPlayed(script, Infinity))) return false;
     this.#playback.isLesson = false;
     // A resting run plays at the next action, which reduced motion rules out.
-    if (this.#playback.reducedMotion) this.#playback.narrateSituation();
+    if (this.#playback.reducedMotion) this.#playback.narrate("situation");
     else this.#playback.rest();
     return true;
   }

@@ -5,7 +5,8 @@ import type { Host, MessageFrame, MessageId, Narration, Sid } from "../../types"
 export type Interlude =
   | { is: "wait" }
   | { is: "sessionWait"; client: Host }
-  | { is: "fastForward"; of: "commit" | "election" | "other"; count: number };
+  /** `since` identifies the line that counts the repetitions. */
+  | { is: "fastForward"; since: number };
 
 /** Its parts are said in this order. */
 export type BeatCaption = {
@@ -15,8 +16,6 @@ export type BeatCaption = {
   /** True if their senders have gone down since. */
   areSendersDown?: boolean;
   sentences: readonly Narration[];
-  /** The messages that the decision has sent, and that are blocked or held. */
-  stopped?: readonly { message: MessageFrame; isHeld: boolean }[];
   /** The server whose count the beat is about. */
   counter?: Sid | undefined;
 };

@@ -22,6 +22,7 @@ import type { DataSnapshot } from "../record/data-history";
 import type { StageSet } from "./stage-set";
 import { type Deadline, sessionDeadlines } from "./timer-deadlines";
 import { isSameCaption, SETTLED_US } from "../record/beats";
+import { type Line, stateAtRest } from "../record/lines";
 import type { Heard } from "../record/record-tracks";
 import { type Pulse, pulsesAt } from "./heartbeat-pulses";
 import {
@@ -102,6 +103,10 @@ export type Picture = {
   situation?: SituationFrame | null;
   /** While beats are narrated, the caption's sentences. Otherwise `narrated` is the caption. */
   summary?: readonly Narration[];
+  /** The line of the transcript that the caption shows instead of `summary`. */
+  line?: Line | undefined;
+  /** True if `summary` is the last line of the transcript: the state at rest. */
+  isAtRest?: boolean;
   /** How the run has gone wrong. */
   ending?: EndingFrame | null;
   /** True if that harm is not an outage, and has begun before the last action. */
@@ -157,8 +162,8 @@ const HELD_MIN = 0.12;
 /** The progress from which a blocked message continues when the partition heals. */
 const AT_PARTITION = 0.5;
 
-/** What a caption describes. `phase` is the last beat. */
-export type Narrates = "step" | "phase" | "situation";
+/** What a caption describes. `phase` is the last beat, and `line` the transcript's last line. */
+export type Narrates = "step" | "phase" | "line" | "situation";
 
 /** The options for drawing a picture. */
 export type Drawn = {
@@ -166,6 +171,8 @@ export type Drawn = {
   reducedMotion: boolean;
   /** The default is the step. */
   narrates?: Narrates;
+  /** True if the run has a transcript, whose last line is then the caption of a situation. */
+  hasTranscript?: boolean;
   /** True while idle time plays in real time instead of display time. */
   isRealTime?: boolean;
   /** The beat that playback has brought the cursor into. */
@@ -214,20 +221,30 @@ export function harmsOf({ ending, otherHarms = [] }: Picture): readonly EndingFr
   return ending ? [ending, ...otherHarms.filter(({ id }) => id !== ending.id)] : otherHarms;
 }
 
-function narrationAt(
-  record: BranchRecord,
-  position: number,
-  { narrates = "step", heartbeats, caption }: Drawn,
-): Pick<Picture, "narrated" | "situation" | "summary" | "hasNews" | "beat" | "counter"> {
+type Narrated = Pick<
+  Picture,
+  "narrated" | "situation" | "summary" | "line" | "isAtRest" | "hasNews" | "beat" | "counter"
+>;
+
+function narrationAt(record: BranchRecord, position: number, drawn: Drawn): Narrated {
+  const { narrates = "step", heartbeats, caption, hasTranscript } = drawn;
   const situation = record.situation(position);
   const at_us = record.timeAt(position);
   const beat = narrates === "step" ? undefined : record.beatSoFar(position);
   const narrated = record.lastNarrated(beat?.position ?? position, heartbeats);
-  if (caption && narrates === "phase") {
-    const { sentences: summary, counter } = caption;
+  const isByBeat = narrates === "phase" || narrates === "line";
+  const line = narrates === "line" ? record.lines.latest(position) : undefined;
+  if (caption && isByBeat) {
+    const { sentences: summary, counter, interlude } = caption;
     const hasNews = beat?.position === position;
-    return { narrated, situation, summary, hasNews, beat: caption, counter };
+    const counting = interlude?.is === "fastForward" && record.lines.at(interlude.since, position);
+    const shown = counting || (interlude ? undefined : line);
+    return { narrated, situation, summary, line: shown, hasNews, beat: caption, counter };
   }
+
+  const isPast = beat && (beat.kind === "wait" || at_us - beat.at_us >= SETTLED_US);
+  if (situation && hasTranscript && (narrates === "situation" || isPast))
+    return { narrated, situation, summary: stateAtRest(situation), isAtRest: true };
   if (situation && narrates === "situation")
     return { narrated, situation, summary: situation.outcome };
   if (!beat)
@@ -236,10 +253,9 @@ function narrationAt(
       situation,
       hasNews: narrated !== null && at_us - narrated.at_us < SETTLED_US,
     };
-  const isPast = beat.kind === "wait" || at_us - beat.at_us >= SETTLED_US;
   if (!isPast || !situation) {
     const { sentences: summary, counter } = beat;
-    return { narrated, situation, summary, counter, hasNews: narrates === "phase" };
+    return { narrated, situation, summary, line, counter, hasNews: isByBeat };
   }
   // The details would flicker during each new attempt to elect or join a leader.
   const lasts = [SETTLED_US / 2, -SETTLED_US / 2].some((offset) => {

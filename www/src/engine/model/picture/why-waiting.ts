@@ -5,8 +5,8 @@ import type { Picture, Selection } from "./picture";
 
 /** The waiting host that the caption is about, if there is more to explain. */
 export function stuckHost(picture: Picture | null): Host | undefined {
-  const { situation, summary } = picture ?? {};
-  const wait = summary === situation?.outcome ? situation?.waits[0] : undefined;
+  const { situation, summary, isAtRest } = picture ?? {};
+  const wait = isAtRest || summary === situation?.outcome ? situation?.waits[0] : undefined;
   // The caption already says everything about a host that is merely down or paused.
   return wait && wait.reasons.length > 1 ? wait.host : undefined;
 }

@@ -19,18 +19,6 @@ export const QUIET_US = SILENCES_MAX * SILENCE_US;
 export const REAL_TIME_RATE = 1_000;
 /** It stops after this many frames without news, which only servers that retry forever produce. */
 export const IDLE_FRAMES_MAX = 20_000;
-/** The most time that one animation frame covers, so that a hidden page does not jump ahead. */
-export const LEAP_MS = 100;
-
-export type Play = { playing: boolean; speed: number; display_ms: number };
-
-/** Advances playback by wall-clock time. At `end` it waits for more steps, or stops if `done`. */
-export function advance(play: Play, dt_ms: number, end: number, done: boolean): Play {
-  if (!play.playing) return play;
-  const moved = play.display_ms + Math.min(Math.max(0, dt_ms), LEAP_MS) * play.speed;
-  const display_ms = Math.max(play.display_ms, Math.min(moved, end));
-  return { ...play, display_ms, playing: display_ms < end || !done };
-}
 
 export function clampSpeed(speed: number): number {
   return Number.isFinite(speed) ? Math.min(SPEED_MAX, Math.max(SPEED_MIN, speed)) : 1;
@@ -56,9 +44,4 @@ export function hasScheduledChange(record: BranchRecord, position: number): bool
       work !== undefined && work.ends_us !== null && work.ends_us <= (work.limit_us ?? Infinity)
     );
   });
-}
-
-/** Whether playback has passed enough silences to stop. `since` is the stop count at its start. */
-export function allSilent(timeMap: TimeMap, since: number): boolean {
-  return Math.min(timeMap.silentTail, timeMap.stopCount - since) >= SILENCES_MAX;
 }

@@ -2,12 +2,14 @@
 import { untrack } from "svelte";
 
 import type { Narrates } from "../picture/picture";
-import type { Excerpt } from "./beats/excerpt";
-import type { Playback, PlaybackOptions, Wait } from "./playback.svelte";
+import type { Line } from "../record/lines";
+import { replayLine } from "./beats/beat-plans";
+import type { Driver, Playback, PlaybackOptions, Wait } from "./playback.svelte";
 import { clampSpeed } from "./playback-speed";
 import type { LabState, RunBackend } from "../commands/run-backend";
 import type { RunCommands } from "../commands/run-commands.svelte";
 import * as navigation from "./seek-and-step";
+import { playTo } from "./step-plans";
 import type { StepBy } from "./step-targets";
 import type { TimelineData } from "./timeline-data.svelte";
 
@@ -32,7 +34,8 @@ export class Player {
   play(): void {
     if (this.#followsAtEnd()) return;
     if (this.#backend.replay?.mode === "file" && this.#playback.atEnd) this.toStart();
-    this.#playback.playOnRequest();
+    this.#playback.playsIdleTime = true;
+    this.#playback.play();
   }
 
   /** Plays with captions from a step of the current branch. */
@@ -60,14 +63,23 @@ export class Player {
     this.#playback.wait(reason, on);
   }
 
-  /** Lets a function move the cursor during playback. It gets each frame's time at speed 1. */
-  setDriver(driver: ((ms: number) => void) | null): void {
-    this.#playback.driver = driver;
+  /** Lets a function plan all playback. It is called again whenever its plan has ended. */
+  setDriver(driver: Driver | null): void {
+    this.#playback.setDriver(driver);
   }
 
-  /** For a driver: plays the beats of an excerpt for `ms`. False once it has ended and been read. */
-  advanceExcerpt(excerpt: Excerpt, ms: number): boolean {
-    return this.#playback.advanceExcerpt(excerpt, ms);
+  /** Ends the driver's current plan. */
+  replan(): void {
+    this.#playback.replan();
+  }
+
+  /** Plays a line's phase beat by beat, and returns. With reduced motion, it shows the line's still. */
+  replayLine(line: Line): void {
+    this.#backend.stopFollowing();
+    if (!this.#playback.reducedMotion) return replayLine(this.#playback, line);
+    this.pause();
+    this.seekPosition(line.position);
+    this.#playback.narrate("line");
   }
 
   /** In a long run, resolves when the heartbeats around the cursor have been loaded. */
@@ -80,7 +92,7 @@ export class Player {
    * paused, moved or stopped by an invariant violation first.
    */
   playTo(position: number, ms: number): Promise<boolean> {
-    return this.#playback.playTo(position, ms);
+    return playTo(this.#playback, position, ms);
   }
 
   pause(): void {

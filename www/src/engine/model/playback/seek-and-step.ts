@@ -3,6 +3,7 @@ import { SETTLED_US } from "../record/beats";
 import { hasScheduledChange, QUIET_US } from "./playback-speed";
 import type { Playback } from "./playback.svelte";
 import type { BranchRecord } from "../record/branch-record";
+import { animateStep } from "./step-plans";
 import { stepAfter, stepBefore, type StepBy } from "./step-targets";
 
 /** The most requests that a step and a jump may make, which bounds their duration. */
@@ -57,7 +58,7 @@ export async function stepForward(
       ? (record.beatAfter(playback.position)?.position ?? null)
       : stepAfter(record, playback.heartbeats, playback.position, by);
     if (next === null) return null;
-    if (isAnimated) playback.animateStep(next);
+    if (isAnimated) animateStep(playback, next);
     else seekPosition(playback, next);
     return true;
   });
@@ -102,7 +103,7 @@ export async function advanceTo(playback: Playback, at_us: number): Promise<numb
   if (violation !== null) seekPosition(playback, violation);
   else playback.moveWithin({ ...cursor, position }, at_us);
   const isSettled = at_us - (record.beat(position)?.at_us ?? 0) >= SETTLED_US;
-  if (violation === null && isSettled) playback.narrateSituation();
+  if (violation === null && isSettled) playback.narrate("situation");
   return violation === null && record.closed ? Math.max(0, at_us - timeMap.lastTime) : 0;
 }
 
@@ -114,7 +115,7 @@ export async function runUntilQuiet(playback: Playback): Promise<boolean> {
   );
   if (end === null || end <= cursor.position || playback.cursor !== cursor) return false;
   seekPosition(playback, worstHarmBetween(playback, cursor.position, end) ?? end);
-  if (playback.position === end) playback.narrateSituation();
+  if (playback.position === end) playback.narrate("situation");
   return true;
 }
 

@@ -29,13 +29,13 @@ export class TimelineData {
     this.#session.run.branches.seen(this.#playback.cursor.branch),
   );
   /** The position of `end`, which only a step can change. */
-  readonly #position = $derived.by(() => {
+  readonly seenPosition: number = $derived.by(() => {
     void this.#playback.position;
     return this.#session.run.branches.seen(this.#playback.branch).position;
   });
   // Most steps add no marker, and the list takes long to build in a long run.
   readonly #lastMark = $derived.by(
-    () => this.#playback.record?.lastChange("marks", this.#position) ?? -1,
+    () => this.#playback.record?.lastChange("marks", this.seenPosition) ?? -1,
   );
   readonly #display_ms = $derived.by(() => this.#playback.timeMap?.of(this.end) ?? 0);
 
@@ -44,7 +44,7 @@ export class TimelineData {
 
   readonly lanes: Lane[] = $derived.by(() => {
     // The current lane includes the seen position.
-    void this.#position;
+    void this.seenPosition;
     return this.#session.run.branches.lanes(this.#playback.branch, this.#playback.heartbeats);
   });
 
@@ -72,8 +72,10 @@ export class TimelineData {
   constructor(session: SimulatorSession, playback: Playback) {
     this.#session = session;
     this.#playback = playback;
-    this.seen = new TimelineRange(playback, () => this.#position);
-    this.#outlined = new TimelineRange(playback, () => Math.max(this.#position, this.#scriptEnd));
+    this.seen = new TimelineRange(playback, () => this.seenPosition);
+    this.#outlined = new TimelineRange(playback, () =>
+      Math.max(this.seenPosition, this.#scriptEnd),
+    );
   }
 
   get phases(): readonly PhaseSpan[] {

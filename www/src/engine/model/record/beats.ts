@@ -1,6 +1,6 @@
 // The beats of a branch, as the simulator marks them: each decision with its causes and its caption,
 // and the waits between them, in which the caption states the situation.
-import type { BeatKind, Frame, MessageId, Narration, Sid } from "../../types";
+import type { BeatKind, Frame, LineFrame, MessageId, Narration, Sid } from "../../types";
 import type { Track } from "./track";
 
 export { SETTLED_US, TOGETHER_US } from "../../types";
@@ -19,6 +19,8 @@ export type Beat = {
   isRepeated: boolean;
   /** True if it continues the previous beat, and so replaces it. */
   replaces: boolean;
+  /** The line that it begins or continues. */
+  line?: LineFrame | undefined;
 };
 
 const NONE: readonly never[] = [];
@@ -35,9 +37,19 @@ export const captionItem = (items: readonly Narration[]): Narration | undefined 
 export function beatOf(frame: Frame): Beat | null {
   if (!frame.beat) return null;
   const { position, at_us } = frame;
-  const { kind, causes = NONE, counter, is_repeated = false, replaces = false } = frame.beat;
+  const { kind, causes = NONE, counter, is_repeated = false, replaces = false, line } = frame.beat;
   const sentences = kind === "wait" ? NONE : (frame.beat.sentences ?? summaryOf(frame));
-  return { position, at_us, kind, sentences, causes, counter, isRepeated: is_repeated, replaces };
+  return {
+    position,
+    at_us,
+    kind,
+    sentences,
+    causes,
+    counter,
+    isRepeated: is_repeated,
+    replaces,
+    line,
+  };
 }
 
 function summaryOf({ summary, narration }: Frame): readonly Narration[] {

@@ -30,6 +30,7 @@ import type { Deadline } from "../picture/timer-deadlines";
 import { endingAt, endingStart, type HarmPeriod, harmPeriods } from "./endings";
 import type { HeartbeatWindow } from "./heartbeat-window";
 import { type Beat, beatOf, isSuperseded, waitAt } from "./beats";
+import type { LineHistory } from "./lines";
 import type { Network } from "../picture/blocked-ports";
 import { NO_FACTS } from "./facts";
 import { covers, type Hold, type Life, MessageIndex } from "./message-index";
@@ -401,6 +402,10 @@ export class BranchRecord {
     return this.#tracks.beats.at(position);
   }
 
+  get lines(): Pick<LineHistory, "at" | "latest" | "upTo" | "count"> {
+    return this.#tracks.lines;
+  }
+
   /** The first step of a beat. */
   beatStart(beat: Beat): number {
     let part: Beat | undefined = beat;
@@ -648,7 +653,12 @@ export class BranchRecord {
     if (narration.length > 0) tracks.allNarrated.push(position, frame);
     if (narration.length > 0 && !noise) tracks.narrated.push(position, frame);
     const beat = beatOf(frame);
-    if (beat) tracks.beats.push(position, beat);
+    if (beat) {
+      const previous = beat.replaces ? tracks.beats.at(position) : undefined;
+      const replaced = previous?.line && { ...previous.line, position: this.beatStart(previous) };
+      tracks.lines.add(position, beat.line, replaced);
+      tracks.beats.push(position, beat);
+    }
     if (frame.mark) tracks.marks.push(position, { position, mark: frame.mark });
     if (frame.broken.length > 0) {
       tracks.violations.push(position, [...this.broken(position), ...frame.broken]);

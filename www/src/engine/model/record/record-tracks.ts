@@ -26,6 +26,7 @@ import { type EndingChange, endingChangeOf } from "./endings";
 import { NO_FACTS } from "./facts";
 import { serverHost, sidOf } from "../hosts";
 import type { Beat } from "./beats";
+import { LineHistory } from "./lines";
 import { isSamePhase, type PhaseState, phaseStateOf } from "./phases-and-outages";
 import { type Deadline, serverDeadline } from "../picture/timer-deadlines";
 import { Track, TrackMap } from "./track";
@@ -85,6 +86,7 @@ export const createTracks = () => ({
   narrated: new Track<NarratedStep>(),
   allNarrated: new Track<NarratedStep>(),
   beats: new Track<Beat>(),
+  lines: new LineHistory(),
   situations: new Track<SituationFrame>(),
   endings: new Track<EndingChange>(),
   otherHarms: new Track<readonly EndingFrame[]>(),

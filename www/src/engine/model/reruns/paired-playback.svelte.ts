@@ -1,6 +1,5 @@
 // Plays two paired runs from one beat to the next.
-import { AnimationLoop } from "../playback/animation-loop";
-import { LEAP_MS } from "../playback/playback-speed";
+import { type Plan, SegmentPlayer } from "../playback/segment-player";
 
 /** The time from one beat to the next, at speed 1. */
 const BEAT_MS = 2_200;
@@ -12,7 +11,7 @@ const TOTAL_MS_MAX = 40_000;
 export class PairedPlayback {
   readonly #length: number;
   readonly #beatMs: number;
-  readonly #loop = new AnimationLoop((dt_ms) => this.#tick(dt_ms));
+  readonly #player = new SegmentPlayer(() => this.#plan());
   /** The playing time so far, in beats. */
   #elapsed = $state(0);
   #playing = $state(false);
@@ -41,12 +40,13 @@ export class PairedPlayback {
   play(): void {
     if (this.atEnd) this.#elapsed = 0;
     this.#playing = true;
-    this.#loop.run();
+    this.#player.forgetPlan();
+    this.#player.run();
   }
 
   pause(): void {
     this.#playing = false;
-    this.#loop.stop();
+    this.#player.stop();
   }
 
   toggle(): void {
@@ -68,10 +68,12 @@ export class PairedPlayback {
     this.seek(Math.ceil(this.progress) - 1);
   }
 
-  #tick(dt_ms: number): boolean {
-    const step = Math.min(dt_ms, LEAP_MS) / this.#beatMs;
-    this.#elapsed = Math.min(this.#elapsed + step, this.#length);
-    this.#playing = !this.atEnd;
-    return this.#playing;
+  *#plan(): Plan {
+    const left = this.#length - this.#elapsed;
+    yield {
+      ms: left * this.#beatMs,
+      show: (share) => (this.#elapsed = this.#length - (1 - share) * left),
+    };
+    this.pause();
   }
 }

@@ -1,5 +1,6 @@
 // The run that the lab opens with: a healthy ensemble whose first client has written a color.
 import { DEFAULT, type EnsembleOptions, scriptOf, SERVERS_MAX } from "./presets";
+import { LASTING_SESSION } from "./script-text";
 import { COLOR_PATH, COLORS } from "../picture/value-colors";
 import { asVersion1 } from "../storage/version-1-script";
 
@@ -26,7 +27,8 @@ export function freePlayScript(size: FreePlaySize): string {
   const homes = homeOrder(Array.from({ length: size.servers }, (_, index) => index + 1));
   const connects = Array.from({ length: size.clients }, (_, index) => {
     const first = index % homes.length;
-    return `c${index + 1}: connect ${[...homes.slice(first), ...homes.slice(0, first)].join()}`;
+    const servers = [...homes.slice(first), ...homes.slice(0, first)];
+    return `c${index + 1}: connect ${servers.join()} ${LASTING_SESSION}`;
   });
   return [`${scriptOf({ ...DEFAULT, ...size })}given established`, ...connects, FIRST_WRITE].join(
     "\n",
@@ -36,8 +38,10 @@ export function freePlayScript(size: FreePlaySize): string {
 /** Returns the size that a script was generated for, or null if it is not that of free play. */
 export function freePlaySizeOf(script: string | null): FreePlaySize | null {
   if (script === null) return null;
-  // Earlier releases have stored the script as version 1, and with other waits.
-  const current = asVersion1(script)
+  // Earlier releases have stored the script as version 1, and with other waits and timeouts.
+  const comparable = (text: string): string =>
+    asVersion1(text).replaceAll(` ${LASTING_SESSION}`, "");
+  const current = comparable(script)
     .replace("run for 200ms", CONNECT_WAIT)
     .replace("run for 2500ms", WRITE_WAIT);
   if (!current.endsWith(FIRST_WRITE)) return null;
@@ -45,7 +49,7 @@ export function freePlaySizeOf(script: string | null): FreePlaySize | null {
   for (let servers = 1; servers <= SERVERS_MAX; servers += 1) {
     // Each client makes the script longer.
     for (let clients = 0; ; clients += 1) {
-      const generated = asVersion1(freePlayScript({ servers, clients }));
+      const generated = comparable(freePlayScript({ servers, clients }));
       if (generated === current) return { servers, clients };
       if (generated.length > current.length) break;
     }

@@ -13,3 +13,6 @@ export function quoted(text: string): string {
   );
   return `"${escaped}"`;
 }
+
+/** With the default of 10 s, which equals syncLimit, each partition of a leader would expire sessions. */
+export const LASTING_SESSION = "timeout 40s";

@@ -7,7 +7,7 @@
   import { hostName, serverHost } from "../../../engine/model/hosts";
   import type { Picture } from "../../../engine/model/picture/picture";
   import type { Form } from "../available-actions";
-  import { connectLine, newClientName, startingAt } from "../script-lines";
+  import { lastingConnectLine, newClientName, startingAt } from "../script-lines";
   import { submitLines } from "./submit";
 
   type Props = {
@@ -32,7 +32,7 @@
       first,
       servers.filter((sid) => sid === first || chosen.includes(sid)),
     );
-    error = (await submitLines(lab, [connectLine(name, list)]))?.message ?? null;
+    error = (await submitLines(lab, [lastingConnectLine(name, list)]))?.message ?? null;
     if (error === null) ondone();
   }
 </script>

@@ -1,4 +1,4 @@
-<!-- The events up to the cursor, grouped by phase. The current step is a marker, because the caption describes it. -->
+<!-- The transcript, or every step up to the cursor, grouped by phase. The current step is a marker, because the caption describes it. -->
 <script lang="ts" module>
   /** Kept while another tab is shown. */
   let detailed = $state(false);
@@ -9,6 +9,7 @@
   import type { LabWith, Outage } from "../../../engine/model/api";
   import { called, serverHost } from "../../../engine/model/hosts";
   import { epochLook } from "../../../stage/pieces/epoch-colors";
+  import Transcript from "../../transcript/Transcript.svelte";
   import { formatDuration } from "../names";
   import { getPanel, goTo, hasModifier } from "../navigation";
   import { type EventGroup, groupsAt } from "./group-and-fold";
@@ -148,7 +149,12 @@
   onclickcapture={() => (clickedAt = current)}
   bind:this={list}
 >
-  {#if record && narrated}
+  {#if record && narrated && !detailed && !lab.showHeartbeats}
+    <Transcript {lab} onreplay={(line) => lab.player.replayLine(line)} />
+    <button type="button" class="inspector-link" onclick={toggleDetail}>
+      {t("inspector.events.detailed")}
+    </button>
+  {:else if record && narrated}
     {#if groups.length > shown.length}
       <button type="button" class="inspector-link" tabindex="-1" onclick={() => (pages += 1)}>
         {t("inspector.events.earlierPhases", { count: groups.length - shown.length })}
@@ -164,8 +170,6 @@
           title={titleOf(group)}
           summary={summaryOf(group)}
           openByDefault={index >= shown.length - OPEN_GROUPS}
-          ongoing={index === shown.length - 1}
-          {detailed}
           onseek={seek}
         />
       </section>
@@ -181,9 +185,11 @@
         >
           {t(atPresent ? "inspector.events.latest" : "inspector.events.current")}
         </button>
-        <button type="button" class="inspector-link" onclick={toggleDetail}>
-          {t(detailed ? "inspector.events.brief" : "inspector.events.detailed")}
-        </button>
+        {#if !lab.showHeartbeats}
+          <button type="button" class="inspector-link" onclick={toggleDetail}>
+            {t("inspector.events.brief")}
+          </button>
+        {/if}
       </div>
       {#if rest}<p class="inspector-note">{rest}</p>{/if}
     </div>

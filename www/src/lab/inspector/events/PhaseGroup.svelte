@@ -4,7 +4,7 @@
   import { t } from "../../../i18n/t.svelte";
   import type { BranchRecord } from "../../../engine/model/record/branch-record";
   import { foldRepeats } from "./group-and-fold";
-  import { eventRow, isRoutine } from "./row-text";
+  import { eventRow } from "./row-text";
 
   type Props = {
     record: BranchRecord;
@@ -15,24 +15,9 @@
     title: string;
     summary: string;
     openByDefault: boolean;
-    /** A phase that has ended omits its routine steps. */
-    ongoing: boolean;
-    /** Lists every step with all of its sentences. */
-    detailed: boolean;
     onseek: (position: number) => void;
   };
-  let {
-    record,
-    first,
-    last,
-    heartbeats,
-    title,
-    summary,
-    openByDefault,
-    ongoing,
-    detailed,
-    onseek,
-  }: Props = $props();
+  let { record, first, last, heartbeats, title, summary, openByDefault, onseek }: Props = $props();
 
   /** Each page adds this many rows, and looks for repeats among this many steps. */
   const ROWS = 24;
@@ -53,21 +38,8 @@
           .filter(({ position }) => position >= from)
       : [],
   );
-  const rows = $derived(
-    narrated
-      .slice(-pages * STEPS)
-      .filter((step) => detailed || ongoing || !isRoutine(step))
-      .map((step) => eventRow(record, step)),
-  );
-  const repeats = $derived(
-    foldRepeats(
-      rows.map(({ position, at_us, brief, full }) => ({
-        position,
-        at_us,
-        text: detailed ? full : brief,
-      })),
-    ),
-  );
+  const rows = $derived(narrated.slice(-pages * STEPS).map((step) => eventRow(record, step)));
+  const repeats = $derived(foldRepeats(rows));
   const hasEarlier = $derived(narrated.length > pages * STEPS || repeats.length > pages * ROWS);
 </script>
 

@@ -6,6 +6,7 @@ import { Cache } from "../../../ui/cache";
 import { centerOf, isClear, moved, union } from "../geometry";
 import { areasOf, type Cell, movedCell } from "./cell";
 import { isPartitioned } from "./frames";
+import { narrowIslands, suitsIslands, wideIslands } from "./islands";
 import { lineUp, lowLineUp } from "./line-up";
 import { type CardForm, paxosColumn, paxosRow } from "./paxos";
 import { suitsPentagon, widePentagon } from "./pentagon";
@@ -68,9 +69,11 @@ const tries =
 const wide = tries("ring", wideRing);
 const narrow = tries("ring", narrowRing);
 // Both clients of a partitioned run can stand at one end, which leaves less width for the servers.
-const narrowIslands = tries("ring", narrowRing, (_, { seats, otherSeats }) =>
+const narrowSides = tries("ring", narrowRing, (_, { seats, otherSeats }) =>
   [seats, ...otherSeats].some(isPartitioned),
 );
+const apart = tries("ring", wideIslands, suitsIslands);
+const closeApart = tries("ring", narrowIslands, suitsIslands);
 const pentagon = tries("ring", widePentagon, suitsPentagon);
 const portrait = tries("ring", portraitRing, suitsPortraitRing);
 const line = tries("line-up", lineUp);
@@ -85,6 +88,13 @@ const BARE = { hasKey: false, countLines: 1 };
 
 // Each list goes from the most generous to the most frugal.
 const RINGS = [
+  apart(huge, 2, [1.3, 1.15]),
+  apart(large, 2, [1.15, 1]),
+  apart(medium, 2, [1.1, 1]),
+  closeApart(medium, 2),
+  closeApart(row, 2, [1], NO_KEY),
+  closeApart(small, 2, [1], NO_KEY),
+  closeApart(small, 1, [1], NO_KEY),
   pentagon(huge, 3, [1.3, 1.15]),
   wide(huge, 3, [1.3, 1.15]),
   wide(huge, 2, [1.15]),
@@ -96,7 +106,7 @@ const RINGS = [
   wide(huge, 2),
   pentagon(large, 3),
   wide(large, 2),
-  narrowIslands(large, 2),
+  narrowSides(large, 2),
   wide(medium, 2, [1.1, 1]),
   narrow(large, 2),
   pentagon(medium, 3, [1.2, 1.1, 1]),
@@ -377,3 +387,12 @@ export const cellOf = (layout: Layout, host: Host): Cell | undefined =>
 /** The areas that hosts may fill in any state. */
 export const hostAreas = ({ servers, clients }: Layout): Box[] =>
   [...servers.values(), ...clients.values()].flatMap(areasOf);
+
+/** The gaps between the islands. */
+export const gapsOf = ({ islands, shape }: Layout): Box[] =>
+  islands.slice(1).map(({ box: next }, index): Box => {
+    const { x, y, width, height } = islands[index]?.box ?? next;
+    return shape === "rows"
+      ? { x, y: y + height, width, height: next.y - y - height }
+      : { x: x + width, y, width: next.x - x - width, height };
+  });

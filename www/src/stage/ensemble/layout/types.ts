@@ -37,6 +37,8 @@ export type LayoutInput = Size & {
   seats: readonly Seat[];
   /** The seats at other times of the run. The sizes suit them too, so that they need not change. */
   otherSeats: readonly (readonly Seat[])[];
+  /** True if a server has two labels at most. Its island then needs little room. */
+  isCalm?: boolean;
   /** What the servers' columns hold. */
   column: "log" | "acceptor" | null;
   /** Whether a server may show its vote as a card, which stands above its log. */

@@ -2,12 +2,16 @@
 import type { MessageFrame } from "../../../types";
 import { type Beat, isAction } from "../../record/beats";
 import type { BranchRecord } from "../../record/branch-record";
+import type { Line } from "../../record/lines";
+import type { BeatPace } from "./pace";
 
 export type Excerpt = {
   from: number;
   to: number;
   /** The beats that are played, in order. Any other decision passes in the background. */
   beats: readonly Beat[];
+  /** By default, beat by beat. */
+  beatPace?: BeatPace;
   /** Whether the view draws a message. No time is spent on one that it leaves out. */
   draws?: (message: MessageFrame) => boolean;
   /** If true, a wait does not say who waits for what. */
@@ -33,4 +37,15 @@ export function decisionsIn(
   const last = record.beatSoFar(to);
   if (last && last.position > (beats.at(-1)?.position ?? from)) beats.push(last);
   return beats.filter(({ kind }) => kind !== "wait");
+}
+
+/** Returns the phase of a line: from the beat before it, to its last supporting beat. */
+export function excerptOf(record: BranchRecord, line: Line): Excerpt {
+  const isOpened = line.kind === "action";
+  const from = isOpened ? line.position : (record.beat(line.since - 1)?.position ?? 0);
+  let to = line.position;
+  let beat = record.beatAfter(to);
+  for (; beat && beat.kind !== "wait" && !beat.line; beat = record.beatAfter(to))
+    to = beat.position;
+  return { from, to, beats: decisionsIn(record, from, to, isOpened) };
 }

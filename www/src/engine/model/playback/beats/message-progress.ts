@@ -2,7 +2,7 @@
 import type { MessageId } from "../../../types";
 import type { FlightNow } from "../../picture/picture";
 import { type BranchRecord, covers, type Life } from "../../record/branch-record";
-import type { Instant, Trip } from "./segment";
+import type { Instant, Trip } from "./stretch";
 
 /** The stage stops a blocked message at its partition, wherever that is drawn. */
 export const BLOCKED = 0.95;
@@ -40,7 +40,7 @@ export function departureOf(life: Life, position: number, progress: Progress): n
   return wasBlocked ? AT_PARTITION : last;
 }
 
-/** `from` is the progress at the start of the trip, and `ms` the time since that of its segment. */
+/** `from` is the progress at the start of the trip, and `ms` the time since that of its stretch. */
 export function tripProgress({ start_ms, end_ms, to }: Trip, from: number, ms: number): number {
   const share = Math.min(1, Math.max(0, (ms - start_ms) / (end_ms - start_ms)));
   return from + (Math.max(from, to) - from) * share;

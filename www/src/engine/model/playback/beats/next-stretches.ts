@@ -3,8 +3,8 @@ import { type Beat, SETTLED_US, TOGETHER_US } from "../../record/beats";
 import type { BranchRecord } from "../../record/branch-record";
 import { AHEAD_STEPS, AHEAD_US, hasScheduledChange, QUIET_US } from "../playback-speed";
 import type { Excerpt } from "./excerpt";
-import { planBeat, planFastForward, planPass } from "./plan-beat";
-import type { Instant, Segment } from "./segment";
+import { planBeat, planFastForward, planPass, type Style } from "./plan-beat";
+import type { Instant, Stretch } from "./stretch";
 
 /** Fewer repeated beats in a row are played like any others. */
 const REPETITIONS_MIN = 3;
@@ -20,7 +20,11 @@ export type Outlook = {
 };
 
 /** `unknown`: the simulator must first look further ahead. `calm`: nothing is left to show. */
-export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unknown" | "calm" {
+export function nextStretches(
+  outlook: Outlook,
+  from: Instant,
+  style: Style,
+): Stretch[] | "unknown" | "calm" {
   const { record, isFinished } = outlook;
   const last = record.length - 1;
   const knows = (until_us: number): boolean => isFinished || record.timeAt(last) > until_us;
@@ -32,7 +36,7 @@ export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unkn
   const beat = decisionAfter(record, from.position);
   if (beat) {
     if (!knows(beat.at_us + TOGETHER_US)) return "unknown";
-    if (!beat.isRepeated) return planBeat(record, from, beat);
+    if (!beat.isRepeated) return planBeat(record, from, beat, style);
     // Hosts that fail again and again would never let playback rest.
     if (from.at_us - news_us > QUIET_US && !hasPlan(from.position)) return "calm";
     if (!knows(beat.at_us + AHEAD_US) && !isFarAhead) return "unknown";
@@ -40,15 +44,13 @@ export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unkn
     const repeated = repetitionsFrom(record, beat).filter(({ at_us }) =>
       knows(at_us + TOGETHER_US),
     );
-    return repeated.length >= REPETITIONS_MIN
-      ? planFastForward(from, repeated)
-      : planBeat(record, from, beat);
+    return planRepetitions(repeated) ?? planBeat(record, from, beat, style);
   }
 
   const settled_us = (record.beat(last)?.at_us ?? 0) + SETTLED_US;
   if (!isFinished && hasPlan(last)) {
     if (!isFarAhead) return "unknown";
-    return planPass(record, from, { position: last, at_us: record.timeAt(last) });
+    return planPass(record, from, { position: last, at_us: record.timeAt(last) }, style);
   }
   if (!knows(settled_us + QUIET_US)) return "unknown";
 
@@ -59,12 +61,12 @@ export function nextSegments(outlook: Outlook, from: Instant): Segment[] | "unkn
     Math.min(last, outlook.preparedEnd),
   );
   const at_us = Math.max(record.timeAt(position), Math.min(settled_us, record.timeAt(last)));
-  const segments = planPass(record, from, { position, at_us });
-  return segments.length > 0 ? segments : "calm";
+  const stretches = planPass(record, from, { position, at_us }, style);
+  return stretches.length > 0 ? stretches : "calm";
 }
 
-/** Like `nextSegments`, within an excerpt. Returns none at its end. */
-export function nextSegmentsIn(record: BranchRecord, excerpt: Excerpt, from: Instant): Segment[] {
+/** Like `nextStretches`, within an excerpt. Returns none at its end. */
+export function nextStretchesIn(record: BranchRecord, excerpt: Excerpt, from: Instant): Stretch[] {
   const beats = excerpt.beats.filter(({ position }) => position > from.position);
   const [beat] = beats;
   if (!beat) {
@@ -74,9 +76,14 @@ export function nextSegmentsIn(record: BranchRecord, excerpt: Excerpt, from: Ins
 
   const news = beats.findIndex(({ isRepeated }) => !isRepeated);
   const repeated = news < 0 ? beats : beats.slice(0, news);
-  return repeated.length >= REPETITIONS_MIN
-    ? planFastForward(from, repeated)
-    : planBeat(record, from, beat, excerpt);
+  return planRepetitions(repeated) ?? planBeat(record, from, beat, excerpt);
+}
+
+/** Returns null unless the transcript counts these beats, instead of telling them. */
+function planRepetitions(beats: readonly Beat[]): Stretch[] | null {
+  const [first] = beats;
+  if (first?.line?.kind !== "repetition" || beats.length < REPETITIONS_MIN) return null;
+  return planFastForward(first, beats, first.line.since);
 }
 
 /** The next beat that is not a wait. */

@@ -1,0 +1,110 @@
+//! Says what has become of the writes that a fault has interrupted.
+
+use zablab_core::trace::Role;
+
+use super::batches::append;
+use super::overview::EnsembleFrame;
+use super::sentence::{Batch, Operation, Sentence, Statement};
+use super::step_context::StepContext;
+use crate::simulation::ids::{ClientId, Host};
+use crate::simulation::trace::{EventKind, TraceEvent};
+use crate::simulation::world::history::{PendingWrite, WriteProgress};
+
+/// Returns the outcomes that this step has revealed, and what their clients have been told.
+pub(super) fn settled_writes(scene: &StepContext<'_>) -> Vec<Statement> {
+    let world = scene.world;
+    let leader = world.committed().established.map(|(_, leader)| leader);
+    let mut outcomes = Vec::new();
+    let mut answers = Vec::new();
+    for write in world.history().writes.all().iter().filter(|it| it.is_settled) {
+        let op = operation_of(write);
+        let sentence = match (write.progress, leader) {
+            (WriteProgress::Committed(zxid), _) => Sentence::WriteUnanswered { op, zxid },
+            (WriteProgress::Proposed { zxid, .. }, Some(leader)) => {
+                if world.is_in_history(leader, zxid) {
+                    Sentence::WriteKept { op, zxid, leader }
+                } else {
+                    Sentence::WriteLost { op, zxid, leader }
+                }
+            }
+            _ => Sentence::WriteNeverProposed { op },
+        };
+        append(&mut outcomes, about(scene, write, sentence));
+        if let Some(answer) = answer_to(scene, write) {
+            append(&mut answers, answer.at(Host::Client(write.client)));
+        }
+    }
+    outcomes.append(&mut answers);
+    outcomes
+}
+
+/// Returns `None` if the client has been killed while it waited, or gets its error in this step.
+fn answer_to(scene: &StepContext<'_>, write: &PendingWrite) -> Option<Sentence> {
+    if write.abandoned_in.is_none() {
+        return Some(Sentence::HasNoAnswer);
+    }
+    let is_answer = |event: &TraceEvent| {
+        event.host == Some(Host::Client(write.client))
+            && matches!(event.what, EventKind::ClientReturned { call, .. } if call == write.call)
+    };
+    if scene.events.iter().any(is_answer) {
+        return None;
+    }
+    let call = scene.world.client(write.client)?.call(write.call)?;
+    call.returned.as_ref().map(|_| Sentence::GotConnectionLoss)
+}
+
+/// Returns where the writes are that cannot commit now, or whose clients no longer wait.
+pub(super) fn open_writes(scene: &StepContext<'_>, ensemble: &EnsembleFrame) -> Vec<Statement> {
+    let mut statements = Vec::new();
+    for write in scene.world.history().writes.all() {
+        let is_routine =
+            ensemble.available && write.abandoned_in.is_none() && is_listening(scene, write.client);
+        if write.is_settled || is_routine {
+            continue;
+        }
+
+        let op = operation_of(write);
+        let sentence = match write.progress {
+            WriteProgress::Called | WriteProgress::Received(..) => {
+                Sentence::WriteNotProposed { op }
+            }
+            WriteProgress::Committed(_) => continue,
+            // No new leader decides the outcome.
+            WriteProgress::Proposed { leader, .. }
+                if scene.role(leader) == Some(Role::Standalone) =>
+            {
+                continue;
+            }
+            WriteProgress::Proposed { .. } if is_decided(scene, write) => continue,
+            WriteProgress::Proposed { zxid, .. } => match scene.durable_replicas(zxid).servers {
+                servers if servers.is_empty() => Sentence::WriteOnNoDisk { op, zxid },
+                servers => Sentence::WriteOnDisks { op, zxid, servers },
+            },
+        };
+        append(&mut statements, about(scene, write, sentence));
+    }
+    statements
+}
+
+/// Returns true if a client would notice that its connection has closed.
+fn is_listening(scene: &StepContext<'_>, id: ClientId) -> bool {
+    let (host, net) = (Host::Client(id), scene.world.net());
+    let server = scene.world.client(id).and_then(|it| it.connected_server());
+    server.is_some_and(|sid| !net.is_paused(host) && !net.is_link_blocked(Host::Server(sid), host))
+}
+
+/// A new leader commits its history shortly before the outcome is told.
+fn is_decided(scene: &StepContext<'_>, write: &PendingWrite) -> bool {
+    let established = scene.world.committed().established;
+    write.zxid().zip(established).is_some_and(|(zxid, (epoch, _))| zxid.epoch() < epoch)
+}
+
+fn about(scene: &StepContext<'_>, write: &PendingWrite, sentence: Sentence) -> Statement {
+    let batch = Batch::of_call(scene, (write.client, write.call), write.zxid());
+    sentence.at(Host::Client(write.client)).covering(batch)
+}
+
+pub(super) fn operation_of(write: &PendingWrite) -> Operation {
+    Operation(write.op, write.path.as_ref().map(|path| (**path).to_owned()))
+}

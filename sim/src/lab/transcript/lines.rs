@@ -1,0 +1,66 @@
+//! Collects the lines of a run's transcript.
+
+use std::collections::BTreeMap;
+
+use zablab_core::types::MonoTime;
+
+use crate::frames::Frame;
+use crate::frames::beats::{BeatFinder, LineFrame};
+use crate::frames::sentence::Statement;
+
+/// An action, a phase, or the state in which a run has rested.
+#[derive(Debug)]
+pub struct Line {
+    /// The simulated time.
+    pub at: MonoTime,
+    /// The sentences.
+    pub statements: Vec<Statement>,
+}
+
+/// The lines of the frames so far.
+#[derive(Default)]
+pub(super) struct Lines {
+    finder: BeatFinder,
+    /// The latest form of each line, by its first step, with its time.
+    complete: BTreeMap<u64, (MonoTime, LineFrame)>,
+    /// The line of the last beat, which a further step of that beat replaces.
+    last: Option<(MonoTime, LineFrame)>,
+    /// The time of the first step of the last beat.
+    last_began: MonoTime,
+}
+
+impl Lines {
+    pub(super) fn observe(&mut self, frame: &Frame) {
+        let Some(beat) = self.finder.observe(frame) else { return };
+        if !beat.replaces {
+            self.complete_last();
+            self.last_began = frame.at_us;
+        }
+        self.last = beat.line.map(|line| {
+            let earlier = self.complete.get(&line.since).filter(|(_, it)| it.at == line.at);
+            (earlier.map_or(self.last_began, |(time, _)| *time), *line)
+        });
+    }
+
+    /// Returns the last line, which states the current situation.
+    pub(super) fn at_rest(&self) -> &[Statement] {
+        self.finder.at_rest()
+    }
+
+    pub(super) fn finish(mut self) -> Vec<Line> {
+        self.complete_last();
+        let mut ordered = Vec::from_iter(self.complete.into_values());
+        ordered.sort_by_key(|(_, line)| line.at);
+
+        let mut lines = Vec::new();
+        for (at, LineFrame { sentences, rested, .. }) in ordered {
+            let told = [rested, sentences].into_iter().filter(|it| !it.is_empty());
+            lines.extend(told.map(|statements| Line { at, statements }));
+        }
+        lines
+    }
+
+    fn complete_last(&mut self) {
+        self.complete.extend(self.last.take().map(|last| (last.1.since, last)));
+    }
+}

@@ -1,0 +1,152 @@
+//! Checks the transcripts of runs that consist of free play's actions.
+
+use std::collections::BTreeSet;
+
+use zablab_core::prng::Prng;
+use zablab_sim::frames::sentence::{Sentence as S, Statement};
+use zablab_sim::frames::{Frame, LogEntryState};
+use zablab_sim::lab::transcript::{Outcome, Transcript};
+
+use super::{Checker, bad_seeds};
+use crate::frames::record_any_run;
+
+/// `A` and `B` stand for two servers, `C` for a client, and `W` for a new value.
+const ACTIONS: &str = "C: set /color W; C: set /color W; C: set /color W; \
+    C: set /color W + C: set /color W + C: set /color W; crash A; crash A; start all; start all; \
+    isolate A; isolate A; isolate A,B; heal; heal; pause A; pause A; resume all; resume all; \
+    C: move-to A; C: move-to A; C: get /color; C: disconnect; C: pause; C: resume; isolate C; \
+    power-off A; force-election";
+/// A user acts during playback, or when it has come to rest.
+const PAUSES: &[&str] = &["3ms", "15ms", "25ms", "35ms", "220ms", "2s", "12s", "70s", "70s"];
+
+/// Returns a script and the values that it writes.
+fn script(seed: u64) -> (String, Vec<String>) {
+    let mut random = Prng::new(seed);
+    let servers = random.pick(&[3, 3, 5]);
+    let mut text = format!(
+        "zablab script 2\ngiven servers {servers}\ngiven established\n\
+         c1: connect all timeout 40s\nc2: connect 2,3,1 timeout 40s\nc1: create /color\nadvance 2s\n"
+    );
+    let mut values = Vec::new();
+    for _ in 0..6 {
+        let action = random.pick(&ACTIONS.split("; ").collect::<Vec<_>>());
+        // The highest id usually leads.
+        let a = random.below(servers + 1).min(servers - 1);
+        let b = (a + 1 + random.below(servers - 1)) % servers;
+        let client = random.pick(&["c1", "c1", "c2"]);
+        for letter in action.chars() {
+            text += &match letter {
+                'A' => (a + 1).to_string(),
+                'B' => (b + 1).to_string(),
+                'C' => client.to_owned(),
+                'W' => {
+                    values.push(format!("v{}", values.len()));
+                    format!("\"v{}\"", values.len() - 1)
+                }
+                _ => letter.to_string(),
+            };
+        }
+        text += &format!("\nadvance {}\n", random.pick(PAUSES));
+    }
+    (text.replace(" + ", "\n") + "advance 70s\n", values)
+}
+
+/// Returns the values of the log entries that have ever satisfied a condition.
+fn values_in(frames: &[Frame], is: impl Fn(LogEntryState) -> bool) -> BTreeSet<&str> {
+    let entries = frames.iter().flat_map(|it| &it.servers).flat_map(|it| &it.log);
+    entries
+        .filter(|it| is(it.state) && !it.is_uncommitted_in_tree)
+        .filter_map(|it| it.value.as_deref())
+        .collect()
+}
+
+/// Returns the key of a client's error, move or expiry.
+fn client_news(statement: &Statement) -> Option<&'static str> {
+    let key = statement.sentence.key();
+    let is_news =
+        ["disconnected", "client.connected", "client.expired", "result.unknown", "result.e"]
+            .iter()
+            .any(|start| key.starts_with(start));
+    match statement.sentence {
+        S::SessionKept { .. } | S::SessionMoved { .. } => Some("client.connected"),
+        _ => is_news.then_some(key),
+    }
+}
+
+fn check_client_news(name: &str, frames: &[Frame], transcript: &Transcript) {
+    for frame in frames.iter().filter(|it| !it.noise) {
+        for news in frame.narration.iter().filter(|it| client_news(it).is_some()) {
+            let is_same =
+                |it: &Statement| (it.host, client_news(it)) == (news.host, client_news(news));
+            let mut recent = transcript
+                .lines
+                .iter()
+                .filter(|it| (it.at..=it.at.plus_ms(150)).contains(&frame.at_us));
+            let is_told = recent.any(|line| line.statements.iter().any(is_same));
+            assert!(is_told, "{name}: no line for {:?} at {:?}", news.sentence, frame.at_us);
+        }
+    }
+}
+
+fn check_verdicts(name: &str, frames: &[Frame], transcript: &Transcript, values: &[String]) {
+    let (Outcome::Situation(at_rest) | Outcome::Ending(_, at_rest)) = &transcript.outcome else {
+        panic!("{name} is no Paxos run");
+    };
+    let logged = values_in(frames, |_| true);
+    let committed =
+        values_in(frames, |it| matches!(it, LogEntryState::Committed | LogEntryState::Applied));
+    let told: Vec<&Statement> = transcript.lines.iter().flat_map(|it| &it.statements).collect();
+    let has_refusal = told.iter().any(|it| {
+        matches!(it.sentence, S::ResultExpired | S::ResultError { .. } | S::ProposedError { .. })
+    });
+
+    for value in values {
+        let is_about =
+            |it: &&&Statement| it.batch.as_ref().is_some_and(|it| it.values.contains(value));
+        let is_committed = committed.contains(&**value);
+        // A paused client ignores its user.
+        let mut is_called = false;
+        let mut has_verdict = false;
+        for statement in told.iter().filter(is_about) {
+            is_called = true;
+            let claims_commit = match statement.sentence {
+                S::Committed { .. } | S::CommittedByOwnAck { .. } | S::ResultZxid { .. } => true,
+                S::WriteKept { .. } | S::WriteUnanswered { .. } => true,
+                S::WriteLost { .. } | S::WriteNeverProposed { .. } => false,
+                _ => continue,
+            };
+            assert_eq!(claims_commit, is_committed, "{name}: {statement:?}");
+            has_verdict = true;
+        }
+
+        for open in at_rest.iter().collect::<Vec<_>>().iter().filter(is_about) {
+            assert!(!is_committed, "{name}: {open:?}");
+            let is_unproposed = matches!(open.sentence, S::WriteNotProposed { .. });
+            assert_eq!(is_unproposed, !logged.contains(&**value), "{name}: {open:?}");
+            has_verdict = true;
+        }
+        let is_refused = has_refusal && !logged.contains(&**value);
+        assert!(has_verdict || is_refused || !is_called, "{name}: {value} has no verdict");
+    }
+}
+
+#[test]
+fn the_lines_of_free_play_are_true_and_complete() {
+    let mut checker = Checker::new();
+    let seeds = bad_seeds(crate::sweep::cases(200));
+    for seed in seeds.clone() {
+        let name = format!("free play seed {seed}");
+        let (text, values) = script(seed);
+        if seeds.end - seeds.start == 1 {
+            println!("{text}");
+        }
+        let run = record_any_run(&text);
+        let parsed = zablab_sim::script::parse(&text).expect("the script is valid");
+        let transcript = Transcript::from_script(&parsed).expect("the script runs");
+
+        check_client_news(&name, &run.frames, &transcript);
+        check_verdicts(&name, &run.frames, &transcript, &values);
+        checker.check_frames(&name, &text, run);
+    }
+    checker.assert_all_true();
+}

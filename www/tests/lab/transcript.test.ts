@@ -1,0 +1,99 @@
+// Free play with a transcript, on a virtual clock: its pace, its lines, and their replay.
+import { afterEach, beforeAll, expect, test, vi } from "vitest";
+
+import type { Lab } from "../../src/engine/model/lab.svelte";
+import type { Picture } from "../../src/engine/model/picture/picture";
+import { freePlayScript } from "../../src/engine/model/setups/free-play";
+import { transcriptLines } from "../../src/lab/export/transcript";
+import { unsteadyCauses } from "../support/beat-defects";
+import { defined } from "../support/defined";
+import { loadCore } from "../support/real";
+import { captionsOf, FRAME_MS, virtualLab } from "../support/virtual-lab";
+
+beforeAll(loadCore);
+afterEach(() => vi.unstubAllGlobals());
+
+const PINK = 'c1: set /color "pink"';
+
+const freePlay = (servers: number) => virtualLab(freePlayScript({ servers, clients: 1 }), true);
+const textsOf = (lab: Lab): string[] => transcriptLines(lab, Infinity).map(({ text }) => text);
+const linesOf = (lab: Lab) => defined(lab.recording).record.lines.upTo(lab.position);
+
+/** What moves on the stage: the messages, and the timers with the clock. */
+const motionOf = ({ flights, at_us }: Picture): string =>
+  JSON.stringify([at_us, flights.map(({ progress }) => progress)]);
+
+test.each([3, 5])("with %i servers, each action comes to rest in its time", async (servers) => {
+  const limits = { [PINK]: 7_000, [`crash ${servers}`]: 15_000, [`isolate ${servers}`]: 20_000 };
+  for (const [line, limit] of Object.entries(limits)) {
+    const { lab, play } = await freePlay(servers);
+    await lab.edits.act(line);
+    const pictures = await play();
+    const motions = pictures.map(motionOf);
+    const still = motions.filter((motion, index) => motion === motions[index - 1]);
+
+    expect(pictures.length * FRAME_MS, line).toBeLessThanOrEqual(limit);
+    expect(still.length / pictures.length, line).toBeLessThanOrEqual(0.25);
+    expect(unsteadyCauses(pictures), line).toEqual([]);
+    expect(captionsOf(pictures).at(-1)?.text, line).toMatch(/^S\d leads/);
+    if (line === PINK) continue;
+
+    const compared = pictures.filter(({ line, frame }) => line && frame.compared?.[0]?.switched);
+    const last = compared.filter(({ frame }) => frame === compared.at(-1)?.frame);
+    expect(last.length * FRAME_MS, line).toBeGreaterThanOrEqual(1_200);
+  }
+});
+
+test("a write at an isolated leader has its verdict, and the session lasts", async () => {
+  const { lab, act } = await freePlay(3);
+  await act("c1: move-to 3");
+  await lab.edits.act("isolate 3");
+  await act(PINK);
+  await act("heal");
+  expect(textsOf(lab).join("\n")).toMatch(
+    /is blocked[^]*time out[^]*S2 wins[^]*“pink” is lost[^]*keeps its session[^]*S3 discards 1:3/,
+  );
+  expect(textsOf(lab).at(-1)).toBe("S2 leads epoch 2, and all 3 servers serve.");
+});
+
+test("a write that cannot commit is still open, on the disks that have it", async () => {
+  const { lab, act } = await freePlay(3);
+  await act("c1: move-to 3");
+  await lab.edits.act("pause 1,2");
+  await act(PINK);
+  expect(textsOf(lab).at(-1)).toContain(
+    "is still open: 1:3 is uncommitted, and on the disk of S3.",
+  );
+});
+
+test("a line is replayed beat by beat, and the run then rests where it was", async () => {
+  const { lab, act, play } = await freePlay(3);
+  await act("crash 3");
+  const { cursor } = lab;
+  const before = textsOf(lab);
+
+  lab.player.replayLine(defined(linesOf(lab).findLast(({ kind }) => kind === "discovery")));
+  await play(1_000);
+  lab.player.replayLine(defined(linesOf(lab).findLast(({ kind }) => kind === "election")));
+  const captions = captionsOf(await play()).map(({ text }) => text);
+  expect(captions.join("\n")).toMatch(/S2 sends its vote[^]*counts? a quorum[^]*S2 wins/);
+  expect(captions.join("\n")).not.toContain("proposes epoch");
+  expect([lab.cursor, lab.resting, textsOf(lab)]).toEqual([cursor, true, before]);
+});
+
+test("a branch has its own lines", async () => {
+  const { lab, act } = await freePlay(3);
+  const { position } = lab;
+  await act("crash 3");
+  lab.player.seekPosition(position);
+  await act("crash 1");
+  expect(textsOf(lab).join("\n")).not.toContain("S2 wins");
+  await lab.edits.switchBranch(0);
+  expect(textsOf(lab).join("\n")).toContain("S2 wins");
+});
+
+test("on request, playback waits for each caption", async () => {
+  const { lab, act } = await freePlay(3);
+  lab.player.configure({ waitsForReader: true });
+  expect((await act("crash 3")).map(({ text }) => text).join()).toContain("S2 sends its vote.");
+});
