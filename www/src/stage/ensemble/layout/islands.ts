@@ -122,7 +122,9 @@ function inRow(groups: readonly Seated[][], gap: number, { metrics }: Plan): Sea
 function islands({ isBeside, ...style }: IslandStyle): Arrange {
   return (plan, spare) => {
     const { seats, metrics } = plan;
-    const frames = { ...style.frames, gap: Math.round(within(style.gap, spare.x)) };
+    // The links get their room first.
+    const between = Math.round(within(style.gap, Math.max(0, 2 * spare.x - 1)));
+    const frames = { ...style.frames, gap: between };
     const width = within(style.textWidth, Math.min(1, 2 * spare.x));
     const inZones = ([least, most]: Range, share: number): number =>
       within([least * metrics.zone, most * metrics.zone], share);

@@ -33,8 +33,8 @@ const DISCARD_MS = 900;
 export const FLOW: BeatPace = {
   flows: true,
   hop_ms: 720,
-  queue_ms: 270,
-  turn_ms: 160,
+  queue_ms: 420,
+  turn_ms: 220,
   wait_ms: 1_500,
   shortWait_ms: 400,
   holdOf: ({ kind, sentences }) =>
