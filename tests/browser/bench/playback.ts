@@ -2,7 +2,7 @@
 import { pausedTab } from "./tab";
 import type { Row } from "./table";
 
-const PLAY_MS = 15_000;
+const PLAY_MS = 9_000;
 
 export async function playback(): Promise<Row[]> {
   const tab = await pausedTab();

@@ -40,7 +40,10 @@ export async function lab(open: OpenTab): Promise<void> {
   await tab.host("s3").click();
   await tab.save("lab-actions");
   await tab.choose("action.crash");
-  await watchUntil(tab, tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
+  await watchUntil(
+    tab,
+    tab.message("step.state.some", { host: "S2", servers: ["S1", "S2"], count: 2 }),
+  );
 
   const pink = tab.text("door.write", { color: tab.text("door.color.pink") });
   await page.getByRole("button", { name: pink }).click();

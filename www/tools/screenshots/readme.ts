@@ -25,7 +25,9 @@ export async function readme(open: OpenTab): Promise<void> {
   await recorder.recordFor(REST_MS);
 
   await tab.control("action.crash").dispatchEvent("click");
-  await recorder.recordUntil(tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
+  await recorder.recordUntil(
+    tab.message("step.state.some", { host: "S2", servers: ["S1", "S2"], count: 2 }),
+  );
   await recorder.recordFor(2 * REST_MS);
   await recorder.save(join(ANIMATIONS, `lab.${language}.webp`));
 }

@@ -11,7 +11,10 @@ export async function whatIf(open: OpenTab): Promise<void> {
 
   await tab.host("s3").click();
   await tab.choose("action.crash");
-  await watchUntil(tab, tab.message("step.state.some", { servers: ["S1", "S2"], count: 2 }));
+  await watchUntil(
+    tab,
+    tab.message("step.state.some", { host: "S2", servers: ["S1", "S2"], count: 2 }),
+  );
 
   await tab.choose("whatIf.title");
   await tab.message("whatIf.moments").click();
