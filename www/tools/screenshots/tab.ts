@@ -20,7 +20,7 @@ const LAZY_LOAD_MS = 1000;
 /** Longer than the animation of a step. */
 const STEP_MS = 600;
 const MAX_PRESSES = 60;
-const WEBP_QUALITY = 70;
+const WEBP_QUALITY = 55;
 const CONTROL_ROLES = ["link", "tab", "menuitem", "menuitemradio", "radio"] as const;
 
 /** Opens a route of the built page, or a whole URL, as a new visitor. Motion is off by default. */
