@@ -45,7 +45,7 @@ use crate::script::{Allowance, ForReader, Milestone};
 use crate::simulation::console::{ConsoleEntry, ConsoleEntryKind, ConsoleHint};
 use crate::simulation::data_size::SnapshotWork;
 use crate::simulation::ids::Host;
-use crate::why::{Explanation, Phrase, Suspect, Verdict, sweep};
+use crate::why::{self, Explanation, Phrase, Suspect, sweep};
 
 /// The header of the generated file.
 const HEADER: &str = "\
@@ -109,7 +109,6 @@ pub fn types() -> String {
     file.add::<crate::frames::Severity>();
     file.text += &harm_kinds();
     file.add::<crate::frames::EndingFrame>();
-    file.add::<crate::frames::StageFrame>();
     file.add::<crate::frames::ClientFateFrame>();
     file.add::<WaitFrame>();
     file.add::<ReasonFrame>();
@@ -260,7 +259,11 @@ pub fn types() -> String {
     file.add::<crate::lab::Contact>();
     file.add::<Explanation>();
     file.add::<Suspect>();
-    file.add::<Verdict>();
+    file.add::<why::SuspectGroup>();
+    file.add::<why::Comparison>();
+    file.add::<why::History>();
+    file.add::<why::Row>();
+    file.add::<why::Measurement>();
     file.add::<Phrase>();
 
     file.text + HANDWRITTEN_TYPES + &constants()
@@ -381,6 +384,7 @@ fn add_reruns(file: &mut TypeScriptFile) {
     file.add::<sweep::Note>();
     file.add::<sweep::DepartureRange>();
     file.add::<sweep::Band>();
+    file.add::<sweep::Limit>();
     file.add::<sweep::Tone>();
     file.add::<sweep::During>();
 }

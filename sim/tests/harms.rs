@@ -1,6 +1,8 @@
 //! Tests of a run's list of harms, and of what it says about the clients.
 
 mod failed_writes;
+mod histories;
+mod measurements;
 mod oracle;
 mod outages;
 mod probe;
@@ -15,7 +17,7 @@ use zablab_sim::simulation::ids::{ClientId, Host};
 use zablab_sim::why;
 
 use crate::frames::{initial_world, steps_of};
-use crate::why::{lines_in, script_of, why_command, why_json};
+use crate::why::{account_in, lines_in, script_of, why_command, why_json};
 use oracle::{Damage, Oracle};
 
 const RANDOM_RUNS: u64 = 500;
@@ -186,10 +188,7 @@ const RUNS: &[Run] = &[
         ],
         &[
             ("The ensemble has no quorum", &["crash 1,3"]),
-            (
-                "deleted its ephemeral znode /m. C1 was paused. The leader, S3,",
-                &["c1: pause for 15s"],
-            ),
+            ("deleted its ephemeral znode /m. S3 heard nothing from C1", &["c1: pause for 15s"]),
         ],
     ),
     (
@@ -203,8 +202,8 @@ const RUNS: &[Run] = &[
             "isolate c2 for 15s; advance 25s; c2: connect 2; advance 1s",
         ],
         &[
-            ("C2 lost its session. C2 was paused.", &["c2: pause for 14s"]),
-            ("C2 lost its session. C2 was cut off", &["isolate c2 for 15s"]),
+            ("C2 is paused.", &["c2: pause for 14s", "isolate c2 for 15s"]),
+            ("C2 is cut off", &["c2: pause for 14s", "isolate c2 for 15s"]),
         ],
     ),
     (
@@ -240,11 +239,11 @@ const RUNS: &[Run] = &[
     ),
     (
         &[START, "crash 1,2; advance 5s; block-port all election for 9s; start 1,2; advance 30s"],
-        &[("no leader had a working quorum", &["crash 1,2", "block-port all election for 9s"])],
+        &[("election port is blocked", &["crash 1,2", "block-port all election for 9s"])],
     ),
     (
         &["zablab script 2; given data-size 3GB; given log all: 1:1; start all; advance 100s"],
-        &[("had to load a snapshot of 3 GB", &["given data-size 3GB"])],
+        &[("to load a snapshot of 3 GB", &["given data-size 3GB"])],
     ),
     // The client's harm began long before the outage, so the outage does not imply it.
     (
@@ -288,8 +287,7 @@ fn each_harm_has_its_own_causes() {
             let result = explain_harm(&text, number);
             assert_eq!(result["harms"].as_array().map(Vec::len), Some(harms.len()), "{result:#}");
             assert_eq!(result["ending"], result["harms"][number - 1]);
-            let ending = result["ending"]["text"].as_str().expect("a text");
-            assert!(ending.contains(words), "{result:#}");
+            assert!(account_in(&result).contains(words), "{result:#}");
             assert_eq!(lines_in(&text, &result["causes"]), *causes, "{result:#}");
         }
     }
@@ -317,7 +315,7 @@ fn an_outage_includes_the_wait_for_slow_disks_before_it() {
     let start = "zablab script 2; given established; c1: connect 3 timeout 40s; advance 1s";
     let result = explain_harm(&script_of(&[start, slow]), 1);
     assert!(result["ending"]["from_ms"].as_u64() < Some(2_000), "{result:#}");
-    assert!(ending_text(&result).contains("enough ACKs in time"), "{result:#}");
+    assert!(account_in(&result).contains("disk takes 20 s per fsync"), "{result:#}");
 }
 
 /// Returns the harm of a kind from the output of `why --json`.
@@ -351,17 +349,9 @@ fn a_departure_is_not_cited_for_a_client_that_has_recovered_from_it() {
 #[test]
 fn a_harm_that_explains_another_is_stated_once() {
     let text = script_of(&[START, "fail-disk 3; c1: create /a; advance 9s; crash 1; advance 5s"]);
-    let count = |flags: &[&str]| why_command(&text, flags).1.matches("S3 halted because").count();
-    assert_eq!(count(&[]), 1);
-    assert_eq!(count(&["--details"]), 2);
-}
-
-#[test]
-fn the_stages_of_an_outage_are_printed_only_on_request() {
-    let text = script_of(&[START, "stall-requests 3; advance 5s; crash 1,3; advance 5s"]);
-    let stage = "From 1.36 s to 6.36 s: The leader, S3, kept sending heartbeats";
-    assert!(!why_command(&text, &[]).1.contains(stage));
-    assert!(why_command(&text, &["--details"]).1.contains(stage));
+    let lists_halt = |flags: &[&str]| why_command(&text, flags).1.contains("): S3 halted because");
+    assert!(!lists_halt(&[]));
+    assert!(lists_halt(&["--details"]));
 }
 
 #[test]
@@ -393,8 +383,8 @@ fn the_command_points_to_the_other_harms_and_rejects_one_that_does_not_exist() {
     let text = script_of(RUNS[0].0);
     let (_, output) = why_command(&text, &[]);
     assert!(output.contains("(--harm 2): C1's session expired"), "{output}");
-    assert!(!output.contains("C1 was paused"), "{output}");
-    assert!(why_command(&text, &["--details"]).1.contains("C1 was paused"));
+    assert!(!output.contains("heard nothing from C1"), "{output}");
+    assert!(why_command(&text, &["--details"]).1.contains("heard nothing from C1"));
     for number in ["0", "3"] {
         let (code, output) = why_command(&text, &["--harm", number]);
         assert_eq!(code, Some(2));
@@ -404,15 +394,14 @@ fn the_command_points_to_the_other_harms_and_rejects_one_that_does_not_exist() {
 
 /// The actions after a client has connected, and its line.
 pub const FATES: &[(&str, &str)] = &[
-    ("crash 3; advance 3s", "C1 kept its session. It reconnected before the session timed out."),
+    ("crash 3; advance 3s", "C1 kept its session."),
     (
         "c1: lock /l; c1: exists /a watch; advance 1s; crash 1; advance 3s",
-        "C1 kept its session, ephemeral znodes, watches and locks. It reconnected before the \
-         session timed out. Its library set the watches again.",
+        "C1 kept its session, ephemeral znodes, watches and locks. Its library set the watches again.",
     ),
     (
         "c1: on-reconnect drop-watches; c1: exists /a watch; advance 1s; crash 1; advance 3s",
-        "C1 kept its session. It reconnected before the session timed out. C1's library dropped \
+        "C1 kept its session. C1's library dropped \
          the watch when its connection ended.",
     ),
     ("pause 3 for 1s; advance 3s", "C1 kept its session."),

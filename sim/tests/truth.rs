@@ -277,14 +277,6 @@ impl Checker {
             [&ending.harm].into_iter().chain(&ending.mechanism).cloned().collect();
         let facts = Facts { ending: Some(ending), passage: &passage, ..step.about(NO_HOST) };
         passage.iter().for_each(|statement| self.check(run, statement, &facts));
-
-        for stage in &ending.stages {
-            let key = stage.cause.sentence.key();
-            self.reached.insert(key);
-            if !endings::is_true_of_stage(stage, &facts) {
-                self.failures.entry(key).or_default().push(format!("{run}: {stage:?}"));
-            }
-        }
     }
 
     fn check(&mut self, run: &str, statement: &Statement, step: &Facts<'_>) {

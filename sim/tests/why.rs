@@ -11,7 +11,7 @@ use zablab_core::config::Defaults;
 use zablab_core::injected_bugs::Bugs;
 use zablab_sim::fuzz::{Failure, FaultSet, FuzzParams};
 use zablab_sim::lab::Lab;
-use zablab_sim::why::{self, Verdict};
+use zablab_sim::why::{self, SuspectGroup};
 use zablab_sim::{fuzz, script};
 
 use crate::frames::lessons;
@@ -54,6 +54,13 @@ pub fn why_json(text: &str) -> Value {
     let (code, output) = why_command(text, &["--json"]);
     assert_eq!(code, Some(0), "{output}");
     serde_json::from_str(&output).expect(&output)
+}
+
+/// Returns the text of the explained harm, followed by its history.
+pub fn account_in(result: &Value) -> String {
+    let rows = result["history"].as_array().expect("a list").iter();
+    let texts = [&result["ending"]].into_iter().chain(rows).filter_map(|it| it["text"].as_str());
+    texts.collect::<Vec<_>>().join(" ")
 }
 
 /// Returns the script lines that a list of suspects names.
@@ -164,7 +171,7 @@ pub const BAD_RUNS: &[BadRun] = &[
     (
         &[THREE, "stall-requests 3 for 5s; advance 10s"],
         "no-leader",
-        "kept sending heartbeats, but processed no requests",
+        "S3 still sends heartbeats, so it stays leader",
         &["stall-requests 3 for 5s"],
     ),
     (
@@ -239,10 +246,7 @@ fn bad_runs_have_their_endings_and_causes() {
         let text = script_of(parts);
         let result = why_json(&text);
         assert_eq!(result["ending"]["kind"], *kind, "{text}{result:#}");
-        assert!(
-            result["ending"]["text"].as_str().is_some_and(|it| it.contains(words)),
-            "{result:#}"
-        );
+        assert!(account_in(&result).contains(words), "{result:#}");
         assert_eq!(lines_in(&text, &result["causes"]), *causes, "{result:#}");
         assert_eq!(result["caveats"], json!([]), "{text}");
     }
@@ -259,13 +263,13 @@ fn the_lab_finds_the_same_causes() {
         assert_eq!(explanation["ending"]["kind"], *kind, "{text}");
 
         let expected = explain_text(&text);
-        let expected = expected.suspects.iter().filter(|it| it.verdict.is_cause());
+        let expected = expected.suspects.iter().filter(|it| it.group.is_cause());
         // Only the lab can merge one server's share of a crash with its wipe.
         let expected: BTreeSet<&str> =
             expected.map(|it| it.phrase.key.trim_end_matches(".stopped")).collect();
         let suspects = explanation["suspects"].as_array().expect("a list").iter();
         let keys = suspects
-            .filter(|it| it["verdict"] == "needed")
+            .filter(|it| it["group"] == "alone")
             .filter_map(|it| it["phrase"]["key"].as_str());
         let keys: BTreeSet<&str> = keys.map(|key| key.trim_end_matches(".stopped")).collect();
         assert_eq!(keys, expected, "{text}");
@@ -280,10 +284,10 @@ fn the_lab_separates_simultaneous_faults_of_which_only_some_matter() {
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let suspects = search_in_lab(&mut lab, 0, &length)["suspects"].clone();
     let of = |index: usize| {
-        json!([suspects[index]["verdict"], suspects[index]["phrase"]["args"]["hosts"]["hosts"]])
+        json!([suspects[index]["group"], suspects[index]["phrase"]["args"]["hosts"]["hosts"]])
     };
-    assert_eq!(of(0), json!(["needed", ["s1", "s2"]]));
-    assert_eq!(of(1), json!(["irrelevant", ["s4"]]));
+    assert_eq!(of(0), json!(["alone", ["s1", "s2"]]));
+    assert_eq!(of(1), json!(["minor", ["s4"]]));
 }
 
 #[test]
@@ -311,27 +315,15 @@ fn runs_that_recover_have_no_ending() {
 
 #[test]
 fn faults_that_replace_each_other_are_named_together() {
-    for (actions, summary, causes) in [
-        (
-            "crash 1; advance 1s; crash 2; advance 1s; crash 3",
-            "Any 2 of these causes are enough",
-            3,
-        ),
-        (
-            "crash 1,2; advance 1s; isolate 1,2; partition 1 from 2",
-            "which can replace each other",
-            3,
-        ),
-        ("crash 1,2; advance 1s; power-off 2,3", "Any one of these causes is enough", 2),
-        (
-            "crash 1; advance 1s; isolate 2; advance 1s; pause 2",
-            "the following cause. The harm also needs one of these.",
-            3,
-        ),
+    for (actions, joint, causes) in [
+        ("crash 1; advance 1s; crash 2; advance 1s; crash 3", "Without all 3: 0 s", 3),
+        ("crash 1,2; advance 1s; isolate 1,2; partition 1 from 2", "Without all 3: 0 s", 3),
+        ("crash 1,2; advance 1s; power-off 2,3", "Without both: 0 s", 2),
+        ("crash 1; advance 1s; isolate 2; advance 1s; pause 2", "Without both: 0 s", 3),
     ] {
         let text = script_of(&[THREE, "jump-clock 1 5s", actions, "advance 2s"]);
         let result = why_json(&text);
-        assert!(result["summary"].as_str().is_some_and(|it| it.contains(summary)), "{result:#}");
+        assert!(result["joint"][0].as_str().is_some_and(|it| it.starts_with(joint)), "{result:#}");
         assert_eq!(result["causes"].as_array().map(Vec::len), Some(causes), "{result:#}");
         assert_eq!(lines_in(&text, &result["irrelevant"]), ["jump-clock 1 5s"]);
     }
@@ -385,9 +377,9 @@ fn a_hand_picked_delivery_that_cannot_be_followed_is_reported() {
                 .expect("runs");
 
         assert!(explanation.ending.is_some_and(|it| it.breaks_guarantee), "{bug}");
-        let mut causes = explanation.suspects.iter().filter(|it| it.verdict.is_cause());
+        let mut causes = explanation.suspects.iter().filter(|it| it.group.is_cause());
         assert!(causes.any(|it| it.phrase.key == "bug"), "{bug}");
-        let has_unknown = explanation.suspects.iter().any(|it| it.verdict == Verdict::Unknown);
+        let has_unknown = explanation.suspects.iter().any(|it| it.group == SuspectGroup::Unknown);
         assert_eq!(has_unknown, explanation.caveats.iter().any(|it| it.key == "caveat.picks"));
         reported += usize::from(has_unknown);
     }
@@ -415,7 +407,6 @@ fn a_search_that_reaches_its_limit_says_so() {
     assert_eq!(lines_in(&text, &result["causes"]), ["crash 1,2"]);
     assert!(result["caveats"][0].as_str().is_some_and(|it| it.contains("limit")), "{result:#}");
     assert!(result["unknown"].as_array().is_some_and(|it| it.len() > 100));
-    assert_eq!(result["summary"], "This harm depends on the following cause.");
 }
 
 #[test]
@@ -427,7 +418,7 @@ fn every_demo_of_a_bug_is_blamed_on_its_bug() {
     for (name, text) in demos.step_by(2) {
         let explanation = explain_text(&text);
         assert!(explanation.ending.is_some(), "{name}");
-        let mut causes = explanation.suspects.iter().filter(|it| it.verdict.is_cause());
+        let mut causes = explanation.suspects.iter().filter(|it| it.group.is_cause());
         assert!(causes.any(|it| it.phrase.key == "bug"), "{name}: {:?}", explanation.suspects);
         count += 1;
     }
@@ -503,13 +494,17 @@ fn every_phrase_has_a_message_in_both_languages() {
         include_str!("../src/why/wording.rs"),
         include_str!("../src/why/explanation.rs"),
         include_str!("../src/why/causes.rs"),
+        include_str!("../src/why/reading.rs"),
     ];
     let code = sources.iter().flat_map(|text| text.lines()).filter(|it| !it.contains("cfg_attr"));
     let has_literal_quote = |line: &str| line.contains("\\\"") || line.contains("'\"'");
     let code: String =
         code.filter(|it| !it.contains("#[serde") && !has_literal_quote(it)).collect();
     let literals = code.split('"').skip(1).step_by(2);
-    let arguments = ["hosts", "others", "count", "value", "duration", "reconfig"];
+    let arguments = [
+        "hosts", "others", "count", "value", "duration", "reconfig", "query", "reading",
+        "original", "seconds", "start", "end", "op",
+    ];
     let is_key = |it: &&str| it.starts_with(char::is_alphabetic) && !arguments.contains(it);
     let keys: Vec<&str> = literals.filter(is_key).collect();
     assert!(keys.len() > 60, "{keys:?}");

@@ -18,8 +18,11 @@ const POINTS = Array.from({ length: POINT_COUNT }, (_, index): SweepPoint => ({
   is_major: index % 10 === 0,
   phase: index < 100 ? "election" : "broadcast",
   epoch: 1,
-  measure_us: null,
-  wait_us: null,
+  measure: { is: "nothing" },
+  wait: { is: "nothing" },
+  start_times: 1,
+  harmed: 0,
+  shares: [],
   is_edge: false,
   changes_if_later_us: null,
 }));

@@ -2,7 +2,7 @@
 import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 
-import { CRASHED_IN_WRITE, prepare } from "./core";
+import { CRASHED_IN_WRITE, prepare, SERVING } from "./core";
 import { crowdSweeps } from "./crowded-sweep";
 import { test } from "./fixtures";
 import { axeFindings, sideways, SIZES, waitFor } from "./harness";
@@ -63,6 +63,23 @@ test("a fault is dragged from the timeline through three bands, and one run is w
   await close();
 });
 
+test("after a write, the leader's crash is offered at every moment", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, greeted: true });
+  await opened(page);
+  await prepare(page, ...SERVING, "c1: create /a", "advance 1s");
+  const before = await stateOf(page);
+
+  await openByKeyboard(page, "Try every moment");
+  expect(await page.locator("[data-tone]").count()).toBe(3);
+  await page.keyboard.press("End");
+  await captionSays(page, /If S3 crashes now.*\/a exists.*OK/);
+  expect(await stateOf(page)).toEqual(before);
+
+  await page.getByRole("button", { name: "Watch this run" }).press("Enter");
+  await page.getByRole("button", { name: "Branch: Crash S3" }).waitFor();
+  await close();
+});
+
 test("15 bands of 400 steps fit a phone, in Chinese and in the dark theme", async ({ lab }) => {
   const reader = { size: SIZES.phone, language: "zh-CN", theme: "dark" } as const;
   const { page, close } = await lab.open({ calm: true, greeted: true, ...reader });
@@ -96,7 +113,7 @@ test("every syncLimit has a point and a row, and its run replaces the story", as
   await sweepDone(page);
   const points = page.locator("[data-point]");
   expect(await points.count()).toBe(await page.getByRole("rowheader").count());
-  const shapeOf = (point: Locator) => point.locator("path").getAttribute("d");
+  const shapeOf = (point: Locator) => point.locator("svg").getAttribute("data-fill");
   expect(await shapeOf(points.first())).not.toBe(await shapeOf(points.last()));
   expect(await axeFindings(page, { within: "dialog" })).toEqual([]);
 

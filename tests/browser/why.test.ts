@@ -145,17 +145,16 @@ test("a second harm has its own causes, and the client's fate is stated", async 
   await close();
 });
 
-test("an outage states its present cause, and a click shows the earlier one", async ({ lab }) => {
+test("an outage has its history, and a click on a time goes there", async ({ lab }) => {
   const { page, close } = await lab.open({ calm: true, greeted: true, size: SIZES.desktop });
   await opened(page);
   await prepare(page, ...SERVING, "stall-requests 3", "advance 5s", "crash 1,3", "advance 5s");
   await page.getByRole("button", { name: "Why?" }).press("Enter");
   await page.locator("[data-cause]", { hasText: "S1 and S3 crashed" }).waitFor();
-  const stage = page.getByText("kept sending heartbeats, but processed no requests");
-  expect(await stage.isVisible()).toBe(false);
-
-  await page.getByText("Stages of the outage").press("Enter");
-  await stage.waitFor();
+  await page.locator("[data-comparison]", { hasText: "Without both: 0 s." }).waitFor();
+  const row = page.locator("[data-history] tr", { hasText: "S3 stops processing requests" });
+  await row.getByRole("button").press("Enter");
+  await page.getByRole("button", { name: "Back to the ending" }).waitFor();
   expect(await axeFindings(page, { within: "aside" })).toEqual([]);
   await close();
 });

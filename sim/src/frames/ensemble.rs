@@ -65,7 +65,7 @@ fn zab_phase(world: &World, servers: &Servers, faults: &FaultsFrame) -> PhaseSum
         let unpaused = servers.values().filter(|frame| !frame.paused);
         unpaused.filter_map(|frame| Some((frame.sid, frame.up.as_ref()?)))
     };
-    if let Some(leader) = world.leaders().iter().max_by_key(|it| (it.can_commit(), it.epoch)) {
+    if let Some(leader) = world.leaders().iter().max_by_key(|it| (it.can_commit, it.epoch)) {
         return (EnsemblePhase::Broadcast, Some(leader.sid), Some(leader.epoch));
     }
     if !faults.quorum {

@@ -26,7 +26,7 @@ use super::narration::Narration;
 use super::old_votes::VotesInFlight;
 use super::overview::{ClientFateFrame, EndingFrame, EnsembleFrame, LinkDirection, SituationFrame};
 use super::positions::Positions;
-use super::sentence::{Decimal, Statement};
+use super::sentence::Statement;
 use super::situation::{paxos_situation, situation};
 use super::step_context::{PreviousState, StepContext};
 use super::step_syntax::step_text;
@@ -406,35 +406,15 @@ impl FrameBuilder {
         self.situation.as_ref().map_or(&[], |it| &it.client_fates)
     }
 
-    /// Returns true if the last observed state has a harm of another run, even beside a worse one.
-    pub(crate) fn has_harm(&self, world: &World, harm: &EndingFrame) -> bool {
-        self.examine(world, |state| state.has_harm(harm))
-    }
-
-    /// Returns the seconds by which a harm of another run is shorter in the last observed state.
-    pub(crate) fn shortening(&self, world: &World, harm: &EndingFrame) -> Option<Decimal> {
-        self.examine(world, |state| state.shortening(harm))
-    }
-
-    /// Returns the seconds by which a harm of another run begins later in the last observed state.
-    pub(crate) fn postponement(&self, world: &World, harm: &EndingFrame) -> Option<Decimal> {
-        self.examine(world, |state| state.postponement(harm))
-    }
-
     /// Returns each harm of the last observed state by itself, even if a worse one implies it.
     pub(crate) fn every_harm(&self, world: &World) -> Vec<EndingFrame> {
-        self.examine(world, |state| state.every_harm())
-    }
-
-    /// Asks about the last observed state. Returns the default if there is none.
-    fn examine<T: Default>(&self, world: &World, ask: impl FnOnce(&ending::State<'_>) -> T) -> T {
         let Some((ensemble, situation)) = self.ensemble.as_ref().zip(self.situation.as_ref())
         else {
-            return T::default();
+            return Vec::new();
         };
         let before = SortedMap::new();
         let scene = self.step_context(world, &[], &before);
-        ask(&ending::State { scene: &scene, ensemble, faults: &self.faults, situation })
+        ending::State { scene: &scene, ensemble, faults: &self.faults, situation }.every_harm()
     }
 
     /// Returns the previous state of the servers that the step may have changed.

@@ -36,7 +36,6 @@ mod message_frame;
 mod message_id;
 mod messages;
 mod narration;
-mod occurrence;
 mod old_votes;
 pub(crate) mod overview;
 mod paxos_message;
@@ -64,7 +63,7 @@ mod znodes;
 pub(crate) use action_details::ActionDetails;
 pub use compound_actions::merge_compound_actions;
 pub use console::ConsoleFrame;
-pub(crate) use ending::HarmKind;
+pub(crate) use ending::{HarmKind, Query, Window};
 pub use fact_frames::{
     AcceptorValue, Holding, LogColumns, Overlaps, PaxosOverlap, SessionState, SessionStatus,
     WriteCounts, WrongEntry, ZabOverlap,
@@ -86,8 +85,8 @@ pub(crate) use message_decoder::error_name;
 pub(crate) use messages::has_messages_in_flight;
 pub use overview::{
     ClientFateFrame, DeposedFrame, EndingFrame, EnsembleFrame, EnsemblePhase, LinkDirection,
-    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, StageFrame, SyncForecast,
-    VoteComparison, VoteDecision, VoteField, WaitFrame,
+    OutageFrame, ProcessFrame, ReasonFrame, Severity, SituationFrame, SyncForecast, VoteComparison,
+    VoteDecision, VoteField, WaitFrame,
 };
 pub use paxos_message::{NamedBallot, PaxosContent};
 pub use step_syntax::step_text;

@@ -6,10 +6,9 @@ use zablab_core::types::{Epoch, MonoTime, ServerId, Zxid};
 use zablab_core::wire::election::Vote;
 
 use super::ending::HarmKind;
-use super::occurrence::Occurrence;
+use super::ending::Query;
 use super::sentence::Statement;
 use crate::simulation::ids::Host;
-use crate::simulation::world::history::Stage;
 
 /// The state of the ensemble as a whole.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -252,7 +251,7 @@ pub struct EndingFrame {
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
     pub(crate) harm_kind: HarmKind,
-    /// Two runs have the same harm if their endings have the same id.
+    /// Selects the harm among those of its run.
     pub id: String,
     /// True if one of ZooKeeper's guarantees is broken, and not only its availability.
     pub breaks_guarantee: bool,
@@ -271,13 +270,9 @@ pub struct EndingFrame {
     /// What has gone wrong.
     #[cfg_attr(feature = "ts", ts(type = "Narration"))]
     pub harm: Statement,
-    /// How it came about.
+    /// What is in the way of a harm that lasts, or the facts that belong to one that is over.
     #[cfg_attr(feature = "ts", ts(type = "Array<Narration>"))]
     pub mechanism: Vec<Statement>,
-    /// The stages that have ended, if the harm is an outage whose cause has changed.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "ts", ts(as = "Option<Vec<StageFrame>>", optional))]
-    pub stages: Vec<StageFrame>,
     /// The servers whose state is the evidence for a broken guarantee.
     pub servers: Vec<ServerId>,
     /// The transaction that the ending is about.
@@ -286,27 +281,14 @@ pub struct EndingFrame {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "ts", ts(as = "Option<Vec<String>>", optional))]
     pub departures: Vec<Departure>,
-    /// What identifies the harm in another run. It is never empty.
+    /// When the events that led up to it began.
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
-    pub(crate) occurrences: Vec<Occurrence>,
-    /// The stages that another run must have too, if the harm is the whole length of an outage.
+    pub(crate) onset: MonoTime,
+    /// What measures such a harm, in this run and in others.
     #[serde(skip)]
     #[cfg_attr(feature = "ts", ts(skip))]
-    pub(crate) long_stages: Vec<Stage>,
-}
-
-/// A part of an outage that had one cause.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
-pub struct StageFrame {
-    /// When it began.
-    pub from_us: MonoTime,
-    /// When it ended.
-    pub to_us: MonoTime,
-    /// Why no server could commit.
-    #[cfg_attr(feature = "ts", ts(type = "Narration"))]
-    pub cause: Statement,
+    pub(crate) query: Query,
 }
 
 /// How bad an ending is.

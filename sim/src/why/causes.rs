@@ -116,7 +116,7 @@ impl Evidence<'_> {
             parts.iter().partition(|part| self.dependents(**part, causes).is_empty());
 
         // What remains must have been shown to be a cause by itself.
-        let is_needed = matches!(self.outcome_without(&remaining), Some(Outcome::Gone { .. }));
+        let is_needed = matches!(self.outcome_without(&remaining), Some(Outcome::Reduced { .. }));
         if enablers.is_empty() || !(remaining.is_empty() || is_needed) {
             return;
         }
@@ -193,7 +193,7 @@ impl Evidence<'_> {
 
     /// Returns true if the servers reject a request only in the rerun without a setting.
     fn is_rejected_without(&self, request: &Candidate, setting: usize) -> bool {
-        let Some(Outcome::Gone { rejected, .. }) = self.outcome_without(&[setting]) else {
+        let Some(Outcome::Reduced { rejected, .. }) = self.outcome_without(&[setting]) else {
             return false;
         };
         let Some(Step::Act { client, op }) = request.steps.first() else { return false };

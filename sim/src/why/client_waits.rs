@@ -4,6 +4,7 @@
 use zablab_core::client::SessionState;
 use zablab_core::types::{MonoTime, ServerId};
 
+use super::measurement::Measurement;
 use crate::simulation::client::Client;
 use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::world::World;
@@ -54,24 +55,28 @@ impl ClientWaits {
         }
     }
 
-    /// Returns the longest total time for which one client had no server that could commit its
-    /// writes, or the time of the slowest request if that is longer. Returns `None` if a client is
-    /// still waiting.
-    pub(super) fn longest_us(&self, world: &World, start: MonoTime) -> Option<u64> {
-        let leader = world.committing_leader();
-        let mut longest_us = self.0.iter().map(|wait| wait.past_us).max().unwrap_or(0);
-        for (id, client) in world.clients() {
-            let has_request = is_active(world, id, client) && client.pending() > 0;
-            if has_request || is_waiting(world, id, client, leader) {
-                return None;
-            }
-            for call in client.history() {
-                if let Some((at, _)) = &call.returned {
-                    longest_us = longest_us.max(at.0.saturating_sub(call.called.max(start).0));
+    /// Measures the longest total time for which one client had no server that could commit its
+    /// writes, or the time of the slowest request if that is longer.
+    pub(super) fn longest(&self, world: &World, start: MonoTime) -> Measurement {
+        let now = world.now();
+        let mut longest = Measurement::Nothing;
+        for wait in &self.0 {
+            longest = longest.longer(match wait.since {
+                Some(since) => {
+                    Measurement::NotYet(wait.past_us + now.0.saturating_sub(since.max(start).0))
                 }
+                None => Measurement::Value(wait.past_us),
+            });
+        }
+        for (id, client) in world.clients() {
+            let is_active = is_active(world, id, client);
+            for call in client.history().iter().filter(|it| is_active || it.returned.is_some()) {
+                let answered = call.returned.as_ref().map(|it| it.0);
+                longest =
+                    longest.longer(Measurement::between(call.called.max(start), answered, now));
             }
         }
-        Some(longest_us)
+        longest
     }
 }
 

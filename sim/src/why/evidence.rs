@@ -2,6 +2,7 @@
 
 use super::experiment::Outcome;
 use super::plan::{Candidate, Plan};
+use super::reading::Reading;
 use super::strategy::{Findings, Outcomes, union};
 use crate::simulation::world::World;
 
@@ -10,6 +11,8 @@ pub(super) struct Evidence<'a> {
     pub(super) plan: &'a Plan,
     /// The world at the end of the run.
     pub(super) world: &'a World,
+    /// The harm's measurement in the run itself.
+    pub(super) original: &'a Reading,
     pub(super) outcomes: &'a Outcomes,
     pub(super) findings: Findings,
 }

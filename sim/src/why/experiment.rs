@@ -1,34 +1,33 @@
-//! One experiment: a rerun, and whether the harm occurs in it.
+//! One experiment: a rerun, and the harm's measurement in it.
 
 use std::borrow::Cow;
 
 use zablab_core::client::CallError;
+use zablab_core::types::MonoTime;
 use zablab_core::wire::client::OpCode;
 
 use super::plan::{Moment, Plan};
+use super::reading::Reading;
 use super::rerun::{Progress, Rerun};
-use crate::frames::sentence::{Decimal, Statement};
-use crate::frames::{EndingFrame, FrameBuilder};
+use super::simulation::Simulation;
+use crate::frames::{FrameBuilder, Query};
 use crate::script::ActionTarget;
 use crate::script::syntax::actions::ClientNames;
 use crate::simulation::ids::ClientId;
 use crate::simulation::world::World;
 
-/// How often a rerun is examined while it waits for a late harm.
+/// How often a rerun is examined while its result is open.
 const CHECK_EVERY_US: u64 = 1_000_000;
 /// The most steps that it waits for. A rerun that is this busy is in a loop, and will stay in it.
-const WAITING_STEPS_MAX: u64 = 3_000;
+const WAITING_STEPS_MAX: u64 = 5_000;
 
 #[derive(Clone, Debug)]
 pub(super) enum Outcome {
-    Persists,
-    /// The harm does not occur. `instead` is another harm that does.
-    Gone {
-        instead: Option<Box<Statement>>,
-        /// The seconds by which the harm is shorter, if that is the only difference.
-        shorter_by: Option<Decimal>,
-        /// The seconds by which such a harm begins later, if that makes it another one.
-        later_by: Option<Decimal>,
+    /// The rerun has about as much of the harm as the run itself, or more.
+    Persists(Reading),
+    /// It has much less.
+    Reduced {
+        reading: Reading,
         has_missed_pick: bool,
         /// See [`rejected_requests`].
         rejected: Vec<(ClientId, OpCode)>,
@@ -39,27 +38,48 @@ pub(super) enum Outcome {
     Unknown,
 }
 
-/// What the experiments look for.
+impl Outcome {
+    pub(super) fn reading(&self) -> Option<&Reading> {
+        match self {
+            Outcome::Persists(reading) | Outcome::Reduced { reading, .. } => Some(reading),
+            Outcome::Invalid | Outcome::Unknown => None,
+        }
+    }
+}
+
+/// What the experiments measure.
 #[derive(Clone, Debug)]
 pub(super) struct Question {
-    pub(super) harm: EndingFrame,
+    pub(super) query: Query,
+    /// The start of the run itself.
+    pub(super) start: MonoTime,
     /// Whether the invariants that need a finished run are checked.
     pub(super) checks_end: bool,
-    /// How long a rerun waits beyond the end of the run. Leaving out an action that made no
-    /// difference can still delay the harm.
-    pub(super) patience_us: u64,
+    /// The time since the start until which a rerun continues, if its result is open.
+    pub(super) horizon_us: u64,
+    /// The result of the run itself, once that has been continued in the same way.
+    pub(super) original: Option<Reading>,
+}
+
+impl Question {
+    pub(super) fn read(&self, simulation: &Simulation) -> Reading {
+        let shift_us = simulation.start.0.cast_signed() - self.start.0.cast_signed();
+        Reading::of(&self.query, simulation.world(), shift_us, self.checks_end)
+    }
 }
 
 #[derive(Debug)]
 pub(super) struct Experiment {
     pub(super) rerun: Rerun,
+    /// The result at the time at which the run itself ends.
+    pub(super) at_end: Option<Reading>,
     /// The next moment at which the rerun is examined.
     check_at: Moment,
 }
 
 impl Experiment {
     pub(super) fn new(plan: &Plan, rerun: Rerun) -> Experiment {
-        Experiment { rerun, check_at: plan.end }
+        Experiment { rerun, at_end: None, check_at: plan.end }
     }
 
     /// Continues while `budget` has steps left. Returns the outcome once it is known.
@@ -71,32 +91,37 @@ impl Experiment {
     ) -> Option<Outcome> {
         loop {
             let progress = self.rerun.advance(plan, self.check_at, budget);
-            if progress == Progress::OutOfBudget {
-                return None;
+            match progress {
+                Progress::OutOfBudget => return None,
+                Progress::Abandoned if self.at_end.is_none() => return Some(Outcome::Unknown),
+                Progress::Abandoned | Progress::Arrived => {}
             }
 
-            let (world, frames) = observe(self.rerun.simulation.world(), question.checks_end);
-            if frames.has_harm(&world, &question.harm) {
-                return Some(Outcome::Persists);
-            }
-            if progress == Progress::Abandoned && self.check_at.at_us == plan.end.at_us {
-                return Some(Outcome::Unknown);
-            }
-            let is_over = self.check_at.at_us >= plan.end.at_us + question.patience_us;
-            if is_over || progress == Progress::Abandoned {
-                let later_by = frames.postponement(&world, &question.harm);
-                let other = if later_by.is_none() { frames.harms().next() } else { None };
-                return Some(Outcome::Gone {
-                    instead: other.map(|ending| Box::new(ending.harm.clone())),
-                    later_by,
-                    shorter_by: frames.shortening(&world, &question.harm),
-                    has_missed_pick: self.rerun.has_missed_pick,
-                    rejected: rejected_requests(&world),
-                });
+            let reading = question.read(&self.rerun.simulation);
+            self.at_end.get_or_insert_with(|| reading.clone());
+            let can_continue =
+                progress == Progress::Arrived && self.check_at.at_us < question.horizon_us;
+            if !can_continue || !reading.is_open(question.original.as_ref()) {
+                return Some(self.outcome(reading, question));
             }
 
+            // Counting harms is costly, so it is done at ever longer intervals.
+            let waited_us = self.check_at.at_us - plan.end.at_us;
+            let is_count = matches!(question.query, Query::Count { .. });
+            let interval_us = if is_count { waited_us.max(CHECK_EVERY_US) } else { CHECK_EVERY_US };
             self.rerun.limit_steps(WAITING_STEPS_MAX);
-            self.check_at = Moment::at(self.check_at.at_us + CHECK_EVERY_US);
+            self.check_at = Moment::at(question.horizon_us.min(self.check_at.at_us + interval_us));
+        }
+    }
+
+    fn outcome(&self, reading: Reading, question: &Question) -> Outcome {
+        if !question.original.as_ref().is_some_and(|it| reading.is_much_less_than(it)) {
+            return Outcome::Persists(reading);
+        }
+        Outcome::Reduced {
+            reading,
+            has_missed_pick: self.rerun.has_missed_pick,
+            rejected: rejected_requests(self.rerun.simulation.world()),
         }
     }
 }

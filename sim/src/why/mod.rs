@@ -1,8 +1,8 @@
-//! Finds the causes of a run's ending by experiment: the run is repeated without one action, to see
-//! whether the same harm still occurs.
+//! Explains a run's ending. It tells the history of the harm, and measures the harm in reruns
+//! without one action.
 //!
-//! `plan` turns a run into timed operations, `rerun` repeats some of them, `experiment` looks for
-//! the harm, and `strategy` chooses the experiments. The endings themselves are part of the lab's
+//! `plan` turns a run into timed operations, `rerun` repeats some of them, `reading` asks the harm's
+//! query, and `strategy` chooses the experiments. The endings themselves are part of the lab's
 //! frames. [`sweep`] uses the same plans and reruns to try a fault at every moment, or a setting
 //! with every value.
 
@@ -14,9 +14,12 @@ mod experiment;
 mod explanation;
 mod futile_faults;
 mod harm_choice;
+mod history;
+mod measurement;
 mod observations;
 mod plan;
 mod readiness;
+mod reading;
 mod repetition;
 mod rerun;
 mod simulation;
@@ -24,23 +27,29 @@ mod source;
 mod strategy;
 pub mod sweep;
 mod targets;
+mod waiting;
 mod wording;
 
-use crate::frames::EndingFrame;
+use crate::frames::{EndingFrame, Query};
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::world::World;
 use evidence::Evidence;
 pub(crate) use experiment::observe;
 use experiment::{Experiment, Outcome, Question};
-pub use explanation::{Explanation, Suspect, Verdict};
+pub use explanation::{Explanation, Suspect, SuspectGroup};
 pub use harm_choice::HarmChoice;
+use history::Historian;
+pub use history::{History, Row};
+pub use measurement::Measurement;
 pub(crate) use plan::Numbered;
-use plan::{Moment, Planner};
+use plan::Planner;
+pub use reading::Comparison;
 pub(crate) use repetition::Repetition;
-use rerun::{Progress, Rerun};
+use rerun::Rerun;
 pub(crate) use rerun::{RecordedRerun, TakenStep};
 pub use source::Source;
 use strategy::{Missing, Outcomes, Set};
+use waiting::{RECOVERY_MAX_US, longest_wait_us};
 pub use wording::Phrase;
 
 /// A search makes at most this many reruns per candidate, and some more. Its time therefore grows
@@ -48,9 +57,6 @@ pub use wording::Phrase;
 const RERUNS_PER_CANDIDATE: usize = 4;
 const EXTRA_RERUNS: usize = 100;
 const RERUNS_MAX: usize = 500;
-/// A rerun waits for a late harm for `syncLimit`, in which a failure is noticed, and this long.
-const EXTRA_PATIENCE_US: u64 = 2_000_000;
-const PATIENCE_MAX_US: u64 = 30_000_000;
 
 /// Returns the worst harm of a finished run, without its causes.
 pub fn ending_of(world: &World) -> Option<EndingFrame> {
@@ -92,8 +98,9 @@ pub(crate) struct Search {
     checks_end: bool,
     /// Set once the plan is complete.
     question: Option<Question>,
-    /// A rerun that finds out whether the harm is recent.
-    calibration: Option<Rerun>,
+    /// The replay that finds the history, until it is over.
+    historian: Option<Historian>,
+    history: History,
     current: Option<(Set, Experiment)>,
     /// The first outcome of the current experiment, while it is repeated with the original leader.
     under_other_leader: Option<Outcome>,
@@ -112,7 +119,8 @@ impl Search {
             choice,
             checks_end,
             question: None,
-            calibration: None,
+            historian: None,
+            history: History::default(),
             current: None,
             under_other_leader: None,
             outcomes: Outcomes::default(),
@@ -132,12 +140,16 @@ impl Search {
             }
             let explanation = self.without_causes()?;
             let Some(ending) = &explanation.ending else { return Ok(Some(explanation)) };
+            let end = self.planner.simulation.world();
+            self.historian = Some(Historian::new(&self.planner.plan, ending, end)?);
             self.begin(ending)?;
         }
 
         while budget > 0 {
-            if self.calibration.is_some() {
-                self.calibrate(&mut budget);
+            if let Some(historian) = &mut self.historian {
+                if historian.advance(&self.planner.plan, &mut budget) {
+                    self.history = self.historian.take().map(Historian::finish).unwrap_or_default();
+                }
             } else if self.current.is_some() {
                 self.continue_experiment(&mut budget);
             } else if let Some(explanation) = self.choose_experiment()? {
@@ -154,83 +166,66 @@ impl Search {
             ending: self.choice.find(&frames)?,
             harms: frames.harms().cloned().collect(),
             client_fates: frames.client_fates().to_vec(),
-            summary: Vec::new(),
+            history: self.history.clone(),
+            measured: None,
             suspects: Vec::new(),
+            joint: None,
             caveats: Vec::new(),
             clients: simulation.client_names(),
             is_paxos: simulation.world().config().acceptors().next().is_some(),
         })
     }
 
+    /// The first experiment leaves nothing out. It shows that the run can be repeated.
     fn begin(&mut self, ending: &EndingFrame) -> Result<(), Failure> {
-        let plan = &self.planner.plan;
-        let timing = &self.planner.simulation.world().config().timing;
-        let sync_limit_us = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms) * 1000;
+        let Planner { plan, simulation, .. } = &self.planner;
+        // Leaving out an action can delay a harm, by at most the timeouts that lead to it.
+        let last_operation_us = plan.operations.last().map_or(0, |it| it.moment.at_us);
+        let last_us = last_operation_us.max(ending.from_us.0.saturating_sub(simulation.start.0));
+        let horizon_us = match ending.query {
+            Query::Count { .. } => last_us + longest_wait_us(simulation.world()),
+            _ => plan.end.at_us + RECOVERY_MAX_US,
+        };
         self.question = Some(Question {
-            harm: ending.clone(),
+            query: ending.query.clone(),
+            start: simulation.start,
             checks_end: self.checks_end,
-            patience_us: (sync_limit_us + EXTRA_PATIENCE_US).min(PATIENCE_MAX_US),
+            horizon_us,
+            original: None,
         });
 
         self.outcomes.limit =
             (RERUNS_PER_CANDIDATE * plan.candidates.len() + EXTRA_RERUNS).min(RERUNS_MAX);
-        self.calibration = Some(Rerun::without(plan, &[])?);
+        self.current = Some((Vec::new(), Experiment::new(plan, Rerun::without(plan, &[])?)));
         Ok(())
-    }
-
-    /// Repeats the whole run, to show that it can be repeated. If the harm is there well before the
-    /// end, the other reruns need not wait for it.
-    fn calibrate(&mut self, budget: &mut u64) {
-        let plan = &self.planner.plan;
-        let Some((rerun, question)) = self.calibration.as_mut().zip(self.question.as_mut()) else {
-            return;
-        };
-
-        // A stop between two operations would disturb the count of steps before the second one.
-        let last_operation_us = plan.operations.last().map_or(0, |it| it.moment.at_us);
-        let early_us = plan.end.at_us.saturating_sub(question.patience_us);
-        if early_us > last_operation_us {
-            let early = Moment::at(early_us);
-            if rerun.advance(plan, early, budget) == Progress::OutOfBudget {
-                return;
-            }
-            let (world, frames) = observe(rerun.simulation.world(), question.checks_end);
-            if frames.has_harm(&world, &question.harm) {
-                question.patience_us = 0;
-            }
-        }
-
-        self.current = self.calibration.take().map(|it| (Vec::new(), Experiment::new(plan, it)));
     }
 
     fn continue_experiment(&mut self, budget: &mut u64) {
         let Some(((omitted, experiment), question)) =
-            self.current.as_mut().zip(self.question.as_ref())
+            self.current.as_mut().zip(self.question.as_mut())
         else {
             return;
         };
-        let plan = &self.planner.plan;
+        let Planner { plan, simulation, .. } = &self.planner;
         let Some(outcome) = experiment.advance(plan, question, budget) else { return };
+        if omitted.is_empty() && experiment.at_end == Some(question.read(simulation)) {
+            question.original = outcome.reading().cloned();
+        }
 
         // Faults name their servers by id, so a setting that changes who leads makes them hit other
-        // roles. It is a cause only if the harm is also gone under the original leader, and not
-        // merely shorter or later.
+        // roles. It is listed only if leaving it out also helps under the original leader.
         let outcome = match (self.under_other_leader.take(), outcome) {
-            (
-                Some(_),
-                Outcome::Persists
-                | Outcome::Gone { shorter_by: Some(_), .. }
-                | Outcome::Gone { later_by: Some(_), .. },
-            ) => Outcome::Persists,
+            (Some(_), persists @ Outcome::Persists(_)) => persists,
             (Some(first), _) => first,
-            (None, gone @ Outcome::Gone { .. }) => {
-                let original = self.planner.simulation.world();
-                if let Some(rerun) = experiment.rerun.with_leader_of(original, plan, omitted) {
+            (None, reduced @ Outcome::Reduced { .. }) => {
+                if let Some(rerun) =
+                    experiment.rerun.with_leader_of(simulation.world(), plan, omitted)
+                {
                     *experiment = Experiment::new(plan, rerun);
-                    self.under_other_leader = Some(gone);
+                    self.under_other_leader = Some(reduced);
                     return;
                 }
-                gone
+                reduced
             }
             (None, outcome) => outcome,
         };
@@ -240,12 +235,17 @@ impl Search {
 
     /// Starts the next experiment, or returns the explanation if none is missing.
     fn choose_experiment(&mut self) -> Result<Option<Explanation>, Failure> {
+        let Some(Question { query, original: Some(original), .. }) = &self.question else {
+            let caveats = vec![Phrase::new("caveat.unrepeatable")];
+            return Ok(Some(Explanation { caveats, ..self.without_causes()? }));
+        };
         let plan = &self.planner.plan;
         match strategy::analyze(plan, &self.outcomes) {
             Ok(findings) => {
                 let world = self.planner.simulation.world();
-                let mut explanation = self.without_causes()?;
-                Evidence { plan, world, outcomes: &self.outcomes, findings }
+                let measured = Some(original.describe(query, world.now()));
+                let mut explanation = Explanation { measured, ..self.without_causes()? };
+                Evidence { plan, world, original, outcomes: &self.outcomes, findings }
                     .explain(&mut explanation);
                 return Ok(Some(explanation));
             }
@@ -259,7 +259,7 @@ impl Search {
 }
 
 /// Repeats the search's experiment without the candidates in [`Suspect::omit`], so that the run
-/// ends where the search has judged it. Returns `None` if there are no such candidates.
+/// ends where the search has measured it. Returns `None` if there are no such candidates.
 pub(crate) fn run_without(
     source: Source,
     choice: HarmChoice,
@@ -270,7 +270,7 @@ pub(crate) fn run_without(
     search.planner.advance(&mut budget)?;
     if let Some(ending) = search.without_causes()?.ending {
         search.begin(&ending)?;
-        search.calibrate(&mut budget);
+        search.continue_experiment(&mut budget);
     }
 
     let plan = &search.planner.plan;

@@ -7,6 +7,8 @@ use zablab_core::trace::Event;
 use zablab_core::types::{MonoTime, Path};
 
 use super::client_waits::ClientWaits;
+use super::measurement::Measurement;
+use crate::frames::Window;
 use crate::script::StepObserver;
 use crate::simulation::heartbeats::heartbeats_sent;
 use crate::simulation::ids::{ClientId, Host};
@@ -89,9 +91,6 @@ pub(super) struct Stopwatch {
     /// The first election is no new one, unless servers were running at the start.
     has_begun: bool,
     pub(super) has_second_election: bool,
-    first_proposal: Option<MonoTime>,
-    /// The time from that proposal until a value was chosen.
-    pub(super) choice_us: Option<u64>,
     pub(super) clients: ClientWaits,
 }
 
@@ -101,28 +100,15 @@ impl Stopwatch {
         Stopwatch { start, has_begun, ..Stopwatch::default() }
     }
 
-    /// Returns the total length of the outages, or `None` if no leader can commit now.
-    pub(super) fn outage_us(&self, world: &World) -> Option<u64> {
-        world.history().service.outage_us_since(self.start)
+    /// Measures the total length of the outages.
+    pub(super) fn outage(&self, world: &World) -> Measurement {
+        Measurement::of_outages(world, Window { from: self.start, to: None })
     }
 
     fn on_step(&mut self, world: &World, events: &[TraceEvent]) {
-        let now = world.now();
-        for event in events {
-            match event.what {
-                EventKind::Core(Event::Established { .. }) => {
-                    self.has_second_election |= self.has_begun && now > self.start;
-                }
-                EventKind::Core(Event::BallotBegun { .. }) => {
-                    self.first_proposal.get_or_insert(now);
-                }
-                _ => {}
-            }
+        if events.iter().any(|it| matches!(it.what, EventKind::Core(Event::Established { .. }))) {
+            self.has_second_election |= self.has_begun && world.now() > self.start;
         }
-        if self.choice_us.is_none() && world.checker().chosen().is_some() {
-            self.choice_us = self.first_proposal.map(|start| now.0 - start.0);
-        }
-
         self.has_begun |= world.committing_leader().is_some();
         self.clients.update(world, self.start);
     }

@@ -4,7 +4,6 @@
 //! nothing, so a plan has the simulated time of each action instead.
 
 use zablab_core::sorted::SortedMap;
-use zablab_core::types::ServerId;
 
 use super::futile_faults::FutileFaults;
 use super::readiness::Readiness;
@@ -13,7 +12,6 @@ use super::targets::Targets;
 use super::wording::{self, Class, Phrase};
 use crate::formats::zlab::moves::Move;
 use crate::fuzz::PortableStep;
-use crate::invariants::TransactionId;
 use crate::script::syntax::ast::Given;
 use crate::script::{Action, ActionTarget, Failure, execute_action, message_action};
 use crate::simulation::fault::Fault;
@@ -45,8 +43,6 @@ pub(super) struct Candidate {
     pub(super) futile_steps: Vec<Step>,
     /// True if it is a rule that has held or dropped a later message.
     pub(super) has_caught: bool,
-    /// The end of each server's log before the action, if it is known.
-    pub(super) logs: Vec<(ServerId, TransactionId)>,
     /// True if a server that the action names is down after it.
     pub(super) is_on_stopped_server: bool,
     /// The indices of a setting's `given` lines.
@@ -122,6 +118,8 @@ pub(super) struct Plan {
     pub(super) end: Moment,
     /// The number of steps in the run.
     pub(super) length: u64,
+    /// Those steps, unless the plan keeps no checkpoints.
+    pub(super) steps: Vec<Step>,
     /// The run just before some operations, by their index.
     pub(super) checkpoints: Vec<(usize, Simulation)>,
 }
@@ -158,6 +156,7 @@ impl Planner {
             operations: Vec::new(),
             end: Moment::default(),
             length: 0,
+            steps: Vec::new(),
             checkpoints: Vec::new(),
         };
         moves.reverse();
@@ -227,6 +226,9 @@ impl Planner {
                 candidate.has_caught |= candidate.is_rule_for(fault, self.simulation.world());
             }
         }
+        if self.keeps_checkpoints {
+            self.plan.steps.extend_from_slice(&steps);
+        }
         steps
     }
 
@@ -271,9 +273,6 @@ impl Planner {
         let previous_us = self.plan.operations.last().map(|it| it.moment.at_us);
         let is_immediate = self.steps == 0 && previous_us == Some(moment.at_us);
         let readiness = Readiness::of(self.simulation.world());
-        let checker = self.simulation.world().checker();
-        let servers = self.simulation.world().nodes().map(|(sid, _)| sid);
-        let logs = servers.filter_map(|sid| Some((sid, checker.last_logged(sid)?))).collect();
         let before = if self.needs_checkpoint() { Some(self.simulation.clone()) } else { None };
 
         let action = match &what {
@@ -313,7 +312,6 @@ impl Planner {
             steps: steps.clone(),
             futile_steps,
             has_caught: false,
-            logs,
             is_on_stopped_server,
             given: Vec::new(),
             parts: Vec::new(),
@@ -461,7 +459,6 @@ fn settings(given: &[Numbered<Given>]) -> Vec<Candidate> {
             steps: Vec::new(),
             futile_steps: Vec::new(),
             has_caught: false,
-            logs: Vec::new(),
             is_on_stopped_server: false,
             given: vec![index],
             parts: Vec::new(),

@@ -18,7 +18,7 @@ pub(super) struct Simulation {
     run: ScratchRun<Observations>,
     scheduler: ScriptScheduler,
     /// An established ensemble starts at the time that its first election took.
-    start: MonoTime,
+    pub(super) start: MonoTime,
     pub(super) position: u64,
 }
 

@@ -1,4 +1,5 @@
-//! Decides which experiments to run, and what they show.
+//! Decides which experiments to run, and which of them to show. A harm is "gone" here if a rerun has
+//! much less of it.
 //!
 //! 1. Each fault, bug and setting is left out alone. If the harm is gone, it is *needed*.
 //! 2. All other faults are left out together. If the harm is gone then, some of them can replace
@@ -36,8 +37,6 @@ pub(super) struct Outcomes {
 
 #[derive(Debug, Default)]
 pub(super) struct Findings {
-    /// False if the harm does not even occur when nothing is left out.
-    pub(super) is_repeatable: bool,
     /// The hand-picked steps, if they make no difference. Every rerun then leaves them out.
     pub(super) always_omitted: Set,
     /// The candidates without which the harm does not occur, including ordinary ones.
@@ -46,6 +45,7 @@ pub(super) struct Findings {
     pub(super) narrowed: Vec<(usize, Set)>,
     /// The sets of which any one is enough, together with `needed`.
     pub(super) alternatives: Vec<Set>,
+    /// The other faults, without any one of which the harm remains.
     pub(super) irrelevant: Set,
     /// The candidates without which a hand-picked step is impossible, and the harm is gone.
     pub(super) unfollowed: Set,
@@ -63,10 +63,6 @@ struct Analysis<'a> {
 
 pub(super) fn analyze(plan: &Plan, outcomes: &Outcomes) -> Result<Findings, Missing> {
     let mut analysis = Analysis { plan, outcomes, findings: Findings::default() };
-    if !analysis.persists_without(&[])? {
-        return Ok(analysis.findings);
-    }
-    analysis.findings.is_repeatable = true;
 
     // Hand-picked steps make every other rerun fragile, so they go first.
     let picks = analysis.of_class(&[Class::Pick]);
@@ -108,7 +104,7 @@ impl Analysis<'_> {
     fn persists_without(&mut self, omitted: &[usize]) -> Result<bool, Missing> {
         let outcome = self.outcome_without(omitted)?;
         self.findings.is_incomplete |= matches!(outcome, Outcome::Unknown);
-        Ok(matches!(outcome, Outcome::Persists))
+        Ok(matches!(outcome, Outcome::Persists(_)))
     }
 
     /// Leaves out each suspect alone. Returns those without which the harm remains.
@@ -120,12 +116,12 @@ impl Analysis<'_> {
             let outcome = self.outcome_without(&[index])?;
             let findings = &mut self.findings;
             match outcome {
-                Outcome::Persists => replaceable.push(index),
+                Outcome::Persists(_) => replaceable.push(index),
                 // Without a bug, the servers are expected to send other messages.
-                Outcome::Gone { has_missed_pick: true, .. } if class != Class::Bug => {
+                Outcome::Reduced { has_missed_pick: true, .. } if class != Class::Bug => {
                     findings.unfollowed.push(index);
                 }
-                Outcome::Gone { .. } => findings.needed.push(index),
+                Outcome::Reduced { .. } => findings.needed.push(index),
                 Outcome::Unknown => findings.unexamined.push(index),
                 Outcome::Invalid => {}
             }
@@ -147,6 +143,7 @@ impl Analysis<'_> {
         }
 
         let involved = union(&self.findings.alternatives.concat(), &[]);
+        self.outcome_without(&involved)?;
         let irrelevant = difference(&difference(replaceable, &settings), &involved);
         self.findings.irrelevant = union(&self.findings.irrelevant, &irrelevant);
         Ok(())
@@ -210,7 +207,8 @@ impl Analysis<'_> {
         if needed.is_empty() || others.is_empty() || !self.persists_without(&others)? {
             return Ok(());
         }
-        if matches!(self.outcome_without(&needed)?, Outcome::Gone { has_missed_pick: false, .. }) {
+        if matches!(self.outcome_without(&needed)?, Outcome::Reduced { has_missed_pick: false, .. })
+        {
             self.findings.irrelevant = union(&self.findings.irrelevant, &others);
             self.findings.narrowed.push((whole, needed));
         }
@@ -233,10 +231,12 @@ impl Analysis<'_> {
             return Ok(());
         }
         match self.outcome_without(chunk)? {
-            Outcome::Persists | Outcome::Invalid | Outcome::Gone { has_missed_pick: true, .. } => {}
+            Outcome::Persists(_)
+            | Outcome::Invalid
+            | Outcome::Reduced { has_missed_pick: true, .. } => {}
             Outcome::Unknown => self.findings.is_incomplete = true,
-            Outcome::Gone { .. } if chunk.len() == 1 => self.findings.needed.push(chunk[0]),
-            Outcome::Gone { .. } => {
+            Outcome::Reduced { .. } if chunk.len() == 1 => self.findings.needed.push(chunk[0]),
+            Outcome::Reduced { .. } => {
                 let (earlier, later) = chunk.split_at(chunk.len() / 2);
                 self.find_needed_among(earlier)?;
                 self.find_needed_among(later)?;

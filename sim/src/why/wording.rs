@@ -5,7 +5,7 @@ use serde::Serialize;
 use zablab_core::sorted::SortedMap;
 
 use super::targets::Targets;
-use crate::frames::sentence::{Args, SentenceArg};
+use crate::frames::sentence::{Args, Decimal, SentenceArg};
 use crate::script::Action;
 use crate::script::syntax::actions::ClientNames;
 use crate::script::syntax::actions::traits::{ActionCategory, ActionTraits};
@@ -50,16 +50,34 @@ pub struct Phrase {
     /// The arguments by placeholder name.
     #[cfg_attr(feature = "ts", ts(type = "{ [name: string]: SentenceArg }"))]
     pub args: Args,
+    /// The arguments that are phrases themselves.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "ts", ts(optional, type = "Array<[string, Phrase]>"))]
+    pub parts: Vec<(&'static str, Phrase)>,
 }
 
 impl Phrase {
     pub(super) fn new(key: &'static str) -> Phrase {
-        Phrase { key, args: Args(Vec::new()) }
+        Phrase { key, args: Args(Vec::new()), parts: Vec::new() }
     }
 
     pub(super) fn with(mut self, name: &'static str, arg: SentenceArg) -> Phrase {
         self.args.0.push((name, arg));
         self
+    }
+
+    pub(super) fn part(mut self, name: &'static str, part: Phrase) -> Phrase {
+        self.parts.push((name, part));
+        self
+    }
+
+    /// Adds a time in tenths of a second, or in hundredths if it is shorter than one.
+    pub(super) fn seconds(self, name: &'static str, us: u64) -> Phrase {
+        let seconds = match us {
+            ..1_000_000 => Decimal((us + 5_000) / 10_000, 2),
+            _ => Decimal((us + 50_000) / 100_000, 1),
+        };
+        self.with(name, SentenceArg::Text(seconds.text()))
     }
 
     /// Adds `hosts`, and their `count` for the plural form.

@@ -88,7 +88,7 @@ fn swept_outage_us(text: &str) -> Option<Option<u64>> {
     if band.tone == sweep::Tone::Unknown {
         return None;
     }
-    Some(result.points[own].measure_us)
+    Some(result.points[own].measure.value())
 }
 
 /// What the runs have exercised.

@@ -10,25 +10,6 @@ fn text_of(harm: &Value) -> &str {
 }
 
 #[test]
-fn what_befalls_a_leader_behind_a_partition_is_no_cause_of_the_outage() {
-    for fault in ["crash 3", "power-off 3", "pause 3"] {
-        let outage = harm_of(&[START, "isolate 3; advance 3s", fault, "advance 20s"], "no-leader");
-        assert!(text_of(&outage).contains("S3, was cut off from its quorum"), "{outage:#}");
-        assert_eq!(outage["stages"], json!([]), "{fault}");
-    }
-}
-
-#[test]
-fn followers_have_waited_for_a_silent_leader_only_if_they_timed_it_out() {
-    for (faults, is_silent) in
-        [("partition 3->1; partition 3->2", true), ("partition 1->3; partition 2->3", false)]
-    {
-        let outage = harm_of(&[START, faults, "advance 12s; heal; advance 30s"], "no-leader");
-        assert_eq!(text_of(&outage).contains("silent leader"), is_silent, "{outage:#}");
-    }
-}
-
-#[test]
 fn an_outage_does_not_cut_short_the_time_without_a_connection() {
     let run = [
         "zablab script 2; given established; crash 1; c1: connect 1; advance 8s",
@@ -36,7 +17,6 @@ fn an_outage_does_not_cut_short_the_time_without_a_connection() {
     ];
     let harm = harm_of(&run, "cannot-connect");
     assert!(harm["to_ms"].as_u64() > Some(38_000), "{harm:#}");
-    assert!(text_of(&harm).ends_with("has S1, which was down."), "{harm:#}");
 }
 
 #[test]
@@ -62,7 +42,7 @@ fn a_fault_that_prolongs_an_outage_is_a_cause_and_says_by_how_much() {
     let result = why_json(&text);
     assert!(ending_text(&result).contains("for 14.3 s"), "{result:#}");
     assert_eq!(lines_in(&text, &result["causes"]), ["slow-disk 1 2s", "power-off 3"]);
-    assert_eq!(result["causes"][0]["details"], json!(["Without it, this harm is 4 s shorter."]));
+    assert_eq!(result["causes"][0]["details"], json!(["Without it: 10.3 s instead of 14.3 s."]));
 }
 
 #[test]
@@ -74,39 +54,6 @@ fn a_failed_pipeline_does_not_hide_a_later_failure() {
     ]);
     let harms = why_json(&text)["harms"].to_string();
     assert!(harms.contains("C2's create /b took effect, although"), "{harms}");
-}
-
-#[test]
-fn of_two_separated_servers_the_isolated_one_is_missing_from_the_quorum() {
-    for (isolated, missing) in [("2", "S1 and S2"), ("3", "S1 and S3")] {
-        let faults = format!("crash 1; isolate {isolated}; advance 5s; heal; advance 5s");
-        let outage = harm_of(&[START, &faults], "no-quorum");
-        assert!(text_of(&outage).contains(&format!("{missing} could not take")), "{outage:#}");
-    }
-}
-
-#[test]
-fn an_election_has_awaited_a_resent_vote_only_if_no_repair_ended_it() {
-    for (faults, is_resent) in [
-        ("crash 1; advance 2s; pause 2 for 30s", true),
-        ("hold 1->2 *; hold 2->1 *; crash 3; advance 13s; release", false),
-    ] {
-        let harms = why_json(&script_of(&[START, faults, "advance 90s"]))["harms"].to_string();
-        assert!(harms.contains("no leader had a working quorum"), "{harms}");
-        assert_eq!(harms.contains("resent its vote"), is_resent, "{harms}");
-    }
-}
-
-#[test]
-fn a_setting_that_changes_the_leader_is_no_cause_of_a_harm_that_it_only_prolongs() {
-    let text = script_of(&[
-        "zablab script 2; given servers 5; given observers 4,5; given established",
-        "c1: connect 4 timeout 40s; advance 1s; partition 4 from 3; advance 10s; crash 2",
-        "advance 8s; crash 1; advance 8s; start 1; heal; advance 20s",
-    ]);
-    let result = explain_harm(&text, 2);
-    assert!(ending_text(&result).contains("could not connect for 26.3 s"), "{result:#}");
-    assert_eq!(lines_in(&text, &result["causes"]), ["partition 4 from 3"]);
 }
 
 #[test]
@@ -131,20 +78,18 @@ fn a_fault_that_ends_a_connection_is_a_cause_even_if_another_would_have_ended_it
 }
 
 #[test]
-fn a_pause_after_the_timeout_is_no_cause_of_the_expiry() {
+fn faults_that_each_suffice_share_one_result() {
     let text = script_of(&[
         "zablab script 2; given servers 5; given established; a: connect 1,2; b: connect 3,4",
         "advance 1s; a: lock /l; advance 1s; b: lock /l; advance 1s; partition 1->5",
         "partition 2->5; advance 3s; crash 4 for 30s; a: create /x; advance 8s",
         "a: pause for 25s; slow-disk 3 200ms; advance 50s",
     ]);
-    for (number, harm, needs_pause) in [(1, "both believed", true), (3, "session expired", false)] {
-        let result = explain_harm(&text, number);
-        assert!(ending_text(&result).contains(harm), "{result:#}");
-        let causes = lines_in(&text, &result["causes"]);
-        assert!(causes.contains(&"partition 1->5"), "{result:#}");
-        assert_eq!(causes.contains(&"a: pause for 25s"), needs_pause, "{result:#}");
-    }
+    let result = explain_harm(&text, 3);
+    let causes = ["partition 1->5", "partition 2->5", "a: pause for 25s"];
+    assert_eq!(lines_in(&text, &result["causes"]), causes);
+    assert_eq!(result["causes"][2]["details"], json!(["Without it: the same, 1."]));
+    assert_eq!(result["joint"], json!(["Without all 3: none at 64.4 s."]));
 }
 
 #[test]
@@ -154,17 +99,6 @@ fn a_proposer_has_lost_its_messages_whether_or_not_it_crashes_later() {
     for rest in ["start A2; start A3", "crash P1; start A2; start A3", "crash P1"] {
         let harm = harm_of(&[start, rest, "advance 10s"], "nothing-chosen");
         assert!(text_of(&harm).contains("last messages to A2 and A3 were lost"), "{harm:#}");
-    }
-}
-
-#[test]
-fn an_expiry_names_a_connect_string_only_if_it_has_prevented_a_failover() {
-    for (fault, is_named) in
-        [("crash 1", true), ("pause 1", true), ("a: pause", false), ("a: disconnect", false)]
-    {
-        let start = "zablab script 2; given established; a: connect 1; advance 1s";
-        let harm = harm_of(&[start, fault, "advance 20s"], "session-expired");
-        assert_eq!(text_of(&harm).contains("has only S1"), is_named, "{fault}: {harm:#}");
     }
 }
 

@@ -105,7 +105,6 @@ pub struct Timeout {
     pub at: MonoTime,
     /// The index of the sample after the step.
     pub sample: usize,
-    pub connect_strings: BTreeMap<Host, Vec<ServerId>>,
 }
 
 /// The step in which a server has become the leader.
@@ -176,14 +175,7 @@ impl Chronicle {
                 Event::SessionExpired { session }
                 | Event::LocalSessionEnded { session, expired: true } => {
                     let sample = self.samples.len() - 1;
-                    let connect_strings = self.connect_strings.clone();
-                    self.timeouts.push(Timeout {
-                        session,
-                        server,
-                        at: event.at,
-                        sample,
-                        connect_strings,
-                    });
+                    self.timeouts.push(Timeout { session, server, at: event.at, sample });
                 }
                 Event::RoleLeft { why: RoleExitReason::ProtocolError, .. } => {
                     self.protocol_errors.insert(server);

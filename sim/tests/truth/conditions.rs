@@ -51,6 +51,7 @@ macro_rules! summaries {
             SessionKept, SessionMoved, VotesForDown, VotesForCutOff, CountsOldAcks,
             WriteKept, WriteLost,
             GotConnectionLoss, HasNoAnswer, WriteOnDisks, WriteOnNoDisk, WriteNotProposed,
+            ResumedInTime,
             WriteNeverProposed, WriteUnanswered, SessionEnded,
             AllServe, SomeServe, SomeServePromptly, WritesDelayed,
             DisksFailing, Unavailable, VotesMissing, AwaitsVotes, AwaitsBetterVote,

@@ -150,3 +150,16 @@ fn the_lines_of_free_play_are_true_and_complete() {
     }
     checker.assert_all_true();
 }
+
+#[test]
+fn a_request_is_told_after_the_one_that_led_to_it() {
+    let text =
+        "zablab script 2\ngiven established\na: connect 1\nadvance 1s\na: lock /l\nadvance 1s\n";
+    let parsed = zablab_sim::script::parse(text).expect("the script is valid");
+    let transcript = Transcript::from_script(&parsed).expect("the script runs");
+    let keys = transcript.lines.iter().flat_map(|it| &it.statements).map(|it| it.sentence.key());
+    let steps = keys.filter_map(|key| {
+        ["proposed", "committed"].into_iter().find(|start| key.starts_with(start))
+    });
+    assert_eq!(steps.collect::<Vec<_>>(), ["proposed", "committed"].repeat(3));
+}

@@ -3,7 +3,7 @@
 use zablab_core::types::ServerId;
 use zablab_sim::formats::zlab::{ExactStep, Move, RecordedRun};
 use zablab_sim::simulation::ids::Host;
-use zablab_sim::why::{self, Explanation, Phrase, Source, Verdict};
+use zablab_sim::why::{self, Explanation, Phrase, Source, SuspectGroup};
 use zablab_sim::{runs, script};
 
 use super::phrases::hosts_of;
@@ -36,7 +36,7 @@ fn explain_outage_after(steps: &[ExactStep]) -> Explanation {
 }
 
 fn irrelevant_phrases(explanation: &Explanation) -> Vec<&Phrase> {
-    let irrelevant = explanation.suspects.iter().filter(|it| it.verdict == Verdict::Irrelevant);
+    let irrelevant = explanation.suspects.iter().filter(|it| it.group == SuspectGroup::Minor);
     irrelevant.map(|it| &it.phrase).collect()
 }
 

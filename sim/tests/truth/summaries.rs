@@ -138,6 +138,13 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         S::WriteUnanswered { ref op, zxid } => is_called(op) && it.is_committed(zxid),
         // `lines.rs` checks that such a write is in no log.
         S::WriteNeverProposed { ref op } | S::WriteNotProposed { ref op } => is_called(op),
+        S::ResumedInTime => {
+            let is_following =
+                |(other, _)| after.view(other).is_some_and(|it| it.leader == Some(sid));
+            before.net().is_paused(host)
+                && it.past.chronicle.now().can_commit(sid)
+                && after.nodes().filter(|it| is_following(*it)).count() > 1
+        }
         S::GotConnectionLoss => {
             let mut outcomes =
                 client_of(after, host)?.history().iter().filter_map(|it| it.returned.as_ref());

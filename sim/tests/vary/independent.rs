@@ -103,6 +103,7 @@ fn is_true(fact: &Phrase, world: &World) -> bool {
     let value = text(fact, "value");
 
     match fact.key {
+        "answer.still" => is_true(&fact.parts[0].1, world),
         "outcome.exists" => znode.is_some(),
         "outcome.absent" => leader.is_some() && znode.is_none(),
         "outcome.data" => znode.and_then(|it| it.data.as_deref()) == Some(value.as_bytes()),

@@ -35,7 +35,8 @@ fn runs_with_the_same_answer_are_shown_if_their_times_differ() {
 #[test]
 fn runs_with_the_same_times_are_left_out() {
     let result = vary_json(&[WRITE, "advance 1s; crash 1; advance 1s"], "--setting sync-limit");
-    assert_eq!(rows(&result).len(), 10, "{result}");
+    // The ten round values, and the largest that was tried.
+    assert_eq!(rows(&result).len(), 11, "{result}");
 }
 
 #[test]
@@ -82,7 +83,16 @@ fn a_timeout_that_is_only_just_enough_fails_if_the_pause_begins_later() {
         runs::play(&script::parse(&text).expect(&text), false).is_ok()
     };
     let result = vary_json(&[&script(5000, 0)], "--setting session-timeout --about session");
-    assert!(result["caveats"].to_string().contains("not a safe limit"), "{result}");
+    let conclusion = result["conclusion"].as_str().expect("a text");
+    assert!(conclusion.starts_with("From 12 s on, at every start time"), "{result}");
+    assert!((0..12_000).step_by(250).all(|shift_ms| keeps_session(12_000, shift_ms)));
+
+    let kept = (0..55).filter(|index| keeps_session(10_000, index * 182)).count() as u64;
+    let (harmed, tried) = (&row(&result, 10_000)["harmed"], &row(&result, 10_000)["start_times"]);
+    assert!(
+        *tried == 55 && harmed.as_u64().is_some_and(|it| (it + kept).abs_diff(55) < 4),
+        "{result}"
+    );
 
     let edge = rows(&result).iter().find(|row| row["is_edge"] == true).expect("an edge");
     assert!(edge["changes_if_later_ms"].is_u64(), "{result}");
@@ -92,6 +102,25 @@ fn a_timeout_that_is_only_just_enough_fails_if_the_pause_begins_later() {
         assert_ne!(keeps_session(timeout_ms, 0), keeps_session(timeout_ms, shift_ms), "{row}");
         assert!(timeout_ms < 14_000, "{row}");
     }
+}
+
+#[test]
+fn a_measurement_that_is_not_over_says_for_how_long_it_was_watched() {
+    let script =
+        "zablab script 2; given established; crash 1; advance 3s; pause 2 for 14s; advance 30s";
+    let result = vary_json(&[script], "--fault 2 --setting duration --about outage");
+    assert!(rows(&result).iter().all(|row| row["measure_ms"].is_u64()), "{result}");
+
+    let (_, output) = vary(&[script, "crash 2"], "--setting sync-limit --about outage");
+    assert!(output.contains("unable to commit, 150 s or more after the last action"), "{output}");
+    assert!(output.contains("not yet after"), "{output}");
+}
+
+#[test]
+fn a_run_without_a_write_has_no_latency() {
+    let parts = [WRITE, "advance 1s; slow-disk 1 2s; advance 5s"];
+    let (_, output) = vary(&parts, "--fault 1 --setting disk-latency --measure latency");
+    assert!(output.contains("nothing to measure") && !output.contains("not yet"), "{output}");
 }
 
 #[test]

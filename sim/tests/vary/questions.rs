@@ -17,7 +17,8 @@ fn a_lost_session_is_the_question_even_if_an_earlier_write_is_interrupted() {
 fn a_harm_of_all_runs_is_said_once() {
     let parts = [WRITE, "advance 25ms; crash 3; advance 3s; crash 1 keep all; start 3; advance 5s"];
     let result = vary_json(&parts, "--fault 1 --about request");
-    assert_eq!(result["shared"], json!(["C1 loses its session", "C1 ends up unable to connect"]));
+    let unable = "C1 is still unable to connect, 44 s or more after the last action";
+    assert_eq!(result["shared"], json!(["C1 loses its session", unable]));
     assert_eq!(result["notes"], json!([]));
     let texts = [
         "/a does not exist. C1 gets CONNECTIONLOSS.",
@@ -64,4 +65,12 @@ fn a_question_about_another_protocol_is_refused() {
     let (code, output) = vary(&[PAXOS, "crash 1"], "--fault 1 --about session");
     assert_eq!(code, Some(2));
     assert!(output.contains("the run has no such question"), "{output}");
+}
+
+#[test]
+fn a_session_is_lost_with_the_transaction_that_has_created_it() {
+    let run = "zablab script 2; given established; a: connect 3; crash 1; advance 1s; crash 2,3; \
+               wipe 2; start 1,2; advance 3s";
+    let result = vary_json(&[run], "--fault 1 --about session");
+    assert!(result["bands"][0]["text"].to_string().contains("A loses its session."), "{result}");
 }

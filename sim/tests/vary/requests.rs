@@ -64,6 +64,20 @@ fn an_exchanged_fault_gives_the_bands_of_a_run_that_has_it() {
 }
 
 #[test]
+fn the_offered_crash_gives_the_bands_of_a_run_that_has_it() {
+    let (mut lab, end) = open(&[WRITE, "advance 1s"]);
+    let offered = sweep(&mut lab, &end, json!({ "fault": 0 }), 10_000);
+    assert_eq!(column(&offered["bands"], "tone"), json!(["absent", "uncertain", "ok"]));
+    assert_eq!(offered["own"], Value::Null);
+
+    let (mut other, other_end) = open(&[WRITE, "advance 1s; crash 3"]);
+    assert_eq!(
+        offered["bands"],
+        sweep(&mut other, &other_end, json!({ "fault": 0 }), 10_000)["bands"]
+    );
+}
+
+#[test]
 fn a_watched_run_has_the_outcome_of_its_band() {
     let (mut lab, end) = open(&[WRITE, "advance 25ms; crash 3"]);
     let result = sweep(&mut lab, &end, json!({ "fault": 0 }), 10_000);
@@ -125,22 +139,23 @@ fn a_sweep_does_not_outlive_its_run() {
 }
 
 #[test]
-fn a_run_without_a_cause_has_the_ending_that_the_search_found() {
+fn a_run_without_a_cause_has_the_result_that_the_search_found() {
     let (mut lab, end) = open(&[
         "zablab script 2; given established; c1: connect 3; advance 1s; crash 1; c1: create /a",
         "advance 1s; crash 3; crash 2; wipe 2; start 2; start 1; advance 1s",
     ]);
     let explanation = search_in_lab(&mut lab, 0, &end);
     let suspects = explanation["suspects"].as_array().expect("a list");
-    let causes: Vec<&Value> = suspects.iter().filter(|it| it["verdict"] == "needed").collect();
-    assert!(causes.iter().any(|cause| !cause["instead"].is_null()), "{explanation}");
+    let causes: Vec<&Value> = suspects.iter().filter(|it| it["group"] == "alone").collect();
+    assert!(causes.len() > 1, "{explanation}");
 
     for cause in causes {
         for form in ["link", "branch"] {
             let request = json!({
                 "do": "without", "branch": 0, "position": end, "omit": cause["omit"], "as": form,
             });
-            assert_eq!(data(&mut lab, request)["ending"]["harm"], cause["instead"], "{cause}");
+            assert_eq!(cause["comparison"]["is_prevented"], true, "{cause}");
+            assert_ne!(data(&mut lab, request)["ending"]["kind"], "write-lost", "{cause}");
         }
     }
 }

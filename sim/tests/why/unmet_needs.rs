@@ -110,7 +110,7 @@ pub const RUNS: &[BadRun] = &[
     (
         &[START, "crash 1,2; a: create /y; advance 6s; start 1; advance 4s"],
         "no-quorum",
-        "It had no quorum: S1 and S2 could not take part.",
+        "could not commit any write for",
         &["crash 1,2"],
     ),
     (
@@ -148,14 +148,8 @@ pub const RUNS: &[BadRun] = &[
             "P1: prepare \"z\"; advance 1s; P2: accept; advance 1s",
         ],
         "nothing-chosen",
-        "P1 and P2 have preempted each other.",
-        &[
-            "P1: prepare \"x\"",
-            "P2: prepare \"y\"",
-            "P1: accept",
-            "P1: prepare \"z\"",
-            "P2: accept",
-        ],
+        "P1 and P2 have each been preempted.",
+        &["P1: prepare \"x\"", "P2: prepare \"y\"", "P1: prepare \"z\""],
     ),
     (
         &[PAXOS, WIPED_ACCEPTOR],
@@ -273,7 +267,7 @@ fn causes_in_lab(text: &str) -> Vec<Value> {
     let length = ask(&mut lab, json!({"do": "open", "played": text}))["view"]["length"].clone();
     let explanation = search_in_lab(&mut lab, 0, &length);
     let suspects = explanation["suspects"].as_array().expect("a list").iter();
-    suspects.filter(|it| it["verdict"] == "needed").map(|it| it["phrase"].clone()).collect()
+    suspects.filter(|it| it["group"] == "alone").map(|it| it["phrase"].clone()).collect()
 }
 
 #[test]
@@ -308,7 +302,7 @@ fn a_mechanism_omits_a_slowdown_if_a_blockage_suffices() {
 fn a_cause_that_breaks_an_assumption_is_marked_and_names_its_protocol() {
     let causes = &why_json(&script_of(&[PAXOS, WIPED_ACCEPTOR]))["causes"];
     assert_eq!(causes[0]["text"], "A2 was stopped and wiped");
-    assert!(causes[0]["details"][0].as_str().is_some_and(|it| it.starts_with("Paxos survives")));
+    assert!(causes[0]["details"].to_string().contains("Paxos survives"));
     assert_eq!(causes[0]["breaks_assumption"], true);
     assert_eq!(causes[1]["breaks_assumption"], false);
 }

@@ -743,7 +743,7 @@ export type EndingFrame = {
  */
 kind: HarmKind, 
 /**
- * Two runs have the same harm if their endings have the same id.
+ * Selects the harm among those of its run.
  */
 id: string, 
 /**
@@ -775,13 +775,9 @@ to_us: Micros | null,
  */
 harm: Narration, 
 /**
- * How it came about.
+ * What is in the way of a harm that lasts, or the facts that belong to one that is over.
  */
 mechanism: Array<Narration>, 
-/**
- * The stages that have ended, if the harm is an outage whose cause has changed.
- */
-stages?: Array<StageFrame>, 
 /**
  * The servers whose state is the evidence for a broken guarantee.
  */
@@ -794,23 +790,6 @@ record: Zxid | null,
  * The rules of Zablab's own that the harm may depend on, latest first.
  */
 departures?: Array<string>, };
-
-/**
- * A part of an outage that had one cause.
- */
-export type StageFrame = { 
-/**
- * When it began.
- */
-from_us: Micros, 
-/**
- * When it ended.
- */
-to_us: Micros, 
-/**
- * Why no server could commit.
- */
-cause: Narration, };
 
 /**
  * Whether a client's session and what depends on it have survived, and why.
@@ -2694,6 +2673,7 @@ export const SENTENCES = {
   "phase.moved": ["Phase", {server: "hosts"}],
   "phase.reconnected": ["Phase", {server: "hosts"}],
   "phase.write.kept": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
+  "phase.resumed": ["Phase", {}],
   "phase.write.lost": ["Phase", {op: "op", zxid: "zxid", leader: "hosts"}],
   "phase.write.unproposed": ["Phase", {op: "op"}],
   "phase.write.unanswered": ["Phase", {op: "op", zxid: "zxid"}],
@@ -2813,29 +2793,15 @@ export const SENTENCES = {
   "ending.twoHolders.expired": ["Ending", {}],
   "ending.twoHolders.deleted": ["Ending", {}],
   "ending.expired": ["Ending", {path: "text"}],
-  "ending.expired.heartbeat": ["Ending", {leader: "hosts"}],
   "ending.expired.server": ["Ending", {server: "hosts"}],
-  "ending.expired.noQuorum": ["Ending", {leader: "hosts"}],
-  "ending.expired.early": ["Ending", {}],
   "ending.expired.unknown": ["Ending", {}],
-  "ending.expired.paused": ["Ending", {}],
-  "ending.expired.cutOff": ["Ending", {}],
-  "ending.expired.disconnected": ["Ending", {}],
-  "ending.expired.serverPaused": ["Ending", {server: "hosts"}],
-  "ending.expired.serverCutOff": ["Ending", {server: "hosts", leader: "hosts"}],
   "ending.expired.unreleased": ["Ending", {path: "text"}],
   "ending.expired.watches": ["Ending", {}],
   "ending.expired.past": ["Ending", {}],
-  "ending.outage.down": ["Ending", {}],
-  "ending.outage.paused": ["Ending", {}],
-  "ending.outage.cutOff": ["Ending", {}],
-  "ending.outage.stuck": ["Ending", {}],
-  "ending.outage.held": ["Ending", {}],
-  "ending.outage.unanswered": ["Ending", {}],
-  "ending.outage.removed": ["Ending", {}],
-  "ending.outage.joint": ["Ending", {}],
-  "ending.outage.standalone": ["Ending", {}],
-  "ending.outage.wait": ["Ending", {servers: "hosts", count: "number"}],
+  "history.extended": ["Ending", {client: "hosts"}],
+  "history.connected": ["Ending", {server: "hosts"}],
+  "history.copies": ["Ending", {servers: "hosts", count: "number"}],
+  "history.noCopy": ["Ending", {}],
   "ending.sides.two": ["Ending", {servers: "hosts", count: "number", others: "hosts"}],
   "ending.sides.three": ["Ending", {first: "hosts", second: "hosts", third: "hosts"}],
   "ending.sides.many": ["Ending", {count: "number", largest: "number"}],
@@ -2844,7 +2810,6 @@ export const SENTENCES = {
   "ending.fate.kept": ["Ending", {what: "cause"}],
   "ending.fate.waiting": ["Ending", {what: "cause"}],
   "ending.fate.lost": ["Ending", {what: "cause"}],
-  "ending.fate.inTime": ["Ending", {}],
   "ending.fate.restarted": ["Ending", {server: "hosts"}],
   "ending.fate.watches": ["Ending", {}],
   "ending.fate.noExpiry": ["Ending", {}],
@@ -2862,20 +2827,7 @@ export const SENTENCES = {
   "ending.leases": ["Ending", {count: "number"}],
   "ending.outage": ["Ending", {seconds: "text"}],
   "ending.outage.backoff": ["Ending", {}],
-  "ending.outage.share": ["Ending", {seconds: "text"}],
-  "ending.outage.quorum": ["Ending", {servers: "hosts", count: "number"}],
-  "ending.outage.leader": ["Ending", {}],
-  "ending.outage.request": ["Ending", {op: "op"}],
-  "ending.outage.loaded": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
-  "ending.outage.wrote": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
-  "ending.outage.received": ["Ending", {servers: "hosts", count: "number", size: "text", seconds: "text"}],
-  "ending.outage.resent": ["Ending", {}],
-  "ending.outage.initLimit": ["Ending", {count: "number"}],
   "ending.offline": ["Ending", {seconds: "text"}],
-  "ending.offline.stopped": ["Ending", {servers: "hosts", count: "number"}],
-  "ending.offline.paused": ["Ending", {servers: "hosts", count: "number"}],
-  "ending.offline.unreachable": ["Ending", {servers: "hosts", count: "number"}],
-  "ending.offline.notServing": ["Ending", {servers: "hosts", count: "number"}],
   "ending.cannotJoin.quorum": ["Ending", {leader: "hosts"}],
   "ending.cutOff": ["Ending", {servers: "hosts", count: "number"}],
   "ending.blocked": ["Ending", {servers: "hosts", count: "number", verb: "text", path: "text"}],
@@ -3908,6 +3860,10 @@ export type Variables = {
  */
 faults: Array<MovableFault>, 
 /**
+ * The leader's crash after the last write, unless a fault follows that. It has the next index.
+ */
+offered: MovableFault | null, 
+/**
  * The settings, followed by the numbers of faults.
  */
 values: Array<Variable>, 
@@ -4012,13 +3968,17 @@ questions: Array<OfferedQuestion>,
  */
 bands: Array<Band>, 
 /**
- * At which values the answer changes, once they are known.
+ * From which value no start time has the harm, or else at which values the answer changes.
  */
 conclusion: Phrase | null, 
 /**
- * A warning against using those values as limits.
+ * That first value.
  */
-edge_limits: Phrase | null, 
+limit: SweepLimit | null, 
+/**
+ * True once the values are being tried with other start times of the faults.
+ */
+has_start_times: boolean, 
 /**
  * The other harms that all runs have.
  */
@@ -4093,20 +4053,31 @@ text: string | null,
  */
 is_major: boolean, phase: "election" | "discovery" | "synchronization" | "broadcast" | null, epoch: Epoch | null, 
 /**
- * The measure of the run with this value, unless the outage or the write did not end.
+ * The measure of the run with this value.
  */
-measure_us: number | null, 
+measure: Measurement, 
 /**
- * How long the client that waits longest has to wait, unless its wait did not end.
+ * How long the client that waits longest has to wait.
  */
-wait_us: number | null, 
+wait: Measurement, 
+/**
+ * The number of start times of the faults with which the value was tried.
+ */
+start_times: number, 
+/**
+ * How many of them have the harm in question.
+ */
+harmed: number, 
+/**
+ * How many of them have which answer, if they differ.
+ */
+shares: Array<Phrase>, 
 /**
  * True if the answer changes at this very value: the next lower one has another answer.
  */
 is_edge: boolean, 
 /**
- * The run has another answer if its faults begin this much later. Only the values near an
- * edge are examined.
+ * The run has another answer if its faults begin this much later.
  */
 changes_if_later_us: number | null, };
 
@@ -4202,6 +4173,19 @@ facts: Array<Phrase>,
  * The rules of Zablab's own that have taken effect in some of the runs.
  */
 departures?: Array<string>, };
+
+/**
+ * The lowest or the highest of the values at which no start time has the harm.
+ */
+export type SweepLimit = { 
+/**
+ * The index of its point.
+ */
+point: number, 
+/**
+ * True if the others are higher.
+ */
+is_lowest: boolean, };
 
 /**
  * The kind of an outcome.
@@ -4798,13 +4782,21 @@ export type Explanation = {
  */
 ending: EndingFrame | null, 
 /**
- * How the causes work together: their headings, or that there is no cause.
+ * What has led up to the harm.
  */
-summary: Array<Phrase>, 
+history: HarmHistory, 
+/**
+ * What is measured, and the result in the run itself.
+ */
+measured: Phrase | null, 
 /**
  * The causes in the order of their numbers, followed by the other actions and settings.
  */
 suspects: Array<Suspect>, 
+/**
+ * The rerun without all suspects of the group `together`.
+ */
+joint: Comparison | null, 
 /**
  * What the search could not find out.
  */
@@ -4815,13 +4807,9 @@ caveats: Array<Phrase>, };
  */
 export type Suspect = { 
 /**
- * Whether it is a cause.
+ * Where it is listed.
  */
-verdict: Verdict, 
-/**
- * What the harm needs of this cause and the following ones, up to the next heading.
- */
-heading?: Phrase, 
+group: SuspectGroup, 
 /**
  * What was done.
  */
@@ -4839,13 +4827,9 @@ assumption: Phrase | null,
  */
 enablers: Array<Phrase>, 
 /**
- * What it did to a lost write, or to the length or the time of the harm.
+ * The rerun without it, unless that was too long.
  */
-effects: Array<Phrase>, 
-/**
- * The harm that occurs without it, if that is another one.
- */
-instead: Narration | null, 
+comparison: Comparison | null, 
 /**
  * True for a fault that was injected during the run.
  */
@@ -4868,9 +4852,49 @@ line: number | null,
 omit: Array<number>, };
 
 /**
- * What the reruns have shown about a suspect.
+ * Which reruns have made a suspect worth listing.
  */
-export type Verdict = "needed" | "alternative" | "precondition" | "irrelevant" | "unknown";
+export type SuspectGroup = "alone" | "together" | "remedy" | "precondition" | "minor" | "unknown";
+
+/**
+ * A harm's measurement in a rerun, beside that of the run itself.
+ */
+export type Comparison = { text: Phrase, 
+/**
+ * True if the harm is counted, and the rerun has none.
+ */
+is_prevented: boolean, 
+/**
+ * The rules of Zablab's own that have acted in the rerun.
+ */
+departures: Array<string>, };
+
+/**
+ * The rows of a harm's history, in the order of time.
+ */
+export type HarmHistory = { rows: Array<HistoryRow>, 
+/**
+ * The number of events that are left out in the middle.
+ */
+omitted: number, };
+
+/**
+ * An event, or some facts that held during one period.
+ */
+export type HistoryRow = { from_us: Micros, 
+/**
+ * Null for an event.
+ */
+to_us: Micros | null, 
+/**
+ * The position after the first step.
+ */
+position: number, statements: Array<Narration>, };
+
+/**
+ * How long something has taken.
+ */
+export type Measurement = { "is": "value", "us": number } | { "is": "notYet", "us": number } | { "is": "nothing" };
 
 /**
  * A message with its arguments.
@@ -4883,7 +4907,11 @@ key: string,
 /**
  * The arguments by placeholder name.
  */
-args: { [name: string]: SentenceArg }, };
+args: { [name: string]: SentenceArg }, 
+/**
+ * The arguments that are phrases themselves.
+ */
+parts?: Array<[string, Phrase]>, };
 
 /** A trace event (docs/reference/formats.md, section 4). The other fields depend on `event`. */
 export type TraceLine = {

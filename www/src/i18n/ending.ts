@@ -24,8 +24,8 @@ function hasMessages(): boolean {
   return false;
 }
 
-/** Words what has become of a client. It is empty until the messages have been loaded. */
-export function fateText(scene: Scene, statements: readonly Narration[]): string {
+/** Words a client's fate or a row of a history. It is empty until the messages have been loaded. */
+export function passageText(scene: Scene, statements: readonly Narration[]): string {
   if (!hasMessages()) return "";
   return joinSentences(foldedSentences(scene, statements).map(({ text }) => text));
 }

@@ -4,11 +4,12 @@ import { contextOf, type Scene } from "./caption";
 import { formatArg } from "./narrate";
 import { isKey, t, tUntyped } from "./t.svelte";
 
-export function phraseText(scene: Scene, { key, args }: Phrase): string {
+export function phraseText(scene: Scene, { key, args, parts = [] }: Phrase): string {
   const context = contextOf(scene, []);
-  const values = Object.fromEntries(
-    Object.entries(args).map(([name, arg]) => [name, formatArg(arg, context)]),
-  );
+  const values = Object.fromEntries([
+    ...Object.entries(args).map(([name, arg]) => [name, formatArg(arg, context)] as const),
+    ...parts.map(([name, part]) => [name, phraseText(scene, part)] as const),
+  ]);
   const message = `why.${key}`;
   const action = isKey(message) ? tUntyped(message, values) : "";
   const { duration } = values;

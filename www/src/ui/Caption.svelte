@@ -5,7 +5,7 @@
 
   import { captionItems, captionOf, joinSentences } from "../i18n/caption";
   import { type Difference, differenceOf } from "../i18n/differences";
-  import { type EndingText, fateText, hasNews, statedEnding } from "../i18n/ending";
+  import { type EndingText, passageText, hasNews, statedEnding } from "../i18n/ending";
   import { isEmphasized, type Part, textOf } from "../i18n/parts";
   import { currentLanguage, t } from "../i18n/t.svelte";
   import type { LabWith } from "../engine/model/api";
@@ -85,7 +85,7 @@
     if (!hints || !picture || !notable || !record || hasNews(picture) || ending) return "";
     const isRecent =
       record.lastChange("phases", lab.position) > record.lastChange("actions", lab.position);
-    return isRecent ? fateText(picture, notable.statements) : "";
+    return isRecent ? passageText(picture, notable.statements) : "";
   });
   const note = $derived.by(() => {
     if (hints && isAtWarning) return t("why.runContinues");

@@ -12,7 +12,7 @@ import { type DeclaredTopic, parseTopic } from "../../src/engine/model/reruns/pa
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { Sweep } from "../../src/engine/model/reruns/sweep.svelte";
 import type { SweepResult } from "../../src/engine/types";
-import { sceneOf, valueText, wordBands } from "../../src/lab/what-if/wording";
+import { microsOf, sceneOf, valueText, wordBands } from "../../src/lab/what-if/wording";
 import { loadTopicTexts } from "../../src/manual/load-scenario-texts";
 import { SCENARIOS } from "../../src/manual/scenarios";
 import { scriptOf } from "../../src/manual/scripts";
@@ -58,7 +58,7 @@ async function storySweeps(): Promise<Declared[]> {
 /** A band of values reads "1–5, 2–10 s: OUTCOME", with its measurements in whole seconds. */
 function describeBands(lab: Lab, result: SweepResult): string[] {
   const seconds = (point: number): number =>
-    Math.round((result.points[point]?.measure_us ?? Infinity) / 1e6);
+    Math.round((microsOf(result.points[point]?.measure ?? { is: "nothing" }) ?? Infinity) / 1e6);
   const bands = wordBands(sceneOf(lab), result).filter(({ tone }) => tone !== "unknown");
   return bands.map(({ first, last, lines }) => {
     const outcome = lines.join(". ");

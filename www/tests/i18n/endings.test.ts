@@ -23,7 +23,6 @@ import { LANGUAGES } from "../../src/i18n/language";
 import { phraseText } from "../../src/i18n/phrase";
 import { setLanguage } from "../../src/i18n/t.svelte";
 import { moralOf, TEACHINGS } from "../../src/lab/inspector/causes/moral";
-import { detailsOf, listText } from "../../src/lab/inspector/causes/wording";
 import { placeTicks } from "../../src/lab/timeline/label-layout";
 import { outcomeOf } from "../../src/lab/without/outcome";
 import { defined } from "../support/defined";
@@ -95,11 +94,14 @@ test("a lost write is stated with its three causes, and the slow link is none of
   expect(texts).toEqual(["S2 was stopped and wiped", "S1 crashed", "S3 crashed"]);
   const state = search.current?.state;
   const explanation = defined(state?.is === "done" ? state.explanation : null);
-  expect(listText(scene, explanation, "irrelevant")).toContain("The delay from S1 to S3");
+  const minor = explanation.suspects.filter(({ group }) => group === "minor");
+  expect(minor.map(({ phrase }) => phraseText(scene, phrase)).join()).toContain("from S1 to S3");
 
   for (const language of LANGUAGES) {
     await setLanguage(language);
-    for (const cause of search.causes) expect(detailsOf(scene, cause)).toMatch(/^[^{}]*S\d[^{}]*$/);
+    for (const { comparison } of search.causes) {
+      expect(phraseText(scene, defined(comparison).text)).toMatch(/^[^{}]*\d[^{}]*$/);
+    }
   }
 });
 
@@ -132,7 +134,8 @@ test.each([
   expect(omissions).not.toEqual([]);
   for (const omission of omissions) {
     const pair = await pairWithOriginal(lab, omission, spareCore(realPort()));
-    expect(pair.runs[1].ending?.harm ?? null).toEqual(omission.cause.instead);
+    expect(omission.cause.comparison?.is_prevented).toBe(true);
+    expect(pair.runs[1].ending?.kind).not.toBe(omission.question.ending.kind);
 
     for (const side of SIDES) {
       const { end, ending } = pair.runs[side];
@@ -157,7 +160,7 @@ test("the other run first says whether the original harm is gone", async () => {
     const { lab, omissions } = await explain(script);
     const omission = defined(omissions[0]);
     const pair = await pairWithOriginal(lab, omission, spareCore(realPort()));
-    return outcomeOf(pair, 1, omission.cause.verdict === "needed");
+    return outcomeOf(pair, 1, omission.cause.comparison);
   }
 
   expect((await outcomeWithoutFirstCause(LOST_WRITE)).tone).toBe("fine");
@@ -167,7 +170,7 @@ test("the other run first says whether the original harm is gone", async () => {
   const crashes = `${SERVING}; crash 1; advance 1s; crash 2; advance 1s; crash 3; advance 2s`;
   expect(await outcomeWithoutFirstCause(scriptOf(crashes))).toMatchObject({
     tone: "plain",
-    remark: "The other causes are enough.",
+    remark: expect.stringMatching(/^Without it: still not over after/) as string,
   });
 });
 

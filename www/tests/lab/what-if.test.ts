@@ -144,9 +144,13 @@ describe("a sweep", () => {
     }
   });
 
-  test("of moments is not offered for a run without a fault", async () => {
-    expect(whatIfOf(await labWith(SERVING)).mayHaveFault).toBe(false);
-    expect(whatIfOf(await labWith(CRASHED_IN_WRITE)).mayHaveFault).toBe(true);
+  test("of moments offers the leader's crash after a write, and leaves it out of the run", async () => {
+    const lab = await labWith([...SERVING, "c1: create /a", "advance 1s"]);
+    const before = await lab.queries.exportAs("zlab");
+    const sweep = new Sweep(lab);
+    await sweep.open({});
+    expect(sweep.result?.bands.map(({ tone }) => tone)).toEqual(["absent", "uncertain", "ok"]);
+    expect(await lab.queries.exportAs("zlab")).toEqual(before);
   });
 
   test("leaves the run as it was", async () => {

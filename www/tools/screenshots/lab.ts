@@ -14,7 +14,7 @@ export async function watchUntil({ page }: Tab, caption: Locator): Promise<void>
 }
 
 /** The caption of C1's result. In a beat, it follows the sentence about the reply. */
-export const resultCaption = ({ page }: Tab, zxid: string): Locator =>
+const resultCaption = ({ page }: Tab, zxid: string): Locator =>
   page.locator(".narration .text", { hasText: new RegExp(`C1[^.。]*zxid.?${zxid}`) });
 
 async function write(tab: Tab, command: string, zxid: string): Promise<void> {

@@ -1,5 +1,5 @@
 // Follows docs/guide/what-if.md.
-import { resultCaption, watchUntil } from "./lab.ts";
+import { watchUntil } from "./lab.ts";
 import type { OpenTab } from "./tab.ts";
 
 export async function whatIf(open: OpenTab): Promise<void> {
@@ -7,14 +7,7 @@ export async function whatIf(open: OpenTab): Promise<void> {
   const { page } = tab;
   await page.setViewportSize({ width: 1100, height: 720 });
   await page.getByRole("button", { name: "Write pink" }).click();
-  await watchUntil(tab, resultCaption(tab, "1:3"));
-
-  await tab.host("s3").click();
-  await tab.choose("action.crash");
-  await watchUntil(
-    tab,
-    tab.message("step.state.some", { host: "S2", servers: ["S1", "S2"], count: 2 }),
-  );
+  await watchUntil(tab, page.locator("[data-transcript] .rest"));
 
   await tab.choose("whatIf.title");
   await tab.message("whatIf.moments").click();

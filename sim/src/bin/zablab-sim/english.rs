@@ -8,10 +8,10 @@ use zablab_core::injected_bugs::Bug;
 use zablab_core::types::{MonoTime, Zxid};
 use zablab_core::wire::client::ErrorCode;
 use zablab_sim::frames::sentence::{Args, SentenceArg, Statement};
-use zablab_sim::frames::{ClientFateFrame, EndingFrame, MessageId, StageFrame};
+use zablab_sim::frames::{ClientFateFrame, EndingFrame, MessageId};
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::simulation::ids::Host;
-use zablab_sim::why::Phrase;
+use zablab_sim::why::{Phrase, Row};
 
 const BUNDLES: [&str; 6] = [
     include_str!("../../../../messages/en/outcomes.json"),
@@ -34,8 +34,6 @@ pub(crate) struct EndingText {
     pub(crate) kind: &'static str,
     pub(crate) harm: String,
     pub(crate) mechanism: String,
-    /// One line for each stage of an outage.
-    pub(crate) stages: Vec<String>,
     departures: Vec<Departure>,
     from_ms: u64,
     to_ms: Option<u64>,
@@ -47,7 +45,7 @@ impl EndingText {
     }
 
     pub(crate) fn json(&self) -> Value {
-        json!({ "kind": self.kind, "text": self.text(), "stages": self.stages, "departures": self.departures, "from_ms": self.from_ms, "to_ms": self.to_ms })
+        json!({ "kind": self.kind, "text": self.text(), "departures": self.departures, "from_ms": self.from_ms, "to_ms": self.to_ms })
     }
 }
 
@@ -72,16 +70,26 @@ impl English {
             kind: ending.kind,
             harm,
             mechanism: sentences.join(" "),
-            stages: ending.stages.iter().map(|it| self.stage(it)).collect(),
             departures,
             from_ms: ending.from_us.0 / 1000,
             to_ms: ending.to_us.map(|it| it.0 / 1000),
         }
     }
 
-    fn stage(&self, stage: &StageFrame) -> String {
-        let period = self.span(stage.from_us, stage.to_us);
-        format!("{period}: {}", self.statement(&stage.cause))
+    /// Returns the time of a row of a history, and its sentences.
+    pub(crate) fn row(&self, row: &Row) -> (String, Vec<String>) {
+        let tenths = |time: MonoTime| format!("{:.1}", ((time.0 + 50_000) / 100_000) as f64 / 10.0);
+        let time = match row.time() {
+            (from, Some(to)) => {
+                let period = format!("{}–{} s", tenths(from), tenths(to));
+                self.wrap("why.history.throughout", &[("period", &period)])
+            }
+            (at, None) => format!("{} s", tenths(at)),
+        };
+        let mut sentences = self.caption(row.statements());
+        let departure = row.statements().iter().find_map(Statement::departure);
+        sentences.extend(departure.map(|it| self.departure(it)));
+        (time, sentences)
     }
 
     /// Says when a harm occurred.
@@ -226,7 +234,10 @@ impl English {
     }
 
     pub(crate) fn phrase(&self, phrase: &Phrase) -> String {
-        let text = self.format(&format!("why.{}", phrase.key), &phrase.args);
+        let mut args = phrase.args.clone();
+        let parts = phrase.parts.iter();
+        args.0.extend(parts.map(|(name, part)| (*name, SentenceArg::Text(self.phrase(part)))));
+        let text = self.format(&format!("why.{}", phrase.key), &args);
         match find(&phrase.args, "duration") {
             Some(duration) => {
                 self.wrap("why.temporary", &[("action", &text), ("duration", &self.arg(duration))])

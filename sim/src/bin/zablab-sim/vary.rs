@@ -8,11 +8,11 @@ use clap::{ArgGroup, Args, ValueEnum};
 use serde_json::{Value, json};
 use zablab_sim::lab::transcript::Names;
 use zablab_sim::legacy::keywords::current_fault_name;
-use zablab_sim::why::Phrase;
 use zablab_sim::why::sweep::{
     self, Band, Measure, Note, Question, SweepPoint, SweepResult, Tone, Topic, VariableName,
     Variables,
 };
+use zablab_sim::why::{Measurement, Phrase};
 
 use crate::english::English;
 use crate::input;
@@ -167,15 +167,7 @@ impl Report {
         });
         lines.push(String::new());
 
-        let edges = result.conclusion.iter().chain(&result.edge_limits);
-        lines.extend(edges.map(|it| self.sentence(it)));
-        for (index, point) in result.points.iter().enumerate() {
-            if let Some(us) = point.changes_if_later_us {
-                let shift = format!("{} ms", milliseconds(us));
-                let text = self.english.wrap("why.sweep.later", &[("value", &shift)]);
-                lines.push(format!("{}: {text}.", self.range(index, index)));
-            }
-        }
+        lines.extend(result.conclusion.iter().map(|it| self.sentence(it)));
         for note in &result.notes {
             lines.push(format!(
                 "{}: {}",
@@ -225,8 +217,8 @@ impl Report {
             _ => "A write takes",
         };
         let row = |value: &str, measured: &str, wait: &str, answer: &str| {
-            let wait = if self.result.has_waits { format!("{wait:>15}  ") } else { String::new() };
-            format!("{value:>12}  {measured:>17}  {wait}{answer}")
+            let wait = if self.result.has_waits { format!("{wait:>24}  ") } else { String::new() };
+            format!("{value:>12}  {measured:>24}  {wait}{answer}")
         };
 
         let mut lines = vec![
@@ -235,20 +227,27 @@ impl Report {
             row("Value", heading, "A client's wait", "Answer"),
         ];
         for (index, point, band) in self.runs() {
-            let time = |us: Option<u64>| match us {
+            let time = |time: Measurement| match time {
                 _ if band.tone == Tone::Unknown => "-".to_owned(),
-                Some(us) => format!("{} ms", milliseconds(us)),
-                None => "no end".to_owned(),
+                Measurement::Value(us) => format!("{} ms", milliseconds(us)),
+                Measurement::NotYet(us) if self.result.measure == Some(Measure::Latency) => {
+                    format!("no reply within {} ms", us / 1000)
+                }
+                Measurement::NotYet(us) => format!("not yet after {} ms", us / 1000),
+                Measurement::Nothing => "nothing to measure".to_owned(),
             };
-            let mut answer = format!("{}{}", self.text(band), self.own_mark(index, index));
+            let mut answer = format!("{}{}", self.answer(point, band), self.own_mark(index, index));
             if self.result.default == Some(index) {
                 answer += " (default)";
             }
             if point.changes_if_later_us.is_some() {
                 answer += " (depends on timing)";
+                if self.result.own == Some(index) {
+                    answer += &format!(" With this run's start time: {}", self.text(band));
+                }
             }
             let value = point.text.as_deref().unwrap_or_default();
-            lines.push(row(value, &time(point.measure_us), &time(point.wait_us), &answer));
+            lines.push(row(value, &time(point.measure), &time(point.wait), &answer));
         }
         lines
     }
@@ -270,7 +269,7 @@ impl Report {
         let phrase = |phrase: &Phrase| self.english.phrase(phrase);
         let note =
             |it: &Note| json!({ "first": it.first, "last": it.last, "text": phrase(&it.text) });
-        let caveats = result.caveats.iter().chain(&result.model_limits).chain(&result.edge_limits);
+        let caveats = result.caveats.iter().chain(&result.model_limits);
         let mut json = json!({
             "about": result.question,
             "question": self.question(),
@@ -283,6 +282,7 @@ impl Report {
         });
         if result.measure.is_some() {
             json["measure"] = json!(result.measure);
+            json["conclusion"] = json!(result.conclusion.as_ref().map(phrase));
             json["unit"] = json!(result.unit.map(|unit| if unit == "us" { "ms" } else { unit }));
             json["values"] = self
                 .runs()
@@ -312,8 +312,11 @@ impl Report {
         let own_ranges = ranges.filter(|it| (it.first..=it.last).contains(&index));
         let mut json = json!({
             "value": self.value(point),
-            "measure_ms": point.measure_us.map(milliseconds),
-            "text": self.text(band),
+            "measure_ms": point.measure.value().map(milliseconds),
+            "not_yet_after_ms": not_yet_after(point.measure),
+            "text": self.answer(point, band),
+            "start_times": point.start_times,
+            "harmed": point.harmed,
             "breaks_guarantee": band.tone == Tone::Broken,
             "departures": band.departures,
             "run_departures": Vec::from_iter(own_ranges.map(|it| it.departure)),
@@ -322,7 +325,7 @@ impl Report {
             "changes_if_later_ms": point.changes_if_later_us.map(milliseconds),
         });
         if self.result.has_waits {
-            json["client_wait_ms"] = json!(point.wait_us.map(milliseconds));
+            json["client_wait_ms"] = json!(point.wait.value().map(milliseconds));
         }
         json
     }
@@ -332,6 +335,14 @@ impl Report {
         bands
             .iter()
             .flat_map(move |band| (band.first..=band.last).map(move |it| (it, &points[it], band)))
+    }
+
+    /// Returns the answer of a value, or how often it has which.
+    fn answer(&self, point: &SweepPoint, band: &Band) -> String {
+        if point.shares.is_empty() {
+            return self.text(band);
+        }
+        point.shares.iter().map(|it| self.sentence(it)).collect::<Vec<_>>().join(" ")
     }
 
     fn text(&self, band: &Band) -> String {
@@ -368,6 +379,10 @@ impl Report {
             ""
         }
     }
+}
+
+fn not_yet_after(time: Measurement) -> Option<Value> {
+    if let Measurement::NotYet(us) = time { Some(milliseconds(us)) } else { None }
 }
 
 /// Returns an integer if the time has no fraction.

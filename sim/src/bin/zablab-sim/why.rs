@@ -1,4 +1,4 @@
-//! `zablab-sim why`: prints how a run has gone wrong, and which of its actions that took.
+//! `zablab-sim why`: prints how a run has gone wrong, and how it goes without each of its faults.
 
 use std::path::PathBuf;
 use std::process::ExitCode;
@@ -7,7 +7,7 @@ use clap::Args;
 use serde_json::{Value, json};
 use zablab_sim::frames::EndingFrame;
 use zablab_sim::lab::transcript::Names;
-use zablab_sim::why::{self, Explanation, HarmChoice, Phrase, Suspect, Verdict};
+use zablab_sim::why::{self, Comparison, Explanation, HarmChoice, Phrase, Suspect, SuspectGroup};
 
 use crate::english::English;
 use crate::input;
@@ -22,19 +22,20 @@ pub(crate) struct Options {
     /// Explain the run's Nth harm. The first is the worst, and the output numbers the others.
     #[arg(long, value_name = "N")]
     harm: Option<usize>,
-    /// Also print an outage's stages, the faults that made no difference, how the other harms came
-    /// about, and what became of each client.
+    /// Also print the reruns without the other faults, the facts of the other harms, and what became
+    /// of each client.
     #[arg(long)]
     details: bool,
     /// A script, a `.zlab` file, or a file that contains a link.
     file: PathBuf,
 }
 
-/// The suspects that are not causes, with their JSON field and their heading, if printed.
-const OTHERS: [(Verdict, &str, Option<&str>); 3] = [
-    (Verdict::Precondition, "preconditions", None),
-    (Verdict::Irrelevant, "irrelevant", Some("why.irrelevant")),
-    (Verdict::Unknown, "unknown", Some("why.unknown")),
+/// The suspects that are not causes, with their JSON field.
+const OTHERS: [(SuspectGroup, &str); 4] = [
+    (SuspectGroup::Remedy, "remedies"),
+    (SuspectGroup::Precondition, "preconditions"),
+    (SuspectGroup::Minor, "irrelevant"),
+    (SuspectGroup::Unknown, "unknown"),
 ];
 
 /// Runs the `why` command. Returns an error if the file cannot be read or run.
@@ -70,17 +71,11 @@ impl Report<'_> {
         };
 
         self.print_harm(ending);
-        self.print_causes();
-        if self.has_details {
-            self.print_other_suspects();
-            let stages = self.english.ending(ending).stages;
-            print_section(&self.english.wrap("why.stages", &[]), &stages);
-        }
+        print_section(&self.english.wrap("why.history", &[]), &self.history_lines());
+        self.print_comparisons();
         print_section(&self.english.wrap("why.harms", &[]), &self.other_harms(ending));
         if self.has_details {
             print_section(&clients, &self.fates());
-        } else if !ending.stages.is_empty() {
-            print_line!("\n--details lists the stages of this outage.");
         }
     }
 
@@ -93,42 +88,63 @@ impl Report<'_> {
         }
     }
 
-    fn print_causes(&self) {
-        if self.causes().next().is_none() {
-            for sentence in self.sentences(&self.explanation.summary) {
-                print_line!("\n{sentence}");
+    fn history_lines(&self) -> Vec<String> {
+        let history = &self.explanation.history;
+        let mut lines = Vec::new();
+        for row in history.rows() {
+            let (mut time, sentences) = self.english.row(row);
+            for sentence in sentences {
+                lines.push(format!("{:>24}  {sentence}", std::mem::take(&mut time)));
+            }
+        }
+        if history.omitted() > 0 {
+            let count = history.omitted().to_string();
+            lines.push(self.english.wrap("why.history.omitted", &[("count", &count)]));
+        }
+        lines
+    }
+
+    fn print_comparisons(&self) {
+        let Explanation { measured, joint, caveats, .. } = self.explanation;
+        if let Some(measured) = measured {
+            print_line!("\n{}", self.english.phrase(measured));
+        }
+        self.causes().for_each(|cause| self.print_suspect(cause));
+        for line in joint.iter().flat_map(|it| self.compared(it)) {
+            print_line!("  {line}");
+        }
+        self.in_group(SuspectGroup::Remedy).for_each(|remedy| self.print_suspect(remedy));
+        if self.has_details || self.causes().next().is_none() {
+            self.in_group(SuspectGroup::Minor).for_each(|other| self.print_suspect(other));
+            let unknown =
+                Vec::from_iter(self.in_group(SuspectGroup::Unknown).map(|it| self.located(it)));
+            if !unknown.is_empty() {
+                let actions = unknown.join("; ");
+                print_line!("\n{}", self.english.wrap("why.unknown", &[("actions", &actions)]));
             }
         }
 
         // Several causes can break the same assumption.
-        let mut stated = Vec::new();
-        for cause in self.causes() {
-            if let Some(heading) = &cause.heading {
-                print_line!("\n{}", self.english.phrase(heading));
-            }
-            print_line!("  - {}", self.located(cause));
-            for detail in self.details(cause) {
-                if !stated.contains(&detail) {
-                    print_line!("    {detail}");
-                    stated.push(detail);
-                }
-            }
-        }
-        for caveat in self.sentences(&self.explanation.caveats) {
-            print_line!("\n{caveat}");
+        let mut assumptions = Vec::from_iter(self.causes().filter_map(|it| it.assumption.clone()));
+        assumptions.dedup();
+        for sentence in self.sentences(&[assumptions, caveats.clone()].concat()) {
+            print_line!("\n{sentence}");
         }
     }
 
-    fn print_other_suspects(&self) {
-        for (verdict, _, heading) in OTHERS {
-            let texts: Vec<String> =
-                self.with_verdict(verdict).map(|it| self.located(it)).collect();
-            if let Some(key) = heading
-                && !texts.is_empty()
-            {
-                print_line!("\n{}", self.english.wrap(key, &[("actions", &texts.join("; "))]));
-            }
+    fn print_suspect(&self, suspect: &Suspect) {
+        print_line!("  - {}", self.located(suspect));
+        for detail in self.details(suspect) {
+            print_line!("    {detail}");
         }
+    }
+
+    /// Returns a comparison, and the rules of Zablab's own that have acted in its rerun.
+    fn compared(&self, comparison: &Comparison) -> Vec<String> {
+        let rules = comparison.departures().iter().map(|it| {
+            self.english.wrap("why.rerunDiffers", &[("rule", &self.english.departure(*it))])
+        });
+        [self.english.phrase(comparison.text())].into_iter().chain(rules).collect()
     }
 
     /// Returns the lines that list the harms besides the explained one, in the order of time.
@@ -155,26 +171,25 @@ impl Report<'_> {
     }
 
     fn causes(&self) -> impl Iterator<Item = &Suspect> {
-        self.explanation.suspects.iter().filter(|suspect| suspect.verdict.is_cause())
+        self.explanation.suspects.iter().filter(|suspect| suspect.group.is_cause())
     }
 
-    fn with_verdict(&self, verdict: Verdict) -> impl Iterator<Item = &Suspect> {
-        self.explanation.suspects.iter().filter(move |suspect| suspect.verdict == verdict)
+    fn in_group(&self, group: SuspectGroup) -> impl Iterator<Item = &Suspect> {
+        self.explanation.suspects.iter().filter(move |suspect| suspect.group == group)
     }
 
     fn sentences(&self, phrases: &[Phrase]) -> Vec<String> {
         phrases.iter().map(|phrase| self.english.phrase(phrase)).collect()
     }
 
-    /// Returns what a cause did, what made it possible, and which assumption it breaks.
+    /// Returns what a bug does, what made a cause possible, and the rerun without it.
     fn details(&self, cause: &Suspect) -> Vec<String> {
         let mut details = Vec::from_iter(self.english.bug(&cause.phrase));
-        details.extend(self.sentences(&cause.effects));
         if !cause.enablers.is_empty() {
             let actions = self.sentences(&cause.enablers).join("; ");
             details.push(self.english.wrap("why.enablers", &[("actions", &actions)]));
         }
-        details.extend(self.sentences(cause.assumption.as_slice()));
+        details.extend(cause.comparison.iter().flat_map(|it| self.compared(it)));
         details
     }
 
@@ -198,31 +213,38 @@ impl Report<'_> {
         let ending = self.explanation.ending.as_ref().map(|it| self.english.ending(it).json());
         let cause_json = |cause: &Suspect| {
             let mut value = self.suspect_json(cause);
-            value["needed"] = (cause.verdict == Verdict::Needed).into();
             value["breaks_assumption"] = cause.assumption.is_some().into();
-            value["details"] = self.details(cause).into();
+            value["details"] =
+                [self.details(cause), self.sentences(cause.assumption.as_slice())].concat().into();
             value
         };
         let mut causes: Vec<&Suspect> = self.causes().collect();
         causes.sort_by_key(|it| it.assumption.is_none());
 
+        let row_json = |row: &why::Row| {
+            let (from, to) = row.time();
+            let text = self.english.row(row).1.join(" ");
+            json!({ "from_ms": from.as_ms(), "to_ms": to.map(|it| it.as_ms()), "text": text })
+        };
         let harms = self.explanation.harms.iter().map(|it| self.english.ending(it).json());
         let mut result = json!({
             "ending": ending,
             "harms": harms.collect::<Value>(),
             "clients": self.fates(),
-            "summary": self.sentences(&self.explanation.summary).join(" "),
+            "history": self.explanation.history.rows().iter().map(row_json).collect::<Value>(),
+            "measured": self.explanation.measured.as_ref().map(|it| self.english.phrase(it)),
+            "joint": self.explanation.joint.as_ref().map(|it| self.compared(it)),
             "causes": causes.into_iter().map(cause_json).collect::<Value>(),
             "caveats": self.sentences(&self.explanation.caveats),
         });
-        for (verdict, field, _) in OTHERS {
-            result[field] = self.with_verdict(verdict).map(|it| self.suspect_json(it)).collect();
+        for (group, field) in OTHERS {
+            result[field] = self.in_group(group).map(|it| self.suspect_json(it)).collect();
         }
         result
     }
 
     fn suspect_json(&self, suspect: &Suspect) -> Value {
-        let mut value = json!({ "text": self.english.phrase(&suspect.phrase) });
+        let mut value = json!({ "text": self.english.phrase(&suspect.phrase), "details": self.details(suspect) });
         if let Some(line) = suspect.line {
             value["line"] = line.into();
         }

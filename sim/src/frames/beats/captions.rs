@@ -18,7 +18,7 @@ use crate::simulation::fault::Fault;
 use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::trace::{EventKind, TraceEvent};
-use crate::simulation::world::history::{Attempt, PendingWrite, WriteProgress};
+use crate::simulation::world::history::{Attempt, Instant, PendingWrite, WriteProgress};
 
 /// A step, with what its frame says.
 pub(in crate::frames) struct NarratedStep<'a> {
@@ -203,7 +203,25 @@ fn remarks(it: &NarratedStep<'_>) -> Vec<Statement> {
         |it: &&Statement| matches!(it.sentence, Sentence::SilentSessionRestarted { .. });
     let mut remarks = settled_writes(it.scene);
     remarks.extend(it.narration.iter().find(is_prolonged).cloned());
+    remarks.extend(it.scene.events.iter().find_map(|event| resumed_in_time(it.scene, event)));
     remarks
+}
+
+/// Says why a leader can commit again as soon as it has resumed.
+fn resumed_in_time(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Statement> {
+    let EventKind::FaultInjected(Fault::Resume { host: host @ Host::Server(sid) }) = event.what
+    else {
+        return None;
+    };
+    let world = scene.world;
+    let outage = world.history().service.latest_outage(event.at)?;
+    let timing = &world.config().timing;
+    let limit_us = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms) * 1000;
+    let is_in_time = outage.ended.is_some_and(|it| it.step == world.history().step)
+        && outage.duration_us(event.at) < limit_us
+        && scene.is_leader(sid)
+        && world.committing_leader() == Some(sid);
+    is_in_time.then(|| Sentence::ResumedInTime.at(host))
 }
 
 /// Returns the sentences that say more about a decision than its own does, or else that one.
@@ -359,11 +377,17 @@ fn start_or_crash(it: &NarratedStep<'_>, event: &TraceEvent) -> Option<Statement
     let NarratedStep { scene, step, .. } = *it;
     let Some(host @ Host::Server(sid)) = event.host else { return None };
     let history = scene.world.history();
+    // Any other step in between has had a caption of its own.
     let together = || {
-        scene.group(&|other| {
-            history.of(Host::Server(other)).started_or_crashed == Some(event.at)
-                && scene.role(other).is_some() == scene.role(sid).is_some()
-        })
+        let did_the_same = |step: u64| {
+            scene.servers.keys().copied().find(|other| {
+                history.of(Host::Server(*other)).started_or_crashed
+                    == Some(Instant { step, at: event.at })
+                    && scene.role(*other).is_some() == scene.role(sid).is_some()
+            })
+        };
+        let servers: Vec<ServerId> = (0..=history.step).rev().map_while(did_the_same).collect();
+        scene.group(&|other| servers.contains(&other))
     };
     // A Paxos process has no role.
     scene.servers.get(&sid).filter(|server| server.paxos.is_none())?;

@@ -133,7 +133,7 @@ impl Lines {
                 return None;
             }
             Some(line) if line.is_provisional => frame.since = line.frame.since,
-            Some(line) if !is_provisional => {
+            Some(line) if !is_provisional && !self.is_overtaken(line, beat.kind) => {
                 frame = line.frame.clone();
                 open_until = line.open_until;
             }
@@ -165,6 +165,16 @@ impl Lines {
 
     fn open_line(&self, kind: LineKind, at: MonoTime) -> Option<&Arc<Line>> {
         self.open.iter().find(|line| line.frame.kind == kind && at <= line.open_until)
+    }
+
+    /// One request's result can lead to the next request, which must not be told before it.
+    fn is_overtaken(&self, line: &Line, beat: BeatKind) -> bool {
+        let is_of_request = |line: &Line| {
+            matches!(line.frame.kind, LineKind::Proposal | LineKind::Commit | LineKind::Result)
+        };
+        beat != BeatKind::Log
+            && is_of_request(line)
+            && self.open.iter().any(|it| is_of_request(it) && it.frame.at > line.frame.at)
     }
 
     /// Returns the line that counts a series.

@@ -9,6 +9,7 @@ mod causes;
 mod decisions;
 mod elections;
 mod finder;
+mod line_log;
 mod lines;
 mod repetitions;
 mod step_notes;
@@ -22,6 +23,7 @@ pub(super) use captions::NarratedStep;
 pub(super) use causes::arrival;
 pub(super) use decisions::decide;
 pub(crate) use finder::BeatFinder;
+pub(crate) use line_log::LineLog;
 pub(super) use step_notes::{Arrival, Decision};
 
 /// The time without a new decision after which a wait begins.

@@ -3,12 +3,12 @@
 use zablab_core::wire::client::Request;
 
 use super::repetitions::separate_repetitions;
-use super::{HarmKind, State, general, lasting_obstacles, offline, seconds};
+use super::{HarmKind, Query, State, general, lasting_obstacles, offline, seconds};
 use crate::frames::frame::QuorumKind;
-use crate::frames::occurrence::Period;
 use crate::frames::overview::{EndingFrame, WaitFrame};
 use crate::frames::sentence::{Operation, Sentence, Statement};
 use crate::frames::situation::lacks_usable_server;
+use crate::simulation::client::Call;
 use crate::simulation::ids::Host;
 use crate::simulation::world::history::WriteProgress;
 
@@ -43,8 +43,9 @@ pub(super) fn two_holders(state: &State<'_>) -> Vec<EndingFrame> {
 
         let ending =
             EndingFrame::new(HarmKind::TwoHolders, &overlap.path, harm.at(former), past.at);
-        let ending = ending.during(Period::new(past.at, past.at)).explained_by(mechanism);
-        endings.push(EndingFrame { has_passed, to_us: past.ended, ..ending });
+        let ending = ending.explained_by(mechanism);
+        let query = Query::Count { kind: HarmKind::TwoHolders, clients: Vec::new() };
+        endings.push(EndingFrame { has_passed, to_us: past.ended, query, ..ending });
     }
     separate_repetitions(&mut endings);
     endings.reverse();
@@ -68,7 +69,7 @@ pub(super) fn refused_sessions(state: &State<'_>) -> Vec<EndingFrame> {
             let since = offline::since(state, host)
                 .map_or(refusals.first_at, |it| it.min(refusals.first_at));
             let ending = EndingFrame::new(HarmKind::SessionRefused, &host.to_string(), harm, since);
-            endings.push(ending.explained_by(obstacles));
+            endings.push(offline::with_query(state, ending).explained_by(obstacles));
         }
     }
     endings
@@ -120,7 +121,7 @@ pub(super) fn stalled_requests(state: &State<'_>) -> Vec<EndingFrame> {
         mechanism.extend(lasting_obstacles(wait));
         let harm = Sentence::RequestStalled { op }.at(frame.host);
         let ending = EndingFrame::new(HarmKind::RequestStalled, &subject, harm, call.called);
-        endings.push(ending.explained_by(mechanism));
+        endings.push(ending.of_call(world, *id, &|it| it.id == call.id).explained_by(mechanism));
     }
     endings
 }
@@ -134,7 +135,12 @@ pub(super) fn delayed_requests(state: &State<'_>) -> Vec<EndingFrame> {
         let harm = Sentence::RequestDelayed { op, seconds: seconds(delay.duration_us()) }.at(host);
         let ending =
             EndingFrame::new(HarmKind::RequestDelayed, &host.to_string(), harm, delay.called);
-        let ending = ending.until(delay.answered).during(Period::new(delay.called, delay.answered));
+        let is_delayed = |it: &Call| {
+            let answered = it.returned.as_ref().map(|it| it.0);
+            (it.called, answered) == (delay.called, Some(delay.answered))
+                && it.request == delay.request
+        };
+        let ending = ending.until(delay.answered).of_call(state.scene.world, *id, &is_delayed);
         endings.push(EndingFrame { has_passed: true, ..ending });
     }
     endings
@@ -200,7 +206,7 @@ pub(super) fn lost_connections(state: &State<'_>) -> Vec<EndingFrame> {
             let since = history.inactive_since;
             let ending =
                 EndingFrame::new(HarmKind::CannotConnect, &host.to_string(), harm.at(host), since);
-            endings.push(ending.explained_by(obstacles));
+            endings.push(offline::with_query(state, ending).explained_by(obstacles));
         }
     }
     endings

@@ -2,11 +2,12 @@
 
 use zablab_core::types::ServerId;
 
-use super::{HarmKind, State, general};
+use super::{HarmKind, Query, State, general};
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{Operation, Sentence, Statement};
 use crate::frames::situation::Obstacles;
 use crate::frames::step_context::StepContext;
+use crate::simulation::client::Call;
 use crate::simulation::ids::Host;
 use crate::simulation::world::history::{AcknowledgedWrite, Loss};
 
@@ -24,9 +25,13 @@ pub(super) fn lost_write(state: &State<'_>) -> Vec<EndingFrame> {
     mechanism.extend(what_became_of_the_copies(scene, loss));
     let harm = harm.at(Host::Client(write.client));
     let ending = EndingFrame::event(HarmKind::WriteLost, &subject(write), harm, loss.at);
+    let is_lost = |it: &Call| it.returned.as_ref().is_some_and(|it| it.1.zxid == Some(write.zxid));
+    let call = Query::of_call(scene.world, write.client, &is_lost);
     vec![EndingFrame {
         breaks_guarantee: true,
         severity: Severity::Violation,
+        query: Query::Count { kind: HarmKind::WriteLost, clients: Vec::new() },
+        onset: call.map_or(loss.at, |(_, called)| called),
         servers: loss.holders.clone(),
         record: Some(write.zxid),
         ..ending.explained_by(mechanism)
@@ -45,13 +50,6 @@ fn current_loss<'a>(scene: &StepContext<'a>) -> Option<&'a Loss> {
     if world.leaders().iter().any(|it| has_it(it.sid)) { None } else { Some(loss) }
 }
 
-/// Returns true if `id` is that of any lost write. The ending names only the first.
-pub(super) fn is_among_lost_writes(scene: &StepContext<'_>, id: &str) -> bool {
-    let mut writes = current_loss(scene).into_iter().flat_map(|loss| &loss.writes);
-    writes.any(|write| id == format!("{} {}", HarmKind::WriteLost.name(), subject(write)))
-}
-
-/// Identifies a write across runs, in which its zxid may differ.
 fn subject(write: &AcknowledgedWrite) -> String {
     let path = write.path.as_deref().unwrap_or_default();
     format!("{} {} {path}", Host::Client(write.client), write.op)

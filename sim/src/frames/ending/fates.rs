@@ -60,10 +60,9 @@ fn state_outcome(fate: &Fate<'_>) -> Vec<Statement> {
         SessionOutcome::StayedConnected => sentences.push(Sentence::FateKept { what }),
         SessionOutcome::Reconnected(recovery, watches) => {
             sentences.push(Sentence::FateKept { what });
-            sentences.push(match recovery {
-                Recovery::InTime => Sentence::ReconnectedInTime,
-                Recovery::TimeoutRestarted(server) => Sentence::TimeoutRestarted { server },
-            });
+            if let Recovery::TimeoutRestarted(server) = recovery {
+                sentences.push(Sentence::TimeoutRestarted { server });
+            }
             sentences.extend(watches.map(|outcome| match outcome {
                 WatchOutcome::SetAgain => Sentence::WatchesSetAgain,
                 WatchOutcome::Dropped => Sentence::WatchDropped,

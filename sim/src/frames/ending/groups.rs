@@ -1,6 +1,6 @@
 //! Keeps an ending short without explaining a group of hosts by one of its members.
 
-use super::general;
+use super::{Query, general};
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{Group, Sentence, SentenceArg, Statement};
 use crate::simulation::ids::Host;
@@ -22,7 +22,7 @@ pub(super) fn take_alike(endings: &mut Vec<EndingFrame>) -> Option<EndingFrame> 
     for mut other in remaining {
         let is_alike = merged.severity == Severity::Disruption
             && other.harm.sentence == merged.harm.sentence
-            && other.occurrences[0].period.overlaps(merged.occurrences[0].period);
+            && overlap(&merged, &other);
         if !is_alike {
             endings.push(other);
             continue;
@@ -30,7 +30,9 @@ pub(super) fn take_alike(endings: &mut Vec<EndingFrame>) -> Option<EndingFrame> 
         if other.harm.host != merged.harm.host {
             hosts.extend(other.harm.host);
             merged.id = format!("{}{ID_SEPARATOR}{}", merged.id, other.id);
-            merged.occurrences.append(&mut other.occurrences);
+            if let Query::Count { clients, .. } = &mut merged.query {
+                clients.extend(other.harm.host.filter(|it| matches!(it, Host::Client(_))));
+            }
         } else {
             // The first account of a harm is the best, and the others only add their hosts to it.
             let known = &merged.mechanism;
@@ -38,6 +40,7 @@ pub(super) fn take_alike(endings: &mut Vec<EndingFrame>) -> Option<EndingFrame> 
                 .mechanism
                 .retain(|new| known.iter().any(|it| it.sentence.key() == new.sentence.key()));
         }
+        merged.onset = merged.onset.min(other.onset);
         merged.from_us = merged.from_us.min(other.from_us);
         merged.to_us = merged.to_us.zip(other.to_us).map(|(one, other)| one.max(other));
         merged = merged.explained_by(other.mechanism);
@@ -48,6 +51,13 @@ pub(super) fn take_alike(endings: &mut Vec<EndingFrame>) -> Option<EndingFrame> 
         merged.mechanism.insert(0, general(Sentence::SameHarm { group: Group::from_hosts(hosts) }));
     }
     Some(merged)
+}
+
+fn overlap(one: &EndingFrame, other: &EndingFrame) -> bool {
+    let ends_before = |first: &EndingFrame, second: &EndingFrame| {
+        first.to_us.is_some_and(|end| end < second.onset)
+    };
+    !ends_before(one, other) && !ends_before(other, one)
 }
 
 /// Puts the sentences of each kind together, and limits their number.
@@ -96,7 +106,7 @@ fn hosts_in(statement: &Statement) -> Vec<Host> {
 }
 
 impl Group {
-    pub(super) fn from_hosts(mut hosts: Vec<Host>) -> Group {
+    pub(crate) fn from_hosts(mut hosts: Vec<Host>) -> Group {
         zablab_core::sorted::sort(&mut hosts);
         hosts.dedup();
         Group { count: hosts.len() as u32, servers: hosts }

@@ -1,7 +1,7 @@
-//! Lists the ways in which a run has gone wrong. Each states first the harm, then the mechanism.
+//! Lists the ways in which a run has gone wrong. Each states the harm, and the facts beside it.
 //!
 //! An ending depends only on the world, so it is the same however a step is reached. It does not
-//! say which actions caused it; [`crate::why`] finds those by running again.
+//! say how it came about; [`crate::why`] tells its history, and measures it in other runs.
 
 mod blocked;
 mod clients;
@@ -12,6 +12,7 @@ mod kind;
 mod offline;
 mod outages;
 mod paxos;
+mod query;
 mod repetitions;
 mod servers;
 mod sessions;
@@ -22,14 +23,15 @@ mod violations;
 use zablab_core::types::MonoTime;
 
 use super::faults::FaultsFrame;
-use super::occurrence::{Occurrence, SHORTENING_MIN_US};
 use super::overview::{EndingFrame, EnsembleFrame, Severity, SituationFrame, WaitFrame};
 use super::sentence::{Decimal, Group, Sentence, Statement};
 use super::step_context::StepContext;
-use crate::simulation::ids::Host;
+use crate::simulation::client::Call;
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::world::World;
 use crate::simulation::world::history::Relation;
 pub(crate) use kind::HarmKind;
+pub(crate) use query::{Query, Window};
 #[cfg(test)]
 pub(crate) use violations::sentences_of_violation;
 
@@ -161,47 +163,6 @@ impl State<'_> {
         Harms { headline, others: listed }
     }
 
-    /// Returns true if this run has a harm of another run, even one that the list leaves out.
-    pub(super) fn has_harm(&self, harm: &EndingFrame) -> bool {
-        if !harm.long_stages.iter().all(|stage| outages::has_stage(self, stage)) {
-            return false;
-        }
-        harm.occurrences.iter().all(|wanted| {
-            let is_wanted = |it: &EndingFrame| {
-                wanted.recurs_as(&it.occurrences[0])
-                    && !wanted.is_long_before(it.from_us)
-                    && it.saved_us(harm, wanted).is_none()
-            };
-            data::is_among_lost_writes(self.scene, &wanted.key)
-                || surprises::is_among_failed_writes(self, wanted)
-                || outages::is_unfinished(self, wanted)
-                || offline::has_period(self, wanted)
-                || paxos::continues_duel(self, harm)
-                || self.finders().iter().any(|(find, _)| find(self).iter().any(is_wanted))
-        })
-    }
-
-    /// Returns how much shorter a harm of another run is in this one, if that is why it is gone.
-    pub(super) fn shortening(&self, harm: &EndingFrame) -> Option<Decimal> {
-        let [wanted] = &harm.occurrences[..] else { return None };
-        let mut same = self.every_harm();
-        same.retain(|it| {
-            wanted.recurs_as(&it.occurrences[0]) && wanted.period.overlaps(it.occurrences[0].period)
-        });
-
-        // A harm that has fallen into several parts has no single length.
-        let [found] = &same[..] else { return None };
-        found.saved_us(harm, wanted).map(seconds)
-    }
-
-    /// Returns how much later a harm of another run begins in this one, if that is why it is gone.
-    pub(super) fn postponement(&self, harm: &EndingFrame) -> Option<Decimal> {
-        let [wanted] = &harm.occurrences[..] else { return None };
-        let same = self.every_harm().into_iter().filter(|it| wanted.recurs_as(&it.occurrences[0]));
-        let began = same.map(|it| it.from_us).min().filter(|it| wanted.is_long_before(*it))?;
-        Some(seconds(began.0 - harm.from_us.0))
-    }
-
     /// Returns each harm by itself, even if a worse one implies it.
     pub(super) fn every_harm(&self) -> Vec<EndingFrame> {
         self.finders().iter().flat_map(|(find, _)| find(self)).collect()
@@ -221,31 +182,6 @@ impl EndingFrame {
     /// Returns true if a server has denied a request, as its ACLs, quotas or settings demand.
     pub(crate) fn is_denial(&self) -> bool {
         self.harm_kind == HarmKind::RequestDenied
-    }
-
-    /// Returns how much shorter this harm is than `wanted` of `original`, the same harm in another
-    /// run, if the difference makes it another harm.
-    fn saved_us(&self, original: &EndingFrame, wanted: &Occurrence) -> Option<u64> {
-        // A rerun lasts longer, so only the start of a lasting outage can be compared.
-        if original.is_lasting_outage && !original.stages.is_empty() {
-            let saved_us = self.from_us.0.saturating_sub(original.from_us.0);
-            return Some(saved_us).filter(|us| *us >= SHORTENING_MIN_US);
-        }
-
-        let period = self.occurrences[0].period;
-        if self.states_length() && period.is_much_shorter_than(wanted.period) {
-            return Some(wanted.period.length_us() - period.length_us());
-        }
-        None
-    }
-
-    fn states_length(&self) -> bool {
-        matches!(
-            self.harm.sentence,
-            Sentence::WasUnavailable { .. }
-                | Sentence::WasOffline { .. }
-                | Sentence::RequestDelayed { .. }
-        )
     }
 
     /// Returns true if a worse harm has said the same already.
@@ -269,14 +205,13 @@ impl EndingFrame {
     /// Creates an ending that breaks no guarantee, and has lasted since `from`. `subject`
     /// distinguishes harms of the same kind.
     fn new(kind: HarmKind, subject: &str, harm: Statement, from: MonoTime) -> EndingFrame {
-        let id = format!("{} {subject}", kind.name());
+        let clients = Vec::from_iter(harm.host.filter(|it| matches!(it, Host::Client(_))));
         EndingFrame {
             kind: kind.name(),
             harm_kind: kind,
-            stages: Vec::new(),
-            long_stages: Vec::new(),
-            occurrences: vec![Occurrence::new(id.clone())],
-            id,
+            id: format!("{} {subject}", kind.name()),
+            query: Query::Count { kind, clients },
+            onset: from,
             breaks_guarantee: false,
             severity: Severity::Disruption,
             has_passed: false,
@@ -303,6 +238,19 @@ impl EndingFrame {
         EndingFrame { to_us: Some(end), ..self }
     }
 
+    /// Makes the harm one of a client's first call that `is_wanted`.
+    fn of_call(
+        self,
+        world: &World,
+        id: ClientId,
+        is_wanted: &dyn Fn(&Call) -> bool,
+    ) -> EndingFrame {
+        match Query::of_call(world, id, is_wanted) {
+            Some((query, onset)) => EndingFrame { query, onset, ..self },
+            None => self,
+        }
+    }
+
     /// Adds the departures from ZooKeeper that have affected the harmed hosts.
     fn with_departures(mut self, world: &World) -> EndingFrame {
         // No departure gives up a guarantee.
@@ -311,9 +259,8 @@ impl EndingFrame {
         }
 
         let relations = self.relations(world);
-        let (began, ended) = self.time_span();
-        let ended = if self.has_passed { Some(ended) } else { None };
-        self.departures = world.history().departures.behind_harm(&relations, began, ended);
+        let ended = self.to_us.filter(|_| self.has_passed);
+        self.departures = world.history().departures.behind_harm(&relations, self.onset, ended);
         for departure in self.mechanism.iter().filter_map(Statement::departure) {
             self.departures.retain(|other| *other != departure);
             self.departures.insert(0, departure);
@@ -322,14 +269,14 @@ impl EndingFrame {
     }
 
     fn relations(&self, world: &World) -> Vec<Relation> {
-        let stages = self.stages.iter().map(|stage| &stage.cause);
-        let statements = [&self.harm].into_iter().chain(&self.mechanism).chain(stages);
+        let statements = [&self.harm].into_iter().chain(&self.mechanism);
         let named = statements.flat_map(Statement::hosts);
         match self.harm_kind {
-            // The mechanism names the client's server if that is why its heartbeats were missing.
-            HarmKind::SessionExpired | HarmKind::TwoHolders | HarmKind::ClientBlocked => {
-                named.map(Relation::Names).collect()
-            }
+            HarmKind::SessionExpired
+            | HarmKind::TwoHolders
+            | HarmKind::ClientBlocked
+            | HarmKind::Halted
+            | HarmKind::StartRefused => named.map(Relation::Names).collect(),
             // What befalls an observer cannot cause an outage.
             _ if self.is_lasting_outage || self.is_past_outage() => {
                 let voters = world.checker().quorums().voters().map(Relation::HasVoter);
@@ -345,10 +292,8 @@ impl EndingFrame {
 
     /// Qualifies the length of an outage that TCP's retransmission timer would have prolonged.
     fn with_limit_of_network(self, world: &World) -> EndingFrame {
-        let mut ends = self.occurrences.iter().map(|it| MonoTime(it.period.to));
-        if self.is_past_outage()
-            && ends.any(|end| world.history().repairs.is_early(self.from_us, end))
-        {
+        let is_early = |end| world.history().repairs.is_early(self.from_us, end);
+        if self.is_past_outage() && self.to_us.is_some_and(is_early) {
             return self.explained_by(vec![general(Sentence::RecoveredEarly)]);
         }
         self

@@ -5,7 +5,7 @@ use zablab_core::process::PortKind;
 use zablab_core::types::ServerId;
 
 use super::clients::STUCK_US;
-use super::{HarmKind, State, general};
+use super::{HarmKind, Query, State, general};
 use crate::frames::faults::{can_communicate, is_running};
 use crate::frames::narration::{drawn_state, outbid};
 use crate::frames::overview::EndingFrame;
@@ -26,16 +26,7 @@ pub(super) fn duel(state: &State<'_>) -> Vec<EndingFrame> {
     let since = world.history().ballots.first_ballot_at;
     let ending =
         EndingFrame::new(HarmKind::NothingChosen, "duel", general(Sentence::Duel { group }), since);
-    vec![ending.explained_by(vec![general(rejected)])]
-}
-
-/// Returns true if `harm` is a duel in another run, and preemption has kept this one from choosing
-/// a value too. It makes no difference which proposers have learned of it.
-pub(super) fn continues_duel(state: &State<'_>, harm: &EndingFrame) -> bool {
-    let world = state.scene.world;
-    matches!(harm.harm.sentence, Sentence::Duel { .. })
-        && world.checker().chosen().is_none()
-        && world.history().ballots.preempted.len() > 1
+    vec![EndingFrame { query: Query::Choice, ..ending.explained_by(vec![general(rejected)]) }]
 }
 
 /// Finds a run in which none of the proposers that have begun can finish.
@@ -57,7 +48,8 @@ pub(super) fn stuck_proposers(state: &State<'_>) -> Vec<EndingFrame> {
     let ending =
         EndingFrame::new(HarmKind::NothingChosen, "", general(Sentence::NothingChosen), since);
     let losses = proposers.iter().filter_map(|sid| lost_messages(state, *sid)).collect();
-    vec![ending.explained_by(losses).explained_by(obstacles.into_items())]
+    let ending = ending.explained_by(losses).explained_by(obstacles.into_items());
+    vec![EndingFrame { query: Query::Choice, ..ending }]
 }
 
 /// Says that a proposer's last messages have missed a majority, unless its obstacles show that.

@@ -5,7 +5,7 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::sides::describe_sides;
-use super::{HarmKind, State, general, lasting_obstacles};
+use super::{HarmKind, Query, State, general, lasting_obstacles};
 use crate::frames::ensemble::{is_own_quorum, is_quorum};
 use crate::frames::faults::{can_communicate, is_running};
 use crate::frames::overview::EndingFrame;
@@ -216,7 +216,8 @@ pub(super) fn unable_to_join(state: &State<'_>) -> Vec<EndingFrame> {
             let since = state.scene.world.history().of(host).inactive_since;
             let harm = Sentence::CannotJoin.at(host);
             let ending = EndingFrame::new(HarmKind::CannotJoin, &host.to_string(), harm, since);
-            endings.push(ending.explained_by(obstacles));
+            let query = Query::of_absence(sid, since);
+            endings.push(EndingFrame { query, ..ending.explained_by(obstacles) });
         }
     }
     endings
@@ -253,9 +254,7 @@ pub(super) fn cut_off(state: &State<'_>) -> Vec<EndingFrame> {
         let is_blocked = net.is_link_blocked(host, leader) || net.is_link_blocked(leader, host);
         is_blocked && is_running(scene.world, sid) && !scene.is_serving(sid)
     });
-    if group.count == 0 {
-        return Vec::new();
-    }
+    let Some(&Host::Server(first)) = group.servers.first() else { return Vec::new() };
 
     let mut obstacles = Obstacles::new(scene, state.ensemble);
     for &host in &group.servers {
@@ -269,7 +268,8 @@ pub(super) fn cut_off(state: &State<'_>) -> Vec<EndingFrame> {
     let since = left_at.chain(served_since.map(|it| it.at)).max().unwrap_or_default();
     let harm = general(Sentence::CutOffFromLeader { group });
     let ending = EndingFrame::new(HarmKind::CutOff, &names.join(","), harm, since);
-    vec![ending.explained_by(obstacles.into_items())]
+    let query = Query::of_absence(first, since);
+    vec![EndingFrame { query, ..ending.explained_by(obstacles.into_items()) }]
 }
 
 fn stuck_servers(state: &State<'_>) -> Vec<ServerId> {

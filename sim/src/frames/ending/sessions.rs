@@ -2,15 +2,12 @@
 
 use zablab_core::types::MonoTime;
 
-use super::clients::only_server;
 use super::repetitions::separate_repetitions;
 use super::{HarmKind, State};
 use crate::frames::frame::ClientState;
-use crate::frames::occurrence::Period;
 use crate::frames::overview::EndingFrame;
-use crate::frames::sentence::{Sentence, Statement};
-use crate::simulation::ids::Host;
-use crate::simulation::world::history::sessions::{Authority, LostSession, Silence};
+use crate::frames::sentence::Sentence;
+use crate::simulation::world::history::sessions::LostSession;
 
 /// Finds the sessions whose expiry has deleted an ephemeral znode.
 pub(super) fn with_ephemerals(state: &State<'_>) -> Vec<EndingFrame> {
@@ -59,12 +56,11 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
         None if client.expired_unaware => Sentence::HolderExpired,
         None => Sentence::HasLostSession,
     };
-    let mut mechanism = why_lost(lost);
-    // The client may have got another connect string since.
-    if let Some(server) = lost.timeout.and_then(|it| it.only_server) {
-        let current = only_server(state, client.host);
-        mechanism.extend(current.filter(|it| it.sentence == Sentence::KnowsOneServer { server }));
-    }
+    let decision = match lost.timeout {
+        Some(timeout) => Sentence::NoHeartbeat { server: timeout.server },
+        None => Sentence::SessionUnknown,
+    };
+    let mut mechanism = vec![decision.at(client.host)];
     if let Some(path) = &lost.unreleased {
         mechanism.push(Sentence::ReleaseNeverCommitted { path: path.to_string() }.at(client.host));
     }
@@ -72,39 +68,12 @@ fn describe(state: &State<'_>, lost: &LostSession) -> Option<EndingFrame> {
         mechanism.push(Sentence::WatchesEnded.at(client.host));
     }
 
-    let silent_since = MonoTime(lost.at.0.saturating_sub(u64::from(lost.timeout_ms) * 1000));
+    let onset = MonoTime(lost.at.0.saturating_sub(u64::from(lost.timeout_ms) * 1000));
     let ending = EndingFrame::event(
         HarmKind::SessionExpired,
         &client.host.to_string(),
         harm.at(client.host),
         lost.at,
     );
-    let ending = ending.during(Period::new(silent_since, lost.at)).explained_by(mechanism);
-    Some(EndingFrame { has_passed, ..ending })
-}
-
-/// Says why the heartbeats were missing, and which server ended the session.
-fn why_lost(lost: &LostSession) -> Vec<Statement> {
-    let host = Host::Client(lost.client);
-    let Some(timeout) = lost.timeout else { return vec![Sentence::SessionUnknown.at(host)] };
-    let leader = timeout.server;
-
-    let mut sentences = Vec::from_iter(timeout.silence.map(|silence| match silence {
-        Silence::Paused => Sentence::WasPaused,
-        Silence::CutOff => Sentence::WasCutOff,
-        Silence::Disconnected => Sentence::HadNoConnection,
-        Silence::ServerPaused(server) => Sentence::ServerWasPaused { server },
-        Silence::ServerCutOff(server) => Sentence::ServerWasCutOff { server, leader },
-    }));
-    sentences.push(match timeout.authority {
-        Authority::Leader | Authority::StuckLeader => Sentence::NoHeartbeat { leader },
-        Authority::LeaderWithoutQuorum => Sentence::TimedOutWithoutQuorum { leader },
-        Authority::Own => Sentence::NoHeartbeatAtServer { server: timeout.server },
-    });
-    let cannot_commit =
-        matches!(timeout.authority, Authority::LeaderWithoutQuorum | Authority::StuckLeader);
-    if lost.is_told_early && cannot_commit {
-        sentences.push(Sentence::ToldBeforeCommit);
-    }
-    sentences.into_iter().map(|it| it.at(host)).collect()
+    Some(EndingFrame { has_passed, onset, ..ending.explained_by(mechanism) })
 }

@@ -11,11 +11,11 @@ use super::repetitions::separate_repetitions;
 use super::{HarmKind, State, general};
 use crate::frames::frame::ClientState;
 use crate::frames::narration::value_text;
-use crate::frames::occurrence::{Occurrence, Period};
 use crate::frames::overview::{EndingFrame, Severity};
 use crate::frames::sentence::{ErrorNumber, Sentence, Statement};
 use crate::frames::situation::Obstacles;
 use crate::invariants::Invariant;
+use crate::simulation::client::Call;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
 use crate::simulation::world::history::{ExpectedWatch, FailedWrite, WriteProgress};
@@ -61,7 +61,8 @@ pub(super) fn unanswered_writes(state: &State<'_>) -> Vec<EndingFrame> {
         if let Some(error) = write.retry.filter(|code| *code != 0) {
             mechanism.insert(1, Sentence::RetryFailed { error: ErrorNumber(error) });
         }
-        endings.push(about_write(HarmKind::AppliedDespiteError, write, harm, mechanism));
+        let ending = about_write(HarmKind::AppliedDespiteError, write, harm, mechanism);
+        endings.push(ending.of_call(state.scene.world, write.client, &|it| it.id == write.call));
     }
     latest_first(endings)
 }
@@ -119,7 +120,7 @@ fn write_errors(state: &State<'_>) -> Vec<EndingFrame> {
         let is_same_failure =
             |it: &EndingFrame| it.from_us == ending.from_us && it.mechanism == ending.mechanism;
         if !endings.iter().any(is_same_failure) {
-            endings.push(ending);
+            endings.push(ending.of_call(world, write.client, &|it| it.id == write.call));
         }
     }
     latest_first(endings)
@@ -165,6 +166,10 @@ pub(super) fn denied_requests(state: &State<'_>) -> Vec<EndingFrame> {
         };
         let harm = Sentence::RequestDenied { op, error: ErrorNumber(code) }.at(host);
         let ending = surprise(HarmKind::RequestDenied, &subject, harm, denial.at);
+        let is_denied = |it: &Call| {
+            it.request == denial.request && it.returned.as_ref().is_some_and(|it| it.0 == denial.at)
+        };
+        let ending = ending.of_call(state.scene.world, denial.client, &is_denied);
         endings.push(ending.explained_by(vec![reason.at(host)]));
     }
     endings
@@ -262,20 +267,6 @@ fn why_not_notified(state: &State<'_>, watch: &ExpectedWatch, server: ServerId) 
     obstacles.into_items()
 }
 
-/// Returns true if a write of another run has failed in this one too, even if it is not listed.
-pub(super) fn is_among_failed_writes(state: &State<'_>, wanted: &Occurrence) -> bool {
-    let Some((kind, subject)) = wanted.key.split_once(' ') else { return false };
-    if kind != HarmKind::WriteFailed.name() {
-        return false;
-    }
-    state.scene.world.history().failed_writes.all.iter().any(|write| {
-        write.is_applied != Some(true)
-            && wanted.vicinity.overlaps(Period::new(write.failed_at, write.failed_at))
-            && !wanted.is_long_before(write.failed_at)
-            && request_subject(Host::Client(write.client), &operation_of(&write.request)) == subject
-    })
-}
-
 fn about_write(
     kind: HarmKind,
     write: &FailedWrite,
@@ -286,7 +277,6 @@ fn about_write(
     let subject = request_subject(host, &operation_of(&write.request));
     surprise(kind, &subject, harm.at(host), write.failed_at)
         .until(write.retried_at.max(write.applied_at).unwrap_or(write.failed_at))
-        .during(Period::new(write.failed_at, write.failed_at))
         .explained_by(mechanism.into_iter().map(|it| it.at(host)).collect())
 }
 

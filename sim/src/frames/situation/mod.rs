@@ -128,8 +128,20 @@ pub(super) fn paxos_situation(world: &World) -> Option<SituationFrame> {
 impl SituationFrame {
     /// Returns the last line of a transcript: who serves, who is left out, and the open writes.
     pub(crate) fn at_rest(&self) -> Vec<Statement> {
-        let others = self.outcome.iter().filter(|it| **it != self.service);
-        [&self.service].into_iter().chain(others).chain(&self.open_writes).cloned().collect()
+        let mut statements = vec![self.service.clone()];
+        for stated in self.outcome.iter().filter(|it| **it != self.service) {
+            // The caption names one host that waits, but the same can be true of others.
+            let reasons = self.waits.iter().flat_map(|wait| &wait.reasons).map(|it| &it.item);
+            for statement in
+                [stated].into_iter().chain(reasons.filter(|it| it.sentence == stated.sentence))
+            {
+                if !statements.contains(statement) {
+                    statements.push(statement.clone());
+                }
+            }
+        }
+        statements.extend_from_slice(&self.open_writes);
+        statements
     }
 
     fn new(service: Statement, outcome: Vec<Statement>) -> SituationFrame {

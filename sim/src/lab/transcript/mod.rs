@@ -3,7 +3,6 @@
 //! The sentences come from the lab's frames, and the caller words them. This module is public only
 //! for that program, and may change in any release.
 
-mod lines;
 mod names;
 
 use zablab_core::types::MonoTime;
@@ -13,14 +12,13 @@ use super::messages::Problem;
 use super::restore::from_recording;
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::run::{Branch, RecordedRun};
+use crate::frames::beats::{LineFrame, LineLog};
 use crate::frames::sentence::Statement;
 use crate::frames::{ClientFateFrame, EndingFrame, Frame, merge_compound_actions};
 use crate::runs::runner::play_unchecked;
 use crate::runs::saved_run::{build_recording, moves_to_cursor};
 use crate::script::syntax::ast::Script;
 use crate::why::observe;
-pub use lines::Line;
-use lines::Lines;
 pub use names::Names;
 
 /// What the lab says about a run.
@@ -38,6 +36,22 @@ pub struct Transcript {
     pub client_fates: Vec<ClientFateFrame>,
     /// What the ids in the sentences stand for.
     pub names: Names,
+}
+
+/// An action, a phase, or the state in which a run has rested.
+#[derive(Debug)]
+pub struct Line {
+    /// The simulated time.
+    pub at: MonoTime,
+    /// The sentences.
+    pub statements: Vec<Statement>,
+}
+
+impl Line {
+    fn of((at, line): (MonoTime, LineFrame)) -> impl Iterator<Item = Line> {
+        let told = [line.rested, line.sentences].into_iter().filter(|it| !it.is_empty());
+        told.map(move |statements| Line { at, statements })
+    }
 }
 
 /// The state in which a run ends.
@@ -73,7 +87,7 @@ impl Transcript {
         let world = run.timeline.world();
         let is_paxos = world.config().acceptors().next().is_some();
         let mut names = Names::new(run.client_names(), is_paxos);
-        let mut lines = Lines::default();
+        let mut lines = LineLog::default();
         for_each_frame(&run, |frame| {
             names.observe(frame);
             lines.observe(frame);
@@ -93,7 +107,7 @@ impl Transcript {
             None => Outcome::Situation(lines.at_rest().to_vec()),
         };
         Ok(Transcript {
-            lines: lines.finish(),
+            lines: lines.finish().into_iter().flat_map(Line::of).collect(),
             end: world.now(),
             outcome,
             other_harms,

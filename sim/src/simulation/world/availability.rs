@@ -10,9 +10,7 @@ use zablab_core::trace::Role;
 use zablab_core::types::ServerId;
 
 use super::World;
-use super::history::{
-    Instant, Leader, LeaderLoss, Outage, OutageCause, OutageState, WriteProgress,
-};
+use super::history::{Instant, Leader, OutageState, WriteProgress};
 use crate::simulation::ids::{Host, PeerPort};
 use crate::simulation::node::Node;
 
@@ -41,7 +39,7 @@ impl World {
 
     /// Returns true if a server can commit. Unlike the record, this holds in the middle of a step.
     pub(super) fn can_commit(&self, sid: ServerId) -> bool {
-        self.as_leader(sid).is_some_and(|it| it.can_commit())
+        self.as_leader(sid).is_some_and(|it| it.can_commit)
     }
 
     /// Returns a leader and the synchronized learners that it can reach.
@@ -109,18 +107,15 @@ impl World {
             return None;
         }
 
-        let mut obstacle = None;
+        let mut can_commit = !self.is_stuck(sid);
         if process.role() == Role::Leading {
             let supporters = self.supporters(sid);
             if self.is_removed(sid) || !self.is_quorum_for(process, &supporters) {
                 return None;
             }
-            obstacle = self.missing_acks(sid, supporters);
+            can_commit &= self.gets_acks_in_time(sid, supporters);
         }
-        if self.is_stuck(sid) {
-            obstacle = Some(LeaderLoss::Stuck);
-        }
-        Some(Leader { sid, epoch: process.view().epochs.current, obstacle })
+        Some(Leader { sid, epoch: process.view().epochs.current, can_commit })
     }
 
     /// Returns true for a server that serves as leader, or on its own.
@@ -146,79 +141,35 @@ impl World {
             self.interrupt_sessions();
         }
 
-        let missing = self.voters_missing_for_quorum();
+        let has_quorum = self.checker.quorums().voters().any(|sid| self.reaches_quorum(sid));
         let is_anyone_serving =
             self.nodes.values().filter_map(Node::process).any(|it| it.is_serving());
         let is_electing = |sid: ServerId| {
             matches!(self.role(sid), Some(Role::Looking | Role::Settling))
-                && self.voters_missing_at(sid).is_none()
+                && self.reaches_quorum(sid)
         };
         let state = OutageState {
-            is_noticed: !is_anyone_serving || missing.is_some(),
+            is_noticed: !is_anyone_serving || !has_quorum,
             has_election: self.checker.quorums().voters().any(is_electing),
-            cause: match (missing, self.lost_leader()) {
-                (Some(missing), _) => OutageCause::NoQuorum(missing),
-                (None, Some((leader, loss))) => OutageCause::Leader(leader, loss),
-                (None, None) => OutageCause::NoLeader,
-            },
+            has_quorum: has_quorum && !self.lacks_joint_quorum(),
         };
         self.history.service.continue_outage(state, self.now);
     }
 
-    /// Returns the leader that the other servers are still waiting for, and why it cannot commit.
-    fn lost_leader(&self) -> Option<(ServerId, LeaderLoss)> {
-        let service = &self.history.service;
-        if let Some(leader) = service.leaders.last() {
-            return Some((leader.sid, leader.obstacle?));
-        }
-
-        let leader = service.last_leader?.sid;
-        let is_waiting = |sid: &ServerId| {
-            self.process_of(*sid).is_some_and(|it| {
-                it.role() == Role::Following && it.is_serving() && it.leader() == Some(leader)
-            })
+    /// Returns true if the last leader has a quorum of its active configuration, but none of the
+    /// one that it has proposed.
+    fn lacks_joint_quorum(&self) -> bool {
+        let Some(Leader { sid, .. }) = self.history.service.last_leader else { return false };
+        let Some(process) = self.process_of(sid).filter(|_| self.is_deciding(sid)) else {
+            return false;
         };
-        if !self.nodes.keys().filter(|sid| is_running(self, **sid)).any(is_waiting) {
-            return None;
-        }
-        Some((leader, self.loss_of(leader)?))
-    }
-
-    fn loss_of(&self, leader: ServerId) -> Option<LeaderLoss> {
-        // The followers cannot notice what befalls their leader behind a partition.
-        let cause = self.history.service.outage.as_ref().and_then(Outage::cause);
-        let was_cut_off = cause == Some(&OutageCause::Leader(leader, LeaderLoss::CutOff));
-        if was_cut_off && self.is_cut_off(leader) {
-            return Some(LeaderLoss::CutOff);
-        }
-
-        let Some(process) = self.process_of(leader) else { return Some(LeaderLoss::Down) };
-        if !is_running(self, leader) {
-            return Some(LeaderLoss::Paused);
-        }
-
+        let supporters = self.supporters(sid);
         let membership = process.membership();
-        if self.is_deciding(leader) {
-            if self.is_removed(leader) {
-                return Some(LeaderLoss::Removed);
-            }
-            let supporters = self.supporters(leader).into_iter();
-            if membership.next.is_some()
-                && let Some(active) = &membership.ensemble
-                && active.quorums().is_quorum(Bugs::NONE, supporters)
-            {
-                return Some(LeaderLoss::JointQuorum);
-            }
-        }
-        self.voters_missing_at(leader).map(|_| LeaderLoss::CutOff)
-    }
-
-    /// Returns true if the network would keep a server from a quorum, even if it were running.
-    fn is_cut_off(&self, leader: ServerId) -> bool {
-        let quorums = self.checker.quorums();
-        let could_follow = |sid: &ServerId| is_running(self, *sid) && has_route(self, leader, *sid);
-        let reachable = quorums.voters().filter(|sid| *sid == leader || could_follow(sid));
-        !quorums.is_quorum(Bugs::NONE, reachable)
+        membership.next.is_some()
+            && !self.is_quorum_for(process, &supporters)
+            && membership.ensemble.as_ref().is_some_and(|active| {
+                active.quorums().is_quorum(Bugs::NONE, supporters.iter().copied())
+            })
     }
 
     /// Notes the requests that are still waiting at the end of an outage.
@@ -237,42 +188,20 @@ impl World {
             if let Some(call) = client.pending_calls().next().or_else(|| undecided.next())
                 && self.now.0 - call.called.0 >= DELAYED_US
             {
-                self.history.service.on_unserved(*id, call);
+                self.history.service.on_unserved_request(false);
             }
         }
     }
 
-    /// Returns the voters that the best-connected one cannot reach, unless some voter has a quorum.
-    fn voters_missing_for_quorum(&self) -> Option<Vec<ServerId>> {
-        let voters = || self.checker.quorums().voters();
-        let mut fewest: Vec<ServerId> = voters().collect();
-        let mut fewest_blocked = usize::MAX;
-        for sid in voters() {
-            let missing = self.voters_missing_at(sid)?;
-            // Of two servers that cannot reach each other, the more isolated one is missing.
-            let blocked = voters().filter(|other| !has_route(self, sid, *other)).count();
-            if (missing.len(), blocked) <= (fewest.len(), fewest_blocked) {
-                fewest = missing;
-                fewest_blocked = blocked;
-            }
-        }
-        Some(fewest)
-    }
-
-    /// Returns the voters that a server cannot reach, unless the others are a quorum.
-    fn voters_missing_at(&self, sid: ServerId) -> Option<Vec<ServerId>> {
+    fn reaches_quorum(&self, sid: ServerId) -> bool {
         let quorums = self.checker.quorums();
-        let (reachable, missing): (Vec<_>, Vec<_>) =
-            quorums.voters().partition(|other| can_communicate(self, sid, *other));
-        if quorums.is_quorum(Bugs::NONE, reachable.iter().copied()) {
-            return None;
-        }
-        Some(missing)
+        let reachable = quorums.voters().filter(|other| can_communicate(self, sid, *other));
+        quorums.is_quorum(Bugs::NONE, reachable)
     }
 }
 
 fn newest_committing(leaders: &[Leader]) -> Option<Leader> {
-    leaders.iter().copied().filter(|it| it.can_commit()).max_by_key(|it| it.epoch)
+    leaders.iter().copied().filter(|it| it.can_commit).max_by_key(|it| it.epoch)
 }
 
 pub(crate) fn is_running(world: &World, sid: ServerId) -> bool {

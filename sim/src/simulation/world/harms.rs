@@ -64,6 +64,9 @@ impl World {
     /// Updates the history at the end of a step.
     pub(super) fn track_step(&mut self) {
         self.track_violations();
+        if self.checker.chosen().is_some() {
+            self.history.ballots.chosen_at.get_or_insert(self.now);
+        }
         if self.committed.tracks_database {
             self.track_settled_writes();
             self.track_session_changes();

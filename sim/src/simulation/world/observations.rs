@@ -59,7 +59,7 @@ impl World {
         }
 
         if matches!(outcome.result, Err(CallError::ConnectionLoss | CallError::SessionExpired)) {
-            history.service.on_unserved(id, call);
+            history.service.on_unserved_request(op.is_write());
         }
         if outcome.zxid.is_some() {
             history.delays.on_answered(id, call, &history.service, &history.offline, self.now);

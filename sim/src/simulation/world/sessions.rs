@@ -1,8 +1,7 @@
-//! Follows each client's session through faults: whether it is lost, and why or why not. None of
-//! this affects a run.
+//! Follows each client's session through faults: whether it is lost, and what depended on it. None
+//! of this affects a run.
 
-use zablab_core::client::SessionState;
-use zablab_core::process::{PortKind, Process};
+use zablab_core::process::Process;
 use zablab_core::trace::{Event, Role};
 use zablab_core::types::{ServerId, SessionId};
 
@@ -10,11 +9,11 @@ use super::World;
 use super::claims::{ClaimZnode, is_releasing};
 use super::history::push_recent;
 use super::history::sessions::{
-    Authority, Contact, Holdings, Interruption, LostSession, Recovery, Silence, Timeout,
+    Authority, Contact, Holdings, Interruption, LostSession, Recovery, Timeout,
 };
 use crate::simulation::client::Client;
 use crate::simulation::fault::Fault;
-use crate::simulation::ids::{ClientId, Host, PeerPort, Side};
+use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::node::Node;
 use crate::simulation::trace::{EventKind, TraceEvent};
 
@@ -253,11 +252,7 @@ impl World {
         if self.client(id).and_then(open_session) != Some(session) {
             return;
         }
-        let silence = self.silence_of(id, server);
-        let needs_failover = authority == Authority::Leader
-            && matches!(silence, Some(Silence::Disconnected | Silence::ServerPaused(_)));
-        let only_server = self.only_server_of(id).filter(|it| needs_failover && *it != server);
-        let timeout = Timeout { server, authority, silence, only_server };
+        let timeout = Timeout { server, authority };
         let Some(doomed) = self.describe_loss(id, Some(timeout)) else { return };
 
         let sessions = &mut self.history.sessions;
@@ -273,50 +268,6 @@ impl World {
         }
     }
 
-    /// Returns the server of a client that wants a connection and knows no other server.
-    fn only_server_of(&self, id: ClientId) -> Option<ServerId> {
-        let [server] = self.client(id).filter(|it| !it.away)?.servers[..] else { return None };
-        Some(server)
-    }
-
-    fn silence_of(&self, id: ClientId, tracker: ServerId) -> Option<Silence> {
-        let host = Host::Client(id);
-        let client = self.client(id).filter(|it| it.real.is_none())?;
-        if self.net.is_paused(host) {
-            return Some(Silence::Paused);
-        }
-        if client.servers.iter().all(|sid| self.net.is_link_blocked(host, Host::Server(*sid))) {
-            return Some(Silence::CutOff);
-        }
-        let server = self.history.of(host).upstream?;
-        if !client.away && self.role(server).is_some() {
-            if self.net.is_paused(Host::Server(server)) {
-                return Some(Silence::ServerPaused(server));
-            }
-            if self.is_cut_off_from(server, tracker) {
-                return Some(Silence::ServerCutOff(server));
-            }
-        }
-        if client.state() == Some(SessionState::Connecting) {
-            return Some(Silence::Disconnected);
-        }
-        None
-    }
-
-    fn is_cut_off_from(&self, server: ServerId, leader: ServerId) -> bool {
-        let from = Host::Server(server);
-        let to = Host::Server(leader);
-        let is_held = self.net.links().any(|(_, link)| {
-            (link.port, link.opener.host, link.acceptor.host) == (PortKind::Quorum, from, to)
-                && [Side::Opener, Side::Acceptor].into_iter().any(|it| link.has_held_messages(it))
-        });
-        server != leader
-            && (is_held
-                || self.net.is_link_blocked(from, to)
-                || self.net.is_link_blocked(to, from)
-                || self.net.is_port_blocked(leader, PeerPort::Quorum))
-    }
-
     fn track_told_expired(&mut self, id: ClientId) {
         let Some(unknown) = self.describe_loss(id, None) else { return };
         let session = unknown.session;
@@ -326,11 +277,7 @@ impl World {
         }
 
         let lost = match sessions.doomed.iter().position(|it| it.session == session) {
-            Some(index) => LostSession {
-                at: self.now,
-                is_told_early: !self.committed.is_expired(session),
-                ..sessions.doomed.remove(index)
-            },
+            Some(index) => LostSession { at: self.now, ..sessions.doomed.remove(index) },
             // The client has already given up its locks and watches.
             None => match sessions.interruptions.get(&id).filter(|it| it.session == session) {
                 Some(interruption) => LostSession { holdings: interruption.holdings, ..unknown },
@@ -358,7 +305,6 @@ impl World {
             timeout_ms: view.timeout_ms,
             at: self.now,
             timeout,
-            is_told_early: false,
             holdings: self.holdings(id, view.session),
             ephemeral: ephemerals().next().cloned(),
             unreleased: unreleased.map(|(path, _)| path.clone()),

@@ -10,7 +10,6 @@ use zablab_core::process::{PortKind, Process};
 use zablab_core::types::{MonoTime, ServerId, Zxid};
 use zablab_core::wire::quorum::PacketKind;
 
-use super::history::LeaderLoss;
 use super::{DISRUPTION_THRESHOLD_US, World};
 use crate::simulation::ids::{Host, Side};
 use crate::simulation::link::{EndState, InFlightSegment, Link, Segment};
@@ -28,21 +27,18 @@ struct Connection<'a> {
 }
 
 impl World {
-    /// Says why a leader gets no quorum of ACKs from its `supporters`, which are a quorum.
-    pub(super) fn missing_acks(
+    /// Returns true if a leader would get a quorum of ACKs from its `supporters`.
+    pub(super) fn gets_acks_in_time(
         &self,
         leader: ServerId,
         mut supporters: Vec<ServerId>,
-    ) -> Option<LeaderLoss> {
-        let process = self.node(leader)?.process()?;
-        supporters
-            .retain(|it| !self.connection_between(leader, *it).is_some_and(|it| it.is_held()));
-        if !self.is_quorum_for(process, &supporters) {
-            return Some(LeaderLoss::Held);
-        }
-
-        supporters.retain(|it| self.acknowledges_in_time(leader, *it));
-        if self.is_quorum_for(process, &supporters) { None } else { Some(LeaderLoss::Unanswered) }
+    ) -> bool {
+        supporters.retain(|it| {
+            let is_held = self.connection_between(leader, *it).is_some_and(|it| it.is_held());
+            !is_held && self.acknowledges_in_time(leader, *it)
+        });
+        let process = self.node(leader).and_then(Node::process);
+        process.is_some_and(|it| self.is_quorum_for(it, &supporters))
     }
 
     /// Returns false if a server's ACK for a proposal that its leader made now would be held, or

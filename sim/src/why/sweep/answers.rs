@@ -65,6 +65,21 @@ pub(super) struct Answer {
     pub(super) facts: Vec<Phrase>,
 }
 
+impl Answer {
+    /// Returns true if it is what the question warns of.
+    pub(super) fn is_harm(&self) -> bool {
+        matches!(self.tone, Tone::Absent | Tone::Uncertain | Tone::Harm | Tone::Broken)
+            || self.facts.iter().any(|it| it.key == "outcome.newElection")
+    }
+
+    /// Returns the answer as one phrase.
+    pub(super) fn phrase(&self) -> Option<Phrase> {
+        let broken = self.ending.as_ref().map(|_| Phrase::new("answer.guarantee.yes"));
+        let facts = broken.into_iter().chain(self.facts.iter().cloned());
+        facts.reduce(|list, item| Phrase::new("list").part("list", list).part("item", item))
+    }
+}
+
 /// The finished runs of a sweep.
 #[derive(Debug)]
 pub(super) struct Comparison<'a> {

@@ -24,16 +24,36 @@ pub(super) fn describe(comparison: &Comparison<'_>, faults: &FaultNames, result:
     result.finished = comparison.runs.len();
     result.question = Some(question);
     result.questions = comparison.offered_questions(question);
-    result.bands = join(comparison.answers(question));
+    let answers = comparison.answers(question);
+    for (point, answer) in result.points.iter_mut().zip(&answers).filter(|it| it.0.start_times == 1)
+    {
+        point.harmed = usize::from(answer.is_harm());
+    }
+    result.bands = join(answers);
     add_departures(comparison, result);
     result.varies = varies(comparison, question, result);
-    if result.finished < result.points.len() {
-        return;
+    if result.finished == result.points.len() {
+        add_shared(comparison, question, result);
+        add_notes(comparison, question, faults, result);
+        summarize(comparison, result);
     }
+    add_watched_time(comparison, result);
+}
 
-    add_shared(comparison, question, result);
-    add_notes(comparison, question, faults, result);
-    summarize(comparison, result);
+/// Gives the answers about the end of a run the time for which it was watched. They all state the
+/// shortest, so that they stay equal.
+fn add_watched_time(comparison: &Comparison<'_>, result: &mut SweepResult) {
+    let facts = result.bands.iter_mut().flat_map(|it| &mut it.facts);
+    let notes = result.notes.iter_mut().map(|it| &mut it.text);
+    for phrase in facts.chain(notes).chain(&mut result.shared) {
+        let runs = comparison.known().filter(|run| run.is_still(phrase));
+        if let Some(us) = runs.map(|run| run.watched_us).min() {
+            let whole_us = us / 1_000_000 * 1_000_000;
+            *phrase = Phrase::new("answer.still")
+                .seconds("seconds", whole_us)
+                .part("answer", phrase.clone());
+        }
+    }
 }
 
 fn join(answers: Vec<Answer>) -> Vec<Band> {
@@ -68,7 +88,8 @@ fn join(answers: Vec<Answer>) -> Vec<Band> {
 /// The times count only for the question that they answer in more detail.
 fn varies(comparison: &Comparison<'_>, question: Question, result: &SweepResult) -> bool {
     let known: Vec<&Band> = result.bands.iter().filter(|it| it.tone != Tone::Unknown).collect();
-    if known.windows(2).any(|pair| pair[0].outcome != pair[1].outcome) {
+    let is_mixed = result.points.iter().any(|it| !it.shares.is_empty());
+    if is_mixed || known.windows(2).any(|pair| pair[0].outcome != pair[1].outcome) {
         return true;
     }
 

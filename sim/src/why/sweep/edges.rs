@@ -7,7 +7,7 @@ use super::answers::{Answer, Comparison, Inquiry};
 use super::omissions::{have_different_times, show_differing_times};
 use super::outcome::RunOutcome;
 use super::result::{SweepPoint, Tone};
-use super::scale::Scale;
+use super::scale::{Scale, Unit};
 use super::variables::Variable;
 use crate::why::wording::Phrase;
 
@@ -112,6 +112,10 @@ impl EdgeSearch {
         {
             shown.push(known[0]);
         }
+        // The conclusion names the whole range then.
+        if changes.is_empty() {
+            shown.extend(known.first().into_iter().chain(known.last()));
+        }
         let points = self.tried.iter().map(|run| &run.point);
         let measured: Vec<&SweepPoint> = points.filter(|it| known.contains(&it.value)).collect();
         show_differing_times(&measured, &mut shown);
@@ -165,6 +169,13 @@ impl EdgeSearch {
         let highest = self.plotted.last().copied().unwrap_or(0);
         if edge < highest / 4 || edge > highest - highest / 10 {
             self.plotted = self.scale.values_around(edge);
+        }
+
+        // At another start time of the faults, the edge of a time can be twice as high.
+        let highest = self.plotted.last().copied().unwrap_or(0);
+        if self.scale.unit == Unit::Microseconds {
+            let beyond = [12, 15, 20].map(|tenths| (highest / 10 * tenths).min(self.scale.max));
+            self.plotted.extend(beyond.into_iter().filter(|it| *it <= 2 * edge));
         }
     }
 

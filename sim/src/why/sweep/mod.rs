@@ -3,8 +3,8 @@
 //! `window` and `moments` make the runs for a fault, and `variables` and `values` those for a
 //! number. Each `trial` runs until it has settled, and `outcome` examines it. `answers` compares
 //! the runs in one `question`, and `bands` joins equal answers. `edges` finds the exact value at
-//! which the answer changes, `omissions` keeps the runs whose times differ, and `timing` finds the
-//! answers that depend on the moment of the faults.
+//! which the answer changes, `omissions` keeps the runs whose times differ, and `timing` tries
+//! each value with other start times of the faults.
 
 mod answers;
 mod bands;
@@ -13,6 +13,7 @@ mod edges;
 mod faults;
 mod labels;
 mod moments;
+mod offer;
 mod omissions;
 mod original_run;
 mod outcome;
@@ -41,11 +42,12 @@ use answers::Inquiry;
 use bands::FaultNames;
 use faults::PlannedFault;
 pub(crate) use faults::ServerFault;
+use offer::Offer;
 pub use question::Question;
 pub(crate) use result::During;
 pub use result::{
-    Band, DepartureRange, MovableFault, Note, OfferedQuestion, SweepPoint, SweepResult, Tone,
-    Variables,
+    Band, DepartureRange, Limit, MovableFault, Note, OfferedQuestion, SweepPoint, SweepResult,
+    Tone, Variables,
 };
 use series::{Draft, Series};
 pub use values::Measure;
@@ -88,16 +90,34 @@ pub enum SweepError {
 /// # Errors
 /// Fails if the initial state is invalid, or an action cannot be executed.
 pub fn variables(source: Source) -> Result<Variables, Failure> {
-    let mut planner = source.into_planner()?;
-    let mut budget = u64::MAX;
-    planner.advance(&mut budget)?;
+    let planner = complete_planner(source.clone())?;
+    let mut offered = None;
+    if let Some(Offer { source, request_position }) = Offer::find(&source, &planner) {
+        let crash = movable_faults(&complete_planner(source)?).pop();
+        offered = crash.map(|it| MovableFault { first: request_position, ..it });
+    }
 
     let Planner { plan, simulation, .. } = &planner;
     let config = simulation.world().config();
-    let clients = simulation.client_names();
     let planned = PlannedFault::all(plan);
+    let values = Variable::all(plan, config, &planned);
+    let suggested = settings::deciding_number(&outcome::harms_of(simulation.world()));
+    let is_paxos = config.acceptors().next().is_some();
+    let (faults, clients) = (movable_faults(&planner), simulation.client_names());
+    Ok(Variables { faults, offered, values, suggested, clients, is_paxos })
+}
+
+fn complete_planner(source: Source) -> Result<Planner, Failure> {
+    let mut planner = source.into_planner()?;
+    let mut budget = u64::MAX;
+    planner.advance(&mut budget)?;
+    Ok(planner)
+}
+
+fn movable_faults(Planner { plan, simulation, .. }: &Planner) -> Vec<MovableFault> {
+    let clients = simulation.client_names();
     let mut faults = Vec::new();
-    for fault in &planned {
+    for fault in PlannedFault::all(plan) {
         let (position, at_us) = fault.candidate.place.unwrap_or_default();
         let (keyword, head) = fault.short_names(&clients);
         faults.push(MovableFault {
@@ -111,10 +131,7 @@ pub fn variables(source: Source) -> Result<Variables, Failure> {
             line: fault.candidate.line,
         });
     }
-    let values = Variable::all(plan, config, &planned);
-    let suggested = settings::deciding_number(&outcome::harms_of(simulation.world()));
-    let is_paxos = config.acceptors().next().is_some();
-    Ok(Variables { faults, values, suggested, clients, is_paxos })
+    faults
 }
 
 /// Makes all runs of a sweep.
@@ -130,11 +147,14 @@ pub fn run(source: Source, topic: Topic) -> Result<SweepResult, SweepError> {
 /// A sweep that takes a limited number of steps at a time.
 #[derive(Debug)]
 pub(crate) struct Sweep {
+    source: Source,
     planner: Planner,
     topic: Topic,
     /// The id of the harm that the reader has chosen.
     harm: Option<String>,
     stage: Stage,
+    /// True if the plan has the offered crash, which the run itself lacks.
+    has_offer: bool,
     /// The chosen request, if there was a choice.
     during: Option<During>,
 }
@@ -153,8 +173,9 @@ impl Sweep {
         topic: Topic,
         harm: Option<String>,
     ) -> Result<Sweep, Failure> {
-        let planner = source.into_planner()?;
-        Ok(Sweep { planner, topic, harm, stage: Stage::Planning, during: None })
+        let planner = source.clone().into_planner()?;
+        let stage = Stage::Planning;
+        Ok(Sweep { source, planner, topic, harm, stage, has_offer: false, during: None })
     }
 
     /// Takes about `budget` steps. Returns true once all runs have finished.
@@ -164,6 +185,11 @@ impl Sweep {
                 Stage::Planning => {
                     if !self.planner.advance(&mut budget)? {
                         return Ok(false);
+                    }
+                    if let Some(offer) = self.wanted_offer() {
+                        self.planner = offer.source.into_planner()?;
+                        self.has_offer = true;
+                        continue;
                     }
                     self.begin()?
                 }
@@ -188,6 +214,14 @@ impl Sweep {
                 }
             };
         }
+    }
+
+    fn wanted_offer(&self) -> Option<Offer> {
+        let count = PlannedFault::all(&self.planner.plan).len();
+        if self.topic.value.is_some() || self.topic.fault != Some(count) {
+            return None;
+        }
+        Offer::find(&self.source, &self.planner)
     }
 
     fn begin(&self) -> Result<Stage, SweepError> {
@@ -233,7 +267,11 @@ impl Sweep {
     /// Returns the result so far, once the points are known.
     pub(crate) fn result(&self) -> Option<SweepResult> {
         match &self.stage {
-            Stage::Running(series) => Some(SweepResult { during: self.during, ..series.result() }),
+            Stage::Running(series) => {
+                let result = series.result();
+                let own = result.own.filter(|_| !self.has_offer);
+                Some(SweepResult { during: self.during, own, ..result })
+            }
             Stage::Planning | Stage::FindingWindow(..) => None,
         }
     }

@@ -5,10 +5,10 @@ use super::result::SweepPoint;
 /// Two times are alike if they differ by less than one part in this many of the longer one.
 const ALIKE_PARTS: u64 = 10;
 
-/// Reads one of the times that are plotted, which is `None` if it has no end.
+/// Reads one of the times that are plotted, which is `None` unless it is over.
 type Time = fn(&SweepPoint) -> Option<u64>;
 
-const TIMES: [Time; 2] = [|point| point.measure_us, |point| point.wait_us];
+const TIMES: [Time; 2] = [|point| point.measure.value(), |point| point.wait.value()];
 
 /// Adds values to `shown` until the plot implies the times of all other `points`, which ascend.
 pub(super) fn show_differing_times(points: &[&SweepPoint], shown: &mut Vec<u64>) {

@@ -2,17 +2,20 @@
 
 use zablab_core::client::SessionState;
 use zablab_core::departure::Departure;
+use zablab_core::process::Process;
 use zablab_core::recipes::Notice;
 
 use super::calls::{CallOutcome, calls_of};
 use super::question::{Question, ZOOKEEPER_QUESTIONS};
+use super::trial::Trial;
 use crate::frames::sentence::{SentenceArg, Statement};
 use crate::frames::{EndingFrame, Severity, error_name};
 use crate::script::ActionTarget;
+use crate::simulation::client::Client;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
 use crate::why::experiment::observe;
-use crate::why::rerun::{Rerun, RoleChange};
+use crate::why::rerun::RoleChange;
 use crate::why::simulation::Simulation;
 use crate::why::wording::Phrase;
 
@@ -37,6 +40,8 @@ pub(super) struct RunOutcome {
     pub(super) chosen: Option<Phrase>,
     pub(super) role_changes: Vec<RoleChange>,
     pub(super) departures: Vec<Departure>,
+    /// For how long the run has continued after its last action.
+    pub(super) watched_us: u64,
 }
 
 impl RunOutcome {
@@ -45,7 +50,8 @@ impl RunOutcome {
     }
 
     /// `start` is the world at the start of the window, if a fault is moved.
-    pub(super) fn of(rerun: &Rerun, start: Option<&World>) -> RunOutcome {
+    pub(super) fn of(trial: &Trial, start: Option<&World>) -> RunOutcome {
+        let rerun = &trial.rerun;
         let simulation = &rerun.simulation;
         let world = simulation.world();
         let (_, frames) = observe(world, false);
@@ -60,6 +66,7 @@ impl RunOutcome {
             violation: worst(Severity::Violation).map(statement),
             has_risk: worst(Severity::Risk).is_some(),
             harms: others.filter(|it| it.0 != Question::Guarantee).collect(),
+            watched_us: trial.watched_us(),
             ..RunOutcome::default()
         };
         if world.config().acceptors().next().is_some() {
@@ -79,6 +86,20 @@ impl RunOutcome {
 
     pub(super) fn harm_answer(&self, question: Question) -> Option<&Phrase> {
         self.harm_answers.iter().find(|it| it.0 == question).map(|it| &it.1)
+    }
+
+    /// Returns true if a phrase is one of its answers that a longer run could change.
+    pub(super) fn is_still(&self, phrase: &Phrase) -> bool {
+        use Question::{Connection, Outage, Server, Stuck};
+        let lasting = self
+            .harm_answers
+            .iter()
+            .filter(|it| matches!(it.0, Outage | Stuck | Connection | Server));
+        let undecided = [&self.leader, &self.chosen].into_iter().flatten().chain(&self.states);
+        let undecided = undecided.filter(|it| {
+            ["outcome.noLeader", "outcome.notChosen", "outcome.waitsFor"].contains(&it.key)
+        });
+        lasting.map(|it| &it.1).chain(undecided).any(|it| it == phrase)
     }
 
     /// Returns the answers that state a harm, without those that a lasting outage implies.
@@ -112,7 +133,7 @@ impl RunOutcome {
     fn add_service(&mut self, simulation: &Simulation, names_leader: bool) {
         let world = simulation.world();
         let Some(stopwatch) = &simulation.observations().stopwatch else { return };
-        self.outage_us = stopwatch.outage_us(simulation.world());
+        self.outage_us = stopwatch.outage(world).value();
         self.leader = Some(match world.committing_leader().map(Host::Server) {
             None => Phrase::new("outcome.noLeader"),
             Some(host) if world.config().standalone => phrase_about("outcome.serves", host),
@@ -180,8 +201,8 @@ pub(super) fn harms_of(world: &World) -> Vec<EndingFrame> {
 fn affected_hosts(world: &World, question: Question) -> Vec<Host> {
     let mut hosts = Vec::new();
     if question == Question::Session {
-        let expired = world.clients().filter(|it| it.1.state() == Some(SessionState::Expired));
-        hosts.extend(expired.map(|(id, _)| Host::Client(id)));
+        let lost = world.clients().filter(|(_, client)| has_lost_session(world, client));
+        hosts.extend(lost.map(|(id, _)| Host::Client(id)));
     }
     if question == Question::Server && world.committing_leader().is_some() {
         for (sid, node) in world.nodes() {
@@ -191,6 +212,19 @@ fn affected_hosts(world: &World, question: Question) -> Vec<Host> {
         }
     }
     hosts
+}
+
+/// A session can also be lost with the transaction that has created it, which its client may never
+/// learn.
+fn has_lost_session(world: &World, client: &Client) -> bool {
+    let id = client.session().map(|it| it.view().session).filter(|it| it.0 != 0);
+    let mut views = world.nodes().filter_map(|(sid, _)| world.view(sid));
+    match client.state() {
+        Some(SessionState::Connecting) if id.is_some() && world.committing_leader().is_some() => {
+            !views.any(|view| view.sessions.iter().any(|it| Some(it.id) == id))
+        }
+        state => state == Some(SessionState::Expired),
+    }
 }
 
 /// Returns the hosts that suffer a harm: servers for the question about servers, or else clients.

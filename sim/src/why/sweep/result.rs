@@ -11,6 +11,7 @@ use super::variable_name::VariableName;
 use super::variables::Variable;
 use crate::frames::sentence::Statement;
 use crate::script::syntax::actions::ClientNames;
+use crate::why::measurement::Measurement;
 use crate::why::wording::Phrase;
 
 /// What can be varied in a run.
@@ -19,6 +20,8 @@ use crate::why::wording::Phrase;
 pub struct Variables {
     /// The faults, in the order of the run.
     pub faults: Vec<MovableFault>,
+    /// The leader's crash after the last write, unless a fault follows that. It has the next index.
+    pub(super) offered: Option<MovableFault>,
     /// The settings, followed by the numbers of faults.
     pub values: Vec<Variable>,
     /// The setting that is most likely to change how the run ends.
@@ -72,10 +75,12 @@ pub struct SweepResult {
     pub questions: Vec<OfferedQuestion>,
     /// The answers of the finished runs.
     pub bands: Vec<Band>,
-    /// At which values the answer changes, once they are known.
+    /// From which value no start time has the harm, or else at which values the answer changes.
     pub conclusion: Option<Phrase>,
-    /// A warning against using those values as limits.
-    pub edge_limits: Option<Phrase>,
+    /// That first value.
+    pub limit: Option<Limit>,
+    /// True once the values are being tried with other start times of the faults.
+    pub has_start_times: bool,
     /// The other harms that all runs have.
     pub shared: Vec<Phrase>,
     /// What else sets some of the runs apart.
@@ -119,7 +124,8 @@ impl SweepResult {
             questions: Vec::new(),
             bands: Vec::new(),
             conclusion: None,
-            edge_limits: None,
+            limit: None,
+            has_start_times: false,
             shared: Vec::new(),
             notes: Vec::new(),
             departures: Vec::new(),
@@ -136,6 +142,16 @@ impl SweepResult {
             caveats: Vec::new(),
         }
     }
+}
+
+/// The lowest or the highest of the values at which no start time has the harm.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS), ts(rename = "SweepLimit"))]
+pub struct Limit {
+    /// The index of its point.
+    pub point: usize,
+    /// True if the others are higher.
+    pub is_lowest: bool,
 }
 
 /// A question that a sweep can answer.
@@ -218,14 +234,19 @@ pub struct SweepPoint {
     )]
     pub(super) phase: Option<&'static str>,
     pub(super) epoch: Option<Epoch>,
-    /// The measure of the run with this value, unless the outage or the write did not end.
-    pub measure_us: Option<u64>,
-    /// How long the client that waits longest has to wait, unless its wait did not end.
-    pub wait_us: Option<u64>,
+    /// The measure of the run with this value.
+    pub measure: Measurement,
+    /// How long the client that waits longest has to wait.
+    pub wait: Measurement,
+    /// The number of start times of the faults with which the value was tried.
+    pub start_times: usize,
+    /// How many of them have the harm in question.
+    pub harmed: usize,
+    /// How many of them have which answer, if they differ.
+    pub shares: Vec<Phrase>,
     /// True if the answer changes at this very value: the next lower one has another answer.
     pub is_edge: bool,
-    /// The run has another answer if its faults begin this much later. Only the values near an
-    /// edge are examined.
+    /// The run has another answer if its faults begin this much later.
     pub changes_if_later_us: Option<u64>,
 }
 
@@ -239,8 +260,11 @@ impl SweepPoint {
             is_major: false,
             phase: None,
             epoch: None,
-            measure_us: None,
-            wait_us: None,
+            measure: Measurement::Nothing,
+            wait: Measurement::Nothing,
+            start_times: 1,
+            harmed: 0,
+            shares: Vec::new(),
             is_edge: false,
             changes_if_later_us: None,
         }

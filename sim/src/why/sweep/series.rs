@@ -12,17 +12,16 @@ use super::moments::MovedFault;
 use super::outcome::RunOutcome;
 use super::question::Question;
 use super::result::{SweepPoint, SweepResult, Switches};
-use super::timing::TimingCheck;
+use super::timing::Timings;
 use super::trial::{Completion, Trial};
 use super::values::{ChangedValue, Measure};
-use super::variable_name::VariableName;
 use super::variables::Variable;
 use super::window::{MOMENTS_MAX, Window};
 use crate::frames::step_syntax::step_text;
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::world::World;
 use crate::why::plan::Plan;
-use crate::why::rerun::{RecordedRerun, Rerun};
+use crate::why::rerun::RecordedRerun;
 use crate::why::simulation::Simulation;
 use crate::why::wording::{self, Phrase};
 
@@ -38,8 +37,8 @@ pub(super) struct Series {
     current: Option<Trial>,
     /// The search that follows the first values, and the value that it is trying.
     search: Option<(EdgeSearch, Option<u64>)>,
-    /// The check that follows that search.
-    timing: Option<TimingCheck>,
+    /// The runs with other start times, which follow that search.
+    timings: Option<Timings>,
 }
 
 /// The runs of a sweep before it is known what is asked about them.
@@ -137,7 +136,7 @@ impl Series {
             runs: Vec::new(),
             current: None,
             search: None,
-            timing: None,
+            timings: None,
         }
     }
 
@@ -154,8 +153,8 @@ impl Series {
             self.outline.points[index] = run.point.clone();
             self.runs.push(run);
         }
-        let has_edges = self.timing.is_some() || self.find_edges(plan, budget);
-        has_edges && self.check_timing(plan, budget)
+        let has_edges = self.timings.is_some() || self.find_edges(plan, budget);
+        has_edges && self.try_start_times(plan, budget)
     }
 
     /// Returns true once the points have been replaced with those that the search has selected.
@@ -181,31 +180,24 @@ impl Series {
         self.outline.own = index_of(variable.own);
         self.outline.default = index_of(variable.default);
 
-        // The number of servers that a quorum needs does not depend on timing.
-        let has_edge = self.runs.iter().any(|run| run.point.is_edge);
-        if has_edge && variable.name != VariableName::Servers {
-            self.outline.edge_limits = Some(Phrase::new("sweep.margin"));
-        }
-        let examined = if can_shift { &self.runs[..] } else { &[] };
-        self.timing = Some(TimingCheck::new(examined, self.outline.own));
+        let length = can_shift.then_some(plan.length);
+        self.timings = Some(Timings::new(&self.runs, &self.inquiry, self.outline.own, length));
         true
     }
 
-    /// Returns true once the points whose answers depend on timing have been marked.
-    fn check_timing(&mut self, plan: &Plan, budget: &mut u64) -> bool {
-        while let (Variation::Value(changed), Some(check)) = (&self.variation, &self.timing)
-            && let Some(index) = check.next_index()
+    /// Returns true once each value has been tried with enough start times.
+    fn try_start_times(&mut self, plan: &Plan, budget: &mut u64) -> bool {
+        while let (Variation::Value(changed), Some(timings)) = (&self.variation, &self.timings)
+            && let Some(index) = timings.next_index()
         {
             let point = self.runs[index].point.clone();
-            let shift_us = check.next_shift_us(changed.period_us(point.value));
+            let shift_us = timings.next_shift_us(index, changed.period_us(point.value));
             let Some(shifted) = self.run(plan, index, point, shift_us, budget) else {
                 return false;
             };
-
-            if let Some(check) = &mut self.timing {
-                check.add(&mut self.runs, &self.inquiry, shift_us, &shifted.outcome);
+            if let Some(timings) = &mut self.timings {
+                timings.add(&self.runs, &self.inquiry, (index, shift_us), &shifted.outcome);
             }
-            self.outline.points[index] = self.runs[index].point.clone();
         }
         true
     }
@@ -231,7 +223,7 @@ impl Series {
                 self.current = Some(trial);
                 return None;
             }
-            Some(Completion::Settled) => return Some(self.examine(point, &trial.rerun)),
+            Some(Completion::Settled) => return Some(self.examine(point, &trial)),
             Some(Completion::Impossible) => "outcome.impossible",
             Some(Completion::TooLong) => "outcome.tooLong",
         };
@@ -251,20 +243,22 @@ impl Series {
         }
     }
 
-    fn examine(&self, mut point: SweepPoint, rerun: &Rerun) -> FinishedRun {
-        let simulation = &rerun.simulation;
-        point.measure_us = self.outline.measure.and_then(|it| it.read(simulation));
+    fn examine(&self, mut point: SweepPoint, trial: &Trial) -> FinishedRun {
+        let simulation = &trial.rerun.simulation;
+        if let Some(measure) = self.outline.measure {
+            point.measure = measure.read(simulation);
+        }
         if self.outline.has_waits
             && let Some(stopwatch) = &simulation.observations().stopwatch
         {
-            point.wait_us = stopwatch.clients.longest_us(simulation.world(), stopwatch.start);
+            point.wait = stopwatch.clients.longest(simulation.world(), stopwatch.start);
         }
 
         let start = match &self.variation {
             Variation::Moment(moved) => Some(moved.window.start.simulation.world()),
             Variation::Value(_) => None,
         };
-        FinishedRun { point, outcome: RunOutcome::of(rerun, start) }
+        FinishedRun { point, outcome: RunOutcome::of(trial, start) }
     }
 
     pub(super) fn result(&self) -> SweepResult {
@@ -274,6 +268,9 @@ impl Series {
         }
         let outcomes = self.runs.iter().map(|run| &run.outcome).collect();
         let comparison = Comparison::new(&self.inquiry, outcomes, result.own);
+        if let Some(timings) = &self.timings {
+            timings.describe(&mut result);
+        }
         bands::describe(&comparison, &self.faults, &mut result);
         if result.measure.is_none() && result.question == Some(Question::Outage) {
             result.caveats.push(Phrase::new("sweep.sinceFirstMoment"));

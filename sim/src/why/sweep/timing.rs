@@ -1,104 +1,183 @@
-//! Finds the values near an edge whose answer changes if the faults begin a little later.
+//! Tries each value with its faults at other start times.
 //!
-//! A timeout counts from the last heartbeat, and ends at a tick. An edge thus belongs to the moment
-//! of a fault between two heartbeats, and not to the setting alone.
+//! A timeout counts from the last heartbeat, and ends at a tick. An answer thus belongs to the
+//! moment of a fault between two heartbeats, and not to the value alone.
 
-use super::answers::{Comparison, Inquiry};
+use super::answers::{Answer, Comparison, Inquiry};
 use super::edges::FinishedRun;
 use super::outcome::RunOutcome;
-use super::result::Tone;
+use super::result::{Limit, SweepResult, Tone};
+use crate::why::wording::Phrase;
 
-/// The shifts that are tried, in percent of the time between two heartbeats or ticks.
-const SHIFTS_PERCENT: [u64; 5] = [20, 40, 60, 80, 95];
+/// The start times for every value, and for those near a change of the answer. Multiples of the
+/// golden ratio cover a period evenly however many are taken, and best in these numbers.
+const FEW: usize = 8;
+const MANY: usize = 55;
+const GOLDEN_RATIO_PPM: u64 = 618_034;
 /// The shifts are multiples of this time.
 const SHIFT_STEP_US: u64 = 10_000;
-/// Bounds the runs of a sweep with many edges.
-const RUNS_MAX: usize = 40;
+/// A long run is repeated less often, so that its repetitions have about this many steps.
+const STEPS_MAX: u64 = 4_000_000;
 
-/// Walks away from each edge in both directions, until a value keeps its answer under all shifts.
+/// The answers of one value.
 #[derive(Debug)]
-pub(super) struct TimingCheck {
-    /// The walks that have not ended, the current one last.
-    walks: Vec<Walk>,
-    runs_left: usize,
+struct Tally {
+    /// Each answer with its number of start times. The first is that of the run's own.
+    answers: Vec<(Answer, usize)>,
+    /// Includes the runs without an outcome.
+    attempts: usize,
+    /// The first shift that has changed the answer.
+    changing_shift_us: Option<u64>,
+}
+
+impl Tally {
+    fn own(&self) -> &Answer {
+        &self.answers[0].0
+    }
+
+    fn is_mixed(&self) -> bool {
+        self.answers.len() > 1
+    }
+
+    fn count(&self, is_counted: fn(&Answer) -> bool) -> usize {
+        self.answers.iter().filter(|it| is_counted(&it.0)).map(|it| it.1).sum()
+    }
+
+    /// Says how often each harm has occurred, or each answer if none is a harm.
+    fn shares(&self) -> Vec<Phrase> {
+        let has_harm = self.count(Answer::is_harm) > 0;
+        let stated = self.answers.iter().filter(|it| self.is_mixed() && it.0.is_harm() == has_harm);
+        let share = |(answer, count): &(Answer, usize)| {
+            let share = Phrase::new("sweep.share").count(*count).value(&self.count(|_| true));
+            Some(share.part("answer", answer.phrase()?))
+        };
+        stated.filter_map(share).collect()
+    }
+}
+
+/// The answers of all values, which become more exact with each further run.
+#[derive(Debug)]
+pub(super) struct Timings {
+    tallies: Vec<Tally>,
+    runs_left: u64,
     /// The index of the original run.
     own: Option<usize>,
 }
 
-#[derive(Clone, Copy, Debug)]
-struct Walk {
-    /// The index of the run that is being examined.
-    index: usize,
-    /// 1 towards higher values, and -1 towards lower ones.
-    direction: isize,
-    /// The number of shifts that have left its answer unchanged.
-    tried: usize,
-}
-
-impl TimingCheck {
-    pub(super) fn new(runs: &[FinishedRun], own: Option<usize>) -> TimingCheck {
-        let mut walks = Vec::new();
-        for index in (1..runs.len()).filter(|index| runs[*index].point.is_edge) {
-            walks.push(Walk { index: index - 1, direction: -1, tried: 0 });
-            walks.push(Walk { index, direction: 1, tried: 0 });
-        }
-        TimingCheck { walks, runs_left: RUNS_MAX, own }
+impl Timings {
+    /// `length` is the number of steps in the original run. It is `None` if no fault can begin later.
+    pub(super) fn new(
+        runs: &[FinishedRun],
+        inquiry: &Inquiry,
+        own: Option<usize>,
+        length: Option<u64>,
+    ) -> Timings {
+        let tally =
+            |answer| Tally { answers: vec![(answer, 1)], attempts: 1, changing_shift_us: None };
+        let runs_left = length.map_or(0, |it| (STEPS_MAX / it.max(1)).max(runs.len() as u64));
+        let tallies = answers_of(runs, None, inquiry, own).into_iter().map(tally).collect();
+        Timings { tallies, runs_left, own }
     }
 
-    /// Returns the index of the run to repeat next, or `None` once the check is over.
+    /// Returns the index of the run to repeat next, or `None` once all have enough start times.
     pub(super) fn next_index(&self) -> Option<usize> {
-        if self.runs_left == 0 {
-            return None;
-        }
-        Some(self.walks.last()?.index)
+        let needs_more = |index: &usize| {
+            let tally = &self.tallies[*index];
+            let neighbors =
+                &self.tallies[index.saturating_sub(1)..self.tallies.len().min(index + 2)];
+            let is_near_change =
+                neighbors.iter().any(|it| it.is_mixed() || it.own() != tally.own());
+            let wanted = if is_near_change { MANY } else { FEW };
+            self.runs_left > 0 && tally.own().tone != Tone::Unknown && tally.attempts < wanted
+        };
+        (0..self.tallies.len()).filter(needs_more).min_by_key(|it| self.tallies[*it].attempts)
     }
 
-    /// Returns the shift for that run, whose heartbeats and ticks repeat within `period_us`.
-    pub(super) fn next_shift_us(&self, period_us: u64) -> u64 {
-        let tried = self.walks.last().map_or(0, |walk| walk.tried);
-        (period_us * SHIFTS_PERCENT[tried] / 100 / SHIFT_STEP_US).max(1) * SHIFT_STEP_US
+    /// Returns the next shift for a run whose heartbeats and ticks repeat within `period_us`.
+    pub(super) fn next_shift_us(&self, index: usize, period_us: u64) -> u64 {
+        let ppm = self.tallies[index].attempts as u64 * GOLDEN_RATIO_PPM % 1_000_000;
+        (period_us / SHIFT_STEP_US * ppm / 1_000_000).max(1) * SHIFT_STEP_US
     }
 
-    /// Takes the outcome of that run with that shift, and marks its point if the answer differs.
+    /// Takes the outcome of that run with that shift.
     pub(super) fn add(
         &mut self,
-        runs: &mut [FinishedRun],
+        runs: &[FinishedRun],
         inquiry: &Inquiry,
-        shift_us: u64,
+        (index, shift_us): (usize, u64),
         shifted: &RunOutcome,
     ) {
-        let Some(walk) = self.walks.pop() else { return };
+        let mut answers = answers_of(runs, Some(shifted), inquiry, self.own);
+        let tally = &mut self.tallies[index];
+        tally.attempts += 1;
         self.runs_left -= 1;
 
-        if !self.has_other_answer(runs, inquiry, walk.index, shifted) {
-            if walk.tried + 1 < SHIFTS_PERCENT.len() {
-                self.walks.push(Walk { tried: walk.tried + 1, ..walk });
-            }
+        let Some(answer) = answers.pop().filter(|it| it.tone != Tone::Unknown) else { return };
+        if answer == answers[index] {
+            tally.answers[0].1 += 1;
+            return;
+        }
+        tally.changing_shift_us.get_or_insert(shift_us);
+        match tally.answers.iter_mut().find(|it| it.0 == answer) {
+            Some((_, count)) => *count += 1,
+            None => tally.answers.push((answer, 1)),
+        }
+    }
+
+    /// Adds the counts to the points, and the values from which all start times are free of harm.
+    pub(super) fn describe(&self, result: &mut SweepResult) {
+        for (point, tally) in result.points.iter_mut().zip(&self.tallies) {
+            point.start_times = tally.count(|_| true);
+            point.harmed = tally.count(Answer::is_harm);
+            point.shares = tally.shares();
+            point.changes_if_later_us = tally.changing_shift_us;
+        }
+        result.has_start_times = self.tallies.iter().any(|it| it.attempts > 1);
+        if !result.has_start_times {
             return;
         }
 
-        runs[walk.index].point.changes_if_later_us = Some(shift_us);
-        let is_unmarked = |index: &usize| {
-            runs.get(*index).is_some_and(|it| it.point.changes_if_later_us.is_none())
-        };
-        if let Some(index) = walk.index.checked_add_signed(walk.direction).filter(is_unmarked) {
-            self.walks.push(Walk { index, tried: 0, ..walk });
+        result.caveats.push(Phrase::new("sweep.startTimes"));
+        let known =
+            (0..self.tallies.len()).filter(|it| self.tallies[*it].own().tone != Tone::Unknown);
+        let from = self.end_of_safe_values(known.clone().rev()).map(|it| (it, true));
+        let limit = from.or_else(|| self.end_of_safe_values(known).map(|it| (it, false)));
+        if let Some((point, is_lowest)) = limit
+            && let Some(answer) = self.tallies[point].own().phrase()
+        {
+            let key = if is_lowest { "sweep.from" } else { "sweep.upTo" };
+            let value = result.points[point].text.clone().unwrap_or_default();
+            result.conclusion = Some(Phrase::new(key).value(&value).part("answer", answer));
+            result.limit = Some(Limit { point, is_lowest });
+        } else if self.tallies.iter().any(Tally::is_mixed) {
+            result.conclusion = Some(Phrase::new("sweep.mixed"));
         }
     }
 
-    /// An answer can depend on what sets a run apart from the others, so all runs are compared.
-    fn has_other_answer(
-        &self,
-        runs: &[FinishedRun],
-        inquiry: &Inquiry,
-        index: usize,
-        shifted: &RunOutcome,
-    ) -> bool {
-        let outcomes = runs.iter().map(|run| &run.outcome).chain([shifted]).collect();
-        let comparison = Comparison::new(inquiry, outcomes, self.own.or(Some(runs.len() - 1)));
-        let answers = comparison.answers(comparison.question());
-
-        let (original, later) = (&answers[index], &answers[runs.len()]);
-        original.tone != Tone::Unknown && later.tone != Tone::Unknown && original != later
+    /// Follows the values for as long as all their start times have one answer, which is no harm.
+    /// Returns the last of them, unless there is none, or no other value.
+    fn end_of_safe_values(&self, indices: impl Iterator<Item = usize>) -> Option<usize> {
+        let mut last: Option<usize> = None;
+        for index in indices {
+            let tally = &self.tallies[index];
+            let is_alike = last.is_none_or(|it| self.tallies[it].own() == tally.own());
+            if tally.is_mixed() || tally.own().is_harm() || !is_alike {
+                return last;
+            }
+            last = Some(index);
+        }
+        None
     }
+}
+
+/// An answer can depend on what sets a run apart from the others, so all runs are compared.
+fn answers_of(
+    runs: &[FinishedRun],
+    shifted: Option<&RunOutcome>,
+    inquiry: &Inquiry,
+    own: Option<usize>,
+) -> Vec<Answer> {
+    let outcomes = runs.iter().map(|run| &run.outcome).chain(shifted).collect();
+    let comparison = Comparison::new(inquiry, outcomes, own.or(runs.len().checked_sub(1)));
+    comparison.answers(comparison.question())
 }

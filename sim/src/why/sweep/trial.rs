@@ -6,22 +6,18 @@ use zablab_core::types::ServerId;
 
 use crate::frames::has_messages_in_flight;
 use crate::script::ActionTarget;
-use crate::simulation::data_size::SnapshotWork;
 use crate::simulation::ids::Host;
 use crate::simulation::step::Step;
 use crate::simulation::world::World;
 use crate::why::plan::{Moment, Plan};
 use crate::why::readiness::Readiness;
 use crate::why::rerun::{Progress, Rerun};
+use crate::why::waiting::{RECOVERY_MAX_US, longest_wait_us};
 
 /// Activity has ended once there have been only heartbeats for this long.
 pub(super) const QUIET_US: u64 = 1_000_000;
-/// The time for an election and for reconnecting, after the last timeout.
-const RECOVERY_US: u64 = 5_000_000;
 /// The new epoch, the history, and the acknowledgment of both.
 const SYNCHRONIZATION_EXCHANGES: u64 = 3;
-/// No run lasts long enough to load a snapshot for longer.
-const LOADING_MAX_US: u64 = 86_400_000_000;
 /// The most steps after the end of the original run.
 const SETTLING_STEPS_MAX: u64 = 10_000;
 
@@ -46,6 +42,7 @@ pub(super) struct Trial {
     has_reached_end: bool,
     /// That end or the last scheduled fault, from which the timeouts are awaited.
     last_change_us: u64,
+    last_action_us: u64,
 }
 
 impl Trial {
@@ -59,6 +56,7 @@ impl Trial {
             check_at_us: end_us.max(last_change_us),
             has_reached_end: false,
             last_change_us,
+            last_action_us: last_change_us,
             rerun,
         }
     }
@@ -67,6 +65,11 @@ impl Trial {
     pub(super) fn with_setup(mut self, count: usize) -> Trial {
         self.punctual_count -= count;
         self
+    }
+
+    /// Returns for how long the run has continued after its last action.
+    pub(super) fn watched_us(&self) -> u64 {
+        self.rerun.simulation.elapsed_us().saturating_sub(self.last_action_us + self.postponed_us)
     }
 
     pub(super) fn finish(&mut self, plan: &Plan) {
@@ -113,7 +116,10 @@ impl Trial {
             }
             let has_recovered =
                 !has_more_faults && simulation.idle_us() >= QUIET_US && is_healthy(world);
-            let patience_us = longest_wait_us(world) + synchronization_us(world);
+            let mut patience_us = longest_wait_us(world) + synchronization_us(world);
+            if world.history().service.outage.is_some() {
+                patience_us = patience_us.max(RECOVERY_MAX_US);
+            }
             let has_waited = self.check_at_us >= self.last_change_us + patience_us;
             if has_recovered || has_waited || world.event_queue().is_empty() {
                 return Some(Completion::Settled);
@@ -153,21 +159,6 @@ impl Trial {
 
 pub(super) fn has_disk_work(world: &World) -> bool {
     world.event_queue().iter().any(|entry| matches!(Step::from(entry), Step::CompleteIo { .. }))
-}
-
-/// Returns the time in which a failed leader is replaced, and its successor expires a session.
-fn longest_wait_us(world: &World) -> u64 {
-    let timing = &world.config().timing;
-    let tick_ms = u64::from(timing.tick_time_ms);
-    let ticks = u64::from(timing.sync_limit.max(timing.init_limit)) + 2;
-    let (min_ms, max_ms) = timing.session_timeouts_ms();
-    let requested_ms = world.clients().map(|(_, client)| client.options.0).max().unwrap_or(0);
-    let session_ms = requested_ms.min(max_ms.unsigned_abs()).max(min_ms.unsigned_abs());
-    // No timeout limits the loading of a snapshot, nor the first attempt to write one.
-    let size = world.config().data_size();
-    let snapshots_us =
-        size.map_or(0, |it| 2 * it.duration_us(SnapshotWork::Load).min(LOADING_MAX_US));
-    (ticks * tick_ms + u64::from(session_ms)) * 1000 + RECOVERY_US + snapshots_us
 }
 
 /// Returns the further time that a server may need if it has a role, but does not serve yet. Each

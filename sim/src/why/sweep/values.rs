@@ -20,6 +20,7 @@ use crate::simulation::fault::Fault;
 use crate::simulation::op::ClientOp;
 use crate::simulation::step::Step;
 use crate::simulation::world::World;
+use crate::why::measurement::Measurement;
 use crate::why::plan::{Moment, Operation, Plan, What};
 use crate::why::rerun::Rerun;
 use crate::why::simulation::Simulation;
@@ -47,7 +48,7 @@ impl Measure {
         let has_failure = plan.operations.iter().any(|it| is_failure(plan, it));
         let mut calls = end.clients().flat_map(|(_, client)| client.history());
         let has_writes = calls.any(|call| is_write(&call.request));
-        let has_replies = slowest_write_us(end, MonoTime(0)).is_some();
+        let has_replies = slowest_write(end, MonoTime(0)).value().is_some();
         if is_paxos || (has_writes && !has_failure) || (has_replies && name.is_speed()) {
             Measure::Latency
         } else {
@@ -55,27 +56,33 @@ impl Measure {
         }
     }
 
-    /// Returns `None` if writes have not resumed, or if a write has no reply.
-    pub(super) fn read(self, simulation: &Simulation) -> Option<u64> {
-        let stopwatch = simulation.observations().stopwatch.as_ref()?;
+    pub(super) fn read(self, simulation: &Simulation) -> Measurement {
+        let world = simulation.world();
+        let Some(stopwatch) = &simulation.observations().stopwatch else {
+            return Measurement::Nothing;
+        };
         match self {
-            Measure::Outage => stopwatch.outage_us(simulation.world()),
-            Measure::Latency => stopwatch
-                .choice_us
-                .or_else(|| slowest_write_us(simulation.world(), stopwatch.start)),
+            Measure::Outage => stopwatch.outage(world),
+            Measure::Latency => {
+                Measurement::of_choice(world).longer(slowest_write(world, stopwatch.start))
+            }
         }
     }
 }
 
-fn slowest_write_us(world: &World, start: MonoTime) -> Option<u64> {
+/// A write that its client has given up had no reply for as long as the client waited.
+fn slowest_write(world: &World, start: MonoTime) -> Measurement {
     let calls = world.clients().flat_map(|(_, client)| client.history());
-    let mut slowest = None;
+    let mut slowest = Measurement::Nothing;
     for call in calls.filter(|call| is_write(&call.request)) {
-        if call.returned.as_ref().is_some_and(|(at, _)| *at <= start) {
-            continue;
-        }
-        let (at, _) = call.returned.as_ref().filter(|(_, outcome)| outcome.zxid.is_some())?;
-        slowest = slowest.max(Some(at.0 - call.called.0));
+        slowest = slowest.longer(match &call.returned {
+            Some((at, _)) if *at <= start => continue,
+            Some((at, outcome)) if outcome.zxid.is_some() => {
+                Measurement::Value(at.0 - call.called.0)
+            }
+            Some((at, _)) => Measurement::NotYet(at.0 - call.called.0),
+            None => Measurement::NotYet(world.now().0 - call.called.0),
+        });
     }
     slowest
 }
@@ -119,12 +126,13 @@ impl ChangedValue {
         }
     }
 
-    /// Returns true if an edge can depend on the moment of a fault.
+    /// Returns true if an answer can depend on the moment of a fault.
     pub(super) fn can_shift(&self) -> bool {
         self.first_shifted.is_some() && self.variable.name != VariableName::Servers
     }
 
-    /// Returns the longest time between two ticks, or two heartbeats of a client, with a value.
+    /// Returns the time in which heartbeats and ticks fall in every way, with a value. That takes
+    /// several of each, because their intervals need not divide each other.
     pub(super) fn period_us(&self, value: u64) -> u64 {
         let (tick_us, timeout_us) = match self.variable.name {
             VariableName::TickTime => (value, self.session_timeout_us),
@@ -133,7 +141,7 @@ impl ChangedValue {
             | VariableName::MaxSessionTimeout => (self.tick_us, value),
             _ => (self.tick_us, self.session_timeout_us),
         };
-        tick_us.max(timeout_us / HEARTBEATS_PER_TIMEOUT)
+        (tick_us * HEARTBEATS_PER_TIMEOUT).max(timeout_us)
     }
 
     /// Returns the settings of the run with a value.
@@ -224,15 +232,14 @@ impl ChangedValue {
     }
 }
 
-/// Returns the index of the varied fault, or else of the first failure after the setup. A request
-/// that it interrupts moves with it, so that only the heartbeats and ticks fall differently.
+/// Returns the index of the first failure after the setup, or of the varied fault. A request that it
+/// interrupts moves with it, so that only the heartbeats and ticks fall differently.
 fn first_shifted(plan: &Plan, fault: Option<&PlannedFault>, end: &World) -> Option<usize> {
     let operations = &plan.operations;
     let failures = || (0..operations.len()).filter(|index| is_failure(plan, &operations[*index]));
-    let index = match fault {
-        Some(fault) => fault.operations.start,
-        None => failures().find(|it| operations[*it].moment.at_us > 0).or(failures().next())?,
-    };
+    let later = failures().find(|it| operations[*it].moment.at_us > 0);
+    let varied = fault.map(|it| it.operations.start);
+    let index = later.into_iter().chain(varied).min().or(failures().next())?;
 
     let time_of = |operation: &Operation| plan.candidates[operation.candidate].place.map(|it| it.1);
     let fault_us = time_of(&operations[index])?;

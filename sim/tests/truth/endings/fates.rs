@@ -38,15 +38,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         let last = earlier.iter().rposition(was_connected);
         Some(&earlier[last.or_else(|| earlier.iter().rposition(was_answered))? + 1..])
     };
-    // Returns true if the present leader had timed the session out by some time.
-    let is_timed_out = |by: MonoTime| {
-        let mut timeouts = chronicle.timeouts.iter().filter(|it| it.session == client.session);
-        timeouts.any(|timeout| {
-            let term = chronicle.while_true(|state| state.leads(timeout.server)).first();
-            chronicle.now().can_commit(timeout.server)
-                && term.is_some_and(|it| (it.at..=by).contains(&timeout.at))
-        })
-    };
     Some(match *sentence {
         // A local session is in no committed state.
         S::FateKept { what } => {
@@ -63,9 +54,6 @@ pub fn holds(sentence: &S, it: &Facts<'_>) -> Option<bool> {
         }
         S::LockIsGone { ref path } => client.believes_to_hold(path) && !client.has_znode_at(path),
 
-        S::ReconnectedInTime => {
-            !gap()?.is_empty() && client.is_connected() && !is_timed_out(connection().first()?.at)
-        }
         S::TimeoutRestarted { server } => {
             let first = chronicle.samples.len() - connection().len() - gap()?.len() - 1;
             let begins_to_serve = |pair: &[Sample]| {

@@ -20,7 +20,6 @@ use zablab_sim::simulation::client::Call;
 use zablab_sim::simulation::ids::Host;
 
 use super::facts::{Facts, client_of};
-pub use outages::is_true_of_stage;
 
 /// "Stuck", "keeps" and "cannot" are about a state that has lasted this long.
 const LASTING_US: u64 = 3_000_000;

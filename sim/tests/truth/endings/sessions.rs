@@ -96,38 +96,13 @@ fn is_true_of(sentence: &S, loss: &Loss<'_>, it: &Facts<'_>) -> Option<bool> {
         S::HasNewSession => ![session, SessionId(0)].contains(&current?.session),
         S::IsUnaware => current?.session == session && is_open(current?.state),
 
-        S::NoHeartbeat { leader } => is_decided_by(leader)? && then()?.leads(leader),
-        S::NoHeartbeatAtServer { server } => is_decided_by(server)?,
-        S::TimedOutWithoutQuorum { leader } => {
-            loss.timeout?.server == leader && then()?.leads(leader) && !then()?.can_commit(leader)
-        }
-        S::ToldBeforeCommit => {
-            let mut states = states_of(session, it).map(|(_, it)| it);
-            states.find(|it| it.state == SessionState::Expired)?.is_known
-        }
+        S::NoHeartbeat { server } => is_decided_by(server)?,
         S::SessionUnknown => {
             let told_at = told_at(session, it)?;
             let mut answers = past.deliveries_to(host).filter(|(at, _)| *at <= told_at);
             let Server(server) = answers.next_back()?.1.from else { return Some(false) };
             let mut states = states_of(session, it).filter(|(at, _)| *at <= told_at);
             !states.next_back()?.1.known_by.contains(&server)
-        }
-
-        S::WasPaused => then()?.paused.contains(&host),
-        S::WasCutOff => {
-            let servers = loss.timeout?.connect_strings.get(&host)?;
-            let state = then()?;
-            servers.iter().all(|sid| state.is_blocked(host, Server(*sid)))
-        }
-        S::HadNoConnection => then()?.clients.get(&host)?.server.is_none(),
-        S::ServerWasPaused { server } => {
-            last_server(loss.timeout?, it)? == server && then()?.paused.contains(&Server(server))
-        }
-        S::ServerWasCutOff { server, leader } => {
-            last_server(loss.timeout?, it)? == server
-                && loss.timeout?.server == leader
-                && then()?.is_running(server)
-                && (then()?.is_cut_off(server, leader) || then()?.has_held_messages)
         }
         _ => false,
     })
@@ -149,13 +124,6 @@ fn is_closed_by_commit(session: SessionId, it: &Facts<'_>) -> bool {
     it.past.commits().any(|record| {
         record.header.session == session && matches!(record.txn, Txn::CloseSession { .. })
     })
-}
-
-fn last_server(timeout: &Timeout, it: &Facts<'_>) -> Option<ServerId> {
-    states_of(timeout.session, it)
-        .rev()
-        .filter(|(at, _)| *at <= timeout.at)
-        .find_map(|it| it.1.server)
 }
 
 /// Returns true if the session had these things when its client was last heard, and has lost them.

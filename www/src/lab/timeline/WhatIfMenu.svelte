@@ -19,9 +19,8 @@
     icon: "settings",
     onselect: () => whatIf.open({ value: "any" }),
   });
-  const items = $derived(whatIf.mayHaveFault ? [moments, values] : [values]);
 </script>
 
-<Menu label={t("whatIf.title")} class="button" align="end" {items}>
+<Menu label={t("whatIf.title")} class="button" align="end" items={[moments, values]}>
   {#snippet trigger()}{t("whatIf.title")}{/snippet}
 </Menu>

@@ -6,8 +6,10 @@
   import type { Narration } from "../../engine/types";
   import type { LabView } from "../../engine/model/api";
   import type { Line } from "../../engine/model/record/lines";
+  import { differenceOf } from "../../i18n/differences";
   import { statedEnding } from "../../i18n/ending";
   import { t } from "../../i18n/t.svelte";
+  import DifferenceLink from "../../ui/DifferenceLink.svelte";
   import Icon from "../../ui/Icon.svelte";
   import LineText from "./LineText.svelte";
   import { restRow, type Row, rowsOf } from "./rows";
@@ -144,6 +146,7 @@
         {:else}
           <p class="row"><span><LineText parts={row.parts} /></span></p>
         {/if}
+        {#if line && !isOmitted}<DifferenceLink difference={differenceOf(line.sentences)} />{/if}
         {#if isCurrent}{@render evidence?.()}{/if}
       </li>
     {/each}
@@ -203,6 +206,11 @@
     top: 0.4em;
     right: 0;
     color: var(--muted);
+  }
+
+  li > :global(a) {
+    min-height: 1.5rem;
+    margin-left: 1em;
   }
 
   li:has(> button:hover) {

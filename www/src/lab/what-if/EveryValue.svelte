@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Snippet } from "svelte";
 
-  import { groupBy } from "../../engine/model/group-by";
   import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
   import { joinSentences, type Scene } from "../../i18n/caption";
@@ -12,12 +11,14 @@
   import DifferenceLink from "../../ui/DifferenceLink.svelte";
   import OutcomeCaption from "./OutcomeCaption.svelte";
   import OutcomeShape from "./OutcomeShape.svelte";
+  import { type Fill, fillOf } from "./plot-layout";
   import QuestionSelect from "./QuestionSelect.svelte";
   import ValuePlot from "./ValuePlot.svelte";
   import ValueTable from "./ValueTable.svelte";
   import {
     asSentences,
     bandAt,
+    isCounted,
     isMeasured,
     measureOf,
     noteText,
@@ -36,18 +37,28 @@
   };
   let { sweep, result, scene, isNarrow, controls }: Props = $props();
 
-  /** With more outcomes, only the table explains the shapes. */
-  const LEGEND_MAX = 3;
+  const FILLS: readonly Fill[] = ["all", "some", "none"];
 
   const bands = $derived(wordBands(scene, result));
   const current = $derived(bandAt(bands, sweep.selected));
   const caption = $derived(valueCaption(scene, sweep, current, sweep.selected));
-  const outcomes = $derived(groupBy(bands.filter(isMeasured), ({ outcome }) => String(outcome)));
+  const isShare = $derived(isCounted(result) && !sweep.request?.measure);
   const name = $derived(phraseText(scene, result.subject));
   const axisName = $derived(result.unit === "ticks" ? t("whatIf.axis.ticks", { name }) : name);
   const measureName = $derived(t(`whatIf.${measureOf(scene, result)}.axis`));
-  const neverText = $derived(t(`whatIf.${measureOf(scene, result)}.never`));
   const notes = $derived(result.notes.map((note) => aboutRuns(note, noteText(scene, sweep, note))));
+
+  /** Is empty if no value has the symbol, or if only the table can tell its answers apart. */
+  function legendOf(fill: Fill): string {
+    const own = result.points.flatMap((tried, point) => {
+      const band = bandAt(bands, point);
+      return band && isMeasured(band) && fillOf(tried) === fill ? band.brief.join(" · ") : [];
+    });
+    if (own.length === 0) return "";
+    if (fill === "some") return t("whatIf.legend.some");
+    const answers = [...new Set(own)];
+    return answers.length <= 2 ? answers.join(" / ") : "";
+  }
 
   function aboutRuns({ first, last }: { first: number; last: number }, sentence: string): string {
     const ends = new Set([valueText(result, first), valueText(result, last)]);
@@ -60,17 +71,17 @@
     <div class="head flex-row">
       <QuestionSelect {sweep} {result} {scene} />
       <p data-conclusion>{asSentences([optionalText(scene, result.conclusion)])}</p>
-      {#if result.edge_limits}
-        <p class="limits">{asSentences([phraseText(scene, result.edge_limits)])}</p>
-      {/if}
     </div>
     <div class="legend flex-row" aria-hidden="true">
-      {#each outcomes.size <= LEGEND_MAX ? outcomes : [] as [outcome, [band]] (outcome)}
-        {#if band}<span><OutcomeShape {band} />{band.brief.join(" · ")}</span>{/if}
+      {#each FILLS as fill (fill)}
+        {@const text = legendOf(fill)}
+        {#if text}<span><OutcomeShape {fill} />{text}</span>{/if}
       {/each}
       <div class="series flex-row">
-        <span><i></i>{measureName}</span>
-        {#if result.has_waits}<span><i class="wait"></i>{t("whatIf.wait.axis")}</span>{/if}
+        <span><i></i>{isShare ? t("whatIf.share.axis") : measureName}</span>
+        {#if result.has_waits && !isShare}<span>
+            <i class="wait"></i>{t("whatIf.wait.axis")}
+          </span>{/if}
       </div>
     </div>
     <ValuePlot
@@ -78,7 +89,7 @@
       {result}
       {bands}
       {axisName}
-      {neverText}
+      {isShare}
       description={joinSentences([caption.headline, caption.detail])}
     />
     <OutcomeCaption
@@ -89,7 +100,7 @@
   </div>
   <div class="panel boxed">{@render controls()}</div>
   <div class="table boxed">
-    <ValueTable {sweep} {result} {bands} {axisName} {neverText} {measureName} />
+    <ValueTable {sweep} {result} {scene} {bands} {axisName} {measureName} />
     {#each notes as note, index (index)}<p class="note">{note}</p>{/each}
     {#each result.departures as runs, index (index)}
       {@const difference = differenceOf([], [runs.departure])}
@@ -123,12 +134,6 @@
     padding: 0.625rem var(--inset) 0;
     font-weight: 700;
     line-height: 1.25;
-  }
-
-  .limits {
-    width: 100%;
-    font-size: var(--t-13);
-    font-weight: 400;
   }
 
   .note {

@@ -33,7 +33,9 @@
   );
 
   /** The search for an edge adds values, which would move the track under the reader's pointer. */
-  const isSearching = $derived(Boolean(sweep.result?.unit) && sweep.status !== "done");
+  const isSearching = $derived(
+    Boolean(sweep.result?.unit) && sweep.status !== "done" && !sweep.result?.has_start_times,
+  );
 
   onMount(() => {
     void sweep.open(topic);

@@ -19,6 +19,7 @@
     bandAt,
     type CaptionText,
     faultLabel,
+    microsOf,
     momentText,
     optionalText,
     outcomeText,
@@ -60,8 +61,11 @@
   );
   const caption = $derived(captionAt(sweep.selected));
   const limits = $derived.by(() => {
-    const hasTimes = result.points.some(({ measure_us }) => measure_us);
-    const phrases = [result.edge_limits, hasTimes ? result.model_limits : null];
+    const hasTimes = result.points.some(({ measure }) => microsOf(measure));
+    const phrases = [
+      result.has_start_times ? result.conclusion : null,
+      hasTimes ? result.model_limits : null,
+    ];
     return asSentences(phrases.map((phrase) => optionalText(scene, phrase)));
   });
 

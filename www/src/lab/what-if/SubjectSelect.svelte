@@ -1,7 +1,7 @@
 <!-- Chooses the fault to move, or the number to vary. -->
 <script lang="ts">
   import type { SweepChoice } from "../../engine/model/record/branching-run";
-  import { valueChoice } from "../../engine/model/reruns/sweep-choice";
+  import { movableFaults, valueChoice } from "../../engine/model/reruns/sweep-choice";
   import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { Scene } from "../../i18n/caption";
   import { formatSeconds } from "../../i18n/format";
@@ -13,12 +13,15 @@
   let { sweep, scene, mode }: Props = $props();
 
   const options = $derived.by((): { text: string; choice: SweepChoice }[] => {
-    const { faults = [], values = [] } = sweep.variables ?? {};
+    const { offered, values = [] } = sweep.variables ?? {};
+    const faults = sweep.variables ? movableFaults(sweep.variables) : [];
     const faultTexts = faults.map((fault) =>
-      t("whatIf.faultAt", {
-        fault: faultName(scene, sweep, fault),
-        time: formatSeconds(fault.at_us),
-      }),
+      fault === offered
+        ? t("whatIf.offered")
+        : t("whatIf.faultAt", {
+            fault: faultName(scene, sweep, fault),
+            time: formatSeconds(fault.at_us),
+          }),
     );
     if (mode === "moments") return faultTexts.map((text, fault) => ({ text, choice: { fault } }));
     return values.map((value) => {

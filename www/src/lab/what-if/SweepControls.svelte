@@ -8,7 +8,7 @@
   import { phraseText } from "../../i18n/phrase";
   import { t } from "../../i18n/t.svelte";
   import FaultSwitches from "./FaultSwitches.svelte";
-  import { asSentences, faultName, optionalText } from "./wording";
+  import { asSentences, faultName, isCounted, optionalText } from "./wording";
 
   type Props = { sweep: Sweep; result: SweepResult; scene: Scene; buttons: Snippet };
   let { sweep, result, scene, buttons }: Props = $props();
@@ -18,6 +18,9 @@
   const NAMED_FAULTS_MAX = 3;
 
   const counts = $derived({ finished: result.finished, total: result.points.length });
+  const shownMeasure = $derived(
+    sweep.request?.measure ?? (isCounted(result) ? null : result.measure),
+  );
   const isRunning = $derived(sweep.status === "running");
   const conclusion = $derived.by(() => {
     if (sweep.error !== null) return t("whatIf.failed", { error: sweep.error });
@@ -46,11 +49,13 @@
   <!-- Only clients write. -->
   {#if result.measure && scene.clients.length > 0}
     <div class="segment" role="group" aria-label={t("whatIf.measure")}>
+      {#if isCounted(result)}
+        <button aria-pressed={!shownMeasure} onclick={() => sweep.forgetMeasure()}>
+          {t("whatIf.share")}
+        </button>
+      {/if}
       {#each MEASURES as measure (measure)}
-        <button
-          aria-pressed={measure === (sweep.request?.measure ?? result.measure)}
-          onclick={() => sweep.adjust({ measure })}
-        >
+        <button aria-pressed={measure === shownMeasure} onclick={() => sweep.adjust({ measure })}>
           {t(`whatIf.${measure}`)}
         </button>
       {/each}
@@ -75,7 +80,7 @@
     <p>
       {#if isRunning}{counts.finished < counts.total
           ? t("whatIf.running", counts)
-          : t("whatIf.searching")}{/if}
+          : t(result.has_start_times ? "whatIf.refining" : "whatIf.searching")}{/if}
       <span role="status" class:text-danger={sweep.status === "failed"}>{conclusion}</span>
     </p>
     {#if isRunning || sweep.status === "stopped"}

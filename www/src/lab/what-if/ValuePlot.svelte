@@ -1,4 +1,4 @@
-<!-- Plots one measure over the values. Each point is a run, and its shape gives the answer. -->
+<!-- Plots the answer over the values: how often the harm occurs, or how long it lasts. -->
 <script lang="ts">
   import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
@@ -6,9 +6,16 @@
   import { textWidth } from "../../stage/pieces/text";
   import { measure, rem, UNMEASURED } from "../../ui/measure";
   import OutcomeShape from "./OutcomeShape.svelte";
-  import { labeledPoints, nearestPoint, timeTicks, valueAxis } from "./plot-layout";
+  import { fillOf, labeledPoints, nearestPoint, timeTicks, valueAxis } from "./plot-layout";
   import { handleSliderKey } from "./slider-keys";
-  import { bandAt, formatExactly, isMeasured, valueText, type WordedBand } from "./wording";
+  import {
+    bandAt,
+    formatExactly,
+    isMeasured,
+    microsOf,
+    valueText,
+    type WordedBand,
+  } from "./wording";
 
   type Props = {
     sweep: Sweep;
@@ -16,17 +23,18 @@
     bands: readonly WordedBand[];
     /** The name of the varied number. */
     axisName: string;
-    /** Stands for a time that has no end. */
-    neverText: string;
+    /** True to plot the share of the start times that have the harm, instead of times. */
+    isShare: boolean;
     /** The selected run, for screen readers. */
     description: string;
   };
-  let { sweep, result, bands, axisName, neverText, description }: Props = $props();
+  let { sweep, result, bands, axisName, isShare, description }: Props = $props();
 
   const MARGIN = { left: 80, right: 32, top: 52, bottom: 38 };
   /** How far the grid lines extend beyond the outer points. */
   const OVERHANG = 18;
-  /** The runs in which the measured time never ends have a row above the scale. */
+  const PERCENTS = [0, 50, 100];
+  /** The runs in which the measured time is not over have a row above the scale. */
   const NEVER_HEIGHT = 40;
   const LABEL_FONT = { size: 13, weight: 700 };
 
@@ -39,22 +47,31 @@
       Math.max(0, size.width - MARGIN.left - MARGIN.right),
     ),
   );
+  const hasWaits = $derived(result.has_waits && !isShare);
   const runs = $derived(
-    result.points.flatMap(({ measure_us, wait_us }, point) => {
+    result.points.flatMap((tried, point) => {
       const band = bandAt(bands, point);
-      return band && isMeasured(band) ? { point, band, measure_us, wait_us } : [];
+      if (!band || !isMeasured(band)) return [];
+      const time = tried.measure.is === "nothing" ? undefined : microsOf(tried.measure);
+      const height = isShare ? (100 * tried.harmed) / tried.start_times : time;
+      const wait = !hasWaits || tried.wait.is === "nothing" ? undefined : microsOf(tried.wait);
+      return { point, band, fill: fillOf(tried), height, wait };
     }),
   );
-  const times = $derived(
-    runs.flatMap(({ measure_us, wait_us }) =>
-      result.has_waits ? [measure_us, wait_us] : [measure_us],
-    ),
+  const heights = $derived(runs.flatMap(({ height, wait }) => [height, wait]));
+  const hasNever = $derived(heights.includes(null));
+  const ticks = $derived(
+    isShare ? PERCENTS : timeTicks(Math.max(...heights.map((height) => height ?? 0))),
   );
-  const hasNever = $derived(times.includes(null));
-  const ticks = $derived(timeTicks(Math.max(...times.map((micros) => micros ?? 0))));
-  const edges = $derived(
-    [...result.points.keys()].filter((point) => result.points[point]?.is_edge),
-  );
+  const shownTicks = $derived.by(() => {
+    if (heights.every((height) => height === undefined)) return [];
+    return hasNever ? [...ticks, null] : ticks;
+  });
+  /** With other start times, the edge of the run's own one is no limit. */
+  const edges = $derived.by(() => {
+    if (result.has_start_times) return result.limit ? [result.limit.point] : [];
+    return [...result.points.keys()].filter((point) => result.points[point]?.is_edge);
+  });
   const labeledEdges = $derived.by(() => {
     const widths = edges.map((point) => textWidth(`${edgeText(point)}  `, LABEL_FONT));
     return labeledPoints(edges.map(xOf), Math.max(...widths), 0).flatMap((at) => edges[at] ?? []);
@@ -69,8 +86,8 @@
   });
 
   /** Joins only neighboring values that both have a measurement. */
-  function lineOf(time: "measure_us" | "wait_us"): string {
-    const measured = runs.filter((run) => run[time] !== null);
+  function lineOf(time: "height" | "wait"): string {
+    const measured = runs.filter((run) => typeof run[time] === "number");
     const segments = measured.map((run, index) => {
       const command = measured[index - 1]?.point === run.point - 1 ? "L" : "M";
       return `${command}${xOf(run.point)} ${yOf(run[time])}`;
@@ -79,18 +96,27 @@
   }
 
   function edgeText(point: number): string {
-    return t("whatIf.values.from", { value: valueText(result, point) });
+    const value = valueText(result, point);
+    const isHighest = result.limit?.is_lowest === false;
+    return t(isHighest ? "whatIf.values.upTo" : "whatIf.values.from", { value });
+  }
+
+  function tickText(tick: number | null): string {
+    if (tick === null) return t("whatIf.notYet.axis");
+    if (isShare) return `${tick}%`;
+    return tick === 0 ? "0" : formatExactly(tick);
   }
 
   function xOf(point: number): number {
     return MARGIN.left + (axis.positions[point] ?? 0);
   }
 
-  function yOf(micros: number | null): number {
-    if (micros === null) return MARGIN.top;
-    if (micros === 0) return baseline;
+  /** Null is a time that is not over, and undefined one that does not exist. */
+  function yOf(amount: number | null | undefined): number {
+    if (amount === null) return MARGIN.top;
+    if (!amount) return baseline;
     const height = baseline - MARGIN.top - (hasNever ? NEVER_HEIGHT : 0);
-    return baseline - (micros / (ticks.at(-1) ?? 1)) * height;
+    return baseline - (amount / (ticks.at(-1) ?? 1)) * height;
   }
 
   function onpointerdown(event: PointerEvent): void {
@@ -122,14 +148,14 @@
   {@attach measure((measured) => (size = measured))}
 >
   <svg class="cover" viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
-    {#each hasNever ? [...ticks, null] : ticks as tick (tick)}
+    {#each shownTicks as tick (tick)}
       <path
         class="grid"
         class:never={tick === null}
         d="M{MARGIN.left - OVERHANG} {yOf(tick)}H{size.width - MARGIN.right + OVERHANG}"
       />
       <text x={MARGIN.left - OVERHANG - 6} y={yOf(tick) + 4} text-anchor="end">
-        {tick === null ? neverText : tick === 0 ? 0 : formatExactly(tick)}
+        {tickText(tick)}
       </text>
     {/each}
     <path class="cursor" d="M{xOf(sweep.selected)} {MARGIN.top}V{baseline + 16}" />
@@ -147,11 +173,11 @@
         {edgeText(point)}
       </text>
     {/each}
-    <path class="line" d={lineOf("measure_us")} />
-    {#if result.has_waits}
-      <path class="line wait" d={lineOf("wait_us")} />
-      {#each runs as { point, wait_us } (point)}
-        <circle cx={xOf(point)} cy={yOf(wait_us)} r="3.5" />
+    <path class="line" d={lineOf("height")} />
+    {#if hasWaits}
+      <path class="line wait" d={lineOf("wait")} />
+      {#each runs.filter(({ wait }) => wait !== undefined) as { point, wait } (point)}
+        <circle cx={xOf(point)} cy={yOf(wait)} r="3.5" />
       {/each}
     {/if}
     {#each labeled as point (point)}
@@ -165,16 +191,16 @@
       </text>
     {/each}
   </svg>
-  {#each runs as { point, band, measure_us } (point)}
+  {#each runs as { point, band, fill, height } (point)}
     <div
       class="point"
       class:selected={point === sweep.selected}
       data-point
       aria-hidden="true"
       style:left={rem(xOf(point))}
-      style:top={rem(yOf(measure_us))}
+      style:top={rem(yOf(height))}
     >
-      <OutcomeShape {band} />
+      <OutcomeShape {fill} isBroken={band.tone === "broken"} />
       {#if point === result.own}<b>{t("whatIf.own")}</b>{/if}
     </div>
   {/each}

@@ -2,14 +2,16 @@
 <script lang="ts">
   import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
   import type { SweepResult } from "../../engine/types";
+  import type { Scene } from "../../i18n/caption";
   import { t } from "../../i18n/t.svelte";
   import OutcomeShape from "./OutcomeShape.svelte";
+  import { fillOf } from "./plot-layout";
   import {
+    answerText,
     bandAt,
     departuresAt,
-    formatRounded,
     isMeasured,
-    outcomeText,
+    measurementText,
     valueText,
     type WordedBand,
   } from "./wording";
@@ -17,16 +19,16 @@
   type Props = {
     sweep: Sweep;
     result: SweepResult;
+    scene: Scene;
     bands: readonly WordedBand[];
     axisName: string;
-    /** Stands for a time that has no end. */
-    neverText: string;
     measureName: string;
   };
-  let { sweep, result, bands, axisName, neverText, measureName }: Props = $props();
+  let { sweep, result, scene, bands, axisName, measureName }: Props = $props();
 
-  const timeText = (micros: number | null): string =>
-    micros === null ? neverText : formatRounded(micros);
+  const answers = $derived(
+    result.points.map((tried, point) => answerText(scene, tried, bandAt(bands, point))),
+  );
 </script>
 
 <table aria-label={axisName}>
@@ -38,14 +40,14 @@
     </tr>
   </thead>
   <tbody>
-    {#each result.points as { measure_us, wait_us, is_edge, changes_if_later_us }, point (point)}
+    {#each result.points as tried, point (point)}
       {@const band = bandAt(bands, point)}
-      {#if point === band?.first}
-        <tr class:edge={is_edge}>
+      {#if band && answers[point] !== answers[point - 1]}
+        <tr>
           <td class="outcome" colspan={result.has_waits ? 3 : 2}>
             <div class:text-danger={band.tone === "broken"}>
-              {#if isMeasured(band)}<OutcomeShape {band} />{/if}
-              {outcomeText(band)}
+              {#if isMeasured(band)}<OutcomeShape fill={fillOf(tried)} />{/if}
+              {answers[point]}
             </div>
           </td>
         </tr>
@@ -60,11 +62,11 @@
             {valueText(result, point)}{departuresAt(result, point) ? "*" : ""}
             {#if point === result.own}<small>{t("whatIf.own")}</small>{/if}
             {#if point === result.default}<small>{t("whatIf.default")}</small>{/if}
-            {#if changes_if_later_us}<small>{t("whatIf.timing")}</small>{/if}
+            {#if tried.shares.length > 0}<small>{t("whatIf.timing")}</small>{/if}
           </button>
         </th>
-        <td>{isMeasured(band) ? timeText(measure_us) : ""}</td>
-        {#if result.has_waits}<td>{isMeasured(band) ? timeText(wait_us) : ""}</td>{/if}
+        <td>{isMeasured(band) ? measurementText(tried.measure) : ""}</td>
+        {#if result.has_waits}<td>{isMeasured(band) ? measurementText(tried.wait) : ""}</td>{/if}
       </tr>
     {/each}
   </tbody>
@@ -91,11 +93,6 @@
 
   td {
     padding-inline: 0.5rem;
-    white-space: nowrap;
-  }
-
-  .edge {
-    border-top: 0.125rem solid var(--text);
   }
 
   .button {
@@ -116,7 +113,6 @@
     overflow-wrap: anywhere;
     background: var(--raised);
     font-weight: 600;
-    white-space: normal;
   }
 
   div {

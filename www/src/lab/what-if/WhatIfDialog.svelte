@@ -35,16 +35,10 @@
   let panel = $state<HTMLElement>();
   let mode = $state<Mode>(untrack(() => (topic.value ? "values" : "moments")));
 
-  const hasFaults = $derived(sweep.variables?.faults.length !== 0);
-
   onMount(() => {
     panel?.focus();
     void sweep.open(topic);
     return () => sweep.stop();
-  });
-
-  $effect(() => {
-    if (!hasFaults) untrack(() => showMode("values"));
   });
 
   // The arrow keys work at once, unless the user has already moved the focus.
@@ -72,10 +66,7 @@
     <Tabs
       label={t("whatIf.title")}
       variant="segment"
-      tabs={MODES.filter((id) => hasFaults || id === "values").map((id) => ({
-        id,
-        label: t(`whatIf.${id}`),
-      }))}
+      tabs={MODES.map((id) => ({ id, label: t(`whatIf.${id}`) }))}
       selected={mode}
       onselect={showMode}
       {panelId}

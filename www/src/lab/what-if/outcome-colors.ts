@@ -8,7 +8,6 @@ const NEUTRAL_FILLS = [
   "var(--groove)",
   "var(--tint-m-election)",
 ];
-const SHAPE_COLORS = ["var(--following)", "var(--text)", "var(--m-sync)", "var(--stone)"];
 const STRIPE_ANGLES = [45, 90, 0];
 
 const hatched = (line: string, ground: string): string =>
@@ -46,6 +45,3 @@ export function bandBackground({ tone, shade }: WordedBand): string {
 
 export const bandTextColor = ({ tone }: Band): string =>
   tone === "broken" ? "var(--surface)" : "var(--text)";
-
-export const shapeColor = ({ tone, outcome }: Band): string | undefined =>
-  tone === "broken" ? "var(--danger)" : SHAPE_COLORS[outcome % SHAPE_COLORS.length];

@@ -1,8 +1,17 @@
 // The axes of "Try every value". Positions and widths are in layout units.
+import type { SweepPoint } from "../../engine/types";
 
 /** The distance that two neighboring shapes need. */
 const POINT_GAP_MIN = 18;
 const INTERVALS_MAX = 4;
+
+/** How many of a value's start times have the harm. */
+export type Fill = "none" | "some" | "all";
+
+export function fillOf({ harmed, start_times }: SweepPoint): Fill {
+  if (harmed === 0) return "none";
+  return harmed < start_times ? "some" : "all";
+}
 
 /** Places ascending values to scale, or else evenly if many of their shapes would overlap. */
 export function valueAxis(

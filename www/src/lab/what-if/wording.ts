@@ -3,10 +3,12 @@ import type { LabView } from "../../engine/model/api";
 import type { Sweep } from "../../engine/model/reruns/sweep.svelte";
 import type {
   Band,
+  Measurement,
   MovableFault,
   Phrase,
   SweepNote,
   SweepPoint,
+  SweepQuestion,
   SweepResult,
 } from "../../engine/types";
 import { captionFor, joinSentences, type Scene } from "../../i18n/caption";
@@ -101,6 +103,42 @@ export function formatExactly(micros: number): string {
 /** Formats a measured time with three digits: 11.868 s becomes 11.9 s. */
 export const formatRounded = (micros: number): string =>
   formatExactly(Number(micros.toPrecision(3)));
+
+/** The time in µs, unless it is not over, or there is nothing to measure. */
+export const microsOf = (time: Measurement): number | null =>
+  time.is === "value" ? time.us : null;
+
+export function measurementText(time: Measurement): string {
+  if (time.is === "nothing") return t("why.reading.nothing");
+  const text = formatRounded(time.us);
+  return time.is === "value" ? text : t("whatIf.notYet", { time: text });
+}
+
+/** The answers to these questions are not a length of time, and have no such part. */
+const COUNTED: readonly (SweepQuestion | null)[] = [
+  "guarantee",
+  "holders",
+  "session",
+  "stale-read",
+  "duplicate",
+  "watch",
+  "stuck",
+  "connection",
+  "server",
+];
+
+/** Whether the question is answered by how often a harm occurs. */
+export const isCounted = ({ question }: SweepResult): boolean => COUNTED.includes(question);
+
+/** The answer of a value, or how often it has which. */
+export function answerText(
+  scene: Scene,
+  point: SweepPoint | undefined,
+  band: WordedBand | undefined,
+): string {
+  const shares = band && point?.shares.map((share) => phraseText(scene, share));
+  return shares?.length ? asSentences(shares) : outcomeText(band);
+}
 
 /** Names the border before a point. Unless it is an edge, it lies between two tried values. */
 export function borderText(scene: Scene, result: SweepResult, point: number): string {
@@ -243,10 +281,16 @@ export function valueCaption(
   const { result } = sweep;
   if (!result) return { headline: "", detail: "" };
   const condition = conditionText(scene, result, point);
-  const headline = t("whatIf.values.caption", { condition, outcome: outcomeText(band) });
+  // A track shows the picture of one run, so that run's answer comes first.
+  const tried = result.points[point];
+  const [own, all] = [outcomeText(band), answerText(scene, tried, band)];
+  const headline = t("whatIf.values.caption", { condition, outcome: sweep.isTrack ? own : all });
   if (!isMeasured(band)) return { headline, detail: "" };
+  const timing = sweep.isTrack
+    ? t("whatIf.otherStarts", { outcome: all })
+    : t("whatIf.ownStart", { outcome: own });
   const details = [
-    timingText(result, point),
+    own === all ? "" : timing,
     ...measurements(scene, result, point),
     remarksOn(scene, sweep, point),
   ];
@@ -260,32 +304,30 @@ export function departuresAt({ departures }: SweepResult, point: number): string
   return own.length > 0 ? own.map(({ departure }) => departure) : undefined;
 }
 
-function timingText({ points }: SweepResult, point: number): string {
-  const shift = points[point]?.changes_if_later_us;
-  return shift ? asSentences([t("why.sweep.later", { value: formatExactly(shift) })]) : "";
-}
-
 /** If all waits are shorter, they are those of ordinary requests. */
 const LONG_WAIT_US = 500_000;
 
 /** Says nothing that the answer says already, and nothing of outages that no run has. */
 function measurements(scene: Scene, result: SweepResult, point: number): string[] {
-  const { measure_us = null, wait_us = null } = result.points[point] ?? {};
+  const { measure: time, wait } = result.points[point] ?? {};
   const measure = measureOf(scene, result);
-  const sentence = (name: typeof measure | "wait", micros: number | null): string =>
-    micros === null
-      ? t(`whatIf.${name}.caption.never`)
-      : t(`whatIf.${name}.caption`, { time: formatRounded(micros) });
-  if (measure !== "outage") return [sentence(measure, measure_us)];
+  const sentence = (name: typeof measure | "wait", of: Measurement | undefined): string => {
+    if (!of || of.is === "nothing") return "";
+    const values = { time: formatRounded(of.us) };
+    return of.is === "value"
+      ? t(`whatIf.${name}.caption`, values)
+      : t(`whatIf.${name}.caption.notYet`, values);
+  };
+  if (measure !== "outage") return [sentence(measure, time)];
 
   const sentences = [];
-  if (measure_us || (measure_us === null && result.question !== "outage")) {
-    sentences.push(sentence("outage", measure_us));
-  } else if (result.question !== "outage" && result.points.some((one) => one.measure_us)) {
+  if (time && microsOf(time) !== 0) {
+    sentences.push(sentence("outage", time));
+  } else if (result.question !== "outage" && result.points.some((one) => microsOf(one.measure))) {
     sentences.push(t("whatIf.outage.zero"));
   }
-  const hasLongWait = result.points.some((one) => (one.wait_us ?? Infinity) >= LONG_WAIT_US);
-  if (result.has_waits && hasLongWait && wait_us !== 0) sentences.push(sentence("wait", wait_us));
+  const hasLongWait = result.points.some((one) => (microsOf(one.wait) ?? Infinity) >= LONG_WAIT_US);
+  if (hasLongWait && wait && microsOf(wait) !== 0) sentences.push(sentence("wait", wait));
   return sentences;
 }
 

@@ -6,6 +6,7 @@
   import { PairedPlayback } from "../../engine/model/reruns/paired-playback.svelte";
   import { type PairedRuns, SIDES } from "../../engine/model/reruns/paired-runs";
   import { formatSeconds } from "../../i18n/format";
+  import type { Comparison } from "../../engine/types";
   import { t } from "../../i18n/t.svelte";
   import type { Level } from "../../stage/ensemble/detail-levels";
   import Icon from "../../ui/Icon.svelte";
@@ -17,13 +18,13 @@
     pair: PairedRuns;
     /** The name of the second run. */
     name: string;
-    /** See `outcomeOf`. */
-    isPrevented: boolean;
+    /** The harm's measurement in the second run. */
+    comparison: Comparison | null;
     level: Level;
     /** The buttons that leave the player. */
     children: Snippet;
   };
-  let { lab, pair, name, isPrevented, level, children }: Props = $props();
+  let { lab, pair, name, comparison, level, children }: Props = $props();
 
   const playback = untrack(() => new PairedPlayback(pair.length, lab.speed));
   const KEYS: Record<string, (() => void) | undefined> = {
@@ -66,7 +67,7 @@
 <div class="runs">
   {#each SIDES as side (side)}
     {@const title = side === 0 ? t("why.without.original") : name}
-    {@const outcome = outcomeOf(pair, side, isPrevented)}
+    {@const outcome = outcomeOf(pair, side, comparison)}
     <RunPane {lab} {pair} {side} {title} {outcome} {progress} {playing} {level} />
   {/each}
 </div>

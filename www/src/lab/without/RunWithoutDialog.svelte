@@ -62,7 +62,7 @@
   {#await loading}
     <p role="status">{t("why.without.loading")}</p>
   {:then pair}
-    <PairedPlayer {lab} {pair} {name} {level} isPrevented={omission.cause.verdict === "needed"}>
+    <PairedPlayer {lab} {pair} {name} {level} comparison={omission.cause.comparison}>
       <button class="button" onclick={onclose}>{t("why.without.back")}</button>
       <button class="button" disabled={isContinuing} onclick={continueInOther}>
         {t("why.without.continue")}

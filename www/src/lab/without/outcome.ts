@@ -1,7 +1,8 @@
 // The words over each of two paired runs.
 import type { PairedRuns, Side } from "../../engine/model/reruns/paired-runs";
-import type { HarmKind } from "../../engine/types";
+import type { Comparison, HarmKind } from "../../engine/types";
 import { endingText } from "../../i18n/ending";
+import { phraseText } from "../../i18n/phrase";
 import { t } from "../../i18n/t.svelte";
 
 export type Outcome = {
@@ -17,8 +18,8 @@ function preventedText(kind: HarmKind | undefined): string {
   return t("why.prevented");
 }
 
-/** `isPrevented` is true if the search has found that the original harm needs the omitted cause. */
-export function outcomeOf(pair: PairedRuns, side: Side, isPrevented: boolean): Outcome {
+/** `comparison` is the measurement of the original harm in the second run. */
+export function outcomeOf(pair: PairedRuns, side: Side, comparison: Comparison | null): Outcome {
   const { ending } = pair.runs[side];
   const original = pair.runs[0].ending;
   const scene = pair.pictureAt(side, pair.length, true);
@@ -32,17 +33,16 @@ export function outcomeOf(pair: PairedRuns, side: Side, isPrevented: boolean): O
   }
 
   // The effect of the remaining faults must not hide the answer to the user's question.
-  if (isPrevented && ending.kind !== original?.kind && !ending.breaks_guarantee) {
+  if (comparison?.is_prevented && ending.kind !== original?.kind && !ending.breaks_guarantee) {
     const isTolerated = ending.kind === "cut-off";
     const remark = isTolerated ? text.harm : t("why.without.remaining", { harm: text.harm });
     return { tone: "fine", headline: prevented, remark, mechanism: note };
   }
 
-  const isSameHarm = side === 1 && !isPrevented && ending.id === original?.id;
   return {
     tone: ending.breaks_guarantee ? "grave" : "plain",
     headline: text.harm,
-    remark: isSameHarm ? t("why.without.same") : "",
+    remark: side === 1 && comparison ? phraseText(scene, comparison.text) : "",
     mechanism: text.mechanism,
   };
 }

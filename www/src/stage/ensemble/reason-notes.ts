@@ -18,7 +18,7 @@ import type { Note } from "./notes";
 const TEXT = { size: 12, weight: 700, fill: "text" };
 const MUTED = { ...TEXT, weight: 500, fill: "muted" };
 
-/** The left end is free for TimerLayer.svelte, which draws the time. */
+/** The top left corner is free for TimerLayer.svelte, which draws the time. */
 export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): Note[] {
   const deadline = picture.deadlines.find((one) => one.host === host);
   if (!deadline || !(deadline.pinned ?? isRunningOut(deadline, picture.at_us))) return [];
@@ -27,16 +27,19 @@ export function timerNotes(host: Host, picture: Picture, hasEffect: boolean): No
   // A later timer may never fire, and its time alone would say nothing. Its ring is enough.
   if (hasEffect && !(deadline.pinned ?? imminentDeadlines(picture).includes(deadline))) return [];
 
-  const form = (text: string): Piece => {
-    const { height } = TIME_SLOT;
-    const width = TIME_SLOT.width + (text ? textWidth(text, TEXT) + 6 : 0);
+  /** The effect follows the time, or stands below it. */
+  const form = (text: string, isBelow = false): Piece => {
+    const [x, y] = isBelow ? [6, TIME_SLOT.height - 4] : [TIME_SLOT.width, 0];
+    const width = Math.max(TIME_SLOT.width, text ? x + textWidth(text, TEXT) + 6 : 0);
+    const height = y + TIME_SLOT.height;
     const d = box(0.7, 0.7, width - 1.4, height - 1.4, 6);
     return sized(width, height, [
       { d, fill: "surface", stroke: deadlineInk(deadline), width: 1.4 },
-      ...(text ? [label(text, TIME_SLOT.width, height / 2, TEXT)] : []),
+      ...(text ? [label(text, x, y + TIME_SLOT.height / 2, TEXT)] : []),
     ]);
   };
-  const forms = [...(hasEffect ? [form(deadlineEffect(deadline))] : []), form("")];
+  const effect = deadlineEffect(deadline);
+  const forms = [...(hasEffect ? [form(effect), form(effect, true)] : []), form("")];
   // Every election ends with this wait, and the votes matter more.
   return [{ topic: "ring", forms, isOptional: deadline.kind === "decide" }];
 }

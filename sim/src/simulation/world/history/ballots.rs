@@ -15,6 +15,8 @@ pub(crate) struct Ballots {
     /// The ballots that an acceptor has rejected because of another proposer's.
     pub(crate) preempted: Vec<Ballot>,
     pub(crate) first_ballot_at: MonoTime,
+    /// When a majority first accepted one proposal.
+    pub(crate) chosen_at: Option<MonoTime>,
     pub(crate) last_command_at: MonoTime,
     /// When each process last finished a read.
     pub(crate) reads_ended: SortedMap<ServerId, MonoTime>,

@@ -46,7 +46,7 @@ impl Delays {
             return;
         }
 
-        let outage_us = service.outage_us_since(call.called).unwrap_or(waited_us);
+        let outage_us = service.outage_us_since(call.called, now);
         let mut periods = offline.past.iter();
         let was_offline = periods.any(|it| it.client == client && it.until >= call.called);
         if waited_us >= outage_us + DELAY_MIN_US && !was_offline {

@@ -3,6 +3,7 @@
 //! The history is part of the world, so that a run which resumes from a checkpoint is narrated in
 //! the same way. It never affects a run.
 
+mod absences;
 mod answers;
 pub(crate) mod ballot_records;
 mod ballots;
@@ -29,15 +30,15 @@ mod writes;
 
 use zablab_core::client::CallId;
 use zablab_core::reason::Reason;
-use zablab_core::trace::{Event, LearnerRejection, Phase, Role, RoleExitReason};
+use zablab_core::trace::{Event, LearnerRejection, Phase, Role};
 use zablab_core::types::{MonoTime, ServerId, SessionId};
-use zablab_core::wire::election::PeerState;
 
 use super::claims::Overlap;
 use super::committed::CommittedState;
 use crate::simulation::ids::{ClientId, Host};
 use crate::simulation::link::Net;
 use crate::simulation::trace::{EventKind, TraceEvent};
+use absences::Absences;
 use answers::Answers;
 use ballot_records::BallotRecords;
 use ballots::Ballots;
@@ -49,9 +50,9 @@ pub(crate) use failed_writes::{FailedWrite, FailedWrites};
 pub(crate) use faults::{FaultKind, PastFaults};
 use logs::Logs;
 pub(crate) use losses::{AcknowledgedWrite, Loss, Losses};
+pub(crate) use offline::OfflinePeriod;
 use offline::OfflinePeriods;
-pub(crate) use offline::{OfflinePeriod, ServerProblem, ServerProblems};
-pub(crate) use outage::{Instant, LeaderLoss, Outage, OutageCause, Stage};
+pub(crate) use outage::{Instant, Outage};
 use quorums::QuorumHistory;
 use reads::Reads;
 use repairs::Repairs;
@@ -86,6 +87,7 @@ pub(crate) struct History {
     pub(crate) watches: Watches,
     pub(crate) service: Service,
     pub(crate) offline: OfflinePeriods,
+    pub(crate) absences: Absences,
     pub(crate) sessions: Sessions,
     pub(crate) ballots: Ballots,
     pub(crate) ballot_records: BallotRecords,
@@ -152,8 +154,8 @@ pub(crate) struct HostHistory {
     pub(crate) failed_attempts: u32,
     /// The step in which the last of those attempts ended.
     last_failure: Option<u64>,
-    /// The time at which a server last started or crashed.
-    pub(crate) started_or_crashed: Option<MonoTime>,
+    /// When a server last started or crashed.
+    pub(crate) started_or_crashed: Option<Instant>,
     /// The time at which a server last left a role.
     pub(crate) left_role: Option<MonoTime>,
     /// The time at which the host started or last stopped being active.
@@ -231,12 +233,22 @@ impl History {
         }
 
         let Some(host) = event.host else { return };
+        let was_active = self.of(host).is_active;
+        self.on_host_event(host, event);
+        if let Host::Server(sid) = host
+            && self.of(host).is_active != was_active
+        {
+            self.absences.on_change(sid, event.at);
+        }
+    }
+
+    fn on_host_event(&mut self, host: Host, event: &TraceEvent) {
         let step = self.step;
         match (&event.what, host) {
             (EventKind::Started { .. } | EventKind::Crashed { .. }, _) => {
                 *self.of_mut(host) = HostHistory {
                     interrupted: Some(step),
-                    started_or_crashed: Some(event.at),
+                    started_or_crashed: Some(Instant { step: self.step, at: event.at }),
                     inactive_since: event.at,
                     ..HostHistory::default()
                 };
@@ -315,18 +327,10 @@ impl History {
         let host = Host::Server(sid);
         let step = self.step;
         self.ballot_records.on_event(sid, event, step);
-        if let Event::RoleLeft { role: Role::Following, why: RoleExitReason::LeaderSilent } = event
-            && self.of(host).is_active
-        {
-            self.service.on_follower_timeout(sid);
-        }
 
         match *event {
             Event::NotificationSent { state, vote, .. } => {
                 self.cast_votes.on_sent(sid, state, vote, now);
-                if state == PeerState::Looking && self.sender.is_none() {
-                    self.service.on_unprompted_vote(sid, now);
-                }
             }
             Event::RoleChanged {
                 role: Role::Leading | Role::Following | Role::Observing,

@@ -54,8 +54,6 @@ pub(crate) struct LostSession {
     pub(crate) at: MonoTime,
     /// `None` if the client has reached a server that did not know the session.
     pub(crate) timeout: Option<Timeout>,
-    /// True if the client was notified before the expiry was committed.
-    pub(crate) is_told_early: bool,
     /// What depended on the session until it ended.
     pub(crate) holdings: Holdings,
     /// One of the session's ephemeral znodes.
@@ -69,9 +67,6 @@ pub(crate) struct LostSession {
 pub(crate) struct Timeout {
     pub(crate) server: ServerId,
     pub(crate) authority: Authority,
-    pub(crate) silence: Option<Silence>,
-    /// The client's only server, if another one could have kept the session alive.
-    pub(crate) only_server: Option<ServerId>,
 }
 
 /// The capacity in which a server has timed a session out.
@@ -83,18 +78,6 @@ pub(crate) enum Authority {
     StuckLeader,
     /// A standalone server, or the server of a local session.
     Own,
-}
-
-/// Why a client's heartbeats did not arrive.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Silence {
-    Paused,
-    CutOff,
-    Disconnected,
-    /// The client's server was paused.
-    ServerPaused(ServerId),
-    /// The network kept the client's server from passing them on.
-    ServerCutOff(ServerId),
 }
 
 /// When a client last heard from a server, as the Java client measures it (`ClientCnxn`).

@@ -27,8 +27,7 @@ export type SearchState =
  */
 export const AUTOMATIC_SEARCH_STEPS_MAX = 20_000;
 
-const isCause = ({ verdict }: Suspect): boolean =>
-  verdict === "needed" || verdict === "alternative";
+const isCause = ({ group }: Suspect): boolean => group === "alone" || group === "together";
 
 /** A constant, so that what is derived from it is not computed again at every step. */
 const NO_CAUSES: readonly Suspect[] = [];

@@ -29,8 +29,7 @@ export async function pairWithOriginal(
   const { link, fork, end } = other;
   // The harm in question may remain beside a worse one.
   const harms = [other.ending ?? [], other.other_harms ?? []].flat();
-  const isSame = ({ id }: EndingFrame): boolean =>
-    omission.cause.verdict !== "needed" && id === question.ending.id;
+  const isSame = ({ id }: EndingFrame): boolean => id === question.ending.id;
   const ending = harms.find(isSame) ?? harms[0] ?? null;
 
   const run = new BranchingRun(spare);

@@ -5,6 +5,7 @@ import type { Topic } from "./what-if.svelte";
 
 /** Returns null if the run has no such fault or value. */
 export function choiceFor(topic: Topic, variables: Variables, cursor: number): SweepChoice | null {
+  if (wantsOffer(topic, variables, cursor)) return { fault: variables.faults.length };
   const fault =
     topic.fault === undefined
       ? defaultFault(topic, variables, cursor)
@@ -23,6 +24,18 @@ export function choiceFor(topic: Topic, variables: Variables, cursor: number): S
   return { ...valueChoice(variable), ...(topic.measure && { measure: topic.measure }) };
 }
 
+/** The faults whose moments can be tried, by their index. */
+export const movableFaults = ({ faults, offered }: Variables): MovableFault[] =>
+  offered ? [...faults, offered] : faults;
+
+/** After a write, the default is a crash of the leader, unless a story has its own subject. */
+function wantsOffer(topic: Topic, variables: Variables, cursor: number): boolean {
+  const { offered, faults } = variables;
+  const isOpen = [topic.fault, topic.value, topic.end].every((part) => part === undefined);
+  if (!offered || !isOpen || preferredFault(topic, variables) !== null) return false;
+  return faults.length === 0 || cursor >= offered.first;
+}
+
 /** Returns what to try if nothing varies with `first`, unless the topic names its subject. */
 export function alternativesTo(
   first: SweepChoice,
@@ -32,7 +45,7 @@ export function alternativesTo(
   if (topic.choice) return [];
   if (topic.value === undefined) {
     const isNamed = topic.fault !== undefined || preferredFault(topic, variables) !== null;
-    if (isNamed) return [];
+    if (isNamed || first.fault === variables.faults.length) return [];
     const distance = (fault: number): number => Math.abs(fault - (first.fault ?? 0));
     const others = [...variables.faults.keys()].filter((fault) => fault !== first.fault);
     return others.sort((a, b) => distance(a) - distance(b)).map((fault) => ({ fault }));

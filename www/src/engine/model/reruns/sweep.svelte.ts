@@ -14,7 +14,7 @@ import type { Position } from "../record/cursor";
 import type { Picture } from "../picture/picture";
 import { runInSlices } from "./rerun-slices";
 import { stillPicture } from "../picture/still-picture";
-import { alternativesTo, choiceFor } from "./sweep-choice";
+import { alternativesTo, choiceFor, movableFaults } from "./sweep-choice";
 import type { Topic } from "./what-if.svelte";
 
 export type SweepStatus = "running" | "stopped" | "done" | "failed";
@@ -38,8 +38,10 @@ export class Sweep {
   /** The state just after the fault, at the selected moment. For a value, the end of its run. */
   picture = $state.raw<Picture | null>(null);
 
+  /** Only a track has the pictures of values, which take further runs. */
+  readonly isTrack: boolean;
+
   readonly #lab: LabWith<"queries">;
-  readonly #isTrack: boolean;
   #end: Position = { branch: 0, position: 0 };
   #during: During = "previous";
   /** What the reader wants to know. It outlasts a change of the fault or the value. */
@@ -50,10 +52,9 @@ export class Sweep {
   #generation = 0;
   #isLoadingPicture = false;
 
-  /** Only a track has the pictures of values, which take further runs. */
   constructor(lab: LabWith<"queries">, { isTrack = false } = {}) {
     this.#lab = lab;
-    this.#isTrack = isTrack;
+    this.isTrack = isTrack;
   }
 
   /** The index of the selected point. At first, that is the run itself. */
@@ -69,13 +70,13 @@ export class Sweep {
 
   /** The fault whose moment or number is varied. */
   get fault(): MovableFault | undefined {
-    return this.variables?.faults[this.request?.fault ?? -1];
+    return this.variables ? movableFaults(this.variables)[this.request?.fault ?? -1] : undefined;
   }
 
   /** The actions that make up a fault in the lab's run. */
   actionsOf(fault: MovableFault): ActionAt[] {
     const record = this.#lab.recording?.record;
-    if (!record) return [];
+    if (!record || fault === this.variables?.offered) return [];
     return record.actions(fault.position).filter(({ position }) => position >= fault.first);
   }
 
@@ -106,7 +107,7 @@ export class Sweep {
     }
     if (generation !== this.#generation) return;
     const first = topic.choice ?? choiceFor(topic, this.variables, cursor.position);
-    const others = first && !this.#isTrack ? alternativesTo(first, topic, this.variables) : [];
+    const others = first && !this.isTrack ? alternativesTo(first, topic, this.variables) : [];
     await (first && others.length > 0 ? this.#choose(first, others) : this.start(first));
   }
 
@@ -150,7 +151,7 @@ export class Sweep {
   adjust(change: Pick<SweepChoice, "during" | "replace" | "measure">): Promise<void> {
     if (!this.result?.unit) this.#chosen = this.selected;
     const lists = { bands: [], notes: [], departures: [], shared: [] };
-    const sentences = { conclusion: null, edge_limits: null, summary: null };
+    const sentences = { conclusion: null, limit: null, summary: null, has_start_times: false };
     this.result &&= { ...this.result, ...lists, ...sentences, finished: 0 };
     this.request = { ...this.request, ...change };
     this.hasPoints = false;
@@ -161,6 +162,14 @@ export class Sweep {
   ask(about: SweepQuestion): Promise<void> {
     this.#question = { about };
     this.result &&= { ...this.result, question: about };
+    return this.adjust({});
+  }
+
+  /** Returns to the measure that suits the run. */
+  forgetMeasure(): Promise<void> {
+    const request = { ...this.request };
+    delete request.measure;
+    this.request = request;
     return this.adjust({});
   }
 
@@ -201,11 +210,14 @@ export class Sweep {
     if (is_done) this.status = "done";
     if (!sweep) return;
     if (sweep.varies) this.isChoosing = false;
+    // Other start times take many runs, so the choice goes on to the next subject instead.
+    if (this.isChoosing && sweep.has_start_times) this.status = "done";
 
-    const previous = this.hasPoints ? this.result?.points : undefined;
+    const previous = this.hasPoints ? this.result : null;
     this.result = sweep;
     // At its end, the search for an edge replaces the points.
-    const isReplaced = is_done && sweep.unit !== null;
+    const isReplaced =
+      sweep.unit !== null && (is_done || sweep.has_start_times) && !previous?.has_start_times;
     if (previous && !isReplaced) return;
 
     this.hasPoints = true;
@@ -225,7 +237,7 @@ export class Sweep {
     const { request, selected } = this;
     const value = this.result?.points[selected]?.value;
     if (this.#isLoadingPicture || !this.hasPoints) return;
-    if (request?.value && !this.#isTrack) return;
+    if (request?.value && !this.isTrack) return;
     const original = this.#lab.recording?.record;
     if (!original) return;
 

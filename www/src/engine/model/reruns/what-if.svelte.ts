@@ -56,13 +56,6 @@ export class WhatIf {
     return this.hasDialog && !this.#lab.replay && !this.#lab.futureHidden;
   }
 
-  /** False if the whole run is known to have no fault that can be moved. */
-  get mayHaveFault(): boolean {
-    const { recording, track, cursor, preparedSteps } = this.#lab;
-    if (!recording || (cursor.branch === 0 && track.end < preparedSteps)) return true;
-    return recording.record.actions(track.end).some(({ details }) => details.is_movable);
-  }
-
   open(topic: Topic): void {
     const harm = topic.harm ?? this.chosenHarm;
     const about = topic.about ?? (harm === undefined ? this.storyQuestion : undefined);

@@ -1,4 +1,4 @@
-<!-- What to learn from an ending, its numbered causes, and the actions that made no difference. -->
+<!-- What to learn from an ending, its measurement without each fault, and its history. -->
 <script lang="ts">
   import type { LabView } from "../../../engine/model/api";
   import type { CauseSearch } from "../../../engine/model/reruns/cause-search.svelte";
@@ -11,8 +11,10 @@
   import { t } from "../../../i18n/t.svelte";
   import CauseNumber from "../../../ui/CauseNumber.svelte";
   import AssumptionMark from "./AssumptionMark.svelte";
+  import Compared from "./Compared.svelte";
+  import HistoryTable from "./HistoryTable.svelte";
   import { moralOf } from "./moral";
-  import { detailsOf, listText, sentencesText } from "./wording";
+  import { detailsOf, sentencesText, unmeasuredText } from "./wording";
 
   type Props = {
     lab: LabView;
@@ -23,16 +25,15 @@
   };
   let { lab, scene, search, explanation, onwithout }: Props = $props();
 
-  const { ending, summary } = $derived(explanation);
+  /** A longer list of other faults is cut off. */
+  const MINOR_MAX = 20;
+
+  const { ending, history, measured, joint, suspects } = $derived(explanation);
+  const remedies = $derived(suspects.filter(({ group }) => group === "remedy"));
+  const minor = $derived(suspects.filter(({ group }) => group === "minor"));
   const moral = $derived(ending && moralOf(scene, ending, search.causes));
   const caveats = $derived(sentencesText(scene, explanation.caveats));
-  const notes = $derived(
-    [
-      listText(scene, explanation, "irrelevant"),
-      listText(scene, explanation, "unknown"),
-      t("why.limits.text"),
-    ].filter(Boolean),
-  );
+  const notes = $derived([unmeasuredText(scene, suspects), t("why.limits.text")].filter(Boolean));
   const whatIf = $derived(whatIfOf(lab));
 
   function runWithout(cause: Suspect): void {
@@ -40,17 +41,23 @@
   }
 </script>
 
+{#snippet other({ phrase, comparison }: Suspect)}
+  <div>
+    <p><b>{t("why.sentence", { action: phraseText(scene, phrase) })}</b></p>
+    <Compared {scene} {comparison} />
+  </div>
+{/snippet}
+
 {#if moral}
   <p class:moral={moral.text}>
     {moral.text} <a href="#/lesson/{moral.lesson}">{t("why.lesson")}</a>
   </p>
 {/if}
-{#if search.causes.length === 0 && summary.length > 0}<p>{sentencesText(scene, summary)}</p>{/if}
+{#if measured}<p data-measured>{phraseText(scene, measured)}</p>{/if}
 <ol>
   {#each search.causes as cause, index (index)}
     {@const { position, at_us } = cause}
     {@const details = detailsOf(scene, cause)}
-    {#if cause.heading}<li class="heading">{phraseText(scene, cause.heading)}</li>{/if}
     <li data-cause>
       <CauseNumber number={index + 1} isGrave={ending?.breaks_guarantee} />
       <div>
@@ -70,6 +77,7 @@
           {#if cause.assumption}<AssumptionMark />{/if}
         </p>
         {#if details}<p class="muted">{details}</p>{/if}
+        <Compared {scene} comparison={cause.comparison} />
         <div class="experiments">
           <button
             type="button"
@@ -96,10 +104,17 @@
       </div>
     </li>
   {/each}
+  {#if joint}<li class="plain"><Compared {scene} comparison={joint} /></li>{/if}
+  {#each remedies as remedy, index (index)}<li class="plain">{@render other(remedy)}</li>{/each}
 </ol>
 {#if caveats}<p class="inspector-note">{caveats}</p>{/if}
-<details class="inspector-fold">
+{#if history.rows.length > 0}
+  <HistoryTable {scene} {history} onvisit={(position) => search.visit(position)} />
+{/if}
+<details class="inspector-fold" open={search.causes.length === 0}>
   <summary>{t("why.limits")}</summary>
+  {#each minor.slice(0, MINOR_MAX) as fault, index (index)}{@render other(fault)}{/each}
+  {#if minor.length > MINOR_MAX}<p>{t("why.more", { count: minor.length - MINOR_MAX })}</p>{/if}
   {#each notes as note (note)}<p class="inspector-note">{note}</p>{/each}
 </details>
 
@@ -134,17 +149,12 @@
     border-top: 1px solid var(--hair);
   }
 
-  .heading {
+  .plain {
     display: block;
-    padding-bottom: 0.375rem;
   }
 
-  .heading:first-child {
-    padding-top: 0;
-    border-top: 0;
-  }
-
-  .inspector-note + .inspector-note {
+  details > div,
+  details > .inspector-note {
     margin-top: 0.375rem;
   }
 

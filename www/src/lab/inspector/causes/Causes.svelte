@@ -13,7 +13,6 @@
   import { sections } from "../sections.svelte";
   import CauseList from "./CauseList.svelte";
   import { followEnding } from "./follow-ending.svelte";
-  import OutageStages from "./OutageStages.svelte";
   import { periodText } from "./wording";
 
   type Props = {
@@ -60,7 +59,6 @@
     {#if (ending.has_passed || !isInCaption) && text?.mechanism}
       <p>{text.mechanism} <DifferenceLink difference={differenceOf([], ending.departures)} /></p>
     {/if}
-    {#if ending.stages}<OutageStages {scene} stages={ending.stages} />{/if}
     {#if shown && search.isVisiting}
       {@const { position } = shown.question}
       <button type="button" class="inspector-link" onclick={() => search.visit(position)}>

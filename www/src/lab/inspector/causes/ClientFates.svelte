@@ -2,7 +2,7 @@
 <script lang="ts">
   import { harmsOf, type Picture } from "../../../engine/model/picture/picture";
   import { differenceOf } from "../../../i18n/differences";
-  import { fateText } from "../../../i18n/ending";
+  import { passageText } from "../../../i18n/ending";
   import { t } from "../../../i18n/t.svelte";
   import DifferenceLink from "../../../ui/DifferenceLink.svelte";
 
@@ -18,8 +18,8 @@
     <ul class="plain-list">
       {#each fates as { host, statements } (host)}
         <li data-fate={host}>
-          {fateText(scene, statements.slice(0, 1))}
-          <span class="muted">{fateText(scene, statements.slice(1))}</span>
+          {passageText(scene, statements.slice(0, 1))}
+          <span class="muted">{passageText(scene, statements.slice(1))}</span>
           <DifferenceLink difference={differenceOf(statements)} />
         </li>
       {/each}

@@ -71,14 +71,10 @@ export function moralOf(scene: Scene, ending: EndingFrame, causes: readonly Susp
   return { text, lesson: lessonFor(scene, ending, causes) };
 }
 
-/** The rule about silent clients does not explain a session that the servers have let down. */
+/** The rule about heartbeats does not explain a session that has not timed out. */
 function ruleOf({ kind, mechanism }: EndingFrame): PlainKey | null {
-  const keys = mechanism.map(({ key }) => key);
-  if (keys.includes("ending.expired.unknown")) return "why.moral.session-unknown";
-  if (keys.includes("ending.expired.serverCutOff")) return "why.moral.session-relayed";
-  if (keys.includes("ending.expired.serverPaused")) return "why.moral.session-relayed";
-  if (keys.includes("ending.expired.noQuorum")) return "why.moral.session-relayed";
-  return TEACHINGS[kind].moral;
+  const isUnknown = mechanism.some(({ key }) => key === "ending.expired.unknown");
+  return isUnknown ? "why.moral.session-unknown" : TEACHINGS[kind].moral;
 }
 
 function lessonFor(scene: Scene, ending: EndingFrame, causes: readonly Suspect[]): string {

@@ -1,5 +1,5 @@
 // Words the result of a search for causes. `zablab-sim why` uses the same messages.
-import type { EndingFrame, Explanation, Phrase, Suspect } from "../../../engine/types";
+import type { EndingFrame, Phrase, Suspect } from "../../../engine/types";
 import { joinSentences, type Scene } from "../../../i18n/caption";
 import { formatSeconds } from "../../../i18n/format";
 import { phraseText } from "../../../i18n/phrase";
@@ -11,25 +11,19 @@ const LISTED_MAX = 8;
 export const sentencesText = (scene: Scene, phrases: readonly Phrase[]): string =>
   joinSentences(phrases.map((phrase) => phraseText(scene, phrase)));
 
-/** Returns what a cause did, and which steps only made it possible. */
-export function detailsOf(scene: Scene, { phrase, effects, enablers }: Suspect): string {
+/** Returns what a bug does, and which steps only made a cause possible. */
+export function detailsOf(scene: Scene, { phrase, enablers }: Suspect): string {
   const name = phrase.key === "bug" ? phrase.args["value"] : undefined;
   const bug = name && "text" in name ? tOptional(`bug.${name.text}`) : undefined;
   const merged =
     enablers.length > 0 ? t("why.enablers", { actions: actionsText(scene, enablers) }) : "";
-  return joinSentences([bug ?? "", sentencesText(scene, effects), merged]);
+  return joinSentences([bug ?? "", merged]);
 }
 
-/** Returns the sentence that lists the actions with a verdict, or an empty string if there is none. */
-export function listText(
-  scene: Scene,
-  { suspects }: Explanation,
-  verdict: "irrelevant" | "unknown",
-): string {
-  const phrases = suspects
-    .filter((suspect) => suspect.verdict === verdict)
-    .map(({ phrase }) => phrase);
-  return phrases.length > 0 ? t(`why.${verdict}`, { actions: actionsText(scene, phrases) }) : "";
+/** Lists the actions whose reruns have no result. It is empty if there is none. */
+export function unmeasuredText(scene: Scene, suspects: readonly Suspect[]): string {
+  const phrases = suspects.filter(({ group }) => group === "unknown").map(({ phrase }) => phrase);
+  return phrases.length > 0 ? t("why.unknown", { actions: actionsText(scene, phrases) }) : "";
 }
 
 function actionsText(scene: Scene, phrases: readonly Phrase[]): string {
@@ -47,7 +41,7 @@ export function periodText({ is_lasting_outage, from_us, to_us }: EndingFrame): 
   return spanText(from_us, to_us);
 }
 
-export function spanText(from_us: number, to_us: number): string {
+function spanText(from_us: number, to_us: number): string {
   const start = formatSeconds(from_us);
   const end = formatSeconds(to_us);
   return end === start ? t("why.period.at", { start }) : t("why.period.between", { start, end });

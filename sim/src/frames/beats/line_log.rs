@@ -4,22 +4,13 @@ use std::collections::BTreeMap;
 
 use zablab_core::types::MonoTime;
 
+use super::{BeatFinder, LineFrame};
 use crate::frames::Frame;
-use crate::frames::beats::{BeatFinder, LineFrame};
 use crate::frames::sentence::Statement;
 
-/// An action, a phase, or the state in which a run has rested.
-#[derive(Debug)]
-pub struct Line {
-    /// The simulated time.
-    pub at: MonoTime,
-    /// The sentences.
-    pub statements: Vec<Statement>,
-}
-
 /// The lines of the frames so far.
-#[derive(Default)]
-pub(super) struct Lines {
+#[derive(Debug, Default)]
+pub(crate) struct LineLog {
     finder: BeatFinder,
     /// The latest form of each line, by its first step, with its time.
     complete: BTreeMap<u64, (MonoTime, LineFrame)>,
@@ -29,8 +20,8 @@ pub(super) struct Lines {
     last_began: MonoTime,
 }
 
-impl Lines {
-    pub(super) fn observe(&mut self, frame: &Frame) {
+impl LineLog {
+    pub(crate) fn observe(&mut self, frame: &Frame) {
         let Some(beat) = self.finder.observe(frame) else { return };
         if !beat.replaces {
             self.complete_last();
@@ -43,21 +34,16 @@ impl Lines {
     }
 
     /// Returns the last line, which states the current situation.
-    pub(super) fn at_rest(&self) -> &[Statement] {
+    pub(crate) fn at_rest(&self) -> &[Statement] {
         self.finder.at_rest()
     }
 
-    pub(super) fn finish(mut self) -> Vec<Line> {
+    /// Returns the lines in order, each with its time.
+    pub(crate) fn finish(mut self) -> Vec<(MonoTime, LineFrame)> {
         self.complete_last();
         let mut ordered = Vec::from_iter(self.complete.into_values());
         ordered.sort_by_key(|(_, line)| line.at);
-
-        let mut lines = Vec::new();
-        for (at, LineFrame { sentences, rested, .. }) in ordered {
-            let told = [rested, sentences].into_iter().filter(|it| !it.is_empty());
-            lines.extend(told.map(|statements| Line { at, statements }));
-        }
-        lines
+        ordered
     }
 
     fn complete_last(&mut self) {
