@@ -3,6 +3,7 @@
 #![warn(unreachable_pub)]
 
 mod duration;
+pub mod output;
 mod overview;
 mod size;
 pub mod testing;

@@ -234,6 +234,8 @@ pub(crate) struct Event {
     pub line: u32,
     /// Bit N is set if line `line + N` belongs to the message or names its cause.
     pub extra_lines: u32,
+    /// The number of lines that it stands for. Zablab sums up those that it has suppressed.
+    pub count: u32,
     /// Whether the line has a level. What a server prints to the console has none.
     pub has_level: bool,
     /// Milliseconds on the server's own clock.

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 
-use crate::InsertAll;
 use crate::captures::Captures;
 use crate::episodes::Episodes;
 use crate::event::{Cause, Event, Sid, Word};
@@ -53,7 +52,7 @@ pub struct Message {
 impl Message {
     /// Returns the sentence `finding.NAME`.
     pub(crate) fn new<const N: usize>(name: &str, args: [(&'static str, Arg); N]) -> Message {
-        Message { key: format!("finding.{name}"), args: args.into_iter().insert_all() }
+        Message { key: format!("finding.{name}"), args: args.into_iter().collect() }
     }
 }
 
@@ -182,7 +181,7 @@ impl Finding {
             id: topic,
             severity: topic.severity(),
             server,
-            args: [("server", Arg::server(server))].into_iter().insert_all::<Args>(),
+            args: [("server", Arg::server(server))].into_iter().collect::<Args>(),
             time: None,
             start: None,
             end: None,
@@ -211,11 +210,12 @@ impl Finding {
         // One failure may be both printed and logged, or have several lines. Each is counted apart.
         let witness = (event.log, event.has_level, event.fact.notice().map_or("", |it| it.pattern));
         let (_, count) = self.witnesses.entry(witness).or_insert((event.server, 0));
-        *count += 1;
+        let is_among_first = *count < 3;
+        *count = count.saturating_add(event.count);
         self.count = self.count.max(*count);
 
         // Leave room for the other logs.
-        if *count <= 3 {
+        if is_among_first {
             self.cite([event]);
         }
     }
@@ -225,7 +225,7 @@ impl Finding {
         other.is_absorbed = true;
         for (witness, (server, count)) in &other.witnesses {
             let (_, total) = self.witnesses.entry(*witness).or_insert((*server, 0));
-            *total += count;
+            *total = total.saturating_add(*count);
             self.count = self.count.max(*total);
         }
         if let Some(ms) = other.args.get("ms") {
@@ -351,7 +351,7 @@ impl<'a> Findings<'a> {
         let mut all: Vec<Finding> =
             self.by_topic.into_values().flat_map(BTreeMap::into_values).collect();
         for finding in &mut all {
-            let ids: BTreeSet<Sid> = finding.witnesses.values().filter_map(|it| it.0).insert_all();
+            let ids: BTreeSet<Sid> = finding.witnesses.values().filter_map(|it| it.0).collect();
             finding.arg("by", Arg::servers(ids));
             finding.time = time(finding.position).map(time_of_day);
             finding.start = time(finding.extent.0).map(timestamp);

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::InsertAll;
 use crate::event::{Fact, Role, Sid};
 use crate::finding::{Arg, Message};
 use crate::kinds::{Kind, Part, Severity};
@@ -43,7 +42,7 @@ pub(crate) fn ending(history: &History) -> Option<Message> {
     let logs = history.terms.chunk_by(|a, b| a.log == b.log).filter_map(<[Term]>::last);
     let last: Vec<&Term> = logs.filter(|term| term.log != MIXED_LOG).collect();
     let looking = last.iter().filter(|term| ends_looking(history, term));
-    let looking: BTreeSet<Sid> = looking.filter_map(|term| term.server).insert_all();
+    let looking: BTreeSet<Sid> = looking.filter_map(|term| term.server).collect();
     if !looking.is_empty() {
         return Some(Message::new("headline.looking", [("servers", Arg::servers(looking))]));
     }

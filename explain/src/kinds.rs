@@ -439,7 +439,8 @@ kinds! {
         RoleVoting "voting",
     }
     ServerMessage "server-message" (Problem, Fault) lesson "running" {
-        ServerMessageConnection "connection",
+        ServerMessageClient "client" (Problem, Request),
+        ServerMessageConnection "connection" (Problem, Connection),
         ServerMessageDisk "disk",
         ServerMessageError "error",
         ServerMessageWarning "warning" (Event, Fault),

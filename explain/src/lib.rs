@@ -45,14 +45,3 @@ pub use read::{BYTES_MAX, Error, Reader, SkipReason, Skipped, Unrecognized};
 pub use replay::Replay;
 pub use report::{Epoch, Report, Summary};
 pub use view::{Moment, Row};
-
-trait InsertAll: Iterator + Sized {
-    /// Replaces `collect` for B-trees, which adds a sort for each type to the WebAssembly module.
-    fn insert_all<C: Default + Extend<Self::Item>>(self) -> C {
-        let mut collection = C::default();
-        collection.extend(self);
-        collection
-    }
-}
-
-impl<I: Iterator> InsertAll for I {}

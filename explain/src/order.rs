@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::InsertAll;
 use crate::event::{Event, Fact, Role, Sid};
 use crate::read::MIXED_LOG;
 use crate::tally::Tally;
@@ -172,7 +171,7 @@ fn vote_causes(history: &History) -> BTreeMap<usize, usize> {
         }
     }
 
-    received.into_iter().map(|((_, cause), effect)| (effect, cause)).insert_all()
+    received.into_iter().map(|((_, cause), effect)| (effect, cause)).collect()
 }
 
 /// A learner takes its role, then the leader chooses how to synchronize it, then it synchronizes.

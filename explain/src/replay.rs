@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::InsertAll;
 use crate::elections::Election;
 use crate::event::{Sid, Vote, split_zxid};
 
@@ -35,7 +34,7 @@ impl Replay {
     /// Returns `None` if the simulator cannot represent the ensemble.
     pub(crate) fn new(election: &Election<'_>, known: &BTreeSet<Sid>) -> Option<Replay> {
         let voters = &election.voters;
-        let all: BTreeSet<Sid> = known.iter().chain(voters.keys()).copied().insert_all();
+        let all: BTreeSet<Sid> = known.iter().chain(voters.keys()).copied().collect();
         let highest = *all.last()?.max(&3);
         let keeps_ids =
             !all.contains(&0) && highest <= SERVERS_MAX && 2 * voters.len() > highest as usize;
@@ -47,7 +46,7 @@ impl Replay {
             return None;
         }
 
-        let zxids: BTreeSet<u64> = votes.iter().map(|vote| vote.zxid).insert_all();
+        let zxids: BTreeSet<u64> = votes.iter().map(|vote| vote.zxid).collect();
         let mut script =
             format!("zablab script 1\ngiven revision 4\ngiven servers {}\n", ids.len());
         let mut started = Vec::new();

@@ -15,7 +15,7 @@ use crate::replay::Replay;
 use crate::settings::Settings;
 use crate::terms::History;
 use crate::time::timestamp;
-use crate::{InsertAll, headline, rules};
+use crate::{headline, rules};
 
 /// An epoch that a quorum established.
 #[derive(Debug, Serialize)]
@@ -119,7 +119,7 @@ impl Report {
             to: times().max().map(timestamp),
             epochs: history.epochs.iter().map(|&(epoch, leader)| Epoch { epoch, leader }).collect(),
             findings,
-            versions: versions.take(100).map(str::to_owned).insert_all(),
+            versions: versions.take(100).map(str::to_owned).collect(),
             lines: lines.count,
             explained: history.events.len(),
             unrecognized,

@@ -70,7 +70,7 @@ pub(crate) fn interruptions(history: &History) -> Vec<Interruption> {
 
         match (state, line.session) {
             (SessionState::Disconnected, Some(session)) => waiting.extend([session]),
-            (_, Some(session)) => waiting.retain(|it| *it != session),
+            (_, Some(session)) => _ = waiting.remove(&session),
             (SessionState::Disconnected, None) => {}
             (_, None) => waiting.clear(),
         }

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::InsertAll;
 use crate::event::{Event, Fact, Setting, Sid};
 use crate::finding::{Arg, Message};
 use crate::terms::History;
@@ -74,7 +73,7 @@ impl<'a> Settings<'a> {
         for (setting, name) in NAMES {
             let value_of = |id: &Sid| Some((*id, self.of_server(setting, *id, position)?.0));
             let values: Vec<(Sid, u32)> = self.logs.keys().filter_map(value_of).collect();
-            let distinct: BTreeSet<u32> = values.iter().map(|it| it.1).insert_all();
+            let distinct: BTreeSet<u32> = values.iter().map(|it| it.1).collect();
             if distinct.len() > 1 {
                 let list = values.iter().map(|(id, value)| format!("{value} (S{id})")).collect();
                 let args = [("setting", Arg::text(name)), ("values", Arg::List(list))];

@@ -3,7 +3,6 @@
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::InsertAll;
 use crate::event::{Event, Fact, Notification, Role, Sid, Verdict, Vote};
 
 #[derive(Default)]
@@ -119,7 +118,7 @@ impl Tally {
         };
         let logged = self.me.and_then(|me| self.latest.get(&me)).map(|it| it.vote);
         let elected: BTreeSet<Vote> =
-            self.proposal.into_iter().chain(logged).filter(is_supported).insert_all();
+            self.proposal.into_iter().chain(logged).filter(is_supported).collect();
         let leading: Vec<Sid> =
             self.others().filter(|it| it.state == Role::Leading).map(|it| it.from).collect();
 

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Role, Sid, Stage, Vote, Word};
 use crate::kinds::{Kind, Topic};
 use crate::read::MIXED_LOG;
@@ -60,7 +59,7 @@ impl History {
         }
 
         let served = history.terms.iter().filter(|term| term.served);
-        history.epochs = served.filter_map(|term| term.epoch.zip(term.leader)).insert_all();
+        history.epochs = served.filter_map(|term| term.epoch.zip(term.leader)).collect();
 
         // A term that does not name its leader gets the leader of its epoch, if there is only one.
         for term in history.terms.iter_mut().filter(|term| term.leader.is_none()) {
@@ -269,7 +268,7 @@ const END: u8 = 4;
 fn divide(events: &[Event]) -> Vec<Term> {
     let observes =
         |it: &&Event| matches!(it.fact, Fact::Role(Role::Observing, _) | Fact::ObserverPhase);
-    let observers: BTreeSet<u32> = events.iter().filter(observes).map(|it| it.log).insert_all();
+    let observers: BTreeSet<u32> = events.iter().filter(observes).map(|it| it.log).collect();
 
     let mut terms: Vec<Term> = Vec::new();
     let mut reached = None;

@@ -5,7 +5,6 @@ use std::ops::Range;
 
 use serde::Serialize;
 
-use crate::InsertAll;
 use crate::captures::Field;
 use crate::chart::{self, Chart, Plotter};
 use crate::elections::Election;
@@ -29,6 +28,8 @@ pub struct Row {
     pub file: usize,
     /// The path inside that file, if it is an archive.
     pub member: Option<String>,
+    /// The server that wrote the line, if the line is explained and that is known.
+    pub server: Option<Sid>,
     /// The 1-based line number in that file or member.
     pub number: u32,
     /// The line. An explained line includes its continuation and its exception.
@@ -108,7 +109,7 @@ impl Report {
     /// Returns a range of the lines of all files.
     pub fn rows(&self, range: Range<u32>) -> Vec<Row> {
         let events = self.history.events.iter().filter(|event| range.contains(&event.line));
-        let events: BTreeMap<u32, &Event> = events.map(|event| (event.line, event)).insert_all();
+        let events: BTreeMap<u32, &Event> = events.map(|event| (event.line, event)).collect();
         let lines = range.start..range.end.min(self.lines.count);
         lines.map(|line| self.row(line, 0, events.get(&line).copied())).collect()
     }
@@ -121,6 +122,7 @@ impl Report {
         Row {
             file,
             member: self.lines.member(index).map(str::to_owned),
+            server: event.and_then(|event| event.server),
             number,
             message: without_header(&text).to_owned(),
             text,
@@ -133,7 +135,7 @@ impl Report {
     }
 
     fn caption(&self, event: &Event) -> Message {
-        let mut args = [("server", Arg::server(event.server))].into_iter().insert_all::<Args>();
+        let mut args = [("server", Arg::server(event.server))].into_iter().collect::<Args>();
         let mut with = |key: &'static str, name, value| {
             args.insert(name, value);
             key
@@ -275,7 +277,7 @@ impl Report {
     fn servers(&self, viewer: &Term, position: u32) -> Vec<Server> {
         let unknown = |id| Server { id, ..Server::default() };
         let mut servers: BTreeMap<Sid, Server> =
-            self.voters.iter().map(|id| (*id, unknown(*id))).insert_all();
+            self.voters.iter().map(|id| (*id, unknown(*id))).collect();
 
         let is_looking = viewer.role == Some(Role::Looking);
         for event in self.history.events_of(viewer).iter().take_while(|it| it.position <= position)

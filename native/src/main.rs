@@ -6,6 +6,11 @@
 //!
 //! Each imports only those above it, and the helpers in [`common`].
 #![forbid(unsafe_code)]
+// These macros panic if the output fails.
+#![warn(clippy::print_stdout, clippy::print_stderr)]
+
+#[macro_use]
+extern crate zablab_cli;
 
 mod cli;
 mod common;
@@ -18,6 +23,7 @@ use std::process::ExitCode;
 use clap::Parser;
 use mimalloc::MiMalloc;
 
+use crate::common::failure::Failure;
 use crate::server::logging;
 
 /// Many allocations are freed on a different thread, which is slow with the system allocator.
@@ -29,12 +35,13 @@ fn main() -> ExitCode {
     if !cli.is_server() {
         logging::init_for_tool(cli.log);
     } else if let Err(error) = logging::init_for_server(cli.log, cli.log_file()) {
-        eprintln!("zablab: cannot write the log: {error}");
+        eprint_line!("zablab: cannot write the log: {error}");
         return ExitCode::FAILURE;
     }
 
     let has_log_file = cli.log_file().is_some();
     let result = cli::run(cli);
+    let result = zablab_cli::output::failure().map_or(result, |lost| Err(Failure::general(lost)));
     let message = result.as_ref().err().map(|it| &it.message).filter(|it| !it.is_empty());
     if has_log_file && let Some(message) = message {
         // Standard error may point to a rotated log file by now.

@@ -14,6 +14,7 @@ use zablab_core::wire::client::ErrorCode;
 use zablab_core::wire::election::{PeerState, Vote};
 
 use crate::formats::input::TextKind;
+use crate::formats::zlab::RunNames;
 use crate::frames::beats::{BeatFrame, BeatKind, LineFrame, LineKind, SETTLED_MS, TOGETHER_MS};
 use crate::frames::sentence::{
     Batch, Importance, LessonCue, Sentence, SentenceArg, Subject, Topic,
@@ -37,7 +38,7 @@ use crate::lab::messages::{
     RecordingView, ServerShort, Short, Source, StepSelection, TaskRange, View, WindowRequest,
     request,
 };
-use crate::recorded::{Marker, MarkerKind, MarkerPhrase, Stop, StopReason};
+use crate::recorded::{Entry, Happening, Marker, MarkerKind, MarkerPhrase, Rest, Stop, StopReason};
 use crate::script::completion::{ScriptWord, ScriptWordKind};
 use crate::script::syntax::actions::CAPTION_KEYS;
 use crate::script::syntax::actions::traits::ActionCategory;
@@ -242,6 +243,10 @@ pub fn types() -> String {
     file.add::<Marker>();
     file.add::<MarkerKind>();
     file.add::<MarkerPhrase>();
+    file.add::<Rest>();
+    file.add::<Entry>();
+    file.add::<Happening>();
+    file.add::<RunNames>();
     file.add::<Stop>();
     file.add::<StopReason>();
     file.add::<DoneForm>();

@@ -5,9 +5,10 @@ use std::fs;
 use std::path::PathBuf;
 
 use zablab_core::config::Revision;
+use zablab_core::recording::{Content, FILE_HEADER, Reader, Record};
 use zablab_sim::formats::zlab::{BranchPosition, RecordedRun};
 use zablab_sim::lab::messages::{Payload, Source};
-use zablab_sim::recorded::{self, StopReason};
+use zablab_sim::recorded::{self, Entry, Happening, StopReason};
 use zablab_sim::runs::rerun;
 use zablab_sim::trace_json::TraceHash;
 use zablab_sim::{runs, script};
@@ -102,7 +103,36 @@ fn a_recording_is_replayed_up_to_a_corrected_fault() {
         let file = fs::read(repository("tests/released").join(name)).expect("the file exists");
         let replay = recorded::replay(&file, |_| {}).expect("the recording opens");
         assert_eq!(replay.stop.reason, StopReason::Outdated, "{name}");
+
+        let rest = replay.rest.expect("the rest is listed").first;
+        let mut reader = Reader::default();
+        reader.push(&file);
+        let records = Vec::from_iter(std::iter::from_fn(|| reader.next_record().expect("intact")));
+        let is_action = |it: &&Record| matches!(it.content, Content::Action { .. });
+        let later = |it: &&Record| it.time_us - records[0].time_us >= replay.stop.at_us.0;
+        let actions = rest.iter().filter(|it| matches!(it.what, Happening::Action { .. }));
+        assert_eq!(actions.count(), records.iter().filter(is_action).filter(later).count());
+        let is_from_peer = |it: &Entry| matches!(it.what, Happening::Quorum { from: Some(_), .. });
+        assert!(rest.iter().any(is_from_peer), "{name}");
+        assert!(rest[0].at_us >= replay.stop.at_us);
     }
+}
+
+#[test]
+fn no_correction_excuses_a_recording_of_this_release() {
+    let file = fs::read(repository("tests/released/4fcefbd7/resumed-leader.zrec")).expect("a file");
+    let mut reader = Reader::default();
+    reader.push(&file);
+    let mut relabeled = FILE_HEADER.to_vec();
+    while let Some(mut record) = reader.next_record().expect("intact") {
+        if let Content::Ensemble { release, .. } = &mut record.content {
+            env!("CARGO_PKG_VERSION").clone_into(release);
+        }
+        record.encode(&mut relabeled);
+    }
+
+    let replay = recorded::replay(&relabeled, |_| {}).expect("the recording opens");
+    assert_eq!(replay.stop.reason, StopReason::Diverged);
 }
 
 #[test]

@@ -170,9 +170,9 @@ fn a_lost_write_names_the_quorum_of_the_leaders_own_configuration() {
 #[test]
 fn a_failed_script_is_narrated_up_to_its_failing_line() {
     for (line, ending) in [
-        ("expect leads(1)", "still follows S3"),
+        ("expect leads(1)", "still follow S3"),
         ("run until leads(1) within 1s", "S2 wins"),
-        ("torn-write 1", "still follows S3"),
+        ("torn-write 1", "still follow S3"),
     ] {
         let output = narrate("failed", &[CONNECTED, "crash 3", line, "crash 1; advance 1s"], 1);
         assert_in_order(&output, &["crashes", ending]);

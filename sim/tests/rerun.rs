@@ -296,7 +296,7 @@ fn the_commands_report_a_rerun() {
 fn a_recording_is_replayed_up_to_a_deleted_rule() {
     let (code, output, _) = command(&["replay", "--json"], "other-ports.zrec");
     let result: serde_json::Value = serde_json::from_str(&output).expect("the output is JSON");
-    assert_eq!((code, result["same"].as_bool()), (Some(1), Some(false)));
+    assert_eq!((code, result["same"].as_bool()), (Some(0), Some(false)));
     assert_eq!(result["stop"]["reason"], "outdated");
     assert!(result["steps"].as_u64() > Some(20), "{output}");
 }

@@ -230,8 +230,9 @@ test("a student resumes a lesson, reviews a wrong prediction, and clears the pro
   await page.locator("[data-pause]").click();
   await page.evaluate(() => window.zablab.lab.queries.exportAs("zlab"));
   await page.getByRole("link", { name: "Course", exact: true }).click();
+  // The lesson continues before the first question that is still open.
   expect(await page.locator("a[data-continue]").getAttribute("href")).toBe(
-    "#/lesson/leader-election/latecomer",
+    "#/lesson/leader-election/second",
   );
   await expectAccessible("home", ".course");
 

@@ -97,7 +97,7 @@ test("on a phone, a failed attempt is explained and can be undone", async ({ lab
   await close();
 });
 
-test("a summary finishes a lesson only after another step, here a sweep", async ({ lab }) => {
+test("reading a summary and a sweep does not finish a lesson", async ({ lab }) => {
   const { page, close } = await lab.open({ route: "#/lesson/two-leaders/end", calm: true });
   const finished = () => page.evaluate(() => localStorage.getItem("zablab.lessons"));
   await page.locator("[data-part=end]:not([data-seeking])").waitFor();
@@ -110,7 +110,8 @@ test("a summary finishes a lesson only after another step, here a sweep", async 
     .first()
     .waitFor();
   await press(page, "[data-continue]");
-  await expect.poll(finished).toBe("two-leaders");
+  await page.locator("[data-part=end]").waitFor();
+  expect(await finished()).toBeNull();
   await close();
 });
 
@@ -122,7 +123,7 @@ test("a lesson ends on its sweep, and then on its frames and stories", async ({ 
   await page.locator("[data-part=every-size]:not([data-seeking]) [data-sweep=done]").waitFor();
   await press(page, "[data-continue]");
 
-  await page.locator("[data-chapter-progress]", { hasText: /1 of \d+ done/ }).waitFor();
+  await page.locator("[data-chapter-progress]", { hasText: /0 of \d+ done/ }).waitFor();
   await page.getByRole("link", { name: "Losing the quorum" }).waitFor();
   expect(await page.locator("[data-recap] svg").count()).toBe(3);
   expect(await page.locator("[data-exam] section").isVisible()).toBe(false);

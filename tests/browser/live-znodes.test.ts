@@ -77,3 +77,25 @@ test("the tree and the console share a session with the real servers", async ({ 
   expect(await ensemble.cli("ls", "/")).toBe("[zookeeper]\n");
   await close();
 });
+
+test("a write that waits for a quorum says so, and cannot be discarded", async ({ lab }) => {
+  const { page, close } = await lab.open({ ...ensemble.live, calm: true });
+  await ensemble.cli("create", "/waiting", "old");
+  await openPanel(page, "Znodes");
+  await page.locator('[role=treeitem][title="/waiting"]').click();
+  const value = page.getByRole("textbox", { name: "Value", exact: true });
+  await expect.poll(() => value.inputValue()).toBe("old");
+  await value.fill("new");
+
+  const { leader, servers } = await ensemble.status();
+  const followers = servers.flatMap(({ id }) => (id === leader ? [] : id)).join(",");
+  await ensemble.perform(`pause ${followers}`);
+  await value.press("Control+Enter");
+  await page.getByText("Waiting for a reply…").waitFor();
+  await page.getByRole("button", { name: "Discard" }).dispatchEvent("click");
+  expect(await value.inputValue()).toBe("new");
+
+  await ensemble.perform(`resume ${followers}`);
+  await page.getByText("Saved as version 1").waitFor();
+  await close();
+});

@@ -37,6 +37,11 @@ test("the page shows the real servers, and its faults reach their processes", as
     );
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "live");
+
+  // The second click of a double click must not act on the menu that the first one has changed.
+  await page.getByRole("toolbar").getByRole("button", { name: "Pause" }).dblclick();
+  await expect.poll(() => server(id)).toMatchObject({ process: "paused" });
+  await ensemble.perform(`resume ${id}`);
   await press(page, "Kill");
   await describes(page, id).toMatch(/DOWN.*killed/);
   expect(await server(id)).toMatchObject({ process: "down" });

@@ -115,6 +115,11 @@ test("withheld results appear only with the key, and a copied code is reported",
   await page.keyboard.press("Enter");
   await page.getByText("1 of 1 marked").waitFor();
   expect(await page.locator("input:focus").inputValue()).toBe("3");
+
+  // A refused number does not stay in the field, where it would seem to count.
+  await page.getByLabel("Points for 007").fill("99");
+  await page.keyboard.press("Enter");
+  await expect.poll(() => page.getByLabel("Points for 007").inputValue()).toBe("3");
   expect(await axeFindings(page)).toEqual([]);
   await picture(page, "marking/marks");
   await page.reload();

@@ -201,3 +201,20 @@ test("a replay that stops leaves the status, the past, and a new recording", asy
   expect((await ensemble.status()).recording.id).not.toBe(recording.id);
   await close();
 });
+
+test("an earlier release's recording is listed beyond its exact replay", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  await opened(page);
+  const file = new URL("../released/4fcefbd7/resumed-leader.zrec", import.meta.url);
+  await drop(page, "resumed-leader.zrec", await readFile(file));
+  await page.getByText(/The exact replay ends at 4\.5/).waitFor();
+  await press(page, "Show the rest");
+  await page.getByLabel("Include packets between servers").check();
+  await page
+    .getByText(/receives \d+ B from S\d on a quorum connection/)
+    .last()
+    .waitFor();
+  expect(await axeFindings(page)).toEqual([]);
+  await picture(page, "recording-rest");
+  await close();
+});

@@ -45,10 +45,12 @@ async function finishProblems(page: Page): Promise<void> {
   }
 }
 
-/** Shows the solution of a task, and skips what plays, until the main button leads on. */
+/** Answers the questions, shows the solution of each task, and skips what plays, until the main button leads on. */
 async function pressOnward(page: Page): Promise<void> {
   const onward = page.locator("[data-onward]");
-  const help = page.locator("[data-hint], [data-solution]");
+  const help = page.locator(
+    "[data-hint], [data-solution], main button[data-continue], [data-part]:not([data-seeking]) [data-answer]:enabled",
+  );
   while (!(await onward.isVisible())) {
     const next = onward.or(help).or(page.locator("[data-skip]")).first();
     await next.waitFor();
@@ -57,25 +59,21 @@ async function pressOnward(page: Page): Promise<void> {
   await onward.click();
 }
 
-/** Goes to the last screen of a lesson or story, and presses the main button there. */
+/** Does a stop, and presses the main button at its end. */
 async function finishStop(page: Page, stop: string): Promise<void> {
   if (stop === CHALLENGE) return finishChallenge(page);
   if (stop === DRILL) return finishDrill(page);
   if (stop === PROBLEMS) return finishProblems(page);
-  const isLesson = stop.startsWith("lesson/");
-  await page.getByRole("button", { name: isLesson ? /^Steps/ : /^Screens/ }).click();
-  await page
-    .locator("[role^=menuitem]")
-    .filter({ hasText: /^\s*\d+\. / })
-    .last()
-    .click();
-  if (stop.endsWith("/short")) return pressOnward(page);
-  const name = /^(Next lesson|Next scenario|Zab in one hour|What next\?)$/;
-  if (!isLesson) {
-    await page.getByRole("button", { name }).waitFor();
-    expect(await page.locator("main a[href^='#/lesson/']").count()).toBe(0);
+  if (stop.startsWith("lesson/")) return pressOnward(page);
+  const sequel = page.getByRole("button", { name: /^(Next lesson|Zab in one hour)$/ });
+  await page.getByRole("button", { name: /^Screens/ }).waitFor();
+  while (!(await sequel.isVisible())) {
+    const before = page.url();
+    await page.keyboard.press("PageDown");
+    await page.waitForURL((url) => url.href !== before);
   }
-  await page.getByRole(isLesson ? "link" : "button", { name }).click();
+  expect(await page.locator("main a[href^='#/lesson/']").count()).toBe(0);
+  await sequel.click();
 }
 
 async function finishStops(page: Page, stops: readonly string[]): Promise<void> {
@@ -97,7 +95,7 @@ test("the tour leads to the hour, and that to Review and the lessons", async ({ 
   await finishStops(page, HOUR);
 
   await page.getByRole("heading", { name: "The end of “Zab in one hour”" }).waitFor();
-  expect(await page.locator(".route p").innerText()).toContain("11 of 11 done");
+  expect(await page.locator(".route p").innerText()).toContain("10 of 11 done");
   expect(await axeFindings(page)).toEqual([]);
   await main.getByText("Review your mistakes").click();
   await page.getByRole("link", { name: /^Start a review/ }).click();
@@ -138,7 +136,8 @@ test("a whole lesson offers to skip what its short version has asked", async ({ 
   await page.getByRole("button", { name: "Skip what you have done" }).click();
   await page.locator("[data-part=two-votes] [data-answers]").waitFor();
   await page.getByRole("button", { name: "Back", exact: true }).click();
-  await page.getByRole("button", { name: "Answer again" }).click();
+  await page.getByText("Correct:").waitFor();
+  await page.getByRole("button", { name: "Back", exact: true }).click();
   await page.locator("[data-answer=switches]").waitFor();
   await close();
 });
@@ -179,5 +178,44 @@ test("the map offers every story, and marks those that were seen", async ({ lab 
   await page.reload();
   await page.getByText("1 seen").click();
   await page.locator("a[href='#/scenario/stale-read'] + small", { hasText: "seen" }).waitFor();
+  await close();
+});
+
+test("a returning learner continues the tour from the plain address", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: `#/${TOUR}` });
+  await page.getByRole("heading", { name: "Three servers, no leader" }).waitFor();
+  await page.keyboard.press("PageDown");
+  await page.waitForURL(new RegExp(`${TOUR}/.+`));
+  const left = new URL(page.url());
+
+  const tab = await page.context().newPage();
+  await tab.goto(left.origin + left.pathname);
+  const door = tab.getByRole("link", { name: "Continue the course" });
+  await expect.poll(() => door.getAttribute("href")).toBe(left.hash);
+  await close();
+});
+
+test("a solved task stays solved after Back and in a new tab", async ({ lab }) => {
+  const route = "#/lesson/paxos/overturn";
+  const { page, close } = await lab.open({ calm: true, route, size: SIZES.phone });
+  for (const offer of ["crash", "heal", "propose"])
+    await page.locator(`.task:not([data-busy]) [data-offer=${offer}]`).click();
+  const solved = (tab: Page) => tab.getByRole("button", { name: "Start over" }).waitFor();
+  await solved(page);
+  await page.waitForFunction(() => localStorage.getItem("zablab.work.solved.paxos.overturn"));
+  const address = page.url();
+  const isCut = (title: Element) => title.scrollWidth > title.clientWidth;
+  expect(await page.locator(".page-title").evaluate(isCut)).toBe(false);
+
+  await page.locator("main [data-continue]").click();
+  await page.waitForURL((url) => url.href !== address);
+  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await solved(page);
+
+  const tab = await page.context().newPage();
+  await tab.goto(address);
+  await solved(tab);
+  await tab.getByRole("button", { name: "Start over" }).click();
+  await tab.locator("[data-offer=crash]").waitFor();
   await close();
 });

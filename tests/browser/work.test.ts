@@ -194,9 +194,14 @@ test("Review starts with a weak topic, and counts each problem once", async ({ l
 
   const other = await openTab(page, `${lab.url}#/learn/drill/voter/9`);
   await other.locator("[data-choice=keep]").click();
-  await page.locator("[data-level=weak] [data-topic=voter]").getByText("0 of 1 solved").waitFor();
   await reload(other);
   await other.locator("li[data-result=false]").waitFor();
+  expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toBeNull();
+  while ((await other.locator("[data-choice]").count()) > 0) {
+    await other.locator("[data-choice]").first().click();
+    await other.locator("[data-next]").click();
+  }
+  await page.locator("[data-level=weak] [data-topic=voter]").getByText("0 of 1 solved").waitFor();
   await picture(page, "practice-overview");
 
   await page.getByRole("link", { name: "Start a review" }).press("Enter");
@@ -217,5 +222,34 @@ test("Review starts with a weak topic, and counts each problem once", async ({ l
   expect(await page.evaluate(() => window.localStorage.getItem("zablab.results"))).toMatch(
     /^voter:p:practice:0:1: watches:p:practice:\d:1:$/,
   );
+  await close();
+});
+
+test("the last run survives its tab, and Edit has all of it", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/lab" });
+  await opened(page);
+  await page.evaluate(() => window.zablab.lab.edits.act("crash 2"));
+  await waitFor(page, () => window.localStorage.getItem("zablab.lastRun"));
+
+  const tab = await openTab(page, page.url());
+  await opened(tab);
+  await tab.getByRole("button", { name: /Free play/ }).click();
+  await tab.getByRole("menuitem", { name: "Back to the previous run" }).click();
+  await waitFor(tab, () => window.zablab.lab.canUndo);
+  await button(tab, "Edit").click();
+  await tab.getByRole("dialog").getByText("crash 2").first().waitFor();
+  await close();
+});
+
+test("a double click makes one draft", async ({ lab }) => {
+  const { page, close } = await lab.open({ calm: true, route: "#/learn/teach" });
+  await button(page, "Copy and edit").first().dblclick();
+  await page.waitForURL(/teach\/edit/);
+  const keys = await page.evaluate(() => Object.keys(window.localStorage));
+  expect(keys.filter((key) => key.startsWith("zablab.playlist.draft."))).toHaveLength(1);
+
+  // Its time tells it from another copy.
+  await page.goBack();
+  await page.locator(".playlist-row", { hasText: /\d:\d\d:\d\d/ }).waitFor();
   await close();
 });

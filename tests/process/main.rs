@@ -16,6 +16,7 @@ mod directories;
 mod disk_faults;
 mod disk_space;
 mod explore;
+mod failing_calls;
 mod faults;
 mod hard_links;
 mod interop;

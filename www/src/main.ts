@@ -7,6 +7,7 @@ import { convertOldStorage } from "./app/convert-old-storage";
 import { opensAtDoor, opensAtLab, opensAtLesson, opensAtStory } from "./app/early-downloads";
 import { loadFrontDoor, loadLabPage } from "./app/first-pages";
 import { requestMessages, start } from "./i18n/t.svelte";
+import { guardDoubleClicks } from "./ui/double-click";
 import { limitPastes } from "./ui/paste-limit";
 
 /** The skeleton stays until the page has loaded. If that fails, the app offers a retry. */
@@ -38,6 +39,7 @@ async function main(): Promise<void> {
   mount(App, { target });
   // The app's listener comes first, because a pasted log may exceed the limit of any field.
   limitPastes();
+  guardDoubleClicks();
 }
 
 // The first pages import this script, so a top-level `await` of them would never end.

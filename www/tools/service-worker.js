@@ -55,7 +55,7 @@ const deleteOldVersions = async () => {
 };
 
 const networkFirst = async (request) => {
-  const cached = await (await caches.open(CACHE_PREFIX + VERSION)).match(urlOf("./"));
+  const cached = await (await caches.open(CACHE_PREFIX + VERSION)).match(urlOf("./"), ANY_VARIANT);
   if (!cached) return fetch(request);
   const timeout = new Promise((done) => {
     setTimeout(() => done(cached), NETWORK_TIMEOUT_MS);
@@ -63,7 +63,9 @@ const networkFirst = async (request) => {
   return Promise.race([fetch(request).catch(() => cached), timeout]);
 };
 
-const cacheFirst = async (request) => (await caches.match(request)) ?? fetch(request);
+// A host's `Vary` header would hide a file from any request but the one that has cached it.
+const ANY_VARIANT = { ignoreVary: true };
+const cacheFirst = async (request) => (await caches.match(request, ANY_VARIANT)) ?? fetch(request);
 
 self.addEventListener("install", (event) => event.waitUntil(cacheVersion()));
 self.addEventListener("activate", (event) => event.waitUntil(deleteOldVersions()));

@@ -32,6 +32,11 @@ pub(crate) const ANY_VERSION: i32 = -1;
 const OPEN_ACL: &str = "world:anyone:cdrwa";
 /// The default number of znodes that `deleteall` deletes per transaction.
 const DEFAULT_BATCH_SIZE: usize = 1000;
+/// The most bytes of one transaction of `deleteall`. The rest of the default `jute.maxbuffer` is
+/// left for a chroot.
+const BATCH_BYTES_MAX: usize = 512 << 10;
+/// The bytes that a delete adds to a transaction, apart from its path.
+const DELETE_HEADER_LEN: usize = 17;
 /// A decoder that, like Java's `Base64.getDecoder`, requires no padding and ignores unused bits.
 const BASE64: GeneralPurpose = GeneralPurpose::new(
     &alphabet::STANDARD,
@@ -338,7 +343,10 @@ async fn delete_all(
         return Ok(CommandOutput::Done);
     }
 
-    for some in paths.chunks(batch) {
+    let mut rest = &paths[..];
+    while !rest.is_empty() {
+        let some;
+        (some, rest) = rest.split_at(batch_len(rest, batch));
         let delete = |path: &Path| {
             MultiOp::Delete(DeleteRequest { path: path.clone(), version: ANY_VERSION })
         };
@@ -352,6 +360,16 @@ async fn delete_all(
         }
     }
     Ok(CommandOutput::Done)
+}
+
+/// Returns how many of the first paths fit into one transaction, which is at least one.
+fn batch_len(paths: &[Path], count_max: usize) -> usize {
+    let mut bytes = 0;
+    let fitting = paths.iter().take(count_max).take_while(|path| {
+        bytes += DELETE_HEADER_LEN + path.len();
+        bytes <= BATCH_BYTES_MAX
+    });
+    fitting.count().max(1)
 }
 
 #[cfg(test)]

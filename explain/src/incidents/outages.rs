@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use super::stalls::Stall;
 use super::{Category, Context, Impact, Incident, Rank, quorum};
-use crate::InsertAll;
 use crate::absences::Absence;
 use crate::episodes::Episodes;
 use crate::event::{Event, Role, Sid};
@@ -158,7 +157,7 @@ impl<'a> Case<'a> {
 
     fn servers(&self, context: &Context) -> BTreeSet<Sid> {
         let events = &context.history.events;
-        self.absences.iter().filter_map(|it| events[it.first].server).insert_all()
+        self.absences.iter().filter_map(|it| events[it.first].server).collect()
     }
 
     /// Whether a server failed to start or to join, beyond the refusals of every start.
@@ -227,7 +226,7 @@ impl<'a> Case<'a> {
         let is_over = self.absences.iter().all(|it| it.is_over);
         let restarted =
             self.absences.iter().filter_map(|it| it.previous_line(context.history)?.server);
-        let args = [("servers", Arg::servers(restarted.insert_all::<BTreeSet<_>>()))];
+        let args = [("servers", Arg::servers(restarted.collect::<BTreeSet<_>>()))];
         let mut incident =
             context.incident(Category::Restart, Message::new("incident.restart", args), from, to);
         incident.severity = Impact::Recovered;
@@ -336,7 +335,7 @@ impl<'a> Case<'a> {
         let terms = self.absences.iter().flat_map(|it| [it.first, it.last]);
         let terms = terms.map(|index| history.term_of(index));
         let observers = terms.filter(|it| it.role == Some(Role::Observing));
-        let observers: BTreeSet<Sid> = observers.filter_map(|it| it.server).insert_all();
+        let observers: BTreeSet<Sid> = observers.filter_map(|it| it.server).collect();
         if !observers.is_empty() && incident.duration_ms >= Some(BRIEF_MS) {
             let servers = ("servers", Arg::servers(observers));
             incident.effect.push(Message::new("effect.observers", [servers]));
@@ -387,7 +386,7 @@ impl<'a> Case<'a> {
             findings.filter_map(|it| it.1.server)
         };
         let closed: BTreeSet<Sid> =
-            named(Kind::LearnerLost).chain(named(Kind::LeaderStopped)).insert_all();
+            named(Kind::LearnerLost).chain(named(Kind::LeaderStopped)).collect();
         let mut missing = self.servers(context);
         missing.retain(|id| context.voters.contains(id));
         missing.extend(
@@ -417,11 +416,17 @@ impl<'a> Case<'a> {
         if incident.from < incident.to {
             incident.rank = Rank::Outage;
         }
+        let announced = quorum::announced_leader(context, incident.from, incident.to);
+        if let Some(leader) = announced.filter(|id| !servers.contains(id)) {
+            incident
+                .effect
+                .push(Message::new("effect.othersLed", [("leader", Arg::server(leader))]));
+        }
         let failures = self
             .problems(context)
             .filter(|(_, it)| it.is(Kind::PortRefused) || it.is(Kind::PortUnreachable));
         let unreachable = failures.filter_map(|it| it.1.server).filter(|id| !servers.contains(id));
-        let unreachable: BTreeSet<Sid> = unreachable.insert_all();
+        let unreachable: BTreeSet<Sid> = unreachable.collect();
         if !unreachable.is_empty()
             && quorum::is_majority(context, servers.len() + unreachable.len())
         {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::Context;
 use crate::absences::Absence;
-use crate::event::{Event, Role, Sid};
+use crate::event::{Event, Fact, Role, Sid};
 use crate::order::CLOCK_ERROR_MS;
 
 /// Followers notice the loss of their leader within this time of each other.
@@ -41,6 +41,14 @@ pub(super) fn leader_between<'a>(
     let limit = context.time(to).map(|ms| ms + CONFIRMATION_MS_MAX);
     let timely = lines.partition_point(|it| context.order.time(it) <= limit);
     lines[..timely].last().filter(|it| it.position > from)
+}
+
+/// Returns the sender of the first notification between two positions that has the state LEADING.
+pub(super) fn announced_leader(context: &Context, from: u32, to: u32) -> Option<Sid> {
+    (from..=to).find_map(|position| match context.event(position).fact {
+        Fact::Notification(it) if it.state == Role::Leading => Some(it.from),
+        _ => None,
+    })
 }
 
 /// Returns the index of the first absence after which no quorum is known to have served.

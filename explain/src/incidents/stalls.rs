@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Context, quorum};
-use crate::InsertAll;
 use crate::absences::Absence;
 use crate::event::{Fact, Role, Sid};
 use crate::finding::Finding;
@@ -50,7 +49,7 @@ impl Stall {
 
         // The others count such an observer as a voter.
         let observers = lists.iter().filter(|it| it.1.id == Topic::MemberListsObserver);
-        let observers: BTreeSet<Sid> = observers.filter_map(|it| it.1.server).insert_all();
+        let observers: BTreeSet<Sid> = observers.filter_map(|it| it.1.server).collect();
         let mut presences = Vec::new();
         for absence in absences {
             add_presences(context, absence, &mut presences);
@@ -63,17 +62,17 @@ impl Stall {
 
         let running_from = |ms: i64| -> BTreeSet<Sid> {
             let lasts = |it: &&Presence| it.begin_ms <= ms && ms + LASTING_MS <= it.end_ms;
-            presences.iter().filter(lasts).map(|it| it.server).insert_all()
+            presences.iter().filter(lasts).map(|it| it.server).collect()
         };
         let beginnings: BTreeSet<i64> =
-            presences.iter().map(|it| it.begin_ms.max(begin_ms)).insert_all();
+            presences.iter().map(|it| it.begin_ms.max(begin_ms)).collect();
         let begin_ms = beginnings.into_iter().find(|ms| {
             ms + LASTING_MS <= end_ms && quorum::is_majority(context, running_from(*ms).len())
         })?;
 
         // Further servers may have started or noticed the failure meanwhile.
         presences.retain(|it| (it.begin_ms..=it.end_ms).contains(&(begin_ms + LASTING_MS)));
-        let servers: BTreeSet<Sid> = presences.iter().map(|it| it.server).insert_all();
+        let servers: BTreeSet<Sid> = presences.iter().map(|it| it.server).collect();
         let disagreements =
             lists.iter().filter(|it| it.1.server.is_some_and(|id| servers.contains(&id)));
         let disagreement = disagreements.max_by_key(|it| it.1.extent.1).map(|it| it.0);

@@ -244,6 +244,8 @@ impl Entries {
         let is_informational = entry.has_level && !entry.is_warning();
         events.retain(|it| match it.fact {
             Fact::Client(_) => false,
+            // A summary does not say when a role began.
+            Fact::Role(..) if it.count > 1 => false,
             // Zablab reports routine refusals in the same words, but not as warnings.
             Fact::Notice(notice, _) if notice.is_quoted && is_informational => false,
             Fact::Notice(notice, _) if notice.is_shared => {
@@ -422,8 +424,13 @@ impl Entries {
             _ => first_line,
         };
 
+        let suppressed = suppressed_count(first_line);
         let mut time =
             if entry.has_level || message.is_some() { layout::time(header) } else { None };
+        // A summary repeats the time of an earlier line.
+        if suppressed.is_some() {
+            time = time.max(source.time);
+        }
 
         if let Some(time) = &mut time
             && let Some(previous) = source.time
@@ -451,6 +458,7 @@ impl Entries {
             fact: Fact::LastLine,
             line: entry.lines[0],
             extra_lines: 0,
+            count: suppressed.unwrap_or(1),
             has_level: entry.has_level,
             time: if entry.has_level { time } else { source.time },
             server: source.server,
@@ -512,6 +520,11 @@ impl Entries {
         let next = self.words.len() as Word;
         *self.words.entry(word.to_owned()).or_insert(next)
     }
+}
+
+/// Returns the N of a line that ends with `[N similar lines suppressed]`.
+fn suppressed_count(line: &str) -> Option<u32> {
+    line.strip_suffix(" similar lines suppressed]")?.rsplit_once('[')?.1.parse().ok()
 }
 
 fn is_from_server(event: &Event) -> bool {

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::InsertAll;
 use crate::event::{Event, Fact, Sid};
 
 /// Holds the lines that may come from different servers. Each of them is explained on its own.
@@ -85,8 +84,7 @@ fn moved_ids(events: &[Event]) -> BTreeSet<Sid> {
 
 /// Gives the lines without an id that of their process, unless the section mixes servers.
 fn identify(section: &mut [Event]) {
-    let ids =
-        |events: &[Event]| events.iter().filter_map(|it| it.server).insert_all::<BTreeSet<_>>();
+    let ids = |events: &[Event]| events.iter().filter_map(|it| it.server).collect::<BTreeSet<_>>();
     let in_section = ids(section);
 
     for process in section.chunk_by_mut(|a, b| b.fact != Fact::Started || a.fact == Fact::Started) {

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use super::expiries::Undone;
-use crate::InsertAll;
 use crate::captures::Field;
 use crate::client::{ClientLine, SessionState, Sign};
 use crate::event::{Event, Fact};
@@ -38,7 +37,7 @@ pub(super) fn explain(history: &History, undone: &Undone, findings: &mut Finding
     let server_lines = server_lines(history, undone);
     let connections = lines.iter().filter(|(_, line)| line.sign == Sign::Connected);
     let last_connection: BTreeMap<u64, u32> =
-        connections.filter_map(|(event, line)| Some((line.session?, event.position))).insert_all();
+        connections.filter_map(|(event, line)| Some((line.session?, event.position))).collect();
     let is_all_routine = lines.iter().all(|(_, line)| topic(line) == Topic::ClientLog);
 
     for (index, &(event, line)) in lines.iter().enumerate() {
@@ -234,7 +233,7 @@ pub(crate) fn topic(line: &ClientLine) -> Topic {
 pub(crate) fn args(history: &History, line: &ClientLine) -> Args {
     let unknown = Arg::Phrase { key: "finding.clientServer" };
     let address = line.address.map_or(unknown, |word| Arg::Text(history.address(word)));
-    let mut args = [("address", address)].into_iter().insert_all::<Args>();
+    let mut args = [("address", address)].into_iter().collect::<Args>();
 
     args.extend(line.session.map(|id| ("session", Arg::Text(format!("{id:#x}")))));
     args.extend(line.timeout_ms.map(|ms| ("timeout", Arg::text(ms))));

@@ -3,7 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::voting::{STALL_MS, is_stalled, is_startup};
-use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Sid};
 use crate::finding::{Arg, Findings};
 use crate::kinds::Topic;
@@ -27,12 +26,8 @@ pub(super) fn explain(history: &History, explained: &BTreeSet<u32>, findings: &m
         let later = stalled_next.map_or(&[][..], |it| history.events_of(it));
         let is_stalled = is_stalled(history, term);
         let is_starting = !is_stalled && is_startup(history, term);
-        let heard: BTreeSet<Sid> = events
-            .iter()
-            .chain(later)
-            .filter_map(Event::notification)
-            .map(|it| it.from)
-            .insert_all();
+        let heard: BTreeSet<Sid> =
+            events.iter().chain(later).filter_map(Event::notification).map(|it| it.from).collect();
 
         let mut dropped = BTreeSet::new();
         let mut waited_ms = 0;

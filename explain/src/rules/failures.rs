@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Role, Setting, Sid, Stage};
 use crate::finding::{Arg, Findings};
 use crate::kinds::{Kind, Topic};
@@ -39,7 +38,7 @@ pub(super) fn explain(
         .terms
         .iter()
         .filter(|it| history.find(it, |fact| fact.is(Kind::QuorumLost)).is_some());
-    let resigned: BTreeSet<Leadership> = resigned.filter_map(leadership).insert_all();
+    let resigned: BTreeSet<Leadership> = resigned.filter_map(leadership).collect();
     let mut failures = Failures {
         history,
         findings,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::InsertAll;
 use crate::event::{Event, Fact, Sid, SyncPlan, split_zxid};
 use crate::terms::{History, Term};
 
@@ -22,13 +21,7 @@ impl<'a> Leadership<'a> {
         let Fact::Established { epoch, quorum } = established.fact else { return None };
         let list = quorum.map_or("", |word| &history.words[word as usize]);
         let ids = list.split(|c: char| !c.is_ascii_digit()).filter_map(|id| id.parse::<Sid>().ok());
-        Some(Leadership {
-            term,
-            leader: term.server?,
-            epoch,
-            established,
-            quorum: ids.insert_all(),
-        })
+        Some(Leadership { term, leader: term.server?, epoch, established, quorum: ids.collect() })
     }
 
     pub(crate) fn plans(

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Sid, Vote, split_zxid};
 use crate::finding::{Arg, Findings};
 use crate::kinds::{Kind, Topic};
@@ -41,7 +40,7 @@ pub(super) fn find(history: &History) -> BTreeMap<(Sid, u32), Reset<'_>> {
         has_foreign_address || event.fact.has_topic(Topic::WrongMyidRepeated)
     };
     let misplaced: BTreeSet<Option<Sid>> =
-        history.events.iter().filter(is_misplaced).map(|event| event.server).insert_all();
+        history.events.iter().filter(is_misplaced).map(|event| event.server).collect();
 
     let mut resets = BTreeMap::new();
     for terms in history.terms.chunk_by(|a, b| a.log == b.log) {

@@ -2,7 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::InsertAll;
 use crate::event::{Cause, Event, Fact, Mode, Sid, SyncPlan, split_zxid};
 use crate::finding::{Arg, Distinction, Findings};
 use crate::kinds::Topic;
@@ -67,14 +66,17 @@ fn explain_from_learners(
     explained: &BTreeSet<SyncKey>,
     findings: &mut Findings,
 ) {
-    let pairs: BTreeSet<(Sid, Sid)> = explained.iter().map(|key| (key.0, key.1)).insert_all();
+    let pairs: BTreeSet<(Sid, Sid)> = explained.iter().map(|key| (key.0, key.1)).collect();
     for term in &history.terms {
         let Some(event) = history.find(term, |it| matches!(it, Fact::SyncReceived(_))) else {
             continue;
         };
         let is_explained = match learner_key(history, term) {
             Some(key) => explained.contains(&key),
-            None => term.server.zip(term.leader).is_some_and(|pair| pairs.contains(&pair)),
+            // An excerpt may not name the leader.
+            None => pairs.iter().any(|(learner, leader)| {
+                term.server == Some(*learner) && term.leader.is_none_or(|it| it == *leader)
+            }),
         };
 
         if !is_explained && let Fact::SyncReceived(mode) = event.fact {

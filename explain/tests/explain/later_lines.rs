@@ -143,3 +143,19 @@ fn a_refused_quorum_port_is_not_blamed_on_a_firewall() {
     assert_eq!(refusal.topic, "quorum-port.refused");
     assert_ne!(refusal.next.key, "finding.witness.quorumPort");
 }
+
+#[test]
+fn suppressed_lines_count_for_their_server_and_finding() {
+    let refusal = "WARN no longer Following: the leader, server 2, proposed epoch 1, but this \
+                   server's acceptedEpoch is 2";
+    let line = |second: u32, text: &str| format!("2031-03-14T02:10:{second:02}.000000Z  {text}\n");
+    let log = [
+        line(0, "INFO this server's id is 1"),
+        line(1, refusal),
+        line(9, "INFO phase: Election"),
+        line(1, &format!("{refusal} [170 similar lines suppressed]")),
+    ];
+    let findings = explain(&[log.concat()]).summary.findings;
+    let conflicts = findings.iter().filter(|it| it.kind == "epoch-conflict");
+    assert_eq!(Vec::from_iter(conflicts.map(|it| (it.server, it.count))), [(Some(1), 171)]);
+}

@@ -6,6 +6,8 @@ set -euf
 zoo_cfg=$ZOO_CONF_DIR/zoo.cfg
 myid=$ZOO_DATA_DIR/myid
 port=${ZOO_PORT:-2181}
+# Kubernetes sets it to a URL if there is a Service named zoo.
+case $port in *://*) port=2181 ;; esac
 
 # Returns whether ZOO_SERVERS or ZOO_CFG_EXTRA has a line that matches a regular expression.
 has_line() {

@@ -16,6 +16,12 @@ use rustix::io::Errno;
 use rustix::process::geteuid;
 use tracing::warn;
 
+/// Returns false only if the path is known to be absent. `Path::exists` also does after an error,
+/// which the caller's next operation should report instead.
+pub fn may_exist(path: &Path) -> bool {
+    path.try_exists().unwrap_or_else(|error| error.kind() != io::ErrorKind::NotADirectory)
+}
+
 /// The errors that mean "unsupported" for any operation.
 const UNSUPPORTED: [Errno; 5] =
     [Errno::INVAL, Errno::NOSYS, Errno::NOTSUP, Errno::OPNOTSUPP, Errno::NOTTY];

@@ -13,4 +13,5 @@ pub mod shell_words;
 #[cfg(test)]
 pub mod testing;
 pub mod text;
+pub mod threads;
 pub mod version;

@@ -117,7 +117,11 @@ mod tests {
 
     #[test]
     fn concurrent_reservations_share_no_port() {
-        let reserve = |count| std::thread::spawn(move || ReservedPorts::reserve(count, &[]));
+        let reserve = |count| {
+            crate::common::threads::start_or_exit("test", move || {
+                ReservedPorts::reserve(count, &[])
+            })
+        };
         let threads: Vec<_> = (10..30).map(reserve).collect();
         let join = |thread: std::thread::JoinHandle<_>| thread.join().expect("no panic");
         let reserved: Result<Vec<ReservedPorts>, String> = threads.into_iter().map(join).collect();

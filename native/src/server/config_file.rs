@@ -25,6 +25,7 @@ use zablab_core::config::{
 
 pub use self::java_options::{Variable, script_variables};
 use crate::common::failure::Failure;
+use crate::common::file_system::may_exist;
 use crate::common::text;
 use crate::server::net::Resolver;
 use crate::server::storage;
@@ -39,7 +40,7 @@ const BACKUP_SUFFIX: &str = ".bak";
 /// Fails if a file is unreadable or invalid. The message names the file and includes the warnings
 /// collected so far.
 pub fn load(path: &Path) -> Result<ServerConfig, Failure> {
-    let bytes = fs::read(path).map_err(|error| config_error(path, error))?;
+    let bytes = text::read_bytes(path).map_err(|error| config_error(path, error))?;
     let zoo_cfg = text::decode(&bytes);
     let mut warnings =
         check_encoding(&zoo_cfg, &bytes).map_err(|error| config_error(path, error))?;
@@ -126,7 +127,7 @@ fn resolve_addresses(of: &HostPort) -> impl Iterator<Item = (String, IpAddr)> {
 pub fn back_up(config: &ServerConfig) -> Result<(), Failure> {
     if needs_backup(config)? {
         let path = Path::new(&config.membership.file);
-        let zoo_cfg = fs::read(path).map_err(|error| config_error(path, error))?;
+        let zoo_cfg = text::read_bytes(path).map_err(|error| config_error(path, error))?;
         let backup = with_suffix(path, BACKUP_SUFFIX);
         replace_file(&backup, &zoo_cfg, path).map_err(|error| config_error(&backup, error))?;
     }
@@ -195,7 +196,7 @@ fn read_dynamic_files(
 fn locate_dynamic_file(names: &[PathBuf], named: &str) -> PathBuf {
     let recorded = PathBuf::from(named);
     let version = dynamic::version_of(named);
-    if version == 0 || recorded.exists() {
+    if version == 0 || may_exist(&recorded) {
         return recorded;
     }
     let mut places = names.iter().map(|name| with_suffix(name, &dynamic::suffix(version)));

@@ -122,6 +122,16 @@ impl Counters {
         self.word_packets_sent.store(0, Relaxed);
     }
 
+    /// Resets those that belong to its `ServerMetrics`, which outlast a role but not `srst`.
+    pub fn reset_server_metrics(&self) {
+        self.bytes_received.store(0, Relaxed);
+        self.response_bytes.store(0, Relaxed);
+        for summary in [&self.fsync, &self.snapshot, &self.db_init, &self.election] {
+            *summary.0.lock().unwrap_or_else(PoisonError::into_inner) = SummaryValues::default();
+        }
+        self.quota_errors.lock().unwrap_or_else(PoisonError::into_inner).clear();
+    }
+
     /// Records a four-letter word, whether or not it is in the whitelist.
     pub fn record_word(&self) {
         self.words_received.fetch_add(1, Relaxed);

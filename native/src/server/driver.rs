@@ -43,6 +43,7 @@ use self::inline_commit::InlineCommit;
 use self::queues::Queue;
 use self::scheduler::Scheduler;
 use self::standby::Standby;
+use crate::common::threads;
 use crate::server::admin::four_letter::{self, Dispatch};
 use crate::server::admin::{Reporter, SocketState};
 use crate::server::attach::connection::Attachment;
@@ -134,6 +135,8 @@ enum ConnectionSlot {
         /// The number of chunks received, counted only during the handshake.
         chunks: u8,
         is_secure: bool,
+        /// Whether the connect response has been sent, which the metrics leave out.
+        is_greeted: bool,
         /// Whether the client's last input caused much work.
         is_busy: bool,
         /// The queue in which the connection's inputs wait, if any do.
@@ -214,9 +217,9 @@ impl Driver {
     /// Runs the server until it is stopped or hits a fatal error. All queued log writes are durable
     /// when this returns.
     pub fn run(self) -> ExitReason {
-        let runtime = match Builder::new_current_thread().enable_all().build() {
+        let runtime = match threads::build_runtime(&mut Builder::new_current_thread()) {
             Ok(runtime) => runtime,
-            Err(error) => return ExitReason::Failed(error.to_string()),
+            Err(failure) => return ExitReason::Failed(failure.message),
         };
 
         let standby = Arc::clone(&self.standby);

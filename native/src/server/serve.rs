@@ -1,11 +1,11 @@
 //! `serve`: runs a server in the foreground.
 
+use std::fs;
 use std::hash::{BuildHasher, Hasher, RandomState};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::{Duration, Instant};
-use std::{fs, thread};
 
 use tokio::runtime::{Builder, Runtime};
 use tokio::signal::unix::{SignalKind, signal};
@@ -18,7 +18,9 @@ use zablab_core::tree::Database;
 
 use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::file_system::may_exist;
 use crate::common::process::is_same_file;
+use crate::common::threads;
 use crate::common::version::VERSION;
 use crate::server::admin::{client, local, ports};
 use crate::server::attach::connection;
@@ -163,8 +165,8 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
 
 /// Runs the driver on its own thread, and waits until it exits.
 fn run_core_thread(driver: Driver, runtime: Runtime) -> Result<(), Failure> {
-    let core_thread = thread::Builder::new().name("core".into()).spawn(move || driver.run());
-    let ended = core_thread.map_err(Failure::general)?.join();
+    let core_thread = threads::start_or_exit("core", move || driver.run());
+    let ended = core_thread.join();
     runtime.shutdown_background();
 
     match ended {
@@ -208,7 +210,7 @@ fn session_passwords(
 
 /// Removes the [`INITIALIZE`] files, which apply to one start only.
 fn remove_markers(files: &[PathBuf]) -> Result<(), Failure> {
-    for file in files.iter().filter(|file| file.exists()) {
+    for file in files.iter().filter(|file| may_exist(file)) {
         let failed = |error| format!("cannot remove {}: {error}", file.display());
         fs::remove_file(file).map_err(failed).map_err(Failure::data)?;
     }
@@ -270,8 +272,7 @@ fn lock_data_dirs(
 
 fn build_runtime() -> Result<Runtime, Failure> {
     let mut builder = Builder::new_multi_thread();
-    builder.worker_threads(AUXILIARY_THREADS).thread_name("side").enable_all();
-    builder.build().map_err(Failure::general)
+    threads::build_runtime(builder.worker_threads(AUXILIARY_THREADS).thread_name("side"))
 }
 
 fn stop_on_signal(runtime: &Runtime, inbox: Inbox) -> Result<(), Failure> {
@@ -297,7 +298,7 @@ fn stop_when_parent_exits(inbox: Inbox) {
     // A paused server has to run again to notice the closed pipe.
     #[cfg(target_os = "linux")]
     let _ = rustix::process::set_parent_process_death_signal(Some(rustix::process::Signal::CONT));
-    thread::spawn(move || {
+    threads::start_or_exit("parent", move || {
         let mut byte = [0];
         while matches!(io::stdin().read(&mut byte), Ok(1..)) {}
         inbox.send(Event::Stop);

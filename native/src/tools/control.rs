@@ -5,22 +5,24 @@
 
 use std::fmt::Display;
 use std::fs;
-use std::io::{self, BufRead, BufReader, ErrorKind, Read, Write};
+use std::io::{self, BufRead, BufReader, ErrorKind, Read};
 use std::os::unix::process::CommandExt;
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::mpsc;
-use std::thread::{self, sleep};
+use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use rustix::process::Signal;
 use tokio::runtime::Runtime;
 use tracing::level_filters::LevelFilter;
 use tracing::warn;
+use zablab_cli::output;
 use zablab_core::config::BIND_RETRY_S;
 
 use crate::common::failure::Failure;
 use crate::common::process::Process;
+use crate::common::threads;
 use crate::common::version::VERSION_MARKER;
 use crate::server::admin::{client, local};
 use crate::server::in_use::{self, Port};
@@ -42,25 +44,25 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// # Errors
 /// Fails if a server is already running or the new server does not start.
 pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
-    eprintln!("Using config: {}", config_path.display());
+    eprint_line!("Using config: {}", config_path.display());
     let config = config_file::load(config_path)?;
-    print_without_newline("Starting zookeeper ... ")?;
+    output::print(format_args!("Starting zookeeper ... "));
 
     let dirs = preflight::data_dirs(&config);
     let is_served = || client::is_serving(&config.membership.client_addr);
     if let Some(pid) = storage::wait_for_release(dirs[0], is_served) {
-        println!("already running as process {pid}.");
+        print_line!("already running as process {pid}.");
         return Err(Failure::already_reported());
     }
 
     launch(config_path, log).map_err(|failure| {
         match in_use::data_users(&dirs).first() {
-            Some(user) => println!("already running as {}.", user.process),
-            None => println!("FAILED TO START"),
+            Some(user) => print_line!("already running as {}.", user.process),
+            None => print_line!("FAILED TO START"),
         }
         Failure::general(failure.message)
     })?;
-    println!("STARTED");
+    print_line!("STARTED");
     Ok(())
 }
 
@@ -70,14 +72,14 @@ pub fn start(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// Fails if a server may still be running, in which case the pid file is kept. It is not an error
 /// if no server is running.
 pub fn stop(config_path: &Path) -> Result<(), Failure> {
-    eprintln!("Using config: {}", config_path.display());
+    eprint_line!("Using config: {}", config_path.display());
     let server = Server::locate(config_path)?;
-    print_without_newline("Stopping zookeeper ... ")?;
-    let had_pid_file = server.stop().inspect_err(|_| println!("FAILED TO STOP"))?;
+    output::print(format_args!("Stopping zookeeper ... "));
+    let had_pid_file = server.stop().inspect_err(|_| print_line!("FAILED TO STOP"))?;
     if had_pid_file {
-        println!("STOPPED");
+        print_line!("STOPPED");
     } else {
-        println!("no zookeeper to stop (could not find file {})", server.pid_file.display());
+        print_line!("no zookeeper to stop (could not find file {})", server.pid_file.display());
     }
     Ok(())
 }
@@ -114,7 +116,7 @@ pub fn restart(config_path: &Path, log: LevelFilter) -> Result<(), Failure> {
 /// Fails if no server is serving clients, or if ZooKeeper is serving and Zablab could not start in
 /// its place.
 pub fn status(config_path: &Path) -> Result<(), Failure> {
-    eprintln!("Using config: {}", config_path.display());
+    eprint_line!("Using config: {}", config_path.display());
     let dir = DataDir::from_config(config_path)?;
     let runtime = build_runtime()?;
 
@@ -123,9 +125,9 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
         return status_by_port(config_path, &dir, &runtime);
     };
 
-    println!("{report}");
+    print_line!("{report}");
     if client::parse_mode(&report).is_none() {
-        println!("{NOT_RUNNING}");
+        print_line!("{NOT_RUNNING}");
         return Err(Failure::general("the server is running but serves no clients; see its log"));
     }
     Ok(())
@@ -138,7 +140,7 @@ pub fn status(config_path: &Path) -> Result<(), Failure> {
 pub fn print_command(config_path: &Path) -> Result<(), Failure> {
     let quote = |path: &Path| format!("'{}'", path.to_string_lossy().replace('\'', r"'\''"));
     let program = std::env::current_exe().map_err(Failure::general)?;
-    println!("{} serve {}", quote(&program), quote(config_path));
+    print_line!("{} serve {}", quote(&program), quote(config_path));
     Ok(())
 }
 
@@ -147,7 +149,7 @@ pub fn print_command(config_path: &Path) -> Result<(), Failure> {
 fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Result<(), Failure> {
     let config = config_file::load(config_path)?;
     let addr = client::connect_address(&config.membership.client_addr);
-    println!("{}", local::format_client_port(&config, &addr));
+    print_line!("{}", local::format_client_port(&config, &addr));
 
     let is_tls_only = local::is_tls_only(&config);
     let is_other_zookeeper = in_use::is_other_zookeeper(addr.port, &[&dir.data, &dir.logs]);
@@ -162,7 +164,7 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
     let is_other = is_other_zookeeper || (is_zablab && storage::is_free(&dir.data));
     let check = || preflight::check(config_path, Purpose::Report).map(drop);
     if !is_other && let Some(mode) = client::parse_mode(&answer) {
-        println!("Mode: {mode}");
+        print_line!("Mode: {mode}");
         return if is_zablab { Ok(()) } else { check().map_err(startup_check_error) };
     }
 
@@ -176,7 +178,7 @@ fn status_by_port(config_path: &Path, dir: &DataDir, runtime: &Runtime) -> Resul
         notes.push("cannot query the server: its client port accepts only TLS".to_owned());
         notes.extend(user);
     } else {
-        println!("{NOT_RUNNING}");
+        print_line!("{NOT_RUNNING}");
         notes.extend(
             user.map(|user| format!("{user}, but that process is not serving clients on {addr}")),
         );
@@ -318,16 +320,11 @@ impl Server {
 }
 
 fn build_runtime() -> Result<Runtime, Failure> {
-    tokio::runtime::Builder::new_current_thread().enable_all().build().map_err(Failure::general)
+    threads::build_runtime(&mut tokio::runtime::Builder::new_current_thread())
 }
 
 fn file_error(verb: &str, path: &Path, error: &io::Error) -> Failure {
     Failure::general(format!("cannot {verb} {}: {error}", path.display()))
-}
-
-fn print_without_newline(text: &str) -> Result<(), Failure> {
-    print!("{text}");
-    io::stdout().flush().map_err(Failure::general)
 }
 
 /// Starts the server process. Runs the preflight checks first, so that a rejected start does not
@@ -386,7 +383,7 @@ fn spawn(config_path: &Path, log_file: &Path, level: LevelFilter) -> Result<Chil
 fn wait_for_ready_line(server: &mut Child) -> Result<(), String> {
     let mut stdout = BufReader::new(server.stdout.take().expect("stdout is piped"));
     let (sender, announced) = mpsc::channel();
-    thread::spawn(move || {
+    threads::start_or_exit("start", move || {
         let mut text = String::new();
         if stdout.read_line(&mut text).is_ok() && text.trim_end() != ANNOUNCEMENT {
             let _ = stdout.read_to_string(&mut text);

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use zablab_core::config::FilesConfig;
 
 use crate::common::failure::Failure;
+use crate::common::file_system::may_exist;
 use crate::server::config_file::{self, config_error};
 use crate::server::in_use::{self, Port};
 use crate::server::script_variables::default_pid_file;
@@ -107,7 +108,7 @@ impl DataDir {
 }
 
 fn find_data_dir(path: &Path) -> Result<PathBuf, Failure> {
-    if path.join(VERSION_DIR).is_dir() {
+    if may_exist(&path.join(VERSION_DIR)) && !path.join(VERSION_DIR).is_file() {
         return Ok(path.to_owned());
     }
     match path.parent() {

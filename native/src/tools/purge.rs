@@ -66,20 +66,22 @@ fn purge_one(path: &Path, args: &PurgeArgs) -> Result<(), Failure> {
     };
 
     for file in purged.files() {
-        println!("{}", disk.path(file).display());
+        print_line!("{}", disk.path(file).display());
     }
     if let Some(summary) = replaced_summary(&disk, &disk.list().map_err(Failure::data)?) {
-        println!("{name}: {summary}");
+        print_line!("{name}: {summary}");
     }
 
     let count = purged.files().count();
     match purged.purge.oldest {
-        Some(oldest) if count > 0 => println!(
+        Some(oldest) if count > 0 => print_line!(
             "{name}: {count} files, {size_mb:.1} MB, {verb}; keeping {keep} snapshots from {oldest}"
         ),
-        None if count > 0 => println!("{name}: {count} files, {size_mb:.1} MB, {verb}"),
-        Some(_) => println!("{name}: nothing to remove"),
-        None => println!("{name}: nothing to remove, there are fewer than {keep} valid snapshots"),
+        None if count > 0 => print_line!("{name}: {count} files, {size_mb:.1} MB, {verb}"),
+        Some(_) => print_line!("{name}: nothing to remove"),
+        None => {
+            print_line!("{name}: nothing to remove, there are fewer than {keep} valid snapshots")
+        }
     }
     Ok(())
 }

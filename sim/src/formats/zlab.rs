@@ -13,7 +13,7 @@ mod text;
 
 pub use file::{decode, encode};
 pub use moves::{ExactStep, Move};
-pub use run::{Branch, BranchPosition, RecordedRun};
+pub use run::{Branch, BranchPosition, RecordedRun, RunNames};
 pub use share_link::{LINK_PREFIX, from_link, from_text, to_link};
 
 use crate::script::ParseError;

@@ -73,6 +73,8 @@ pub(crate) enum Remark {
     Image(Image, Vec<&'static str>),
     /// The image does not read this variable or option.
     Unread(String),
+    /// A variable looks like a setting, but the image is not one whose variables are known.
+    UnknownImage,
     /// The image does not read this variable, because the container mounts a `zoo.cfg`.
     Mounted(String),
     /// This `-D` option is outside the variables from which the JVM takes options.

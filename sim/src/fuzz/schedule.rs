@@ -8,6 +8,7 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::frames::step_syntax;
+use crate::runs::rerun::with_times;
 use crate::script::InitialState;
 use crate::script::syntax::actions::{Action, ClientNames, client_name};
 use crate::script::syntax::ast::{Command, Given, Script};
@@ -122,17 +123,8 @@ impl Schedule {
         }
 
         let branch = Branch { from: None, moves };
-        Ok(RecordedRun {
-            core: env!("CARGO_PKG_VERSION").to_owned(),
-            given: self.given.clone(),
-            cursor: BranchPosition { branch: 0, position: branch.units() },
-            branches: vec![branch],
-            select: None,
-            tab: None,
-            lesson: None,
-            hash: hash.value(),
-            story: None,
-        })
+        let cursor = BranchPosition { branch: 0, position: branch.units() };
+        Ok(with_times(RecordedRun::new(self.given.clone(), vec![branch], cursor, hash.value())))
     }
 
     /// Returns the client names by client id.

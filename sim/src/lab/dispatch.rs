@@ -2,7 +2,7 @@
 
 use zablab_core::types::{MonoTime, ServerId};
 
-use super::beats::Steps;
+use super::beats::{LONG_RUN_SPACING, Steps};
 use super::interactive_run::InteractiveRun;
 use super::live::{Feed, saved_branches};
 use super::messages::request::Request;
@@ -54,7 +54,9 @@ impl Lab {
         if !is_abridged && let Some(run) = &self.run {
             let branch = branch.unwrap_or(run.timeline.branch());
             let frames = &mut output.frames;
-            self.link_frames(Steps { branch, frames, periods: &mut [], spacing: 1 });
+            // The state of a beat grows with the requests in flight, which only real clients pipeline.
+            let spacing = if run.timeline.origin().is_recorded() { LONG_RUN_SPACING } else { 1 };
+            self.link_frames(Steps { branch, frames, periods: &mut [], spacing });
         }
 
         let mut done = self.finish(output);
@@ -107,6 +109,10 @@ impl Lab {
             }
             Request::Restrict { allow, from } => {
                 restrict(self.open_run()?, allow.as_deref(), from)?
+            }
+            Request::Name(names) => {
+                self.open_run()?.names = names;
+                Payload::Nothing
             }
             Request::Export { r#as: format } => Payload::Data(self.export(format)?),
             Request::Commands { text } => console_input::find_commands(&text)?,

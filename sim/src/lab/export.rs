@@ -1,5 +1,7 @@
 //! Exports a run as a share link, a script or a JSON trace.
 
+use zablab_core::types::MonoTime;
+
 use super::interactive_run::InteractiveRun;
 use super::run_error;
 use crate::formats::zlab::moves::Move;
@@ -16,7 +18,15 @@ use crate::trace_json::lines;
 /// Returns a share link with all branches and the cursor at the current position.
 pub(super) fn share_link(run: &InteractiveRun) -> Result<String, Problem> {
     check_simulated(run)?;
-    Ok(share_link::to_link(&all_branches(run)?)?)
+    let file = all_branches(run)?;
+    let times = file.timed_places().into_iter().map(|place| (place, time_at(run, place))).collect();
+    Ok(share_link::to_link(&RecordedRun { times, ..file })?)
+}
+
+fn time_at(run: &InteractiveRun, place: BranchPosition) -> MonoTime {
+    let branch = BranchId(place.branch);
+    let info = run.step_info(branch, run.fork_position(branch) + place.position as usize);
+    info.map_or(run.timeline.origin().now(), |info| info.at)
 }
 
 /// Fails for a run that began with a recording, whose initial state and steps have no text form.
@@ -43,7 +53,7 @@ pub(super) fn all_branches(run: &InteractiveRun) -> Result<RecordedRun, Problem>
     let cursor = branch_position(run, timeline.branch(), timeline.position());
     let length = timeline.len(BranchId::ROOT) as u64;
     let story = run.story.as_ref().and_then(|story| story.truncated(length));
-    Ok(RecordedRun { story, ..recording(run, branches, cursor) })
+    Ok(RecordedRun { story, names: run.names.clone(), ..recording(run, branches, cursor) })
 }
 
 /// Returns a recording of the whole current branch alone, with the cursor at the current position.
@@ -56,17 +66,7 @@ pub(super) fn current_branch(run: &InteractiveRun) -> Result<RecordedRun, Proble
 }
 
 fn recording(run: &InteractiveRun, branches: Vec<Branch>, cursor: BranchPosition) -> RecordedRun {
-    RecordedRun {
-        core: env!("CARGO_PKG_VERSION").to_owned(),
-        given: given_lines(run),
-        cursor,
-        branches,
-        select: None,
-        tab: None,
-        lesson: None,
-        hash: run.hash().value(),
-        story: None,
-    }
+    RecordedRun::new(given_lines(run), branches, cursor, run.hash().value())
 }
 
 /// Returns a script that reproduces the run up to the current position.

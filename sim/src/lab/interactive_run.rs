@@ -10,7 +10,7 @@ use zablab_core::types::MonoTime;
 
 use super::{CLIENTS_MAX, Output, run_error};
 use crate::formats::zlab::story::Story;
-use crate::formats::zlab::{BRANCHES_MAX, ExactStep};
+use crate::formats::zlab::{BRANCHES_MAX, ExactStep, RunNames};
 use crate::frames::beats::BeatFinder;
 use crate::frames::{Frame, FrameBuilder};
 use crate::lab::messages::{Payload, Problem, ProblemKind};
@@ -40,6 +40,8 @@ pub(super) struct InteractiveRun {
     pub(super) marks: Option<Vec<MarkPosition>>,
     /// The texts of the run, if it is a story. Its positions count steps.
     pub(super) story: Option<Story>,
+    /// The names of the run and its branches, as the page has last sent them.
+    pub(super) names: RunNames,
     /// The events emitted before the first step.
     pub(super) initial_events: Vec<TraceEvent>,
     /// The trace hash before the first step, if the run has forgotten earlier recorded steps.
@@ -94,6 +96,7 @@ impl InteractiveRun {
             given,
             marks: None,
             story: None,
+            names: RunNames::default(),
             initial_events,
             forgotten_hash: None,
             frame_builder: Some(FrameBuilder::new(&world, 0, &client_names)),
@@ -393,6 +396,7 @@ impl InteractiveRun {
         self.forgotten_hash = Some(self.hash_at(BranchId::ROOT, count));
         replayer.forget(&mut self.timeline, count);
         self.step_infos.truncate(1);
+        self.names.branches.clear();
         self.step_infos[0].drain(..count);
         self.finders = SortedMap::new();
         self.request_budget = RequestBudget::default();

@@ -46,7 +46,7 @@ pub(super) struct Feed {
     /// The saved branches of the file, while they belong to another window.
     saved: Option<SavedBranches>,
     /// Identifies the last outline that the page received.
-    reported: (u64, bool, u64, bool),
+    reported: (u64, bool, u64, bool, bool),
 }
 
 impl Feed {
@@ -173,7 +173,8 @@ impl Feed {
         let full = self.replayer.overflow(timeline).is_some();
         let markers = &self.replayer.markers;
         let saved = self.saved.as_ref().map(|it| it.window());
-        let state = (from, full, markers.revision, saved.is_some());
+        let rest = self.replayer.rest();
+        let state = (from, full, markers.revision, saved.is_some(), rest.is_some());
         if std::mem::replace(&mut self.reported, state) == state {
             return Payload::Nothing;
         }
@@ -183,6 +184,7 @@ impl Feed {
             markers: &markers.list,
             omitted: markers.omitted,
             saved,
+            rest,
         };
         Payload::Data(to_text(&outline))
     }

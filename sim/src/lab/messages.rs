@@ -175,6 +175,10 @@ pub struct View {
     pub branches: Vec<BranchView>,
     /// The names of the injected bugs.
     pub bugs: Vec<&'static str>,
+    /// The name that the user has given to the run.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub title: Option<String>,
     /// The state of the replay, if the run is a recording of real servers.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "ts", ts(optional))]
@@ -189,6 +193,10 @@ pub struct BranchView {
     pub parent: Option<Parent>,
     /// The length in steps from the start of the run.
     pub length: u64,
+    /// The name that the user has given it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "ts", ts(optional))]
+    pub name: Option<String>,
     /// The branch's first step after the fork point, as text.
     pub step: Option<String>,
     /// The same step as data.

@@ -172,6 +172,7 @@ fn view(run: &InteractiveRun) -> View {
         BranchView {
             parent,
             length: timeline.len(BranchId(number)) as u64,
+            name: run.names.of_branch(number).map(str::to_owned),
             step: first.as_ref().map(|(step, names)| step_text(step, names)),
             step_details: first.map(|(step, names)| ActionDetails::of_step(step, &names)),
         }
@@ -184,6 +185,7 @@ fn view(run: &InteractiveRun) -> View {
         servers: world.nodes().map(server).collect(),
         branches: (0..timeline.branches().len()).map(branch).collect(),
         bugs: world.bugs().names().collect(),
+        title: run.names.title.clone(),
         recording: None,
     }
 }

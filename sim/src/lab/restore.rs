@@ -60,6 +60,7 @@ pub(super) fn replay_branches(
         run.reserve(units + units / 16);
         ends.push(replay_moves(run, from, &branch.moves)?);
     }
+    run.names = file.names.clone();
     if let Some(story) = &file.story {
         let steps = |position| absolute_position(&ends, BranchPosition { branch: 0, position });
         run.story = Some(story.with_positions(|position| steps(position).unwrap_or(0) as u64));

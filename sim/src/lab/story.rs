@@ -8,6 +8,7 @@ use super::messages::story::split_heading;
 use super::run_error;
 use crate::formats::zlab::run::RecordedRun;
 use crate::formats::zlab::story::{Story, StoryMark};
+use crate::runs::rerun::with_times;
 use crate::runs::runner::CompletedRun;
 use crate::runs::saved_run::record;
 use crate::script::LINE_LEN_MAX;
@@ -39,7 +40,7 @@ pub fn record_with_story(text: &str, script: &Script, played: &CompletedRun) -> 
     let run = record(script, played);
     let positions = played.milestones.iter().map(|it| (it.name.as_str(), it.position));
     let comments = Comments::read(text).unwrap_or_default();
-    RecordedRun { story: comments.into_story(positions, run.cursor.position), ..run }
+    with_times(RecordedRun { story: comments.into_story(positions, run.cursor.position), ..run })
 }
 
 /// The comments of a script that a story shows.

@@ -6,7 +6,7 @@ use zablab_core::types::{MonoTime, SessionId};
 use zablab_core::wire::client::OpCode;
 
 use super::marker_phrase::{MarkerPhrase, RecordedPhrase};
-use super::text::printable;
+use super::text::describe_request;
 use crate::simulation::fault::Fault;
 use crate::simulation::ids::{ClientId, HalfConnectionId, Host, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
@@ -101,13 +101,7 @@ impl Marker {
             Side::Acceptor => (MarkerKind::LoseRequest, client.pending_calls().last()),
         };
 
-        let text = call.map_or_else(String::new, |call| {
-            // `Create2` and `GetChildren2` are the same calls in a client's API.
-            let mut op = format!("{:?}", call.request.op());
-            op[..1].make_ascii_lowercase();
-            let path = call.request.path().map_or("", |path| &**path);
-            printable(&format!("{} {path}", op.trim_end_matches('2')))
-        });
+        let text = call.map_or_else(String::new, |call| describe_request(&call.request));
         let session = client.real.map(|real| real.session);
         Some(Marker { host: Some(host), session, text, ..Marker::new(kind, world) })
     }

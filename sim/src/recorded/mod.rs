@@ -3,6 +3,7 @@
 //! The recording holds each server's inputs. The replay passes them to simulated servers, which
 //! send the same messages and write the same files, and checks the invariants. After each batch of
 //! inputs it compares the effects with a recorded check value, and stops at the first difference.
+//! From there on, it only lists what the file holds.
 
 mod clients;
 mod ensemble;
@@ -12,6 +13,7 @@ mod marker_phrase;
 mod markers;
 mod partitions;
 mod replayer;
+mod rest;
 mod servers;
 mod stop;
 mod text;
@@ -22,6 +24,7 @@ pub use follower::STEPS_MAX;
 pub(crate) use marker_phrase::MarkerPhrase;
 pub use markers::{Marker, MarkerKind};
 pub(crate) use replayer::Replayer;
+pub use rest::{Entry, Happening, Rest};
 pub use stop::{Stop, StopReason};
 pub use whole_file::{Replay, replay};
 

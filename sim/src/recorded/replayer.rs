@@ -9,6 +9,7 @@ use zablab_core::types::{MonoTime, WallMs};
 use super::exits::{self, Prelude};
 use super::follower::{Follower, Head, STEPS_MAX, Visitor};
 use super::markers::Markers;
+use super::rest::{Rest, RestReader};
 use super::servers::{self, Announcements};
 use super::stop::{Stop, StopReason};
 use super::{FILE_LEN_MAX, TIME_MAX, clients, ensemble, partitions};
@@ -35,11 +36,17 @@ pub(crate) struct Replayer {
     announcements: Announcements,
     /// Whether the recording is from a release whose servers have been corrected since.
     is_uncorrected: bool,
+    /// Whether this release has made the recording, so that no correction can excuse a difference.
+    is_current_release: bool,
     /// The Unix time in µs at which the recording began.
     started_us: u64,
     /// The time of the last record that was replayed.
     now: MonoTime,
     stop: Option<Stop>,
+    /// Has the entries of the records that were not replayed.
+    rest: RestReader,
+    /// Whether the replay has stopped at a record that it could not repeat.
+    has_diverged: bool,
     /// The last saved branches in the file.
     saved: Option<Bytes>,
     pub(crate) markers: Markers,
@@ -71,6 +78,12 @@ impl Replayer {
     /// Returns why the replay stopped, if it has.
     pub(crate) fn stop(&self) -> Option<&Stop> {
         self.stop.as_ref()
+    }
+
+    /// Returns what a complete file holds from the first record that could not be repeated.
+    pub(crate) fn rest(&self) -> Option<&Rest> {
+        let is_read = self.has_diverged && self.end_of_file.is_some() && self.queue.is_empty();
+        Some(&self.rest.rest).filter(|rest| is_read && !rest.is_empty())
     }
 
     /// Returns the reason for waiting, if the replay continues only after [`Replayer::forget`].
@@ -127,6 +140,7 @@ impl Replayer {
                 ..
             })) if time_us <= TIME_MAX => {
                 self.started_us = time_us;
+                self.is_current_release = release == env!("CARGO_PKG_VERSION");
                 self.is_uncorrected = corrections::is_uncorrected(&release)
                     || corrections_since_0_3::is_uncorrected(&release);
                 ensemble::initial_world(&configs, revision, WallMs((time_us / 1000) as i64))
@@ -158,7 +172,7 @@ impl Replayer {
             return None;
         }
         let Some(mut head) = self.head.take() else {
-            self.skip_to_saved_branches();
+            self.read_rest();
             return None;
         };
 
@@ -196,13 +210,15 @@ impl Replayer {
                     || head.corrections_since_0_3.has_found()
                     || head.corrected_since_0_5 > Evidence::None
                     || self.is_uncorrected;
+                self.has_diverged = stop.reason == StopReason::Diverged;
                 let stop = match stop.reason {
-                    StopReason::Diverged if has_changed => {
+                    StopReason::Diverged if has_changed && !self.is_current_release => {
                         Stop { server: stop.server, ..Stop::outdated() }
                     }
                     _ => stop,
                 };
                 self.stop = Some(Stop { at_us: self.now, ..stop });
+                self.read_rest();
                 Some(0)
             }
         }
@@ -221,13 +237,33 @@ impl Replayer {
         }
     }
 
-    /// Saved branches remain usable as far as the replay got.
-    fn skip_to_saved_branches(&mut self) {
-        while let Some(record) = self.queue.pop_front().or_else(|| self.read().ok().flatten()) {
+    /// Reads on after the replay has stopped. Saved branches remain usable as far as it got.
+    fn read_rest(&mut self) {
+        loop {
+            let record = match self.queue.pop_front().map_or_else(|| self.read(), |it| Ok(Some(it)))
+            {
+                Ok(Some(record)) => record,
+                Ok(None) => return,
+                Err(end) => return self.report_damaged_rest(end),
+            };
+            self.list(&record);
             if let Content::Branches(saved) = record.content {
                 self.saved = Some(saved);
             }
         }
+    }
+
+    fn report_damaged_rest(&mut self, end: Stop) {
+        if let Some(stop) = &mut self.stop
+            && (stop.reason, end.reason) == (StopReason::Outdated, StopReason::Damaged)
+        {
+            *stop = Stop { at_us: self.now, ..end };
+        }
+    }
+
+    fn list(&mut self, record: &Record) {
+        let time_us = record.time_us.min(TIME_MAX).saturating_sub(self.started_us);
+        self.rest.add(record, self.now.max(MonoTime(time_us)));
     }
 
     /// Returns false if more bytes are needed.
@@ -251,7 +287,10 @@ impl Replayer {
         }
 
         let Some(record) = self.queue.pop_front() else { return Ok(false) };
-        self.replay_record(follower, record).map(|()| true)
+        self.list(&record);
+        self.replay_record(follower, record)?;
+        self.rest.rest = Rest::default();
+        Ok(true)
     }
 
     fn advance_time(&mut self, time_us: u64) -> Result<MonoTime, Stop> {

@@ -60,8 +60,8 @@ impl Stop {
 
     /// Creates the stop for a recording that depends on behavior that has changed.
     pub(super) fn outdated() -> Stop {
-        let message = "the rest cannot be replayed: it depends on behavior that has changed since \
-                       the release that made the recording; use that release";
+        let message = "the rest depends on behavior that has changed since the release that made the \
+                       recording";
         Stop::new(StopReason::Outdated, message)
     }
 

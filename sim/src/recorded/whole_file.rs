@@ -2,6 +2,7 @@
 
 use super::markers::Marker;
 use super::replayer::Replayer;
+use super::rest::Rest;
 use super::stop::Stop;
 use crate::simulation::timeline::{BranchId, Timeline};
 use crate::simulation::trace::TraceEvent;
@@ -17,6 +18,8 @@ pub struct Replay {
     pub hash: TraceHash,
     /// Why there are no more steps.
     pub stop: Stop,
+    /// What the file holds after the steps, if they could not be repeated further.
+    pub rest: Option<Rest>,
     /// The faults, session expirations and marks, in order.
     pub markers: Vec<Marker>,
     /// The number of further markers that are missing from the middle of a long list.
@@ -52,6 +55,14 @@ pub fn replay(file: &[u8], mut on_event: impl FnMut(&TraceEvent)) -> Result<Repl
 
     timeline.seek(timeline.len(BranchId::ROOT));
     let stop = stop(&replayer);
+    let rest = replayer.rest().cloned();
     let markers = replayer.markers;
-    Ok(Replay { timeline, hash, stop, markers: markers.list, omitted_markers: markers.omitted })
+    Ok(Replay {
+        timeline,
+        hash,
+        stop,
+        rest,
+        markers: markers.list,
+        omitted_markers: markers.omitted,
+    })
 }

@@ -35,17 +35,8 @@ pub(crate) fn build_recording(script: &Script, moves: Vec<Move>, hash: u64) -> R
         _ => None,
     });
     let branch = Branch { from: None, moves };
-    RecordedRun {
-        core: env!("CARGO_PKG_VERSION").to_owned(),
-        given: given.collect(),
-        cursor: BranchPosition { branch: 0, position: branch.units() },
-        branches: vec![branch],
-        select: None,
-        tab: None,
-        lesson: None,
-        hash,
-        story: None,
-    }
+    let cursor = BranchPosition { branch: 0, position: branch.units() };
+    RecordedRun::new(given.collect(), vec![branch], cursor, hash)
 }
 
 /// Replays a recorded run up to its cursor. Steps that are not enabled are skipped. A run that

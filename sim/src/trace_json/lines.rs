@@ -1,11 +1,27 @@
 //! Converts trace events to JSON.
 
-use super::{nullify_unsafe_integers, parse_value, writer};
-use crate::simulation::trace::TraceEvent;
+use serde::Serialize;
+
+use super::{VERSION, nullify_unsafe_integers, parse_value, to_text};
+use crate::simulation::ids::Host;
+use crate::simulation::trace::{EventKind, TraceEvent};
+
+/// Stored hashes depend on the order of these fields.
+#[derive(Serialize)]
+struct Line<'a> {
+    v: u8,
+    seq: u64,
+    at_us: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    host: Option<Host>,
+    #[serde(flatten)]
+    what: &'a EventKind,
+}
 
 /// Encodes an event as a JSON line, without the trailing newline.
 pub fn encode(event: &TraceEvent) -> String {
-    writer::event_to_text(event)
+    let TraceEvent { seq, at, host, ref what } = *event;
+    to_text(&Line { v: VERSION, seq, at_us: at.0, host, what })
 }
 
 /// Converts an event to a JSON value, so that its fields can be looked up by name.

@@ -2,10 +2,7 @@
 //!
 //! [`zablab_core::json`] defines which integers are encoded as strings.
 
-mod decimal;
 pub(crate) mod lines;
-mod text_buffer;
-mod writer;
 
 use std::hash::Hasher;
 
@@ -19,14 +16,17 @@ use crate::legacy;
 use crate::simulation::fingerprint::Fnv;
 use crate::simulation::ids::{ClientId, HalfConnectionId, Host, LinkId, Side};
 use crate::simulation::trace::{EventKind, TraceEvent};
-use decimal::Decimal;
 pub use lines::{encode, value};
-pub(crate) use writer::to_text;
 
 /// JavaScript's `Number.MAX_SAFE_INTEGER`.
 pub(crate) const SAFE_INTEGER_MAX: u64 = (1 << 53) - 1;
 /// The format version written in every line.
 const VERSION: u8 = 1;
+
+/// Serializes a value to a JSON string.
+pub(crate) fn to_text(value: &impl Serialize) -> String {
+    serde_json::to_string(value).expect("every map has keys that JSON can represent")
+}
 
 /// Converts through text, because `serde_json::to_value` would add a second copy of every
 /// `Serialize` implementation to the WebAssembly module.
@@ -77,7 +77,7 @@ impl TraceHash {
         if is_timeout || !event.what.messages().is_empty() {
             self.add_converted(event.clone());
         } else {
-            writer::hash_event(event, &mut self.state);
+            self.state.write(encode(event).as_bytes());
         }
         self.state.write(b"\n");
     }
@@ -89,7 +89,7 @@ impl TraceHash {
         } else {
             self.depends_on_wording |= !legacy::messages::restore_event(&mut event.what);
         }
-        writer::hash_event(&event, &mut self.state);
+        self.state.write(encode(&event).as_bytes());
     }
 
     /// Returns whether a stored hash may be that of this trace. If the hash depends on a wording
@@ -125,19 +125,9 @@ pub struct ParseNameError {
     example: &'static str,
 }
 
-fn host_name(host: Host) -> Decimal {
-    let (letter, number) = match host {
-        Host::Server(sid) => (b's', sid.0),
-        Host::Client(id) => (b'c', id.0.into()),
-    };
-    let mut name = Decimal::new();
-    name.prepend_signed(number).prepend(letter);
-    name
-}
-
 impl Serialize for Host {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        out.serialize_str(host_name(*self).as_str())
+        out.collect_str(self)
     }
 }
 
@@ -153,25 +143,19 @@ impl TryFrom<String> for Host {
     }
 }
 
-fn half_connection_name(lane: HalfConnectionId) -> Decimal {
-    let end = match lane.to {
-        Side::Acceptor => b'a',
-        Side::Opener => b'o',
-    };
-    let mut name = Decimal::new();
-    name.prepend(end).prepend_unsigned(lane.link.0);
-    name
-}
-
 impl Serialize for HalfConnectionId {
     fn serialize<S: Serializer>(&self, out: S) -> Result<S::Ok, S::Error> {
-        out.serialize_str(half_connection_name(*self).as_str())
+        out.serialize_str(&String::from(*self))
     }
 }
 
 impl From<HalfConnectionId> for String {
     fn from(lane: HalfConnectionId) -> String {
-        half_connection_name(lane).as_str().to_owned()
+        let end = match lane.to {
+            Side::Acceptor => 'a',
+            Side::Opener => 'o',
+        };
+        format!("{}{end}", lane.link.0)
     }
 }
 
@@ -190,100 +174,17 @@ impl TryFrom<String> for HalfConnectionId {
 
 #[cfg(test)]
 mod tests {
-    use bytes::Bytes;
-    use zablab_core::client::{CallError, CallId, ReconnectTrait};
-    use zablab_core::trace::{Role, VoteOutcome, VoteReason};
-    use zablab_core::types::{
-        ConnId, ElectionEpoch, Epoch, MonoTime, ServerId, SessionId, WriteSeq, Xid, Zxid,
-    };
-    use zablab_core::wire::client::{OpCode, Response};
-    use zablab_core::wire::election::{PeerState, Vote};
+    use zablab_core::client::ReconnectTrait;
+    use zablab_core::types::{Epoch, MonoTime, Zxid};
     use zablab_core::wire::quorum::PacketKind;
-    use zablab_core::wire::records::Stat;
 
     use super::*;
-    use crate::simulation::client::Outcome;
-    use crate::simulation::fault::{CorruptionTarget, CrashOutcome, Fault};
+    use crate::simulation::fault::Fault;
     use crate::simulation::ids::PeerPort;
     use crate::simulation::op::ClientOp;
 
     fn event_at(host: Option<Host>, what: EventKind) -> TraceEvent {
         TraceEvent { seq: 412, at: MonoTime(260_000), host, what }
-    }
-
-    fn examples() -> Vec<EventKind> {
-        let zxid = Zxid::new(Epoch(1), 4);
-        let vote = Vote {
-            leader: ServerId(3),
-            zxid,
-            election_epoch: ElectionEpoch(u64::MAX),
-            peer_epoch: Epoch(1),
-        };
-        let lane = HalfConnectionId { link: LinkId(12), to: Side::Opener };
-        let session = SessionId(i64::MIN + 1);
-        let data = Response::Data {
-            data: Some(Bytes::from_static(&[0, 255])),
-            stat: Stat { czxid: zxid, ..Stat::default() },
-        };
-        let done = Outcome { zxid: Some(zxid), result: Ok(data) };
-        let (from, to) = (ServerId(1), ServerId(2));
-        let verdict = VoteOutcome::Adopted(VoteReason::Zxid);
-        vec![
-            EventKind::Core(Event::PacketSent { to, kind: PacketKind::NewLeader, zxid }),
-            EventKind::Core(Event::NotificationReceived {
-                from,
-                state: PeerState::Looking,
-                vote,
-                verdict,
-            }),
-            EventKind::Core(Event::QuorumReached { vote, voters: vec![from, to] }),
-            EventKind::Core(Event::RoleChanged { role: Role::Looking, leader: None }),
-            EventKind::Core(Event::Appended { zxid, ticket: WriteSeq(1 << 60) }),
-            EventKind::Core(Event::Requested {
-                session,
-                xid: Xid(-1),
-                op: 4,
-                path: Some("/a".into()),
-            }),
-            EventKind::Core(Event::ClientRefused { conn: ConnId::outgoing(1), why: "\"\n".into() }),
-            EventKind::FaultInjected(Fault::HealAll),
-            EventKind::FaultInjected(Fault::Crash { server: to, keep: CrashOutcome::ALL }),
-            EventKind::FaultInjected(Fault::Hold { lane, seq: 3 }),
-            EventKind::FaultInjected(Fault::FlipByte {
-                server: to,
-                of: CorruptionTarget::Record(zxid),
-                at: 40,
-            }),
-            EventKind::FaultInjected(Fault::Pause { host: Host::Client(ClientId(1)) }),
-            EventKind::FaultInjected(Fault::Myid { server: to, says: from }),
-            EventKind::FaultInjected(Fault::ZooCfg {
-                server: to,
-                names: [from, to].into_iter().collect(),
-            }),
-            EventKind::Started { notes: vec!["torn tail".into()] },
-            EventKind::MessageSent { lane, seq: 7, to: Host::Client(ClientId(1)), bytes: 9 },
-            EventKind::ClientCalled { call: CallId(1), op: OpCode::GetData },
-            EventKind::ClientReturned {
-                call: CallId(1),
-                outcome: Box::new(Outcome { zxid: None, result: Err(CallError::ConnectionLoss) }),
-            },
-            EventKind::ClientReturned { call: CallId(1), outcome: Box::new(done) },
-        ]
-    }
-
-    #[test]
-    fn a_line_has_the_fields_that_serde_json_writes() {
-        for what in examples() {
-            let mut expected = serde_json::to_value(&what).expect("an event is JSON");
-            let envelope =
-                serde_json::json!({ "v": 1, "seq": 412, "at_us": 260_000, "host": "c1" });
-            let fields = expected.as_object_mut().expect("an object");
-            fields.extend(envelope.as_object().expect("an object").clone());
-
-            let event = event_at(Some(Host::Client(ClientId(1))), what);
-            assert!(!encode(&event).contains('\n'));
-            assert_eq!(value(&event), expected);
-        }
     }
 
     #[test]

@@ -230,3 +230,30 @@ fn acceptors_become_peers_and_keep_their_state() {
     let refused = edit(&crowded.script, change(("allRoles", "on")));
     assert_eq!(refused.rejected.as_ref().map(case).as_deref(), Some("no-server"));
 }
+
+#[test]
+fn the_form_neither_rounds_nor_completes_without_asking() {
+    let readings = |script: &str, field: Field| {
+        let scenario = edit(script, change(field));
+        assert_eq!(scenario.script, script, "{field:?}");
+        let json = serde_json::to_value(&scenario).expect("JSON");
+        Vec::from_iter(
+            json["readings"].as_array().into_iter().flatten().map(|it| it["text"].clone()),
+        )
+    };
+    assert_eq!(readings(ENSEMBLE, ("last.1", "1,345")), ["1345", "1:345"]);
+    assert_eq!(readings(PAXOS, ("value.1", "x")), ["1"]);
+    assert_eq!(readings(&enter(PAXOS, &[("promised.1", "7")]).script, ("value.1", "x")), ["7"]);
+
+    for key in ["tickTime", "minSessionTimeout", "maxSessionTimeout"] {
+        assert!(edit(ENSEMBLE, change((key, "1.5"))).rejected.is_some(), "{key}");
+    }
+    assert_eq!(shown(&enter(ENSEMBLE, &[("delay", "1.5")]), "/settings/delay"), "1.5");
+}
+
+#[test]
+fn an_accepted_number_without_a_value_does_not_run() {
+    let has_error = |scenario: Scenario| scenario.diagnostics.iter().any(|it| it.is_error);
+    assert!(has_error(enter(PAXOS, &[("accepted.1", "3")])));
+    assert!(!has_error(enter(PAXOS, &[("accepted.1", "3"), ("value.1", "x")])));
+}

@@ -282,7 +282,7 @@ fn no_option_hides_the_ones_after_it() {
         "JVMFLAGS: -Dname=\"a\" -Dzookeeper.snapCount=500",
         "JVMFLAGS: \"-Dname=\\\"a\\\" -Dzookeeper.snapCount=500\"",
         "ZOO_CFG_EXTRA: name=http://a/#b snapCount=500",
-        "ZOO_CFG_EXTRA: name=a,b zookeeper.snapCount=500",
+        "ZOO_CFG_EXTRA: name=a,b snapCount=500",
     ] {
         let report = paste(&compose(&[variable])).zoo_cfg.expect("a report");
         assert!(report.applied.contains(&"snapCount".into()), "{variable}");
@@ -423,4 +423,18 @@ fn a_whole_file_inside_another_format_is_applied_whole() {
 
     let (_, notes) = apply("tickTime=500\ndataDir=/d\n");
     assert_eq!(notes, "zoo-cfg-no-servers");
+}
+
+#[test]
+fn a_reference_has_only_the_value_that_compose_gives_it() {
+    let tick = |value: &str| paste(&compose(&[&format!("ZOO_TICK_TIME: {value}")])).script;
+    assert!(tick("${A:-${B:-700}}").contains("given tick 700ms"));
+    assert!(tick("${A-700}").contains("given tick 700ms"));
+    assert!(!tick("${TICK:?use 500-3000}").contains("given tick 3s"));
+}
+
+#[test]
+fn a_prefixed_key_has_no_effect_in_zoo_cfg() {
+    let (script, _) = apply(&compose(&["ZOO_CFG_EXTRA: zookeeper.skipACL=yes"]));
+    assert!(!script.contains("skip-acl"), "{script}");
 }

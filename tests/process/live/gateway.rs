@@ -76,6 +76,23 @@ impl Page<'_> {
 }
 
 #[test]
+fn a_request_that_is_sent_twice_takes_effect_once() {
+    let ensemble = Ensemble::supervised(1, &[]);
+    let control = ensemble.control();
+    let send = |key: &str, action: &str| {
+        let headers = format!("{}Idempotency-Key: {key}\r\n", control.headers());
+        control.exchange("POST /live/action", &headers, &json!({ "action": action }).to_string())
+    };
+    assert_eq!(send("first", "kill 1").0, 200);
+    assert_eq!(send("second", "start 1").0, 200);
+
+    let pid = control.pid(1);
+    let (code, _, body) = send("first", "kill 1");
+    assert!(code == 409 && body.contains(r#""error":"repeated""#), "{body}");
+    assert_eq!(control.pid(1), pid);
+}
+
+#[test]
 fn browser_and_console_share_one_session() {
     let ensemble = Ensemble::supervised(1, &[]);
     let (control, hosts) = (ensemble.control(), ensemble.all_hosts());

@@ -2,6 +2,7 @@
 
 mod client_faults;
 mod gateway;
+mod log_reader;
 mod partitions;
 mod recording;
 mod replay;

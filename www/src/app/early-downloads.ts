@@ -1,5 +1,6 @@
 // A small script that starts the first view's downloads while the main script is still loading.
 import { fetchFirstStep, fetchLessonFiles } from "../course/lesson/fetch-lesson";
+import { hasProgress } from "../course/lesson/progress-keys";
 import { fetchOpening } from "../course/stories/fetch-opening";
 import { storyAt } from "../course/stories/stories";
 import { loadLocaleData } from "../engine/load-locale-data";
@@ -53,9 +54,10 @@ export const isNewVisit = navigation?.type === "navigate";
 /** True if `zablab up` serves the page. It says so in a header, so that no request has to ask. */
 export const hasLiveEnsemble = navigation?.serverTiming?.some(({ name }) => name === "live");
 
-/** True for a first visit to the bare address, and for the front door's own route. */
-export const opensAtDoor =
-  !isEmbedded && (route.name === "start" || (window.location.hash === "" && !hasVisited()));
+/** The bare address shows the front door to a newcomer, and to a learner, who continues from there. */
+const isBareDoor = window.location.hash === "" && (!hasVisited() || (isNewVisit && hasProgress()));
+
+export const opensAtDoor = !isEmbedded && (route.name === "start" || isBareDoor);
 
 export const opensAtLesson = lesson !== null;
 

@@ -3471,7 +3471,7 @@ detail: string | null, };
 /**
  * The kind of an [`Issue`]. The page has a message for each, in `editor.json`.
  */
-export type IssueCode = "empty" | "too-large" | "too-many-lines" | "line-too-long" | "version" | "no-revision" | "zkcli-session" | "unknown-word" | "unknown-character" | "path-character" | "split-word" | "foreign-character" | "unclosed-string" | "expected-word" | "expected-end" | "expected-number" | "expected-duration" | "expected-string" | "expected-path" | "expected-zxid" | "expected-ballot" | "expected-size" | "expected-speed" | "bits-or-bytes" | "incomplete" | "syntax" | "given-order" | "zero-tick" | "no-server" | "no-site" | "no-bug" | "initial-state" | "rule" | "session-timeouts" | "not-established" | "timeout" | "no-message" | "cannot-run" | "no-effect" | "short-wait" | "short-run" | "unmet-expectation" | "nothing-starts" | "no-voter" | "no-weight" | "logs-in-script" | "logs-outdated" | "logs-shortened" | "log-order" | "log-range" | "log-gap" | "epoch-below-log" | "site-name" | "zoo-cfg-value" | "zoo-cfg-invalid" | "zoo-cfg-unrecognized" | "zoo-cfg-too-many-servers" | "zoo-cfg-unknown-key" | "zoo-cfg-misspelled-key" | "zoo-cfg-renumbered" | "zoo-cfg-no-servers" | "zoo-cfg-dynamic" | "zoo-cfg-default-tick" | "zoo-cfg-no-groups" | "zoo-cfg-grouped-servers" | "zoo-cfg-limit" | "zoo-cfg-character" | "zoo-cfg-letter-case" | "zoo-cfg-line-numbers" | "zoo-cfg-environment" | "zoo-cfg-image" | "zoo-cfg-image-defaults" | "zoo-cfg-unread" | "zoo-cfg-mounted" | "zoo-cfg-stray-option" | "zoo-cfg-conflict" | "zoo-cfg-no-value" | "zoo-cfg-foreign";
+export type IssueCode = "empty" | "too-large" | "too-many-lines" | "line-too-long" | "version" | "no-revision" | "zkcli-session" | "unknown-word" | "unknown-character" | "path-character" | "split-word" | "foreign-character" | "unclosed-string" | "expected-word" | "expected-end" | "expected-number" | "expected-duration" | "expected-string" | "expected-path" | "expected-zxid" | "expected-ballot" | "expected-size" | "expected-speed" | "bits-or-bytes" | "incomplete" | "syntax" | "given-order" | "zero-tick" | "whole-milliseconds" | "accepted-without-value" | "no-server" | "no-site" | "no-bug" | "initial-state" | "rule" | "session-timeouts" | "not-established" | "timeout" | "no-message" | "cannot-run" | "no-effect" | "short-wait" | "short-run" | "unmet-expectation" | "nothing-starts" | "no-voter" | "no-weight" | "logs-in-script" | "logs-outdated" | "logs-shortened" | "log-order" | "log-range" | "log-gap" | "epoch-below-log" | "site-name" | "zoo-cfg-value" | "zoo-cfg-invalid" | "zoo-cfg-unrecognized" | "zoo-cfg-too-many-servers" | "zoo-cfg-unknown-key" | "zoo-cfg-misspelled-key" | "zoo-cfg-renumbered" | "zoo-cfg-no-servers" | "zoo-cfg-dynamic" | "zoo-cfg-default-tick" | "zoo-cfg-no-groups" | "zoo-cfg-grouped-servers" | "zoo-cfg-limit" | "zoo-cfg-character" | "zoo-cfg-letter-case" | "zoo-cfg-line-numbers" | "zoo-cfg-environment" | "zoo-cfg-image" | "zoo-cfg-image-defaults" | "zoo-cfg-unread" | "zoo-cfg-unknown-image" | "zoo-cfg-mounted" | "zoo-cfg-stray-option" | "zoo-cfg-conflict" | "zoo-cfg-no-value" | "zoo-cfg-foreign";
 
 /**
  * What a text contains.
@@ -3659,7 +3659,7 @@ allow?: string,
 /**
  * The position from which actions are counted.
  */
-from: number, } | { "do": "export", 
+from: number, } | { "do": "name" } & RunNames | { "do": "export", 
 /**
  * The export format.
  */
@@ -4305,6 +4305,10 @@ branches: Array<BranchView>,
  */
 bugs: Array<string>, 
 /**
+ * The name that the user has given to the run.
+ */
+title?: string, 
+/**
  * The state of the replay, if the run is a recording of real servers.
  */
 recording?: RecordingView, };
@@ -4339,6 +4343,10 @@ parent: Parent | null,
  * The length in steps from the start of the run.
  */
 length: number, 
+/**
+ * The name that the user has given it.
+ */
+name?: string, 
 /**
  * The branch's first step after the fork point, as text.
  */
@@ -4431,7 +4439,11 @@ omitted: number,
 /**
  * The first and last step of the window that the file's saved branches and cursor need.
  */
-saved: [number, number] | null, };
+saved: [number, number] | null, 
+/**
+ * What the file holds after the steps, if they could not be repeated further.
+ */
+rest: RecordingRest | null, };
 
 /**
  * A point of interest in a recording.
@@ -4495,6 +4507,58 @@ op: string | null, n: number | null, sid: number | null,
  * The messages that the phrase is about.
  */
 message: MarkerPhrase | null, other: MarkerPhrase | null, };
+
+/**
+ * The records from the first one that could not be replayed.
+ */
+export type RecordingRest = { 
+/**
+ * The first entries.
+ */
+first: Array<RecordedEntry>, 
+/**
+ * The number of entries between `first` and `last` that are not listed.
+ */
+omitted: number, 
+/**
+ * The remaining entries.
+ */
+last: Array<RecordedEntry>, };
+
+/**
+ * One thing that a recording holds.
+ */
+export type RecordedEntry = { 
+/**
+ * The time in microseconds since the recording began.
+ */
+at_us: Micros, 
+/**
+ * The server that it happened to, or 0 for the whole ensemble.
+ */
+server: Sid, 
+/**
+ * What happened.
+ */
+what: Happening, };
+
+/**
+ * The content of an [`Entry`].
+ */
+export type Happening = { "is": "action", line: string, } | { "is": "started" } | { "is": "exited" } | { "is": "paused" } | { "is": "resumed" } | { "is": "connect" } | { "is": "request", text: string, } | { "is": "election", from: Sid | null, bytes: number, } | { "is": "quorum", from: Sid | null, bytes: number, };
+
+/**
+ * The names that the user has given to a run.
+ */
+export type RunNames = { 
+/**
+ * The name of the run.
+ */
+title: string | null, 
+/**
+ * The indices of the named branches, each with its name.
+ */
+branches: Array<[number, string]>, };
 
 /**
  * Where and why a replay stopped.

@@ -1,11 +1,12 @@
 <!-- The top of the teachers' page: the ready lectures, new playlists, marking and the drafts. -->
 <script lang="ts">
-  import { t } from "../i18n/t.svelte";
+  import { currentLanguage, t } from "../i18n/t.svelte";
   import { FILE_SIZE_MAX } from "../engine/model/storage/run-file";
   import { openInLab } from "../ui/file-drop.svelte";
   import Icon from "../ui/Icon.svelte";
   import { restoreAssigned, restoreLecture } from "./playlist/assigned";
   import {
+    changedAt,
     createDraft,
     deleteDraft,
     type Draft,
@@ -41,6 +42,12 @@
 
   const drafts = $derived(listDrafts());
   const deleted = $derived(listDeleted());
+
+  const formatTime = (time_ms: number): string =>
+    new Date(time_ms).toLocaleString(currentLanguage(), {
+      dateStyle: "medium",
+      timeStyle: "medium",
+    });
 
   function edit(playlist: Playlist, name?: string): void {
     const extended = { ...playlist, items: [...playlist.items, ...(adding ? [adding] : [])] };
@@ -79,10 +86,14 @@
   <li class="playlist-row">
     <span class="playlist-grow">
       <a href={editorAddress(name)} dir="auto"><b>{playlistTitle(playlist)}</b></a>
-      <span class="muted">{t("playlist.count", { count: playlist.items.length })}</span>
+      <span class="muted">
+        {t("playlist.count", { count: playlist.items.length })} · {formatTime(
+          changedAt({ name, playlist }),
+        )}
+      </span>
     </span>
     {#if adding}
-      <button class="button primary" onclick={() => edit(playlist, name)}>
+      <button class="button primary" data-once onclick={() => edit(playlist, name)}>
         {t("hub.addHere")}
       </button>
     {:else}
@@ -102,7 +113,7 @@
 </section>
 <div class="playlist-starts">
   {#each ["lecture", "assignment"] as const as use (use)}
-    <button class="button" onclick={() => edit({ use, title: "", items: [] })}>
+    <button class="button" data-once onclick={() => edit({ use, title: "", items: [] })}>
       <b><Icon name={use === "lecture" ? "present" : "write"} />{t(`hub.new.${use}`)}</b>
       {t(`hub.new.${use}.about`)}
     </button>

@@ -159,12 +159,12 @@ test("a short version has its own place and tick, and the whole lesson counts fo
   progress.clearProgress();
   const done = (): string[] => SHORT_ROUTES.hour.filter(isDone).map(({ id }) => id);
 
-  progress.recordShortVisit("write-path", "proposal", false);
+  progress.recordShortPlace("write-path", "proposal");
   expect(stopAddress(defined(SHORT_ROUTES.hour[1]))).toBe("#/lesson/write-path/short/proposal");
   expect(progress.lessonAddress("write-path")).toBe("#/lesson/write-path");
 
-  progress.recordShortVisit("write-path", "two-deliveries", true);
-  progress.recordVisit("epochs", "end");
+  progress.recordShortPlace("write-path", "end");
+  progress.recordPlace("epochs", "end");
   expect(done()).toEqual(["write-path", "epochs"]);
   expect(progress.finished()).toEqual(["epochs"]);
 

@@ -4,10 +4,8 @@ import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { lessonsOf } from "../../src/course/lesson/course-paths";
 import type { Lesson } from "../../src/course/lesson/lesson.svelte";
 import { openLesson } from "../../src/course/lesson/open-lesson";
-import { recordProgress } from "../../src/course/lesson/record-progress";
 import * as progress from "../../src/course/lesson/saved-progress";
-import { withSweepLast } from "../../src/course/lesson/sweep-last";
-import { enterLesson } from "../../src/course/outline/enter-lesson";
+import { COURSE } from "../../src/course/outline/lesson-record";
 import { recordHourProblem, ROUND_LENGTH } from "../../src/course/outline/hour-problems";
 import {
   type Activity,
@@ -16,6 +14,7 @@ import {
 } from "../../src/course/outline/next-activity";
 import * as routes from "../../src/course/outline/short-routes";
 import { recordSolved } from "../../src/course/outline/solved-challenges";
+import { askedTopics } from "../../src/course/review/choose-next-topic";
 import { loadMissed } from "../../src/course/review/missed-questions";
 import { markSeen } from "../../src/course/stories/seen-stories";
 import { Lab } from "../../src/engine/model/lab.svelte";
@@ -48,9 +47,8 @@ function askedIn({ step, content }: Lesson): string {
 
 /** Presses the main button of each step, and chooses the first answer. Returns what was asked. */
 async function takeLesson(address: string): Promise<string[]> {
-  const opened = defined(await openLesson(lab, address, () => true, undefined, withSweepLast));
-  const { id, lesson } = opened;
-  enterLesson(id, lesson);
+  const opened = defined(await openLesson(lab, address, () => true, COURSE));
+  const { lesson } = opened;
   await withoutPlayback(lesson.player, opened.ready);
 
   const asked: string[] = [];
@@ -61,8 +59,7 @@ async function takeLesson(address: string): Promise<string[]> {
     asked.push(askedIn(lesson));
     return step.is === "question" ? lesson.choose(defined(step.answers[0])) : lesson.showSolution();
   }
-  for (recordProgress(id, lesson); lesson.mode !== "finished"; recordProgress(id, lesson))
-    await withoutPlayback(lesson.player, pressMainButton());
+  while (lesson.mode !== "finished") await withoutPlayback(lesson.player, pressMainButton());
   await lesson.close();
   return asked;
 }
@@ -131,7 +128,7 @@ test("the main button leads through every lesson on Zab, and repeats no question
 }, 600_000);
 
 test("a short version offers to skip what its whole lesson has asked, and still ends", async () => {
-  progress.recordVisit("epochs", "first-vote");
+  progress.recordPlace("epochs", "first-vote");
   for (const part of ["two-winners", "next-epoch"])
     progress.recordResult("epochs", "question", part, true, "any");
   progress.recordResult("epochs", "task", "epoch-five", true);
@@ -144,9 +141,20 @@ test("a short version offers to skip what its whole lesson has asked, and still 
   expect(progress.hasFinishedShort("epochs")).toBe(true);
 });
 
-test("a lesson that is repeated in the same version asks everything again", async () => {
-  const first = await takeLesson("#/lesson/write-path/short");
-  expect(await takeLesson("#/lesson/write-path/short")).toEqual(first);
+test("a lesson that is repeated offers to skip what it has asked", async () => {
+  expect(await takeLesson("#/lesson/write-path/short")).not.toEqual([]);
+  expect(await takeLesson("#/lesson/write-path/short")).toEqual([]);
+});
+
+test("Review words a mistake as the version that asked it", async () => {
+  const isShort = async (prefersShort: boolean) =>
+    (await loadMissed("epochs", "next-epoch", "four", prefersShort)).en?.isShort;
+  expect([await isShort(true), await isShort(false)]).toEqual([true, false]);
+});
+
+test("Review asks only about topics that the learner has met", () => {
+  progress.recordShortPlace("epochs", "end");
+  expect(askedTopics("hour").map(({ topic }) => topic)).toEqual(["epochs"]);
 });
 
 test("Review explains a mistake in a question that only a short version has", async () => {

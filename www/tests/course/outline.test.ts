@@ -7,16 +7,29 @@ import { PATHS } from "../../src/course/lesson/course-paths";
 import {
   clearProgress,
   recordResult,
-  recordShortVisit,
-  recordVisit,
+  recordShortPlace,
+  recordPlace,
+  saveScreen,
 } from "../../src/course/lesson/saved-progress";
 import { CHALLENGES } from "../../src/course/outline/challenges";
 import { DRILL_NAMES } from "../../src/course/outline/drills";
-import { ITEMS, itemsOf, otherPathAt, pathOf } from "../../src/course/outline/course-order";
+import {
+  doneItems,
+  ITEMS,
+  itemsOf,
+  otherPathAt,
+  pathOf,
+} from "../../src/course/outline/course-order";
 import { numberInRound, recordHourProblem } from "../../src/course/outline/hour-problems";
 import { activityAddress, nextActivity } from "../../src/course/outline/next-activity";
-import { enterStage, leaveRoute } from "../../src/course/outline/short-routes";
+import {
+  enterStage,
+  HOUR_LESSONS,
+  isDone,
+  leaveRoute,
+} from "../../src/course/outline/short-routes";
 import { recordSolved } from "../../src/course/outline/solved-challenges";
+import { markSeen } from "../../src/course/stories/seen-stories";
 import { routeOf } from "../../src/ui/route";
 import { forgetWayBack, type Place, wayBackFrom } from "../../src/ui/way-back";
 
@@ -44,13 +57,13 @@ test.for(PATHS)("on the path %s, an exercise follows the lessons that it needs",
 const next = (after?: string): string => activityAddress(nextActivity(after));
 
 test("the paths part after the basics, and meet again at the real servers", () => {
-  recordVisit("ensemble", "end");
+  recordPlace("ensemble", "end");
   expect(next("ensemble")).toBe("#/lesson/leader-election");
   expect(otherPathAt("ensemble", "leader-election")).toEqual({ path: "using", lesson: "znodes" });
   expect(otherPathAt("why-zookeeper", "ensemble")).toBeUndefined();
   for (const id of ["queues", "finding-bugs"]) expect(next(id)).toBe("#/lesson/reading-logs");
   expect(pathOf("running")).toBe("zab");
-  recordVisit("locks", "end");
+  recordPlace("locks", "end");
   expect(pathOf("running")).toBe("using");
 });
 
@@ -60,29 +73,44 @@ test("whatever a newcomer tries first leads on to the tour, and that to the hour
   expect(next("zab-in-ten-minutes")).toBe("#/learn/map/hour");
 });
 
-test("the lessons continue from the last visited one, and skipped ones come last", () => {
-  recordVisit("write-path", "proposal");
+test("the lessons continue from the last answered one, and skipped ones come last", () => {
+  recordPlace("write-path", "proposal");
   expect(next()).toBe("#/lesson/write-path/proposal");
-  recordVisit("write-path", "end");
+  recordPlace("write-path", "end");
   recordSolved("leader-counts-itself");
   expect([next(), next("leader-counts-itself")]).toEqual([
     "#/lesson/majority",
     "#/lesson/majority",
   ]);
-  recordVisit("running", "end");
+  recordPlace("running", "end");
   expect(next("running")).toBe("#/lesson/why-zookeeper");
-  for (const id of LESSONS) recordVisit(id, "end");
+  for (const id of LESSONS) recordPlace(id, "end");
   expect(next()).toMatch(/^#\/learn\/recap\//);
 });
 
-test("the hour passes over what is done, and does not return to a skipped stop", () => {
-  recordShortVisit("catching-up", "repaired", true);
-  expect(next()).toBe("#/learn/drill/leader");
-  expect(next("split-brain")).toBe("#/learn/drill/leader");
-  recordShortVisit("majority", "restore", true);
-  recordSolved("crashes-and-partitions");
-  expect(next("majority")).toBe("#/learn/practice/hour");
+test("the hour leads to its first open stop, unless the learner skips or has tried that", () => {
+  recordShortPlace("catching-up", "end");
+  expect([next(), next("catching-up")]).toEqual(Array(2).fill("#/lesson/leader-election/short"));
+  for (const id of HOUR_LESSONS) recordShortPlace(id, "end");
+  expect([next(), next("split-brain")]).toEqual(Array(2).fill("#/learn/drill/leader"));
+  recordResult("leader", "practice", "practice", false, "");
+  expect(next()).toBe("#/challenge/crashes-and-partitions");
+  expect(next("crashes-and-partitions")).toBe("#/learn/practice/hour");
   expect(next("problems")).toBe("#/learn/map/hour/end");
+});
+
+test("a drill is done, on the map and on the route, once an attempt has no mistake", () => {
+  const marks = () => [doneItems().length > 0, isDone({ kind: "drill", id: "leader" })];
+  recordResult("leader", "practice", "practice", false, "");
+  expect(marks()).toEqual([false, false]);
+  recordResult("leader", "practice", "practice", true, "");
+  recordResult("leader", "practice", "practice", false, "");
+  expect(marks()).toEqual([true, true]);
+});
+
+test("the tour continues at the screen where it was left", () => {
+  saveScreen("zab-in-ten-minutes", "crash");
+  expect(next()).toBe("#/scenario/zab-in-ten-minutes/crash");
 });
 
 test("Review follows the hour only after a mistake", () => {
@@ -95,7 +123,10 @@ test("Review follows the hour only after a mistake", () => {
 
 test("the route on elections has whole lessons and a story", () => {
   enterStage("election");
+  recordPlace("leader-election", "end");
   expect(next("leader-election")).toBe("#/scenario/leader-crashes");
+  markSeen("leader-crashes");
+  recordPlace("newest-wins", "end");
   expect(next("newest-wins")).toBe("#/lesson/epochs");
   expect(next("epochs")).toBe("#/learn/map/election/end");
 });

@@ -5,7 +5,7 @@ import released from "../../../tests/released/3e6f5fc/progress.json";
 import { convertOldStorage } from "../../src/app/convert-old-storage";
 import { LESSONS, topicOf } from "../../src/course/lesson/catalogue";
 import { generatePractice, solvePractice } from "../../src/course/lesson/generate-problem";
-import { clearProgress, recordResult, recordVisit } from "../../src/course/lesson/saved-progress";
+import { clearProgress, recordResult, recordPlace } from "../../src/course/lesson/saved-progress";
 import { pickSeed, recordSeed, setupOf } from "../../src/course/lesson/problem-seeds";
 import { spareCore } from "../../src/engine/model/reruns/spare-simulator";
 import { loadTemplate, type Topic, TOPICS } from "../../src/course/problem/topics";
@@ -77,12 +77,12 @@ describe("topics", () => {
     expect(standings()[0]).toMatchObject({ topic: "epochs", missed: 1, missedIn: ["two-leaders"] });
   });
 
-  test("are ordered: weak ones, those of finished lessons, and the rest", () => {
+  test("are ordered: weak ones, and those of finished lessons, but no others", () => {
     recordResult("locks", "question", "next-holder", false, "all");
-    recordVisit("watches", "end");
+    recordPlace("watches", "end");
     const asked = practice(8, () => true);
     expect(asked.slice(0, 2)).toEqual(["locks", "watches"]);
-    expect(asked.flatMap((topic, at) => (topic === "locks" ? at : []))).toEqual([0, 3]);
+    expect(new Set(asked)).toEqual(new Set(["locks", "watches"]));
   });
 
   test("stay mixed for a student who gets everything wrong", () => {
@@ -97,7 +97,7 @@ describe("topics", () => {
     expect(nextTopic("finished")).toBeUndefined();
     expect(practice(3, () => false, "paxos")).toEqual(["paxos", "paxos", "paxos"]);
     expect(practice(12, () => true, "using")).not.toContain("voter");
-    recordVisit("write-path", "end");
+    recordPlace("write-path", "end");
     expect(practice(2, () => true, "finished").sort()).toEqual(["acks", "write-path"]);
   });
 

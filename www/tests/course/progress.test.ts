@@ -43,7 +43,7 @@ test("the first edition's progress is kept when new results are added", () => {
   progress.recordResult("leader-election", "question", "late-server", false, "wins");
   progress.recordResult("leader-election", "question", "late-server", true, "follows");
   progress.recordResult("leader-election", "question", "skipped", false, null);
-  progress.recordVisit("write-path", "end");
+  progress.recordPlace("write-path", "end");
   expect(saved()).toEqual([...OLD_RESULTS, "leader-election:q:late-server:0:1:wins"]);
   expect(progress.finished().sort()).toEqual([...OLD_FINISHED, "write-path"].sort());
 });

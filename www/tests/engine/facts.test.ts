@@ -204,6 +204,7 @@ describe("reopening", () => {
       ["middle", null],
       [null, "pause 3"],
     ]);
+    await reloaded.edits.switchBranch(2);
     expect([await reloaded.edits.redo(), pictureOf(reloaded).frame.step]).toEqual([
       true,
       "pause 3",

@@ -384,19 +384,19 @@ describe("the lab", () => {
     await lab.edits.act("crash 3");
     const work = (await lab.queries.exportAs("zlab"))?.text;
     await lab.opener.open("");
-    expect(lab.previousRun).toBe(work);
+    expect(lab.previousRun?.link).toBe(work);
     // A second unmodified run does not replace it, but a modified one does.
     await lab.opener.open("");
-    expect(lab.previousRun).toBe(work);
+    expect(lab.previousRun?.link).toBe(work);
     for (let n = 0; n < 5; n += 1) await lab.player.stepForward();
     await lab.edits.act("crash 1");
     const more = (await lab.queries.exportAs("zlab"))?.text;
     expect(await lab.opener.openPreviousRun()).toBe(true);
     expect(core.asked).toContainEqual({ do: "open", link: work });
-    expect(lab.previousRun).toBe(more);
+    expect(lab.previousRun?.link).toBe(more);
     // A run from an earlier visit replaces neither.
-    lab.opener.setPreviousRun("another");
-    expect(lab.previousRun).toBe(more);
+    lab.opener.setPreviousRun({ link: "another" });
+    expect(lab.previousRun?.link).toBe(more);
   });
 
   test("keeps an invalid link's error when the fallback run opens", async () => {

@@ -9,7 +9,7 @@ import {
   saveDraft,
 } from "../../src/lab/editor/saved-drafts";
 import { currentAnswer, firstAnswer, recordAnswer } from "../../src/lab/exercise/saved-answers";
-import { clearProgress, lessonAddress, recordVisit } from "../../src/course/lesson/saved-progress";
+import { clearProgress, lessonAddress, recordPlace } from "../../src/course/lesson/saved-progress";
 import { linkQuery, parseLinkQuery } from "../../src/engine/model/storage/share-link-query";
 import { readStored } from "../../src/engine/model/storage/browser-storage";
 import { keepWork, readWork } from "../../src/engine/model/storage/student-work";
@@ -55,6 +55,16 @@ test("the list keeps the latest drafts", () => {
   ]);
 });
 
+test("a draft with a title is never evicted", () => {
+  vi.useFakeTimers();
+  for (let count = 0; count <= DRAFTS_MAX + 1; count += 1) {
+    vi.advanceTimersByTime(1);
+    saveDraft(String(count), "", count === 0 ? "Homework 3" : "");
+    closeDraft();
+  }
+  expect(listed().slice(-2)).toEqual(["2", "0"]);
+});
+
 test("with full storage, saving reports the failure and keeps the earlier draft", () => {
   saveDraft("earlier", "");
   first.localStorage.setItem = () => {
@@ -95,9 +105,9 @@ test("no later answer, in any tab, replaces the first answer to an exercise", ()
 });
 
 test("each lesson keeps its own step", () => {
-  recordVisit("locks", "herd");
+  recordPlace("locks", "herd");
   openTab(first);
-  recordVisit("paxos", "prepare");
+  recordPlace("paxos", "prepare");
   expect([lessonAddress("locks"), lessonAddress("watches")]).toEqual([
     "#/lesson/locks/herd",
     "#/lesson/watches",

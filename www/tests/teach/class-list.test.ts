@@ -3,7 +3,10 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 
 import { classListsOf, formatClassList } from "../../src/teach/marking/class-list-csv";
 import { appendRows, type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
+import { Gradebook } from "../../src/teach/marking/gradebook";
 import { withDistinctNames } from "../../src/teach/marking/same-file-name";
+import { evidenceOf } from "../../src/teach/marking/student-results";
+import { describeDefects } from "../../src/teach/marking/table-defects";
 import { rememberAssigned } from "../../src/teach/playlist/drafts";
 import { xlsxOf, xlsxOfTable, zipOf } from "../support/archives";
 import { defined } from "../support/defined";
@@ -116,6 +119,8 @@ describe.each([
       "2023002@x.org 王芳 null",
     ]);
     expect(ledger.entries[0]?.status).toBe("heading");
+    for (const { member } of results)
+      new Gradebook(HOMEWORK).accept(member.keys, evidenceOf(member));
     const [head, first] = (await withTotals(rows)).split("\n");
     expect([head, first]).toEqual([`${heading},${heading.split(",")[4]}`, `${LINES[0]},1`]);
   });
@@ -126,5 +131,47 @@ describe.each([
       rowsOf(`${heading},Text\n${LINES[0]},${code}\n${LINES[1]},`),
     );
     expect(results).toMatchObject([{ total: 1, remarks: [] }, { total: null }]);
+  });
+});
+
+describe("a doubtful mark", () => {
+  const ada = codeFor(HOMEWORK, "1001", { solved: "ab" });
+  const totalsOf = (csv: string) => csv.split("\n").map((line) => line.split(",").at(-1));
+
+  test("is in no download until it is accepted, and a later submission asks again", async () => {
+    const text = `Id,Answer\n1001,\n1002,${ada}`;
+    const rows = await addFile("list.csv", text);
+    const { results } = await markPage(rows);
+    const { member } = defined(results.find(({ total }) => total === 2));
+    expect(totalsOf(await withTotals(rows))).toEqual(["HW", "", ""]);
+
+    new Gradebook(HOMEWORK).accept(member.keys, evidenceOf(member));
+    expect(totalsOf(await withTotals(rows))).toEqual(["HW", "", "2"]);
+    const later = await addFile("list.csv", `${text}\n1003,${ada}`);
+    expect(totalsOf(await withTotals(later))).toEqual(["HW", "", "", ""]);
+  });
+
+  test.each(["2.02301E+11", '"2,02301E+11"', "2E+11"])("is not shared through %s", async (id) => {
+    const lines = ["a", "ab"].map(
+      (solved, at) => `${id},${codeFor(HOMEWORK, `20230101010${at}`, { solved })}`,
+    );
+    const rows = await addFile("export.csv", ["Id,Answer", ...lines].join("\n"));
+    const { results } = await markPage(rows);
+    expect(results.map(({ member, total }) => [member.id, total])).toEqual([
+      ["202301010100", 1],
+      ["202301010101", 2],
+    ]);
+    expect(describeDefects(rows)).toEqual([expect.stringContaining("rounded")]);
+  });
+
+  test("does not come from a roster with two students in one row", async () => {
+    const roster = await addFile(
+      "roster.csv",
+      "Student id,Name,Student id,Name\n1001,Ada,1002,Bob",
+    );
+    const { ledger, results } = await markPage([...rowsOf(ada), ...roster]);
+    expect(results.map(({ member, total }) => [member.id, total])).toEqual([["1001", 2]]);
+    expect(classListsOf(ledger, results)).toEqual([]);
+    expect(describeDefects(roster)).toEqual([expect.stringContaining("side by side")]);
   });
 });

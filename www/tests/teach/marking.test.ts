@@ -113,7 +113,7 @@ test("the CSV names copies and open items, and keeps what students wrote as text
   const code = encodeHandIn(sheet.handIn);
   const report = reportOfText(`A1,${code}\nB2,${code}`, PLAYLIST, sheet.variants, "=a.csv");
   const [, row] = formatCsv(report).split("\r\n");
-  expect(row).toContain(`"A1","'=1+1",2.7,9.5,2.5,0,0,0.2,,,`);
+  expect(row).toContain(`"A1","'=1+1",,9.5,2.5,0,0,0.2,,,`);
   expect(row).toContain('"</script><img onerror=""x"">"');
   expect(row).toContain(`"The same code is also in =a.csv, line 2 (B2).","3","5","'=a.csv, line 1`);
 });
@@ -125,7 +125,7 @@ test("the CSV has every student of the list, and written answers under Answer", 
   const [head = [], ...rows] = reportOfText(list, PLAYLIST, sheet.variants);
   const names = ["Student id", "Total", "Answer 5", "Reason 5", "Remarks"];
   expect(rows.map((row) => names.map((name) => row[head.indexOf(name)]))).toEqual([
-    ["A1", 2.7, "because", "", "The same code is also in line 3 (B2)."],
+    ["A1", null, "because", "", "The same code is also in line 3 (B2)."],
     ["B2", null, "", "", expect.stringContaining("The same code as in line 2 (A1)")],
     ["C3", null, "", "", "No code."],
   ]);

@@ -38,6 +38,7 @@ use super::interrupt::Interrupt;
 use super::up::test_command;
 use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::threads;
 use crate::ensemble::live::action::Action;
 use crate::ensemble::live::client_faults::ClientFault;
 use crate::ensemble::live::client_faults::order::Order;
@@ -232,7 +233,9 @@ fn watch_signals() -> io::Result<watch::Receiver<Option<i32>>> {
     let runtime = Builder::new_current_thread().enable_all().build()?;
     let mut interrupt = runtime.block_on(async { Interrupt::new() })?;
     let (sender, receiver) = watch::channel(None);
-    thread::spawn(move || sender.send_replace(Some(runtime.block_on(interrupt.wait()).as_raw())));
+    threads::start_or_exit("signals", move || {
+        sender.send_replace(Some(runtime.block_on(interrupt.wait()).as_raw()))
+    });
     Ok(receiver)
 }
 

@@ -48,6 +48,7 @@ async fn authenticate_and_route(
         let message = format!("the request body is incomplete or exceeds {BODY_BYTES_MAX} bytes");
         ApiError::new(StatusCode::PAYLOAD_TOO_LARGE, "too-large", message)
     })?;
+    live.recent_keys.admit(&head.headers)?;
     let request = ApiRequest { method: head.method, uri: head.uri, body };
 
     // A separate task, so that a closed connection cannot leave an action half done.

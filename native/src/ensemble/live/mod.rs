@@ -16,6 +16,7 @@ mod gateway;
 pub mod http;
 mod partition;
 pub mod recording;
+mod repeats;
 mod status;
 pub mod supervisor;
 pub mod test_scope;
@@ -93,6 +94,7 @@ pub struct Live {
     gateway: Gateway,
     /// The secret that the control routes require.
     token: Token,
+    recent_keys: repeats::RecentKeys,
     /// Held during an action, so that actions take effect one at a time.
     action_lock: Mutex<()>,
     faults: std::sync::Mutex<FaultState>,
@@ -124,6 +126,7 @@ impl Live {
             supervisor: Supervisor::new(live.clone(), &options),
             gateway: Gateway::new(options.servers.iter().map(|it| it.client.clone()).collect()),
             token,
+            recent_keys: repeats::RecentKeys::default(),
             action_lock: Mutex::default(),
             faults: std::sync::Mutex::default(),
             tests: Mutex::default(),

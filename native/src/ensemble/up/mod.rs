@@ -20,6 +20,7 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tracing::level_filters::LevelFilter;
 use tracing::subscriber::{NoSubscriber, with_default};
+use zablab_cli::output;
 use zablab_core::config::{HostPort, LISTEN_BACKLOG};
 
 pub use self::args::UpArgs;
@@ -157,8 +158,11 @@ async fn supervise(
     }
     print_line(args, format_args!("ready {}", live.url()));
     if args.json {
-        // The fixture may have closed the pipe.
-        let _ = io::stdout().write_all(encode(&live.control_info()).as_bytes());
+        output::print(format_args!("{}", encode(&live.control_info())));
+        // Without this line, nobody can use the ensemble.
+        if let Some(lost) = output::failure() {
+            return Err(Failure::general(lost));
+        }
     }
 
     if !args.command.is_empty() {
@@ -246,11 +250,11 @@ async fn start_servers(args: &UpArgs, live: &Live) -> Result<(), ApiError> {
 /// Prints a line, to standard error if standard output is reserved for JSON or for the command.
 /// Ignores a closed stream, so that the servers keep running.
 fn print_line(args: &UpArgs, line: fmt::Arguments<'_>) {
-    let _ = if args.json || !args.command.is_empty() {
-        writeln!(io::stderr(), "{line}")
+    if args.json || !args.command.is_empty() {
+        eprint_line!("{line}");
     } else {
-        writeln!(io::stdout(), "{line}")
-    };
+        print_line!("{line}");
+    }
 }
 
 /// Binds a port, with an error that names the port and its purpose.

@@ -63,7 +63,7 @@ impl Reporter {
         self.role = (role, now);
     }
 
-    /// Resets the statistics that ZooKeeper keeps in `ServerStats`, as `srst` does.
+    /// Resets the statistics that ZooKeeper keeps in `ServerStats`.
     pub fn reset_stats(&self, endpoint: &mut Endpoint) {
         endpoint.reset_stats();
         self.counters.reset_server_stats();
@@ -94,7 +94,10 @@ impl Reporter {
             StatusQuery::Digests => details.digests = recent_digests(endpoint),
             StatusQuery::ResetClients | StatusQuery::ResetStats if !is_serving(endpoint) => {}
             StatusQuery::ResetClients => endpoint.reset_connection_stats(),
-            StatusQuery::ResetStats => self.reset_stats(endpoint),
+            StatusQuery::ResetStats => {
+                self.reset_stats(endpoint);
+                self.counters.reset_server_metrics();
+            }
             StatusQuery::SetTraceMask(mask) => self.trace_mask = mask,
         }
 

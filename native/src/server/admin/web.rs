@@ -5,6 +5,7 @@ use std::io;
 use std::net::IpAddr;
 use std::pin::Pin;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use axum::body::Body;
@@ -63,7 +64,7 @@ pub trait Handler: Send + Sync {
 
 /// The result of [`Handler::intercept`].
 pub enum Interception {
-    /// The future produces the response, without a thread or a concurrency limit.
+    /// The future produces the response, without a thread, a concurrency limit or a timeout.
     Accepted(Pin<Box<dyn Future<Output = Response> + Send>>),
     /// The request is an ordinary one.
     Declined(Box<Request<Body>>),
@@ -149,13 +150,19 @@ impl WebServer {
         socket.set_nodelay(true)?;
         let stream = timeout(self.idle, self.accept_mode.accept(socket, from)).await??;
 
+        let is_intercepted = &AtomicBool::new(false);
         let service = service_fn(|request: Request<Incoming>| {
             let subject = stream.subject().map(String::from);
             let chain = stream.chain();
             let server = Arc::clone(&self);
             async move {
                 let head = match server.handler.intercept(request.map(Body::new)) {
-                    Interception::Accepted(response) => return Ok(response.await),
+                    Interception::Accepted(response) => {
+                        is_intercepted.store(true, Ordering::Relaxed);
+                        let response = response.await;
+                        is_intercepted.store(false, Ordering::Relaxed);
+                        return Ok(response);
+                    }
                     Interception::Declined(request) => request.into_parts().0,
                 };
                 server.handle(HttpRequest { head, from, subject, chain }).await
@@ -170,8 +177,8 @@ impl WebServer {
         // Hyper's response to a bad request must still be relayed after the connection future
         // fails.
         let http = async { Ok(connection.await) };
-        let (result, ()) =
-            tokio::try_join!(http, relay_with_idle_timeout(&stream, ours, self.idle))?;
+        let relay = relay_with_idle_timeout(&stream, ours, self.idle, is_intercepted);
+        let (result, ()) = tokio::try_join!(http, relay)?;
         result.map_err(io::Error::other)
     }
 
@@ -189,11 +196,13 @@ impl WebServer {
 }
 
 /// Copies data in both directions until the pipe closes. Only responses reset the idle timeout, so
-/// a slowly sent request cannot keep the connection open.
+/// a slowly sent request cannot keep the connection open. It is suspended while a handler works on
+/// a request that it has intercepted.
 async fn relay_with_idle_timeout(
     stream: &Stream,
     pipe: DuplexStream,
     idle: Duration,
+    is_intercepted: &AtomicBool,
 ) -> io::Result<()> {
     let (mut answers, mut requests) = tokio::io::split(pipe);
     let inbound = async {
@@ -210,7 +219,11 @@ async fn relay_with_idle_timeout(
     let outbound = async {
         loop {
             let mut buffer = BytesMut::with_capacity(BUFFER_SIZE);
-            if timeout(idle, answers.read_buf(&mut buffer)).await?? == 0 {
+            let read = timeout(idle, answers.read_buf(&mut buffer)).await;
+            if read.is_err() && is_intercepted.load(Ordering::Relaxed) {
+                continue;
+            }
+            if read?? == 0 {
                 return timeout(idle, stream.shutdown()).await?;
             }
             timeout(idle, stream.write_all(buffer.freeze())).await??;
@@ -222,4 +235,43 @@ async fn relay_with_idle_timeout(
         ended = outbound => ended,
     }?;
     timeout(LINGER_TIMEOUT, stream.drain()).await?
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::net::TcpListener;
+
+    use super::*;
+
+    const IDLE: Duration = Duration::from_millis(500);
+
+    struct SlowHandler;
+
+    impl Handler for SlowHandler {
+        fn handle(&self, _: &HttpRequest) -> Response {
+            StatusCode::NOT_FOUND.into_response()
+        }
+
+        fn intercept(&self, _: Request<Body>) -> Interception {
+            Interception::Accepted(Box::pin(async {
+                sleep(3 * IDLE).await;
+                "done".into_response()
+            }))
+        }
+    }
+
+    #[tokio::test]
+    async fn a_connection_is_idle_only_once_its_request_is_answered() {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let address = listener.local_addr().expect("a local address");
+        let mut client = TcpStream::connect(address).await.expect("connected");
+        client.write_all(b"POST / HTTP/1.1\r\nHost: localhost\r\n\r\n").await.expect("sent");
+        let (socket, from) = listener.accept().await.expect("accepted");
+
+        let server = WebServer::new(Box::new(SlowHandler), AcceptMode::Plain, IDLE);
+        tokio::spawn(server.handle_connection(socket, from.ip()));
+        let mut response = String::new();
+        client.read_to_string(&mut response).await.expect("closed");
+        assert!(response.ends_with("done"), "{response}");
+    }
 }

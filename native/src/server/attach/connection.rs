@@ -7,7 +7,6 @@ use std::io::{self, BufRead, BufReader, Write};
 use std::net::{Ipv4Addr, SocketAddr, TcpStream};
 use std::path::Path;
 use std::sync::mpsc;
-use std::thread;
 use std::time::Duration;
 
 use tokio::sync::watch;
@@ -17,6 +16,7 @@ use zablab_core::config::Membership;
 use super::filter::Policy;
 use super::info::AttachInfo;
 use super::protocol::{Hello, Notice, Welcome, encode};
+use crate::common::threads;
 use crate::server::inbox::{Event, Inbox};
 use crate::server::net::{BlockedPeers, Gate};
 
@@ -61,12 +61,12 @@ impl Handshake {
     /// Starts the threads that pass commands to the core thread and send its notices.
     pub fn start(self, inbox: Inbox) -> Attachment {
         let Handshake { welcome, server, reader, mut writer } = self;
-        thread::spawn(move || {
+        threads::start_or_exit("commands", move || {
             reader.lines().map_while(Result::ok).for_each(|line| inbox.send(Event::Command(line)));
             inbox.send(Event::Detached);
         });
         let (notices, queued) = mpsc::channel::<Notice>();
-        thread::spawn(move || {
+        threads::start_or_exit("notices", move || {
             queued.iter().try_for_each(|notice| writer.write_all(encode(&notice).as_bytes()))
         });
         Attachment {

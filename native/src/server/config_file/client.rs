@@ -7,6 +7,7 @@ use tracing::warn;
 use zablab_core::config::{ClientConfig, ClientTls, ConfigError, JavaOption, Login};
 
 use super::{jaas_path, java_options};
+use crate::common::file_system::may_exist;
 use crate::common::text;
 
 const JAAS_OPTION: &str = "java.security.auth.login.config";
@@ -54,7 +55,7 @@ fn login(
     is_shared: bool,
 ) -> Result<Option<Login>, String> {
     let default = env::var_os("HOME").map(|home| Path::new(&home).join(".java.login.config"));
-    let path = match (&config.jaas_file, default.filter(|path| path.exists()), &config.section) {
+    let path = match (&config.jaas_file, default.filter(|path| may_exist(path)), &config.section) {
         (Some(location), ..) => jaas_path::resolve(location, options)?,
         (None, Some(default), _) => default,
         (None, None, Some(_)) => {

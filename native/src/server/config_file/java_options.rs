@@ -6,9 +6,9 @@
 //! `conf/environment`.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::env;
 use std::io::ErrorKind;
 use std::path::{self, Path, PathBuf};
-use std::{env, fs};
 
 use zablab_core::config::JavaOption;
 
@@ -92,7 +92,7 @@ fn collect(
     let mut warnings = Vec::new();
     let mut debian_flags = String::new();
     for path in directories.iter().flat_map(|directory| SCRIPTS.map(|name| directory.join(name))) {
-        let unread = match fs::read(&path) {
+        let unread = match text::read_bytes(&path) {
             Ok(bytes) => {
                 if path.parent() == first.map(PathBuf::as_path) {
                     literal.read(&String::from_utf8_lossy(&bytes));

@@ -10,6 +10,7 @@ use zablab_core::types::{Epoch, Zxid};
 
 use super::{config_error, links, read_optional, replace_file, with_suffix};
 use crate::common::failure::Failure;
+use crate::common::file_system::may_exist;
 
 /// The suffix of a proposed file that has been taken over.
 const MOVED_SUFFIX: &str = ".moved";
@@ -45,7 +46,7 @@ pub fn take_over(
     let names = links::chain(path).map_err(|error| config_error(path, error))?;
     let others = names.iter().filter(|name| *name != own);
     let others = others.map(|name| with_suffix(name, dynamic::NEXT_SUFFIX));
-    let others: Vec<PathBuf> = others.filter(|other| other.exists()).collect();
+    let others: Vec<PathBuf> = others.filter(|other| may_exist(other)).collect();
     if others.is_empty() {
         return Ok(());
     }

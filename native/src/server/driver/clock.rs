@@ -12,6 +12,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
 use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
+use crate::common::threads;
 use tokio::time::Instant;
 use zablab_core::types::{MonoTime, Now, WallMs};
 
@@ -52,8 +53,7 @@ impl Clock {
                 thread::sleep(lead_max / 2);
             }
         };
-        let spawned = thread::Builder::new().name("pauses".into()).spawn(monitor);
-        spawned.expect("failed to spawn the thread that detects pauses");
+        threads::start_or_exit("pauses", monitor);
         Clock { origin: first.at, lead_max, turn_began: first, latest }
     }
 

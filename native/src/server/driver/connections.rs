@@ -62,6 +62,7 @@ impl Driver {
             read_ahead: &self.read_ahead,
         };
         let slot = ConnectionSlot::Open {
+            is_greeted: false,
             connection: Box::new(Connection::start(context, conn, port, stream, remote)),
             dirty: false,
             reported: 0,

@@ -19,13 +19,16 @@ impl Driver {
     }
 
     pub(super) fn send_unfiltered(&mut self, conn: ConnId, message: Message) {
-        let Some(ConnectionSlot::Open { connection, dirty, .. }) = self.connections.get_mut(&conn)
+        let Some(ConnectionSlot::Open { connection, dirty, is_greeted, .. }) =
+            self.connections.get_mut(&conn)
         else {
             // The connection has already closed; the core will be notified shortly.
             return;
         };
         if connection.port() == PortKind::Client {
-            self.counters.record_response(message.size());
+            if std::mem::replace(is_greeted, true) {
+                self.counters.record_response(message.size());
+            }
             if self.input_conn == Some(conn) {
                 self.inline_commit.record_read(self.now.mono);
             }

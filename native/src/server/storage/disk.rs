@@ -27,6 +27,7 @@ use super::direct::DirectAppender;
 use super::files_lock::FilesLock;
 use super::owner::{create_dirs, create_new};
 use super::{SYNC_WARN_THRESHOLD, create_with_same_permissions};
+use crate::common::file_system::may_exist;
 use crate::common::file_system::sync_dir;
 use crate::common::version::VERSION_DIR;
 
@@ -143,7 +144,7 @@ impl Disk {
     /// Fails like [`check_layout`] and [`Disk::list`].
     pub fn list_without_creating(&self) -> Result<Vec<FileId>, DiskError> {
         check_layout(self)?;
-        self.list_with(|dir| if dir.exists() { list_file_names(dir) } else { Ok(Vec::new()) })
+        self.list_with(|dir| if may_exist(dir) { list_file_names(dir) } else { Ok(Vec::new()) })
     }
 
     fn list_with(

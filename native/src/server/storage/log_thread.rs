@@ -16,6 +16,7 @@ use super::durable_mark::MARK_DELAY;
 use super::log::{Log, Step};
 use super::snapshot::SnapshotThread;
 use super::{Disk, Job};
+use crate::common::threads;
 use crate::server::counters::Counters;
 use crate::server::inbox::Inbox;
 
@@ -69,8 +70,7 @@ impl LogThread {
         let log = Log::new((disk, files, config), queue, snapshots, inbox, stats.clone(), counters);
         let log = Arc::new(Mutex::new(Some(log)));
         let shared = Arc::clone(&log);
-        let thread = thread::Builder::new().name("log".into()).spawn(move || run(&shared));
-        let thread = thread.expect("failed to spawn the log thread");
+        let thread = threads::start_or_exit("log", move || run(&shared));
         log_thread.get_or_init(|| thread.thread().clone());
         LogThread { jobs, log, stats, reader, thread }
     }

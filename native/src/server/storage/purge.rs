@@ -16,6 +16,7 @@ use zablab_core::types::Zxid;
 
 use super::recovery::replaced_summary;
 use super::{Disk, DiskError};
+use crate::common::threads;
 
 /// A purge that has been planned.
 #[derive(Debug)]
@@ -104,8 +105,7 @@ pub fn spawn_autopurge(interval: Duration, mut disk: Disk, keep: usize) {
             thread::sleep(interval);
         }
     };
-    let thread = thread::Builder::new().name("purge".into()).spawn(run);
-    thread.expect("failed to spawn the purge thread");
+    threads::start_or_exit("purge", run);
 }
 
 /// Runs one automatic purge, whose failure causes only a warning.

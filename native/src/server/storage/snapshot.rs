@@ -20,6 +20,7 @@ use zablab_core::types::Zxid;
 
 use super::commit_stats::CommitStats;
 use super::{Disk, DiskError};
+use crate::common::threads;
 use crate::server::counters::Counters;
 
 /// A snapshot is synced after every this many bytes, because a log sync may have to wait for all
@@ -78,10 +79,7 @@ impl SnapshotThread {
             }
         };
 
-        thread::Builder::new()
-            .name("snapshot".into())
-            .spawn(run)
-            .expect("failed to spawn the snapshot thread");
+        threads::start_or_exit("snapshot", run);
         SnapshotThread { states, is_cancelled }
     }
 

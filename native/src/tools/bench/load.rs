@@ -12,6 +12,7 @@ use super::pool::{NextAction, Pool};
 use super::report::Report;
 use super::run::Run;
 use super::znodes::Op;
+use crate::common::threads;
 
 /// The mix of request types.
 #[derive(Clone, Copy)]
@@ -86,7 +87,7 @@ async fn send_for_duration(time: Duration, pool: &mut Pool, mix: Mix, pace: &Loa
     if let Some(schedule) = schedule {
         let wakers: Vec<_> = pool.clients.iter().map(|client| client.wakeup.clone()).collect();
         let run = pool.run.clone();
-        thread::spawn(move || schedule.wake_clients(&wakers, &run));
+        threads::start_or_exit("schedule", move || schedule.wake_clients(&wakers, &run));
     }
 
     pool.for_each_client(|place, client| {

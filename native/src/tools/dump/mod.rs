@@ -126,7 +126,7 @@ fn run_on_dir(dir: &DataDir, args: &DumpArgs, out: &mut Output) -> Result<(), Fa
     }
     dir.require_readable()?;
     if let Some(pid) = storage::holder_pid(&dir.data) {
-        eprintln!("in use by process {pid}: the newest log may end with a partial record");
+        eprint_line!("in use by process {pid}: the newest log may end with a partial record");
     }
     match (&args.repair_to, args.path.as_deref(), args.at) {
         (Some(destination), ..) => repair::repair_dir(dir, destination, args.keep_changed, out),

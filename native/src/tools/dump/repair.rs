@@ -28,6 +28,7 @@ use super::files::{
 };
 use super::output::Output;
 use crate::common::failure::Failure;
+use crate::common::file_system::may_exist;
 use crate::server::storage::{Disk, copy_owner, create_dirs, create_new, inspect};
 use crate::tools::data_dir::DataDir;
 
@@ -79,7 +80,7 @@ pub fn repair_dir(
     let last = history.last.max(history.lost_last).max(greatest);
     copy_epoch_files(&disk, &mut history.disk, &files, last.epoch(), output)?;
     let myid = dir.data.join("myid");
-    if myid.exists() {
+    if may_exist(&myid) {
         copy_file(&myid, &copy.data.join("myid"))?;
     }
 
@@ -133,7 +134,7 @@ pub fn repair_file(
 /// inherit that owner.
 fn create_dir_with_same_owner(copy: &Path, original: &Path) -> Result<(), Failure> {
     let create = || {
-        let is_new = !copy.exists();
+        let is_new = !copy.try_exists()?;
         create_dirs(copy)?;
         if is_new {
             let mode = fs::metadata(original)?.mode() & 0o777 | 0o700;

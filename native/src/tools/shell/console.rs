@@ -2,12 +2,12 @@
 //!
 //! While the user is typing at the prompt, events are printed above it.
 
-use std::io::{self, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, PoisonError};
 
 use rustyline::ExternalPrinter;
 use serde_json::{Value, json};
+use zablab_cli::output;
 use zablab_core::zkcli::CliError;
 use zablab_core::zkcli::output::{
     CommandOutput, format_event, format_watch_event, replace_control_chars, state_name,
@@ -106,8 +106,7 @@ impl Console {
 
     /// Prints a human-readable message to standard error.
     pub fn print_stderr(&self, text: &str) {
-        // Ignore write errors; the exit code still reports the result.
-        let _ = writeln!(io::stderr(), "{}", self.sanitize(text));
+        eprint_line!("{}", self.sanitize(text));
     }
 
     fn event(
@@ -126,8 +125,7 @@ impl Console {
     }
 
     fn write_stdout(&self, text: &str) {
-        let mut out = io::stdout().lock();
-        let _ = out.write_all(self.sanitize(text).as_bytes()).and_then(|()| out.flush());
+        output::print(format_args!("{}", self.sanitize(text)));
     }
 
     fn sanitize(&self, text: &str) -> String {

@@ -30,6 +30,7 @@ use self::connection::{Connection, SessionOptions};
 use self::console::Console;
 use self::prompt::{Prompt, ReadResult};
 use crate::common::failure::Failure;
+use crate::common::threads;
 use crate::server::net::Connector;
 
 /// How long to wait for the initial connection before showing the prompt.
@@ -93,8 +94,8 @@ pub fn run_client(args: ClientArgs) -> Result<(), Failure> {
 fn run(setup: ShellOptions) -> Result<u8, String> {
     let hosts = ConnectString::parse(&setup.server).map_err(|error| error.to_string())?;
     let mut builder = tokio::runtime::Builder::new_multi_thread();
-    let runtime = builder.worker_threads(1).enable_all().build();
-    let runtime = runtime.map_err(|error| error.to_string())?;
+    let runtime = threads::build_runtime(builder.worker_threads(1));
+    let runtime = runtime.map_err(|failure| failure.message)?;
 
     let code = runtime.block_on(async {
         let mut shell = Shell::new(setup, hosts);
@@ -161,6 +162,7 @@ impl Shell {
             let (text, is_utf8) = match prompt.next(self.prompt()).await {
                 ReadResult::End => break,
                 ReadResult::Interrupted => continue,
+                ReadResult::Failed(error) => return Err(format!("cannot read the input: {error}")),
                 ReadResult::Line(text) => (text, true),
                 ReadResult::Undecoded(text) => (text, false),
             };

@@ -9,7 +9,6 @@ use std::io::{self, BufRead, BufReader, Cursor, Write};
 use std::os::unix::fs::OpenOptionsExt;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc as blocking};
-use std::thread;
 
 use rustyline::error::ReadlineError;
 use rustyline::history::MemHistory;
@@ -20,6 +19,7 @@ use zablab_core::text::pasted::normalize;
 use super::complete::Completion;
 use super::console::Console;
 use crate::common::text::{ascii_compatible, is_utf16_or_utf32};
+use crate::common::threads;
 
 /// The maximum number of lines in the history.
 const HISTORY_MAX: usize = 1000;
@@ -35,6 +35,8 @@ pub enum ReadResult {
     Undecoded(String),
     /// The user cancelled the line with Ctrl-C.
     Interrupted,
+    /// The input cannot be read, for this reason.
+    Failed(String),
     /// The end of input.
     End,
 }
@@ -82,7 +84,11 @@ impl Prompt {
                 ReadResult::Line(line)
             }
             Err(ReadlineError::Interrupted) => ReadResult::Interrupted,
-            Err(_) => ReadResult::End,
+            Err(ReadlineError::Eof) => ReadResult::End,
+            Err(ReadlineError::Io(error)) if error.kind() == io::ErrorKind::InvalidData => {
+                ReadResult::Undecoded(char::REPLACEMENT_CHARACTER.to_string())
+            }
+            Err(error) => ReadResult::Failed(error.to_string()),
         }))
     }
 
@@ -97,7 +103,8 @@ impl Prompt {
                     Cow::Borrowed(text) => ReadResult::Line(text.to_owned()),
                     Cow::Owned(text) => ReadResult::Undecoded(text),
                 },
-                Ok(0) | Err(_) => ReadResult::End,
+                Ok(0) => ReadResult::End,
+                Err(error) => ReadResult::Failed(error.to_string()),
             }
         })
     }
@@ -105,7 +112,7 @@ impl Prompt {
     fn start(mut read: impl FnMut(&str) -> ReadResult + Send + 'static) -> Prompt {
         let (requests, asked) = blocking::channel::<String>();
         let (sender, lines) = mpsc::unbounded_channel();
-        thread::spawn(move || {
+        threads::start_or_exit("input", move || {
             while let Ok(prompt) = asked.recv() {
                 if sender.send(read(&prompt)).is_err() {
                     return;

@@ -56,7 +56,7 @@ pub(crate) fn main(options: &Options) -> ExitCode {
     let begin = Instant::now();
     let search = check::search(&bounds, |search| {
         if !json {
-            eprintln!("{} states in {:.0} s", search.states, begin.elapsed().as_secs_f64());
+            eprint_line!("{} states in {:.0} s", search.states, begin.elapsed().as_secs_f64());
         }
     });
     let seconds = begin.elapsed().as_secs_f64();

@@ -151,7 +151,7 @@ impl Options {
 pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let hook = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
-        eprintln!("seed {} panicked", SEED.get());
+        eprint_line!("seed {} panicked", SEED.get());
         hook(info);
     }));
 
@@ -179,7 +179,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     if !missing.is_empty() {
         let labels: Vec<&str> =
             missing.iter().map(|kind| current_fault_name(kind.label())).collect();
-        eprintln!(
+        eprint_line!(
             "coverage points hit fewer than {} times: {}",
             options.min_coverage,
             labels.join(", ")
@@ -194,12 +194,12 @@ fn print_bug_notes(options: &Options) {
     let bugs = bug_set(&options.bugs);
     for bug in bugs.names() {
         if let Some(why) = bug_search::why_undetectable(bug) {
-            eprintln!("{bug} alone makes no schedule fail: {why}");
+            eprint_line!("{bug} alone makes no schedule fail: {why}");
         }
     }
 
     if !options.bugs.is_empty() && options.faults.is_none() {
-        eprintln!(
+        eprint_line!(
             "searching with --servers {} --faults {}",
             options.servers(),
             bug_search::faults_for(bugs)
@@ -289,7 +289,7 @@ fn run_all(options: &Options, begin: Instant) -> Totals {
 
 fn print_progress(tally: &Totals, seconds: f64) {
     let runs = tally.lengths.len();
-    eprintln!(
+    eprint_line!(
         "{runs} schedules, {} steps, {seconds:.0} s, {:.0} schedules/s",
         tally.steps(),
         runs as f64 / seconds
@@ -343,7 +343,7 @@ impl Counterexample<'_> {
     fn save<'a>(report: &'a FuzzReport, options: &Options) -> Result<Counterexample<'a>, String> {
         let failure = report.failure.as_ref().ok_or("the schedule did not fail")?;
         if !options.json {
-            eprintln!("seed {}: {failure}; shrinking the schedule", report.plan.seed);
+            eprint_line!("seed {}: {failure}; shrinking the schedule", report.plan.seed);
         }
 
         let short = fuzz::shrink(report).ok_or("the schedule did not fail")?;

@@ -74,7 +74,7 @@ pub(crate) fn parse_script(text: &str) -> Result<Script, String> {
 /// Warns if a script names no revision, because the default is not the real server's protocol.
 pub(crate) fn warn_about_default_revision(path: &Path, script: &Script) {
     if script.revision().is_none() {
-        eprintln!(
+        eprint_line!(
             "{}: warning: a script that names no revision defaults to revision 1, an old \
              protocol; add `given revision {}` before the first command to run the current one",
             path.display(),
@@ -91,7 +91,7 @@ pub(crate) fn names_latest_revision(script: &Script) -> bool {
 
 /// Reads a run that is to be repeated with changes, and converts it if its revision requires that.
 pub(crate) fn read_source(path: &Path) -> Result<Source, String> {
-    let report_rerun = || eprintln!("{}: {}", path.display(), rerun::NOTICE);
+    let report_rerun = || eprint_line!("{}: {}", path.display(), rerun::NOTICE);
     match read(path)? {
         Input::Script(decoded) => {
             let script = parse_script(&decoded.text)?;

@@ -2,8 +2,10 @@
 //! executes scripts, `why` finds the causes of a bad run, `vary` moves a fault or changes a
 //! setting, `check` explores all schedules within bounds, and `explain` reads server logs.
 
+#![warn(clippy::print_stdout, clippy::print_stderr)]
+
 #[macro_use]
-mod output;
+extern crate zablab_cli;
 
 mod bug_search;
 mod check;
@@ -105,8 +107,9 @@ fn main() -> ExitCode {
         Command::Check(options) => Ok(check::main(&options)),
         Command::Explain(options) => explain::main(&options),
     };
+    let done = zablab_cli::output::failure().map_or(done, |lost| Err(lost.to_owned()));
     done.unwrap_or_else(|why| {
-        eprintln!("{why}");
+        eprint_line!("{why}");
         ExitCode::from(2)
     })
 }

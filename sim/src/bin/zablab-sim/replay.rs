@@ -45,9 +45,9 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
         }
     }
     if is_rerun {
-        eprintln!("{}", at(&rerun::NOTICE));
+        eprint_line!("{}", at(&rerun::NOTICE));
     } else if !same {
-        eprintln!("replay differs from the trace recorded by version {}", run.core);
+        eprint_line!("replay differs from the trace recorded by version {}", run.core);
     }
 
     let mut world = played.timeline.world().clone();

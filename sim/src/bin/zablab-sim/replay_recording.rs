@@ -8,8 +8,9 @@ use std::process::ExitCode;
 
 use serde_json::{Value, json};
 use zablab_core::recording::FILE_HEADER;
+use zablab_core::types::ServerId;
 use zablab_sim::invariants::Violation;
-use zablab_sim::recorded::{FILE_LEN_MAX, Marker, Replay, StopReason};
+use zablab_sim::recorded::{Entry, FILE_LEN_MAX, Happening, Marker, Replay, Rest, StopReason};
 use zablab_sim::{Host, recorded, trace_json};
 
 /// Returns the content of a file, if it begins like a recording of any version.
@@ -42,7 +43,7 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
             print(&trace_json::encode(event));
         }
     });
-    let Replay { timeline, hash, stop, markers, omitted_markers, .. } =
+    let Replay { timeline, hash, stop, rest, markers, omitted_markers } =
         replay.map_err(|stop| stop.message)?;
 
     let mut world = timeline.world().clone();
@@ -52,13 +53,14 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
     let violation = world.finish().first().cloned();
     let is_unreadable = matches!(stop.reason, StopReason::Damaged | StopReason::Version);
     let is_complete = matches!(stop.reason, StopReason::End | StopReason::Full);
+    let is_read_to_end = is_complete || stop.reason == StopReason::Outdated;
 
     if as_json {
         let violation = violation.as_ref().map(violation_json);
         let same = !matches!(stop.reason, StopReason::Diverged | StopReason::Outdated);
         let result = json!({
             "steps": steps, "ms": ms, "same": same, "violation": violation, "hash": hash,
-            "stop": stop, "markers": markers, "omitted_markers": omitted_markers,
+            "stop": stop, "markers": markers, "omitted_markers": omitted_markers, "rest": rest,
         });
         print(&result);
     } else {
@@ -72,20 +74,57 @@ pub(crate) fn main(file: &[u8], as_json: bool, with_trace: bool) -> Result<ExitC
             print(&"no faults or marks");
         }
         if stop.reason != StopReason::End && !is_unreadable {
-            print(&format!("stopped at {} ms: {}", stop.at_us.as_ms(), stop.message));
+            let ms = stop.at_us.as_ms();
+            print(&format!("the exact replay ended at {ms} ms: {}", stop.message));
         }
         match &violation {
             Some(violation) => print(violation),
             None if is_complete => print(&"no invariant violations"),
             None => print(&"no invariant violations in these steps"),
         }
+        if let Some(rest) = &rest {
+            print_rest(rest);
+        }
     }
 
     if is_unreadable {
         Err(stop.message)
     } else {
-        Ok(ExitCode::from(u8::from(violation.is_some() || !is_complete)))
+        Ok(ExitCode::from(u8::from(violation.is_some() || !is_read_to_end)))
     }
+}
+
+fn print_rest(Rest { first, omitted, last }: &Rest) {
+    print_line!("the rest of the recording, without replies, state or invariants:");
+    for entry in first {
+        print_line!("{}", entry_line(entry));
+    }
+    if *omitted > 0 {
+        print_line!("{omitted} more entries in between are not listed");
+    }
+    for entry in last {
+        print_line!("{}", entry_line(entry));
+    }
+}
+
+/// Describes an entry, such as `at 52 ms: server 1 receives the request create /a`.
+fn entry_line(Entry { at_us, server, what }: &Entry) -> String {
+    let packets = |port: &str, from: Option<ServerId>, bytes: u64| {
+        let from = from.map(|sid| format!(" from server {sid}")).unwrap_or_default();
+        format!("server {server} receives {bytes} bytes{from} on {port} connection")
+    };
+    let text = match what {
+        Happening::Action { line } => format!("fault {line}"),
+        Happening::Started => format!("server {server} starts"),
+        Happening::Exited => format!("server {server} exits"),
+        Happening::Paused => format!("server {server} is paused"),
+        Happening::Resumed => format!("server {server} resumes"),
+        Happening::Connect => format!("server {server} receives a connect request"),
+        Happening::Request { text } => format!("server {server} receives the request {text}"),
+        Happening::Election { from, bytes } => packets("an election", *from, *bytes),
+        Happening::Quorum { from, bytes } => packets("a quorum", *from, *bytes),
+    };
+    format!("at {} ms: {text}", at_us.as_ms())
 }
 
 /// Describes a marker, such as `at 52 ms: lose-reply create /lock, client C2, session 0x1f`.

@@ -51,7 +51,7 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
     let mut paths = Vec::new();
     for path in &options.paths {
         if is_template(path) {
-            eprintln!("{}: skipped: exercise templates cannot be run directly", path.display());
+            eprint_line!("{}: skipped: exercise templates cannot be run directly", path.display());
             continue;
         }
         match find_scripts(path) {
@@ -76,10 +76,10 @@ pub(crate) fn main(options: &Options) -> Result<ExitCode, String> {
             Input::Recording(run) => run_recording(&path, &run, options),
         });
         match done {
-            Ok(summary) => eprintln!("{}: {summary}", path.display()),
+            Ok(summary) => eprint_line!("{}: {summary}", path.display()),
             Err(why) => {
                 failed = true;
-                eprintln!("{}: {why}", path.display());
+                eprint_line!("{}: {why}", path.display());
             }
         }
     }
@@ -113,7 +113,7 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
             ));
         }
         Some(line) => {
-            eprintln!("{}: line {line} is not UTF-8; reading Windows-1252", path.display())
+            eprint_line!("{}: line {line} is not UTF-8; reading Windows-1252", path.display())
         }
         None => {}
     }
@@ -121,7 +121,9 @@ fn run_script(path: &Path, decoded: &DecodedText, options: &Options) -> Result<S
     for (line, c) in lookalikes_in_paths(text) {
         let path = path.display();
         let c = describe(c);
-        eprintln!("{path}: line {line}: the path contains {c}; quote the path if that is intended");
+        eprint_line!(
+            "{path}: line {line}: the path contains {c}; quote the path if that is intended"
+        );
     }
     input::warn_about_default_revision(path, &script);
 
@@ -161,7 +163,10 @@ fn warn_about_old_revision(path: &Path, options: &Options) -> Result<(), String>
         return Err(format!("cannot rewrite a run of deleted protocol rules: use {given}"));
     }
 
-    eprintln!("{}: output blocks are not compared unless the script has {given}", path.display());
+    eprint_line!(
+        "{}: output blocks are not compared unless the script has {given}",
+        path.display()
+    );
     Ok(())
 }
 
@@ -172,7 +177,7 @@ fn report_rerun(
     rerun: &ConvertedScript,
     options: &Options,
 ) -> Result<String, String> {
-    eprintln!("{}: {}", path.display(), rerun::NOTICE);
+    eprint_line!("{}: {}", path.display(), rerun::NOTICE);
     print_trace(&rerun.played.events, options);
     print_narration(path, options, None, || Transcript::from_script(&rerun.script));
     print_link(options, || record_with_story(text, &rerun.script, &rerun.played))?;
@@ -188,7 +193,7 @@ fn report_rerun(
 fn run_recording(path: &Path, run: &RecordedRun, options: &Options) -> Result<String, String> {
     let converted = rerun::convert_run(run);
     if converted.is_some() {
-        eprintln!("{}: {}", path.display(), rerun::NOTICE);
+        eprint_line!("{}: {}", path.display(), rerun::NOTICE);
     }
 
     let run = converted.as_ref().unwrap_or(run);
@@ -215,7 +220,7 @@ fn rewrite(path: &Path, text: &str, script: &Script, played: &CompletedRun) -> R
 
 fn print_warnings(path: &Path, warnings: &[script::Warning]) {
     for warning in warnings.iter() {
-        eprintln!("{}: {warning}", path.display());
+        eprint_line!("{}: {warning}", path.display());
     }
 }
 
@@ -249,7 +254,7 @@ fn print_narration(
     match transcript() {
         Ok(transcript) => narrate::print(transcript, failed_line),
         Err(problem) => {
-            eprintln!("{}: warning: cannot narrate: {}", path.display(), problem.message)
+            eprint_line!("{}: warning: cannot narrate: {}", path.display(), problem.message)
         }
     }
 }

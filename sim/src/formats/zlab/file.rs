@@ -58,6 +58,9 @@ pub(super) fn check_len(len: usize, max: usize) -> Result<(), ZlabError> {
 
 #[cfg(test)]
 mod tests {
+    use zablab_core::types::MonoTime;
+
+    use crate::formats::zlab::RunNames;
     use proptest::prelude::*;
     use zablab_core::types::ServerId;
 
@@ -105,6 +108,11 @@ mod tests {
             lesson: None,
             hash: 0x0123_4567_89ab_cdef,
             story: None,
+            names: RunNames {
+                title: Some("脑裂 #1".into()),
+                branches: vec![(0, "as it was".into()), (1, "with a cat".into())],
+            },
+            times: vec![(BranchPosition { branch: 0, position: 154 }, MonoTime(260_000))],
         }
     }
 
@@ -127,7 +135,8 @@ mod tests {
                     step tick s2\n";
         assert!(content.starts_with(head), "{content}");
         let tail = "branch from 0 at 17\nc: create \"/猫 #\" \"\\n\"\ncursor 1 1\n\
-                    select server 1\ntab votes\nhash 0123456789abcdef\n";
+                    select server 1\ntab votes\ntitle 脑裂 #1\nname 0 as it was\n\
+                    name 1 with a cat\ntime 0 154 260000\nhash 0123456789abcdef\n";
         assert!(content.ends_with(tail), "{content}");
     }
 

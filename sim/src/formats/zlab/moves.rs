@@ -168,6 +168,16 @@ impl Move {
         }
     }
 
+    /// Returns true if the move changes the course of the run, and does not only let time pass or
+    /// choose among the scheduled steps.
+    pub(crate) fn is_intervention(&self) -> bool {
+        match self {
+            Move::Auto(_) | Move::Act(Action::Wait(_)) => false,
+            Move::Act(_) => true,
+            Move::Step(exact) => Step::from(*exact).fault().is_some(),
+        }
+    }
+
     /// Returns the number of positions that this move spans.
     pub(crate) fn units(&self) -> u64 {
         match self {

@@ -1,5 +1,8 @@
 //! A run with its branches, as a `.zlab` file stores it.
 
+use serde::Deserialize;
+use zablab_core::types::MonoTime;
+
 use super::moves::Move;
 use super::story::Story;
 use crate::script::syntax::ast::Given;
@@ -25,6 +28,81 @@ pub struct RecordedRun {
     pub hash: u64,
     /// The texts of the run, if it is a story.
     pub story: Option<Story>,
+    /// The names that the user has given to the run and its branches.
+    pub names: RunNames,
+    /// The clock at the [`RecordedRun::timed_places`], in ascending order of the places. Empty in
+    /// files of 0.6.0 and earlier.
+    pub times: Vec<(BranchPosition, MonoTime)>,
+}
+
+impl RecordedRun {
+    /// Returns a run of this release without a story, names or times.
+    pub(crate) fn new(
+        given: Vec<Given>,
+        branches: Vec<Branch>,
+        cursor: BranchPosition,
+        hash: u64,
+    ) -> RecordedRun {
+        RecordedRun {
+            core: env!("CARGO_PKG_VERSION").to_owned(),
+            given,
+            branches,
+            cursor,
+            select: None,
+            tab: None,
+            lesson: None,
+            hash,
+            story: None,
+            names: RunNames::default(),
+            times: Vec::new(),
+        }
+    }
+
+    /// Returns the places whose times a conversion needs, in ascending order: those of the actions,
+    /// the forks, the cursor, the story's marks, and the end of each branch.
+    pub(crate) fn timed_places(&self) -> Vec<BranchPosition> {
+        let mut places = vec![self.cursor];
+        for (index, branch) in self.branches.iter().enumerate() {
+            let mut place = BranchPosition { branch: index, position: 0 };
+            for step in &branch.moves {
+                if step.is_intervention() {
+                    places.push(place);
+                }
+                place.position += step.units();
+            }
+            places.push(place);
+            places.extend(branch.from);
+        }
+
+        let told = self.story.iter().flat_map(Story::positions);
+        places.extend(told.map(|position| BranchPosition { branch: 0, position }));
+        places.sort_unstable();
+        places.dedup();
+        places
+    }
+
+    /// Returns the stored clock at a place.
+    pub(crate) fn time_at(&self, place: BranchPosition) -> Option<MonoTime> {
+        let index = self.times.binary_search_by_key(&place, |(place, _)| *place).ok()?;
+        Some(self.times[index].1)
+    }
+}
+
+/// The names that the user has given to a run.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "ts", derive(ts_rs::TS))]
+pub struct RunNames {
+    /// The name of the run.
+    pub title: Option<String>,
+    /// The indices of the named branches, each with its name.
+    pub branches: Vec<(usize, String)>,
+}
+
+impl RunNames {
+    /// Returns the name of a branch.
+    pub(crate) fn of_branch(&self, index: usize) -> Option<&str> {
+        self.branches.iter().find(|(branch, _)| *branch == index).map(|(_, name)| name.as_str())
+    }
 }
 
 /// A sequence of moves that continues from the initial state or from an earlier branch.
@@ -45,7 +123,7 @@ impl Branch {
 }
 
 /// A position in a branch.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct BranchPosition {
     /// The branch index.
     pub branch: usize,

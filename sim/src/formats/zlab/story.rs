@@ -40,6 +40,11 @@ impl Story {
         Some(Story { title: self.title.clone(), marks, end })
     }
 
+    /// Returns the positions of the marks and of the end.
+    pub(crate) fn positions(&self) -> impl Iterator<Item = u64> {
+        self.marks.iter().map(|mark| mark.position).chain([self.end])
+    }
+
     /// Returns true if a mark or the end is at `position`.
     pub(crate) fn refers_to(&self, position: u64) -> bool {
         position == self.end || self.marks.binary_search_by_key(&position, |it| it.position).is_ok()

@@ -3,9 +3,10 @@
 use std::fmt::Write as _;
 
 use zablab_core::text::shorten;
+use zablab_core::types::MonoTime;
 
 use super::moves::Move;
-use super::run::{Branch, BranchPosition, RecordedRun};
+use super::run::{Branch, BranchPosition, RecordedRun, RunNames};
 use super::story::{Story, StoryMark};
 use super::{AUTO_STEPS_MAX, BRANCHES_MAX, MOVES_MAX, given_ballots};
 use crate::script::parsing::parse::parse_line;
@@ -14,6 +15,8 @@ use crate::script::{LINE_LEN_MAX, LINES_MAX, ParseError, RequestBudget};
 
 /// The first line of the content.
 const CONTENT_HEADER: &str = "zablab run 1";
+/// The most characters that are stored of a name. Four bytes for each still fit a line.
+const NAME_LEN_MAX: usize = 200;
 
 /// Formats a run as text. Line breaks in strings from the page become spaces.
 pub(super) fn write(run: &RecordedRun) -> String {
@@ -49,8 +52,25 @@ pub(super) fn write(run: &RecordedRun) -> String {
             line(format_args!("{name} {}", replace_line_breaks(value)));
         }
     }
+    if let Some(title) = run.names.title.as_deref().and_then(stored_name) {
+        line(format_args!("title {title}"));
+    }
+    for branch in 0..run.branches.len() {
+        if let Some(name) = run.names.of_branch(branch).and_then(stored_name) {
+            line(format_args!("name {branch} {name}"));
+        }
+    }
+    for (BranchPosition { branch, position }, time) in &run.times {
+        line(format_args!("time {branch} {position} {}", time.0));
+    }
     line(format_args!("hash {:016x}", run.hash));
     text + &run.story.as_ref().map(Story::to_string).unwrap_or_default()
+}
+
+/// Returns a name as it fits a line, unless it is blank.
+fn stored_name(name: &str) -> Option<String> {
+    let name = shorten(&replace_line_breaks(name), NAME_LEN_MAX);
+    if name.is_empty() { None } else { Some(name) }
 }
 
 fn replace_line_breaks(text: &str) -> String {
@@ -82,6 +102,8 @@ pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
     let select = lines.parse_optional_field("select")?;
     let tab = lines.parse_optional_field("tab")?;
     let lesson = lines.parse_optional_field("lesson")?;
+    let names = lines.parse_names(branches.len())?;
+    let times = lines.parse_times()?;
 
     let hash = lines.value("hash")?;
     let hash = match u64::from_str_radix(&hash, 16) {
@@ -90,10 +112,11 @@ pub(super) fn read(text: &str) -> Result<RecordedRun, ParseError> {
     };
 
     let story = lines.parse_story(branches[0].units())?;
-    match lines.take() {
-        None => Ok(RecordedRun { core, given, branches, cursor, select, tab, lesson, hash, story }),
-        Some(_) => lines.error_at_previous("the end of the file"),
+    if lines.take().is_some() {
+        return lines.error_at_previous("the end of the file");
     }
+    let run = RecordedRun::new(given, branches, cursor, hash);
+    Ok(RecordedRun { core, select, tab, lesson, story, names, times, ..run })
 }
 
 struct Lines<'a> {
@@ -204,6 +227,31 @@ impl<'a> Lines<'a> {
         Ok(branches)
     }
 
+    fn parse_names(&mut self, branch_count: usize) -> Result<RunNames, ParseError> {
+        let title = self.parse_optional_field("title")?;
+        let mut branches: Vec<(usize, String)> = Vec::new();
+        while let Some(value) = self.parse_optional_field("name")? {
+            let unnamed = branches.last().map_or(0, |(last, _)| last + 1)..branch_count;
+            let (branch, name) = value.split_once(' ').unwrap_or_default();
+            let Some(branch) = branch.parse().ok().filter(|it| unnamed.contains(it)) else {
+                return self.error_at_previous("a later branch and its name");
+            };
+            branches.push((branch, name.to_owned()));
+        }
+        Ok(RunNames { title, branches })
+    }
+
+    fn parse_times(&mut self) -> Result<Vec<(BranchPosition, MonoTime)>, ParseError> {
+        let mut times: Vec<(BranchPosition, MonoTime)> = Vec::new();
+        while let Some(value) = self.parse_optional_field("time")? {
+            match parse_time(&value) {
+                Some(time) if times.last().is_none_or(|last| last.0 < time.0) => times.push(time),
+                Some(_) | None => return self.error_at_previous("a later position and its time"),
+            }
+        }
+        Ok(times)
+    }
+
     /// Parses the story, if there is one. `length` is that of the first branch.
     fn parse_story(&mut self, length: u64) -> Result<Option<Story>, ParseError> {
         let Some(end) = self.parse_optional_field("story")? else { return Ok(None) };
@@ -267,6 +315,12 @@ impl<'a> Lines<'a> {
 
 fn parse_position(branch: &str, position: &str) -> Option<BranchPosition> {
     Some(BranchPosition { branch: branch.parse().ok()?, position: position.parse().ok()? })
+}
+
+fn parse_time(text: &str) -> Option<(BranchPosition, MonoTime)> {
+    let (branch, rest) = text.split_once(' ')?;
+    let (position, time_us) = rest.split_once(' ')?;
+    Some((parse_position(branch, position)?, MonoTime(time_us.parse().ok()?)))
 }
 
 fn position_exists(branches: &[Branch], place: BranchPosition) -> bool {

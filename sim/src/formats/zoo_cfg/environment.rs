@@ -34,7 +34,10 @@ pub(super) fn read(written: &[&str], code: &[&str]) -> PastedConfig {
                 add_once(&mut config.ignored, key);
             }
             for key in variable.unread(name, &value) {
-                add_once(&mut config.remarks, Remark::Unread(key));
+                // Every JVM ignores the same options, but an unknown image may read any variable.
+                let is_known = image.is_some() || variable == Variable::JvmOptions;
+                let remark = if is_known { Remark::Unread(key) } else { Remark::UnknownImage };
+                add_once(&mut config.remarks, remark);
             }
 
             let lines = variable.to_lines(&value).into_iter().map(|it| (index as u32 + 1, it));

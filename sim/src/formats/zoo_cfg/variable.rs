@@ -177,8 +177,7 @@ impl Variable {
         }
         // The name of an image may follow the value.
         let is_line = |word: &&str| word.contains(['=', '$']) || is_used(word);
-        let lines = arguments(value).map(|word| word.strip_prefix("zookeeper.").unwrap_or(word));
-        lines.filter(is_line).collect()
+        arguments(value).filter(is_line).collect()
     }
 }
 
@@ -210,21 +209,34 @@ fn words(value: &str) -> impl Iterator<Item = &str> {
     arguments(value).flat_map(|it| it.split(',')).filter(|word| !word.is_empty())
 }
 
-/// Replaces `${NAME:-default}` with the default, as Compose does if `NAME` is not set.
+/// Replaces `${NAME:-default}` and `${NAME-default}` with the default, as Compose does if `NAME` is
+/// not set. Any other reference has no value then, and becomes `${NAME}`.
 fn without_substitution(value: &str) -> String {
-    let mut result = String::new();
-    let mut rest = value;
-    while let Some((before, inside)) = rest.split_once("${")
-        && let Some((reference, after)) = inside.split_once('}')
-    {
-        result += before;
-        match reference.split_once('-') {
-            Some((_, default)) => result += default,
-            None => result += &format!("${{{reference}}}"),
-        }
-        rest = after;
+    // From the right, so that a default is complete before its reference is.
+    let mut result = value.to_owned();
+    let mut end = result.len();
+    while let Some(start) = result[..end].rfind("${") {
+        end = start;
+        let Some(len) = closing_brace(&result[start..]) else { continue };
+        let reference = &result[start + "${".len()..start + len];
+        let name_len = reference.find(|c: char| !c.is_ascii_alphanumeric() && c != '_');
+        let (name, rule) = reference.split_at(name_len.unwrap_or(reference.len()));
+        let replacement = match rule.strip_prefix(":-").or(rule.strip_prefix('-')) {
+            Some(default) => default.to_owned(),
+            None => format!("${{{name}}}"),
+        };
+        result.replace_range(start..=start + len, &replacement);
     }
-    result + rest
+    result
+}
+
+/// Returns the offset of the brace that closes the first one.
+fn closing_brace(text: &str) -> Option<usize> {
+    let mut depth = 0;
+    text.bytes().position(|byte| {
+        depth += i32::from(byte == b'{') - i32::from(byte == b'}');
+        byte == b'}' && depth == 0
+    })
 }
 
 /// Numbers the addresses that Bitnami and Confluent list. Bitnami's may end with `::ID`.

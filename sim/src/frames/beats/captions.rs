@@ -217,8 +217,12 @@ fn resumed_in_time(scene: &StepContext<'_>, event: &TraceEvent) -> Option<Statem
     let outage = world.history().service.latest_outage(event.at)?;
     let timing = &world.config().timing;
     let limit_us = u64::from(timing.sync_limit) * u64::from(timing.tick_time_ms) * 1000;
+    // A leader that is a quorum by itself does not depend on the limit.
+    let follows =
+        |other| other != sid && world.view(other).is_some_and(|it| it.leader == Some(sid));
     let is_in_time = outage.ended.is_some_and(|it| it.step == world.history().step)
         && outage.duration_us(event.at) < limit_us
+        && world.nodes().any(|(other, _)| follows(other))
         && scene.is_leader(sid)
         && world.committing_leader() == Some(sid);
     is_in_time.then(|| Sentence::ResumedInTime.at(host))

@@ -83,10 +83,7 @@ pub(super) fn set(
         }
         _ if text.trim().is_empty() => {}
         (_, accepted) => {
-            let ballot = match accepted.map(|it| it.ballot).or(acceptor.promised) {
-                Some(ballot) => ballot,
-                None => Ballot { round: 1, proposer: owner_of_round(old, 1) },
-            };
+            let ballot = accepted.ok_or(IssueCode::ExpectedBallot.with(&[]))?.ballot;
             acceptor.accepted = Some(Proposal { ballot, value: unquoted(text.trim()).into() });
         }
     }

@@ -54,6 +54,7 @@ pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
     // The line that seems to be missing may be one that does not parse.
     let is_whole = errors.is_empty();
     let mut all = if is_whole { missing_lines(&script, setup) } else { Vec::new() };
+    all.extend(script.lines.iter().filter_map(proposal_without_value));
     all.extend(check_run(&script, is_whole, setup, &lines));
     for (line, c) in lookalikes_in_paths(text).into_iter().take(DIAGNOSTICS_MAX) {
         let issue = IssueCode::PathCharacter.with(&[("character", &c)]);
@@ -65,6 +66,16 @@ pub(super) fn check(text: &str, setup: &Setup) -> Vec<Diagnostic> {
 
 fn source_line<'a>(lines: &[&'a str], number: u32) -> &'a str {
     lines.get(number as usize - 1).copied().unwrap_or_default()
+}
+
+/// The form writes such a line while only the number of a proposal has been entered.
+fn proposal_without_value(line: &Line) -> Option<Diagnostic> {
+    let Command::Given(Given::Accepted(_, proposal)) = &line.command else { return None };
+    if !proposal.value.is_empty() {
+        return None;
+    }
+    let issue = IssueCode::AcceptedWithoutValue.with(&[]);
+    Some(diagnostic(line.number, issue, true))
 }
 
 /// Warns if a script starts no server, or does not name its revision.

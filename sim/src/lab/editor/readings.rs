@@ -9,14 +9,14 @@ use super::document::Document;
 use super::history::short_form;
 use super::messages::{Change, Reading};
 use super::notation::{parse_proposal_number, parse_zxid};
-use super::{change, settings};
+use super::{change, settings, setup};
 
 /// A zxid of any epoch above 0 has at least this many hexadecimal digits.
 const ZXID_DIGITS_MIN: usize = 9;
 
 /// Returns the readings that the script accepts, or none if the text has only one meaning.
 pub(super) fn find(script: &str, change: &Change) -> Vec<Reading> {
-    let mut readings = candidates(change);
+    let mut readings = candidates(script, change);
     readings.retain(|reading| {
         let mut document = Document::parse(script);
         reading.changes.iter().all(|change| change::apply(&mut document, change).is_ok())
@@ -24,15 +24,18 @@ pub(super) fn find(script: &str, change: &Change) -> Vec<Reading> {
     readings
 }
 
-fn candidates(change: &Change) -> Vec<Reading> {
+fn candidates(script: &str, change: &Change) -> Vec<Reading> {
     match change {
         Change::LastZxid { sid, text } => {
             let read = |text: String| single(text.clone(), Change::LastZxid { sid: *sid, text });
-            zxid_readings(text).into_iter().map(read).collect()
+            zxid_readings(text).into_iter().chain(grouped_digits_readings(text)).map(read).collect()
         }
         Change::Setting { key, text } => {
             if let Some(sid) = key.strip_prefix("accepted.") {
                 return proposal_readings(sid, text);
+            }
+            if let Some(sid) = key.strip_prefix("value.") {
+                return completed_proposal(script, sid, text).into_iter().collect();
             }
             let texts = if key.starts_with("log.") {
                 zxid_readings(text)
@@ -63,6 +66,18 @@ fn zxid_readings(text: &str) -> Vec<String> {
         return Vec::new();
     }
     ["0x", ""].into_iter().filter_map(|prefix| with_long_numbers_read(&text, prefix)).collect()
+}
+
+/// `12,345` is a counter with a thousands separator, or an epoch and a counter.
+fn grouped_digits_readings(text: &str) -> Vec<String> {
+    let text = normalize(text);
+    let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|it| it.is_ascii_digit());
+    match text.trim().split_once([',', '.']) {
+        Some((left, right)) if is_digits(left) && is_digits(right) && right.len() == 3 => {
+            vec![format!("{left}{right}"), format!("{left}:{right}")]
+        }
+        _ => Vec::new(),
+    }
 }
 
 fn is_separator(c: char) -> bool {
@@ -116,4 +131,23 @@ fn proposal_readings(sid: &str, text: &str) -> Vec<Reading> {
         ],
     });
     readings
+}
+
+/// A value needs a proposal number. For an acceptor without one, this offers its promise, or 1.
+fn completed_proposal(script: &str, sid: &str, value: &str) -> Option<Reading> {
+    let paxos = setup::read(&Document::parse(script)).paxos?;
+    let acceptor = paxos.acceptors.iter().find(|it| it.sid.to_string() == sid)?;
+    if value.trim().is_empty() || acceptor.accepted.is_some() {
+        return None;
+    }
+
+    let number = acceptor.promised.map_or(1, |ballot| ballot.round).to_string();
+    Some(Reading {
+        text: number.clone(),
+        value: Some(value.trim().to_owned()),
+        changes: vec![
+            setting(&format!("accepted.{sid}"), number),
+            setting(&format!("value.{sid}"), value.to_owned()),
+        ],
+    })
 }

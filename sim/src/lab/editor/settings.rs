@@ -87,6 +87,10 @@ pub(super) fn write(document: &mut Document, key: &str, text: &str) -> Result<()
     let parsed = if duration.is_some() { Some(parse_ms(&text)?) } else { None };
     let line = match parsed {
         Some(Duration(0..1000)) if key == "tickTime" => return Err(IssueCode::ZeroTick.with(&[])),
+        // ZooKeeper's own settings are integers.
+        Some(Duration(us)) if us % 1000 != 0 && !matches!(key, "delay" | "fsync") => {
+            return Err(IssueCode::WholeMilliseconds.with(&[("key", &key)]));
+        }
         Some(duration) => format!("{words} {duration}"),
         None => format!("{words} {text}"),
     };

@@ -196,6 +196,7 @@ fn describe_remark(remark: &Remark) -> Issue {
         }
         Remark::Image(image, defaults) => IssueCode::ZooCfgImageDefaults
             .with(&[("image", &image.name()), ("defaults", &defaults.join(", "))]),
+        Remark::UnknownImage => IssueCode::ZooCfgUnknownImage.with(&[]),
         Remark::Unread(key) => IssueCode::ZooCfgUnread.with(&[("key", key)]),
         Remark::Mounted(key) => IssueCode::ZooCfgMounted.with(&[("key", key)]),
         Remark::StrayOption(key) => IssueCode::ZooCfgStrayOption.with(&[("key", key)]),

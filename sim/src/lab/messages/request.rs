@@ -4,6 +4,7 @@ use serde::Deserialize;
 use zablab_core::types::{MonoTime, ServerId};
 
 use super::{ExportFormat, Source, StepSelection, TaskRange, WindowRequest};
+use crate::formats::zlab::RunNames;
 use crate::lab::editor::exercise::ExerciseEdit;
 use crate::lab::editor::messages::EditorTask;
 use crate::why::sweep::{During, Measure, Question, ServerFault, VariableName};
@@ -110,6 +111,8 @@ pub enum Request {
         /// The position from which actions are counted.
         from: u64,
     },
+    /// Sets the names that the next exports have.
+    Name(RunNames),
     /// Exports the run.
     Export {
         /// The export format.

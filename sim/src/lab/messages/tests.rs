@@ -35,7 +35,8 @@ fn valid_requests_are_decoded() {
 
 #[test]
 fn a_response_has_the_view_and_its_payload() {
-    let branches = vec![BranchView { parent: None, length: 2, step: None, step_details: None }];
+    let branches =
+        vec![BranchView { parent: None, length: 2, name: None, step: None, step_details: None }];
     let servers = Vec::new();
     let bugs = vec!["M02"];
     let view = View {
@@ -44,6 +45,7 @@ fn a_response_has_the_view_and_its_payload() {
         position: 1,
         length: 2,
         servers,
+        title: None,
         branches,
         bugs,
         recording: None,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::recorded::Marker;
+use crate::recorded::{Marker, Rest};
 
 /// Moves the window of the open recording forward, discards all simulated branches, and returns the
 /// new frame 0. Positions count from the start of the window.
@@ -32,4 +32,6 @@ pub(crate) struct RecordingOutline<'a> {
     pub(crate) omitted: u64,
     /// The first and last step of the window that the file's saved branches and cursor need.
     pub(crate) saved: Option<(u64, u64)>,
+    /// What the file holds after the steps, if they could not be repeated further.
+    pub(crate) rest: Option<&'a Rest>,
 }

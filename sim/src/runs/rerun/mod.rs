@@ -72,6 +72,31 @@ pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
         || has_current_rules(&run.given) && is_older && has_unhashed_moves(run)
 }
 
+/// Adds the times that a later conversion needs to a run of this release. It replays the run.
+pub(crate) fn with_times(run: RecordedRun) -> RecordedRun {
+    let places = run.timed_places();
+    let mut times = Vec::new();
+    let note_time = |player: &mut Player, visit: Visit<'_>| {
+        match visit {
+            Visit::Unit(place, _) | Visit::Place(place)
+                if places.get(times.len()) == Some(&place) =>
+            {
+                times.push((place, player.world.now()));
+            }
+            _ => {}
+        }
+        match visit {
+            Visit::Unit(_, unit) => player.play(unit),
+            Visit::Branch | Visit::Place(_) => Ok(()),
+        }
+    };
+    match Player::new(&run.given, &run).and_then(|player| walk(&run, &player, note_time)) {
+        Ok(()) => RecordedRun { times, ..run },
+        // A run that does not replay has no clock to store.
+        Err(_) => run,
+    }
+}
+
 fn has_unhashed_moves(run: &RecordedRun) -> bool {
     !matches!(&run.branches[..], [only] if only.units() == run.cursor.position)
 }
@@ -274,17 +299,8 @@ impl Places {
 /// Examines the moves of a script.
 fn examine_moves(given: Vec<Given>, moves: Vec<Move>) -> Option<Findings> {
     let branch = Branch { from: None, moves };
-    let run = RecordedRun {
-        core: String::new(),
-        given,
-        cursor: BranchPosition { branch: 0, position: branch.units() },
-        branches: vec![branch],
-        select: None,
-        tab: None,
-        lesson: None,
-        hash: 0,
-        story: None,
-    };
+    let cursor = BranchPosition { branch: 0, position: branch.units() };
+    let run = RecordedRun::new(given, vec![branch], cursor, 0);
     examine(&run).ok()
 }
 
@@ -303,7 +319,7 @@ fn examine(run: &RecordedRun) -> Result<Findings, Failure> {
     walk(run, &Player::new(&run.given, run)?, |player, visit| {
         match visit {
             Visit::Branch => left = hashed.next().unwrap_or(0),
-            Visit::Unit(unit) => {
+            Visit::Unit(_, unit) => {
                 player.play(unit)?;
                 found.deleted.add(std::mem::take(&mut player.observer.evidence), left > 0);
                 found.corrected.add(std::mem::take(&mut player.observer.corrected), left > 0);

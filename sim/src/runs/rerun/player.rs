@@ -118,11 +118,12 @@ pub(super) fn actions(run: &RecordedRun) -> impl Iterator<Item = Action> {
 }
 
 /// The next thing on a branch.
+#[derive(Clone, Copy)]
 pub(super) enum Visit<'a> {
     /// A branch begins.
     Branch,
-    /// One position of a move.
-    Unit(&'a Move),
+    /// One position of a move, which begins at this place.
+    Unit(BranchPosition, &'a Move),
     /// A fork point, the cursor, or the end of the branch.
     Place(BranchPosition),
 }
@@ -133,34 +134,29 @@ pub(super) fn walk<S: Clone>(
     initial: &S,
     mut visit: impl FnMut(&mut S, Visit<'_>) -> Result<(), Failure>,
 ) -> Result<(), Failure> {
-    let forks: SortedSet<_> = run.branches.iter().filter_map(|it| it.from).map(key).collect();
-    let mut states: SortedMap<(usize, u64), S> = SortedMap::new();
+    let forks: SortedSet<_> = run.branches.iter().filter_map(|it| it.from).collect();
+    let mut states: SortedMap<BranchPosition, S> = SortedMap::new();
 
     for (index, branch) in run.branches.iter().enumerate() {
-        let mut state = branch.from.and_then(|it| states.get(&key(it))).unwrap_or(initial).clone();
+        let mut state = branch.from.and_then(|it| states.get(&it)).unwrap_or(initial).clone();
         visit(&mut state, Visit::Branch)?;
         let mut units = branch.moves.iter().flat_map(|it| (0..it.units()).map(move |_| it));
 
         for position in 0.. {
             let place = BranchPosition { branch: index, position };
             let next = units.next();
-            let is_fork = forks.contains(&key(place));
+            let is_fork = forks.contains(&place);
             let is_told = index == 0 && run.story.as_ref().is_some_and(|it| it.refers_to(position));
             if is_fork || is_told || place == run.cursor || next.is_none() {
                 visit(&mut state, Visit::Place(place))?;
             }
             if is_fork {
-                states.insert(key(place), state.clone());
+                states.insert(place, state.clone());
             }
 
             let Some(unit) = next else { break };
-            visit(&mut state, Visit::Unit(unit))?;
+            visit(&mut state, Visit::Unit(place, unit))?;
         }
     }
     Ok(())
-}
-
-/// Returns a position in a form that can be sorted.
-pub(super) fn key(place: BranchPosition) -> (usize, u64) {
-    (place.branch, place.position)
 }

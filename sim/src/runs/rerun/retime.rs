@@ -1,13 +1,16 @@
 //! Moves the actions of a stored run to the corresponding steps of a run on another revision.
 //!
 //! A stored run counts the steps between its actions, and names messages by id. Neither carries
-//! over. The run is therefore replayed on its own revision, and the new run follows its clock.
+//! over a change of the protocol. From there on, the new run follows the clock of the stored one,
+//! which is read from the file, or else from a replay on the run's own revision.
 
 use zablab_core::sorted::SortedMap;
 use zablab_core::trace::Role;
 use zablab_core::types::MonoTime;
 
-use super::player::{Player, Visit, key, walk};
+use super::deleted_rules::Evidence;
+use super::has_current_rules;
+use super::player::{Player, Visit, walk};
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::formats::zlab::{AUTO_STEPS_MAX, BranchPosition};
@@ -28,8 +31,14 @@ const STEPS_FACTOR_MAX: u64 = 4;
 pub(super) fn retime(run: &RecordedRun, given: Vec<Given>) -> Result<RecordedRun, Failure> {
     let old = Player::new(&run.given, run)?;
     let new = Player::new(&given, run)?;
-    let initial =
-        Pair { since: old.world.now(), progress: progress(&old.world), steps: 0, old, new };
+    let initial = Pair {
+        is_exact: has_current_rules(&run.given),
+        since: old.world.now(),
+        progress: progress(&old.world),
+        steps: 0,
+        old,
+        new,
+    };
 
     let mut output = Output::default();
     let mut places = SortedMap::new();
@@ -37,11 +46,14 @@ pub(super) fn retime(run: &RecordedRun, given: Vec<Given>) -> Result<RecordedRun
     walk(run, &initial, |pair, visit| {
         match visit {
             Visit::Branch => output.branches.push(Vec::new()),
-            Visit::Unit(unit) => pair.play(unit, &mut output)?,
+            Visit::Unit(_, unit) if pair.is_exact => pair.repeat(unit, &mut output)?,
+            Visit::Unit(place, unit) => pair.play(unit, run.time_at(place), &mut output)?,
             Visit::Place(place) => {
-                pair.catch_up(&mut output)?;
+                if !pair.is_exact {
+                    pair.catch_up(run.time_at(place), &mut output)?;
+                }
                 let position = output.branches.iter().last().into_iter().flatten().map(Move::units);
-                places.insert(key(place), BranchPosition { position: position.sum(), ..place });
+                places.insert(place, BranchPosition { position: position.sum(), ..place });
                 if place == run.cursor {
                     hash = pair.new.observer.hash.value();
                 }
@@ -50,7 +62,7 @@ pub(super) fn retime(run: &RecordedRun, given: Vec<Given>) -> Result<RecordedRun
         Ok(())
     })?;
 
-    let moved = |place| places.get(&key(place)).copied().unwrap_or(place);
+    let moved = |place| places.get(&place).copied().unwrap_or(place);
     let branches = run.branches.iter().zip(output.branches);
     Ok(RecordedRun {
         core: env!("CARGO_PKG_VERSION").to_owned(),
@@ -63,6 +75,7 @@ pub(super) fn retime(run: &RecordedRun, given: Vec<Given>) -> Result<RecordedRun
         }),
         given,
         hash,
+        times: Vec::new(),
         ..run.clone()
     })
 }
@@ -89,6 +102,8 @@ impl Output {
 struct Pair {
     old: Player,
     new: Player,
+    /// True until the run meets behavior that has changed. So far, the stored steps still apply.
+    is_exact: bool,
     since: MonoTime,
     /// The servers' [`progress`] at that time.
     progress: Vec<u8>,
@@ -96,23 +111,44 @@ struct Pair {
 }
 
 impl Pair {
-    fn play(&mut self, unit: &Move, output: &mut Output) -> Result<(), Failure> {
+    /// Takes a stored step as it is.
+    fn repeat(&mut self, unit: &Move, output: &mut Output) -> Result<(), Failure> {
+        self.old.play(unit)?;
+        let executed = match unit {
+            Move::Act(action) => execute_if_possible(&mut self.new, action)?.map(Move::from),
+            Move::Auto(_) => self.new.play(unit).map(|()| Some(Move::Auto(1)))?,
+            Move::Step(_) => self.new.play(unit).map(|()| Some(unit.clone()))?,
+        };
+        if let Some(unit) = executed {
+            output.push(unit);
+        }
+
+        self.is_exact =
+            self.old.observer.evidence.max(self.old.observer.corrected) == Evidence::None;
+        self.since = self.old.world.now();
+        self.progress = progress(&self.old.world);
+        Ok(())
+    }
+
+    /// Performs a stored action at its time. Any other step only lets time pass.
+    fn play(
+        &mut self,
+        unit: &Move,
+        stored_time: Option<MonoTime>,
+        output: &mut Output,
+    ) -> Result<(), Failure> {
+        if !unit.is_intervention() {
+            self.steps += u64::from(!matches!(unit, Move::Act(_)));
+            return self.old.play(unit);
+        }
         let action = match unit {
-            Move::Act(action) => match action.clone() {
-                Action::Wait(_) => return self.old.play(unit),
-                action => Some(action),
-            },
-            Move::Step(exact) if Step::from(*exact).fault().is_some() => {
+            Move::Step(exact) => {
                 message_action(&Step::from(*exact), &self.old.world, &self.old.clients)
             }
-            // The choice of the next step only lets time pass.
-            Move::Auto(_) | Move::Step(_) => {
-                self.steps += 1;
-                return self.old.play(unit);
-            }
+            Move::Act(_) | Move::Auto(_) => unit.action(),
         };
 
-        self.catch_up(output)?;
+        self.catch_up(stored_time, output)?;
         self.old.play(unit)?;
         self.progress = progress(&self.old.world);
 
@@ -126,9 +162,14 @@ impl Pair {
         Ok(())
     }
 
-    /// Lets as much time pass in the new run as has passed in the replay.
-    fn catch_up(&mut self, output: &mut Output) -> Result<(), Failure> {
-        let since = std::mem::replace(&mut self.since, self.old.world.now());
+    /// Lets as much time pass in the new run as has passed in the stored one.
+    fn catch_up(
+        &mut self,
+        stored_time: Option<MonoTime>,
+        output: &mut Output,
+    ) -> Result<(), Failure> {
+        let now = stored_time.unwrap_or(self.old.world.now()).max(self.since);
+        let since = std::mem::replace(&mut self.since, now);
         let before = std::mem::replace(&mut self.progress, progress(&self.old.world));
         let until = MonoTime(self.new.world.now().0.saturating_add(self.since.0 - since.0));
         let mut steps_left = match std::mem::take(&mut self.steps) {
@@ -180,4 +221,46 @@ fn progress(world: &World) -> Vec<u8> {
         u8::from(has_role) + u8::from(node.process().is_some_and(|it| it.is_serving()))
     });
     servers.collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::runs::rerun::{on_latest_revision, with_times};
+    use crate::runs::{open, play, record};
+    use crate::script::parse;
+
+    fn recorded(lines: &str) -> RecordedRun {
+        let script = parse(&format!("zablab script 1\ngiven servers 3\n{lines}")).expect("valid");
+        with_times(record(&script, &play(&script, false).expect("the script runs")))
+    }
+
+    fn converted(run: &RecordedRun) -> RecordedRun {
+        retime(run, on_latest_revision(&run.given)).expect("the run converts")
+    }
+
+    #[test]
+    fn steps_before_a_correction_keep_their_order() {
+        let mut run = recorded("given revision 4\nstart 1..3\nadvance 5s\n");
+        // The scheduler would take other steps first.
+        let ticks = ["tick s2", "tick s1"].map(|it| it.to_owned().try_into().expect("a step"));
+        run.branches[0].moves.splice(1..1, ticks.map(Move::Step));
+        run.cursor.position += 2;
+
+        assert_eq!(converted(&run).branches, run.branches);
+    }
+
+    #[test]
+    fn an_action_keeps_its_stored_time_whatever_the_replay_does() {
+        let mut run = recorded("given revision 3\nstart 1..3\nadvance 5s\ncrash 1\n");
+        let (_, before_crash) = run.times[run.times.len() - 2];
+        assert_eq!(before_crash, MonoTime(5_000_000));
+
+        // A release in which the same steps took longer.
+        for (_, time) in run.times.iter_mut().filter(|(_, time)| *time == before_crash) {
+            *time = MonoTime(7_000_000);
+        }
+        let replay = open(&converted(&run)).expect("the run opens");
+        assert_eq!(replay.played.timeline.world().now(), MonoTime(7_000_000));
+    }
 }

@@ -7,7 +7,6 @@ use super::field_values::allowed_symbols;
 use super::lexer::{Token, Tokens};
 use super::parse_args::{is_short_zxid_next, server_set, sid, zxid};
 use crate::legacy::keywords::current_keyword;
-use crate::script::DEPTH_MAX;
 use crate::script::events::fields_of;
 use crate::script::syntax::args::parse_server_name;
 use crate::script::syntax::ast::{
@@ -16,6 +15,7 @@ use crate::script::syntax::ast::{
 use crate::script::vocabulary::{
     ClientFn, NodeFn, PaxosFn, ServerFn, ValueType, eq_ignoring_separators,
 };
+use crate::script::{DEPTH_MAX, QUANTIFIER_DEPTH_MAX};
 use crate::simulation::paxos::parse_process_name;
 
 /// Parses a predicate.
@@ -224,6 +224,9 @@ fn starts_pair(tokens: &Tokens) -> bool {
 }
 
 fn parse_quantifier(tokens: &mut Tokens, depth: u32) -> Result<Predicate, SyntaxError> {
+    if tokens.scope.len() == QUANTIFIER_DEPTH_MAX {
+        return tokens.error(format!("at most {QUANTIFIER_DEPTH_MAX} nested quantifiers"));
+    }
     let all = tokens.take_word("all");
     if !all {
         tokens.keyword("any")?;

@@ -66,8 +66,11 @@
   const saveAs = (file: string, content: BlobPart, type?: string): void =>
     download(fileName(title, file), content, type);
 
-  async function exportRun(format: "zlab" | "jsonl"): Promise<Export | null> {
-    const file = await lab.queries.exportAs(format);
+  async function exportRun(
+    format: "zlab" | "jsonl",
+    runTitle: string | null = null,
+  ): Promise<Export | null> {
+    const file = await lab.queries.exportAs(format, runTitle);
     error = file ? "" : t("problem.refused", { message: lab.problem?.message ?? "" });
     return file;
   }
@@ -78,6 +81,11 @@
     if (lab.cursor.fraction > 0) lab.player.seekPosition(lab.cursor.position);
     fragment = (await exportRun("zlab"))?.text ?? "";
   });
+
+  async function saveRun(): Promise<void> {
+    const file = await exportRun("zlab", title || null);
+    if (file) saveAs("run.zlab", linkToFile(file.text));
+  }
 
   async function saveTrace(): Promise<void> {
     const file = await exportRun("jsonl");
@@ -205,7 +213,7 @@
   <section>
     <h3>{t("share.files")}</h3>
     <div class="row flex-row">
-      {@render save(t("share.run"), () => saveAs("run.zlab", linkToFile(fragment)))}
+      {@render save(t("share.run"), saveRun)}
       {@render save(t("share.transcript"), saveTranscript)}
       {@render save(t("share.script"), saveScript)}
       {@render save(t("share.trace"), saveTrace)}

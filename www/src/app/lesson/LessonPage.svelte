@@ -10,10 +10,9 @@
   import LessonHeader from "../../course/lesson/LessonHeader.svelte";
   import PhaseBar from "../../course/lesson/PhaseBar.svelte";
   import NextLinks from "../../course/outline/NextLinks.svelte";
-  import { enterLesson } from "../../course/outline/enter-lesson";
+  import { COURSE } from "../../course/outline/lesson-record";
   import { routeLink } from "../../course/outline/short-routes";
-  import { keepStep, savedStep, stepAddress } from "../../course/lesson/saved-step.svelte";
-  import { withSweepLast } from "../../course/lesson/sweep-last";
+  import { keepStep, stepAddress } from "../../course/lesson/saved-step.svelte";
   import { ahead } from "../../engine/prerecorded-responses";
   import { startWorker } from "../../engine/worker-client";
   import { Lab } from "../../engine/model/lab.svelte";
@@ -52,16 +51,9 @@
     isRestored = false;
     await closing;
     lab.dismiss();
-    const opened = await openLesson(
-      lab,
-      address,
-      () => current === visits,
-      savedStep,
-      withSweepLast,
-    );
+    const opened = await openLesson(lab, address, () => current === visits, COURSE);
     if (current !== visits) return;
     hasFailed = false;
-    if (opened) enterLesson(opened.id, opened.lesson);
     open = opened;
     await opened?.ready;
     if (current === visits) isRestored = true;
@@ -128,7 +120,7 @@
       {@const { id } = open}
       {#if open.lesson.content.isShort}<PhaseBar current={open.lesson.setting.phaseTopic} />{/if}
       {#key open}
-        <open.View {lab} {id} lesson={open.lesson}>
+        <open.View {lab} lesson={open.lesson}>
           {#snippet ending(notes)}
             <LazyComponent load={() => import("./LessonEnding.svelte")} lesson={id} {notes} />
           {/snippet}

@@ -4,6 +4,7 @@
   import { MediaQuery } from "svelte/reactivity";
 
   import { activityAddress, activityLabel, nextActivity } from "../../course/outline/next-activity";
+  import { savedScreen, saveScreen } from "../../course/lesson/saved-progress";
   import { routeLink } from "../../course/outline/short-routes";
   import type { OpenStory } from "../../course/story-player/own-story";
   import { markSeen } from "../../course/stories/seen-stories";
@@ -56,6 +57,13 @@
     };
   }
 
+  function recordScreen(id: string, { player }: OpenStory): void {
+    const keys = player.screens.map(({ text }) => text.key);
+    const key = keys[player.index];
+    if (key && player.index > keys.indexOf(savedScreen(id) ?? "")) saveScreen(id, key);
+    if (player.isFinished) markSeen(id);
+  }
+
   function onkeydown({ key, defaultPrevented, target }: KeyboardEvent): void {
     const isInMenu = target instanceof Element && target.closest("[role=menu]") !== null;
     if (hasKeys && key === "Escape" && !defaultPrevented && !isInMenu) workspace.escape();
@@ -66,8 +74,14 @@
 
   $effect(() => lab.player.configure({ reducedMotion: settings.reduced }));
 
+  // Only turning to the next screen counts, because a link or a search hit can open any of them.
+  let shown: { story: OpenStory; index: number } | undefined;
   $effect(() => {
-    if (scenario && story?.player.isFinished) markSeen(scenario.id);
+    if (!scenario || !story) return;
+    const { index } = story.player;
+    const hasTurned = shown?.story === story && shown.index >= 0 && index === shown.index + 1;
+    shown = { story, index };
+    if (hasTurned) untrack(() => recordScreen(scenario.id, story));
   });
 
   // Look closer and Share begin with the screen's view.

@@ -11,11 +11,11 @@ export function keepChallenge(current: () => { id: string; challenge: Challenge 
   $effect(() => {
     const { id, challenge } = current() ?? {};
     if (!id || !challenge) return;
-    const { attempt, rejected, accepted, solved } = challenge;
+    const { attempt, rejected, accepted } = challenge;
     const save = (saved: SavedChallenge["attempt"]): void => {
-      const hasBegun = saved !== null || rejected.length > 0;
+      const hasBegun = saved !== null || rejected.length > 0 || accepted !== null;
       const state: SavedChallenge = { attempt: saved, rejected, accepted };
-      keepWork(workKey("challenge", id), state, hasBegun && !solved);
+      keepWork(workKey("challenge", id), state, hasBegun);
     };
     // The attempt stays stored while a question or the solution is shown.
     return attempt ? followAttempt(attempt, save) : save(savedChallenge(id)?.attempt ?? null);

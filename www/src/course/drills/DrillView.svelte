@@ -19,11 +19,13 @@
     drill: Drill;
     /** The decisions that have already been made. */
     given?: readonly string[] | undefined;
-    onanswer?: (index: number, choice: string, answer: string) => void;
+    onanswer?: ((index: number, choice: string) => void) | undefined;
+    /** Called at the last decision of each attempt. */
+    onfinish?: ((isCorrect: boolean) => void) | undefined;
     /** Replaces the buttons under the summary. */
     onward?: Snippet | undefined;
   };
-  let { drill, given = [], onanswer, onward }: Props = $props();
+  let { drill, given = [], onanswer, onfinish, onward }: Props = $props();
 
   const presentation = getPresentation();
   const start = presentation?.start;
@@ -62,7 +64,8 @@
 
   function choose(one: string): void {
     answers = [...answers, one];
-    if (decision) onanswer?.(index, one, decision.answer);
+    onanswer?.(index, one);
+    if (answers.length === all) onfinish?.(results.every(Boolean));
   }
 
   /** Reveals the decision or goes to the next, for a presenter remote. False after the last. */

@@ -79,8 +79,12 @@
   }
 </script>
 
-{#snippet showMe()}
-  {#if lesson.showsMistake && lesson.variant}
+{#snippet secondButton()}
+  {#if lesson.solved && !standalone}
+    <button class="button large" data-answer-again onclick={guarded(() => lesson.answerAgain())}>
+      {t("lesson.restart")}
+    </button>
+  {:else if lesson.showsMistake && lesson.variant}
     <button class="button large" data-show-me onclick={guarded(() => lesson.showVariant())}>
       {t("lesson.showMe")}
     </button>
@@ -131,7 +135,11 @@
   {#if lesson.isRepeated}
     <div class="main">
       {#if mode === "question"}
-        <button class="button large" data-answer-again onclick={() => lesson.answerAgain()}>
+        <button
+          class="button large"
+          data-answer-again
+          onclick={guarded(() => lesson.answerAgain())}
+        >
           {t("lesson.answerAgain")}
         </button>
       {/if}
@@ -165,7 +173,7 @@
     </div>
   {:else if mode === "finished"}
     <div class="main">
-      {@render showMe()}
+      {@render secondButton()}
       {#if lesson.showsMistake}
         <button class="button large" data-explain onclick={guarded(() => lesson.next())}>
           {t("lesson.explain")}
@@ -181,7 +189,7 @@
     </div>
   {:else if mode !== "task"}
     <div class="main">
-      {@render showMe()}
+      {@render secondButton()}
       <button
         class="button large"
         class:primary={mode !== "playing"}

@@ -12,14 +12,12 @@
   import { viewport } from "../../ui/breakpoints.svelte";
   import { isTab, type Show, STAGE_VIEWS, type StageView } from "../../ui/views";
   import { markAncestor } from "../../ui/mark-ancestor";
-  import type { LessonId } from "./catalogue";
   import { columnsOf } from "./column-width";
   import { type Part, showsTimers } from "./directives";
   import type { Lesson } from "./lesson.svelte";
   import LessonButtons from "./LessonButtons.svelte";
   import PlayNotice from "./PlayNotice.svelte";
   import { getPresentation } from "./lecture-context";
-  import { recordProgress } from "./record-progress";
   import { hasRules, rememberRules, rulesOf, staleUntil, wantsRules } from "./step-rules";
   import { setProse } from "./prose";
   import { shownPassage } from "./shown-passage";
@@ -34,17 +32,16 @@
 
   type Props = {
     lab: LabApi;
-    id: LessonId;
     lesson: Lesson;
     /** An embed has its own timeline, and may choose the view. */
     embed?: { view: StageView | null };
     /** What the lesson ends on, which gets its folded notes, and the link to what follows it. */
     ending?: Snippet<[notes: Snippet]>;
     onward?: Snippet;
-    /** True outside the course: no progress is recorded, and nothing leads to other steps or problems. */
+    /** True outside the course: nothing leads to other steps or problems. */
     standalone?: boolean;
   };
-  let { lab, id, lesson, embed, ending, onward, standalone = false }: Props = $props();
+  let { lab, lesson, embed, ending, onward, standalone = false }: Props = $props();
 
   setProse(() => lesson.prose);
 
@@ -176,10 +173,6 @@
   $effect(() => {
     void [lab.position, lab.editCount, lesson.seeking, lesson.attempt?.outcome];
     untrack(() => lesson.sync());
-  });
-
-  $effect(() => {
-    if (!standalone) recordProgress(id, lesson);
   });
 
   $effect(() => {

@@ -19,13 +19,24 @@ import { variantOf } from "./show-me-run";
 
 export type OnResult = (step: Question | Task, correct: boolean, choice: string | null) => void;
 
+/** What the course knows of the user's earlier answers in a lesson. */
+export type LessonRecord = {
+  /** `choice` is empty after a correct answer. */
+  resultOf: (step: string) => { choice: string } | undefined;
+  solutionOf: (task: string) => SavedAttempt | null;
+  /** Called when the user has answered, or has skipped what was answered before. */
+  update: () => void;
+};
+
 export class Lesson {
   readonly content: LessonContent;
   readonly player: ClipPlayer;
   readonly #lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">;
   readonly #onresult: OnResult;
-  /** The names of the questions and tasks that are offered to be skipped. */
-  #answered = $state.raw<readonly string[]>([]);
+  /** Undefined outside the course. */
+  readonly #record: LessonRecord | undefined;
+  /** True if the current question or task had a result when it was opened. */
+  #wasAnswered = $state(false);
   #at = $state(0);
   #isExplained = $state(false);
   #showsVariant = $state(false);
@@ -51,11 +62,13 @@ export class Lesson {
     lab: LabWith<"player" | "edits" | "opener" | "queries" | "select">,
     content: LessonContent,
     onresult: OnResult,
+    record?: LessonRecord,
   ) {
     this.content = content;
     this.player = new ClipPlayer(lab, () => void (this.#openAttempt?.wait() ?? this.next()));
     this.#lab = lab;
     this.#onresult = onresult;
+    this.#record = record;
   }
 
   /** The index of the current step. During practice it is the last one. */
@@ -144,10 +157,10 @@ export class Lesson {
     return this.#hasNewRun;
   }
 
-  /** True if the user has answered the open question or task before, in the lesson's other version. */
+  /** True if the user has answered the open question or task before. */
   get isRepeated(): boolean {
     const isOpen = this.mode === "question" || this.#openAttempt?.hasBegun === false;
-    return isOpen && this.#answered.includes(this.step.name);
+    return isOpen && this.#wasAnswered;
   }
 
   /** The result of the current question, in the form that embeds report. */
@@ -226,25 +239,23 @@ export class Lesson {
     this.#withheld = { choice };
   }
 
-  /** Names the questions and tasks that the user has answered before. */
-  offerToSkip(names: readonly string[]): void {
-    this.#answered = names;
-  }
-
-  /** Asks the current question as if it were new. */
-  answerAgain(): void {
-    this.#answered = this.#answered.filter((name) => name !== this.step.name);
+  /** Asks the current question, or sets the current task, as if it were new. */
+  answerAgain(): Promise<void> {
+    const opening = this.goTo(this.#at, null);
+    this.#wasAnswered = false;
+    return opening;
   }
 
   /** Goes to the next step that is not answered. A lesson that has none left shows its last result. */
   async skipAnswered(): Promise<void> {
+    this.#record?.update();
     const { steps } = this.content;
     const isNew = ({ name }: Step, at: number): boolean =>
-      at > this.#at && !this.#answered.includes(name);
+      at > this.#at && !this.#record?.resultOf(name);
     const index = steps.findIndex(isNew);
     if (index >= 0) return this.goTo(index);
 
-    await this.goTo(steps.length - 1);
+    await this.goTo(steps.length - 1, null);
     return this.step.is === "task" ? this.showSolution() : this.next();
   }
 
@@ -294,21 +305,28 @@ export class Lesson {
     if (this.#answer !== null) this.#explain(this.#choice === this.#answer);
   }
 
-  /** Returns to the previous text. */
-  back(): Promise<void> {
+  /** Returns to the previous text, as the user has left it. */
+  async back(): Promise<void> {
     if (this.#showsVariant) return this.resume();
     const isAtStart = !this.#isExplained && !this.#isAdvancing && !this.#practice;
-    return this.goTo(isAtStart ? Math.max(0, this.#at - 1) : this.#at);
+    const staysSolved = this.solved && this.#record !== undefined;
+    if (!isAtStart && !staysSolved) return this.answerAgain();
+
+    const opening = this.goTo(Math.max(0, this.#at - 1));
+    const result = this.#record?.resultOf(this.step.name);
+    await Promise.all([opening, result && this.restoreAnswer(result.choice)]);
   }
 
-  /** Shows a step. A task continues the `saved` attempt. */
-  goTo(index: number, saved: SavedAttempt | null = null): Promise<void> {
+  /** Shows a step. A task continues the `saved` attempt, or by default the one that solved it. */
+  goTo(index: number, saved?: SavedAttempt | null): Promise<void> {
     const previous = this.#opened?.run ?? (this.#attempt && this.step.run);
     const isNext = index === this.#at + 1;
     this.#reset(Math.min(index, this.content.steps.length - 1), null);
     const { step, section, setting } = this;
     this.#hasNewRun = isNext && previous !== null && previous !== step.run;
+    this.#wasAnswered = step.is !== "mark" && this.#record?.resultOf(step.name) !== undefined;
     if (step.is !== "task") return this.resume();
+    const continued = saved === undefined ? this.#record?.solutionOf(step.name) : saved;
     const attempt = new TaskAttempt(this.#lab, this.player, step, section, setting.pace);
     this.#clipSetting = setting;
     this.#attempt = attempt;
@@ -316,7 +334,7 @@ export class Lesson {
     return this.#enqueue(async () => {
       if (this.#attempt !== attempt) return;
       this.#opened = null;
-      await attempt.start(saved);
+      await attempt.start(continued);
     });
   }
 
@@ -339,14 +357,17 @@ export class Lesson {
     await this.next();
   }
 
-  /** Shows the result of an earlier answer, without playing the run or reporting the result again. */
+  /**
+   * Shows the result of an earlier answer, without playing the run or reporting the result again.
+   * An empty key stands for the correct answer.
+   */
   async restoreAnswer(key: string | null): Promise<void> {
     if (this.step.is !== "question" || this.#isExplained || this.#withheld) return;
     const isCurrent = this.#navigate();
     await this.#enqueue(async () => {
       await this.#computeAnswer(isCurrent);
       if (!isCurrent() || this.#answer === null) return;
-      this.#choice = key;
+      this.#choice = key === "" ? this.#answer : key;
       this.#isExplained = true;
       this.#showsMistake = this.#hasFeedback;
       await this.#open();
@@ -424,8 +445,7 @@ export class Lesson {
     // A prediction counts even if the user leaves while its run is playing.
     if (this.#isAdvancing && !this.#isExplained && !this.#practice) {
       const { step, choice, answer } = this;
-      if (step.is === "question" && answer !== null)
-        this.#onresult(step, choice === answer, choice);
+      if (step.is === "question" && answer !== null) this.#report(step, choice === answer);
     }
     const navigation = ++this.#navigation;
     this.#isAdvancing = false;
@@ -442,6 +462,7 @@ export class Lesson {
     this.#at = index;
     this.#practice = practice;
     this.#attempt = null;
+    this.#wasAnswered = false;
     this.#isExplained = false;
     this.#showsMistake = false;
     this.#hasNewRun = false;
@@ -455,8 +476,15 @@ export class Lesson {
     this.#showsMistake = this.#hasFeedback;
     this.#hasNewRun = false;
     this.#lab.select(null);
-    if (step.is !== "mark") this.#onresult(step, isCorrect, this.#choice);
+    if (step.is !== "mark") this.#report(step, isCorrect);
     this.#playAlong();
+  }
+
+  #report(step: Question | Task, isCorrect: boolean): void {
+    this.#onresult(step, isCorrect, this.#choice);
+    const isSkipped = step.is === "question" && this.#choice === null;
+    const isRestored = this.#wasAnswered && this.solved;
+    if (!this.#practice && !isSkipped && !isRestored) this.#record?.update();
   }
 
   #leaveMistake(): void {

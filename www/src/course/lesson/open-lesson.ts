@@ -4,7 +4,7 @@ import type { LabWith } from "../../engine/model/api";
 import { currentId } from "../../ui/old-ids";
 import { isLesson, type LessonId, loadLesson } from "./catalogue";
 import { loadFirstEdition } from "./first-edition";
-import { Lesson } from "./lesson.svelte";
+import { Lesson, type LessonRecord, type OnResult } from "./lesson.svelte";
 import LessonView from "./LessonView.svelte";
 import { recordResult, SHORT } from "./saved-progress";
 import { type SavedStep, stepPath } from "./saved-step.svelte";
@@ -14,19 +14,26 @@ import { sectionOf } from "./parse-text";
 
 export type OpenLesson = { View: typeof LessonView; id: LessonId; lesson: Lesson };
 
+/** What the course adds to a lesson. Embeds and lectures have none of it. */
+export type Course = {
+  /** Returns the answer or the attempt to continue with. */
+  savedStep: (id: LessonId) => SavedStep | undefined;
+  /** May reorder the steps. */
+  arrange: (content: LessonContent) => LessonContent;
+  recordOf: (id: LessonId, content: LessonContent) => LessonRecord;
+};
+
 /**
  * Opens `#/lesson/ID`, `#/lesson/ID/STEP` or `#/lesson/ID/practice/SEED`, or the short
  * version at `#/lesson/ID/short` or `#/lesson/ID/short/STEP`. The text is ready at once,
  * and `ready` resolves when the lab shows the step. For an unknown lesson it returns null, and
  * `lab.problem` has the reason. It also returns null if `isWanted` is false after the download.
- * `recall` returns the answer or the attempt to continue with, and `arrange` may reorder the steps.
  */
 export async function openLesson(
   lab: LabWith<"player" | "edits" | "opener" | "queries" | "select" | "refuse">,
   address: string,
   isWanted: () => boolean = () => true,
-  recall?: (id: LessonId) => SavedStep | undefined,
-  arrange = (content: LessonContent): LessonContent => content,
+  course?: Course,
 ): Promise<(OpenLesson & { ready: Promise<void> }) | null> {
   const [requested = "", ...rest] = address.split("/").slice(2);
   const id = currentId(requested);
@@ -41,13 +48,14 @@ export async function openLesson(
 
   const short = rest[0] === SHORT ? await loadShortVersion(id) : null;
   const path = rest.slice(short ? 1 : 0).join("/");
-  const content = short ?? arrange(await loadLesson(id));
+  const whole = short ?? (await loadLesson(id));
+  const content = short ?? course?.arrange(whole) ?? whole;
   if (!isWanted()) return null;
-  const lesson = new Lesson(lab, content, ({ is, name }, correct, choice) =>
-    recordResult(id, name === PRACTICE ? PRACTICE : is, name, correct, choice),
-  );
+  const onresult: OnResult = ({ is, name }, correct, choice) =>
+    recordResult(id, name === PRACTICE ? PRACTICE : is, name, correct, choice);
+  const lesson = new Lesson(lab, content, onresult, course?.recordOf(id, content));
 
-  const saved = recall?.(id);
+  const saved = course?.savedStep(id);
   // The picture of the previous lesson would be false under this one's text.
   const opening = lab.opener.whileOpening(() => openStep(lab, id, lesson, path, saved), null);
   const ready = opening.then(async () => {
@@ -72,7 +80,8 @@ async function openStep(
   const index = names.includes(name)
     ? names.indexOf(name)
     : names.findIndex((step) => sectionOf(texts.en, step)?.formerNames.includes(name));
-  await lesson.goTo(Math.max(0, index), saved?.path === name ? saved.attempt : null);
+  const attempt = saved?.path === name ? saved.attempt : null;
+  await lesson.goTo(Math.max(0, index), attempt ?? undefined);
   if (name === "" || index >= 0) return;
   const former = await loadFirstEdition().catch(() => null);
   if (!former?.[id]?.steps.includes(name)) {

@@ -4,8 +4,9 @@ import { readText } from "../../engine/model/storage/browser-storage";
 export const KEYS = {
   finished: "zablab.lessons",
   results: "zablab.results",
+  /** The lesson in which the user has answered last, and the step at which it continues. */
   position: "zablab.place",
-  /** The last visited step of each lesson, as `LESSON:STEP`. The latest is last. */
+  /** The step at which each lesson continues, as `LESSON:STEP`. The latest is last. */
   steps: "zablab.steps",
   /** The same for short versions, which do not finish their lessons. */
   shortFinished: "zablab.shortLessons",
@@ -14,6 +15,8 @@ export const KEYS = {
   outcomes: "zablab.outcomes",
   /** The answered problems on the topics of the one-hour route, as `TOPIC/SEED`, oldest first. */
   hourProblems: "zablab.hourProblems",
+  /** The furthest screen to which the user has turned in each story, as `STORY:SCREEN`. */
+  screens: "zablab.screens",
   /** The part of the course that the main button continues. */
   stage: "zablab.stage",
 } as const;

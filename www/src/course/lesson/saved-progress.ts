@@ -81,17 +81,15 @@ export const outcomes = (topic: string): boolean[] =>
   valuesOf(KEYS.outcomes, topic).map((value) => value === "1");
 
 // An effect that tracked these reads would answer another tab's write with a write of its own.
-export const recordVisit = (id: LessonId, part: string): void =>
+/** Records the step at which a lesson continues. `END` finishes the lesson. */
+export const recordPlace = (id: LessonId, part: string): void =>
   untrack(() => {
     write(KEYS.position, [id, part]);
     append(KEYS.steps, id, part, 1);
     if (part === END) write(KEYS.finished, [...new Set([...read(KEYS.finished), id])]);
   });
 
-export const hasVisited = (id: LessonId): boolean =>
-  untrack(() => lastLesson() === id || valuesOf(KEYS.steps, id).length > 0);
-
-/** Returns the address of the step at which the user has left an unfinished lesson, or of its start. */
+/** Returns the address of the step at which an unfinished lesson continues, or of its start. */
 export const lessonAddress = (id: LessonId): string => {
   const [last, lastPart] = read(KEYS.position);
   const part = last === id ? lastPart : valuesOf(KEYS.steps, id)[0];
@@ -101,13 +99,16 @@ export const lessonAddress = (id: LessonId): string => {
 /** Follows a lesson's id in the address of its short version. */
 export const SHORT = "short";
 
-export const recordShortVisit = (id: LessonId, part: string, isFinished: boolean): void =>
+/** Like `recordPlace`, for the short version. */
+export const recordShortPlace = (id: LessonId, part: string): void =>
   untrack(() => {
     append(KEYS.shortSteps, id, part, 1);
-    if (isFinished) write(KEYS.shortFinished, [...new Set([...read(KEYS.shortFinished), id])]);
+    if (part === END) write(KEYS.shortFinished, [...new Set([...read(KEYS.shortFinished), id])]);
   });
 
-export const hasVisitedShort = (id: LessonId): boolean => valuesOf(KEYS.shortSteps, id).length > 0;
+/** True if the user has answered in a lesson's short version, and never in the whole lesson. */
+export const knowsOnlyShort = (id: string): boolean =>
+  valuesOf(KEYS.shortSteps, id).length > 0 && valuesOf(KEYS.steps, id).length === 0;
 
 export const hasFinishedShort = (id: LessonId): boolean => read(KEYS.shortFinished).includes(id);
 
@@ -117,7 +118,7 @@ export function shortAddress(id: LessonId): string {
   return `#/lesson/${id}/${SHORT}${part ? `/${part}` : ""}`;
 }
 
-/** The id of the last visited lesson, or an empty string. */
+/** The id of the lesson in which the user has answered last, or an empty string. */
 export const lastLesson = (): string => read(KEYS.position)[0] ?? "";
 
 /** The same for short versions. */
@@ -127,10 +128,19 @@ export const savedStage = (): string | undefined => read(KEYS.stage)[0];
 
 export const saveStage = (stage: string): void => write(KEYS.stage, [stage]);
 
+export const savedScreen = (story: string): string | undefined => valuesOf(KEYS.screens, story)[0];
+
+export const saveScreen = (story: string, screen: string): void =>
+  untrack(() => append(KEYS.screens, story, screen, 1));
+
 export const answeredHourProblems = (): readonly string[] => read(KEYS.hourProblems);
 
 export const saveHourProblem = (name: string): void =>
   write(KEYS.hourProblems, [...new Set([...read(KEYS.hourProblems), name])]);
+
+/** The result of a lesson's question or task. */
+export const resultOf = (lesson: string, part: string): Result | undefined =>
+  results().find((one) => one.lesson === lesson && one.kind !== "practice" && one.part === part);
 
 /** Records a result. A skipped question, whose `choice` is null, does not count. */
 export const recordResult = (

@@ -1,6 +1,7 @@
 // Keeps the answer or the attempt of a lesson's current step, for a reload and the Back button.
 import { untrack } from "svelte";
 
+import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
 import { keepWork, readWork, workKey } from "../../engine/model/storage/student-work";
 import type { TaskAttempt, SavedAttempt } from "./task-attempt.svelte";
 import type { LessonId } from "./catalogue";
@@ -29,6 +30,11 @@ export function stepAddress(id: LessonId, lesson: Lesson): string {
 export const savedStep = (id: LessonId): SavedStep | undefined =>
   readWork<SavedStep>(workKey("lesson", id), ({ path }) => typeof path === "string");
 
+/** The attempt with which the user has solved a task. */
+export const savedSolution = (id: LessonId, task: string): SavedAttempt | null =>
+  readStored<SavedAttempt>("browser", workKey("solved", id, task), ({ link }) => link !== "") ??
+  null;
+
 /** Calls `save` whenever the attempt has changed. Call it inside an effect. */
 export function followAttempt(
   attempt: TaskAttempt,
@@ -47,11 +53,12 @@ export function keepStep(current: () => { id: LessonId; lesson: Lesson } | null)
   $effect(() => {
     const { id, lesson } = current() ?? {};
     if (!id || !lesson) return;
-    const { choice, explained, attempt } = lesson;
+    const { choice, explained, attempt, solved } = lesson;
     const path = stepPath(lesson);
     const save = (saved: SavedAttempt | null): void => {
       const step: SavedStep = { path, choice, explained, attempt: saved };
       keepWork(workKey("lesson", id), step, saved !== null && !explained);
+      if (solved && saved) writeStored("browser", workKey("solved", id, path), saved);
     };
     return attempt ? followAttempt(attempt, save) : save(null);
   });

@@ -6,7 +6,7 @@
   import { CHAPTERS } from "../lesson/catalogue";
   import { aboutPath, isPath, PATHS } from "../lesson/course-paths";
   import { doneItems, isDoneInShort, ITEMS, itemsOf, pathOf } from "../outline/course-order";
-  import { nextActivity } from "../outline/next-activity";
+  import { activityAddress, nextActivity } from "../outline/next-activity";
   import { followedRoute } from "../outline/short-routes";
   import { standings } from "../review/choose-next-topic";
   import { TOUR } from "../stories/stories";
@@ -47,7 +47,7 @@
 <div class="map grid-column">
   <h1 class="visually-hidden">{t("nav.map")}</h1>
   {#if tour}
-    <TourBanner card={tour} startsCourse />
+    <TourBanner card={tour} href={activityAddress(next)} startsCourse />
   {:else}
     <ActivityCard activity={next} />
   {/if}

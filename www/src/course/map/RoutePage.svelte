@@ -22,7 +22,7 @@
     isEnd ? undefined : (nextStop(name) ?? stops.find((stop) => !isDone(stop))),
   );
 
-  /** Only opening a stop changes what the main buttons continue. */
+  /** Only choosing a stop of the route makes the main buttons follow it. */
   function follow(): void {
     if (name !== "ten-minutes") enterStage(name);
   }

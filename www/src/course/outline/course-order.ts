@@ -2,10 +2,10 @@
 import { currentLanguage, t } from "../../i18n/t.svelte";
 import { cardOf, type Chapter, CHAPTERS, type LessonId, LESSONS } from "../lesson/catalogue";
 import { chaptersOf, lessonsOf, type Path, PATHS } from "../lesson/course-paths";
-import { finished, hasFinishedShort, lessonAddress, results } from "../lesson/saved-progress";
+import { finished, hasFinishedShort, lessonAddress } from "../lesson/saved-progress";
 import { type ChallengeEntry, CHALLENGES } from "./challenges";
 import { DRILL_NAMES, drillAddress, type DrillName, DRILLS } from "./drills";
-import { solvedChallenges } from "./solved-challenges";
+import { isDone } from "./short-routes";
 
 /** `lessons` are those that prepare for the item. */
 export type Item = { chapter: Chapter; lessons: readonly string[] } & (
@@ -46,15 +46,7 @@ export function describe(item: Item): { title: string; about: string; address: s
   return { title: title[currentLanguage()], about: about[currentLanguage()], address };
 }
 
-/** The finished lessons, the drills that were solved once without a mistake, and the solved challenges. */
-export function doneItems(): Item[] {
-  const ids: Record<Item["kind"], readonly string[]> = {
-    lesson: finished(),
-    drill: results().flatMap(({ lesson, correct }) => (correct > 0 ? lesson : [])),
-    challenge: solvedChallenges(),
-  };
-  return ITEMS.filter(({ kind, id }) => ids[kind].includes(id));
-}
+export const doneItems = (): Item[] => ITEMS.filter(isDone);
 
 /** True for a lesson of which the user has finished only the short version. */
 export const isDoneInShort = (item: Item): boolean =>

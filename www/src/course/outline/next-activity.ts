@@ -50,7 +50,7 @@ export function nextActivity(after?: string): Activity {
 const hasMadeMistake = (): boolean =>
   results().some(({ kind, correct, tries }) => kind !== "task" && correct < tries);
 
-/** The first open lesson of the learner's path from the last visited one on, or else before it. */
+/** The first open lesson of the learner's path from the last answered one on, or else before it. */
 function nextLesson(after: string | undefined): LessonId | undefined {
   const current = LESSONS.find((id) => id === after) ?? lastLesson();
   const lessons = lessonsOf(pathOf(current));

@@ -8,6 +8,7 @@ import {
   lastShortLesson,
   lessonAddress,
   results,
+  savedScreen,
   savedStage,
   saveStage,
   shortAddress,
@@ -74,7 +75,7 @@ export function stopAddress(stop: Stop): string {
     case "drill":
       return drillAddress(stop.id);
     case "story":
-      return `#/scenario/${stop.id}`;
+      return storyAddress(stop.id);
     case "challenge":
       return `#/challenge/${stop.id}`;
     case "problems":
@@ -82,7 +83,13 @@ export function stopAddress(stop: Stop): string {
   }
 }
 
-/** A whole lesson also counts for its short version, and a drill counts even with mistakes. */
+/** Returns the address of the screen at which the user has left a story, or of its start. */
+export function storyAddress(id: string): string {
+  const screen = seenStories().includes(id) ? undefined : savedScreen(id);
+  return `#/scenario/${id}${screen ? `/${screen}` : ""}`;
+}
+
+/** A whole lesson also counts for its short version, and a drill counts without a mistake. */
 export function isDone(stop: Stop): boolean {
   switch (stop.kind) {
     case "lesson":
@@ -90,7 +97,7 @@ export function isDone(stop: Stop): boolean {
     case "short":
       return finished().includes(stop.id) || hasFinishedShort(stop.id);
     case "drill":
-      return results().some(({ lesson }) => lesson === stop.id);
+      return results().some(({ lesson, correct }) => lesson === stop.id && correct > 0);
     case "story":
       return seenStories().includes(stop.id);
     case "challenge":
@@ -107,7 +114,7 @@ export const isOnRoute = (name: RouteName, id: string | undefined): boolean =>
 const STAGES = ["hour", "election", "review", "lessons"] as const;
 export type Stage = (typeof STAGES)[number];
 
-/** Returns undefined for a learner who has opened no lesson. */
+/** Returns undefined for a learner who has chosen no route, and answered in no lesson. */
 export function currentStage(): Stage | undefined {
   const saved = savedStage();
   const stage = STAGES.find((name) => name === saved);
@@ -147,14 +154,15 @@ export function routeLink(id: string): { label: string; href: string } | undefin
   );
 }
 
-/**
- * The first open stop after the one with the id `after`, or else from the route's last visited
- * lesson on. A stop that the user has skipped is therefore not offered again.
- */
+/** The route's first open stop. A learner who leaves the stop `after` open gets a later one. */
 export function nextStop(name: RouteName, after?: string): Stop | undefined {
   const stops = SHORT_ROUTES[name];
-  const indexOf = (id: string | undefined): number => stops.findIndex((stop) => stop.id === id);
-  const visited = name === "hour" ? lastShortLesson() : lastLesson();
-  const start = isOnRoute(name, after) ? indexOf(after) + 1 : Math.max(0, indexOf(visited));
-  return stops.slice(start).find((stop) => !isDone(stop));
+  const skipped = stops.findIndex((stop) => stop.id === after && isOpen(stop));
+  return stops.slice(skipped + 1).find(isOpen);
+}
+
+/** The main button does not insist on a drill that was finished with mistakes. */
+function isOpen(stop: Stop): boolean {
+  const wasTried = stop.kind === "drill" && results().some(({ lesson }) => lesson === stop.id);
+  return !isDone(stop) && !wasTried;
 }

@@ -49,11 +49,8 @@
           {drill}
           {given}
           {onward}
-          onanswer={(index, choice, answer) => {
-            onchoose?.(index, choice);
-            if (choice !== answer || index === drill.decisions.length - 1)
-              onresult?.(choice === answer);
-          }}
+          onanswer={onchoose}
+          onfinish={onresult}
         />
       {/key}
     {/if}

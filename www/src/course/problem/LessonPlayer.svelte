@@ -142,7 +142,7 @@
 
 <RequestError {lab} />
 {#if lesson}
-  {#key lesson}<LessonView {lab} {id} {lesson} standalone {...onward && { onward }} />{/key}
+  {#key lesson}<LessonView {lab} {lesson} standalone {...onward && { onward }} />{/key}
 {:else if hasFailed}
   <LoadError retry={load} />
 {:else if !lab.problem && !lab.failure}

@@ -15,13 +15,15 @@
     lesson: string;
     part: string;
     choice: string;
+    /** True if the user knows the question from the short version of its lesson. */
+    prefersShort?: boolean;
     /** Words the line with the wrong answer. */
     note: (choice: string) => string;
   };
-  let { lesson, part, choice, note }: Props = $props();
+  let { lesson, part, choice, prefersShort = false, note }: Props = $props();
 </script>
 
-<Lazy load={() => loadMissed(lesson, part, choice)}>
+<Lazy load={() => loadMissed(lesson, part, choice, prefersShort)}>
   {#snippet children(languages)}
     {@const missed = languages[currentLanguage()]}
     <article class="course-card" data-missed={part}>

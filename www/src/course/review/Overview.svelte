@@ -3,7 +3,7 @@
   import { t } from "../../i18n/t.svelte";
   import { chapterOf } from "../lesson/catalogue";
   import { PATHS } from "../lesson/course-paths";
-  import { clearProgress, results, scoreOf } from "../lesson/saved-progress";
+  import { clearProgress, knowsOnlyShort, results, scoreOf } from "../lesson/saved-progress";
   import { nextActivity } from "../outline/next-activity";
   import { leaveRoute } from "../outline/short-routes";
   import { isDrill, topicTitle } from "../problem/topics";
@@ -11,7 +11,7 @@
   import Icon from "../../ui/Icon.svelte";
   import MissedQuestion from "./MissedQuestion.svelte";
   import { practiceAddress } from "./route";
-  import { type Standing, standings, STREAK } from "./choose-next-topic";
+  import { askedTopics, type Standing, standings, STREAK } from "./choose-next-topic";
 
   const SECTIONS = ["weak", "drills", "new", "solid"] as const;
   const sectionOf = ({ topic, level }: Standing): (typeof SECTIONS)[number] =>
@@ -43,7 +43,7 @@
   </header>
   <div class="course-links">
     {#each groups as group (group)}
-      {@const count = standings(group).length}
+      {@const count = askedTopics(group).length}
       {#if count > 0}
         <a
           class="button"
@@ -105,6 +105,7 @@
             {lesson}
             {part}
             {choice}
+            prefersShort={knowsOnlyShort(lesson)}
             note={(label) => t("lesson.choice", { choice: label })}
           />
         {/each}

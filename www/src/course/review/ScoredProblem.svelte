@@ -1,4 +1,4 @@
-<!-- A problem that counts toward the user's score once, and whose answers survive a reload and Back. -->
+<!-- A problem that counts toward the user's score, and whose answers survive a reload and Back. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
@@ -7,7 +7,7 @@
   import { readStored, writeStored } from "../../engine/model/storage/browser-storage";
   import { workKey } from "../../engine/model/storage/student-work";
   import Problem from "../problem/Problem.svelte";
-  import type { Topic } from "../problem/topics";
+  import { isDrill, type Topic } from "../problem/topics";
   import type { Settings } from "../../ui/settings.svelte";
 
   type Props = {
@@ -20,12 +20,14 @@
   };
   let { settings, topic, seed, onscored, onward }: Props = $props();
 
-  type Saved = { choices: string[]; isScored: boolean };
+  type Saved = { choices: string[]; isScored: boolean; isSolved?: boolean };
   const isSaved = ({ choices }: Saved): boolean => choices.every((one) => typeof one === "string");
 
   const key = $derived(workKey("problem", topic, String(seed)));
   /** Not reactive: the problem reads its choices only when it opens. */
-  const saved = $derived(readStored("tab", key, isSaved) ?? { choices: [], isScored: false });
+  const saved: Saved = $derived(
+    readStored("tab", key, isSaved) ?? { choices: [], isScored: false },
+  );
 
   function onchoose(index: number, choice: string): void {
     saved.choices = [...saved.choices.slice(0, index), choice];
@@ -33,11 +35,16 @@
   }
 
   function onresult(isCorrect: boolean): void {
-    if (saved.isScored) return;
+    // A question counts once. In a drill, the best attempt counts.
+    const isFirst = !saved.isScored;
+    const isBetter = isDrill(topic) && isCorrect && !saved.isSolved;
+    if (!isFirst && !isBetter) return;
+
     saved.isScored = true;
+    saved.isSolved = isCorrect;
     writeStored("tab", key, saved);
     recordResult(topic, PRACTICE, PRACTICE, isCorrect, "");
-    onscored?.();
+    if (isFirst) onscored?.();
   }
 </script>
 

@@ -76,6 +76,14 @@ export function standings(scope: Scope = "all"): Standing[] {
     .sort((a, b) => LEVELS.indexOf(a.level) - LEVELS.indexOf(b.level) || score(a) - score(b));
 }
 
+/** The topics that a review asks. For a learner, the mixed sets leave out what is not taught yet. */
+export function askedTopics(scope: Scope): Standing[] {
+  const topics = standings(scope);
+  const isMixed = scope === "all" || scope === "hour";
+  if (!isMixed || !topics.some(({ isTaught }) => isTaught)) return topics;
+  return topics.filter(({ isTaught, level }) => isTaught || level === "weak");
+}
+
 function levelOf(isWeak: boolean, tries: number): Standing["level"] {
   if (isWeak) return "weak";
   return tries === 0 ? "new" : "solid";
@@ -103,7 +111,7 @@ function chooseTopic(topics: readonly Standing[], asked: readonly Asked[]): Stan
 export function nextTopic(scope: Scope): Topic | undefined {
   const isValid = (list: Asked[]): boolean => list.every(({ topic }) => typeof topic === "string");
   const asked = unstored ?? readStored("browser", ASKED_KEY, isValid) ?? [];
-  const chosen = chooseTopic(standings(scope), asked);
+  const chosen = chooseTopic(askedTopics(scope), asked);
   if (!chosen) return undefined;
   const { topic, level } = chosen;
   const next = [

@@ -8,7 +8,7 @@ import { loadShortVersion } from "../lesson/short-version";
 import type { LessonContent } from "../lesson/steps";
 
 export type Missed = {
-  /** True if only the short version of the lesson has the question. */
+  /** True if the wording is that of the lesson's short version. */
   isShort: boolean;
   heading: string;
   question: string;
@@ -24,10 +24,13 @@ export async function loadMissed(
   lesson: string,
   part: string,
   choice: string,
+  prefersShort = false,
 ): Promise<Record<Language, Missed | null>> {
   const former = isFormerName(part) ? (await loadFirstEdition())[lesson]?.questions[part] : null;
   const content =
-    !isFormerName(part) && isLesson(lesson) ? await loadVersionWith(lesson, part) : null;
+    !isFormerName(part) && isLesson(lesson)
+      ? await loadVersionWith(lesson, part, prefersShort)
+      : null;
   const { texts, runs, steps = [] } = content ?? {};
 
   const run = runs?.get(steps.find(({ name }) => name === part)?.run ?? "");
@@ -64,9 +67,15 @@ export async function loadMissed(
   return Object.fromEntries(entries) as Record<Language, Missed | null>;
 }
 
-/** Returns the whole lesson, unless it lacks the step and has a short version. */
-async function loadVersionWith(id: LessonId, step: string): Promise<LessonContent> {
+/** Returns the preferred version of a lesson, unless only the other one has the step. */
+async function loadVersionWith(
+  id: LessonId,
+  step: string,
+  prefersShort: boolean,
+): Promise<LessonContent> {
+  const hasStep = ({ steps }: LessonContent): boolean => steps.some(({ name }) => name === step);
   const whole = await loadLesson(id);
-  if (whole.steps.some(({ name }) => name === step)) return whole;
-  return (await loadShortVersion(id)) ?? whole;
+  if (hasStep(whole) && !prefersShort) return whole;
+  const short = await loadShortVersion(id);
+  return short && hasStep(short) ? short : whole;
 }

@@ -6,7 +6,8 @@
   import type { Card } from "./cards";
   import Cover from "./Cover.svelte";
 
-  let { card, startsCourse = false }: { card: Card; startsCourse?: boolean } = $props();
+  type Props = { card: Card; href?: string; startsCourse?: boolean };
+  let { card, href = card.route, startsCourse = false }: Props = $props();
 
   const COVER_COUNT = 4;
 
@@ -17,7 +18,7 @@
   });
 </script>
 
-<a href={card.route} data-continue={startsCourse || undefined}>
+<a {href} data-continue={startsCourse || undefined}>
   <div>
     <h2>{title}</h2>
     <p>{note}</p>

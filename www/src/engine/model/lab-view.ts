@@ -1,4 +1,4 @@
-// The read-only view of a lab's run. Every property is reactive.
+// The read-only view of a lab's run. Its properties are reactive, unless they say otherwise.
 import type { Frame, Host, Request, StoryView } from "../types";
 import type { ActionAt, Arrival, BranchRecord, NarratedStep } from "./record/branch-record";
 import type { Lane } from "./record/branches";
@@ -9,7 +9,7 @@ import type { Outage, PhaseSpan } from "./record/phases-and-outages";
 import type { Picture, Selection } from "./picture/picture";
 import type { Playback, Wait } from "./playback/playback.svelte";
 import type { LabState, Replay, RunBackend } from "./commands/run-backend";
-import type { RunCommands } from "./commands/run-commands.svelte";
+import type { KeptRun, RunCommands } from "./commands/run-commands.svelte";
 import type { SelectionState } from "./commands/selection-state.svelte";
 import type { LinkView } from "./storage/share-link-query";
 import type { Refusal, SimulatorSession, Status } from "./commands/simulator-session.svelte";
@@ -128,8 +128,13 @@ export class LabView {
   }
 
   /** The link of the previous run, with all its branches. */
-  get previousRun(): string | null {
+  get previousRun(): KeptRun | null {
     return this.#commands.previousRun;
+  }
+
+  /** True if the user has acted in the run, or has written its script. Not reactive. */
+  get hasOwnWork(): boolean {
+    return this.#commands.hasOwnWork;
   }
 
   /** Null until a run is open. */
@@ -307,11 +312,11 @@ export class LabView {
   }
 
   get canUndo(): boolean {
-    return !this.#backend.realServers && this.#commands.history.nextUndo !== null;
+    return !this.#backend.realServers && this.#commands.nextUndo !== null;
   }
 
   get canRedo(): boolean {
-    return !this.#backend.realServers && this.#commands.history.nextRedo !== null;
+    return !this.#backend.realServers && this.#commands.nextRedo !== null;
   }
 
   get selection(): Selection {

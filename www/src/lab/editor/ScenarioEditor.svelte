@@ -92,7 +92,7 @@
   /** Free play skips the first election, which is what a user who edits the servers wants to see. */
   function untouchedScript(): string | null {
     const size = freePlaySizeOf(lab.source);
-    if (!size || lab.canUndo || lab.canRedo) return null;
+    if (!size || lab.canUndo || lab.cursor.branch !== 0) return null;
     // The user has not asked for the first client, whose session would change a typed problem.
     const clients = size.clients === FREE_PLAY.clients ? 0 : size.clients;
     const { script, actions } = ensembleSetup({ ...size, clients });

@@ -108,7 +108,10 @@ export class Draft {
     const text = this.zooCfg;
     if (text === this.#appliedZooCfg) return void (await this.#request(null));
     this.#appliedZooCfg = text;
-    const result = await this.#request(text.trim() === "" ? null : { set: "zoo-cfg", text });
+    const resolved = text.includes("&") ? await resolveAliases(text) : text;
+    if (text !== this.#appliedZooCfg) return;
+    const change = { set: "zoo-cfg", text: resolved } as const;
+    const result = await this.#request(text.trim() === "" ? null : change);
     this.zooCfgResult = text.trim() === "" ? null : (result?.rejected ?? result?.zoo_cfg ?? null);
   }
 
@@ -177,3 +180,7 @@ export class Draft {
     return result;
   }
 }
+
+/** Without the parser, the import reports an alias as an invalid value. */
+const resolveAliases = (text: string): Promise<string> =>
+  import("./yaml-aliases").then(({ withoutAliases }) => withoutAliases(text)).catch(() => text);

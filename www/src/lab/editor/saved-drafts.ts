@@ -16,6 +16,7 @@ type OwnDraft = SavedDraft & { key: string | null };
 
 const OWN_KEY = "zablab.draft";
 const LIST_PREFIX = "zablab.drafts.";
+/** The most drafts without a title. One with a title is never evicted. */
 export const DRAFTS_MAX = 30;
 
 const isDraft = ({ script, zooCfg, savedAt, title = "" }: SavedDraft): boolean =>
@@ -46,8 +47,10 @@ export function saveDraft(script: string, zooCfg: string, title = ""): boolean {
   const isListed = writeStored("browser", key, draft);
   if (isListed && previous !== null && previous !== key) writeText("browser", previous, null);
   writeStored("tab", OWN_KEY, { ...draft, key: !isListed ? previous : isOwn ? key : null });
-  if (storedKeys("browser", LIST_PREFIX).length > DRAFTS_MAX)
-    for (const old of recentDrafts().slice(DRAFTS_MAX)) writeText("browser", old.key, null);
+  if (storedKeys("browser", LIST_PREFIX).length > DRAFTS_MAX) {
+    const untitled = recentDrafts().filter((one) => !one.title);
+    for (const old of untitled.slice(DRAFTS_MAX)) writeText("browser", old.key, null);
+  }
   return isListed;
 }
 

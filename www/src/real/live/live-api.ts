@@ -66,7 +66,8 @@ export class LiveApi {
   }
 
   post<T>(path: string, body: unknown = {}, signal: AbortSignal | null = null): Promise<T> {
-    const headers = { "Content-Type": "application/json" };
+    // The browser repeats a request whose connection fails, and the key marks it as the same one.
+    const headers = { "Content-Type": "application/json", "Idempotency-Key": crypto.randomUUID() };
     return this.#json(path, { method: "POST", headers, body: JSON.stringify(body), signal });
   }
 

@@ -246,6 +246,10 @@ file: number,
  */
 member: string | null, 
 /**
+ * The server that wrote the line, if the line is explained and that is known.
+ */
+server: number | null, 
+/**
  * The 1-based line number in that file or member.
  */
 number: number, 

@@ -42,5 +42,8 @@ export function durationOf({ duration_ms, is_open, count }: Incident): string {
 export const fileNameOf = ({ file, member }: Row | Skipped, files: readonly File[]): string =>
   [files[file]?.name, member].filter(Boolean).join(" › ") || t("reader.pasted");
 
-export const placeOf = (row: Row, files: readonly File[]): string =>
-  t("reader.place", { name: fileNameOf(row, files), number: row.number });
+/** The files of several servers often have the same name. */
+export function placeOf(row: Row, files: readonly File[]): string {
+  const place = t("reader.place", { name: fileNameOf(row, files), number: row.number });
+  return row.server === null ? place : `S${row.server} · ${place}`;
+}

@@ -87,7 +87,7 @@
   <div class="scene">
     {#if lesson}
       {#key lesson}
-        <lesson.View {lab} id={lesson.id} lesson={lesson.lesson} embed={{ view: session.view }} />
+        <lesson.View {lab} lesson={lesson.lesson} embed={{ view: session.view }} />
       {/key}
     {:else}
       <View {lab} view={session.view ?? scenarioView} {actionSlot} />

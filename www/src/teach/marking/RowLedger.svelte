@@ -8,6 +8,7 @@
   import type { Entry } from "./class-ledger";
   import { labelOf } from "./class-members";
   import { explainStatus, isProblem, placeOf, type Status, STATUSES } from "./row-statuses";
+  import { describeDefects } from "./table-defects";
 
   let { entries }: { entries: readonly Entry[] } = $props();
 
@@ -19,6 +20,7 @@
   const present = $derived(STATUSES.filter((status) => groups.has(status)));
   const filter = $derived(chosen && groups.has(chosen) ? [chosen] : present.filter(isProblem));
   const shown = $derived(filter.flatMap((status) => groups.get(status) ?? []));
+  const defects = $derived(describeDefects(entries.map(({ row }) => row)));
   const head = $derived([t("rows.place"), t("rows.label"), t("rows.student"), t("rows.status")]);
 
   const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];
@@ -53,6 +55,7 @@
       <Icon name="download" size={16} />{t("rows.save")}
     </button>
   </div>
+  {#each defects as defect (defect)}<p class="text-danger" role="alert">{defect}</p>{/each}
   <div class="playlist-row" role="group" aria-label={t("rows.filter")}>
     {#each present as status (status)}
       <button

@@ -6,7 +6,7 @@
   import { isOtherAttempt, labelOf, type Member } from "./class-members";
   import { NO_STUDENT, reassign } from "./reassignments";
   import { locateRow } from "./row-statuses";
-  import type { Result } from "./student-results";
+  import { evidenceOf, type Result } from "./student-results";
   import type { Submission } from "./submissions";
   import type { Gradebook } from "./gradebook";
 
@@ -20,7 +20,7 @@
   };
   let { result, members, max, gradebook, onclose }: Props = $props();
 
-  const { member, scored, override, remarks } = $derived(result);
+  const { member, scored, override, remarks, needsCheck } = $derived(result);
   const submissions = $derived(
     member.submissions.filter(
       ({ status, row }) =>
@@ -36,6 +36,11 @@
     event.preventDefault();
     gradebook.setOverride(member.keys, total);
     for (const [key, owner] of Object.entries(owners)) reassign(key, owner || null);
+    onclose();
+  }
+
+  function accept(): void {
+    gradebook.accept(member.keys, evidenceOf(member));
     onclose();
   }
 
@@ -58,6 +63,11 @@
 <Dialog title={labelOf(member)} {onclose}>
   <form class="playlist-stack" {onsubmit}>
     {#if remarks.length > 0}<p class="muted">{remarks.join(" ")}</p>{/if}
+    {#if needsCheck && result.total !== null}
+      <button type="button" class="button" onclick={accept}>
+        {t("mark.edit.accept", { points: result.total })}
+      </button>
+    {/if}
     {#if submissions.some(isOtherAttempt)}<p>{t("mark.edit.attempt")}</p>{/if}
     {#each submissions as submission, index (index)}
       {@const { key, row, claim, status } = submission}

@@ -7,6 +7,7 @@ import { containsName, idKey, nameKey, namesConflict } from "./names-and-ids";
 import { type Named, studentFromLabel } from "./student-from-label";
 import { lmsOwnerOf } from "./student-from-path";
 import { type Columns, findColumns, isHeading } from "./table-columns";
+import { isRounded } from "./table-defects";
 
 /** A student as one source describes them. The id or the name may be empty. */
 export type Person = Named & {
@@ -86,7 +87,7 @@ function readTable(
 ): Person[] {
   const cellOf = ({ cells }: Row, at: number | undefined): string => {
     const cell = cells[at ?? -1] ?? "";
-    return cell.includes(CODE) || nameKey(cell) === "" ? "" : cell;
+    return cell.includes(CODE) || nameKey(cell) === "" || isRounded(cell) ? "" : cell;
   };
   const isNumbered = 2 * rows.filter((row) => hasDigit(cellOf(row, ids[0]))).length > rows.length;
 

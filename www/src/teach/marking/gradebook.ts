@@ -64,6 +64,15 @@ export class Gradebook {
     writeNumber(this.#totalNames(keys), points);
   }
 
+  /** True if the teacher has accepted a student's total with this `evidence`. */
+  isAccepted(keys: readonly string[], evidence: string): boolean {
+    return this.#acceptanceNames(keys).some((name) => readDecision(name) === evidence);
+  }
+
+  accept(keys: readonly string[], evidence: string): void {
+    for (const name of this.#acceptanceNames(keys)) decide(name, evidence);
+  }
+
   /** `joined` has the texts of all attempts, for which a release up to 1ab33d82 stored its points. */
   score(marked: MarkedStudent, joined: HandIn | null = null): ScoredStudent {
     const items: MarkedItem[] = [];
@@ -96,6 +105,10 @@ export class Gradebook {
   #awardNames({ assignment, student }: MarkedStudent, column: number, text: string): string[] {
     const answer = `${checksum(text).toString(36)}.${student}`;
     return this.#itemNames(column, assignment).map((item) => `${item}.${answer}`);
+  }
+
+  #acceptanceNames(keys: readonly string[]): string[] {
+    return this.#versions.flatMap((version) => keys.map((key) => `${version}.accepted.${key}`));
   }
 
   #totalNames(keys: readonly string[]): string[] {

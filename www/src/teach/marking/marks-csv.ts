@@ -27,7 +27,7 @@ function textsOf(item: MarkedItem | undefined): string[] {
 }
 
 function rowOf(
-  { member, scored, total, remarks }: Result,
+  { member, scored, total, remarks, needsCheck }: Result,
   indexes: readonly number[],
   of: number | null,
 ): Cell[] {
@@ -40,7 +40,7 @@ function rowOf(
     )
     .map(({ row }) => row);
   return [
-    ...[member.id, member.name, total, scored?.of ?? of],
+    ...[member.id, member.name, needsCheck ? null : total, scored?.of ?? of],
     ...indexes.map((index) => pointsOf(scored?.scores[index])),
     ...indexes.flatMap((index) => textsOf(scored?.items[index])),
     ...[

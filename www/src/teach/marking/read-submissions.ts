@@ -21,7 +21,7 @@ import { appendRows, claimsOf, type Finding, type Row, rowsOf } from "./find-cod
 import type { Member } from "./zip";
 
 /** The rows of one file or worksheet. Unless it lists a class, they become a single row. */
-type Content = { path: string; rows: Row[]; isList: boolean };
+type Content = { path: string; rows: Row[]; isList: boolean; encoding?: string | null };
 
 const TABLE = /\.(csv|tsv|xlsx?|ods)$/i;
 const TEXT = /\.(csv|tsv|txt|md|html?)$/i;
@@ -117,7 +117,10 @@ async function readFile(
     const page = /\.html?$/i.test(path) ? await unwrapSavedPage(new File([blob], path)) : blob;
     const file = await readTextFile(page, TEXT_SIZE_MAX);
     if ("text" in file && isMarkingFile(file.text)) return failed(path, "nestedMarking");
-    if ("text" in file) return contentOf(path, file.text, TABLE.test(path), budget);
+    if ("text" in file) {
+      const contents = contentOf(path, file.text, TABLE.test(path), budget);
+      return contents.map((content) => ({ ...content, encoding: file.encoding }));
+    }
     const errors = {
       "too-large": "tooLarge",
       binary: TEXT.test(path) ? "binary" : "unsupported",
@@ -158,6 +161,10 @@ export async function readSubmissions(
       errors.push(t("rows.refused", { name, ...sizes, entries: ENTRIES_MAX, depth: DEPTH_MAX }));
     }
   }
+
+  // The names in a class list go into the downloads, so a guess must not pass unnoticed.
+  for (const { path, isList, encoding } of contents)
+    if (isList && encoding) errors.push(`${path}: ${t("input.encoding", { encoding })}`);
 
   // Each archive or folder has a structure of its own, whatever was added together with it.
   const rows = [...groupBy(contents, ({ path }) => path.split("/")[0] ?? "").values()].flatMap(

@@ -1,4 +1,5 @@
 // Each student's total, which the teacher can override, and everything that the page remarks on it.
+import { checksum } from "../../engine/model/storage/checksum";
 import { t } from "../../i18n/t.svelte";
 import type { HandIn } from "../playlist/hand-in-code";
 import type { VariantSolver } from "../playlist/variant-solver";
@@ -65,16 +66,23 @@ export function resultOf({ member, marked, others }: MarkedMember, gradebook: Gr
   const remarks = [...onItems, ...member.remarks, ...onAttempts];
   if (override !== undefined)
     remarks.unshift(points === null ? t("mark.overridden") : t("mark.overridden.from", { points }));
-  const needsCheck = override === undefined && (member.needsCheck || onItems.length > 0);
+  const isDoubtful = member.needsCheck && !gradebook.isAccepted(member.keys, evidenceOf(member));
+  const needsCheck = override === undefined && (isDoubtful || onItems.length > 0);
   return { member, scored, total: override ?? points, override, remarks, needsCheck };
+}
+
+/** What the teacher has seen of a student. Another submission asks for another check. */
+export function evidenceOf({ submissions }: Member): string {
+  const seen = submissions.map(({ key, status, related }) => `${key} ${status} ${related.length}`);
+  return checksum(seen.sort().join("\n")).toString(36);
 }
 
 const isPending = ({ scores }: ScoredStudent): boolean =>
   scores.some(({ state }) => state === "pending");
 
-/** Null while the total lacks the points for a written answer. */
-export const finalTotal = ({ scored, total, override }: Result): number | null =>
-  override === undefined && scored && isPending(scored) ? null : total;
+/** Null while the total needs a check, or lacks the points for a written answer. */
+export const finalTotal = ({ scored, total, override, needsCheck }: Result): number | null =>
+  needsCheck || (override === undefined && scored && isPending(scored)) ? null : total;
 
 /** Returns the student's codes as releases up to 1ab33d82 added them up. */
 function joinedAttempts({ code, student, submissions }: Member): HandIn | null {

@@ -31,6 +31,13 @@ export function isHeading({ line, cells, findings }: Row): boolean {
   return count > 1 || (count === 1 && (line === 1 || !cells.some((cell) => /\d/.test(cell))));
 }
 
+/** A printed roster has the same columns several times, in blocks side by side. */
+export function hasSeveralStudents({ cells }: Row): boolean {
+  const headings = cells.map(nameKey);
+  const repeated = headings.filter((heading, at) => headings.indexOf(heading) < at);
+  return repeated.some((heading) => ID_HEADINGS[0]?.test(heading) || NAME_HEADING.test(heading));
+}
+
 /** Returns the number of a row's attempt, as a quiz's export has it. */
 export function attemptOf({ cells }: Row, heading: Row | null): number | undefined {
   const at = heading?.cells.findIndex((cell) => ATTEMPT_HEADING.test(nameKey(cell))) ?? -1;
@@ -134,6 +141,7 @@ export function findColumns(
   known: KnownStudents,
   isWorksheet: boolean,
 ): Columns | null {
+  if (heading && hasSeveralStudents(heading)) return null;
   const columns = columnsOf(heading, rows).filter(
     (column) =>
       !isRowNumber(column) || (!OTHER_HEADING.test(column.heading) && idSupport(column, known) > 0),

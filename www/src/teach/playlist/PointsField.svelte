@@ -1,4 +1,4 @@
-<!-- A number of points. A value outside the range is refused with the browser's own message. -->
+<!-- A number of points. A value outside the range is refused, so the field always shows what counts. -->
 <script lang="ts">
   import { POINTS_MAX } from "./playlist-format";
 
@@ -11,6 +11,14 @@
     onchange: (points: number | undefined) => void;
   };
   let { label, value, max = POINTS_MAX, fallback, onchange }: Props = $props();
+
+  let error = $state("");
+
+  function commit({ currentTarget: input }: { currentTarget: HTMLInputElement }): void {
+    error = input.validationMessage;
+    if (error) input.value = String(value ?? "");
+    else onchange(input.value === "" ? undefined : input.valueAsNumber);
+  }
 </script>
 
 <label class="field">
@@ -22,8 +30,7 @@
     step="0.01"
     placeholder={fallback?.toString()}
     value={value ?? ""}
-    onchange={({ currentTarget: input }) => {
-      if (input.reportValidity()) onchange(input.value === "" ? undefined : input.valueAsNumber);
-    }}
+    onchange={commit}
   />
+  {#if error}<small class="text-danger" role="alert">{error}</small>{/if}
 </label>

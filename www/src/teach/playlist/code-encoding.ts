@@ -1,42 +1,33 @@
 // Encodes JSON as one word that survives mail and chat programs: a prefix, a format version, and
 // Base32 of length, checksum and UTF-8 text. Reading ignores case, width and all other characters.
+import { base32nopad } from "@scure/base";
+
 import { checksum } from "../../engine/model/storage/checksum";
 
 const FORMAT = "1";
-const ALPHABET = "abcdefghijklmnopqrstuvwxyz234567";
 /** Five bytes of length and five of checksum, which are 16 characters. */
 const HEADER_BYTES = 10;
 
 const charsFor = (bytes: number): number => Math.ceil((bytes * 8) / 5);
-
-/** Regroups values of `from` bits into values of `to` bits. The last one is padded with zeros. */
-function regroup(values: Iterable<number>, from: number, to: number): number[] {
-  const result: number[] = [];
-  let buffer = 0;
-  let bits = 0;
-  for (const value of values) {
-    buffer = (buffer << from) | value;
-    for (bits += from; bits >= to; bits -= to) result.push((buffer >>> (bits - to)) % 2 ** to);
-  }
-  if (bits > 0) result.push((buffer << (to - bits)) & (2 ** to - 1));
-  return result;
-}
 
 export function armor(prefix: string, value: unknown): string {
   const body = new TextEncoder().encode(JSON.stringify(value));
   const header = new DataView(new ArrayBuffer(HEADER_BYTES));
   header.setUint32(1, body.length);
   header.setUint32(6, checksum(body));
-  const digits = regroup([...new Uint8Array(header.buffer), ...body], 8, 5);
-  return prefix + FORMAT + digits.map((digit) => ALPHABET[digit]).join("");
+  const bytes = Uint8Array.from([...new Uint8Array(header.buffer), ...body]);
+  return prefix + FORMAT + base32nopad.encode(bytes).toLowerCase();
 }
 
 /** Returns the first bytes of Base32 text, or null if it is too short or has other characters. */
 function bytesOf(text: string, count: number): Uint8Array | null {
   const chars = text.slice(0, charsFor(count));
-  if (chars.length < charsFor(count) || /[0189]/.test(chars)) return null;
-  const digits = Array.from(chars, (char) => ALPHABET.indexOf(char));
-  return Uint8Array.from(regroup(digits, 5, 8).slice(0, count));
+  if (chars.length < charsFor(count)) return null;
+  try {
+    return base32nopad.decode(chars.toUpperCase());
+  } catch {
+    return null;
+  }
 }
 
 /** Returns the value at the start of Base32 text, and the number of its characters. */

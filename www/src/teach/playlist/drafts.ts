@@ -32,6 +32,10 @@ export function createDraft(playlist: Playlist): string {
 
 export type Draft = { name: string; playlist: Playlist };
 
+/** The time of a draft's last edit, or else of its creation, which its name begins with. */
+export const changedAt = ({ name, playlist }: Draft): number =>
+  Math.max(playlist.edited ?? 0, playlist.homework?.edited ?? 0, parseInt(name.slice(0, 8), 36));
+
 const list = (prefix: string): Draft[] =>
   storedNames(prefix)
     .reverse()

@@ -37,7 +37,7 @@
       offersWithholding
       onshared={keepAsDraft}
     />
-    <button class="button" onclick={() => oncopy(lecture)}>{t("playlist.copy")}</button>
+    <button class="button" data-once onclick={() => oncopy(lecture)}>{t("playlist.copy")}</button>
   </div>
   <details class="teach-fold">
     <summary>{t("ready.contents")}</summary>
@@ -57,7 +57,9 @@
         {#each homework.items as item, index (index)}<li>{itemTitle(item, [])}</li>{/each}
       </ol>
       <p>
-        <button class="button" onclick={() => oncopy(homework)}>{t("ready.copyHomework")}</button>
+        <button class="button" data-once onclick={() => oncopy(homework)}>
+          {t("ready.copyHomework")}
+        </button>
       </p>
     </div>
   </details>

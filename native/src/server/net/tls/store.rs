@@ -8,7 +8,6 @@ mod pbe;
 mod pem;
 mod pkcs12;
 
-use std::fs;
 use std::path::Path;
 
 use pkcs8::der::{Decode, Encode};
@@ -107,7 +106,7 @@ fn with_public_point(key: &PrivateKeyDer<'_>, public: &[u8]) -> Option<PrivateKe
 }
 
 fn read(store: &Store) -> Result<Entries, String> {
-    let bytes = fs::read(&store.location).map_err(|error| error.to_string())?;
+    let bytes = text::read_bytes(Path::new(&store.location)).map_err(|error| error.to_string())?;
     match bytes[..] {
         [0xfe, 0xed, 0xfe, 0xed, ..] => jks::read(&bytes, &password(store)?),
         [0xce, 0xce, 0xce, 0xce, ..] => Err(CONVERT_JCEKS.into()),

@@ -1,5 +1,7 @@
 //! Verifies a peer's certificate against a trust store. Host names are checked in `host.rs`.
 
+use std::collections::BTreeSet;
+
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
 use rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls13_signature_with_raw_key};
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
@@ -10,6 +12,12 @@ use zablab_core::config::ClientAuth;
 use super::certificate::{Certificate, Role};
 use super::path;
 use crate::server::net::tls_error::describe_certificate_error;
+
+/// The most bytes of issuer names that are advertised. By default, Java refuses a handshake message
+/// above 32 KiB, and TLS cannot encode a list above 64 KiB.
+const ISSUERS_LEN_MAX: usize = 30_000;
+/// The bytes that precede each name in that list.
+const NAME_HEADER_LEN: usize = 2;
 
 /// The certificates of a trust store, as a verifier for rustls.
 #[derive(Debug)]
@@ -31,7 +39,7 @@ impl TrustVerifier {
     /// Fails if a certificate is malformed or none has a supported key.
     pub fn new(certificates: Vec<CertificateDer<'static>>) -> Result<TrustVerifier, String> {
         let mut anchors = Vec::new();
-        let mut issuers = Vec::new();
+        let mut issuers = BTreeSet::new();
         let mut unusable = Vec::new();
         for (certificate, number) in certificates.iter().zip(1..) {
             let parsed = Certificate::parse(certificate)
@@ -44,12 +52,19 @@ impl TrustVerifier {
                 anchors.push(certificate.clone());
             }
             let issuer = if may_sign { parsed.subject() } else { parsed.issuer() };
-            issuers.push(issuer.as_raw().to_vec().into());
+            issuers.insert(issuer.as_raw().to_vec());
         }
 
         if unusable.len() == certificates.len() {
             return Err(format!("no usable certificate: {}", unusable.join("; ")));
         }
+
+        // Without a list, a client may present any certificate.
+        if issuers.iter().map(|name| NAME_HEADER_LEN + name.len()).sum::<usize>() > ISSUERS_LEN_MAX
+        {
+            issuers.clear();
+        }
+        let issuers = issuers.into_iter().map(DistinguishedName::from).collect();
         Ok(TrustVerifier { certificates, anchors, issuers, unusable, ..TrustVerifier::empty() })
     }
 

@@ -11,6 +11,7 @@ use zablab_core::storage::names::DURABLE_ZXID;
 use zablab_core::storage::{FileId, StorageDir};
 
 use super::{Disk, DiskError, disk_error};
+use crate::common::file_system::may_exist;
 use crate::common::file_system::nearest_dir;
 use crate::common::process::is_same_file;
 use crate::common::version::VERSION_DIR;
@@ -35,7 +36,7 @@ pub fn check_layout(disk: &Disk) -> Result<(), DiskError> {
     require_files_in_place(&data, &log)?;
     // A server that has run with these snapshots would lose all writes since the last of them.
     let has_snapshots = data.files.iter().any(|file| file.snapshot_end().is_some());
-    if has_snapshots && disk.files_lock_path().exists() && !log.dir.exists() {
+    if has_snapshots && may_exist(&disk.files_lock_path()) && !log.dir.exists() {
         let why = missing_dir_cause(log.dir).unwrap_or_else(|| {
             "dataDir has snapshots, so logs must exist; mount or move the logs, or create the \
              directory to start without them"

@@ -67,14 +67,17 @@ impl SpareLog {
 #[derive(Debug)]
 pub(super) struct RenamedLog {
     file: FileId,
-    dir_synced: io::Result<JoinHandle<io::Result<()>>>,
+    dir: PathBuf,
+    /// `None` if no thread could be started.
+    dir_synced: Option<JoinHandle<io::Result<()>>>,
 }
 
 impl RenamedLog {
     /// Starts syncing `dir`, in which the spare file has just become `file`.
     pub(super) fn start(file: FileId, dir: &Path) -> RenamedLog {
-        let dir = dir.to_owned();
-        RenamedLog { file, dir_synced: spawn(move || sync_dir(&File::open(&dir)?, &dir)) }
+        let own_dir = dir.to_owned();
+        let dir_synced = spawn(move || sync_dir(&File::open(&own_dir)?, &own_dir)).ok();
+        RenamedLog { file, dir: dir.to_owned(), dir_synced }
     }
 
     /// Returns whether `op` belongs to the log's first batch, and so need not wait for its name.
@@ -90,7 +93,10 @@ impl RenamedLog {
 
     /// Waits until the name is durable.
     pub(super) fn finish(self) -> io::Result<()> {
-        join(self.dir_synced?)
+        match self.dir_synced {
+            Some(thread) => join(thread),
+            None => sync_dir(&File::open(&self.dir)?, &self.dir),
+        }
     }
 }
 

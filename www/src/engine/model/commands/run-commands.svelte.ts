@@ -3,7 +3,12 @@
 // They run one at a time, and each starts at the cursor that the previous one left.
 import type { BranchLabel } from "../record/branches";
 import type { Cursor } from "../record/cursor";
-import { EMPTY_HISTORY, UndoStack, type HistoryState } from "./undo-stack.svelte";
+import {
+  EMPTY_HISTORY,
+  type HistoryEntry,
+  type HistoryState,
+  UndoStack,
+} from "./undo-stack.svelte";
 import { reach, runUntilQuiet } from "../playback/seek-and-step";
 import type { Narrates } from "../picture/picture";
 import type { Playback } from "../playback/playback.svelte";
@@ -32,13 +37,17 @@ export type ViewState = {
   answered?: OpenExercise;
 };
 
+/** A run with everything that the user has made in it. Release 0.6.0 kept only the link. */
+export type KeptRun = { link: string; view?: ViewState | undefined };
+
 export class RunCommands {
   readonly history = new UndoStack();
   /** The number of opened runs, actions, undos and redos. */
   editCount = $state(0);
   runCount = $state(0);
-  /** The link of the previous run. */
-  previousRun = $state.raw<string | null>(null);
+  previousRun = $state.raw<KeptRun | null>(null);
+  /** True if the user has acted in the run, or has written its script. */
+  hasOwnWork = false;
   /** The script that the run was opened from. */
   source = $state.raw<string | null>(null);
   title = $state.raw<string | null>(null);
@@ -54,7 +63,6 @@ export class RunCommands {
   #lastCursors: Record<number, Cursor | undefined> = {};
   /** Whether the run contains work that opening another run should preserve. */
   #isModified = false;
-  #previous: Pick<RunCommands, "source" | "title"> = { source: null, title: null };
   /** The last queued command, until it has finished. */
   #queue: Promise<boolean> | null = null;
 
@@ -62,6 +70,21 @@ export class RunCommands {
     this.#session = session;
     this.#playback = playback;
     this.#selection = selection;
+  }
+
+  /** The last action on the branch that is shown. */
+  get nextUndo(): HistoryEntry | null {
+    const { branch } = this.#playback;
+    const isShown = ({ after }: HistoryEntry): boolean =>
+      after.branch === branch ||
+      this.#session.run.branches.shared(branch, after.branch) >= after.position;
+    return this.history.state.done.findLast(isShown) ?? null;
+  }
+
+  /** The action that was last undone, if that has led to the branch that is shown. */
+  get nextRedo(): HistoryEntry | null {
+    const entry = this.history.state.undone.at(-1);
+    return entry?.before.branch === this.#playback.branch ? entry : null;
   }
 
   open(source: RunSource, actions: readonly string[] = []): Promise<boolean> {
@@ -72,17 +95,14 @@ export class RunCommands {
     let notice = session.isOpen ? null : session.problem;
     const command = async (run: BranchingRun): Promise<void> => {
       try {
-        const previous = await this.#linkToKeep(run);
+        const previous = await this.#runToKeep(run);
         const opened = await run.open(source, (preview) => {
           playback.placeholder = { preview, previous: playback.picture };
         });
-        if (previous !== null) {
-          this.previousRun = previous;
-          this.#previous = { source: this.source, title: this.title };
-        }
+        if (previous !== null) this.previousRun = previous;
         if (!("answered" in source)) {
           this.source = "played" in source ? source.played : null;
-          this.title = null;
+          this.title = opened.title;
         }
         if (opened.change) notice = { kind: opened.change, message: "" };
         await this.#begin(run, source, opened.cursor, actions);
@@ -93,19 +113,16 @@ export class RunCommands {
     return this.#enqueue(command, () => notice);
   }
 
-  async openPrevious(): Promise<boolean> {
-    if (this.previousRun === null) return false;
-    const { source, title } = this.#previous;
+  /** Makes the open run the previous one when the next run opens, even if it is unmodified. */
+  keepRun(): void {
     this.#isModified = true;
-    const opened = await this.open({ zlab: this.previousRun });
-    if (opened) [this.source, this.title] = [source, title];
-    return opened;
   }
 
   /** Sets the script that the user wrote for the open run, which makes the run worth keeping. */
   setSource(script: string | null): void {
     this.source = script;
     this.#isModified = true;
+    this.hasOwnWork = true;
   }
 
   viewState(): ViewState {
@@ -130,6 +147,7 @@ export class RunCommands {
       await run.restoreLabels(labels);
       await run.loadDetails([...history.done, ...history.undone].map(({ line }) => line));
       this.history.state = history;
+      this.hasOwnWork = history.done.length > 0;
       const linked = Math.min(cursor.position, run.branches.length(cursor.branch));
       playback.move({ branch: cursor.branch, position: linked, fraction: 0 });
       // The user may have played beyond the end of the link, which the scheduler repeats.
@@ -159,14 +177,14 @@ export class RunCommands {
 
   undo(): Promise<boolean> {
     return this.#enqueue(async (run) => {
-      const entry = this.history.nextUndo;
+      const entry = this.nextUndo;
       if (!entry) return;
       let { before } = entry;
       await run.load(before.branch);
       // An action at the end of a branch did not fork it, so the branch without it is new.
       if (before.branch === entry.after.branch)
         before = await run.forkUnchanged(before, entry.line);
-      this.history.undo({ ...entry, before });
+      this.history.undo(entry, before);
       this.editCount += 1;
       this.#lastCursors[this.#playback.branch] = undefined;
       this.#playback.moveWithin(before, entry.at_us);
@@ -175,7 +193,7 @@ export class RunCommands {
 
   redo(): Promise<boolean> {
     return this.#enqueue(async (run) => {
-      const entry = this.history.nextRedo;
+      const entry = this.nextRedo;
       if (!entry) return;
       await run.load(entry.after.branch);
       this.history.redo(entry);
@@ -246,6 +264,7 @@ export class RunCommands {
     else run.branches.relabel(after.branch, { step: line });
     this.#lastCursors[before.branch] = undefined;
     this.#isModified = true;
+    this.hasOwnWork = true;
     this.history.push({ line, at_us: at_us ?? 0, before, after });
     this.editCount += 1;
     await simulateAhead(run, after);
@@ -265,6 +284,7 @@ export class RunCommands {
   ): Promise<void> {
     const playback = this.#playback;
     this.#isModified = "zlab" in source && !run.exercise;
+    this.hasOwnWork = false;
     playback.isLesson = "prepared" in source || ("played" in source && source.from > 0);
     this.#session.isOpen = true;
     this.history.state = EMPTY_HISTORY;
@@ -287,11 +307,12 @@ export class RunCommands {
     }
   }
 
-  /** Returns the link of the open run, unless it is unmodified and would replace another. */
-  async #linkToKeep(run: BranchingRun): Promise<string | null> {
+  /** Returns the open run, unless it is unmodified and would replace another. */
+  async #runToKeep(run: BranchingRun): Promise<KeptRun | null> {
     if (!this.#session.isOpen || (this.previousRun !== null && !this.#isModified)) return null;
     // The run may be too long for a link.
-    return run.exportAs(this.#playback.cursor, "zlab").catch(() => null);
+    const link = await run.exportAs(this.#playback.cursor, "zlab").catch(() => null);
+    return link === null ? null : { link, view: this.viewState() };
   }
 
   /** Queues a command. On success, `problem` becomes the result of `notice`. */

@@ -5,7 +5,7 @@ import type { Frame } from "../../types";
 import type { Outline } from "../record/outline";
 import type { Playback } from "../playback/playback.svelte";
 import type { LabState } from "./run-backend";
-import type { RunCommands, ViewState } from "./run-commands.svelte";
+import type { KeptRun, RunCommands, ViewState } from "./run-commands.svelte";
 import { reach, seekPosition } from "../playback/seek-and-step";
 import type { SelectionState } from "./selection-state.svelte";
 import { parseLinkQuery } from "../storage/share-link-query";
@@ -75,9 +75,11 @@ export class RunOpener {
   }
 
   /** Swaps the current run and the previous one. */
-  openPreviousRun(): Promise<boolean> {
-    this.supersede();
-    return this.#commands.openPrevious();
+  async openPreviousRun(): Promise<boolean> {
+    const previous = this.#commands.previousRun;
+    if (!previous) return false;
+    this.#commands.keepRun();
+    return this.openLink(previous.link, previous.view);
   }
 
   /** Replaces the run with the exercise's solution, at the question. */
@@ -148,8 +150,8 @@ export class RunOpener {
   }
 
   /** Sets the previous run from an earlier visit, unless there already is one. */
-  setPreviousRun(link: string): void {
-    this.#commands.previousRun ??= link;
+  setPreviousRun(run: KeptRun): void {
+    this.#commands.previousRun ??= run;
   }
 
   setTitle(title: string): void {
@@ -181,7 +183,7 @@ export class RunOpener {
     if (!opened && problem) this.#session.problem = { ...problem, kind: "link" };
     if (!opened) return false;
     const query = parseLinkQuery(link);
-    this.#commands.title = view?.title ?? query.title;
+    this.#commands.title = view?.title ?? query.title ?? this.#commands.title;
     this.#commands.linkView = query.view;
     // The stored positions are meaningless if the trace has changed.
     if (view && problem?.kind !== "trace" && problem?.kind !== "rerun")

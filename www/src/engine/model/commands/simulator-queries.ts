@@ -51,11 +51,12 @@ export class SimulatorQueries {
     this.#commands = state.commands;
   }
 
-  exportAs(format: ExportFormat): Promise<Export | null> {
+  /** A file needs its `title`. A link has it in its query. */
+  exportAs(format: ExportFormat, title: string | null = null): Promise<Export | null> {
     return this.#playback.during(async () => {
       await this.#commands.idle();
       const text = await this.#session.query<string | null>(
-        (run) => run.exportAs(this.#playback.cursor, format),
+        (run) => run.exportAs(this.#playback.cursor, format, title),
         null,
       );
       return text === null ? null : { ...FILES[format], text };

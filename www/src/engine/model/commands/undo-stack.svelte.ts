@@ -19,25 +19,24 @@ export const EMPTY_HISTORY: HistoryState = { done: [], undone: [] };
 export class UndoStack {
   state = $state.raw(EMPTY_HISTORY);
 
-  get nextUndo(): HistoryEntry | null {
-    return this.state.done.at(-1) ?? null;
-  }
-
-  get nextRedo(): HistoryEntry | null {
-    return this.state.undone.at(-1) ?? null;
-  }
-
   /** Records a new action, which clears the redo stack. */
   push(entry: HistoryEntry): void {
     this.state = { done: [...this.state.done, entry], undone: [] };
   }
 
-  /** Moves the last action to the redo stack, replaced by `entry`. */
-  undo(entry: HistoryEntry): void {
-    this.state = { done: this.state.done.slice(0, -1), undone: [...this.state.undone, entry] };
+  /** Undoes an action, which leads to `before`. If later ones build on it, their branches keep it. */
+  undo(entry: HistoryEntry, before: Cursor): void {
+    const { done, undone } = this.state;
+    this.state = {
+      done: entry === done.at(-1) ? done.slice(0, -1) : done,
+      undone: [...undone, { ...entry, before }],
+    };
   }
 
   redo(entry: HistoryEntry): void {
-    this.state = { done: [...this.state.done, entry], undone: this.state.undone.slice(0, -1) };
+    const { done, undone } = this.state;
+    const { branch, position } = entry.after;
+    const isKept = done.some(({ after }) => after.branch === branch && after.position === position);
+    this.state = { done: isKept ? done : [...done, entry], undone: undone.slice(0, -1) };
   }
 }

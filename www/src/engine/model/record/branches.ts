@@ -145,6 +145,11 @@ export class Branches {
     return this.#views.map((_, id) => this.#label(id, this.#firstStep(id)));
   }
 
+  /** The ids of the named branches, each with its name. */
+  names(): [number, string][] {
+    return this.labels().flatMap(({ id, name }): [number, string][] => (name ? [[id, name]] : []));
+  }
+
   restoreLabels(labels: readonly BranchLabel[]): void {
     for (const label of labels) this.relabel(label.id, label);
   }
@@ -202,7 +207,8 @@ export class Branches {
     const record = parent && this.#recordAtFork(id, parent);
     const message =
       stored?.message ?? (first && parent && record?.messageNamedBy(first.details, parent.at));
-    return { id, name: null, undone: null, ...stored, step, message: message ?? null };
+    const name = this.#views[id]?.name ?? null;
+    return { id, name, undone: null, ...stored, step, message: message ?? null };
   }
 
   /** The step that began a branch: the one in its label, or else the one that it has recorded. */

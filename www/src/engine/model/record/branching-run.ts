@@ -159,7 +159,7 @@ export class BranchingRun {
   open(
     source: RunSource,
     onreplace: (preview: BranchRecord | null) => void,
-  ): Promise<{ cursor: Cursor; change: "rerun" | "trace" | null }> {
+  ): Promise<{ cursor: Cursor; change: "rerun" | "trace" | null; title: string | null }> {
     return this.serialize(async () => {
       const done = await this.request(requestOf(source));
       const isRerun = takeRerunNotice(done);
@@ -194,6 +194,7 @@ export class BranchingRun {
       return {
         cursor: { branch, position: at, fraction: 0 },
         change: isRerun ? "rerun" : isSame ? null : "trace",
+        title: done.view.title ?? null,
       };
     });
   }
@@ -458,9 +459,11 @@ export class BranchingRun {
   }
 
   /** Exports the run up to a cursor. A link has all branches, as far as the user has seen them. */
-  exportAs(cursor: Cursor, form: ExportFormat): Promise<string> {
+  exportAs(cursor: Cursor, form: ExportFormat, title: string | null = null): Promise<string> {
     return this.serialize(async () => {
-      const hidden = form === "zlab" || form === "recording" ? await this.#hideUnseen() : [];
+      const isWhole = form === "zlab" || form === "recording";
+      if (isWhole) await this.request({ do: "name", title, branches: this.#branches.names() });
+      const hidden = isWhole ? await this.#hideUnseen() : [];
       await this.#seek(cursor.branch, cursor.position);
       const { data } = await this.request({ do: "export", as: form });
       for (const { branch, steps } of hidden) await this.#restore(branch, steps);

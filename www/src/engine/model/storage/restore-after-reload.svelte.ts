@@ -1,12 +1,16 @@
-// Stores the run in `sessionStorage`, so that a reload continues where the user was.
+// Stores the run, so that a reload continues where the user was, and a new tab can go back to it.
 import { untrack } from "svelte";
 
 import type { LabWith, ViewState } from "../api";
-import { readText, writeText } from "./browser-storage";
+import type { KeptRun } from "../commands/run-commands.svelte";
+import { readStored, readText, writeStored, writeText } from "./browser-storage";
 
 const RUN_KEY = "zablab.run";
 const VIEW_KEY = "zablab.view";
 const PREVIOUS_KEY = "zablab.previousRun";
+const PREVIOUS_VIEW_KEY = "zablab.previousView";
+/** The run in which the user has worked last, in any tab. */
+const LAST_KEY = "zablab.lastRun";
 /** Exporting takes time in proportion to the run, so it waits for a pause between actions. */
 const DEBOUNCE_MS = 500;
 
@@ -23,9 +27,9 @@ export function storeRun(link: string, view: ViewState | null = null): boolean {
   return isStored;
 }
 
-export function storedView(): ViewState | undefined {
+export function storedView(key = VIEW_KEY): ViewState | undefined {
   try {
-    const view = JSON.parse(read(VIEW_KEY) ?? "null") as Partial<ViewState> | null;
+    const view = JSON.parse(read(key) ?? "null") as Partial<ViewState> | null;
     const isComplete = view?.cursor && view.labels && view.history?.done && view.history.undone;
     return isComplete ? (view as ViewState) : undefined;
   } catch {
@@ -40,30 +44,41 @@ export async function restoreRun(lab: LabWith<"opener" | "queries">): Promise<bo
 }
 
 /** After a navigation, as opposed to a reload, the stored run becomes the previous one. */
-function storedPreviousRun(): string | null {
+function storedPreviousRun(): KeptRun | undefined {
   const [entry] = performance.getEntriesByType("navigation") as PerformanceNavigationTiming[];
   const replaced = entry?.type === "navigate" ? storedRun() : null;
-  return replaced ?? read(PREVIOUS_KEY);
+  if (replaced !== null) return { link: replaced, view: storedView() };
+
+  const previous = read(PREVIOUS_KEY);
+  if (previous !== null) return { link: previous, view: storedView(PREVIOUS_VIEW_KEY) };
+
+  // A tab that has a run of its own would be offered that same run.
+  if (storedRun() !== null) return undefined;
+  return readStored<KeptRun>("browser", LAST_KEY, ({ link }) => typeof link === "string");
 }
 
 /** Keeps the lab's run stored. Call it once, while a component initializes. */
 export function keepRun(lab: LabWith<"opener" | "queries">): void {
   const previous = storedPreviousRun();
-  if (previous !== null) untrack(() => lab.opener.setPreviousRun(previous));
+  if (previous) untrack(() => lab.opener.setPreviousRun(previous));
 
   const edits = $derived(lab.editCount);
   const branch = $derived(lab.stepPicture?.cursor.branch);
-  /** The edit count of the stored link. A later view may refer to steps that the link lacks. */
-  let storedEdits = -1;
+  /** The link as of an edit count. A later view may refer to steps that the link lacks. */
+  let stored: { edits: number; link: string } | undefined;
 
   const save = async (): Promise<void> => {
     const before = lab.editCount;
     const file = await lab.queries.exportAs("zlab");
-    if (file && lab.editCount === before && storeRun(file.text, lab.queries.viewState()))
-      storedEdits = before;
+    if (!file || lab.editCount !== before) return;
+    stored = { edits: before, link: file.text };
+    saveView();
   };
   const saveView = (): void => {
-    if (lab.editCount === storedEdits) write(VIEW_KEY, JSON.stringify(lab.queries.viewState()));
+    if (lab.editCount !== stored?.edits) return;
+    const run: KeptRun = { link: stored.link, view: lab.queries.viewState() };
+    storeRun(run.link, run.view);
+    if (lab.hasOwnWork) writeStored("browser", LAST_KEY, run);
   };
 
   $effect(() => {
@@ -73,7 +88,11 @@ export function keepRun(lab: LabWith<"opener" | "queries">): void {
     return () => clearTimeout(timer);
   });
   $effect(() => {
-    if (lab.previousRun !== null) write(PREVIOUS_KEY, lab.previousRun);
+    if (lab.previousRun === null) return;
+    // A view must never be read with the link of another run.
+    const { link, view = null } = lab.previousRun;
+    if (write(PREVIOUS_VIEW_KEY, "null") && write(PREVIOUS_KEY, link))
+      write(PREVIOUS_VIEW_KEY, JSON.stringify(view));
   });
   $effect(() => {
     window.addEventListener("pagehide", saveView);

@@ -12,12 +12,12 @@ export const digest = (text: string): string => checksum(text).toString(36);
 export const readWork = <T>(key: string, isValid: (value: T) => boolean): T | undefined =>
   readStored("tab", key, isValid) ?? readStored("browser", key, isValid);
 
-/** Stores work for this tab. Unfinished work is also stored for tabs that are opened later. */
-export function keepWork(key: string, value: unknown, isUnfinished: boolean): void {
+/** Stores work for this tab. With `isShared`, tabs that are opened later continue it. */
+export function keepWork(key: string, value: unknown, isShared: boolean): void {
   const before = readText("tab", key);
   writeStored("tab", key, value);
   if (readText("tab", key) === before) return;
-  if (isUnfinished) writeStored("browser", key, value);
+  if (isShared) writeStored("browser", key, value);
   // A different copy belongs to another tab.
   else if (readText("browser", key) === before) writeText("browser", key, null);
 }

@@ -53,7 +53,7 @@ export class PageSession {
   /** Sends a ZooKeeper request. Without a reply from `zablab up`, its outcome is unknown. */
   call<T>(operation: string, body: object = {}): Promise<Outcome<T>> {
     return this.post<Outcome<T>>(operation, body).catch((error: unknown) => {
-      const isLost = error instanceof LiveError && error.code === "unreachable";
+      const isLost = error instanceof LiveError && ["unreachable", "repeated"].includes(error.code);
       return { error: { name: isLost ? "CONNECTIONLOSS" : null, message: messageOf(error) } };
     });
   }

@@ -4,6 +4,7 @@
   import Icon from "../../../ui/Icon.svelte";
   import type { RecordingStatus } from "../status-types";
   import type { RecordedLab } from "./recorded-lab";
+  import RestDialog from "./RestDialog.svelte";
   import RestartDialog from "./RestartDialog.svelte";
   import { stopText } from "./wording";
 
@@ -22,10 +23,15 @@
   const PERMANENT = ["disabled", "too-many-servers", "unsupported"];
 
   let confirming = $state(false);
+  let showsRest = $state(false);
+
+  const unreplayed = $derived(lab.backend.summary?.rest);
 
   // A hidden modal dialog would block the page that is shown.
   $effect(() => {
-    if (!visible) confirming = false;
+    if (visible) return;
+    confirming = false;
+    showsRest = false;
   });
 
   const notice = $derived.by(() => {
@@ -44,8 +50,8 @@
     if (stop.reason === "failed") return { text: stopText(stop), detail: stop.message };
     if (isFile && stop.reason === "end") return null;
     if (stop.reason === "rerun") return { text: stopText(stop), detail: "" };
-    const isLimit = stop.reason === "full" && !isOff && !isFile;
-    return { text: `${stopText(stop)} ${rest}`, detail: isLimit ? "" : stop.message };
+    const isExplained = stop.reason === "outdated" || (stop.reason === "full" && !isOff && !isFile);
+    return { text: `${stopText(stop)} ${rest}`, detail: isExplained ? "" : stop.message };
   });
 </script>
 
@@ -63,10 +69,15 @@
           {t("recording.backToNow")}
         </button>
       {/if}
+    {:else if unreplayed}
+      <button class="button" onclick={() => (showsRest = true)}>{t("recording.rest.show")}</button>
     {:else if onrestart && !PERMANENT.includes(recording?.reason ?? "")}
       <button class="button" onclick={() => (confirming = true)}>{t("recording.restart")}</button>
     {/if}
   </div>
+{/if}
+{#if showsRest && unreplayed}
+  <RestDialog rest={unreplayed} onclose={() => (showsRest = false)} />
 {/if}
 {#if confirming && onrestart}
   <RestartDialog

@@ -1,6 +1,13 @@
 // The backend for a recording of real servers, live or from a file. Branch 0 is the recording, and
 // every other branch is simulated.
-import type { ClientFrame, Frame, Host, Marker, RecordingWindow } from "../../../engine/types";
+import type {
+  ClientFrame,
+  Frame,
+  Host,
+  Marker,
+  RecordingRest,
+  RecordingWindow,
+} from "../../../engine/types";
 import type { ViewState } from "../../../engine/model/api";
 import type { RunSource } from "../../../engine/model/record/branching-run";
 import { type Cursor, START } from "../../../engine/model/record/cursor";
@@ -42,6 +49,7 @@ export type Summary = {
   steps: number;
   markers: readonly Marker[];
   stop: Stop | null;
+  rest: RecordingRest | null;
   credentials: readonly (Host | null)[];
 };
 
@@ -268,12 +276,13 @@ export class RecordedBackend implements RunBackend, Replay {
 
     await read(destination ? windowAround(destination.step, destination.summary.steps) : null);
     if (!this.hasRecording || signal?.aborted) return false;
-    const { from, markers, saved } = run.outline;
+    const { from, markers, saved, rest } = run.outline;
     const { stop, credentials } = this;
     const summary = destination?.summary ?? {
       steps: from + run.length,
       markers,
       stop,
+      rest,
       credentials,
     };
     const wanted =

@@ -17,7 +17,14 @@ const STEPS_PER_FEED = 100;
 const SKIPPED_STEPS_PER_FEED = 5_000;
 const FRAMES_PER_FETCH = 500;
 
-const NO_OUTLINE: RecordingOutline = { from: 0, full: false, markers: [], omitted: 0, saved: null };
+const NO_OUTLINE: RecordingOutline = {
+  from: 0,
+  full: false,
+  markers: [],
+  omitted: 0,
+  saved: null,
+  rest: null,
+};
 
 export class RecordedRun extends BranchingRun {
   /** Sees each new frame of the recording before it is indexed. */

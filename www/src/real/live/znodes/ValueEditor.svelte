@@ -53,7 +53,9 @@
     else overwrite?.scrollIntoView({ block: "nearest" });
   }
 
+  /** A write that has been sent cannot be taken back. */
   function discard(): void {
+    if (isSaving) return;
     browser.drafts.delete(path);
     outcome = null;
   }
@@ -72,13 +74,15 @@
     <button class="button primary" aria-disabled={!canSave || conflict !== undefined}>
       {t("data.form.save")}
     </button>
-    <button type="button" class="button quiet" aria-disabled={!draft} onclick={discard}>
+    <button type="button" class="button quiet" aria-disabled={!draft || isSaving} onclick={discard}>
       {t("gateway.edit.discard")}
     </button>
     {#if draft}<span class="muted" style:margin-left="auto">{t("gateway.edit.unsaved")}</span>{/if}
   </div>
   <div role="status">
-    {#if outcome?.error && !(conflict && outcome.error.name === "BADVERSION")}
+    {#if isSaving}
+      <p>{t("gateway.waiting")}</p>
+    {:else if outcome?.error && !(conflict && outcome.error.name === "BADVERSION")}
       <p class="znode-error">{explainError(outcome.error)}</p>
     {:else if outcome?.result}
       <p class="znode-ok">

@@ -1,6 +1,8 @@
 //! Tests with stores written by keytool and OpenSSL. `make.sh` in the vectors directory generates
 //! them.
 
+use std::fs;
+
 use zablab_core::config::Password;
 
 use super::*;
