@@ -26,12 +26,7 @@ const zablab = {
 } as unknown as ESLint.Plugin;
 
 const configs = defineConfig([
-  globalIgnores([
-    "www/.svelte-check",
-    "www/dist",
-    "www/src/engine/wasm",
-    "www/src/i18n/placeholders.d.ts",
-  ]),
+  globalIgnores(["www/dist", "www/src/engine/wasm", "www/src/i18n/placeholders.d.ts"]),
   { plugins: { zablab } },
   {
     files: ["**/*.{js,ts,mts,svelte}"],

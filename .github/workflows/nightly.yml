@@ -44,7 +44,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests install the browsers from Debian's packages.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # The layer `containers` runs Podman inside this container.
       options: --init --shm-size 2g --privileged
     timeout-minutes: 300

@@ -34,8 +34,8 @@ jobs:
       matrix:
         # Linux binaries are linked against glibc 2.28 by Zig, whatever the container's glibc is.
         include:
-          - { runner: ubuntu-24.04, container: "rust:1.95-bookworm" }
-          - { runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
+          - { runner: ubuntu-24.04, container: "rust:1.100-bookworm" }
+          - { runner: ubuntu-24.04-arm, container: "rust:1.100-bookworm" }
           - { runner: macos-15, container: "" }
           - { runner: macos-15-intel, container: "" }
     runs-on: ${{ matrix.runner }}

@@ -14,7 +14,7 @@ jobs:
     runs-on: ubuntu-24.04
     # The tests install ZooKeeper, its clients, Chromium and Firefox from Debian's packages.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --init --shm-size 2g
     timeout-minutes: 75
     steps:

@@ -134,7 +134,8 @@ test("selectors name only classes of their own directory, or shared ones", () =>
     new RegExp(`\\.${name}\\b`).test(shared) ||
     [...sources].some(
       ([path, text]) =>
-        directoryOf(path) === directory && new RegExp(`class(:|="[^"]*\\b)${name}\\b`).test(text),
+        directoryOf(path) === directory &&
+        new RegExp(`class=("[^"]*|\\{[^}]*)\\b${name}\\b`).test(text),
     );
   const violations = [...sources].flatMap(([path, text]) =>
     [...text.matchAll(selectors)]

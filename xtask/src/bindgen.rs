@@ -8,7 +8,7 @@ use crate::progress::{Progress, Step};
 use crate::shell::{Result, cargo, output, root, run};
 
 /// The version of wasm-bindgen in `wasm/Cargo.toml`. The tools refuse modules of any other.
-const VERSION: &str = "0.2.130";
+const VERSION: &str = "0.2.132";
 const INSTALLED_GENERATOR: &str = "wasm-bindgen";
 const INSTALLED_TEST_RUNNER: &str = "wasm-bindgen-test-runner";
 /// A separate target directory, so that other builds do not wait for its lock.

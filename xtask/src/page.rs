@@ -170,30 +170,27 @@ fn www_dir() -> PathBuf {
     root().join("www")
 }
 
+/// The oldest major version of Node that is supported.
+const NODE_VERSION_MIN: u32 = 26;
+
 /// Checks for Node and npm. They are not installed automatically: Debian's Node is too old.
 pub fn require_node_and_npm() -> Result {
     let found = output(Command::new("node").arg("--version")).unwrap_or_default();
-    let problem = match parse_version(&found) {
+    let problem = match major_version(&found) {
         None => "Node was not found".to_owned(),
-        Some(version) if !is_supported(version) => format!("found {}", found.trim()),
+        Some(version) if version < NODE_VERSION_MIN => format!("found {}", found.trim()),
         Some(_) if !succeeds(npm().arg("--version")) => "npm was not found".to_owned(),
         Some(_) => return Ok(()),
     };
     Err(format!(
-        "building the web UI requires Node 20.19+ or 22.12+ with npm ({problem}): \
+        "building the web UI requires Node {NODE_VERSION_MIN}+ with npm ({problem}): \
          https://nodejs.org/"
     ))
 }
 
-/// Whether Vite supports this version of Node.
-fn is_supported(version: (u32, u32)) -> bool {
-    matches!(version, (20, 19..) | (22, 12..) | (23.., _))
-}
-
-/// The major and minor version in the output of `node --version`.
-fn parse_version(text: &str) -> Option<(u32, u32)> {
-    let mut numbers = text.trim().strip_prefix('v')?.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
+/// The major version in the output of `node --version`.
+fn major_version(text: &str) -> Option<u32> {
+    text.strip_prefix('v')?.split('.').next()?.parse().ok()
 }
 
 #[cfg(test)]
@@ -201,10 +198,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn versions_are_compared_as_numbers() {
-        assert_eq!(parse_version("v20.19.2\n"), Some((20, 19)));
-        assert_eq!([(20, 19), (22, 12), (24, 0)].map(is_supported), [true; 3]);
-        assert_eq!([(18, 20), (20, 9), (21, 7), (22, 11)].map(is_supported), [false; 4]);
-        assert_eq!(parse_version("node: not found"), None);
+    fn the_major_version_is_read_as_a_number() {
+        assert_eq!(major_version("v26.15.1\n"), Some(26));
+        assert_eq!(major_version("node: not found"), None);
     }
 }

@@ -88,17 +88,13 @@ fn resolve(commit: &str) -> Result<String> {
 
 /// Copies the compiled third-party crates with their timestamps, so that cargo reuses them.
 fn copy_dependencies(from: &Path, to: &Path) -> Result {
-    for (dir, prefix) in [(".fingerprint", ""), ("build", ""), ("deps", "lib")] {
-        let source = from.join(dir);
-        // With `build.build-dir`, these directories are elsewhere, and cargo compiles everything.
-        let Ok(entries) = fs::read_dir(&source) else { continue };
-        let names = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok());
-        let names = names.filter(|name| name.starts_with(prefix) && !name.contains("zablab"));
-        let destination = to.join(dir);
-        fs::create_dir_all(&destination).map_err(at(&destination))?;
-        run(Command::new("cp").arg("-pR").args(names).arg(destination).current_dir(source))?;
-    }
-    Ok(())
+    let (source, destination) = (from.join("build"), to.join("build"));
+    // With `build.build-dir`, the directory is elsewhere, and cargo compiles everything.
+    let Ok(entries) = fs::read_dir(&source) else { return Ok(()) };
+    let packages = entries.flatten().filter_map(|entry| entry.file_name().into_string().ok());
+    let third_party = packages.filter(|package| !package.contains("zablab"));
+    fs::create_dir_all(&destination).map_err(at(&destination))?;
+    run(Command::new("cp").arg("-pR").args(third_party).arg(destination).current_dir(source))
 }
 
 fn git() -> Command {

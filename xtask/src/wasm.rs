@@ -143,6 +143,8 @@ fn wasm_cargo(subcommand: &str, profile: Profile) -> Result<Command> {
             install_debian_compiler()?;
         }
         cargo.env("RUSTC", DEBIAN_RUSTC).env("RUSTC_BOOTSTRAP", "1").arg(BUILD_STD);
+        // Debian's compiler follows a new release only after some months.
+        cargo.arg("--ignore-rust-version");
         cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_LINKER", linker()?);
     }
     Ok(cargo)

@@ -9,13 +9,13 @@ runs:
   steps:
     - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
       with:
-        node-version: 24
+        node-version: 26
         cache: ${{ inputs.cache == 'true' && 'npm' || '' }}
         cache-dependency-path: www/package-lock.json
     # The rust-version of Cargo.toml. A newer clippy would add lints and fail the tests.
     - run: |
-        rustup toolchain install 1.95 --no-self-update --profile minimal
-        echo RUSTUP_TOOLCHAIN=1.95 >> "$GITHUB_ENV"
+        rustup toolchain install 1.100 --no-self-update --profile minimal
+        echo RUSTUP_TOOLCHAIN=1.100 >> "$GITHUB_ENV"
       shell: bash
     - if: inputs.cache == 'true'
       uses: Swatinem/rust-cache@779680da715d629ac1d338a641029a2f4372abb5 # v2.8.2

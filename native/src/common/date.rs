@@ -1,7 +1,7 @@
 //! Formats dates as `zkCli.sh` does, in the local time zone.
 
+use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, Zoned};
 use zablab_core::types::WallMs;
 
 /// Formats a time in the form `Sun Nov 22 21:19:21 UTC 2026`.
@@ -11,10 +11,7 @@ pub fn format_date(at: WallMs) -> String {
 
 fn format_in_zone(at: WallMs, zone: TimeZone) -> String {
     match Timestamp::from_millisecond(at.0) {
-        Ok(timestamp) => {
-            let zoned: Zoned = timestamp.to_zoned(zone);
-            zoned.strftime("%a %b %d %H:%M:%S %Z %Y").to_string()
-        }
+        Ok(time) => time.to_zoned_datetime(zone).strftime("%a %b %d %H:%M:%S %Z %Y").to_string(),
         // The time is beyond the year 9999. Timestamps come from the leader and are not validated.
         Err(_) => format!("{} ms", at.0),
     }

@@ -1,5 +1,6 @@
 //! Helpers that the server, the tools and the local ensemble share. They import none of the three.
 
+pub mod crypto;
 pub mod date;
 pub(crate) mod default_servers;
 pub mod descriptors;

@@ -26,7 +26,8 @@ pub fn zablab() -> &'static Path {
 /// Builds the selected targets in the profile of this test binary, and returns their directory.
 pub fn build(selection: &[&str]) -> PathBuf {
     let this = std::env::current_exe().expect("path of the test binary");
-    let folder = this.ancestors().nth(2).expect("cargo puts tests into <profile>/deps");
+    let folder = this.ancestors().find(|folder| folder.join(".cargo-lock").exists());
+    let folder = folder.expect("cargo puts tests below the directory of their profile");
     let name = folder.file_name().expect("profile directory name").to_string_lossy();
     let profile = if name == "debug" { "dev" } else { &name };
     let mut build = Command::new(std::env::var_os("CARGO").unwrap_or("cargo".into()));

@@ -95,7 +95,7 @@
 {:else if route.name === "recording"}
   <LazyComponent load={() => import("./RecordingPage.svelte")} {settings} />
 {:else if route.name === "lesson"}
-  {@const lesson = route}
+  {const lesson = $derived(route)}
   <LazyComponent
     load={() => import("./lesson/LessonPage.svelte")}
     isFirstView
@@ -103,10 +103,10 @@
     visit={lesson}
   />
 {:else if route.name === "challenge"}
-  {@const { id } = route}
+  {const { id } = $derived(route)}
   <LazyComponent load={() => import("../course/challenge/ChallengePage.svelte")} {settings} {id} />
 {:else if route.name === "playlist"}
-  {@const { use, path } = route}
+  {const { use, path } = $derived(route)}
   <Lazy load={() => import("../teach/PlaylistPage.svelte")}>
     {#snippet children({ default: PlaylistPage })}
       {#key use + path}<PlaylistPage {settings} {use} {path} />{/key}
@@ -116,7 +116,7 @@
   <SiteHeader {settings} page={gallery.filter} />
   <LazyComponent load={() => import("../manual/gallery/Gallery.svelte")} isFirstView {...gallery} />
 {:else if route.name === "learn"}
-  {@const { path } = route}
+  {const { path } = $derived(route)}
   <LazyComponent load={() => import("./LearnPages.svelte")} isFirstView {settings} {path} />
 {/if}
 {#if term !== null}

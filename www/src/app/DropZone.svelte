@@ -79,7 +79,7 @@
 />
 
 {#if dragging || opening}
-  <div class="drop" class:dragging {@attach showInTopLayer}>
+  <div class={["drop", { dragging }]} {@attach showInTopLayer}>
     <p role="status">{t(dragging ? "drop.here" : "drop.opening")}</p>
     {#if !dragging}<button class="button" onclick={cancel}>{t("dialog.cancel")}</button>{/if}
   </div>

@@ -73,9 +73,11 @@
           <StartCommand />
           <h2>{t("failover.more")}</h2>
           <p class="flex-column">
-            {#each pagesOf("real").slice(1) as [page, href] (page)}<a {href}>
+            {#each pagesOf("real").slice(1) as [page, href] (page)}
+              <a {href}>
                 {t(`nav.${page}`)}
-              </a>{/each}
+              </a>
+            {/each}
           </p>
         </section>
       {/if}

@@ -265,7 +265,7 @@
     {/snippet}
     {#snippet side()}
       {#if launcher.hasColumn}
-        <div class="guide" class:hidden={workspace.sheetOpen || workspace.presenting}>
+        <div class={["guide", { hidden: workspace.sheetOpen || workspace.presenting }]}>
           <Lazy load={() => import("../manual/ScenarioColumn.svelte")}>
             {#snippet children({ default: ScenarioColumn })}
               {#each described ? [described] : [] as open (open)}
@@ -278,7 +278,7 @@
     {/snippet}
     {#snippet notices()}
       {#if story}
-        {@const { player } = story}
+        {const { player } = $derived(story)}
         <LazyComponent
           load={() => import("../course/story-player/BackToStory.svelte")}
           {player}
@@ -293,16 +293,15 @@
         />
       {/if}
       {#if lab.exercise}
-        {@const { exercise } = lab}
         <LazyComponent
           load={() => import("../lab/exercise/ExerciseCard.svelte")}
           {lab}
-          {exercise}
+          exercise={lab.exercise}
           restores
         />
       {/if}
       {#if launcher.failedAddress !== null}
-        {@const address = launcher.failedAddress}
+        {const address = $derived(launcher.failedAddress)}
         <LoadError retry={() => launcher.open(address)} />
       {/if}
     {/snippet}

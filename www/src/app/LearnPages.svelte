@@ -57,7 +57,7 @@
       place={isProblem ? { kind: "problem", address } : undefined}
     />
   {/if}
-  <main class:filled={isProblem} tabindex="-1" bind:this={main}>
+  <main class={{ filled: isProblem }} tabindex="-1" bind:this={main}>
     {#if page === "review"}
       <LazyComponent load={() => import("../course/review/ReviewPage.svelte")} {settings} {path} />
     {:else if page === "teach" || page === "handout"}

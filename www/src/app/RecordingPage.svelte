@@ -32,7 +32,7 @@
 
 {#if opened}
   {#key opened}
-    {@const { lab, file } = untrack(() => opened)}
+    {const { lab, file } = $derived(untrack(() => opened))}
     <RecordingFrame
       bind:this={frame}
       {lab}

@@ -20,13 +20,13 @@
     </button>
   </figcaption>
   <pre
-    class="mono"
-    class:wraps
+    class={["mono", { wraps }]}
     lang="en"
-    bind:this={lines}>{#each code.split("\n") as line, row (row)}<span
+    bind:this={lines}
+  >{#each code.split("\n") as line, row (row)}<span
         class="line"
         style:--indent="{line.search(/\S|$/) + 2}ch"
-        >{#each line.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span class:text-ok={n % 2 === 1}
+        >{#each line.split(/((?:#|\/\/) .*)/) as piece, n (n)}<span class={{ "text-ok": n % 2 === 1 }}
             >{piece}</span
           >{/each}</span
       >{/each}</pre>

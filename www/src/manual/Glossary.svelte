@@ -16,8 +16,8 @@
 <div class="ref-card" style:--ref-first="1.1fr">
   <dl>
     {#each texts as text (text.key)}
-      {@const [id = ""] = text.key.split("/")}
-      {@const { title, paragraphs } = text[language]}
+      {const [id = ""] = $derived(text.key.split("/"))}
+      {const { title, paragraphs } = $derived(text[language])}
       <div class="ref-row" {@attach revealIf(termKey(text) === anchor)}>
         <dt>
           {title}
@@ -27,7 +27,9 @@
         </dt>
         <dd>
           <RichText text={paragraphs[0] ?? ""} />
-          {#if isLesson(id)}<small><LessonLink {id} /></small>{/if}
+          {#if isLesson(id)}
+            <small><LessonLink {id} /></small>
+          {/if}
         </dd>
       </div>
     {/each}

@@ -9,7 +9,7 @@
     <h2>{t(`index.${group}`)}</h2>
     <dl>
       {#each INDEX[group] as entry (entry.key)}
-        {@const { name, definition } = describeEntry(entry)}
+        {const { name, definition } = $derived(describeEntry(entry))}
         <div class="ref-row">
           <dt><a href={addressOf(entry)}>{name}</a></dt>
           <dd>{definition}</dd>

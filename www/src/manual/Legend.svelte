@@ -1,6 +1,5 @@
 <!-- The legend: every symbol of the stage with its name and meaning. -->
-<script lang="ts" module>
-</script>
+<script lang="ts" module></script>
 
 <script lang="ts">
   import { t, tOptional } from "../i18n/t.svelte";

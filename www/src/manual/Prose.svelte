@@ -26,7 +26,9 @@
 {#if parts}
   <p><RichText text={parts} /></p>
 {:else}
-  {#each paragraphs.filter((line) => !isRow(line)) as text (text)}<p><RichText {text} /></p>{/each}
+  {#each paragraphs.filter((line) => !isRow(line)) as text (text)}
+    <p><RichText {text} /></p>
+  {/each}
 {/if}
 {#if head}
   <table>

@@ -29,8 +29,8 @@
   </div>
 </div>
 {#each texts as text (text.key)}
-  {@const { title, paragraphs } = text[currentLanguage()]}
-  {@const example = EXAMPLES[text.key]}
+  {const { title, paragraphs } = $derived(text[currentLanguage()])}
+  {const example = $derived(EXAMPLES[text.key])}
   <section class="ref-card">
     <h2 {@attach revealIf(text.key === anchor)}>{title}</h2>
     <div class="ref-two">

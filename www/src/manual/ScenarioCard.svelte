@@ -40,7 +40,7 @@
     <Icon name="close" size={16} />
   </button>
   {#if entry}
-    {@const { name, definition } = describeEntry(entry)}
+    {const { name, definition } = $derived(describeEntry(entry))}
     <div class="entry">
       <h2>{name}</h2>
       <p>{definition}</p>
@@ -48,10 +48,10 @@
   {/if}
   <h2>{title}</h2>
   {#if scenario.bug}<BugLabel bug={scenario.bug} linked />{/if}
-  <div class:superseded={point}><Prose {paragraphs} /></div>
+  <div class={{ superseded: point }}><Prose {paragraphs} /></div>
   <div aria-live="polite">
     {#if point}
-      <div class="point" class:shown={player.shown} data-moment={point.key}>
+      <div class={["point", { shown: player.shown }]} data-moment={point.key}>
         <h3>{point[currentLanguage()].title}</h3>
         <Prose
           paragraphs={point[currentLanguage()].paragraphs}
@@ -70,18 +70,21 @@
           type="checkbox"
           checked={lab.showHeartbeats}
           onchange={({ currentTarget }) =>
-            lab.player.configure({ heartbeats: currentTarget.checked })}
+            lab.player.configure({ heartbeats: currentTarget.checked })
+          }
         />
         {t("story.traffic")}
       </label>
     {/if}
     <p class="ref-links">
       <LessonLink id={scenario.lesson} brief />
-      {#if entry}<a href="#/learn/index">{t("ref.index")}</a>{:else}<a
-          href="#/learn/scenarios/{scenario.id}"
-        >
+      {#if entry}
+        <a href="#/learn/index">{t("ref.index")}</a>
+      {:else}
+        <a href="#/learn/scenarios/{scenario.id}">
           {t("scenario.all")}
-        </a>{/if}
+        </a>
+      {/if}
     </p>
   </div>
   <LazyComponent

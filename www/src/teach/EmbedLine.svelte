@@ -33,17 +33,19 @@
           at = 0;
         }}
       >
-        {#each lessons as item (item.id)}<option value={item.id}>
+        {#each lessons as item (item.id)}
+          <option value={item.id}>
             {item.texts[language].title}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     </label>
     <label class="field">
       {t("teach.embed.part")}
       <select bind:value={at}>
-        {#each parts as { heading }, n (n)}<option value={n}>
-            {n + 1}. {heading.replaceAll("`", "")}
-          </option>{/each}
+        {#each parts as { heading }, n (n)}
+          <option value={n}>{n + 1}. {heading.replaceAll("`", "")}</option>
+        {/each}
       </select>
     </label>
     <Code

@@ -8,7 +8,7 @@
 
 <dl>
   {#each exercises as text, index (text.key)}
-    {@const { title, paragraphs } = text[currentLanguage()]}
+    {const { title, paragraphs } = $derived(text[currentLanguage()])}
     <div class="ref-row">
       <dt>{index + 1}. {title}</dt>
       <dd>

@@ -20,7 +20,7 @@
 </script>
 
 {#snippet choice(href: string, title: string, isCurrent: boolean)}
-  <a class="button" class:quiet={!isCurrent} {href} aria-current={isCurrent}>{title}</a>
+  <a class={["button", { quiet: !isCurrent }]} {href} aria-current={isCurrent}>{title}</a>
 {/snippet}
 
 <div class="playlist-row">
@@ -55,7 +55,10 @@
   <p class="muted">Zablab {publicLink("#/learn")}</p>
 </article>
 {#if shownExercises.length > 0}
-  <article class="ref-card sheet sheet-exercises" class:sheet-back={!lecture} data-theme="light">
+  <article
+    class={["ref-card sheet sheet-exercises", { "sheet-back": !lecture }]}
+    data-theme="light"
+  >
     <header>
       <h2>{t("handout.exercises")}</h2>
       <span>{t("handout.name")}</span>

@@ -87,9 +87,8 @@
     <span class="playlist-grow">
       <a href={editorAddress(name)} dir="auto"><b>{playlistTitle(playlist)}</b></a>
       <span class="muted">
-        {t("playlist.count", { count: playlist.items.length })} · {formatTime(
-          changedAt({ name, playlist }),
-        )}
+        {t("playlist.count", { count: playlist.items.length })} ·
+        {formatTime(changedAt({ name, playlist }))}
       </span>
     </span>
     {#if adding}
@@ -104,7 +103,9 @@
   </li>
 {/snippet}
 
-{#if adding}<p role="status"><b>{t("hub.adding")}</b></p>{/if}
+{#if adding}
+  <p role="status"><b>{t("hub.adding")}</b></p>
+{/if}
 <section hidden={adding !== undefined}>
   <h2>{t("hub.plans")}</h2>
   <div class="playlist-plans">
@@ -160,7 +161,7 @@
   </form>
   {#if error}<p class="text-danger" role="alert">{error}</p>{/if}
   {#if locked}
-    {@const { playlist, digest } = locked}
+    {const { playlist, digest } = $derived(locked)}
     <KeyGate {digest} onopen={() => edit(playlist)} />
   {/if}
 </section>

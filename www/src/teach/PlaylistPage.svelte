@@ -83,10 +83,12 @@
     {:else if readyName}
       <Lazy load={loadReadyLectures}>
         {#snippet children({ findReady })}
-          {@const ready = findReady(readyName)}
-          {#if ready}{@render lecture(scenarios, ready.lecture)}{:else}{@render refusal(
-              t("ready.unknown"),
-            )}{/if}
+          {const ready = $derived(findReady(readyName))}
+          {#if ready}
+            {@render lecture(scenarios, ready.lecture)}
+          {:else}
+            {@render refusal(t("ready.unknown"))}
+          {/if}
         {/snippet}
       </Lazy>
     {:else if typeof opened === "string"}

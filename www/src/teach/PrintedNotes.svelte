@@ -20,7 +20,7 @@
 </script>
 
 {#if playlist}
-  {@const handoutExercises = exercisesOf(playlist, exercises)}
+  {const handoutExercises = $derived(exercisesOf(playlist, exercises))}
   <p><button class="button primary" onclick={() => window.print()}>{t("handout.print")}</button></p>
   <ChangedSteps lecture={playlist} />
   <article class="ref-card sheet" data-theme="light">

@@ -41,7 +41,9 @@
 {/snippet}
 
 {#snippet embed()}
-  <Lazy load={loadAllLessons}>{#snippet children(lessons)}<EmbedLine {lessons} />{/snippet}</Lazy>
+  <Lazy load={loadAllLessons}>
+    {#snippet children(lessons)}<EmbedLine {lessons} />{/snippet}
+  </Lazy>
 {/snippet}
 
 {#snippet misconceptions()}
@@ -76,7 +78,9 @@
             <dt>{text[language].title}</dt>
             <dd>
               {text[language].paragraphs[0]}
-              {#if isLesson(text.key)}<small><LessonLink id={text.key} /></small>{/if}
+              {#if isLesson(text.key)}
+                <small><LessonLink id={text.key} /></small>
+              {/if}
             </dd>
           </div>
         {/each}

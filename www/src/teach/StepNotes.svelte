@@ -15,8 +15,8 @@
   {#snippet children({ steps, texts })}
     <ol class="sheet-steps" {@attach markAncestor(".sheet section", "steps")}>
       {#each stepsOf(steps, item) as { name } (name)}
-        {@const section = sectionOf(texts[currentLanguage()], name)}
-        {@const why = replyOf(section, "why")}
+        {const section = $derived(sectionOf(texts[currentLanguage()], name))}
+        {const why = $derived(replyOf(section, "why"))}
         <li>
           <b>{plainText(section?.heading ?? "")}</b>
           {plainText(section?.body ?? "")}

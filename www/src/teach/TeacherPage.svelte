@@ -49,12 +49,9 @@
         load={() => Promise.all([import("./editor/PlaylistEditor.svelte"), loadScenarioTexts()])}
       >
         {#snippet children([{ default: PlaylistEditor }, scenarios])}
-          {#key path}<PlaylistEditor
-              {settings}
-              {name}
-              isHomework={part === "homework"}
-              {scenarios}
-            />{/key}
+          {#key path}
+            <PlaylistEditor {settings} {name} isHomework={part === "homework"} {scenarios} />
+          {/key}
         {/snippet}
       </Lazy>
     {:else}
@@ -69,21 +66,18 @@
               Promise.all([
                 loadArticles("summary"),
                 isStudentCopy() ? [] : loadArticles("exercises"),
-              ])}
+              ])
+            }
           >
-            {#snippet children([summary, exercises])}<Handout
-                name={action}
-                {summary}
-                {exercises}
-              />{/snippet}
+            {#snippet children([summary, exercises])}
+              <Handout name={action} {summary} {exercises} />
+            {/snippet}
           </Lazy>
         {:else if page === "notes"}
           <Lazy load={() => Promise.all([loadScenarioTexts(), loadArticles("exercises")])}>
-            {#snippet children([scenarios, exercises])}<PrintedNotes
-                {name}
-                {scenarios}
-                {exercises}
-              />{/snippet}
+            {#snippet children([scenarios, exercises])}
+              <PrintedNotes {name} {scenarios} {exercises} />
+            {/snippet}
           </Lazy>
         {:else}
           <Hub {adding} />

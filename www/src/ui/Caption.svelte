@@ -146,16 +146,21 @@
 {/snippet}
 
 <p
-  class="narration"
-  class:ended={ending}
-  class:long={!ending &&
-    text.length > LONG_CHARACTERS[currentLanguage()] * (viewport.phone ? PHONE_SHARE : 1)}
+  class={[
+    "narration",
+    {
+      ended: ending,
+      long:
+        !ending &&
+        text.length > LONG_CHARACTERS[currentLanguage()] * (viewport.phone ? PHONE_SHARE : 1),
+    },
+  ]}
   data-at={at}
   onpointerdown={({ clientX }) => (swipeStart = clientX)}
   onpointerup={endSwipe}
 >
   {#if ending}
-    <strong class:text-danger={ending.breaksGuarantee} data-ending={endingFrame?.kind}>
+    <strong class={{ "text-danger": ending.breaksGuarantee }} data-ending={endingFrame?.kind}>
       {ending.harm}
     </strong>
     <span class="mechanism">{@render emphasized(ending.parts.mechanism)}</span>
@@ -165,9 +170,11 @@
     <span class="text">{@render emphasized(news)}</span>
     <DifferenceLink {difference} />
   {/if}
-  {#if note}<small class="muted" class:suggestion={isSuggesting} class:fate={note === fate}>
+  {#if note}
+    <small class={["muted", { suggestion: isSuggesting, fate: note === fate }]}>
       {note}
-    </small>{/if}
+    </small>
+  {/if}
 </p>
 <p class="visually-hidden" role="status" aria-live="polite">{announced}</p>
 

@@ -4,7 +4,7 @@
   let { number, isGrave = false }: { number: number; isGrave?: boolean | undefined } = $props();
 </script>
 
-<i class:grave={isGrave} data-cause-number>{number}</i>
+<i class={{ grave: isGrave }} data-cause-number>{number}</i>
 
 <style>
   i {

@@ -33,7 +33,7 @@
     <input bind:this={input} readonly {value} {oncopy} onfocus={() => input?.select()} />
   </label>
   <span role="status">{copiedValue === value ? t("share.copied") : ""}</span>
-  <button class="button" class:primary disabled={!value} onclick={copy}>{action}</button>
+  <button class={["button", { primary }]} disabled={!value} onclick={copy}>{action}</button>
 </div>
 
 <style>

@@ -34,8 +34,8 @@
   }
 </script>
 
-<dialog bind:this={dialog} class:wide class:full aria-labelledby={titleId} {onclose}>
-  <div class="head" class:has-tools={tools}>
+<dialog bind:this={dialog} class={{ wide, full }} aria-labelledby={titleId} {onclose}>
+  <div class={["head", { "has-tools": tools }]}>
     <h2 id={titleId}>{title}</h2>
     {#if tools}<div class="tools flex-row">{@render tools()}</div>{/if}
     <button

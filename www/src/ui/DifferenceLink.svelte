@@ -7,7 +7,7 @@
 </script>
 
 {#if difference}
-  {@const { route, rule } = difference}
+  {const { route, rule } = $derived(difference)}
   <a
     href="?lang={currentLanguage()}{route}"
     title={rule && t("departure.rule", { rule: t(rule) })}

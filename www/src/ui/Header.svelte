@@ -16,7 +16,7 @@
 </script>
 
 <header>
-  <div class="row" class:slim>
+  <div class={["row", { slim }]}>
     {#if hasLogo}
       <a class="brand" href={home}>
         <svg viewBox="0 0 30 30" aria-hidden="true">

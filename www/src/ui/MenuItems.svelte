@@ -16,7 +16,7 @@
 
 {#snippet content(item: MenuItem)}
   {#if item.checked !== undefined}
-    <span class:unchecked={!item.checked}><Icon name="check" size={14} /></span>
+    <span class={{ unchecked: !item.checked }}><Icon name="check" size={14} /></span>
   {:else if item.icon}
     <Icon name={item.icon} />
   {/if}

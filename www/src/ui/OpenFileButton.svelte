@@ -15,7 +15,7 @@
   }
 </script>
 
-<button class="button" class:primary onclick={() => input.click()}>
+<button class={["button", { primary }]} onclick={() => input.click()}>
   <Icon name="open" />{t("open.file")}
 </button>
 <input bind:this={input} type="file" name="file" hidden {onchange} />

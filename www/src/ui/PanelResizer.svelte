@@ -59,7 +59,6 @@
 </script>
 
 <!-- A focusable separator is an interactive widget in ARIA. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
   class={edge}
   role="separator"

@@ -55,8 +55,7 @@
 
 <button
   type="button"
-  class="button"
-  class:primary
+  class={["button", { primary }]}
   disabled={hash === null}
   aria-busy={busy}
   onclick={() => save(hash ?? "", title)}

@@ -44,7 +44,7 @@
         </div>
       </fieldset>
       {#if failedLanguage}
-        {@const language = failedLanguage}
+        {const language = $derived(failedLanguage)}
         <LoadError retry={() => changeLanguage(language)} />
       {/if}
       <fieldset>

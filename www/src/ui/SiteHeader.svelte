@@ -117,7 +117,7 @@
 
 {#snippet backLink()}
   {#if back}
-    {@const label = t(`header.back.${back.kind}`)}
+    {const label = $derived(t(`header.back.${back.kind}`))}
     <a class="button quiet back" href={back.address} aria-label={label}>
       <Icon name="back" size={16} />{#if roomy.current}{label}{/if}
     </a>
@@ -133,7 +133,7 @@
       {/each}
     </nav>
   {:else}
-    {@const name = section && !children ? t(`header.${section}`) : ""}
+    {const name = $derived(section && !children ? t(`header.${section}`) : "")}
     <Menu label={`${t("header.menu")} ${name}`.trim()} class="button quiet strong" {items}>
       {#snippet trigger()}<Icon name="menu" />{name}{/snippet}
     </Menu>
@@ -161,7 +161,7 @@
   {/snippet}
   {#snippet below()}
     {#if pages.length > 0 || (roomy.current && (back || children))}
-      <div class="bar" class:wraps={pages.length > 0}>
+      <div class={["bar", { wraps: pages.length > 0 }]}>
         {#if roomy.current}{@render backLink()}{/if}
         {#each pages as [name, href] (name)}
           <a class="button quiet" {href} aria-current={name === page ? "page" : undefined}>

@@ -8,6 +8,8 @@
   const show = (): void => void (isReady = true);
 </script>
 
-<svelte:head><link rel="stylesheet" {href} onload={show} onerror={show} /></svelte:head>
+<svelte:head>
+  <link rel="stylesheet" {href} onload={show} onerror={show} />
+</svelte:head>
 
 {#if isReady}{@render children()}{/if}

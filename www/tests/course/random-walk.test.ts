@@ -1,5 +1,5 @@
 // A learner who answers, goes back, reloads, opens new tabs and follows search hits at random.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeAll, expect, test, vi } from "vitest";
 
 import type { LessonId } from "../../src/course/lesson/catalogue";
@@ -76,7 +76,7 @@ test.for([1, 2, 3])(
     }
 
     const move = fc.tuple(fc.constantFrom(...MOVES), fc.nat(99), fc.nat(99));
-    for (const [name, one, other] of fc.sample(move, { seed, numRuns: 90, unbiased: true })) {
+    for (const [name, one, other] of await fc.sample(fc.noBias(move), { seed, numRuns: 90 })) {
       const { id, lesson } = shown;
       if (name === "press") await pressMainButton(one);
       if (name === "back") await withoutPlayback(lesson.player, lesson.back());

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { Lab } from "../../src/engine/model/lab.svelte";
 import { portOf, TinyCore } from "../support/core";
@@ -461,7 +461,7 @@ describe("the lab", () => {
 
   test("matches the simulator on every branch after any sequence of commands", async () => {
     await fc.assert(
-      fc.asyncProperty(commands, async (list) => {
+      fc.property(commands, async (list) => {
         const core = new TinyCore();
         const lab = await opened(core);
         for (const command of list) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ClientFrame, Frame, ServerFrame } from "../../src/engine/types";
 import { pictureAt } from "../../src/engine/model/picture/picture";
@@ -100,8 +100,8 @@ function expectFold(record: BranchRecord, frames: readonly Frame[]): void {
 }
 
 describe("a record", () => {
-  test("equals the accumulated state of its frames", () => {
-    fc.assert(
+  test("equals the accumulated state of its frames", async () => {
+    await fc.assert(
       fc.property(runs, (list) => {
         const frames = framesOf(list);
         const record = new BranchRecord();
@@ -112,8 +112,8 @@ describe("a record", () => {
     );
   });
 
-  test("continues correctly after being truncated or forked anywhere", () => {
-    fc.assert(
+  test("continues correctly after being truncated or forked anywhere", async () => {
+    await fc.assert(
       fc.property(runs, runs, fc.nat(), (list, other, where) => {
         const at = where % (list.length + 1);
         const all = framesOf(list);

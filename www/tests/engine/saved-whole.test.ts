@@ -1,5 +1,5 @@
 // A user who acts, branches, renames and undoes at random, and then reopens the run in each form.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
@@ -45,7 +45,7 @@ async function textOf(file: Blob): Promise<string> {
 
 test.for([1, 2, 3, 4, 5])("seed %i: every form has all of the run", async (seed) => {
   const move = fc.tuple(fc.constantFrom(...MOVES), fc.nat(99));
-  for (const [name, number] of fc.sample(move, { seed, numRuns: 25, unbiased: true })) {
+  for (const [name, number] of await fc.sample(fc.noBias(move), { seed, numRuns: 25 })) {
     const lane = defined(lab.lanes[number % lab.lanes.length]);
     if (name === "act") await lab.edits.act(`c1: create /n${number} "x"`);
     if (name === "rewind") lab.player.seekPosition(Math.max(0, lab.position - (number % 3)));

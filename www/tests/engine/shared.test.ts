@@ -1,5 +1,5 @@
 // Equal parts of frames are kept once, and nothing else changes by that.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { shareParts } from "../../src/engine/deduplicate-frames";
@@ -16,7 +16,7 @@ test("equal parts of two values become one object", () => {
   expect([first, second]).toEqual([server(1), server(2)]);
 });
 
-test("values are unchanged, even if their hashes collide", () => {
+test("values are unchanged, even if their hashes collide", async () => {
   const alike = [
     { a: 1 },
     { b: 1 },
@@ -32,7 +32,7 @@ test("values are unchanged, even if their hashes collide", () => {
     {},
     "",
   ];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.jsonValue()), (values) => {
       const text = JSON.stringify([alike, values, values]);
       const read = JSON.parse(text) as unknown[];

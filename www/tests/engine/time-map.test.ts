@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   FOLD_US,
@@ -50,8 +50,8 @@ describe("the width of a gap", () => {
     expect(gapMs(FOLD_US / 2)).toBeLessThan(GAP_MAX_MS);
   });
 
-  test("never shrinks as the gap grows", () => {
-    fc.assert(
+  test("never shrinks as the gap grows", async () => {
+    await fc.assert(
       fc.property(fc.nat(), fc.nat(), (a, b) => {
         expect(gapMs(Math.max(a, b))).toBeGreaterThanOrEqual(gapMs(Math.min(a, b)));
       }),
@@ -60,8 +60,8 @@ describe("the width of a gap", () => {
 });
 
 describe("display time", () => {
-  test("and places are inverse at every stop", () => {
-    fc.assert(
+  test("and places are inverse at every stop", async () => {
+    await fc.assert(
       fc.property(steps, fc.double({ min: 0, max: 1, noNaN: true }), (list, share) => {
         const timeMap = timeMapOf(list);
         for (const stop of stopsOf(timeMap)) {
@@ -76,9 +76,9 @@ describe("display time", () => {
     );
   });
 
-  test("is monotone, as is simulated time", () => {
+  test("is monotone, as is simulated time", async () => {
     const shares = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, shares, (list, list2) => {
         const timeMap = timeMapOf(list);
         const places = list2
@@ -96,8 +96,8 @@ describe("display time", () => {
     );
   });
 
-  test("of existing steps is unaffected by later ones", () => {
-    fc.assert(
+  test("of existing steps is unaffected by later ones", async () => {
+    await fc.assert(
       fc.property(steps, steps, (first, later) => {
         const before = timeMapOf(first);
         const after = timeMapOf([...first, ...later]);
@@ -108,8 +108,8 @@ describe("display time", () => {
     );
   });
 
-  test("is the same after truncating and appending again", () => {
-    fc.assert(
+  test("is the same after truncating and appending again", async () => {
+    await fc.assert(
       fc.property(steps, steps, fc.nat(), (list, other, where) => {
         const at = where % (list.length + 1);
         const straight = timeMapOf([...list.slice(0, at), ...other]);
@@ -202,8 +202,8 @@ describe("display time", () => {
   });
 });
 
-test("lastNotAfter finds the last element that is not greater", () => {
-  fc.assert(
+test("lastNotAfter finds the last element that is not greater", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(30)), fc.nat(30), (list, value) => {
       const sorted = list.sort((a, b) => a - b);
       expect(lastNotAfter(sorted, value)).toBe(sorted.filter((one) => one <= value).length - 1);

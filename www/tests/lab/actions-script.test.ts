@@ -1,5 +1,5 @@
 // The script lines that forms and gestures produce.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import { quoted } from "../../src/engine/model/setups/script-text";
@@ -26,15 +26,15 @@ const CONTROL = /[\p{Cc}\u2028\u2029]/u;
 const anyText = fc.string({ unit: "binary" });
 
 describe("quote", () => {
-  test("turns any text into one literal on one line", () => {
-    fc.assert(
+  test("turns any text into one literal on one line", async () => {
+    await fc.assert(
       fc.property(anyText, (text) => !CONTROL.test(quoted(text)) && unquote(quoted(text)) !== null),
     );
   });
 
-  test("preserves printable text", () => {
+  test("preserves printable text", async () => {
     const printable = fc.string({ unit: "grapheme" }).filter((text) => !CONTROL.test(text));
-    fc.assert(fc.property(printable, (text) => unquote(quoted(text)) === text));
+    await fc.assert(fc.property(printable, (text) => unquote(quoted(text)) === text));
     expect(unquote(quoted('a\n\tb "c" \\ # d'))).toBe('a\n\tb "c" \\ # d');
   });
 });
@@ -63,7 +63,7 @@ test("a new client gets an unused name and starts at the chosen server", () => {
   expect(startingAt(2, [1, 2, 3])).toEqual([2, 3, 1]);
 });
 
-test("partition lines cover exactly the given links, and a two-sided partition is one line", () => {
+test("partition lines cover exactly the given links, and a two-sided partition is one line", async () => {
   expect(
     linkLines("heal", [
       ["1", "3"],
@@ -75,7 +75,7 @@ test("partition lines cover exactly the given links, and a two-sided partition i
   ).toEqual(["heal 1,2 from 3,4"]);
   const host = fc.constantFrom("1", "2", "3", "4", "5");
   const keys = (links: readonly Link[]) => new Set(links.map((link) => link.toSorted().join()));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(host, host).filter(([a, b]) => a !== b)), (links) => {
       const covered = linkLines("partition", links).flatMap((line) => {
         const [, left = "", , right = ""] = line.split(" ");

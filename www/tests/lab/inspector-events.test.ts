@@ -1,5 +1,5 @@
 // Grouping and folding in the Events tab.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 
 import { foldRepeats, groupsAt } from "../../src/lab/inspector/events/group-and-fold";
@@ -20,8 +20,8 @@ test.each([
   expect(fold(letters)).toEqual(expected);
 });
 
-test("folding loses no event and keeps their order", () => {
-  fc.assert(
+test("folding loses no event and keeps their order", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom("a", "b", "c"), { maxLength: 60 }), (texts) => {
       const unfolded = foldRepeats(texts.map((text) => ({ text }))).flatMap(({ events, count }) =>
         Array.from({ length: count }, () => events.map(({ text }) => text)).flat(),

@@ -1,5 +1,5 @@
 // The timeline of a scripted run that has an outline.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 
 import { Lab } from "../../src/engine/model/lab.svelte";
@@ -177,9 +177,9 @@ describe("the layout", () => {
     expect([28, 556].map(displayTimeAt)).toEqual([4500, 9500]);
   });
 
-  test("puts every fault over a label, without overlaps", () => {
+  test("puts every fault over a label, without overlaps", async () => {
     const point = fc.record({ x: share, label: fc.string({ size: "+1" }), required: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(widths, fc.array(point, { maxLength: 40, size: "max" }), (width, shares) => {
         const points = shares.map((one) => ({ ...one, x: one.x * width, priority: 0 }));
         const labels = placeLabels(points, {

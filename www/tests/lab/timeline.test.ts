@@ -1,5 +1,5 @@
 // The timeline's labels and their layout.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 
 import type { Span } from "../../src/engine/model/record/phases-and-outages";
@@ -164,12 +164,12 @@ describe("the layout", () => {
     expect(end).toBeLessThanOrEqual(width + 1e-6);
   }
 
-  test("never overlaps the labels of ticks", () => {
+  test("never overlaps the labels of ticks", async () => {
     const ticks = fc.array(fc.record({ x: fraction, label, priority: fc.nat(4) }), {
       maxLength: 80,
       size: "max",
     });
-    fc.assert(
+    await fc.assert(
       fc.property(widths, ticks, (width, all) => {
         const placed = placeTicks(
           all.map((tick) => ({ ...tick, x: tick.x * width, time: "10.0 s" })),
@@ -185,8 +185,8 @@ describe("the layout", () => {
     );
   });
 
-  test("never overlaps bands or their labels", () => {
-    fc.assert(
+  test("never overlaps bands or their labels", async () => {
+    await fc.assert(
       fc.property(
         widths,
         fc.array(fraction, { maxLength: 60, size: "max" }),
@@ -276,8 +276,8 @@ describe("the layout", () => {
     ]);
   });
 
-  test("has room for what has been played", () => {
-    fc.assert(fc.property(fc.nat(1e8), (played) => trackLength(played) >= played));
+  test("has room for what has been played", async () => {
+    await fc.assert(fc.property(fc.nat(1e8), (played) => trackLength(played) >= played));
   });
 });
 

@@ -1,5 +1,5 @@
 // The live tree browser's model, against a fake of the gateway's reads and one-time watches.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
 import { fromBase64, toBase64 } from "../../src/real/live/base64";
@@ -148,13 +148,13 @@ test("reads wait for a connection, and are repeated after a failure", async () =
   expect(await gateway.run(2000)).toEqual(["/", "/app", "/other"]);
 });
 
-test("text and hex editing preserve every byte, or are refused", () => {
+test("text and hex editing preserve every byte, or are refused", async () => {
   const lines = fc.array(fc.constantFrom("a", "\r", "\n", "\r\n", "\ufeff", "\0", "中"));
   const values = fc.oneof(
     fc.uint8Array(),
     lines.map((parts) => encodeText(parts.join(""))),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(values, (bytes) => {
       expect(fromBase64(toBase64(bytes))).toEqual(bytes);
       expect(toEdit(bytes, defaultFormat(bytes))).not.toBeNull();

@@ -1,5 +1,5 @@
 // The renderer of marks updates elements in place. A small stand-in for the DOM records the result.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 
 import type { Mark } from "../../src/stage/pieces/marks";
@@ -70,7 +70,7 @@ const text = (text: string, x = 0): Mark => ({
   fill: "text",
 });
 
-test("an updated drawing equals a new one", () => {
+test("an updated drawing equals a new one", async () => {
   const small = fc.nat(3);
   const leaf = fc.oneof(
     small.map(path),
@@ -81,7 +81,7 @@ test("an updated drawing equals a new one", () => {
     { requiredKeys: ["marks"] },
   );
   const drawing = fc.array(fc.oneof(leaf, group), { maxLength: 14, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(drawing, drawing, drawing, (first, second, last) => {
       expect(draw(first, second, last).parent.content()).toEqual(draw(last).parent.content());
     }),

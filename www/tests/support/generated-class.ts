@@ -1,5 +1,5 @@
 // Generates classes, what their students hand in, and the lists and exports that describe them.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import { type Row, rowsOf } from "../../src/teach/marking/find-codes-in-rows";
 import { readSubmissions } from "../../src/teach/marking/read-submissions";

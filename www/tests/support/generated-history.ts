@@ -1,5 +1,5 @@
 // Generates the history of an assignment: the teacher's edits, and each student's attempts.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 import {
   createDraft,

@@ -1,5 +1,5 @@
 // Generated classes: each student appears once, and no hand-in lowers a classmate's mark.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, expect, test, vi } from "vitest";
 
 import { ledgerOf } from "../../src/teach/marking/class-ledger";
@@ -80,7 +80,7 @@ test(
   "each student appears once, with the mark for the student's own hand-in",
   { timeout: CLASSES * 300 },
   async () => {
-    const property = fc.asyncProperty(classes, async (plan) => {
+    const property = fc.property(classes, async (plan) => {
       const pupils = pupilsOf(plan);
       fc.pre(pupils.some(({ code }) => code !== null));
       const members = membersOf(ledgerOf(await rowsOfClass(plan, pupils)), ["abc"]);
@@ -114,7 +114,7 @@ test(
   { timeout: CLASSES * 300 },
   async () => {
     const histories = fc.array(attempts, { minLength: 8, maxLength: 8 });
-    const property = fc.asyncProperty(classes, edits, histories, async (plan, changes, work) => {
+    const property = fc.property(classes, edits, histories, async (plan, changes, work) => {
       openTab();
       const versions = assignVersions(changes);
       const expected: Record<string, number> = {};

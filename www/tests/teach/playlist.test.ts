@@ -1,7 +1,7 @@
 // Playlists and hand-in codes: their encoding, the variants, the marks and the CSV.
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 
 import { isCorrect } from "../../src/lab/exercise/wording";
@@ -149,7 +149,7 @@ test(
   { timeout: STUDENTS * 30_000 },
   async () => {
     const [own, teacher, lab] = [newSolver(), newSolver(), new Lab(realPort())];
-    const ids = fc.sample(fc.string({ unit: "grapheme", minLength: 1 }), {
+    const ids = await fc.sample(fc.string({ unit: "grapheme", minLength: 1 }), {
       numRuns: STUDENTS,
       seed: 51,
     });

@@ -1,5 +1,5 @@
 // Packing the page into one file, saving it with a route, and which links other people can open.
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 
 import {
@@ -52,7 +52,7 @@ describe("a saved page", () => {
     const text = fc.string({ unit: fc.constantFrom(...pieces) });
     const markup = (page: string): string => page.replace(/[^<>"]/g, "");
     await fc.assert(
-      fc.asyncProperty(text, text, async (path, title) => {
+      fc.property(text, text, async (path, title) => {
         const page = withRoute(shell, `#/${path}`, title);
         expect(markup(page)).toBe(markup(shell));
         expect(await routeOf(page)).toBe(`#/${path}`);

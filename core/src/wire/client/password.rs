@@ -20,9 +20,9 @@ pub fn session_password(session: SessionId) -> [u8; PASSWORD_LEN] {
     let seed = session.0 as u64 ^ SUPER_SECRET;
     let mut state = (seed ^ MULTIPLIER) & MASK;
     let mut password = [0; PASSWORD_LEN];
-    for word in password.chunks_exact_mut(4) {
+    for word in password.as_chunks_mut().0 {
         state = state.wrapping_mul(MULTIPLIER).wrapping_add(INCREMENT) & MASK;
-        word.copy_from_slice(&((state >> 16) as u32).to_le_bytes());
+        *word = ((state >> 16) as u32).to_le_bytes();
     }
     password
 }

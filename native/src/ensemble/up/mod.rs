@@ -205,7 +205,7 @@ async fn report_processes(
                 has_changed = false;
                 continue;
             }
-            else => return std::future::pending().await,
+            else => std::future::pending().await,
         };
         let (id, pid, what) = match event {
             ProcessEvent::Started { .. } if first_starts.next().is_some() => continue,

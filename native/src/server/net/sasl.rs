@@ -7,7 +7,6 @@ use std::time::Duration;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use bytes::{Bytes, BytesMut};
-use rustls::crypto::ring;
 use tokio::time::timeout;
 use zablab_core::config::{Login, QuorumAuth};
 use zablab_core::process::PortKind;
@@ -15,6 +14,7 @@ use zablab_core::quorum_auth::{AUTH_START_TIMEOUT_MS, AuthLearner, AuthServer, H
 use zablab_core::wire::election::InitialMessage;
 
 use super::stream::{HandshakeData, Stream};
+use crate::common::crypto;
 
 /// Large enough for a typical SASL packet.
 const READ_CHUNK: usize = 1024;
@@ -86,7 +86,7 @@ fn auth_error(why: impl Display) -> io::Error {
 
 fn nonce() -> io::Result<String> {
     let mut bytes = [0; 30];
-    let filled = ring::default_provider().secure_random.fill(&mut bytes);
+    let filled = crypto::provider().secure_random.fill(&mut bytes);
     filled.map_err(|_| io::Error::other("cannot generate a random nonce"))?;
     Ok(STANDARD.encode(bytes))
 }

@@ -59,7 +59,10 @@ pub fn describe_certificate_error(error: &CertificateError) -> String {
         CertificateError::UnknownIssuer => {
             "unknown issuer: the chain does not end at a CA in the trust store".into()
         }
-        CertificateError::BadSignature => "bad signature: signed with a different key".into(),
+        CertificateError::BadSignature
+        | CertificateError::UnsupportedSignatureAlgorithmForPublicKeyContext { .. } => {
+            "bad signature: signed with a different key".into()
+        }
         CertificateError::BadEncoding => "malformed X.509 certificate".into(),
         CertificateError::ExpiredContext { not_after, .. } => {
             format!("certificate expired on {}", date_of(*not_after))

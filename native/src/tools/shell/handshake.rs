@@ -7,7 +7,6 @@ use std::fmt::Display;
 use std::io;
 
 use bytes::{Bytes, BytesMut};
-use rustls::crypto::ring;
 use zablab_core::config::Login;
 use zablab_core::limits::JUTE_MAX_BUFFER;
 use zablab_core::request::sasl::{Response, Service};
@@ -15,6 +14,7 @@ use zablab_core::wire::client::{ConnectResponse, ErrorCode, OpCode, ReplyHeader}
 use zablab_core::wire::frame::FrameBuffer;
 use zablab_core::wire::jute::{Reader, Writer};
 
+use crate::common::crypto;
 use crate::server::net::Stream;
 
 /// The realm and URI that Java's client uses.
@@ -108,7 +108,7 @@ fn sasl_error(why: impl Display) -> HandshakeError {
 
 fn nonce() -> io::Result<String> {
     let mut bytes = [0; 16];
-    let filled = ring::default_provider().secure_random.fill(&mut bytes);
+    let filled = crypto::provider().secure_random.fill(&mut bytes);
     filled.map_err(|_| io::Error::other("cannot get random bytes for SASL"))?;
     Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
 }

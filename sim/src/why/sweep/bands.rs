@@ -102,8 +102,8 @@ fn varies(comparison: &Comparison<'_>, question: Question, result: &SweepResult)
 /// No departure gives up a guarantee, so a band that breaks one depends on none.
 fn add_departures(comparison: &Comparison<'_>, result: &mut SweepResult) {
     for band in result.bands.iter_mut().filter(|band| band.tone != Tone::Broken) {
-        for index in band.first..=band.last {
-            for departure in comparison.runs[index].departures.iter().copied() {
+        for (index, run) in (band.first..).zip(&comparison.runs[band.first..=band.last]) {
+            for departure in run.departures.iter().copied() {
                 if !band.departures.contains(&departure) {
                     band.departures.push(departure);
                 }

@@ -198,11 +198,9 @@
     <LinkField label={t("share.embed")} value={embed} action={t("share.copyEmbed")} />
     {#if view === "diagram"}
       <Lazy load={() => import("../../lab/export/RangeSelect.svelte")}>
-        {#snippet children({ default: RangeSelect })}<RangeSelect
-            {lab}
-            {onScreen}
-            bind:range
-          />{/snippet}
+        {#snippet children({ default: RangeSelect })}
+          <RangeSelect {lab} {onScreen} bind:range />
+        {/snippet}
       </Lazy>
     {/if}
     <div class="row flex-row">

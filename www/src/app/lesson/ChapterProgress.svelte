@@ -22,7 +22,7 @@
   <b>{t(route ? `route.${route}` : `chapter.${chapter.name}`)}</b>
   <span class="bar">
     {#each items as item (item.id)}
-      <i class:done={item.isDone} class:own={item.id === lesson}></i>
+      <i class={{ done: item.isDone, own: item.id === lesson }}></i>
     {/each}
   </span>
   <span class="muted">{t("course.done", { done: done.length, all: items.length })}</span>

@@ -117,7 +117,7 @@
   <main class="flex-column">
     <RequestError {lab} />
     {#if open}
-      {@const { id } = open}
+      {const { id } = $derived(open)}
       {#if open.lesson.content.isShort}<PhaseBar current={open.lesson.setting.phaseTopic} />{/if}
       {#key open}
         <open.View {lab} lesson={open.lesson}>

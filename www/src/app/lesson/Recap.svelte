@@ -13,7 +13,7 @@
 
 <ol class="plain-list" aria-label={t("lesson.recap")} data-recap>
   {#each recaps[lesson] ?? [] as frame (frame.step)}
-    {@const { line, marks } = frame[currentLanguage()]}
+    {const { line, marks } = $derived(frame[currentLanguage()])}
     <li>
       <a href="#/lesson/{lesson}/{frame.step}">
         <svg viewBox="0 0 {COVER.width} {COVER.height}" aria-hidden="true"><Marks {marks} /></svg>

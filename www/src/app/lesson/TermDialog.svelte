@@ -17,7 +17,9 @@
 
 <Lazy load={() => loadArticles("glossary")} {onclose}>
   {#snippet children(glossary)}
-    {@const entry = glossary.find((article) => termKey(article) === term)?.[currentLanguage()]}
+    {const entry = $derived(
+      glossary.find((article) => termKey(article) === term)?.[currentLanguage()],
+    )}
     <Dialog title={entry?.title ?? term} {onclose}>
       <div><Paragraphs text={entry?.paragraphs.join("\n") ?? ""} /></div>
       <p>

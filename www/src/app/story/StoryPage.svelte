@@ -112,14 +112,16 @@
 {/snippet}
 
 {#snippet ending()}
-  {@const following = scenario && nextStory(scenario.id)}
+  {const following = $derived(scenario && nextStory(scenario.id))}
   {#if scenario}<LessonLink id={scenario.lesson} brief />{/if}
-  {#if following}<a class="following" href="#/scenario/{following}">
+  {#if following}
+    <a class="following" href="#/scenario/{following}">
       {t("story.nextScenario")}
-    </a>{/if}
+    </a>
+  {/if}
 {/snippet}
 
-<div class="page flex-column" class:bare={workspace.presenting || !roomy.current}>
+<div class={["page flex-column", { bare: workspace.presenting || !roomy.current }]}>
   {#if !workspace.presenting}
     <StoryHeader
       {settings}

@@ -13,10 +13,9 @@
 
 <div class="answers" role="group" aria-label={t("lesson.answers")}>
   {#each section.items.map(parseAnswer) as { key, label } (key)}
-    {@const isRejected = challenge.rejected.includes(key)}
+    {const isRejected = $derived(challenge.rejected.includes(key))}
     <button
-      class="button"
-      class:rejected={isRejected}
+      class={["button", { rejected: isRejected }]}
       data-answer={key}
       onclick={() => void challenge.choose(key)}
     >

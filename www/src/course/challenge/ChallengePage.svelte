@@ -61,7 +61,7 @@
   keepChallenge(() => (isRestored && open ? { id: open.entry.id, ...open } : null));
 </script>
 
-<div class="page" class:fixed={entry}>
+<div class={["page", { fixed: entry }]}>
   {#if entry}
     <ItemHeader {settings} {id} address={entry.address}>
       {#if open}
@@ -73,7 +73,7 @@
   {:else}
     <SiteHeader {settings} page="map" />
   {/if}
-  <main class:message={!open}>
+  <main class={{ message: !open }}>
     {#if open}
       {#key open}<ChallengeView {lab} entry={open.entry} challenge={open.challenge} />{/key}
     {:else if hasFailed}

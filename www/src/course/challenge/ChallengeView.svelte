@@ -68,7 +68,7 @@
   <ChallengeCard {lab} {entry} {challenge} />
   <div class="column flex-column">
     <RequestError {lab} />
-    <div class="board board-frame" class:harmed={harm}>
+    <div class={["board board-frame", { harmed: harm }]}>
       {#if lab.bugs.length > 0 && phase !== "safety" && phase !== "question"}
         <BugBar bugs={lab.bugs} compact brief linked />
       {/if}

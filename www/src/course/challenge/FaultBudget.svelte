@@ -35,17 +35,17 @@
   </div>
   <ul class="plain-list" aria-live="polite">
     {#each rows as { action, limit, used } (action)}
-      {@const left = limit - used}
+      {const left = $derived(limit - used)}
       <li data-budget={action} data-left={left}>
         <b>{nameOf(action)}</b>
         <span class="coins" aria-hidden="true">
           {#each { length: limit }, index (index)}
-            <span class="coin" class:spent={index >= left}>
+            <span class={["coin", { spent: index >= left }]}>
               <Icon name={COIN_ICONS[action] ?? "warning"} size={14} />
             </span>
           {/each}
         </span>
-        <span class="left" class:text-alert={left === 0}>
+        <span class={["left", { "text-alert": left === 0 }]}>
           {t("challenge.budgetLeft", { left, limit })}
         </span>
       </li>

@@ -9,7 +9,7 @@
   const isSolved = $derived(verdict !== "refuted");
 </script>
 
-<p class="verdict" class:solved={isSolved} class:animated data-status>
+<p class={["verdict", { solved: isSolved, animated }]} data-status>
   <span class="badge"><Icon name={isSolved ? "check" : "close"} size={28} /></span>
   <span>
     <b>{t(isSolved ? "challenge.verdict.solved" : "challenge.verdict.refuted")}</b>

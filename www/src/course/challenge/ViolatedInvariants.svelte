@@ -11,7 +11,9 @@
 
 <details data-violated>
   <summary>{t("challenge.violated", { count: ids.length })}</summary>
-  {#each ids as id (id)}<p><b class="text-danger">{id}</b> {describeInvariant(id)}</p>{/each}
+  {#each ids as id (id)}
+    <p><b class="text-danger">{id}</b> {describeInvariant(id)}</p>
+  {/each}
 </details>
 
 <style>

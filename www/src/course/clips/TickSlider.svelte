@@ -25,7 +25,7 @@
   />
   <div class="ticks" aria-hidden="true">
     {#each ticks as { isAction }, at (at)}
-      <div class="tick" class:past={at <= index} class:now={at === index} class:action={isAction}>
+      <div class={["tick", { past: at <= index, now: at === index, action: isAction }]}>
         <i></i>
       </div>
     {/each}

@@ -23,7 +23,12 @@
 </script>
 
 <table class="drill-table" style:--ink="var(--m-broadcast)">
-  <thead><tr><td></td><th scope="col"><code>zxid</code></th></tr></thead>
+  <thead>
+    <tr>
+      <td></td>
+      <th scope="col"><code>zxid</code></th>
+    </tr>
+  </thead>
   <tbody>
     <tr class="drill-arrives">
       <th scope="row">ACK · S{decision.from}</th>
@@ -39,7 +44,7 @@
       <div class="drill-row">
         <ZxidChip {zxid} />
         {#each sids as sid (sid)}
-          {@const isCounted = acked.includes(sid)}
+          {const isCounted = $derived(acked.includes(sid))}
           <Piece
             piece={quorumSlot("acks", isCounted, `S${sid}`, 34)}
             label={t(isCounted ? "drill.slot.in" : "drill.slot.open", { server: `S${sid}` })}

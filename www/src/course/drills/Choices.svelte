@@ -35,7 +35,7 @@
 
 <div class="drill-choices" role="group" aria-label={t("drill.choices")} data-kind={kind}>
   {#each kind === "epoch" ? EPOCH_CHOICES : Object.keys(CHOICES[kind]) as one (one)}
-    {@const about = `drill.choice.${one}.about` as const}
+    {const about = $derived(`drill.choice.${one}.about` as const)}
     <button
       class="button large"
       data-choice={one}
@@ -46,10 +46,14 @@
       <b class="drill-row">
         {#if isOver && !withholds && (one === answer || one === choice)}
           <Icon name={one === answer ? "check" : "close"} />
-        {:else if ICONS[one]}<Icon name={ICONS[one]} />{/if}
+        {:else if ICONS[one]}
+          <Icon name={ICONS[one]} />
+        {/if}
         {choiceName(one)}
       </b>
-      {#if isKey(about)}<span class="muted"><CodeText text={t(about)} /></span>{/if}
+      {#if isKey(about)}
+        <span class="muted"><CodeText text={t(about)} /></span>
+      {/if}
     </button>
   {/each}
 </div>

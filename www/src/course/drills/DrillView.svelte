@@ -103,9 +103,10 @@
       aria-label={t("drill.progress", { at: Math.min(index + 1, all), all })}
     >
       {#each decisions.keys() as at (at)}
-        {@const result = results[at]}
+        {const result = $derived(results[at])}
         <li data-result={result} aria-current={at === index ? "step" : undefined}>
-          {#if result === undefined}{at + 1}
+          {#if result === undefined}
+            {at + 1}
           {:else}
             <Icon name={result ? "check" : "close"} size={14} />
             <span class="visually-hidden">{t(result ? "drill.right" : "drill.incorrect")}</span>
@@ -118,11 +119,11 @@
     {#key decision}
       <ServerKnowledge {drill} {decision} answered={choice !== undefined} />
       <Choices {decision} {choice} onchoose={choose} />
-      {#if choice !== undefined}<Feedback
-          {decision}
-          {choice}
-          onnext={() => go(index + 1)}
-        />{:else}<p class="drill-waiting muted">{t("drill.waiting")}</p>{/if}
+      {#if choice !== undefined}
+        <Feedback {decision} {choice} onnext={() => go(index + 1)} />
+      {:else}
+        <p class="drill-waiting muted">{t("drill.waiting")}</p>
+      {/if}
     {/key}
   {:else}
     <div class="drill-card">
@@ -142,7 +143,9 @@
         {/each}
       </ol>
       <div class="drill-row">
-        {#if onward}{@render onward()}{:else}
+        {#if onward}
+          {@render onward()}
+        {:else}
           <NextLinks id={drill.name} />
           <a class="button large" href={drillAddress(drill.name)}>
             <Icon name="dice" />{t("drill.another")}

@@ -44,7 +44,7 @@
 
 <section class="drill-card drill-feedback" data-right={isRight}>
   <div id={verdictId}>
-    <h2 class="drill-row" class:text-ok={isRight}>
+    <h2 class={["drill-row", { "text-ok": isRight }]}>
       {#if isRight}<Icon name="check" size={22} />{/if}
       {verdict}
     </h2>
@@ -56,7 +56,7 @@
     </p>
   </div>
   {#each showsLines ? names : [] as name (name)}
-    {@const rows = rowsOf(name, hits)}
+    {const rows = $derived(rowsOf(name, hits))}
     <div style:font-size="var(--t-14)">
       <Lines rows={isWhole ? rows : excerpt(rows, isInExcerpt)} {picked} notes={isWhole} />
       {#if isWhole}<Sources {name} />{/if}

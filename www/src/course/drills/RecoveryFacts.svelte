@@ -41,9 +41,15 @@
   <tbody>
     {#if decision.kind === "epoch"}
       {#each decision.reports as { sid, epoch } (sid)}
-        <tr class="drill-arrives"><th scope="row">FOLLOWERINFO · S{sid}</th><td>{epoch}</td></tr>
+        <tr class="drill-arrives">
+          <th scope="row">FOLLOWERINFO · S{sid}</th>
+          <td>{epoch}</td>
+        </tr>
       {/each}
-      <tr><th scope="row">{t("drill.me")}</th><td>{before.up?.epochs.accepted}</td></tr>
+      <tr>
+        <th scope="row">{t("drill.me")}</th>
+        <td>{before.up?.epochs.accepted}</td>
+      </tr>
     {:else}
       <tr class="drill-arrives">
         <th scope="row">ACKEPOCH · S{decision.from}</th>
@@ -57,8 +63,8 @@
   {#if decision.kind === "epoch"}
     {@render tiles(t("drill.log.end"), log.slice(-3))}
   {:else}
-    {@const { oldest } = decision.sync}
-    {@const first = log.findIndex(({ zxid }) => isSameZxid(zxid, oldest))}
+    {const { oldest } = $derived(decision.sync)}
+    {const first = $derived(log.findIndex(({ zxid }) => isSameZxid(zxid, oldest)))}
     {@render tiles(t("drill.log.committed"), log.slice(first))}
     <small class="muted">{t("drill.log.noDisk")}</small>
   {/if}

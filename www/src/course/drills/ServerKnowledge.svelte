@@ -35,15 +35,19 @@
 <div class="drill-board">
   <div class="drill-peers" role="img" aria-label={t("drill.peers")}>
     {#each drill.sids.filter((sid) => sid !== drill.me) as id (id)}
-      {@const isSender = senders.includes(id)}
-      {@const look = isSender ? senderLook : (believedLook(before.up, id) ?? "Off")}
+      {const isSender = $derived(senders.includes(id))}
+      {const look = $derived(isSender ? senderLook : (believedLook(before.up, id) ?? "Off"))}
       <span data-sender={isSender || undefined}>
         <Piece piece={serverPiece({ id, look, size: 44 })} />
         {#if isSender || look === "Off"}<Icon name={isSender ? "down" : "help"} />{/if}
       </span>
     {/each}
   </div>
-  {#if decision.kind === "vote"}<VoteFacts {decision} {answered} {me} sids={drill.sids} />
-  {:else if decision.kind === "ack"}<AckFacts {decision} {answered} {me} sids={drill.sids} />
-  {:else}<RecoveryFacts {decision} {answered} {me} />{/if}
+  {#if decision.kind === "vote"}
+    <VoteFacts {decision} {answered} {me} sids={drill.sids} />
+  {:else if decision.kind === "ack"}
+    <AckFacts {decision} {answered} {me} sids={drill.sids} />
+  {:else}
+    <RecoveryFacts {decision} {answered} {me} />
+  {/if}
 </div>

@@ -31,7 +31,7 @@
 </script>
 
 {#snippet row(label: string, vote: Vote, arrives: boolean)}
-  <tr class:drill-arrives={arrives}>
+  <tr class={{ "drill-arrives": arrives }}>
     <th scope="row"><CodeText text={label} /></th>
     {#each [decimalOf(vote.election_epoch), ...Object.values(voteValues(vote))] as value, at (at)}
       <td data-deciding={at === deciding || undefined}>{value}</td>
@@ -44,9 +44,11 @@
     <tr>
       <td></td>
       <th scope="col">{t("drill.vote.round")}</th>
-      {#each ["peerEpoch", "zxid", t("stage.compare.id")] as name (name)}<th scope="col">
+      {#each ["peerEpoch", "zxid", t("stage.compare.id")] as name (name)}
+        <th scope="col">
           <code>{name}</code>
-        </th>{/each}
+        </th>
+      {/each}
     </tr>
   </thead>
   <tbody>
@@ -65,9 +67,13 @@
       <p class="muted"><CodeText text={t("drill.vote.recvset")} /></p>
       <div class="drill-row">
         {#each sids as sid (sid)}
-          {@const vote = up.tally.find(({ voter, counted }) => voter === sid && counted)?.vote}
-          {@const text = vote ? t("drill.vote.for", { server: `S${vote.leader}` }) : "–"}
-          {@const agrees = up.tray?.slots.some((slot) => slot.sid === sid && slot.state === "in")}
+          {const vote = $derived(
+            up.tally.find(({ voter, counted }) => voter === sid && counted)?.vote,
+          )}
+          {const text = $derived(vote ? t("drill.vote.for", { server: `S${vote.leader}` }) : "–")}
+          {const agrees = $derived(
+            up.tray?.slots.some((slot) => slot.sid === sid && slot.state === "in"),
+          )}
           <small>
             S{sid}<br /><Piece
               piece={quorumSlot("votes", agrees ?? false, text, 52)}

@@ -29,7 +29,7 @@
 {#key name}
   <Lazy load={() => loadSnippet(name)}>
     {#snippet children(snippets)}
-      {@const shown = snippets.find((one) => one.language === language) ?? snippets[0]}
+      {const shown = $derived(snippets.find((one) => one.language === language) ?? snippets[0])}
       {#if shown}
         <div class="boxed" data-snippet={name} {@attach markAncestor(".aside", "snippet")}>
           <div class="tabs">

@@ -25,16 +25,21 @@
     </details>
   {:else if block.is === "list"}
     <ul class="boxed">
-      {#each block.items as item, index (index)}<li><RichText text={fill(item)} /></li>{/each}
+      {#each block.items as item, index (index)}
+        <li><RichText text={fill(item)} /></li>
+      {/each}
     </ul>
   {:else}
-    {@const [head = [], ...rows] = block.rows}
+    {const [head = [], ...rows] = $derived(block.rows)}
     <table class="boxed">
       <thead>
         <tr>
           {#each head as cell, index (index)}
-            {#if cell}<th class="muted" scope="col"><RichText text={fill(cell)} /></th>{:else}<td
-              ></td>{/if}
+            {#if cell}
+              <th class="muted" scope="col"><RichText text={fill(cell)} /></th>
+            {:else}
+              <td></td>
+            {/if}
           {/each}
         </tr>
       </thead>
@@ -42,12 +47,16 @@
         {#each rows as [first = "", ...cells], row (row)}
           <tr>
             <th scope="row"><RichText text={fill(first)} /></th>
-            {#each cells as cell, index (index)}<td class:log={cell.search(LOG_ENTRY) >= 0}>
+            {#each cells as cell, index (index)}
+              <td class={{ log: cell.search(LOG_ENTRY) >= 0 }}>
                 {#each cell.matchAll(LOG_ENTRY) as [entry, value, term] (entry)}
-                  {@const color = epochLook(Number(term)).fill}
+                  {const color = $derived(epochLook(Number(term)).fill)}
                   <span class="entry" style:background="var(--{color})">{value} ({term})</span>
-                {:else}<RichText text={fill(cell)} />{/each}
-              </td>{/each}
+                {:else}
+                  <RichText text={fill(cell)} />
+                {/each}
+              </td>
+            {/each}
           </tr>
         {/each}
       </tbody>

@@ -5,7 +5,7 @@
 
 <div class="mono" translate="no">
   {#each code.split("\n") as line, index (index)}
-    {@const [source, comment] = line.split(/((?:^| )(?:#|\/\/) .*)/)}
+    {const [source, comment] = $derived(line.split(/((?:^| )(?:#|\/\/) .*)/))}
     <p>{source}<span class="muted">{comment}</span></p>
   {/each}
 </div>

@@ -92,11 +92,15 @@
 {/snippet}
 
 <div
-  class="buttons"
-  class:asking={mode === "question" && !lesson.isRepeated}
-  class:task={mode === "task" && !lesson.isRepeated}
-  class:replayable={hasClip}
-  class:pictured={hasPicture && lesson.shown.figure === null}
+  class={[
+    "buttons",
+    {
+      asking: mode === "question" && !lesson.isRepeated,
+      task: mode === "task" && !lesson.isRepeated,
+      replayable: hasClip,
+      pictured: hasPicture && lesson.shown.figure === null,
+    },
+  ]}
 >
   <div class="side">
     {#if canGoBack && !(standalone && lesson.practice)}
@@ -112,7 +116,7 @@
   </div>
   <div class="replay">
     {#if hasClip}
-      {@const { icon, name } = clipButton()}
+      {const { icon, name } = $derived(clipButton())}
       <button
         class="button quiet"
         data-replay={!isPlaying || undefined}
@@ -191,8 +195,7 @@
     <div class="main">
       {@render secondButton()}
       <button
-        class="button large"
-        class:primary={mode !== "playing"}
+        class={["button large", { primary: mode !== "playing" }]}
         data-continue={mode === "reading" || undefined}
         data-skip={mode === "playing" || undefined}
         data-resume={mode === "diverged" || undefined}

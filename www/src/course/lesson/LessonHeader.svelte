@@ -53,8 +53,8 @@
   {/if}
   {#snippet tools()}
     {#if open}
-      {@const { lesson } = open}
-      {@const [at, all] = [lesson.at + 1, lesson.content.steps.length]}
+      {const { lesson } = $derived(open)}
+      {const [at, all] = $derived([lesson.at + 1, lesson.content.steps.length])}
       {#if route}<a class="button quiet lab" href={route.href}>{route.label}</a>{/if}
       {#if open.id !== LESSONS[0]}
         <button class="button quiet lab" data-open-lab onclick={onlab}>
@@ -69,7 +69,7 @@
       <Menu label={t("lesson.steps", { at, all })} align="end" items={entriesOf(open.id, lesson)}>
         {#snippet trigger()}
           <span class="progress">
-            {#each { length: all }, index (index)}<i class:reached={index < at}></i>{/each}
+            {#each { length: all }, index (index)}<i class={{ reached: index < at }}></i>{/each}
           </span>
           {at}/{all}
         {/snippet}

@@ -150,10 +150,14 @@
 />
 
 <div
-  class="picture"
-  class:asking={hidesSpoilers}
-  class:tree={view === "data" && !hasCalls}
-  class:outdated={outdated && lab.picture}
+  class={[
+    "picture",
+    {
+      asking: hidesSpoilers,
+      tree: view === "data" && !hasCalls,
+      outdated: outdated && lab.picture,
+    },
+  ]}
   data-view={figure ?? view}
 >
   <div class="view" style:--tree-height={rem(treeHeight)}>

@@ -208,16 +208,18 @@
 </script>
 
 <section
-  class="lesson board-frame"
-  class:swept={sweep}
-  class:violated={isViolated}
-  class:projected={projection}
-  class:banded={projection && hasPicture && !hasDetails && lesson.passage.code === null}
-  class:brief={projection?.showsText === false &&
-    hasPicture &&
-    mode !== "question" &&
-    mode !== "task"}
-  class:text-only={!hasPicture && !hasAside && !sweep}
+  class={[
+    "lesson board-frame",
+    {
+      swept: sweep,
+      violated: isViolated,
+      projected: projection,
+      banded: projection && hasPicture && !hasDetails && lesson.passage.code === null,
+      brief:
+        projection?.showsText === false && hasPicture && mode !== "question" && mode !== "task",
+      "text-only": !hasPicture && !hasAside && !sweep,
+    },
+  ]}
   aria-label={lesson.content.texts[currentLanguage()].title}
   tabindex="-1"
   bind:this={root}
@@ -230,14 +232,18 @@
 >
   <div class="top"><StepText {lesson} {section} {passage} {fill} /></div>
   <div
-    class="middle"
+    class={[
+      "middle",
+      {
+        alone: !hasPicture,
+        wide: ending && step.name === END,
+        shared: hasAside,
+        steady: isSteady,
+        annotated: passage.blocks.some(({ is }) => is !== "note"),
+        ruled: rules.length > 0,
+      },
+    ]}
     data-theme={viewpoint ? "dark" : undefined}
-    class:alone={!hasPicture}
-    class:wide={ending && step.name === END}
-    class:shared={hasAside}
-    class:steady={isSteady}
-    class:annotated={passage.blocks.some(({ is }) => is !== "note")}
-    class:ruled={rules.length > 0}
     bind:this={middle}
   >
     {#if sweep && !lesson.seeking}
@@ -260,7 +266,7 @@
           />
         {/if}
         {#if parts.has("views")}
-          <div class="views" class:new={setting.introduced.has("views")}>
+          <div class={["views", { new: setting.introduced.has("views") }]}>
             <Tabs
               label={t("view.label")}
               variant="segment"
@@ -312,7 +318,9 @@
           bind:actionSlot
         />
         {#if hasConsole}
-          <div class="console" class:new={setting.introduced.has("console")}><ConsoleButton /></div>
+          <div class={["console", { new: setting.introduced.has("console") }]}>
+            <ConsoleButton />
+          </div>
         {/if}
         {#if hasConsole || allowed?.length !== 0}<ConsoleDock {lab} plays={false} />{/if}
       </div>
@@ -320,9 +328,7 @@
     {#if hasAside}
       <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be focusable) -->
       <div
-        class="aside safe-center"
-        class:snug={!needsColumn}
-        class:narrow={column === "narrow"}
+        class={["aside safe-center", { snug: !needsColumn, narrow: column === "narrow" }]}
         tabindex={isAsking && passage.blocks.length === 0 && !lesson.passage.code ? -1 : 0}
         role="group"
         aria-label={t("lesson.details")}
@@ -378,7 +384,7 @@
     </LessonButtons>
   </div>
   {#if hasTimeline && hasPicture}
-    <div class="timeline" class:new={setting.introduced.has("timeline")}>
+    <div class={["timeline", { new: setting.introduced.has("timeline") }]}>
       <Lazy load={() => import("../../lab/timeline")}>
         {#snippet children({ Timeline })}<Timeline {lab} compact />{/snippet}
       </Lazy>
@@ -389,10 +395,7 @@
 <style>
   .lesson {
     display: grid;
-    grid-template: "top" auto "middle" minmax(0, 1fr) "bottom" auto "timeline" auto / minmax(
-        0,
-        1fr
-      );
+    grid-template: "top" auto "middle" minmax(0, 1fr) "bottom" auto "timeline" auto / minmax(0, 1fr);
     min-width: 0;
     outline: none;
   }

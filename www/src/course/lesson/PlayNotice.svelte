@@ -49,9 +49,7 @@
 </script>
 
 <div
-  class="notice"
-  class:has-skip={hasSkip}
-  class:worded={skipsFrom_us !== null || text || idle}
+  class={["notice", { "has-skip": hasSkip, worded: skipsFrom_us !== null || text || idle }]}
   data-notice
 >
   <div class="action-slot" bind:this={actionSlot}></div>
@@ -63,7 +61,7 @@
       })}
     </p>
   {:else if text}
-    <p class:pill={cue?.isAction} class:muted={cue && !isPlaying} class:long={isLong} data-caption>
+    <p class={{ pill: cue?.isAction, muted: cue && !isPlaying, long: isLong }} data-caption>
       <span><RichText text={caption} /></span>
     </p>
   {:else if idle}

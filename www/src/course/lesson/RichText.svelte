@@ -40,7 +40,7 @@
     {#if typeof part === "string"}
       {part}
     {:else if part.is === "link"}
-      {@const { href, term } = linkOf(part.target)}
+      {const { href, term } = $derived(linkOf(part.target))}
       <a {href} data-term={term} target={href.startsWith("#") ? undefined : "_blank"}>
         {@render inline(part.parts, false)}
       </a>
@@ -51,10 +51,9 @@
     {:else if isCode || !isEmphasized(part)}
       <span data-name={part.is}>{part.text}</span>
     {:else if part.is === "zxid"}
-      {@const { fill } = epochLook(part.zxid.epoch)}
+      {const { fill } = $derived(epochLook(part.zxid.epoch))}
       <b
-        class="tile"
-        class:pending={isPending?.(part.zxid)}
+        class={["tile", { pending: isPending?.(part.zxid) }]}
         data-name={part.is}
         style:background="var(--{fill})"
       >

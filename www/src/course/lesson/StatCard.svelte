@@ -26,11 +26,9 @@
   {#if znode}
     <dl class="mono muted">
       {#each rows as row (row.name)}
-        <div class:marked={marked.includes(row.name)}>
+        <div class={{ marked: marked.includes(row.name) }}>
           <dt>{row.name}</dt>
-          <dd>
-            {row.value}{#if "zxid" in row}&nbsp;({formatZxid(row.zxid)}){/if}
-          </dd>
+          <dd>{row.value}{#if "zxid" in row}&nbsp;({formatZxid(row.zxid)}){/if}</dd>
         </div>
       {/each}
     </dl>

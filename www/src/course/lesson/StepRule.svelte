@@ -53,7 +53,7 @@
   });
 </script>
 
-<div class="boxed" class:foldable bind:this={card} bind:contentRect={size}>
+<div class={["boxed", { foldable }]} bind:this={card} bind:contentRect={size}>
   {#if foldable}
     <button
       class="button quiet icon"

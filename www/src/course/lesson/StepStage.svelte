@@ -65,7 +65,7 @@
   }
 </script>
 
-<div class:tree={stage.view === "data" && !figure}>
+<div class={{ tree: stage.view === "data" && !figure }}>
   <LessonStage
     {...stage}
     {lab}

@@ -37,16 +37,17 @@
 
 <div class="text" aria-live="polite" aria-atomic="true">
   {#if verdict}
-    <p class="verdict muted" class:text-ok={isCorrect}>
+    <p class={["verdict muted", { "text-ok": isCorrect }]}>
       {#if isCorrect}<Icon name="check" size={16} />{/if}
       <span><RichText text={verdict} /></span>
     </p>
   {/if}
-  {#if passage.heading}<h2 data-step-text><RichText text={fill(passage.heading)} /></h2>{/if}
+  {#if passage.heading}
+    <h2 data-step-text><RichText text={fill(passage.heading)} /></h2>
+  {/if}
   <div
-    class="body"
+    class={["body", { muted: !showsMistake }]}
     data-step-text
-    class:muted={!showsMistake}
     data-feedback={showsMistake || undefined}
   >
     {#if showsMistake}
@@ -60,7 +61,9 @@
     {:else}
       <Paragraphs text={fill(passage.body)} />
     {/if}
-    {#if mode === "diverged"}<p><b>{t("lesson.diverged")}</b></p>{/if}
+    {#if mode === "diverged"}
+      <p><b>{t("lesson.diverged")}</b></p>
+    {/if}
   </div>
 </div>
 

@@ -106,8 +106,7 @@
     {#key reply}
       {#if reply && !(brief && isHintLatest)}
         <div
-          class="feedback"
-          class:failed={hasFailed}
+          class={["feedback", { failed: hasFailed }]}
           data-outcome={reply.words[0]}
           {@attach reveal}
         >
@@ -115,8 +114,8 @@
             <h3><RichText text={reply.heading || t("lesson.failed")} /></h3>
           {/if}
           {#each [...reply.extras, ...reply.items] as text, index (index)}
-            {@const worked = index < reply.extras.length}
-            <p class="point" class:worked>
+            {const worked = $derived(index < reply.extras.length)}
+            <p class={["point", { worked }]}>
               <Icon name={worked ? "check" : "close"} size={16} /><span><RichText {text} /></span>
             </p>
           {/each}
@@ -132,7 +131,7 @@
     </button>
   {:else}
     {#if instruction}<p class="how">{instruction}</p>{/if}
-    <div class="moves" class:empty={offers.size === 0 && wait_us === 0 && !children}>
+    <div class={["moves", { empty: offers.size === 0 && wait_us === 0 && !children }]}>
       {#each offers.keys() as name (name)}
         <button class="button large" data-offer={name} onclick={() => void press(name)}>
           <span><RichText text={labelOf(section.extras, name)} /></span>

@@ -74,7 +74,7 @@
   </div>
   <p class="muted">{isPath(shown) ? aboutPath(shown) : t("path.challenges.about")}</p>
   {#each CHAPTERS as chapter (chapter.name)}
-    {@const own = items.filter((item) => item.chapter === chapter)}
+    {const own = $derived(items.filter((item) => item.chapter === chapter))}
     {#if own.length > 0}
       <ChapterCard {chapter} items={own} {current} detailed={!isPath(shown)} />
     {/if}

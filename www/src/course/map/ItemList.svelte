@@ -16,9 +16,9 @@
 
 <ol class="plain-list">
   {#each items as item (item.id)}
-    {@const { title, about, address } = describe(item)}
-    {@const isDone = done.includes(item)}
-    {@const isHalfDone = isDoneInShort(item)}
+    {const { title, about, address } = $derived(describe(item))}
+    {const isDone = $derived(done.includes(item))}
+    {const isHalfDone = $derived(isDoneInShort(item))}
     <li>
       <a
         class="course-item"
@@ -27,7 +27,7 @@
         data-course-item={item.id}
         aria-current={item === current ? "step" : undefined}
       >
-        <span class="course-mark" class:done={isDone} class:half={isHalfDone}>
+        <span class={["course-mark", { done: isDone, half: isHalfDone }]}>
           {#if isDone}
             <Icon name="check" size={14} /><span class="visually-hidden">
               {t("lesson.finished")}

@@ -47,7 +47,7 @@
     <h2>{t("route.parts")}</h2>
     <ol class="course-card plain-list">
       {#each stops as stop (stop.id)}
-        {@const card = describeStop(stop)}
+        {const card = $derived(describeStop(stop))}
         <li>
           <a
             class="course-item"
@@ -55,7 +55,7 @@
             onclick={follow}
             aria-current={stop === next ? "step" : undefined}
           >
-            <span class="course-mark" class:done={isDone(stop)}>
+            <span class={["course-mark", { done: isDone(stop) }]}>
               {#if isDone(stop)}
                 <Icon name="check" size={14} />
                 <span class="visually-hidden">{t("lesson.finished")}</span>

@@ -28,7 +28,9 @@
   {#snippet tools()}
     <a class="button quiet" href={route?.href ?? `#/lesson/${item?.lessons[0]}`}>
       <Icon name="book" size={16} />
-      <span class:visually-hidden={viewport.phone}>{route?.label ?? t("lesson.related")}</span>
+      <span class={{ "visually-hidden": viewport.phone }}>
+        {route?.label ?? t("lesson.related")}
+      </span>
     </a>
     {#if !viewport.phone}
       {@render buttons?.()}

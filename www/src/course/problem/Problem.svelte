@@ -25,14 +25,14 @@
 </script>
 
 {#if isDrill(topic)}
-  {@const name = topic}
+  {const name = $derived(topic)}
   <Lazy bind:this={lazy} load={() => import("./DrillPlayer.svelte")}>
     {#snippet children({ default: DrillPlayer })}
       <DrillPlayer bind:this={drill} {name} {seed} {given} {...asking} />
     {/snippet}
   </Lazy>
 {:else}
-  {@const id = topic}
+  {const id = $derived(topic)}
   <Lazy bind:this={lazy} load={() => import("./LessonPlayer.svelte")}>
     {#snippet children({ default: LessonPlayer })}
       <LessonPlayer bind:this={lesson} {settings} {id} {seed} {given} {...asking} />

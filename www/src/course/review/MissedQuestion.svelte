@@ -25,7 +25,7 @@
 
 <Lazy load={() => loadMissed(lesson, part, choice, prefersShort)}>
   {#snippet children(languages)}
-    {@const missed = languages[currentLanguage()]}
+    {const missed = $derived(languages[currentLanguage()])}
     <article class="course-card" data-missed={part}>
       {#if isLesson(lesson)}
         <p class="source muted">
@@ -35,7 +35,11 @@
           {#if isFormerName(part)}{t("review.firstEdition")}{/if}
         </p>
       {/if}
-      {#if missed?.heading}<p><b><RichText text={missed.heading} /></b></p>{/if}
+      {#if missed?.heading}
+        <p>
+          <b><RichText text={missed.heading} /></b>
+        </p>
+      {/if}
       <div class="muted"><Paragraphs text={missed?.question ?? t("review.removed")} /></div>
       {#if missed?.answer}
         <p class="answer correct text-ok">

@@ -43,11 +43,10 @@
   </header>
   <div class="course-links">
     {#each groups as group (group)}
-      {@const count = askedTopics(group).length}
+      {const count = $derived(askedTopics(group).length)}
       {#if count > 0}
         <a
-          class="button"
-          class:primary={group === main}
+          class={["button", { primary: group === main }]}
           href={practiceAddress(group)}
           onclick={() => group === "hour" && leaveRoute("hour")}
         >
@@ -64,13 +63,15 @@
     {/each}
   </div>
   {#each SECTIONS as level (level)}
-    {@const topics = all.filter((one) => sectionOf(one) === level)}
+    {const topics = $derived(all.filter((one) => sectionOf(one) === level))}
     {#if topics.length > 0}
       <section data-level={level}>
         <h2>{t(level === "drills" ? "drills.title" : `practice.${level}`)}</h2>
-        {#if level === "weak"}<p class="muted">
+        {#if level === "weak"}
+          <p class="muted">
             {t("practice.weak.about", { count: STREAK })}
-          </p>{/if}
+          </p>
+        {/if}
         <ul class="plain-list">
           {#each topics as { topic, correct, tries, missed, missedIn } (topic)}
             <li>
@@ -79,8 +80,8 @@
                 {#if tries > 0}
                   <small>{t("practice.score", { correct, tries })}</small>
                 {:else if missedIn.some((id) => id !== topic)}
-                  {@const lessons = missedIn.map((id) =>
-                    t("practice.lessonTitle", { title: topicTitle(id) }),
+                  {const lessons = $derived(
+                    missedIn.map((id) => t("practice.lessonTitle", { title: topicTitle(id) })),
                   )}
                   <small>{t("practice.missedIn", { count: missed, lessons })}</small>
                 {:else if missed > 0}

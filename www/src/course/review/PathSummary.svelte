@@ -23,9 +23,7 @@
       <b>{t("practice.all")}</b>{t("review.path")}
     </a>
     {#each PATHS.filter((other) => other !== path) as other (other)}
-      <a class="button" href="#/learn/map/{other}">
-        <b>{t(`path.${other}`)}</b>{aboutPath(other)}
-      </a>
+      <a class="button" href="#/learn/map/{other}"><b>{t(`path.${other}`)}</b>{aboutPath(other)}</a>
     {/each}
     <a class="button" href="#/learn/handout"><b>{t("nav.handout")}</b>{t("review.handout")}</a>
   </div>
@@ -37,7 +35,7 @@
           <h3><a href="#/lesson/{id}">{topicTitle(id)}</a></h3>
           <Lazy load={() => loadTexts(id)}>
             {#snippet children(texts)}
-              {@const end = sectionOf(texts[currentLanguage()], END)}
+              {const end = $derived(sectionOf(texts[currentLanguage()], END))}
               <Paragraphs text={(replyOf(end, "exam") ?? end)?.body ?? ""} />
             {/snippet}
           </Lazy>

@@ -76,9 +76,9 @@
   {/if}
 {/snippet}
 
-<div class="practice-session" class:practice-fixed={problem && !isDrill(problem.topic)}>
+<div class={["practice-session", { "practice-fixed": problem && !isDrill(problem.topic) }]}>
   {#if problem}
-    {@const { topic, seed } = problem}
+    {const { topic, seed } = $derived(problem)}
     <div class="practice-bar">
       {#if isDrill(topic)}
         <p>{topicTitle(topic)}</p>

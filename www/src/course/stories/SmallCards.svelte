@@ -11,7 +11,9 @@
 
 {#if cards.length > 0}
   <ul class="plain-list" aria-label={t("nav.stories")}>
-    {#each cards as card (card)}<li><StoryCard {card} small /></li>{/each}
+    {#each cards as card (card)}
+      <li><StoryCard {card} small /></li>
+    {/each}
   </ul>
 {/if}
 

@@ -45,11 +45,16 @@
 {/snippet}
 
 {#if onchoose}
-  <button type="button" class="card" class:small onclick={() => onchoose(card)}>
+  <button type="button" class={["card", { small }]} onclick={() => onchoose(card)}>
     {@render content()}
   </button>
 {:else}
-  <a class="card" class:small href={card.route} onclick={rememberCard} {@attach focusIfRemembered}>
+  <a
+    class={["card", { small }]}
+    href={card.route}
+    onclick={rememberCard}
+    {@attach focusIfRemembered}
+  >
     {@render content()}
   </a>
 {/if}

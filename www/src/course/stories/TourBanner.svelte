@@ -24,13 +24,13 @@
     <p>{note}</p>
   </div>
   <div class="covers">
-    {#each { length: COVER_COUNT }, index}<div>
+    {#each { length: COVER_COUNT }, index}
+      <div>
         <Cover scenario={card.scenario} {index} />
-      </div>{/each}
+      </div>
+    {/each}
   </div>
-  <span class="button large">
-    {action}<Icon name="arrow" />
-  </span>
+  <span class="button large">{action}<Icon name="arrow" /></span>
 </a>
 
 <style>

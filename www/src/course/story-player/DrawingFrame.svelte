@@ -57,10 +57,7 @@
 </script>
 
 <div
-  class="frame"
-  class:beside={isBeside}
-  class:alone={isAlone}
-  class:scrolls={viewHeight > 0}
+  class={["frame", { beside: isBeside, alone: isAlone, scrolls: viewHeight > 0 }]}
   {@attach measure((measured) => (size = measured))}
 >
   {#if !isAlone}
@@ -68,7 +65,8 @@
   {/if}
   {#if screen?.drawing && isDrawn}
     <div class="drawing" data-drawing={screen.drawing.is}>
-      {#if picture && record}<LazyComponent
+      {#if picture && record}
+        <LazyComponent
           load={() => import("./drawings/Drawing.svelte")}
           drawing={screen.drawing}
           labels={screen.labels}
@@ -76,7 +74,8 @@
           {picture}
           {record}
           {isLarge}
-        />{/if}
+        />
+      {/if}
     </div>
   {/if}
 </div>

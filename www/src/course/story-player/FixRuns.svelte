@@ -53,12 +53,12 @@
 
 <div class="runs">
   {#each wide.current ? SIDES : [chosen] as side (side)}
-    {@const picture = pair.pictureAt(side, playback.progress, lab.reducedMotion)}
+    {const picture = $derived(pair.pictureAt(side, playback.progress, lab.reducedMotion))}
     <section class="flex-column" aria-label={t(TITLES[side])}>
       {#if wide.current}
         <h3>
           <span class="muted">{t(TITLES[side])}</span>
-          <span class={side === 0 ? "text-danger" : "text-ok"} class:pending={!playback.atEnd}>
+          <span class={[side === 0 ? "text-danger" : "text-ok", { pending: !playback.atEnd }]}>
             {lastScreens[side]?.[currentLanguage()].title}
           </span>
         </h3>

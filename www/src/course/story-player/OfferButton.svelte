@@ -36,8 +36,7 @@
 </script>
 
 <button
-  class="button primary"
-  class:without-room={!place}
+  class={["button primary", { "without-room": !place }]}
   style:left={place?.left}
   style:top={place?.top}
   bind:offsetWidth={width}

@@ -66,15 +66,16 @@
     >
       <Icon name="back" size={16} /><span class="label">{t("story.back")}</span>
     </button>
-    {#if (player.screen > 0 && !player.isTrying) || player.isWatching}<ClipControls
-        {lab}
-        {player}
-      />{/if}
+    {#if (player.screen > 0 && !player.isTrying) || player.isWatching}
+      <ClipControls {lab} {player} />
+    {/if}
   </div>
   <Menu label={t("story.screens", { at: player.screen + 1, all: screens.length })} {items}>
     {#snippet trigger()}
       <span class="progress" style:--count={screens.length}>
-        {#each screens as { key }, index (key)}<i class:reached={index <= player.screen}></i>{/each}
+        {#each screens as { key }, index (key)}
+          <i class={{ reached: index <= player.screen }}></i>
+        {/each}
       </span>
     {/snippet}
   </Menu>
@@ -83,8 +84,7 @@
     {#if ending && !player.hasNext}<div class="ending">{@render ending()}</div>{/if}
     <button
       bind:this={button}
-      class="button large main"
-      class:primary={!hasOffer}
+      class={["button large main", { primary: !hasOffer }]}
       aria-describedby={player.screen <= 0 ? statusId : undefined}
       data-next-moment
       onclick={main.open}

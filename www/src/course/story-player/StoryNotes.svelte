@@ -19,8 +19,10 @@
 </script>
 
 {#if source || text.isConfirmed}
-  <div class="notes muted" class:reserved={!isShown} data-story-notes>
-    {#if source && !small.current}<p><RichText text={source} /></p>{/if}
+  <div class={["notes muted", { reserved: !isShown }]} data-story-notes>
+    {#if source && !small.current}
+      <p><RichText text={source} /></p>
+    {/if}
     {#if text.isConfirmed}
       {t("story.confirmed")}
       <a href="?lang={currentLanguage()}{METHOD}" target="_blank" rel="noopener">

@@ -80,7 +80,7 @@
   </div>
   <div class="middle flex-column" data-story-picture>
     {#if player.sweep}
-      {@const topic = player.sweep}
+      {const topic = $derived(player.sweep)}
       <LazyComponent load={() => import("./SweepScreen.svelte")} {lab} {text} {player} {topic} />
     {:else if player.fix}
       <LazyComponent load={() => import("./FixScreen.svelte")} {lab} fix={player.fix} />

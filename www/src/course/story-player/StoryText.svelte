@@ -48,8 +48,8 @@
 
 <div class="texts">
   {#each stacked as screen (screen.key)}
-    {@const isCurrent = screen === current && !player.isWatching}
-    <div class="text" class:reserved={!isCurrent} class:shown={isCurrent && player.shown}>
+    {const isCurrent = $derived(screen === current && !player.isWatching)}
+    <div class={["text", { reserved: !isCurrent, shown: isCurrent && player.shown }]}>
       {#if showsQuestion && questionAt(screen)}<p class="question">{question}</p>{/if}
       {#if title}<p class="question" dir="auto">{title}</p>{/if}
       <h2 dir="auto">{screen.title}</h2>
@@ -64,7 +64,9 @@
       </p>
     </div>
   {/each}
-  {#if player.isWatching}<div class="text watching"><BeatCaption {lab} {player} /></div>{/if}
+  {#if player.isWatching}
+    <div class="text watching"><BeatCaption {lab} {player} /></div>
+  {/if}
 </div>
 <p id={statusId} class="visually-hidden" role="status">{announcement}</p>
 

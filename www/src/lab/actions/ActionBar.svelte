@@ -122,8 +122,7 @@
 
 <div
   bind:this={bar}
-  class="bar"
-  class:beside={isBeside}
+  class={["bar", { beside: isBeside }]}
   aria-orientation={isBeside ? "vertical" : undefined}
   role="toolbar"
   tabindex="-1"
@@ -131,7 +130,9 @@
   {onkeydown}
   {onfocusin}
 >
-  {#if isNamed}<b class="name ellipsis"><bdi>{name}</bdi></b>{/if}
+  {#if isNamed}
+    <b class="name ellipsis"><bdi>{name}</bdi></b>
+  {/if}
   <!-- Keyed by index, so that the focus stays on the button when Crash turns into Start. -->
   {#each available.primary as action, index (index)}
     <!-- A click must not take the focus: Space would then repeat it instead of playing. -->
@@ -169,7 +170,8 @@
         data-action="duration"
         title={t("actions.duration.title", { name })}
         onclick={() =>
-          void actions.run({ form: { kind: "duration", name, ends, faults: temporary } })}
+          void actions.run({ form: { kind: "duration", name, ends, faults: temporary } })
+        }
       >
         <Icon name="clock" size={16} />
         <span class="visually-hidden">{t("action.duration")}</span>
@@ -181,9 +183,9 @@
       {items}
       bind:open
     >
-      {#snippet trigger()}<Icon name="more" size={16} />{#if isBeside}{t(
-            "actions.more.short",
-          )}{/if}{/snippet}
+      {#snippet trigger()}
+        <Icon name="more" size={16} />{#if isBeside}{t("actions.more.short")}{/if}
+      {/snippet}
     </Menu>
   {/if}
 </div>

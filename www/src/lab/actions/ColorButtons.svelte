@@ -21,7 +21,7 @@
 </script>
 
 {#each COLORS as color (color)}
-  {@const name = t("door.write", { color: t(`door.color.${color}`) })}
+  {const name = $derived(t("door.write", { color: t(`door.color.${color}`) }))}
   <!-- A click must not take the focus: Space would then repeat it instead of playing. -->
   <button
     style:background="var(--{color})"

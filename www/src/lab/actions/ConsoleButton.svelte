@@ -21,12 +21,11 @@
 
 <button
   bind:this={button}
-  class="button quiet strong"
-  class:icon={compact}
+  class={["button quiet strong", { icon: compact }]}
   aria-expanded={consolePanel.open}
   onclick={() => (consolePanel.open ? closeConsole() : openConsole())}
 >
-  <Icon name="console" size={16} /><span class:visually-hidden={compact}>
+  <Icon name="console" size={16} /><span class={{ "visually-hidden": compact }}>
     {t("action.request")}
   </span>
 </button>

@@ -126,8 +126,7 @@
     <StageHint {lab} />
     {#if form}
       <div
-        class="panel form"
-        class:anchored={formAnchor}
+        class={["panel form", { anchored: formAnchor }]}
         style:--x={formAnchor && `${formAnchor.x + formAnchor.width / 2}px`}
         style:--y={formAnchor && `${formAnchor.y}px`}
         data-export="skip"
@@ -140,8 +139,7 @@
       </div>
     {:else if pending}
       <div
-        class="panel"
-        class:under={isBeside}
+        class={["panel", { under: isBeside }]}
         style:--stage-bottom="{layer?.getBoundingClientRect().bottom}px"
         data-export="skip"
       >

@@ -41,7 +41,7 @@
 
 <div class="layer cover" data-export="skip">
   {#each layout?.clients ?? [] as [host, { buttons }] (host)}
-    {@const client = buttons && lab.stepPicture?.clients.find((one) => one.host === host)}
+    {const client = $derived(buttons && lab.stepPicture?.clients.find((one) => one.host === host))}
     {#if buttons && client}
       <div
         class="colors"

@@ -47,7 +47,7 @@
 </script>
 
 <div class="hint" data-export="skip">
-  <p role="status" class:status={status !== ""}>{status}</p>
+  <p role="status" class={{ status: status !== "" }}>{status}</p>
 </div>
 
 <style>

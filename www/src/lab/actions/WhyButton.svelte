@@ -43,7 +43,7 @@
 </script>
 
 {#if isOffered}
-  {@const hasMore = hasCauses && more > 0}
+  {const hasMore = $derived(hasCauses && more > 0)}
   <button
     class="button"
     title={hasMore ? t("why.harms.count", { count: more }) : undefined}

@@ -126,8 +126,7 @@
 {/snippet}
 
 <section
-  class={shape}
-  class:foldable={onfold || only}
+  class={[shape, { foldable: onfold || only }]}
   aria-label={t("band.label")}
   data-band
   style:--unit="{zoom / 16}rem"
@@ -152,10 +151,10 @@
     </div>
   {/if}
   {#if size.width > 0 && only !== "logs"}
-    {@const hasLines = transcript && only !== "evidence"}
-    <div class="evidence" class:lines={hasLines}>
+    {const hasLines = $derived(transcript && only !== "evidence")}
+    <div class={["evidence", { lines: hasLines }]}>
       {#if hasLines}
-        {@render transcript(only ? undefined : cardPane)}
+        {@render transcript?.(only ? undefined : cardPane)}
       {:else}
         {@render cardPane()}
       {/if}
@@ -167,7 +166,7 @@
     </div>
   {/if}
   {#if onfold}
-    {@const name = t("band.show.logs")}
+    {const name = $derived(t("band.show.logs"))}
     <div class="choices">
       <button class="button quiet icon" aria-label={name} title={name} onclick={onfold}>
         <Icon name={ICONS.logs} size={16} />
@@ -176,8 +175,8 @@
   {:else if only}
     <div class="choices">
       {#each panes as pane (pane)}
-        {@const expands = pane === "lines" && only === pane && onexpand}
-        {@const name = t(expands ? "band.show.allLines" : `band.show.${pane}`)}
+        {const expands = $derived(pane === "lines" && only === pane && onexpand)}
+        {const name = $derived(t(expands ? "band.show.allLines" : `band.show.${pane}`))}
         <button
           class="button quiet icon"
           aria-label={name}

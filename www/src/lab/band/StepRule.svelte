@@ -10,15 +10,12 @@
   let { rule, isOpen, ontoggle }: Props = $props();
 </script>
 
-{#if ontoggle}<button
-    class="plain-button muted"
-    type="button"
-    aria-expanded={isOpen}
-    onclick={ontoggle}
-  >
+{#if ontoggle}
+  <button class="plain-button muted" type="button" aria-expanded={isOpen} onclick={ontoggle}>
     <Icon name={isOpen ? "down" : "forward"} size={12} />
     {t(isOpen ? "band.rule.hide" : "band.rule.show")}
-  </button>{/if}
+  </button>
+{/if}
 {#if isOpen}
   <div data-pane="rule">
     {#if rule?.is === "listing"}

@@ -27,7 +27,7 @@
   }: Props = $props();
 </script>
 
-<div class="bugs" class:compact class:brief role="note" aria-label={t("bugs.mode")}>
+<div class={["bugs", { compact, brief }]} role="note" aria-label={t("bugs.mode")}>
   <p>
     {#each bugs as bug (bug)}
       <BugLabel {bug} {linked} /> <span>{bugSentence(bug)}</span>

@@ -14,8 +14,7 @@
 </script>
 
 <span
-  class="label"
-  class:reported={origin.kind === "reported"}
+  class={["label", { reported: origin.kind === "reported" }]}
   data-origin={origin.kind}
   title={bug}
 >

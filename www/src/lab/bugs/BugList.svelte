@@ -50,7 +50,7 @@
   <svelte:element this={heading} class="subject">{t(`bugs.subject.${subject}`)}</svelte:element>
   <ul class="plain-list">
     {#each bugs as bug (bug)}
-      {@const { undetected } = BUG_DEFINITIONS[bug]}
+      {const { undetected } = $derived(BUG_DEFINITIONS[bug])}
       <li class="flex-row" {@attach attachment?.(bug)}>
         <p id="bug-{bug}">
           <b class="text-danger" lang="en">{bug}</b>

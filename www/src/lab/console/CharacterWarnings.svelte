@@ -15,7 +15,9 @@
 <div aria-live="polite">
   {#each notes.slice(0, SHOWN_MAX) as { line, is, character }, index (index)}
     <p>
-      {#if commands.length > 1}<bdi><code>{line.slice(0, LINE_LENGTH_MAX)}</code></bdi> —{/if}
+      {#if commands.length > 1}
+        <bdi><code>{line.slice(0, LINE_LENGTH_MAX)}</code></bdi> —
+      {/if}
       {t(`console.note.${is}`, { character: characterName(character) })}
     </p>
   {/each}

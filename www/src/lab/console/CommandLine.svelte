@@ -153,7 +153,7 @@
 </form>
 <div class="choices" aria-live="polite">
   {#if choices}
-    {@const { head, tail, candidates } = choices}
+    {const { head, tail, candidates } = $derived(choices)}
     {#each candidates.slice(0, CANDIDATES_MAX) as candidate (candidate)}
       <button
         class="plain-button"

@@ -22,12 +22,12 @@
     {#each COLUMNS as column (column)}<span>{t(`setup.acceptor.${column}`)}</span>{/each}
   </div>
   {#each paxos.acceptors as { sid, written_promise, promised, accepted } (sid)}
-    {@const name = processName(sid)}
-    {@const values = {
+    {const name = $derived(processName(sid))}
+    {const values = $derived({
       promised: numberText(written_promise),
       accepted: numberText(accepted?.ballot),
       value: accepted?.value ?? "",
-    }}
+    })}
     <div class="row" role="group" aria-label={name}>
       <b>{name}</b>
       {#each COLUMNS as column (column)}

@@ -27,7 +27,9 @@
             {#if accepted}
               <Piece piece={numberPiece(accepted.ballot)} />
               <bdi class="ellipsis">“{accepted.value}”</bdi>
-            {:else}–{/if}
+            {:else}
+              –
+            {/if}
           </span>
         </div>
       </div>

@@ -32,7 +32,7 @@
   <h3>{t("preview.title")}</h3>
   <div class="sites" aria-hidden="true">
     {#each groups as { name, servers } (name)}
-      <div class="site" class:named={name !== null}>
+      <div class={["site", { named: name !== null }]}>
         {#if name !== null}<bdi class="ellipsis">{name}</bdi>{/if}
         {#each servers as { sid, up, observer, epoch, last_zxid } (sid)}
           <div class="server">

@@ -264,8 +264,7 @@
     {#snippet tools()}
       <button class="button quiet" onclick={() => dialog?.close()}>{t("dialog.cancel")}</button>
       <button
-        class="button run"
-        class:primary={!error}
+        class={["button run", { primary: !error }]}
         disabled={!setup}
         aria-keyshortcuts="Control+Enter Meta+Enter"
         onclick={run}
@@ -310,7 +309,7 @@
           <p class="notice">
             {notice}
             {#if replaced !== null}
-              {@const script = replaced}
+              {const script = $derived(replaced)}
               <button class="button" onclick={() => restoreScript(script)}>
                 {t("editor.restore")}
               </button>
@@ -342,16 +341,14 @@
       >
         {#if hasShownScript && setup}
           <Lazy load={loadScriptTab}>
-            {#snippet children({ ScriptTab, words })}<ScriptTab
-                {draft}
-                {words}
-                {target}
-              />{/snippet}
+            {#snippet children({ ScriptTab, words })}
+              <ScriptTab {draft} {words} {target} />
+            {/snippet}
           </Lazy>
         {/if}
       </div>
       {#if error && tab === "setup"}
-        {@const { line, fix } = error}
+        {const { line, fix } = $derived(error)}
         <p class="notice error" role="alert">
           {t("script.atLine", { line: String(line), text: issueText(error.issue) })}
           {#if fix && fix.set !== "line"}

@@ -50,7 +50,7 @@
     {#each COLUMNS as column (column)}<span>{t(`setup.${column}`)}</span>{/each}
   </div>
   {#each setup.servers as { sid, up, observer, site, epoch, last_zxid }, index (sid)}
-    {@const name = (column: (typeof COLUMNS)[number]) => `S${sid} ${t(`setup.${column}`)}`}
+    {const name = $derived((column: (typeof COLUMNS)[number]) => `S${sid} ${t(`setup.${column}`)}`)}
     <div class="row" role="group" aria-label="S{sid}">
       <b>S{sid}</b>
       <div class="up">
@@ -74,7 +74,8 @@
           aria-label={name("site")}
           value={site ?? ""}
           onchange={({ currentTarget: { value } }) =>
-            apply({ set: "site", sid, name: value || null })}
+            apply({ set: "site", sid, name: value || null })
+          }
         >
           <option value="">{t("setup.noSite")}</option>
           {#each [...setup.sites, newSite] as value (value)}
@@ -151,8 +152,8 @@
   <p class="hint muted">{t(setup.logs_editable ? "setup.zxidHint" : "issue.logs-in-script")}</p>
   <div class="remarks" role="status">
     {#each setup.logs_editable ? setup.shared_zxids : [] as shared (formatZxid(shared.zxid))}
-      {@const zxid = formatZxid(shared.zxid)}
-      {@const args = { zxid, later: names(shared.later), last: names(shared.last_of) }}
+      {const zxid = $derived(formatZxid(shared.zxid))}
+      {const args = $derived({ zxid, later: names(shared.later), last: names(shared.last_of) })}
       <p class="assumption flex-row" {@attach markUnseen}>
         <span>{t("setup.shared", args)}</span>
         <button

@@ -42,9 +42,9 @@
 </script>
 
 {#snippet setting(key: string, label: string, unit = "", numeric = true)}
-  {@const value = setup.settings[key] ?? ""}
+  {const value = $derived(setup.settings[key] ?? "")}
   <label class="row">
-    <span class:mono={label === key}>{label}</span>
+    <span class={{ mono: label === key }}>{label}</span>
     <ValueField {numeric} {label} {unit} {value} onchange={(text) => set(key, text)} />
   </label>
 {/snippet}
@@ -90,9 +90,9 @@
   <section>
     <h3>{t("setup.latency")} <small class="muted">{t("setup.oneWay")}</small></h3>
     {#each setup.latencies as latency, index (index)}
-      {@const { from, to, ms } = latency}
-      {@const label = latencyLabel(latency)}
-      {@const onchange = (text: string) => draft.apply({ set: "latency", from, to, text })}
+      {const { from, to, ms } = $derived(latency)}
+      {const label = $derived(latencyLabel(latency))}
+      {const onchange = $derived((text: string) => draft.apply({ set: "latency", from, to, text }))}
       <label class="row">
         <span>{label}</span>
         <ValueField numeric {label} unit="ms" value={ms} {onchange} />
@@ -152,7 +152,8 @@
           class="input"
           value={setup.clients}
           onchange={({ currentTarget: { value } }) =>
-            draft.apply({ set: "clients", count: Number(value) })}
+            draft.apply({ set: "clients", count: Number(value) })
+          }
         >
           {#each clientCounts as value (value)}<option {value}>{value}</option>{/each}
         </select>

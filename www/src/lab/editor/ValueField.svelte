@@ -61,8 +61,7 @@
 <span class="value">
   <input
     bind:this={input}
-    class="input"
-    class:unit
+    class={["input", { unit }]}
     {placeholder}
     {readonly}
     aria-label={unit ? `${label} (${unit})` : label}

@@ -30,15 +30,18 @@
   aria-invalid={result !== null && "code" in result}
   aria-describedby="{id}-result"
   bind:value={() => draft.zooCfg, (text) => draft.typeZooCfg(text)}
-  onchange={() => draft.check()}></textarea>
+  onchange={() => draft.check()}
+></textarea>
 <div id="{id}-result" role="status">
   {#if !result}
     <p class="muted">{t("zooCfg.hint")}</p>
   {:else if "code" in result}
     <p class="text-danger"><Icon name="error" size={16} />{issueText(result)}</p>
   {:else}
-    {@const servers = result.servers > 0 ? [t("title.ensemble", { count: result.servers })] : []}
-    {@const applied = [...servers, ...result.applied]}
+    {const servers = $derived(
+      result.servers > 0 ? [t("title.ensemble", { count: result.servers })] : [],
+    )}
+    {const applied = $derived([...servers, ...result.applied])}
     {#if applied.length > 0}
       <p><Icon name="check" size={16} /><b>{t("zooCfg.applied", { keys: applied })}</b></p>
     {/if}

@@ -75,7 +75,7 @@
     <h2 {id}><bdi>{exercise.title || t("exercise.title")}</bdi></h2>
     {#if exercise.question}<p class="text" dir="auto">{exercise.question}</p>{/if}
     {#if hasAnswer || !exercise.question}
-      <p class:muted={exercise.question !== ""}>
+      <p class={{ muted: exercise.question !== "" }}>
         {promptOf(hasAnswer ? exercise : { asked: { kind: "open" } })}
       </p>
     {/if}

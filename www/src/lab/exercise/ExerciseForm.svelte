@@ -68,7 +68,8 @@
       maxlength={QUESTION_MAX}
       placeholder={exercise ? promptOf(exercise) : ""}
       value={settings.question}
-      oninput={({ currentTarget }) => set({ question: currentTarget.value })}></textarea>
+      oninput={({ currentTarget }) => set({ question: currentTarget.value })}
+    ></textarea>
   </label>
   {#if settings.question.length >= QUESTION_MAX}
     <p class="text-danger" role="alert">{t("exercise.form.limit", { limit: QUESTION_MAX })}</p>
@@ -80,9 +81,11 @@
         value={settings.kind}
         onchange={({ currentTarget }) => chooseKind(currentTarget.value as Kind)}
       >
-        {#each kinds as kind (kind)}<option value={kind}>
+        {#each kinds as kind (kind)}
+          <option value={kind}>
             {t(`exercise.kind.${kind}`)}
-          </option>{/each}
+          </option>
+        {/each}
       </select>
     </label>
     {#if subject}

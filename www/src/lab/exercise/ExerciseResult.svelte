@@ -54,7 +54,7 @@
 
 <div class="result" bind:this={element} tabindex="-1">
   <div class="verdict">
-    <p class:text-ok={isRight} role="status">
+    <p class={{ "text-ok": isRight }} role="status">
       {#if isRight}<Icon name="check" size={16} />{/if}
       <span>
         <b>{verdict}</b>
@@ -74,7 +74,7 @@
   {#if lab.picture && reasonFrames.length > 0}
     <ol class="plain-list" aria-label={t("exercise.reasons")}>
       {#each reasonFrames as { position, at_us, narration } (position)}
-        {@const { text } = captionFor(lab.picture, narration)}
+        {const { text } = $derived(captionFor(lab.picture, narration))}
         {#if text}
           <li>
             <button class="plain-button" onclick={() => showStep(position)}>

@@ -33,7 +33,9 @@
     <ul>
       {#each wait.reasons as { item, since }, index (index)}{@render row([item], since)}{/each}
     </ul>
-    {#if client?.state === "Disconnected" && client.session && !client.real && wait.reasons.length > 1}
+    {#if
+      client?.state === "Disconnected" && client.session && !client.real && wait.reasons.length > 1
+    }
       <DifferenceLink difference={smallerDifference("the-labs-clients")} />
     {/if}
     {#if wait.earlier.length > 0}

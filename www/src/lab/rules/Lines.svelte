@@ -25,9 +25,9 @@
   const noted = $derived(rows.filter(noteOf));
 </script>
 
-<ol class="plain-list" class:dense>
+<ol class={["plain-list", { dense }]}>
   {#each rows as row (row.id)}
-    {@const { id, mark, current, bug, wrong, count } = row}
+    {const { id, mark, current, bug, wrong, count } = $derived(row)}
     <li
       data-line={id}
       data-mark={mark}
@@ -37,10 +37,15 @@
     >
       {#if !dense}<small class="muted">{row.number}</small>{/if}
       <span>
-        {#if mark === "false"}<Icon name="close" size={12} />
-        {:else if current && !(dense && mark)}<Icon name="play" size={12} />
-        {:else if mark === "ran"}<Icon name="check" size={12} />
-        {:else if bug}<Icon name="bug" size={14} />{/if}
+        {#if mark === "false"}
+          <Icon name="close" size={12} />
+        {:else if current && !(dense && mark)}
+          <Icon name="play" size={12} />
+        {:else if mark === "ran"}
+          <Icon name="check" size={12} />
+        {:else if bug}
+          <Icon name="bug" size={14} />
+        {/if}
         {#if mark}<span class="visually-hidden">{t(`rules.mark.${mark}`)}</span>{/if}
       </span>
       <div>

@@ -63,7 +63,9 @@
     </p>
     <Lines rows={visible(rows)} {notes} />
     {#if !folded}
-      {#each bugs as bug (bug)}<p class="text-danger"><b>{bug}</b> {bugSentence(bug)}</p>{/each}
+      {#each bugs as bug (bug)}
+        <p class="text-danger"><b>{bug}</b> {bugSentence(bug)}</p>
+      {/each}
       <Sources {name} />
     {/if}
   </div>

@@ -8,7 +8,9 @@
 </script>
 
 <p class="muted">
-  <span>Java <a href={javaUrl(name)} target="_blank">{java[0]}.<wbr />{java[1]}</a></span>
+  <span>
+    Java <a href={javaUrl(name)} target="_blank">{java[0]}.<wbr />{java[1]}</a>
+  </span>
   <span>
     Rust
     <svelte:element this={rustUrl(name) ? "a" : "span"} href={rustUrl(name)}>

@@ -22,22 +22,27 @@
 </script>
 
 {#each labels as { points, text, left, room }, index (index)}
-  {@const upcoming = points.every(isUpcoming)}
-  {@const faultAt = points.find((point) => point.faultAt !== undefined)?.faultAt}
+  {const upcoming = $derived(points.every(isUpcoming))}
+  {const faultAt = $derived(points.find((point) => point.faultAt !== undefined)?.faultAt)}
   {#each points as point, index (index)}
-    {@const { x, required, violation } = point}
-    <i class:required class:violation class:upcoming={isUpcoming(point)} style:left="{x}px"></i>
+    {const { x, required, violation } = $derived(point)}
+    <i class={{ required, violation, upcoming: isUpcoming(point) }} style:left="{x}px"></i>
   {/each}
   {#if points.length > 1}
-    {@const first = points[0]?.x ?? 0}
-    {@const last = points.at(-1)?.x ?? 0}
-    <i class="bracket required" class:upcoming style:left="{first}px" style:width="{last - first}px"
+    {const first = $derived(points[0]?.x ?? 0)}
+    {const last = $derived(points.at(-1)?.x ?? 0)}
+    <i
+      class={["bracket required", { upcoming }]}
+      style:left="{first}px"
+      style:width="{last - first}px"
     ></i>
   {/if}
   <span
-    class:required={points.some(({ required }) => required)}
-    class:violation={points.every(({ violation }) => violation)}
-    class:upcoming
+    class={{
+      required: points.some(({ required }) => required),
+      violation: points.every(({ violation }) => violation),
+      upcoming,
+    }}
     title={points.map(({ time, label }) => `${time} ${label}`.trim()).join("\n")}
     style:left="{left}px"
     style:width="{room}px"

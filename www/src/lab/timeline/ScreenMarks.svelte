@@ -33,10 +33,9 @@
 </script>
 
 {#each screens as { position }, index (index)}
-  {@const isDot = hasDots && (slim || index !== current)}
+  {const isDot = $derived(hasDots && (slim || index !== current))}
   <div
-    class:current={index === current}
-    class:dot={isDot}
+    class={{ current: index === current, dot: isDot }}
     aria-hidden="true"
     data-seeks-to={position}
     title={total > 1 ? t("timeline.screen", { number: index + 1, total }) : t("timeline.point")}

@@ -186,9 +186,7 @@
 <div
   bind:this={track}
   bind:clientWidth={width}
-  class="track"
-  class:slim
-  class:scenario={outline && !slim}
+  class={["track", { slim, scenario: outline && !slim }]}
   role="slider"
   tabindex="0"
   aria-label={t("timeline.track")}
@@ -244,7 +242,7 @@
 </div>
 <!-- Screen readers ignore the content of a slider. -->
 {#each lab.track.outages as outage, index (index)}
-  {@const shown = playedOutage(outage, lab.recording?.timeMap, played.current)}
+  {const shown = $derived(playedOutage(outage, lab.recording?.timeMap, played.current))}
   <span class="visually-hidden" role="img" aria-label={outageDescription(shown)}></span>
 {/each}
 

@@ -21,10 +21,10 @@
 <Menu label={t("timeline.speed.menu", { speed: speedText(lab.speed) })} align="end">
   {#snippet trigger()}{speedText(lab.speed)}<Icon name="down" size={14} />{/snippet}
   {#snippet children(close)}
-    {@const closeAnd = (command: () => unknown) => {
+    {const closeAnd = $derived((command: () => unknown) => {
       close();
       command();
-    }}
+    })}
     <div class="panel">
       <h2 id="{id}-speed">{t("timeline.speed")}</h2>
       <div class="segment" role="group" aria-labelledby="{id}-speed">
@@ -43,7 +43,8 @@
             type="checkbox"
             checked={lab.waitsForReader}
             onchange={(event) =>
-              lab.player.configure({ waitsForReader: event.currentTarget.checked })}
+              lab.player.configure({ waitsForReader: event.currentTarget.checked })
+            }
           />
           {t("timeline.speed.beats")}
         </label>

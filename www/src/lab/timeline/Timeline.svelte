@@ -59,7 +59,7 @@
   }
 </script>
 
-<section class="timeline" class:compact aria-label={t("timeline.title")}>
+<section class={["timeline", { compact }]} aria-label={t("timeline.title")}>
   <div class="transport">
     <button
       class="button quiet strong icon"
@@ -96,15 +96,14 @@
         <b>{isBehind ? "" : formatSeconds(at_us.current)}</b>
         <small role="status">{lab.working ? t("timeline.working") : ""}</small>
       </p>
-      {#if whatIf.isOffered}<div class="what-if" class:reserved={isUntouched}>
+      {#if whatIf.isOffered}
+        <div class={["what-if", { reserved: isUntouched }]}>
           <WhatIfMenu {whatIf} />
-        </div>{/if}
-      {#if lab.lanes.length > 1}<BranchMenu
-          {lab}
-          {comparing}
-          {oncompare}
-          onrename={renameBranch}
-        />{/if}
+        </div>
+      {/if}
+      {#if lab.lanes.length > 1}
+        <BranchMenu {lab} {comparing} {oncompare} onrename={renameBranch} />
+      {/if}
       <SpeedMenu {lab} />
     </div>
   {:else if whatIf.isOffered}

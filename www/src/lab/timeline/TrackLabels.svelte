@@ -180,19 +180,18 @@
     (data.open ? width : right) - left;
 </script>
 
-<div class="labels" class:slim aria-hidden="true">
+<div class={["labels", { slim }]} aria-hidden="true">
   <div class="phases" style:clip-path="inset(0 {width - paintedX}px 0 0)">
     {#if scale.setupWidth > 0}
-      {@const name = t("timeline.setup")}
+      {const name = $derived(t("timeline.setup"))}
       <div class="phase setup" data-phase="setup" title={name} style:width="{scale.setupWidth}px">
         {#if !slim && measure(name) <= scale.setupWidth}<div>{name}</div>{/if}
       </div>
     {/if}
     {#each phases as band, index (index)}
-      {@const color = phaseColor(band.data)}
+      {const color = $derived(phaseColor(band.data))}
       <div
-        class="phase"
-        class:stalled={color === null}
+        class={["phase", { stalled: color === null }]}
         data-phase={band.data.phase}
         title="{phaseLabels(band.data)[0]}, {formatDuration(
           band.data.to.at_us - band.data.from.at_us,
@@ -223,7 +222,7 @@
     </svg>
   {/each}
   {#each outages as band, index (index)}
-    {@const x = outsideLabels.positions[index] ?? null}
+    {const x = $derived(outsideLabels.positions[index] ?? null)}
     <div
       class="outage text-alert"
       data-outage
@@ -251,10 +250,10 @@
   {#if showsLabels && omitted.count > 0}<OmittedLabels {...omitted} />{/if}
   {#each ticks as tick, index (index)}
     <div
-      class="tick-label muted"
-      class:flipped={tick.flipped}
-      class:violation={tick.violation}
-      class:cause={tick.cause !== undefined}
+      class={[
+        "tick-label muted",
+        { flipped: tick.flipped, violation: tick.violation, cause: tick.cause !== undefined },
+      ]}
       data-fault-at={hasGrips && tick.shows === "none" ? tick.faultAt : undefined}
       title="{tick.time} {tick.label}"
       style:left="{tick.flipped ? tick.x - tick.room : tick.x}px"
@@ -263,11 +262,15 @@
       {#if tick.cause !== undefined}<CauseNumber number={tick.cause} {isGrave} />{/if}
       {#if tick.shows !== "none"}
         <span>
-          {#if tick.shows !== "label"}{tick.time}{/if}{#if tick.shows !== "time"}<b>
+          {#if tick.shows !== "label"}{tick.time}{/if}{#if tick.shows !== "time"}
+            <b>
               {#if hasGrips && tick.faultAt !== undefined}
                 <FaultGrip position={tick.faultAt} text={tick.label} />
-              {:else}{tick.label}{/if}
-            </b>{/if}
+              {:else}
+                {tick.label}
+              {/if}
+            </b>
+          {/if}
         </span>
       {/if}
     </div>

@@ -164,7 +164,7 @@
   </p>
 {/snippet}
 
-<div class="stage" class:working={lab.working && pendingActs > 0}>
+<div class={["stage", { working: lab.working && pendingActs > 0 }]}>
   {#if lab.status === "failed" || lab.journal}
     <LazyComponent load={() => import("../../ui/SimulatorFailure.svelte")} {lab} />
   {:else if lab.picture}
@@ -180,9 +180,10 @@
       toy
     >
       {#snippet children(layout, scale)}
-        {@const places = placesOf(layout)}
-        {@const at = ({ x, y }: Point) =>
-          `translate(${x * scale}px, ${y * scale}px) translate(-50%, -50%)`}
+        {const places = $derived(placesOf(layout))}
+        {const at = $derived(
+          ({ x, y }: Point) => `translate(${x * scale}px, ${y * scale}px) translate(-50%, -50%)`,
+        )}
         <div class="layer" style:--unit="{scale}px">
           <div
             class="swatches"

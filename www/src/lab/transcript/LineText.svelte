@@ -12,11 +12,13 @@
   {#if typeof part === "string"}
     {part}
   {:else if part.is === "value"}
-    {@const color = colorOf(part.value)}
-    <span class:colored={color}>
-      {#if color}<svg viewBox="-20 -20 40 40" style:background="var(--{color})" aria-hidden="true">
+    {const color = $derived(colorOf(part.value))}
+    <span class={{ colored: color }}>
+      {#if color}
+        <svg viewBox="-20 -20 40 40" style:background="var(--{color})" aria-hidden="true">
           <Marks marks={[colorSymbol(color, 11)]} />
-        </svg>{/if}{part.text}
+        </svg>
+      {/if}{part.text}
     </span>
   {:else if isEmphasized(part)}
     <b>{part.text}</b>

@@ -109,8 +109,7 @@
 </script>
 
 <div
-  class="transcript"
-  class:low={omitsCaption}
+  class={["transcript", { low: omitsCaption }]}
   role="group"
   aria-label={t("transcript.label")}
   data-transcript
@@ -121,14 +120,15 @@
   {/if}
   <ol class="plain-list">
     {#each rows as row (row.key)}
-      {@const { line, kind } = row}
-      {@const isCurrent = row.key === current}
-      {@const isOmitted = isCurrent && omitsCaption && isCaption}
+      {const { line, kind } = $derived(row)}
+      {const isCurrent = $derived(row.key === current)}
+      {const isOmitted = $derived(isCurrent && omitsCaption && isCaption)}
       <li
-        class={kind}
+        class={[
+          kind,
+          { later: isLater(row), current: isCurrent && !omitsCaption && kind !== "action" },
+        ]}
         data-heading={row === heading || undefined}
-        class:later={isLater(row)}
-        class:current={isCurrent && !omitsCaption && kind !== "action"}
         data-current={isCurrent || undefined}
       >
         {#if isOmitted}
@@ -144,7 +144,9 @@
             {#if kind !== "action"}<Icon name="restart" size={12} />{/if}
           </button>
         {:else}
-          <p class="row"><span><LineText parts={row.parts} /></span></p>
+          <p class="row">
+            <span><LineText parts={row.parts} /></span>
+          </p>
         {/if}
         {#if line && !isOmitted}<DifferenceLink difference={differenceOf(line.sentences)} />{/if}
         {#if isCurrent}{@render evidence?.()}{/if}

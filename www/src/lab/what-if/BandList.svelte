@@ -26,7 +26,7 @@
 
 <ol bind:this={list} class="plain-list" aria-label={t("whatIf.outcomes")}>
   {#each bands as band, index (index)}
-    {@const [headline, ...facts] = band.brief}
+    {const [headline, ...facts] = $derived(band.brief)}
     <li>
       {#if index > 0}
         <p>{band.border} <time class="muted">{offsetText(result, band.first)}</time></p>
@@ -40,7 +40,7 @@
           {index + 1}
         </strong>
         <span>
-          <b class:text-danger={band.tone === "broken"}>{headline}</b>
+          <b class={{ "text-danger": band.tone === "broken" }}>{headline}</b>
           {facts.join(" · ")}
         </span>
       </button>

@@ -24,12 +24,13 @@
 
 <div class="bands">
   {#each bands as band, index (index)}
-    {@const width = scale.widthOf(band)}
-    {@const [headline, ...facts] = band.brief}
+    {const width = $derived(scale.widthOf(band))}
+    {const [headline, ...facts] = $derived(band.brief)}
     <div
-      class="band"
-      class:current={band === current}
-      class:tight={isNumbered || !fitsBand(band.brief, width)}
+      class={[
+        "band",
+        { current: band === current, tight: isNumbered || !fitsBand(band.brief, width) },
+      ]}
       data-tone={band.tone}
       title={outcomeText(band)}
       style:left={rem(scale.edgeOf(band.first) + 1)}

@@ -66,7 +66,7 @@
   const moment = $derived(momentText(scene, result, sweep.selected));
 </script>
 
-<div class="moments" class:narrow={isNarrow} class:low={isLow && !isNarrow}>
+<div class={["moments", { narrow: isNarrow, low: isLow && !isNarrow }]}>
   <div class="board board-frame">
     <div class="stage">
       <div class="cover">

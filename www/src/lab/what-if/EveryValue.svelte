@@ -66,7 +66,7 @@
   }
 </script>
 
-<div class="values" class:narrow={isNarrow}>
+<div class={["values", { narrow: isNarrow }]}>
   <div class="board board-frame">
     <div class="head flex-row">
       <QuestionSelect {sweep} {result} {scene} />
@@ -74,14 +74,16 @@
     </div>
     <div class="legend flex-row" aria-hidden="true">
       {#each FILLS as fill (fill)}
-        {@const text = legendOf(fill)}
-        {#if text}<span><OutcomeShape {fill} />{text}</span>{/if}
+        {const text = $derived(legendOf(fill))}
+        {#if text}
+          <span><OutcomeShape {fill} />{text}</span>
+        {/if}
       {/each}
       <div class="series flex-row">
         <span><i></i>{isShare ? t("whatIf.share.axis") : measureName}</span>
-        {#if result.has_waits && !isShare}<span>
-            <i class="wait"></i>{t("whatIf.wait.axis")}
-          </span>{/if}
+        {#if result.has_waits && !isShare}
+          <span><i class="wait"></i>{t("whatIf.wait.axis")}</span>
+        {/if}
       </div>
     </div>
     <ValuePlot
@@ -103,7 +105,7 @@
     <ValueTable {sweep} {result} {scene} {bands} {axisName} {measureName} />
     {#each notes as note, index (index)}<p class="note">{note}</p>{/each}
     {#each result.departures as runs, index (index)}
-      {@const difference = differenceOf([], [runs.departure])}
+      {const difference = $derived(differenceOf([], [runs.departure]))}
       <p class="note">
         * {aboutRuns(runs, t("why.sweep.differs"))}
         {#if difference?.rule}{t("departure.rule", { rule: t(difference.rule) })}{/if}

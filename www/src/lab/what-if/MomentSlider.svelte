@@ -79,8 +79,7 @@
 
 <div
   bind:this={slider}
-  class="slider"
-  class:low={isLow}
+  class={["slider", { low: isLow }]}
   role="slider"
   tabindex="0"
   aria-label={name}
@@ -95,17 +94,16 @@
   <div aria-hidden="true">
     {@render children()}
     {#if own !== null && own !== sweep.selected}
-      {@const ownX = scale.centerOf(own)}
-      {@const side = labelSide(ownX, x, width, ownWidth)}
-      <small class:leftward={side === "left"} style:left={rem(ownX)}>
+      {const ownX = $derived(scale.centerOf(own))}
+      {const side = $derived(labelSide(ownX, x, width, ownWidth))}
+      <small class={{ leftward: side === "left" }} style:left={rem(ownX)}>
         {side ? t("whatIf.own") : ""}
       </small>
     {/if}
     <i class="needle" style:left={rem(x)}></i>
     <div
       bind:this={handle}
-      class="handle"
-      class:wiggles
+      class={["handle", { wiggles }]}
       data-handle
       style:left={rem(handleLeft)}
       style:width={rem(handleWidth)}

@@ -22,9 +22,9 @@
   const link = $derived(all.some((one) => one.departures) ? ` ${t("caption.differs")}` : "");
 </script>
 
-<div class="caption" class:plain={isPlain}>
+<div class={["caption", { plain: isPlain }]}>
   <p data-outcome>
-    <b class:text-danger={isBroken}>{withUnitsJoined(caption.headline)}</b>
+    <b class={{ "text-danger": isBroken }}>{withUnitsJoined(caption.headline)}</b>
     <span>
       {withUnitsJoined(caption.detail)}
       <DifferenceLink difference={differenceOf([], caption.departures)} />

@@ -5,7 +5,7 @@
   let { fill, isBroken = false }: { fill: Fill; isBroken?: boolean } = $props();
 </script>
 
-<svg viewBox="-9 -9 18 18" aria-hidden="true" data-fill={fill} class:text-danger={isBroken}>
+<svg viewBox="-9 -9 18 18" aria-hidden="true" data-fill={fill} class={{ "text-danger": isBroken }}>
   <circle r="7" />
   {#if fill === "some"}<path d="M-7 0A7 7 0 0 0 7 0Z" />{/if}
 </svg>

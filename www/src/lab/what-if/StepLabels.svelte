@@ -13,9 +13,7 @@
 <div class="labels" style:height={rem(rowCount * ROW_HEIGHT)}>
   {#each labels as { x, left, width, row, text, isBorder, isWrapped }, index (index)}
     <span
-      class:border={isBorder}
-      class:leftward={left < x}
-      class:wrapped={isWrapped}
+      class={{ border: isBorder, leftward: left < x, wrapped: isWrapped }}
       style:left={rem(left)}
       style:width={rem(width)}
       style:height="calc({rem((row + 1) * ROW_HEIGHT)} + var(--clearance))"

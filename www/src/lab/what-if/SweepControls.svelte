@@ -78,10 +78,12 @@
   <div class="progress">
     <!-- Screen readers announce the conclusion, but not every count. -->
     <p>
-      {#if isRunning}{counts.finished < counts.total
+      {#if isRunning}
+        {counts.finished < counts.total
           ? t("whatIf.running", counts)
-          : t(result.has_start_times ? "whatIf.refining" : "whatIf.searching")}{/if}
-      <span role="status" class:text-danger={sweep.status === "failed"}>{conclusion}</span>
+          : t(result.has_start_times ? "whatIf.refining" : "whatIf.searching")}
+      {/if}
+      <span role="status" class={{ "text-danger": sweep.status === "failed" }}>{conclusion}</span>
     </p>
     {#if isRunning || sweep.status === "stopped"}
       <button class="button" onclick={() => (isRunning ? sweep.stop() : sweep.resume())}>

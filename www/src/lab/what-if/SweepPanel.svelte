@@ -27,13 +27,13 @@
 
   let size = $state.raw(UNMEASURED);
 
+  const { result } = $derived(sweep);
   const isNarrow = $derived(size.width < NARROW_WIDTH);
   const isLow = $derived(size.height < LOW_HEIGHT);
 </script>
 
 <div
-  class="sweep flex-column"
-  class:narrow={isNarrow}
+  class={["sweep flex-column", { narrow: isNarrow }]}
   data-sweep={sweep.status}
   {@attach measure((measured) => (size = measured))}
 >
@@ -44,8 +44,7 @@
         {t("whatIf.stopChoosing")}
       </button>
     </div>
-  {:else if sweep.result}
-    {@const { result } = sweep}
+  {:else if result}
     {#snippet controls()}
       <SweepControls {sweep} {result} {scene}>
         {#snippet buttons()}

@@ -150,8 +150,7 @@
   <svg class="cover" viewBox="0 0 {size.width} {size.height}" aria-hidden="true">
     {#each shownTicks as tick (tick)}
       <path
-        class="grid"
-        class:never={tick === null}
+        class={["grid", { never: tick === null }]}
         d="M{MARGIN.left - OVERHANG} {yOf(tick)}H{size.width - MARGIN.right + OVERHANG}"
       />
       <text x={MARGIN.left - OVERHANG - 6} y={yOf(tick) + 4} text-anchor="end">
@@ -182,7 +181,7 @@
     {/if}
     {#each labeled as point (point)}
       <text
-        class:selected={point === sweep.selected}
+        class={{ selected: point === sweep.selected }}
         x={xOf(point)}
         y={baseline + 31}
         text-anchor="middle"
@@ -193,8 +192,7 @@
   </svg>
   {#each runs as { point, band, fill, height } (point)}
     <div
-      class="point"
-      class:selected={point === sweep.selected}
+      class={["point", { selected: point === sweep.selected }]}
       data-point
       aria-hidden="true"
       style:left={rem(xOf(point))}

@@ -41,11 +41,11 @@
   </thead>
   <tbody>
     {#each result.points as tried, point (point)}
-      {@const band = bandAt(bands, point)}
+      {const band = $derived(bandAt(bands, point))}
       {#if band && answers[point] !== answers[point - 1]}
         <tr>
           <td class="outcome" colspan={result.has_waits ? 3 : 2}>
-            <div class:text-danger={band.tone === "broken"}>
+            <div class={{ "text-danger": band.tone === "broken" }}>
               {#if isMeasured(band)}<OutcomeShape fill={fillOf(tried)} />{/if}
               {answers[point]}
             </div>

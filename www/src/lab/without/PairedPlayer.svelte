@@ -66,8 +66,8 @@
 
 <div class="runs">
   {#each SIDES as side (side)}
-    {@const title = side === 0 ? t("why.without.original") : name}
-    {@const outcome = outcomeOf(pair, side, comparison)}
+    {const title = $derived(side === 0 ? t("why.without.original") : name)}
+    {const outcome = $derived(outcomeOf(pair, side, comparison))}
     <RunPane {lab} {pair} {side} {title} {outcome} {progress} {playing} {level} />
   {/each}
 </div>

@@ -70,7 +70,7 @@
   }
 </script>
 
-<div class="caption-place" class:presenting class:violated class:ended style:min-height="{room}px">
+<div class={["caption-place", { presenting, violated, ended }]} style:min-height="{room}px">
   <div class="caption-bar">
     <div class="action-slot" bind:this={holder}></div>
     <div class="text" bind:clientHeight={textHeight}>

@@ -7,6 +7,6 @@
   let { icon, label, onclick }: { icon: IconName; label: string; onclick: () => void } = $props();
 </script>
 
-<button class="button quiet" class:icon={viewport.phone} {onclick}>
-  <Icon name={icon} /><span class:visually-hidden={viewport.phone}>{label}</span>
+<button class={["button quiet", { icon: viewport.phone }]} {onclick}>
+  <Icon name={icon} /><span class={{ "visually-hidden": viewport.phone }}>{label}</span>
 </button>

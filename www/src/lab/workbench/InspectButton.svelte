@@ -16,13 +16,12 @@
 
 <button
   bind:this={button}
-  class="button quiet"
-  class:icon={viewport.phone}
+  class={["button quiet", { icon: viewport.phone }]}
   aria-label={t("header.inspect")}
   aria-expanded={workspace.inspectorOpen}
   onclick={() => (workspace.inspectorOpen = !workspace.inspectorOpen)}
 >
-  <Icon name="panel" size={viewport.phone ? 18 : 16} />{#if !viewport.phone}{t(
-      "header.inspect",
-    )}{/if}
+  <Icon name="panel" size={viewport.phone ? 18 : 16} />{#if !viewport.phone}
+    {t("header.inspect")}
+  {/if}
 </button>

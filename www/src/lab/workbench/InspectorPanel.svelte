@@ -67,17 +67,16 @@
 
 {#if open}
   <aside
-    class="flex-column"
+    class={["flex-column", { sheet, overlay: !sheet && !workspace.inspectorDocked }]}
     bind:this={panel}
-    class:sheet
-    class:overlay={!sheet && !workspace.inspectorDocked}
     aria-label={t("header.inspector")}
     style:width={sheet ? undefined : `${width.current}rem`}
     style:height={sheet ? `${height}rem` : undefined}
   >
     <Lazy
       load={() =>
-        Promise.all([import("./InspectorTabs.svelte"), import("../../ui/PanelResizer.svelte")])}
+        Promise.all([import("./InspectorTabs.svelte"), import("../../ui/PanelResizer.svelte")])
+      }
     >
       {#snippet children([{ default: InspectorTabs }, { default: PanelResizer }])}
         {#if !sheet}

@@ -136,7 +136,7 @@
     <div data-known>
       {@render half(viewpoint, [isSplit ? 0 : corners[0], corners[1], corners[2] ?? 0], true)}
       {#if actions && stage}
-        {@const { geometry } = stage}
+        {const { geometry } = $derived(stage)}
         {#if !viewport.phone}{@render phaseButtons(geometry)}{/if}
         <Lazy load={() => import("../actions")}>
           {#snippet children({ StageControls })}

@@ -264,16 +264,17 @@
     {viewpoint}
     hasLogs={!viewHasLogs}
     hasRuleButton={!hasRuleButton}
-    fold={isBandFolded
-      ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
-      : undefined}
+    fold={
+      isBandFolded
+        ? { isOpen: isEvidenceOpen, toggle: () => (isEvidenceOpen = !isEvidenceOpen) }
+        : undefined
+    }
     onentry={onlogs}
   />
 {/snippet}
 
 <div
-  class="frame flex-column"
-  class:presenting={workspace.presenting}
+  class={["frame flex-column", { presenting: workspace.presenting }]}
   style:--switch-width="{switchWidth}rem"
   style:--tools-width="{tools.width}px"
 >
@@ -297,26 +298,33 @@
       {/if}
     {:else if workspace.view !== "diagram"}
       <h2
-        class:backed={viewpoint}
-        class:long={textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH}
+        class={{
+          backed: viewpoint,
+          long: textWidth(title, { size: 1, weight: 800 }) > TITLE_WIDTH,
+        }}
       >
         {title}
       </h2>
     {/if}
   </div>
   <div
-    class="board board-frame"
-    class:beside={isBeside}
-    class:told={viewport.phone && lab.hasTranscript && band > 0}
+    class={[
+      "board board-frame",
+      { beside: isBeside, told: viewport.phone && lab.hasTranscript && band > 0 },
+    ]}
     style:--band-height={rem(band * zoom)}
     {@attach measure((size) => (board = size))}
   >
     <div
       bind:this={panel}
       id={panelId}
-      class="view"
-      class:dotted={workspace.view !== "diagram" && !workspace.presenting && !servers}
-      class:picking={actions?.pending}
+      class={[
+        "view",
+        {
+          dotted: workspace.view !== "diagram" && !workspace.presenting && !servers,
+          picking: actions?.pending,
+        },
+      ]}
       role="tabpanel"
       tabindex="-1"
       aria-label={t(`view.${workspace.view}`)}
@@ -351,7 +359,8 @@
         {:else}
           <Lazy
             load={() =>
-              Promise.all([import("../../stage/diagram/SpaceTime.svelte"), import("../timeline")])}
+              Promise.all([import("../../stage/diagram/SpaceTime.svelte"), import("../timeline")])
+            }
           >
             {#snippet children([{ default: SpaceTime }, { branchName }])}
               <SpaceTime
@@ -385,8 +394,7 @@
       {/if}
       {#if !viewport.phone && !workspace.presenting}
         <div
-          class="tools"
-          class:backed={viewpoint}
+          class={["tools", { backed: viewpoint }]}
           data-export="skip"
           {@attach measure((size) => (tools = size))}
         >

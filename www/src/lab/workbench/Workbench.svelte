@@ -194,7 +194,7 @@
   />
 {/snippet}
 
-<div class="lab" class:presenting={workspace.presenting}>
+<div class={["lab", { presenting: workspace.presenting }]}>
   {#if !workspace.presenting}
     <div class="header">
       <LabHeader
@@ -245,10 +245,12 @@
   {#if !workspace.inspectorDocked}{@render inspectorPanel()}{/if}
 
   <footer>
-    <div class="timeline grid-column" class:custom={customTimeline}>
+    <div class={["timeline grid-column", { custom: customTimeline }]}>
       <Lazy load={loadControls}>
         {#snippet children({ Timeline })}
-          {#if customTimeline}{@render customTimeline()}{:else}
+          {#if customTimeline}
+            {@render customTimeline()}
+          {:else}
             <Timeline
               bind:this={timeline}
               {lab}
@@ -256,7 +258,8 @@
               isUntouched={suggests && !lab.canUndo && lab.lanes.length === 1}
               {comparing}
               oncompare={() => workspace.showDiagram(comparing ? "arrows" : "compare")}
-            />{/if}
+            />
+          {/if}
         {/snippet}
       </Lazy>
     </div>

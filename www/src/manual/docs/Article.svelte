@@ -106,10 +106,12 @@
   </article>
   <div class="manual-neighbors">
     {#each neighbors as [rel, entry] (rel)}
-      {#if entry}<a href={routeOfPage(entry.id)} {rel}>
+      {#if entry}
+        <a href={routeOfPage(entry.id)} {rel}>
           <small>{t(`manual.${rel}`)}</small>
           {entry.title}
-        </a>{/if}
+        </a>
+      {/if}
     {/each}
   </div>
 </div>

@@ -31,9 +31,11 @@
         <Lazy {load}>
           {#snippet children({ default: page })}
             <Article {id} {page} anchor={place?.anchor ?? ""}>
-              {#if !place}<p class="manual-notice" role="alert">
+              {#if !place}
+                <p class="manual-notice" role="alert">
                   {t("manual.unknown", { path })}
-                </p>{/if}
+                </p>
+              {/if}
             </Article>
           {/snippet}
         </Lazy>

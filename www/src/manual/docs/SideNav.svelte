@@ -32,8 +32,7 @@
 <svelte:window onclick={closeIfLeft} onfocusin={closeIfLeft} {onkeydown} />
 
 <nav
-  class="manual-side manual-{name}"
-  class:manual-menu={!isColumn.current}
+  class={[`manual-side manual-${name}`, { "manual-menu": !isColumn.current }]}
   aria-label={label}
   bind:this={nav}
   {@attach !isColumn.current && markAncestor(".manual", "menu")}

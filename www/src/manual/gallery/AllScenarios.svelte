@@ -55,9 +55,9 @@
 {#snippet list(scenarios: Scenario[])}
   <ul class="plain-list">
     {#each scenarios as scenario (scenario.id)}
-      {@const { id } = scenario}
-      {@const text = textsById.get(id)}
-      {@const content = text?.[currentLanguage()]}
+      {const { id } = $derived(scenario)}
+      {const text = $derived(textsById.get(id))}
+      {const content = $derived(text?.[currentLanguage()])}
       <li {@attach revealIf(id === anchor)}>
         {#if hasTooManyClients(scenario)}
           <details open={id === anchor}>

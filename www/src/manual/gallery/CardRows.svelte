@@ -15,8 +15,10 @@
 <div>
   {#each rows as row (row)}
     <h2 class="title">{row.title[currentLanguage()]}</h2>
-    <ul class="plain-list" class:five={row.cards.length === 5}>
-      {#each row.cards as card (card)}<li><StoryCard {card} {...options} /></li>{/each}
+    <ul class={["plain-list", { five: row.cards.length === 5 }]}>
+      {#each row.cards as card (card)}
+        <li><StoryCard {card} {...options} /></li>
+      {/each}
     </ul>
   {/each}
 </div>

@@ -40,7 +40,7 @@
 <main tabindex="-1" data-page={filter} bind:this={main}>
   <header class="flex-row">
     <!-- On a phone, the site's header shows the name. -->
-    <h1 class:visually-hidden={viewport.phone}>{t("header.scenarios")}</h1>
+    <h1 class={{ "visually-hidden": viewport.phone }}>{t("header.scenarios")}</h1>
     <GalleryFilters current={filter} />
     <p class="muted">{t(`gallery.${filter}.about`)}</p>
   </header>

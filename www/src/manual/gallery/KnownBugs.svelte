@@ -25,7 +25,7 @@
   <p class="muted">{t("bugs.how")}</p>
   <BugList heading="h2" attachment={(bug) => revealIf(bug === target)}>
     {#snippet actions(bug, description)}
-      {@const demo = demoOf(bug)}
+      {const demo = $derived(demoOf(bug))}
       {#if demo}
         <a class="button" href={demo} aria-describedby={description}>
           <Icon name="play" size={14} />{t("bugs.watch")}

@@ -38,9 +38,15 @@
 </script>
 
 {#snippet marked(text: string)}
-  {#each splitMatches(text, results.terms) as part, at (at)}{#if at % 2 === 1}<mark>
+  {#each splitMatches(text, results.terms) as part, at (at)}
+    {#if at % 2 === 1}
+      <mark>
         {part}
-      </mark>{:else}{part}{/if}{/each}
+      </mark>
+    {:else}
+      {part}
+    {/if}
+  {/each}
 {/snippet}
 
 {#if !index.hasManual}<p class="muted">{t("search.noManual")}</p>{/if}

@@ -19,7 +19,7 @@
 
 <div>
   <h1
-    class:text-danger={worst?.severity === "violation"}
+    class={{ "text-danger": worst?.severity === "violation" }}
     tabindex="-1"
     {@attach (heading) => heading.focus()}
   >

@@ -22,8 +22,8 @@
 </script>
 
 {#snippet incidentLabel(incident: Incident)}
-  {@const start = parseTime(incident.start)}
-  {@const cause = findings[incident.cause ?? -1]}
+  {const start = $derived(parseTime(incident.start))}
+  {const cause = $derived(findings[incident.cause ?? -1])}
   <span
     class="reader-severity"
     role="img"
@@ -58,7 +58,7 @@
     />
   {/if}
   {#each folds as { name, findings: folded } (name)}
-    {@const count = Math.max(folded.length, name === "unknown" ? unrecognized.kinds : 0)}
+    {const count = $derived(Math.max(folded.length, name === "unknown" ? unrecognized.kinds : 0))}
     <details bind:open={isOpen[name]}>
       <summary>{t(`reader.fold.${name}`, { count })}</summary>
       {#if isOpen[name]}

@@ -47,7 +47,8 @@
       spellcheck="false"
       data-paste-limit={Infinity}
       bind:value={text}
-      {onpaste}></textarea>
+      {onpaste}
+    ></textarea>
   </label>
   <div class="reader-bar">
     <button class="button primary">{t("reader.explain")}</button>

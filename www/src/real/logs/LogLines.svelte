@@ -33,13 +33,19 @@
 
 {#snippet details(row: Row)}
   <code>
-    {#each row.text.split(VOTE_FIELD) as part, index (index)}{#if index % 2}<mark>
+    {#each row.text.split(VOTE_FIELD) as part, index (index)}
+      {#if index % 2}
+        <mark>
           {part}
-        </mark>{:else}{part}{/if}{/each}
+        </mark>
+      {:else}
+        {part}
+      {/if}
+    {/each}
   </code>
   <p>
     {#if row.vote}
-      {@const { leader, peer_epoch, zxid } = row.vote}
+      {const { leader, peer_epoch, zxid } = $derived(row.vote)}
       {t(row.caption?.key === "reader.line.report" ? "reader.fields.report" : "reader.fields", {
         server: `S${leader}`,
         epoch: String(peer_epoch),
@@ -74,16 +80,18 @@
       tabindex={tabStop === undefined ? 0 : undefined}
     >
       {#each rows as row (`${row.index} ${row.position}`)}
-        {@const { position, caption } = row}
-        {@const isSelected = position === selected}
+        {const { position, caption } = $derived(row)}
+        {const isSelected = $derived(position === selected)}
         <li
           aria-current={isSelected || undefined}
-          class:reader-cited={logs.evidence.includes(position ?? -1)}
+          class={{ "reader-cited": logs.evidence.includes(position ?? -1) }}
           {@attach isSelected && reveal}
         >
-          {#if filter === "all" && (row.number === 1 || row === rows[0])}<p>
+          {#if filter === "all" && (row.number === 1 || row === rows[0])}
+            <p>
               <b>{placeOf(row, logs.files)}</b>
-            </p>{/if}
+            </p>
+          {/if}
           {#if position !== null && caption}
             <button
               class="plain-button"

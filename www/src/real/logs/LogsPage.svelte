@@ -14,7 +14,7 @@
 
 <Lazy load={loadFindings}>
   <Styled href={sheet}>
-    <main class="reader" class:reader-open={logs.summary}>
+    <main class={["reader", { "reader-open": logs.summary }]}>
       {#if logs.progress !== null}
         <div class="reader-bar">
           <label>{t("reader.reading")} <progress value={logs.progress}></progress></label>

@@ -42,8 +42,7 @@
 </script>
 
 <button
-  class="button"
-  class:primary={isPrimary}
+  class={["button", { primary: isPrimary }]}
   aria-disabled={status === "running"}
   onclick={open}
 >
@@ -59,9 +58,11 @@
 {/if}
 <p class="muted">
   {t("reader.replay.about")}
-  {#if unknown.length > 0}{t("reader.replay.unknown", {
+  {#if unknown.length > 0}
+    {t("reader.replay.unknown", {
       servers: unknown.map((id) => `S${id}`),
-    })}{/if}
+    })}
+  {/if}
   {#if pairs.length > 0}{t("reader.replay.renumbered", { pairs })}{/if}
   {#if !replay.has_quorum}{t("reader.replay.noQuorum")}{/if}
 </p>

@@ -67,8 +67,7 @@
       <div class="reader-lanes">
         {#if incident}
           <div
-            class="reader-box"
-            class:reader-thin={right - left < THIN_BOX_PERCENT}
+            class={["reader-box", { "reader-thin": right - left < THIN_BOX_PERCENT }]}
             data-severity={incident.severity}
             style:left="min({left}%, 100% - 0.375rem)"
             style:right="{100 - right}%"
@@ -76,14 +75,15 @@
         {/if}
         {#each lanes as first (first.lane)}
           <div
-            class="reader-lane"
-            class:reader-session={isSessionState(first.role)}
+            class={["reader-lane", { "reader-session": isSessionState(first.role) }]}
             role="group"
             aria-label={nameOf(first)}
           >
             <b>{nameOf(first)}</b>
             {#each spans.filter(({ lane }) => lane === first.lane) as span, index (index)}
-              {@const title = factLine([labelOf(span), formatPeriod(span.from.time, span.to.time)])}
+              {const title = $derived(
+                factLine([labelOf(span), formatPeriod(span.from.time, span.to.time)]),
+              )}
               <button
                 data-role={span.role}
                 {title}

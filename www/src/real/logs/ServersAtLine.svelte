@@ -20,7 +20,7 @@
   <Piece piece={sceneOf(moment)} label={description} />
   <div>
     {#if comparison}
-      {@const { sid, winner, field } = comparison}
+      {const { sid, winner, field } = $derived(comparison)}
       <Piece
         piece={comparisonPanel({ ...comparison, age_us: undefined }, { width: 300, height: 200 })}
         label={t("stage.compare.summary", {

@@ -86,7 +86,9 @@
       {@render quote()}
     </div>
   {/if}
-  {#if advice}<p class="reader-part"><b>{t("reader.advice")}</b> {advice}</p>{/if}
+  {#if advice}
+    <p class="reader-part"><b>{t("reader.advice")}</b> {advice}</p>
+  {/if}
   {#key subject}
     {#if related.length > 0}
       <details>

@@ -46,21 +46,25 @@
 </script>
 
 {#each segments as segment (segment.arrow.flight.id)}
-  {@const { arrow, from, to } = segment}
-  {@const { flight, held } = arrow}
-  {@const isSent = arrow.from <= seen}
-  {@const isPending = arrow.to > seen}
-  {@const isLost = arrow.lost && !isPending}
-  {@const tip = isPending ? pendingTip(segment) : to}
+  {const { arrow, from, to } = $derived(segment)}
+  {const { flight, held } = $derived(arrow)}
+  {const isSent = $derived(arrow.from <= seen)}
+  {const isPending = $derived(arrow.to > seen)}
+  {const isLost = $derived(arrow.lost && !isPending)}
+  {const tip = $derived(isPending ? pendingTip(segment) : to)}
   {#if isSent}
     <g
-      class="arrow"
-      class:reply={flight.reply}
-      class:dense
-      class:hovered={flight.id === hovered}
-      class:faint={isFaint(flight)}
-      class:blocked={arrow.blocked && arrow.from < seen && !isLost}
-      class:selected={flight.id === selected}
+      class={[
+        "arrow",
+        {
+          reply: flight.reply,
+          dense,
+          hovered: flight.id === hovered,
+          faint: isFaint(flight),
+          blocked: arrow.blocked && arrow.from < seen && !isLost,
+          selected: flight.id === selected,
+        },
+      ]}
       data-message={flight.id}
       style:color="var(--m-{familyInk(familyOf(flight))})"
     >

@@ -17,7 +17,7 @@
     <path d="M{box.left} 11l3-5 4 9 4-9 4 9 3-5" />
     <text x={box.left + ZIGZAG_WIDTH} y="15">{text}</text>
   {:else}
-    <text class:marked={kind === "marked"} {x} y="15" text-anchor="middle">{text}</text>
+    <text class={{ marked: kind === "marked" }} {x} y="15" text-anchor="middle">{text}</text>
   {/if}
 {/each}
 

@@ -16,9 +16,7 @@
 </script>
 
 <div
-  class="causality"
-  class:idle={!first}
-  class:phone={viewport.phone}
+  class={["causality", { idle: !first, phone: viewport.phone }]}
   data-export={first ? undefined : "skip"}
 >
   <p role="status">

@@ -214,9 +214,11 @@
       {/if}
       {#if variants.length > 0}
         <optgroup label={t("diagram.compare.replays")}>
-          {#each variants as { value, label } (value)}<option value={variantId(value)}>
+          {#each variants as { value, label } (value)}
+            <option value={variantId(value)}>
               {label}
-            </option>{/each}
+            </option>
+          {/each}
         </optgroup>
       {/if}
     </select>

@@ -88,7 +88,9 @@
 
 {#snippet spacer(rows: number)}
   {#if rows > 0}
-    <tr aria-hidden="true"><td colspan="4" style:height={rem(rows * ROW_HEIGHT)}></td></tr>
+    <tr aria-hidden="true">
+      <td colspan="4" style:height={rem(rows * ROW_HEIGHT)}></td>
+    </tr>
   {/if}
 {/snippet}
 
@@ -111,11 +113,13 @@
     <tbody>
       {@render spacer(first)}
       {#each events.slice(first, end) as event, offset (first + offset)}
-        {@const index = first + offset}
-        {@const row = rowOf(lab, event)}
+        {const index = $derived(first + offset)}
+        {const row = $derived(rowOf(lab, event))}
         <tr
-          class:match={matches.has(index)}
-          class:selected={event.life && [messages.first, messages.second].includes(event.life)}
+          class={{
+            match: matches.has(index),
+            selected: event.life && [messages.first, messages.second].includes(event.life),
+          }}
           aria-rowindex={index + 2}
           aria-current={index === current ? "step" : undefined}
           data-row={index}

@@ -15,11 +15,9 @@
 </script>
 
 {#if track}
-  {@const now = lab.displayNow}
-  {@const { layout, scale, left, width } = figureLayout(
-    hostsOf(track.record),
-    track.times.at(from),
-    now,
+  {const now = $derived(lab.displayNow)}
+  {const { layout, scale, left, width } = $derived(
+    figureLayout(hostsOf(track.record), track.times.at(from), now),
   )}
   <div class="figure" data-export="content" style:grid-template-columns="auto {rem(width)}">
     <LaneHeads {lab} {track} position={lab.position} {layout} narrow={false} />

@@ -39,14 +39,15 @@
 </script>
 
 {#each visible.current as label (label.note.key)}
-  {@const { note, box, piece } = label}
-  {@const message = note.messages.find(({ id }) => id === selected) ?? note.messages[0]}
-  {@const pointer = message && pointerOf(label)}
-  {@const isFaint = note.priority === Priority.Faint}
-  {@const isDimmed = hasNamedTile && note.kind === "tile" && note.priority !== Priority.Named}
+  {const { note, box, piece } = $derived(label)}
+  {const message = $derived(note.messages.find(({ id }) => id === selected) ?? note.messages[0])}
+  {const pointer = $derived(message && pointerOf(label))}
+  {const isFaint = $derived(note.priority === Priority.Faint)}
+  {const isDimmed = $derived(
+    hasNamedTile && note.kind === "tile" && note.priority !== Priority.Named,
+  )}
   <g
-    class="label {note.kind}"
-    class:faint={isFaint}
+    class={["label", note.kind, { faint: isFaint }]}
     data-obstacle={isFaint ? undefined : ""}
     data-message={message?.id}
     data-time={message ? undefined : note.display_ms}

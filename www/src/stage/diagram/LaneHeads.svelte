@@ -71,15 +71,14 @@
 </script>
 
 <div
-  class="heads"
-  class:tall={isTall}
+  class={["heads", { tall: isTall }]}
   style:width={rem(width)}
   style:height={rem(layout.height + AXIS_HEIGHT)}
 >
   {#each layout.lanes as [host, y] (host)}
-    {@const sid = sidOf(host)}
-    {@const server = sid === null ? undefined : track.record.server(sid, position)}
-    {@const name = hostName(host, lab.stepPicture)}
+    {const sid = $derived(sidOf(host))}
+    {const server = $derived(sid === null ? undefined : track.record.server(sid, position))}
+    {const name = $derived(hostName(host, lab.stepPicture))}
     <button
       data-host={host}
       style:top={rem(y)}
@@ -88,21 +87,20 @@
       onclick={() => onselect?.(sid === null ? { kind: "client", host } : { kind: "server", sid })}
     >
       {#if server && !server.paxos}
-        {@const zxid = lastZxid(server)}
+        {const zxid = $derived(lastZxid(server))}
         <ServerPiece {server} scale={isTall && !narrow ? 0.8 : 0.5} />
         <span class="visually-hidden">{name} {isTall && !narrow ? "" : roleText(server)}</span>
-        <span class="state" class:stacked={isTall && !narrow}>
-          {#if isTall && !narrow}<b class:deposed={server.deposed}>{roleText(server)}</b>{/if}
+        <span class={["state", { stacked: isTall && !narrow }]}>
+          {#if isTall && !narrow}<b class={{ deposed: server.deposed }}>{roleText(server)}</b>{/if}
           {#if !narrow && server.current_epoch !== undefined}
             <EpochChip epoch={server.current_epoch} />
           {/if}
           {#if zxid}<ZxidChip {zxid} />{/if}
         </span>
       {:else}
-        {#if !server && hasEpochs}<ClientPiece
-            name=""
-            scale={isTall && !narrow ? 0.6 : 0.38}
-          />{/if}
+        {#if !server && hasEpochs}
+          <ClientPiece name="" scale={isTall && !narrow ? 0.6 : 0.38} />
+        {/if}
         <bdi class="name">{name}</bdi>
       {/if}
     </button>

@@ -253,8 +253,7 @@
 </script>
 
 <div
-  class="lanes"
-  class:fixed
+  class={["lanes", { fixed }]}
   role="presentation"
   onpointerdown={({ button, clientX }) => {
     hover = null;
@@ -302,8 +301,8 @@
           <PartitionBands {cuts} {layout} />
           {#each plot.lines as { host, bands } (host)}
             {#each bands as role, index (index)}
-              {@const line = band(role.role, (role.to - role.from) * scale)}
-              {@const thickness = Math.max(1.5, (line.width ?? 0) * LANE_THINNING)}
+              {const line = $derived(band(role.role, (role.to - role.from) * scale))}
+              {const thickness = $derived(Math.max(1.5, (line.width ?? 0) * LANE_THINNING))}
               <Marks marks={[{ ...line, width: thickness, dx: xOf(role.from), dy: yOf(host) }]} />
             {/each}
           {/each}
@@ -325,7 +324,7 @@
       <svg {viewBox} style:width={rem(width)}>
         <path class="now" d="M{Math.round((now - left) * scale)} {CUT_BAR_HEIGHT}V{height}" />
         {#each cuts as period, index (index)}
-          {@const label = cutLabel(period.names, period, seenView)}
+          {const label = $derived(cutLabel(period.names, period, seenView))}
           {#if label}<text class="cut" x={label.x} y="13">{label.text}</text>{/if}
         {/each}
       </svg>

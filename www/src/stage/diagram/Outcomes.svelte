@@ -33,7 +33,9 @@
 </script>
 
 <table>
-  <caption class="visually-hidden">{t("diagram.outcome.title")}</caption>
+  <caption class="visually-hidden">
+    {t("diagram.outcome.title")}
+  </caption>
   <thead>
     <tr>
       <th scope="col" class="time">{t("diagram.outcome.at", { time: formatTime(at_us) })}</th>
@@ -43,13 +45,13 @@
   </thead>
   <tbody>
     {#each rows as { name, cells, differs } (name)}
-      <tr class:differs>
+      <tr class={{ differs }}>
         <th scope="row">
           {name}
           {#if differs}<b role="img" aria-label={t("diagram.outcome.differs")}>≠</b>{/if}
         </th>
         {#each cells as { text, note, danger }, side (side)}
-          <td><span class:danger>{text}</span> <small class="muted">{note}</small></td>
+          <td><span class={{ danger }}>{text}</span> <small class="muted">{note}</small></td>
         {/each}
       </tr>
     {/each}
@@ -62,14 +64,16 @@
           {#each differences as difference, side (side)}
             <td>
               {#if difference}
-                {@const { position, at_us, breaks } = difference}
+                {const { position, at_us, breaks } = $derived(difference)}
                 <button class="plain-button" onclick={() => ongo(side, position)}>
                   <u>{formatTime(at_us)}</u>
                   {#if side === 1 && delay_us !== 0}
                     {t(delay_us > 0 ? "diagram.difference.later" : "diagram.difference.earlier", {
                       duration: formatTime(Math.abs(delay_us)),
                     })}
-                  {:else}{texts[side]}{/if}
+                  {:else}
+                    {texts[side]}
+                  {/if}
                   {#if breaks.length > 0}
                     <b class="danger">{t("diagram.violates", { invariants: breaks })}</b>
                   {/if}

@@ -8,7 +8,7 @@
 </script>
 
 {#each cuts as period, index (index)}
-  {@const { left, right } = period}
+  {const { left, right } = $derived(period)}
   <g data-cut>
     <rect class="bar" x={left} width={Math.max(1, right - left - 1)} height={CUT_BAR_HEIGHT} />
     {#each enclosures(period, layout) as { top, bottom } (top)}

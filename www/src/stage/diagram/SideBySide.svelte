@@ -73,9 +73,9 @@
   );
 </script>
 
-<div class="sides" class:stacked={isStacked}>
+<div class={["sides", { stacked: isStacked }]}>
   {#each sides as { name, track, position, difference }, index (index)}
-    {@const sending = elsewhere[index] ?? null}
+    {const sending = $derived(elsewhere[index] ?? null)}
     <div class="side" role="group" aria-label={name}>
       <header {@attach measure((size) => (header = size))}>
         <bdi>{name}</bdi>
@@ -101,10 +101,12 @@
           still={!lab.playing}
           {folds}
           selected={index === 0 && lab.selection?.kind === "flight" ? lab.selection.id : null}
-          marked={difference && {
-            display_ms: track.times.at(difference.position),
-            at_us: difference.at_us,
-          }}
+          marked={
+            difference && {
+              display_ms: track.times.at(difference.position),
+              at_us: difference.at_us,
+            }
+          }
           {onseek}
           onzoom={(event) => zoom.handleWheel(event)}
           onpick={(arrow, time) => {

@@ -177,9 +177,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (keys bubble up from the controls) -->
 <section
-  class="diagram"
-  class:embedded
-  class:phone={viewport.phone}
+  class={["diagram", { embedded, phone: viewport.phone }]}
   aria-label={t("diagram.title")}
   {onkeydown}
   {@attach measure((size) => (height = size.height))}
@@ -216,7 +214,7 @@
       </button>
     {/if}
     {#each [-1, 1] as const as by (by)}
-      {@const label = t(by < 0 ? "diagram.zoomOut" : "diagram.zoomIn")}
+      {const label = $derived(t(by < 0 ? "diagram.zoomOut" : "diagram.zoomIn"))}
       <button
         class="button quiet icon"
         aria-label={label}
@@ -274,10 +272,9 @@
     {/if}
   </div>
   <div>
-    {#if !isComparing && (messages.first || (!embedded && hasKey))}<CausalityBar
-        {lab}
-        {messages}
-      />{/if}
+    {#if !isComparing && (messages.first || (!embedded && hasKey))}
+      <CausalityBar {lab} {messages} />
+    {/if}
   </div>
 </section>
 

@@ -115,8 +115,8 @@
 
 <div class="layer" data-export="skip" aria-hidden="true">
   {#each running as change (`${change.batch} ${change.part.id}`)}
-    {@const { x, y, width, height } = change.part.box}
-    {@const { is } = change.effect}
+    {const { x, y, width, height } = $derived(change.part.box)}
+    {const { is } = $derived(change.effect)}
     <div
       data-change={is}
       style:left="{x * scale}px"
@@ -128,7 +128,8 @@
         <div
           class="halo"
           {@attach (element) =>
-            play(element, () => (is === "flip" ? CARD_TURN : haloKeyframes(width)))}
+            play(element, () => (is === "flip" ? CARD_TURN : haloKeyframes(width)))
+          }
         ></div>
       {/if}
       <div

@@ -69,11 +69,11 @@
 />
 
 {#if start && end}
-  {@const tip = dragged?.is === "along" ? dragged.at : end}
-  {@const hint = dragged?.is ?? (start.message ? "message" : "start")}
+  {const tip = $derived(dragged?.is === "along" ? dragged.at : end)}
+  {const hint = $derived(dragged?.is ?? (start.message ? "message" : "start"))}
   <svg class="cover" viewBox="0 0 {layout.width} {layout.height}" aria-hidden="true">
     {#each crossed as [a, b] (`${a} ${b}`)}
-      {@const track = trackBetween(layout, serverHost(a), serverHost(b))}
+      {const track = $derived(trackBetween(layout, serverHost(a), serverHost(b)))}
       {#if track}<path class="link" d={trackPath(track)} />{/if}
     {/each}
     <path

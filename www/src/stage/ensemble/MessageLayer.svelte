@@ -160,8 +160,8 @@
 <div class="layer remains" data-export="skip" bind:this={remains}></div>
 <div class="layer" {@attach follow}>
   {#each ordered as journey (journey.message.id)}
-    {@const { message, piece, form, rank, start } = journey}
-    {@const { x, y, width, height } = piece.box}
+    {const { message, piece, form, rank, start } = $derived(journey)}
+    {const { x, y, width, height } = $derived(piece.box)}
     <div
       class="message"
       data-message={message.id}

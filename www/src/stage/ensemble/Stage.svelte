@@ -389,10 +389,9 @@
 
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <div
-  class="stage"
+  class={["stage", { toy }]}
   role="group"
   aria-label={t("stage.label")}
-  class:toy
   data-stage={scene?.layout.shape}
   data-cramped={isCramped || undefined}
   data-theme={viewpoint ? "dark" : undefined}
@@ -406,7 +405,7 @@
 >
   <div class="probe" bind:clientWidth={remProbe}></div>
   {#if scene && root}
-    {@const { layout } = scene}
+    {const { layout } = $derived(scene)}
     <svg
       class="cover"
       viewBox="0 0 {layout.width} {layout.height}"
@@ -451,11 +450,10 @@
       />
     </svg>
     {#each items as item (item.key)}
-      {@const { host, selects, box } = item}
+      {const { host, selects, box } = $derived(item)}
       {#if selects}
-        {@const { tag, attributes } = pieceElement(
-          isPlain,
-          toy ? undefined : isSame(selects, selection),
+        {const { tag, attributes } = $derived(
+          pieceElement(isPlain, toy ? undefined : isSame(selects, selection)),
         )}
         <svelte:element
           this={tag}
@@ -487,19 +485,17 @@
       isMoving={isTraveling}
       {reduced}
     />
-    {#if status}<p class="visually-hidden" data-spoiler data-export="skip">
+    {#if status}
+      <p class="visually-hidden" data-spoiler data-export="skip">
         {status.forms[0]}
-      </p>{/if}
+      </p>
+    {/if}
     {@render children?.(layout, scale)}
-    {#if ondrag && DragLayer}<DragLayer
-        {root}
-        {layout}
-        {pointOf}
-        {grab}
-        {ondrag}
-        touch={toy}
-      />{/if}
-    {#if Tooltips && !viewpoint}<Tooltips
+    {#if ondrag && DragLayer}
+      <DragLayer {root} {layout} {pointOf} {grab} {ondrag} touch={toy} />
+    {/if}
+    {#if Tooltips && !viewpoint}
+      <Tooltips
         {root}
         {scene}
         picture={step}
@@ -508,7 +504,8 @@
         {selectedBox}
         {toViewport}
         hitAt={(event) => hitAt(pointOf(event))}
-      />{/if}
+      />
+    {/if}
   {/if}
 </div>
 

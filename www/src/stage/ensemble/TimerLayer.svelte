@@ -88,12 +88,12 @@
 </script>
 
 {#each rings.current as { key, host, zone, layer, marks } (key)}
-  {@const reach = zone.width / 2 + MARGIN}
+  {const reach = $derived(zone.width / 2 + MARGIN)}
   <svg
     viewBox="{-reach} {-reach} {2 * reach} {2 * reach}"
     aria-hidden="true"
     data-ring={key}
-    class:label={layer > 0}
+    class={{ label: layer > 0 }}
     data-theme={host === lit ? "light" : undefined}
     style:left="{(zone.x - MARGIN) * scale}px"
     style:top="{(zone.y - MARGIN) * scale}px"

@@ -50,7 +50,7 @@
 </script>
 
 {#each entries.filter(({ key }) => played.includes(key)) as { key, sid, column } (key)}
-  {@const slot = layout.slotOf(column)}
+  {const slot = $derived(layout.slotOf(column))}
   {#if slot?.zxid}
     <div
       data-export="skip"

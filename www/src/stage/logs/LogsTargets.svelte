@@ -86,9 +86,9 @@
   bind:this={root}
 >
   {#each rows as { row, targets } (row.server.sid)}
-    {@const { sid } = row.server}
-    {@const y = layout.yOf(sid)}
-    {@const { tag, attributes } = pieceElement(isPlain, selected === sid)}
+    {const { sid } = $derived(row.server)}
+    {const y = $derived(layout.yOf(sid))}
+    {const { tag, attributes } = $derived(pieceElement(isPlain, selected === sid))}
     <svelte:element
       this={tag}
       {...attributes}
@@ -102,7 +102,7 @@
       onclick={() => onserver(sid)}
     ></svelte:element>
     {#each isPlain ? [] : targets as target (target.zxid)}
-      {@const { slot, column, cell, zxid, isPicked } = target}
+      {const { slot, column, cell, zxid, isPicked } = $derived(target)}
       <button
         class="plain-button"
         type="button"

@@ -136,9 +136,7 @@
 </script>
 
 <section
-  class="logs-view"
-  class:calm={lab.reducedMotion}
-  class:asking={lab.futureHidden}
+  class={["logs-view", { calm: lab.reducedMotion, asking: lab.futureHidden }]}
   aria-label={t("logs.title")}
 >
   <div class="room" {@attach measure((measured) => (height = measured.height))}>
@@ -152,7 +150,7 @@
       {#if isPaxos}
         <p class="muted">{t("logs.paxos")}</p>
       {:else if size.width > 0}
-        {@const viewBox = `0 0 ${layout.width} ${layout.height}`}
+        {const viewBox = $derived(`0 0 ${layout.width} ${layout.height}`)}
         <div class="canvas" style:width={rem(layout.width)} style:height={rem(layout.height)}>
           <svg {viewBox} aria-hidden="true">
             {#each scene as { key, x, marks } (key)}
@@ -196,7 +194,7 @@
       </p>
     {/if}
     {#if !isPaxos && (hasNote || urgentText)}
-      <div class="note" class:floating={!hasNote} style:height={rem(NOTE_HEIGHT)}>
+      <div class={["note", { floating: !hasNote }]} style:height={rem(NOTE_HEIGHT)}>
         <LogsNote
           {table}
           text={urgentText ?? (captioned ? null : repairText)}

@@ -56,7 +56,7 @@
   <div class="picture">
     <div class="client">
       {#if protocol === "zab"}<ClientPiece name="C1" scale={0.85} />{/if}
-      <p class="told" class:lost={isLost}>
+      <p class={["told", { lost: isLost }]}>
         {#if protocol === "zab"}
           {t("quorum.try.told")}
           <ZxidChip zxid={{ epoch: 1, counter: 5 }} />
@@ -97,7 +97,7 @@
         {#each { length: total }, index (index)}
           <button
             type="button"
-            class:rule={index + 1 === required}
+            class={{ rule: index + 1 === required }}
             aria-pressed={index + 1 === size}
             onclick={() => (setup = resize(setup, total, index + 1))}
           >
@@ -105,7 +105,7 @@
           </button>
         {/each}
       </div>
-      <small id="{id}-rule" class:hypothetical={size !== required}>
+      <small id="{id}-rule" class={{ hypothetical: size !== required }}>
         {t(`quorum.try.${size === required ? "majority" : "hypothetical"}`, numbers)}
       </small>
     </div>

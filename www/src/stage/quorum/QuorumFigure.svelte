@@ -95,17 +95,16 @@
 </script>
 
 <div
-  class="figure"
-  class:calm
-  class:movable={onmove}
-  class:dragging={drag}
+  class={["figure", { calm, movable: onmove, dragging: drag }]}
   style:width={rem(geometry.width)}
   style:height={rem(geometry.height)}
   style:--corner={rem(Math.min(40, pitch * 0.3))}
   style:--outline={rem(isSmall ? 2.5 : 4)}
 >
   {#if onmove}
-    {#each [xOf(0) - (isSmall ? 7 : 16), xOf(members.length) + (isSmall ? 3 : 8)] as x, index (index)}
+    {#each
+      [xOf(0) - (isSmall ? 7 : 16), xOf(members.length) + (isSmall ? 3 : 8)] as x, index (index)
+    }
       <i
         class="stop"
         style:left={rem(x)}
@@ -118,8 +117,7 @@
   {#each ["fill", "outline"] as layer (layer)}
     {#each bands as band, index (index)}
       <div
-        class="set {layer}"
-        class:second={index === 1}
+        class={["set", layer, { second: index === 1 }]}
         style:left={rem(xOf(band.start) + insetOf(index))}
         style:width={rem(band.count * pitch - 2 * insetOf(index))}
         style:top={rem(tops[index] ?? 0)}
@@ -129,12 +127,16 @@
     {/each}
     {#if layer === "fill"}
       <!-- The part of the second set that lies within the first. -->
-      {@const [first, second] = bands}
+      {const [first, second] = $derived(bands)}
       {#if first && second}
         <div
-          class="overlap"
-          class:rightward={second.start >= first.start}
-          class:leftward={second.start + second.count <= first.start + first.count}
+          class={[
+            "overlap",
+            {
+              rightward: second.start >= first.start,
+              leftward: second.start + second.count <= first.start + first.count,
+            },
+          ]}
           style:left={rem(xOf(overlap.from) + insetOf(1))}
           style:width={rem(Math.max(0, (overlap.to - overlap.from) * pitch - 2 * insetOf(1)))}
           style:top={rem(tops[1])}
@@ -144,8 +146,8 @@
     {/if}
   {/each}
   {#each members as { key, draw, holding, text }, index (key)}
-    {@const x = rem(xOf(index + 0.5))}
-    {@const isNamed = holding === "stored" && zxids.includes(value.text)}
+    {const x = $derived(rem(xOf(index + 0.5)))}
+    {const isNamed = $derived(holding === "stored" && zxids.includes(value.text))}
     {#if focus?.has(key)}
       <div
         class="centered halo named"
@@ -158,8 +160,7 @@
       <Piece piece={draw(coin)} />
     </div>
     <div
-      class="centered groove"
-      class:named={isNamed}
+      class={["centered groove", { named: isNamed }]}
       data-topic={isNamed ? `named ${value.text}` : undefined}
       style:left={x}
       style:top={rem(tileY)}
@@ -183,7 +184,7 @@
     </svg>
   {/key}
   {#each bands as band, index (index)}
-    {@const slider = {
+    {const slider = $derived({
       role: "slider",
       tabindex: 0,
       "aria-label": band.label,
@@ -192,10 +193,9 @@
       "aria-valuenow": Math.round(band.start),
       "aria-valuetext": descriptions[index],
       onkeydown: (event: KeyboardEvent) => onkeydown(event, index, band),
-    }}
+    })}
     <div
-      class="centered label"
-      class:second={index === 1}
+      class={["centered label", { second: index === 1 }]}
       style:left={rem(labelX(band))}
       style:top={rem(index === 0 ? tops[0] : bottoms[1])}
       style:height={rem(handle)}

@@ -39,13 +39,13 @@
 
 <section class="quorum-view" aria-label={t("quorum.title")}>
   {#if shown}
-    {@const { figure, descriptions, verdict, isLost } = shown}
+    {const { figure, descriptions, verdict, isLost } = $derived(shown)}
     <div class="room" {@attach measure((measured) => (size = measured))}>
       {#if size.width > 0}
         <QuorumFigure {figure} {descriptions} {focus} {zxids} room={size} calm />
       {/if}
     </div>
-    <p class:text-danger={isLost} data-spoiler>{verdict}</p>
+    <p class={{ "text-danger": isLost }} data-spoiler>{verdict}</p>
   {:else}
     <p class="empty muted">{t(isPaxos ? "quorum.paxos.none" : "quorum.zab.none")}</p>
   {/if}

@@ -13,13 +13,13 @@
 <div class="seats">
   <div class="row">
     {#each figure.members as { key }, index (key)}
-      {@const [isFirst, isSecond] = [covers(first, index), covers(second, index)]}
-      <span class:both={isFirst && isSecond}>
-        <i class:first={isFirst}></i><i class:second={isSecond}></i>
+      {const [isFirst, isSecond] = $derived([covers(first, index), covers(second, index)])}
+      <span class={{ both: isFirst && isSecond }}>
+        <i class={{ first: isFirst }}></i><i class={{ second: isSecond }}></i>
       </span>
     {/each}
   </div>
-  <b class:text-danger={sign !== ">"}>{first.count} + {second.count} {sign} {seats}</b>
+  <b class={{ "text-danger": sign !== ">" }}>{first.count} + {second.count} {sign} {seats}</b>
 </div>
 
 <style>

@@ -66,21 +66,24 @@
 </script>
 
 <ul
-  class="clients"
-  class:dense={isDense}
-  class:sharing={sharesHeight}
+  class={[
+    "clients",
+    {
+      dense: isDense,
+      sharing: sharesHeight,
+      crowded: dense && clients.length > 2,
+      few: clients.length <= 2 && !isDense,
+    },
+  ]}
   style:--cards={clients.length}
-  class:crowded={dense && clients.length > 2}
-  class:few={clients.length <= 2 && !isDense}
   aria-label={t("data.calls")}
 >
   {#each clients as client (client.host)}
-    {@const entries = activityOf(client).slice(-ENTRIES_MAX)}
-    {@const label = labels?.get(client.host)}
-    {@const state = clientState(client, running?.get(client.host))}
+    {const entries = $derived(activityOf(client).slice(-ENTRIES_MAX))}
+    {const label = $derived(labels?.get(client.host))}
+    {const state = $derived(clientState(client, running?.get(client.host)))}
     <li
-      class="card boxed"
-      class:focus={focus?.has(client.host)}
+      class={["card boxed", { focus: focus?.has(client.host) }]}
       style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
     >
       <div class="pawn" role="img" aria-label={clientName(client)}>
@@ -115,7 +118,7 @@
                 <bdi>{withoutOwnerIds(entry.notification.path)}</bdi>
               </p>
             {:else}
-              {@const { result, reply } = entry.call}
+              {const { result, reply } = $derived(entry.call)}
               <p class="entry">
                 <bdi class="request">{requestText(entry.call)}</bdi>
                 {#if result === null}
@@ -123,7 +126,7 @@
                 {:else if isAbsence(entry.call)}
                   <b>→ {t("stage.read.absent")}</b>
                 {:else}
-                  {@const version = versions ? versionRead(client, entry.call) : undefined}
+                  {const version = $derived(versions ? versionRead(client, entry.call) : undefined)}
                   <b class={["reply", result === "OK" ? "text-ok" : "text-danger"]}>
                     → <bdi>{withoutOwnerIds(reply ?? result)}</bdi>
                   </b>

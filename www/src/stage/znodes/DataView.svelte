@@ -179,8 +179,7 @@
 </script>
 
 <section
-  class="data-view"
-  class:searchable={hasSearch}
+  class={["data-view", { searchable: hasSearch }]}
   aria-label={t("data.title")}
   {@attach measure((measured) => (heightWithHeader = measured.height))}
 >

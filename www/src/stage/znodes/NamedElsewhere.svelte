@@ -37,7 +37,7 @@
     </li>
   {/each}
   {#each clients.filter(({ host }) => hosts.includes(host)) as client (client.host)}
-    {@const isRunning = running?.get(client.host)}
+    {const isRunning = $derived(running?.get(client.host))}
     <li>
       <ClientPiece name="" {...clientLook(client, isRunning)} scale={0.45} />
       <b>{clientName(client)}</b>

@@ -27,11 +27,11 @@
     {/if}
   </div>
 {:else if claim?.held}
-  <span class="flag holds" class:compact>
+  <span class={["flag holds", { compact }]}>
     {@render padlock()}{claimText(claim, compact ? "holder" : "holds")}
   </span>
 {:else if claim}
-  <span class="flag" class:compact>
+  <span class={["flag", { compact }]}>
     {predecessor && !compact
       ? t("stage.claim.waitsFor", { client: clientName(predecessor) })
       : t("data.waits")}

@@ -18,7 +18,7 @@
   <h3>
     {t("data.replicas")}
     {#if source.running.length > 1}
-      <span class="muted" class:differ={replicas.length > 1}>
+      <span class={["muted", { differ: replicas.length > 1 }]}>
         {t(replicas.length > 1 ? "data.replicas.differ" : "data.replicas.identical")}
       </span>
     {/if}
@@ -44,7 +44,9 @@
                 })}
               </small>
             {/if}
-          {:else}{t("data.absent")}{/if}
+          {:else}
+            {t("data.absent")}
+          {/if}
         </dd>
       </div>
     {/each}

@@ -8,14 +8,14 @@
 
   /** `isBrief` leaves out the words on a phone. */
   let { source, isBrief = false }: { source: TreeSource; isBrief?: boolean } = $props();
+  const { server } = $derived(source);
 </script>
 
-{#if source.server?.up}
-  {@const { server } = source}
-  <div class="picker muted" data-server={server.sid} class:pickable={source.running.length > 1}>
+{#if server?.up}
+  <div class={["picker muted", { pickable: source.running.length > 1 }]} data-server={server.sid}>
     <ServerPiece {server} scale={0.55} />
-    <span class:optional={isBrief}>{t("data.source", { server: `S${server.sid}` })}</span>
-    <ZxidChip zxid={source.server.up.last_applied} />
+    <span class={{ optional: isBrief }}>{t("data.source", { server: `S${server.sid}` })}</span>
+    <ZxidChip zxid={server.up.last_applied} />
     {#if source.uncommitted}
       <b data-spoiler title={t("data.uncommitted", { zxid: source.uncommitted })}>
         {t("data.notCommitted")}

@@ -38,12 +38,12 @@
     {#if owner.item.znode}<path class="ownership" d={ownership(owner)} />{/if}
   {/each}
   {#each scene.edges as { d, dashed }, index (index)}
-    <path class="edge" class:dashed {d} />
+    <path class={["edge", { dashed }]} {d} />
   {/each}
   {#each scene.arrows as arrow, index (index)}
-    {@const [client, start, end, znode] = arrow.curve}
-    {@const isFiring = source.isFiring(arrow.clients, arrow.target.path)}
-    <path class="watch" class:firing={isFiring} d={curve(arrow)} data-watch={arrow.target.path} />
+    {const [client, start, end, znode] = $derived(arrow.curve)}
+    {const isFiring = $derived(source.isFiring(arrow.clients, arrow.target.path))}
+    <path class={["watch", { firing: isFiring }]} d={curve(arrow)} data-watch={arrow.target.path} />
     <!-- The notification goes the other way. -->
     <path
       class="head"

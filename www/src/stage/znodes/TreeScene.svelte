@@ -80,13 +80,12 @@
 </script>
 
 {#snippet pawn(client: ClientFrame, label: string, size: number)}
-  {@const selected = client.host === selectedHost}
-  {@const { tag, attributes } = pieceElement(isPlain, selected)}
+  {const selected = $derived(client.host === selectedHost)}
+  {const { tag, attributes } = $derived(pieceElement(isPlain, selected))}
   <svelte:element
     this={tag}
     {...attributes}
-    class="plain-button client"
-    class:halo={halos?.includes(client.host)}
+    class={["plain-button client", { halo: halos?.includes(client.host) }]}
     data-host={client.host}
     aria-label={label}
     style:opacity={isOtherHost(client.host) ? DIMMED.host : undefined}
@@ -105,8 +104,8 @@
   <TreeLines {scene} {source} />
   {#each scene.nodes as { item, box } (item.kind === "znode" ? item.path : item.kind + item.parent)}
     {#if item.kind === "znode"}
-      {@const { path, folded } = item}
-      {@const selected = path === selectedPath}
+      {const { path, folded } = $derived(item)}
+      {const selected = $derived(path === selectedPath)}
       <div class="placed" style={inBox(box)}>
         <ZnodeCard
           {item}
@@ -136,8 +135,8 @@
     {/if}
   {/each}
   {#each scene.owners as { item, client, box, status } (item.path)}
-    {@const name = clientName(client)}
-    {@const card = scene.nodes.find((node) => node.item === item)?.box ?? box}
+    {const name = $derived(clientName(client))}
+    {const card = $derived(scene.nodes.find((node) => node.item === item)?.box ?? box)}
     {#if !compact && item.znode}
       <span
         class="label owner"
@@ -153,12 +152,12 @@
         compact ? 0.74 : 1,
       )}
       {#if client.paused}
-        <span class="paused" class:compact>{t("data.paused")}</span>
+        <span class={["paused", { compact }]}>{t("data.paused")}</span>
       {:else if client.session && item.znode && item.znode.ephemeral_owner !== client.session}
-        <span class="paused" class:compact data-spoiler>{t("data.oldSession")}</span>
+        <span class={["paused", { compact }]} data-spoiler>{t("data.oldSession")}</span>
       {/if}
       {#if labels?.has(client.host)}
-        <span class="remark" class:compact>{labels.get(client.host)}</span>
+        <span class={["remark", { compact }]}>{labels.get(client.host)}</span>
       {/if}
     </div>
     <div class="placed row" style={inBox(status)}>
@@ -166,7 +165,7 @@
     </div>
   {/each}
   {#each scene.watchers as { path, clients, box } (path)}
-    {@const visible = visibleWatchers(clients)}
+    {const visible = $derived(visibleWatchers(clients))}
     <div class="placed row" style={inBox(box)}>
       {#each visible as client (client.host)}
         {@render pawn(client, t("data.watching", { client: clientName(client), path }), 0.74)}

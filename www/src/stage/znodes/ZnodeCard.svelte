@@ -29,14 +29,18 @@
 <svelte:element
   this={isPlain ? "div" : "button"}
   role={isPlain ? "group" : undefined}
-  class="znode"
-  class:compact
-  class:changed
-  class:named
-  class:card={hasSubtitle(item)}
-  class:ephemeral={znode?.kind === "ephemeral"}
-  class:held={znode && claim?.held && !claim.lost}
-  class:missing={!znode}
+  class={[
+    "znode",
+    {
+      compact,
+      changed,
+      named,
+      card: hasSubtitle(item),
+      ephemeral: znode?.kind === "ephemeral",
+      held: znode && claim?.held && !claim.lost,
+      missing: !znode,
+    },
+  ]}
   style:opacity={dimmed ? DIMMED.entry : undefined}
   data-znode={item.path}
   title={item.path}
@@ -44,14 +48,17 @@
   {onclick}
 >
   <span class="title">
-    <bdi class="name" class:deleted={!znode && (owner || changed)}>{item.label}</bdi>
+    <bdi class={["name", { deleted: !znode && (owner || changed) }]}>{item.label}</bdi>
     {#if preview}<bdi class="data muted">{preview}</bdi>{/if}
     {#each item.badges as badge (badge)}<bdi class="badge">{badge}</bdi>{/each}
   </span>
   {#if !znode}
     <span class="subtitle">
-      {#if owner?.expired_unaware}{t("data.deletedWith", { client: clientName(owner) })}
-      {:else}{t(changed || owner ? "data.deleted" : "data.absent")}{/if}
+      {#if owner?.expired_unaware}
+        {t("data.deletedWith", { client: clientName(owner) })}
+      {:else}
+        {t(changed || owner ? "data.deleted" : "data.absent")}
+      {/if}
     </span>
   {:else if hasSubtitle(item)}
     <span class="subtitle">

@@ -49,13 +49,19 @@
   <header>
     <h2><bdi>{title}</bdi></h2>
     <p>
-      {#if znode && owner}{t("data.details.ownedBy", { client: clientName(owner) })}
-      {:else if znode}{t(`data.details.${znode.kind}`)}
-      {:else}{t("data.details.absent")}{/if}
+      {#if znode && owner}
+        {t("data.details.ownedBy", { client: clientName(owner) })}
+      {:else if znode}
+        {t(`data.details.${znode.kind}`)}
+      {:else}
+        {t("data.details.absent")}
+      {/if}
     </p>
-    {#if title !== nameOf(path) || parentOf(path) !== ROOT}<p>
+    {#if title !== nameOf(path) || parentOf(path) !== ROOT}
+      <p>
         <bdi class="mono">{path}</bdi>
-      </p>{/if}
+      </p>
+    {/if}
   </header>
   <Replicas {source} {path} />
   {#if znode && server}
@@ -65,7 +71,7 @@
         <p class="mono long"><bdi>{znode.data}</bdi></p>
       </section>
     {/if}
-    {@const statTitle = t("data.details.stat", { server: `S${server.sid}` })}
+    {const statTitle = $derived(t("data.details.stat", { server: `S${server.sid}` }))}
     <ZnodeMetadata {statTitle} stat={znode} acl={znode.acl} />
   {/if}
   {#if watches.length > 0}

@@ -86,7 +86,8 @@
         rows="2"
         autocapitalize="off"
         spellcheck="false"
-        bind:value={data}></textarea>
+        bind:value={data}
+      ></textarea>
     </label>
     {#if creating}
       <label class="field">
@@ -122,8 +123,8 @@
     {#if writer.error}
       <p class="znode-error">{writer.error}</p>
     {:else if writer.request}
-      {@const { call, client } = writer.request}
-      {@const args = { client: clientName(client), op: call.op }}
+      {const { call, client } = $derived(writer.request)}
+      {const args = $derived({ client: clientName(client), op: call.op })}
       {#if call.result === null}
         <p>{t("data.form.pending", args)}</p>
         <button class="button" type="button" onclick={() => void writer.awaitReply()}>

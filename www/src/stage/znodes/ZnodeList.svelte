@@ -108,12 +108,11 @@
     style:padding-top={rem(first * ROW_HEIGHT)}
   >
     {#each visible as row, index (row.path)}
-      {@const { path, depth, expanded } = row}
-      {@const { data, note, changed, alert } = describe(row)}
+      {const { path, depth, expanded } = $derived(row)}
+      {const { data, note, changed, alert } = $derived(describe(row))}
       <div
         id="{id}-{first + index}"
-        class="row"
-        class:changed
+        class={["row", { changed }]}
         role="treeitem"
         title={path}
         data-row={first + index}
@@ -132,7 +131,7 @@
           {flat ? shortName(path, data ? 26 : 32) : shortName(nameOf(path), data ? 18 : 26)}
         </bdi>
         <bdi class="data muted">{data}</bdi>
-        <span class="note muted" class:text-alert={alert}>{note}</span>
+        <span class={["note muted", { "text-alert": alert }]}>{note}</span>
       </div>
     {/each}
   </div>

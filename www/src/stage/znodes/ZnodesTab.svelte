@@ -79,9 +79,11 @@
       </button>
     </div>
     <div><ServerPicker {source} /></div>
-    {#if isSearching}<p class="muted" role="status">
+    {#if isSearching}
+      <p class="muted" role="status">
         {t("data.matches", { count: rows.length })}
-      </p>{/if}
+      </p>
+    {/if}
     {#if rows.length > 0}
       <ZnodeList
         {rows}
@@ -92,9 +94,11 @@
         onexpand={(path, isExpanded) => expanded.set(path, isExpanded)}
       />
     {/if}
-    {#if source.uncommitted}<p class="muted">
+    {#if source.uncommitted}
+      <p class="muted">
         {t("data.uncommitted", { zxid: source.uncommitted })}
-      </p>{/if}
+      </p>
+    {/if}
     {#if creating || selected !== null}
       <ZnodeForm {lab} {source} path={selected ?? ROOT} {creating} />
     {:else}

@@ -33,11 +33,10 @@
 {#if !variant}
   <p class="playlist-slide" role="alert">{t("playlist.unknownItem")}</p>
 {:else if variant.drill}
-  {@const { drill } = variant}
   <div class="playlist-item" data-item={item.is} tabindex="-1">
     <LazyComponent
       load={() => import("./SituationPlayer.svelte")}
-      {...drill}
+      {...variant.drill}
       {choices}
       {withholds}
       {onchoose}
@@ -45,7 +44,7 @@
     />
   </div>
 {:else if withholds && item.is === "run" && (first || variant.isOpen)}
-  {@const { source } = item}
+  {const { source } = $derived(item)}
   <div class="playlist-item" data-item={item.is} tabindex="-1">
     <LazyComponent
       load={() => import("./WithheldExercise.svelte")}

@@ -68,8 +68,8 @@
   {#await untrack(() => generateAll(name))}
     <p class="muted" role="status">{t("drill.loading")}</p>
   {:then drills}
-    {@const drill = drills[at]}
-    {@const decision = drill?.decisions[situations[at]?.index ?? 0]}
+    {const drill = $derived(drills[at])}
+    {const decision = $derived(drill?.decisions[situations[at]?.index ?? 0])}
     {#if drill && decision}
       <div
         class="drill"

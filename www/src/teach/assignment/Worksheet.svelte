@@ -147,13 +147,15 @@
   <div class="playlist-reply">
     <p role="status" data-result>{resultOf(at)}</p>
     {#if marks[at] !== null || variant?.isOpen}
-      {@const left = REASON_MAX - (handIn.answers[at]?.reason.length ?? 0)}
+      {const left = $derived(REASON_MAX - (handIn.answers[at]?.reason.length ?? 0))}
       <label class="field">
         <span>
           {t(`assignment.${reasonKind}`, { max: REASON_MAX })}
-          {#if left <= COUNTED_FROM}<span class="muted">
+          {#if left <= COUNTED_FROM}
+            <span class="muted">
               {t("assignment.left", { count: left })}
-            </span>{/if}
+            </span>
+          {/if}
         </span>
         <textarea
           dir="auto"
@@ -161,12 +163,15 @@
           maxlength={REASON_MAX}
           readonly={reasonKind === "reason.final"}
           value={handIn.answers[at]?.reason}
-          oninput={({ currentTarget }) => sheet.setReason(at, currentTarget.value)}></textarea>
+          oninput={({ currentTarget }) => sheet.setReason(at, currentTarget.value)}
+        ></textarea>
       </label>
     {/if}
     <button
-      class="button large"
-      class:primary={!pending.includes(at) && !isStory(item) && ownStoryAt !== at}
+      class={[
+        "button large",
+        { primary: !pending.includes(at) && !isStory(item) && ownStoryAt !== at },
+      ]}
       onclick={() => go(at + 1)}
     >
       {t(at + 1 < items.length ? "playlist.next" : "assignment.finish")}<Icon
@@ -176,9 +181,9 @@
     </button>
   </div>
 {:else}
-  {@const code = encodeHandIn(handIn)}
-  {@const of = sumOf(marks.map((mark) => mark !== null))}
-  {@const written = sumOf(sheet.variants.map((one) => one?.isOpen === true))}
+  {const code = $derived(encodeHandIn(handIn))}
+  {const of = $derived(sumOf(marks.map((mark) => mark !== null)))}
+  {const written = $derived(sumOf(sheet.variants.map((one) => one?.isOpen === true)))}
   <section
     class="playlist-card playlist-narrow"
     {@attach markAncestor(".playlist-assignment", "card")}
@@ -186,7 +191,7 @@
   >
     <h2>{t("assignment.handIn")}</h2>
     {#if of > 0 && !sheet.withholds}
-      {@const points = marks.includes("changed") ? "?" : sumOf(marks.map(Number))}
+      {const points = $derived(marks.includes("changed") ? "?" : sumOf(marks.map(Number)))}
       <p data-total><b>{t("assignment.total", { points, of })}</b></p>
       {#if written > 0}<p>{t("assignment.total.written", { count: written })}</p>{/if}
     {/if}
@@ -205,24 +210,25 @@
             fileName(`${handIn.student} ${playlist.title}`, "code.txt"),
             `${code}\n`,
             "text/plain",
-          )}
+          )
+        }
       >
         <Icon name="download" size={16} />{t("playlist.save")}
       </button>
     </p>
     <ol class="plain-list playlist-list">
       {#each items as one, index (index)}
-        {@const own = sheet.variants[index] ?? null}
-        {@const replies = repliesOf(sheet.answer(index), own)}
+        {const own = $derived(sheet.variants[index] ?? null)}
+        {const replies = $derived(repliesOf(sheet.answer(index), own))}
         <li>
           {#if own?.questions.length === 1}
             <p><b>{index + 1}.</b> <bdi>{replies[0]?.question ?? own.questions[0]?.text()}</bdi></p>
           {:else}
             <p><b>{index + 1}.</b> <bdi>{itemTitle(one, scenarios)}</bdi></p>
             {#if own?.isOpen}<small dir="auto">{sheet.answer(index).reason}</small>{/if}
-            {#each replies as { question, given }, place (place)}<small>
-                {question} <b>{given}</b>
-              </small>{/each}
+            {#each replies as { question, given }, place (place)}
+              <small>{question} <b>{given}</b></small>
+            {/each}
           {/if}
           <small class="muted">
             {resultOf(index)}

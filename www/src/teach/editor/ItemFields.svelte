@@ -37,19 +37,18 @@
       />
     </label>
   {/if}
-  {#if item.is === "lesson" && isLesson(item.id)}
-    {@const { id } = item}
-    {@const lesson = item}
-    {#key id}
-      <Lazy load={() => loadLesson(id)}>
-        {#snippet children(content)}<LessonFields
-            item={lesson}
-            {content}
-            {use}
-            {onchange}
-          />{/snippet}
-      </Lazy>
-    {/key}
+  {#if item.is === "lesson"}
+    {const { id } = $derived(item)}
+    {const lesson = $derived(item)}
+    {#if isLesson(id)}
+      {#key id}
+        <Lazy load={() => loadLesson(id)}>
+          {#snippet children(content)}
+            <LessonFields item={lesson} {content} {use} {onchange} />
+          {/snippet}
+        </Lazy>
+      {/key}
+    {/if}
   {/if}
   <label class="field">
     {t(isText ? "playlist.field.text" : "playlist.field.note")}
@@ -58,7 +57,8 @@
       rows={isText ? 5 : 1}
       maxlength={TEXT_MAX}
       value={item.text ?? ""}
-      oninput={({ currentTarget }) => set({ text: currentTarget.value || undefined })}></textarea>
+      oninput={({ currentTarget }) => set({ text: currentTarget.value || undefined })}
+    ></textarea>
   </label>
   {#if item.is === "slide" || item.is === "question"}<SlideFields {item} {set} />{/if}
   {#if use === "lecture" || item.is === "question" || item.is === "run"}
@@ -102,7 +102,8 @@
         max={MINUTES_MAX}
         value={itemMinutes(item)}
         onchange={({ currentTarget: { valueAsNumber: minutes } }) =>
-          set({ minutes: minutes >= 0 ? Math.min(minutes, MINUTES_MAX) : undefined })}
+          set({ minutes: minutes >= 0 ? Math.min(minutes, MINUTES_MAX) : undefined })
+        }
       />
     </label>
     {#if ["lesson", "problem", "run", "question"].includes(item.is)}
@@ -114,7 +115,7 @@
       />
     {/if}
     {#if item.is === "run" && !isRunLink(item.source)}
-      {@const { source } = item}
+      {const { source } = $derived(item)}
       <button class="button" onclick={() => onbuild(source)}>{t("playlist.own.edit")}</button>
     {/if}
   </div>

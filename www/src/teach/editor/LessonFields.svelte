@@ -70,7 +70,8 @@
       maxlength={TEXT_MAX}
       placeholder={plainText(original)}
       value={step[field] ?? ""}
-      oninput={({ currentTarget }) => setWording(step.name, field, currentTarget.value)}></textarea>
+      oninput={({ currentTarget }) => setWording(step.name, field, currentTarget.value)}
+    ></textarea>
   </label>
 {/snippet}
 
@@ -95,8 +96,8 @@
     <div class="playlist-stack">
       <p class="muted">{t("playlist.steps.about")}</p>
       {#each inRange as { name } (name)}
-        {@const step = shown.find((one) => one.name === name)}
-        {@const why = replyOf(sectionFor(name), "why")}
+        {const step = $derived(shown.find((one) => one.name === name))}
+        {const why = $derived(replyOf(sectionFor(name), "why"))}
         <div class="playlist-stack" role="group" aria-label={titleOf(name)}>
           <label class="checkbox">
             <input

@@ -60,9 +60,11 @@
 
 <div class="playlist-row">
   <button class="button" onclick={onbuild}>{t("playlist.own.build")}</button>
-  {#if labRun}<button class="button" onclick={() => addRun(labRun)}>
+  {#if labRun}
+    <button class="button" onclick={() => addRun(labRun)}>
       {t("playlist.own.lab")}
-    </button>{/if}
+    </button>
+  {/if}
   <button class="button" onclick={() => onadd({ is: "slide", title: "", markdown: true })}>
     {t("playlist.own.slide")}
   </button>
@@ -83,7 +85,8 @@
     rows="3"
     spellcheck="false"
     bind:value={pasted}
-    data-paste-limit={PLAYLIST_SIZE_MAX}></textarea>
+    data-paste-limit={PLAYLIST_SIZE_MAX}
+  ></textarea>
 </label>
 <div class="playlist-row">
   <button class="button" disabled={pasted.trim() === ""} onclick={() => addRun(pasted)}>

@@ -129,9 +129,9 @@
 </script>
 
 {#if draft && playlist}
-  {@const isEmpty = items.length === 0}
+  {const isEmpty = $derived(items.length === 0)}
   <!-- A lecture with homework assigns that, and not the predictions that the class has seen. -->
-  {@const isAssigned = playlist.homework === undefined}
+  {const isAssigned = $derived(playlist.homework === undefined)}
   <div class="playlist-stack" tabindex="-1" bind:this={page}>
     <h1>{t(`playlist.edit.${playlist.use}`)}</h1>
     {#if isHomework}
@@ -151,19 +151,20 @@
         />
       </label>
       <button
-        class="button"
-        class:primary={playlist.use === "lecture"}
+        class={["button", { primary: playlist.use === "lecture" }]}
         disabled={isEmpty}
         onclick={() => (window.location.hash = addressOf(playlist, "lecture"))}
       >
         <Icon name="present" size={16} />{t("header.present")}
       </button>
-      {#if isAssigned}<ShareButton
+      {#if isAssigned}
+        <ShareButton
           {playlist}
           {scenarios}
           use="assignment"
           primary={playlist.use === "assignment"}
-        />{/if}
+        />
+      {/if}
       <ShareButton playlist={draft} use="lecture" />
       {#if playlist.use === "assignment" && !isHomework && items.some(({ notes }) => notes)}
         <a class="button" href="#/learn/teach/notes/{name}">{t("notes.title")}</a>
@@ -186,13 +187,14 @@
         <p class="muted">{t(isEmpty ? "playlist.empty" : "playlist.saved")}</p>
         <ol class="plain-list playlist-list" aria-label={t("playlist.items")}>
           {#each items as item, index (index)}
-            {@const title = itemTitle(item, scenarios)}
+            {const title = $derived(itemTitle(item, scenarios))}
             <li>
               <div class="playlist-entry">
                 <span>
                   <b>{index + 1}. <bdi>{title}</bdi></b>
                   <small class="muted">
-                    {itemKind(item)} · {t("playlist.minutes", {
+                    {itemKind(item)} ·
+                    {t("playlist.minutes", {
                       count: itemMinutes(item),
                     })}
                   </small>
@@ -249,7 +251,7 @@
         <p class="playlist-row">
           <span role="status">{notice}</span>
           {#if removed}
-            {@const { item, index } = removed}
+            {const { item, index } = $derived(removed)}
             <button class="button" data-undo onclick={() => restore(index, item)}>
               {t("playlist.undo")}
             </button>
@@ -267,7 +269,7 @@
   </div>
 
   {#if building}
-    {@const { script } = building}
+    {const { script } = $derived(building)}
     <LazyComponent
       load={() => import("./ExampleEditor.svelte")}
       isDialog

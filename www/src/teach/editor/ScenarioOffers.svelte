@@ -63,8 +63,8 @@
 </script>
 
 {#snippet footer({ scenario }: Card)}
-  {@const item = itemOf(scenario)}
-  {@const count = countOf(item)}
+  {const item = $derived(itemOf(scenario))}
+  {const count = $derived(countOf(item))}
   <small class="muted">
     {#if findScenario(scenario)?.bug}<b class="text-danger">{t("playlist.kind.bug")}</b> ·{/if}
     {t("playlist.minutes", { count: estimateMinutes(item) })}
@@ -81,7 +81,7 @@
       </div>
     {/each}
     {#each listed as scenario (scenario.id)}
-      {@const item = itemOf(scenario.id)}
+      {const item = $derived(itemOf(scenario.id))}
       <Offer
         title={itemTitle(item, scenarios)}
         about={aboutOf(scenario)}

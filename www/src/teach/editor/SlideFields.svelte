@@ -56,9 +56,11 @@
     {t(item.image ? "playlist.image.remove" : "playlist.image.add")}
   </button>
 </div>
-{#if isRefused}<p class="text-danger" role="alert">
+{#if isRefused}
+  <p class="text-danger" role="alert">
     {t("playlist.image.invalid", { max: IMAGE_FILE_MAX / 2 ** 20 })}
-  </p>{/if}
+  </p>
+{/if}
 {#if item.text || item.image}
   <div class="playlist-preview" role="group" aria-label={t("playlist.field.preview")}>
     <Slide slide={item} />

@@ -75,7 +75,7 @@
 <svelte:window {onmessage} />
 
 <main class="embed" {@attach observeVisibility}>
-  <h1 class:visually-hidden={session}>{t("page.title")}</h1>
+  <h1 class={{ "visually-hidden": session }}>{t("page.title")}</h1>
   {#if session}
     <Player {session} {options} {parent} />
   {:else}

@@ -67,8 +67,11 @@
   <LazyComponent load={() => import("../../lab/bugs/BugBar.svelte")} bugs={lab.bugs} compact />
 {/if}
 {#if lab.exercise}
-  {@const { exercise } = lab}
-  <LazyComponent load={() => import("../../lab/exercise/ExerciseCard.svelte")} {lab} {exercise} />
+  <LazyComponent
+    load={() => import("../../lab/exercise/ExerciseCard.svelte")}
+    {lab}
+    exercise={lab.exercise}
+  />
 {/if}
 {#if session.story && !looksCloser}
   <EmbeddedStory {session} story={session.story} hasKeys={options.keys} onlookcloser={lookCloser} />

@@ -77,7 +77,7 @@
   }}
 />
 
-<div class="frame" class:beside={isBeside} {@attach measure((measured) => (size = measured))}>
+<div class={["frame", { beside: isBeside }]} {@attach measure((measured) => (size = measured))}>
   <div class="view">
     <CurrentView {lab} {view} {focus} {spotlight} onselect={select}>
       {#if lab.picture}
@@ -96,12 +96,9 @@
           onselect={select}
           onmenu={(selection) => select(selection) && actions.openMenu()}
         />
-        {#if stage}<StageControls
-            {lab}
-            {actions}
-            geometry={stage.geometry}
-            bind:holder={stageSlot}
-          />{/if}
+        {#if stage}
+          <StageControls {lab} {actions} geometry={stage.geometry} bind:holder={stageSlot} />
+        {/if}
       {/if}
     </CurrentView>
     {#if !lab.futureHidden}

@@ -91,9 +91,9 @@
     {/if}
     <!-- The earlier results stay while the class is marked again, so that an open dialog does too. -->
     {#if finished}
-      {#if keys.length > 0}<p>
-          {t("mark.release")} <b class="mono" data-key>{keys.join(", ")}</b>
-        </p>{/if}
+      {#if keys.length > 0}
+        <p>{t("mark.release")} <b class="mono" data-key>{keys.join(", ")}</b></p>
+      {/if}
       <ClassResults
         {title}
         {...finished}

@@ -21,7 +21,7 @@
     <summary>{t("mark.versions", { count: assignment.length })}</summary>
     <ul class="plain-list playlist-list">
       {#each assignment as version (version.id)}
-        {@const { playlist, students } = version}
+        {const { playlist, students } = $derived(version)}
         <li class="playlist-row">
           <span class="playlist-grow">
             <bdi>{playlistTitle(playlist)}</bdi><br />

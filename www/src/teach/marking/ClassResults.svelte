@@ -141,26 +141,30 @@
     count: withTotal.length,
     mean: meanOf(withTotal.map(({ total }) => total)) ?? "?",
   })}
-  {#if results.length > withTotal.length}{t("mark.absent", {
+  {#if results.length > withTotal.length}
+    {t("mark.absent", {
       count: results.length - withTotal.length,
-    })}{/if}
+    })}
+  {/if}
   {#if pending > 0}{t("mark.provisional", { count: pending })}{/if}
 </p>
 <MarkDownloads {title} {results} {ledger} disabled={isStale} {onsave} />
 {#if maximums.length > 1}
   <p class="text-danger" role="alert">{t("mark.maximums", { points: maximums.map(String) })}</p>
 {/if}
-{#if remarked.length > 0}<p class="text-danger" role="alert">
+{#if remarked.length > 0}
+  <p class="text-danger" role="alert">
     {remarked.length > NAMES_SHOWN
       ? t("mark.check", { count: remarked.length })
       : t("mark.check.names", { names: remarked })}
-  </p>{/if}
+  </p>
+{/if}
 {#if hasUnsaved()}<p class="text-danger" role="alert">{t("mark.unsaved")}</p>{/if}
 <details class="marking-weights">
   <summary>{t("mark.weights")}</summary>
   <div class="playlist-plans">
     {#each indexes as index (index)}
-      {@const variant = students.map(({ items }) => items[index]?.variant).find(Boolean)}
+      {const variant = $derived(students.map(({ items }) => items[index]?.variant).find(Boolean))}
       <PointsField
         label={titleOf(index)}
         value={commonWeight(index)}

@@ -46,7 +46,7 @@
     <thead>
       <tr>
         {#each head as name, column (column)}
-          {@const sign = column === order.column ? order.sign : 0}
+          {const sign = $derived(column === order.column ? order.sign : 0)}
           <th scope="col" aria-sort={sortDirection(sign)}>
             <button class="button quiet" onclick={() => (order = { column, sign: -sign || 1 })}>
               {name}{#if sign !== 0}<Icon name={sign > 0 ? "up" : "down"} size={14} />{/if}
@@ -64,15 +64,19 @@
               this={column === 0 ? "th" : "td"}
               scope={column === 0 ? "row" : undefined}
             >
-              <bdi class={tone}>{text ?? value ?? "–"}</bdi>{#if action}<button
+              <bdi class={tone}>{text ?? value ?? "–"}</bdi>{#if action}
+                <button
                   class="button quiet marking-edit"
                   aria-label={action.name}
                   onclick={action.onclick}
                 >
                   {action.label}
-                </button>{/if}{#if note}<small class="muted" dir="auto">
+                </button>
+              {/if}{#if note}
+                <small class="muted" dir="auto">
                   {note}
-                </small>{/if}
+                </small>
+              {/if}
             </svelte:element>
           {/each}
         </tr>

@@ -55,7 +55,7 @@
 {#each unknown as [id, codes] (id)}
   {#await findExercise(id) then isFound}
     {#if !isFound}
-      {@const students = [...new Set(codes.map(({ student }) => student))]}
+      {const students = $derived([...new Set(codes.map(({ student }) => student))])}
       <p class="playlist-card text-danger" role="alert">
         {t("mark.unknown", { count: students.length, student: students[0] ?? "" })}
       </p>

@@ -120,7 +120,8 @@
             oninput={({ currentTarget }) => {
               setText(currentTarget.value);
               if (currentTarget.value !== text) currentTarget.value = text;
-            }}></textarea>
+            }}
+          ></textarea>
         </label>
         <div class="playlist-row">
           <FileButton
@@ -137,7 +138,10 @@
         {#if hasRestored}<p role="status">{t("mark.file.restored")}</p>{/if}
         <p class="muted">{t("mark.cheating")}</p>
         {#each errors as error, index (index)}<p class="text-danger" role="alert">{error}</p>{/each}
-        {#if entries.length > 0 && entries.every(({ status }) => status === "none" || status === "heading")}
+        {#if
+          entries.length > 0 &&
+          entries.every(({ status }) => status === "none" || status === "heading")
+        }
           <p class="text-danger" role="alert">{t("mark.none")}</p>
         {/if}
       </section>

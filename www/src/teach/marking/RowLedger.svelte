@@ -64,7 +64,7 @@
         onclick={() => (chosen = chosen === status ? null : status)}
       >
         {t(`rows.${status}`)}
-        <b class:text-danger={isProblem(status) && status !== "repeated"}>
+        <b class={{ "text-danger": isProblem(status) && status !== "repeated" }}>
           {groups.get(status)?.length}
         </b>
       </button>

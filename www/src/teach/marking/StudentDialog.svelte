@@ -70,7 +70,7 @@
     {/if}
     {#if submissions.some(isOtherAttempt)}<p>{t("mark.edit.attempt")}</p>{/if}
     {#each submissions as submission, index (index)}
-      {@const { key, row, claim, status } = submission}
+      {const { key, row, claim, status } = $derived(submission)}
       <fieldset class="marking-submission">
         <legend><bdi>{locateRow(row)}</bdi></legend>
         <p>

@@ -40,13 +40,16 @@
     <Lazy {load}>
       {#snippet children([{ default: Markdown }, model])}
         <div class="playlist-stack marking-prompt">
-          {#if item?.image && isEmbeddedImage(item.image)}<img
-              src={item.image}
-              alt={item.alt ?? ""}
-            />{/if}
-          {#if item?.markdown}<Markdown text={item.text ?? ""} />{:else if item?.text}<p dir="auto">
+          {#if item?.image && isEmbeddedImage(item.image)}
+            <img src={item.image} alt={item.alt ?? ""} />
+          {/if}
+          {#if item?.markdown}
+            <Markdown text={item.text ?? ""} />
+          {:else if item?.text}
+            <p dir="auto">
               {item.text}
-            </p>{/if}
+            </p>
+          {/if}
           {#if prompt}<p dir="auto">{prompt}</p>{/if}
           {#if model}
             <div><b>{t("mark.model")}</b><Markdown text={model} /></div>
@@ -61,7 +64,7 @@
     {#if hasNoWeight}<p class="muted">{t("mark.written.noWeight")}</p>{/if}
     <ul class="plain-list playlist-list">
       {#each answered as one (one.member.keys[0])}
-        {@const max = one.scores[index]?.of ?? 0}
+        {const max = $derived(one.scores[index]?.of ?? 0)}
         <li class="playlist-row">
           <div class="playlist-grow">
             <b dir="auto">{labelOf(one.member)}</b>

@@ -44,7 +44,7 @@
   </summary>
   <ol>
     {#each items as item, index (index)}
-      {@const count = weights?.[index]}
+      {const count = $derived(weights?.[index])}
       <li>
         <bdi>{itemTitle(item, scenarios)}</bdi>
         {#if count}<span class="muted">{t("assignment.weight", { count })}</span>{/if}

@@ -41,7 +41,7 @@
   <details open={onchange !== undefined} data-changed-steps>
     <summary>{t("lecture.changed", { minutes: extraMinutes(added, asked) })}</summary>
     {#each changes as change (change.index)}
-      {@const text = change.content.texts[currentLanguage()]}
+      {const text = $derived(change.content.texts[currentLanguage()])}
       <p><b>{change.index + 1}. {itemTitle(change.item, [])}</b></p>
       <ul>
         {#each ["added", "asked"] as const as kind (kind)}

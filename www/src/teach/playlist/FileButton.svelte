@@ -48,6 +48,8 @@
 <button type="button" class="button" onclick={() => open(false)}>
   <Icon name="open" size={16} />{label}
 </button>
-{#if folderLabel}<button type="button" class="button" onclick={() => open(true)}>
+{#if folderLabel}
+  <button type="button" class="button" onclick={() => open(true)}>
     {folderLabel}
-  </button>{/if}
+  </button>
+{/if}

@@ -74,13 +74,14 @@
   export const currentLab = (): LabWith<"player" | "queries"> | undefined => player?.currentLab();
 </script>
 
+<!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events (the links are the controls) -->
 <div class="playlist-item" data-item={item.is} tabindex="-1" {onclickcapture}>
   {#if item.is === "slide" || item.is === "question"}
     <Slide slide={item} />
   {:else if item.is === "toy"}
     <ToyPlayer reduced={settings.reduced} />
   {:else if (item.is === "scenario" && isStory(item)) || (item.is === "run" && isOwnStory)}
-    {@const story = item}
+    {const story = $derived(item)}
     <Lazy bind:this={lazy} load={() => import("./StoryItem.svelte")}>
       {#snippet children({ default: StoryItem })}
         <StoryItem bind:this={player} {settings} item={story} {atEnd} {onnext} />
@@ -94,7 +95,7 @@
       topic={sweep}
     />
   {:else if item.is === "run" || item.is === "scenario"}
-    {@const run = item}
+    {const run = $derived(item)}
     <Lazy bind:this={lazy} load={() => import("./RunPlayer.svelte")}>
       {#snippet children({ default: RunPlayer })}
         <RunPlayer
@@ -118,7 +119,7 @@
       {...asking}
     />
   {:else if item.is === "lesson" && isLesson(id)}
-    {@const lesson = id}
+    {const lesson = $derived(id)}
     <Lazy bind:this={lazy} load={() => import("../../course/problem/LessonPlayer.svelte")}>
       {#snippet children({ default: LessonPlayer })}
         <LessonPlayer bind:this={player} {settings} id={lesson} {select} {...asking} />

@@ -56,5 +56,7 @@
   </div>
   <ConsoleDock {lab} />
   <div class="playlist-caption"><Caption {lab} hints={false} /></div>
-  {#if seekable}<div><Timeline {lab} compact /></div>{/if}
+  {#if seekable}
+    <div><Timeline {lab} compact /></div>
+  {/if}
 </div>

@@ -80,16 +80,16 @@
   }
 </script>
 
-<button class="button" class:primary disabled={isEmpty} onclick={open}>
+<button class={["button", { primary }]} disabled={isEmpty} onclick={open}>
   <Icon name={use === "assignment" ? "write" : "download"} size={16} />
   {label ?? t(`playlist.share.${name}`)}
 </button>
 
 {#if shared}
-  {@const version = shared}
-  {@const hash = addressOf(version)}
-  {@const link = publicLink(hash)}
-  {@const prefersLink = link !== null && link.length <= SAFE_LINK_LENGTH}
+  {const version = $derived(shared)}
+  {const hash = $derived(addressOf(version))}
+  {const link = $derived(publicLink(hash))}
+  {const prefersLink = $derived(link !== null && link.length <= SAFE_LINK_LENGTH)}
   <Dialog title={t(`playlist.share.${name}`)} onclose={() => (shared = null)}>
     <div class="playlist-stack">
       {#if use === "assignment"}
@@ -100,8 +100,8 @@
         />
       {/if}
       {#if sent}
-        {@const continuation = continuationOf(version, sent)}
-        <p class:text-danger={continuation === "otherKey"} role="status">
+        {const continuation = $derived(continuationOf(version, sent))}
+        <p class={{ "text-danger": continuation === "otherKey" }} role="status">
           <b>{t(`playlist.again.${continuation}`)}</b>
         </p>
       {:else}

@@ -29,7 +29,8 @@
       type="checkbox"
       checked={withheld !== undefined}
       onchange={({ currentTarget }) =>
-        onchange({ withheld: currentTarget.checked ? (sentKey ?? createKey()) : undefined })}
+        onchange({ withheld: currentTarget.checked ? (sentKey ?? createKey()) : undefined })
+      }
     />
     {t("assignment.withhold")}
   </label>
@@ -39,7 +40,7 @@
         <span role="status">{t("assignment.key")} <b class="mono" data-key>{key}</b></span>
         <button class="button" onclick={() => saveKey(key)}>{t("assignment.key.save")}</button>
         {#if sentKey}
-          {@const isSent = withheld === sentKey}
+          {const isSent = $derived(withheld === sentKey)}
           <button
             class="button"
             onclick={() => onchange({ withheld: isSent ? createKey() : sentKey })}

@@ -280,11 +280,11 @@
 />
 
 {#snippet jumpMenu(name: "items" | "steps", entries: MenuItem[], number: number)}
-  {@const label = t(`lecture.${name}`, { place: `${number}/${entries.length}` })}
+  {const label = $derived(t(`lecture.${name}`, { place: `${number}/${entries.length}` }))}
   <Menu {label} align="end" items={entries}>{#snippet trigger()}{label}{/snippet}</Menu>
 {/snippet}
 
-<div class="playlist-page lecture" class:brief={!showsText} data-at={at} bind:this={page}>
+<div class={["playlist-page lecture", { brief: !showsText }]} data-at={at} bind:this={page}>
   <header>
     <h1 dir="auto">
       {item && item.is !== "slide" ? itemTitle(item, scenarios) : playlistTitle(playlist)}
@@ -357,7 +357,7 @@
     {/if}
   </main>
   {#if trial !== null}
-    {@const link = trial}
+    {const link = $derived(trial)}
     <main>
       <Lazy load={() => import("./TryIt.svelte")}>
         {#snippet children({ default: TryIt })}

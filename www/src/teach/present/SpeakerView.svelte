@@ -45,8 +45,10 @@
     {#if step}
       <h2>{step.title}</h2>
       <p>{step.text}</p>
-      {#if step.explanation}<h3>{t("notes.answer")}</h3>
-        <p class="slide-plain">{step.explanation}</p>{/if}
+      {#if step.explanation}
+        <h3>{t("notes.answer")}</h3>
+        <p class="slide-plain">{step.explanation}</p>
+      {/if}
     {:else if item?.markdown}
       <Markdown text={item.text ?? ""} />
     {/if}

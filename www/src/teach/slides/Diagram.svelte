@@ -40,7 +40,7 @@
   {#if "logs" in diagram}
     {#each diagram.logs as { zxids, note, change }, lane (lane)}
       {#each zxids as zxid, index (zxid)}
-        {@const changed = index === zxids.length - 1 && change}
+        {const changed = $derived(index === zxids.length - 1 && change)}
         <g transform="translate({LANE_START + index * ENTRY_WIDTH} {y(lane)})">
           <rect
             x="-27"

@@ -26,7 +26,7 @@
 
 {#snippet content(tokens: Token[], depth: number)}
   {#each tokens as MarkedToken[] as token, index (index)}
-    {@const figure = token.type === "image" && figureAt(token.href)}
+    {const figure = $derived(token.type === "image" && figureAt(token.href))}
     {#if depth > DEPTH_MAX}
       {token.raw}
     {:else if isWrapper(token)}
@@ -38,9 +38,11 @@
         this={token.ordered ? "ol" : "ul"}
         start={token.ordered ? Number(token.start) : undefined}
       >
-        {#each token.items as item, at (at)}<li>
+        {#each token.items as item, at (at)}
+          <li>
             {@render content(item.tokens, depth + 1)}
-          </li>{/each}
+          </li>
+        {/each}
       </svelte:element>
     {:else if token.type === "table"}
       <table>

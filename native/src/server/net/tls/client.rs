@@ -6,7 +6,6 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use rustls::client::Resumption;
-use rustls::crypto::ring;
 use rustls::pki_types::ServerName;
 use rustls::sign::CertifiedKey;
 use rustls::{ClientConfig, ClientConnection, ConfigBuilder, WantsVerifier};
@@ -19,6 +18,7 @@ use super::peer_stores::PeerStores;
 use super::reload::Reloadable;
 use super::trust::TrustVerifier;
 use super::{context, store};
+use crate::common::crypto;
 use crate::server::net::stream::Stream;
 use crate::server::net::{HANDSHAKE_TIMEOUT, handshake_timed_out};
 
@@ -48,7 +48,7 @@ impl Connector {
     /// # Errors
     /// Fails if a file is unreadable or invalid.
     pub fn load(files: &ClientFiles) -> Result<Connector, String> {
-        let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()));
+        let builder = ClientConfig::builder_with_provider(Arc::new(crypto::provider()));
         let builder = builder.with_safe_default_protocol_versions();
         let builder = builder.map_err(|error| error.to_string())?;
 

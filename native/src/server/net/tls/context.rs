@@ -14,6 +14,7 @@ use zablab_core::config::{Store, TlsContext, TlsSide, TlsVersion};
 use super::peer_suites::peer_suites;
 use super::store;
 use super::trust::TrustVerifier;
+use crate::common::crypto;
 
 /// Returns a client or server configuration builder with the protocol versions and cipher suites
 /// set.
@@ -72,7 +73,7 @@ pub fn protocol_version(version: &TlsVersion) -> &'static SupportedProtocolVersi
 
 /// Returns the crypto provider, restricted to the configured cipher suites if there are any.
 fn provider(tls: &TlsContext) -> Result<CryptoProvider, String> {
-    let mut provider = ring::default_provider();
+    let mut provider = crypto::provider();
     if tls.side == TlsSide::Quorum {
         provider.cipher_suites = peer_suites();
     }

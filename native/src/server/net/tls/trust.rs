@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustls::client::danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier};
-use rustls::crypto::{WebPkiSupportedAlgorithms, ring, verify_tls13_signature_with_raw_key};
+use rustls::crypto::{WebPkiSupportedAlgorithms, verify_tls13_signature_with_raw_key};
 use rustls::pki_types::{CertificateDer, ServerName, UnixTime};
 use rustls::server::danger::{ClientCertVerified, ClientCertVerifier};
 use rustls::{CertificateError, DigitallySignedStruct, DistinguishedName, Error, SignatureScheme};
@@ -11,6 +11,7 @@ use zablab_core::config::ClientAuth;
 
 use super::certificate::{Certificate, Role};
 use super::path;
+use crate::common::crypto;
 use crate::server::net::tls_error::describe_certificate_error;
 
 /// The most bytes of issuer names that are advertised. By default, Java refuses a handshake message
@@ -75,7 +76,7 @@ impl TrustVerifier {
             anchors: Vec::new(),
             issuers: Vec::new(),
             unusable: Vec::new(),
-            algorithms: ring::default_provider().signature_verification_algorithms,
+            algorithms: crypto::provider().signature_verification_algorithms,
             is_mandatory: true,
         }
     }

@@ -28,9 +28,9 @@ fn is_under_test() -> bool {
         return true;
     }
 
-    // Plain `cargo test` names the package, and runs its test binaries from `deps`.
+    // Plain `cargo test` names the package, and runs its test binaries from `out`.
     let package = env::var_os("CARGO_PKG_NAME").unwrap_or_default();
     let executable = env::current_exe().unwrap_or_default();
     package.to_string_lossy().starts_with("zablab-")
-        && executable.parent().is_some_and(|directory| directory.ends_with("deps"))
+        && executable.parent().is_some_and(|directory| directory.ends_with("out"))
 }

@@ -12,7 +12,9 @@
         style:--color="var(--m-{FAMILY_OF[phase]})"
         style:--tint="var(--tint-m-{FAMILY_OF[phase]})"
       >
-        {#if index > 0}<span class="arrow"><Icon name="forward" size={20} /></span>{/if}
+        {#if index > 0}
+          <span class="arrow"><Icon name="forward" size={20} /></span>
+        {/if}
         <h3>{index + 1}. {t(`lesson.phase.${phase}`)}</h3>
         {t(`lesson.phase.${phase}.plain`)}
       </li>

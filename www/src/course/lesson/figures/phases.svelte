@@ -30,7 +30,7 @@
         </div>
         <ol class="plain-list">
           {#each messages as { kind, toLeader }, index (index)}
-            <li class="message" class:back={!toLeader}>
+            <li class={["message", { back: !toLeader }]}>
               <span class="visually-hidden">S{toLeader ? follower.sid : leader}</span>
               {kind}
             </li>

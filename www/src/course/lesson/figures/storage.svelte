@@ -39,10 +39,10 @@
 <div class="figure safe-center">
   <div class="holders">
     {#each holders as { client, lost, hasWrite, token, result } (client.host)}
-      {@const outcome = outcomeOf(result)}
+      {const outcome = $derived(outcomeOf(result))}
       <div class="holder">
         <ClientPiece name={clientName(client)} expired={lost} />
-        <b class="role" class:lost>{t(lost ? "data.storage.former" : "data.holds.lock")}</b>
+        <b class={["role", { lost }]}>{t(lost ? "data.storage.former" : "data.holds.lock")}</b>
         {#if hasWrite}
           <div class="wire {outcome} muted">
             <p class="request">

@@ -20,7 +20,7 @@
   let { drawing, labels, path, picture, record, isLarge }: Props = $props();
 </script>
 
-<div class:large={isLarge}>
+<div class={{ large: isLarge }}>
   {#if drawing.is === "quorums"}
     <QuorumCounts {picture} {path} {isLarge} />
   {:else if drawing.is === "chart"}

@@ -23,7 +23,7 @@
 </script>
 
 {#snippet host(id: Host, lacks = "")}
-  {@const client = picture.clients.find((one) => one.host === id)}
+  {const client = $derived(picture.clients.find((one) => one.host === id))}
   {#if client}
     <div class="host">
       <ClientPiece
@@ -42,9 +42,9 @@
   {/if}
 {/snippet}
 
-<div class="files" class:large={isLarge}>
+<div class={["files", { large: isLarge }]}>
   {@render host(drawing.writer)}
-  <p class="arrow" class:idle={!write}>
+  <p class={["arrow", { idle: !write }]}>
     {#if write}
       <span>{t("drawing.files.write", { value: write.value ?? "" })}</span>
       <b>{t(write.result === "OK" ? "drawing.files.accepted" : "drawing.files.refused")}</b>
@@ -54,7 +54,7 @@
     <b>{t("drawing.files")}</b>
     <span class="muted">{t("drawing.files.outside")}</span>
     {#each files as { path, content, unread } (path)}
-      <p class="file" class:gone={content === null}>
+      <p class={["file", { gone: content === null }]}>
         <code>{path}</code>
         {#if content !== null}<code>{content.slice(0, content.length - unread.length)}</code>{/if}
         {#if unread}<code class="unread text-danger">{unread}</code>{/if}
@@ -64,7 +64,7 @@
       {/if}
     {/each}
   </div>
-  <p class="arrow" class:idle={!read}>
+  <p class={["arrow", { idle: !read }]}>
     {#if read}<span>{t("drawing.files.read", { value: read.found ?? "" })}</span>{/if}
   </p>
   {@render host(drawing.reader, missed)}

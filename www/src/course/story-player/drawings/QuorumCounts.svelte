@@ -16,13 +16,13 @@
     isCounted ? pieceOf(server, size) : serverPiece({ id: server.sid, look: "Off", size });
 </script>
 
-<div class="lists" class:large={isLarge}>
+<div class={["lists", { large: isLarge }]}>
   {#each quorumRows(picture, path) as { title, groups, verdict, isQuorum, owner }, row (row)}
     <div class="list">
       <b class="title">{title}</b>
       <div class="groups">
         {#each groups as { seats, caption, hasMajority }, index (index)}
-          <div class="group" class:boxed={caption !== null} class:enough={hasMajority}>
+          <div class={["group", { boxed: caption !== null, enough: hasMajority }]}>
             {#if caption}<b class={hasMajority ? "text-ok" : "text-danger"}>{caption}</b>{/if}
             <div class="seats">
               {#each seats as seat (seat.server.sid)}<Piece piece={seatPiece(seat)} />{/each}

@@ -68,14 +68,14 @@
   }
 </script>
 
-<div class="chart" class:large={isLarge}>
+<div class={["chart", { large: isLarge }]}>
   {#each lanes as lane, row (row)}
-    {@const { title, note, ink, dots, bands, curves, forecasts, results } = lane}
+    {const { title, note, ink, dots, bands, curves, forecasts, results } = $derived(lane)}
     <p>
       <b>{title}</b>
       {#if note}<span class="muted">{note}</span>{/if}
     </p>
-    <div class="plot" class:tall={curves} style:--ink={cssInk(ink)}>
+    <div class={["plot", { tall: curves }]} style:--ink={cssInk(ink)}>
       {#if curves}
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
           {#each curves as curve, index (index)}
@@ -98,7 +98,7 @@
         </span>
       {/each}
       {#each results ?? [] as { at_us, share, text, isHarm }, index (index)}
-        {@const side = sideOf(lane, index)}
+        {const side = $derived(sideOf(lane, index))}
         <span
           class="result {isHarm ? 'text-danger' : 'text-ok'}"
           style:left="{percentAt(at_us)}%"

@@ -53,9 +53,11 @@
 </script>
 
 {#snippet options(choices: Choice[])}
-  {#each choices as choice (choice.value)}<option value={choice.value}>
+  {#each choices as choice (choice.value)}
+    <option value={choice.value}>
       {labelOf(choice)}
-    </option>{/each}
+    </option>
+  {/each}
 {/snippet}
 
 <form {onsubmit} oninput={() => (refusal = null)} aria-describedby={id} {@attach focusFirstControl}>
@@ -65,7 +67,7 @@
       <fieldset name={field.name}>
         <legend>{t(`arg.${field.name}`)}</legend>
         {#each field.choices as choice (choice.value)}
-          {@const { value } = choice}
+          {const { value } = $derived(choice)}
           <label class="checkbox">
             <input
               type="checkbox"
@@ -95,7 +97,7 @@
         </select>
       </label>
     {:else}
-      {@const name = t(`arg.${field.name}`)}
+      {const name = $derived(t(`arg.${field.name}`))}
       <label class="field">
         {field.unit ? t(`unit.${field.unit}`, { name }) : name}
         <input
@@ -122,7 +124,7 @@
       />
     </label>
   {/if}
-  <p class="line" class:error={invalid ?? refusal} role="status">
+  <p class={["line", { error: invalid ?? refusal }]} role="status">
     {#if invalid}
       {t(`faults.invalid.${invalid}`)}
     {:else if refusal}

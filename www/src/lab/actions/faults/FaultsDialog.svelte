@@ -63,9 +63,9 @@
     <FaultForm fault={chosen} {picture} selection={lab.selection} {onapply} {onback} />
   {:else}
     {#if picture.faults?.tolerated !== undefined}
-      {@const { voters, away = [], tolerated, quorum } = picture.faults}
+      {const { voters, away = [], quorum } = $derived(picture.faults)}
       <p class="tolerance">
-        {t("faults.tolerance", { voters: voters.length, count: tolerated })}
+        {t("faults.tolerance", { voters: voters.length, count: picture.faults.tolerated })}
         {#if away.length > 0}
           <b>
             {t(quorum ? "faults.unavailable" : "faults.noQuorum", {
@@ -80,8 +80,8 @@
         <section>
           <h3>{t(`faults.${group}`)}</h3>
           {#each FAULT_NAMES.filter((fault) => FAULTS[fault].group === group) as fault (fault)}
-            {@const missing = missingFor(fault, picture)}
-            {@const reason = EXPLAINED.find((condition) => condition === missing)}
+            {const missing = $derived(missingFor(fault, picture))}
+            {const reason = $derived(EXPLAINED.find((condition) => condition === missing))}
             {#if missing === null}
               <button
                 class="entry"

@@ -95,9 +95,11 @@
     <option value="">{t("actions.form.examples")}</option>
     {#each groups as group (group)}
       <optgroup label={t(`actions.form.examples.${group}`)}>
-        {#each EXAMPLES[group] as example (example)}<option value={example}>
+        {#each EXAMPLES[group] as example (example)}
+          <option value={example}>
             {example}
-          </option>{/each}
+          </option>
+        {/each}
       </optgroup>
     {/each}
   </select>

@@ -23,6 +23,10 @@
   let first = $state(untrack(() => initial.server ?? servers[0]));
   let error = $state<string | null>(null);
 
+  function choose(sid: number, isOn: boolean): void {
+    chosen = servers.filter((other) => (other === sid ? isOn : chosen.includes(other)));
+  }
+
   async function onsubmit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const name =
@@ -41,9 +45,11 @@
   <label class="field">
     {t("actions.form.firstServer")}
     <select name="first" bind:value={first}>
-      {#each servers as sid (sid)}<option value={sid}>
+      {#each servers as sid (sid)}
+        <option value={sid}>
           {hostName(serverHost(sid), picture)}
-        </option>{/each}
+        </option>
+      {/each}
     </select>
   </label>
   {#if servers.length > 1}
@@ -51,10 +57,11 @@
       <legend>{t("actions.form.fallbackServers")}</legend>
       {#each servers as sid (sid)}
         <label class="checkbox" hidden={sid === first}>
-          <input type="checkbox" value={sid} bind:group={chosen} />{hostName(
-            serverHost(sid),
-            picture,
-          )}
+          <input
+            type="checkbox"
+            value={sid}
+            bind:checked={() => chosen.includes(sid), (isOn) => choose(sid, isOn)}
+          />{hostName(serverHost(sid), picture)}
         </label>
       {/each}
     </fieldset>

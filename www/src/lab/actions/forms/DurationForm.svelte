@@ -55,7 +55,7 @@
   {#if error}<p role="alert">{error}</p>{/if}
   <div class="faults">
     {#each initial.faults as { id }, index (id)}
-      <button class="button" class:default={index === 0} data-action={id}>
+      <button class={["button", { default: index === 0 }]} data-action={id}>
         <Icon name={ACTION_ICONS[id]} size={16} />{t(`action.${id}`, initial.ends)}
       </button>
     {/each}

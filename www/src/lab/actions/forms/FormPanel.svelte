@@ -76,7 +76,7 @@
     </button>
   </div>
   {#if form.kind === "clientCommand"}
-    {@const client = picture.clients.find(({ host }) => host === form.client)}
+    {const client = $derived(picture.clients.find(({ host }) => host === form.client))}
     {#if client}<ClientCommandForm {lab} {client} ondone={onclose} />{/if}
   {:else if form.kind === "connect"}
     <ConnectForm {lab} {picture} initial={form} ondone={onclose} />
@@ -85,9 +85,9 @@
   {:else if form.kind === "proposal" && form.operation === "propose"}
     <ProposalForm {lab} {picture} initial={form} ondone={onclose} />
   {:else if form.kind === "proposal"}
-    {@const { servers } = picture}
-    {@const paxos = servers.find(({ sid }) => sid === form.server)?.paxos}
-    {@const PhaseForm = form.operation === "prepare" ? PrepareForm : AcceptForm}
+    {const { servers } = $derived(picture)}
+    {const paxos = $derived(servers.find(({ sid }) => sid === form.server)?.paxos)}
+    {const PhaseForm = $derived(form.operation === "prepare" ? PrepareForm : AcceptForm)}
     {#if paxos?.up}
       <PhaseForm {lab} {servers} name={paxos.name} proposer={paxos.up} ondone={onclose} />
     {:else}

@@ -5,13 +5,21 @@
 
   type Props = { acceptors: readonly ServerFrame[]; chosen: Sid[] };
   let { acceptors, chosen = $bindable() }: Props = $props();
+
+  function choose(sid: Sid, isOn: boolean): void {
+    chosen = isOn ? [...chosen, sid] : chosen.filter((other) => other !== sid);
+  }
 </script>
 
 <fieldset class="row">
   <legend>{t("actions.form.acceptors")}</legend>
   {#each acceptors as { sid, paxos } (sid)}
     <label class="checkbox">
-      <input type="checkbox" value={sid} bind:group={chosen} />{paxos?.name}
+      <input
+        type="checkbox"
+        value={sid}
+        bind:checked={() => chosen.includes(sid), (isOn) => choose(sid, isOn)}
+      />{paxos?.name}
     </label>
   {/each}
 </fieldset>

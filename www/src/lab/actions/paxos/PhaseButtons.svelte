@@ -49,13 +49,14 @@
 </script>
 
 {#snippet buttons(sid: Sid, isNamed: boolean)}
-  {@const { paxos, paused } = proposers.find((one) => one.sid === sid) ?? {}}
+  {const proposer = $derived(proposers.find((one) => one.sid === sid))}
+  {const paxos = $derived(proposer?.paxos)}
   <div class="phases" role="group" aria-label={t("actions.phases", { name: paxos?.name ?? "" })}>
     {#if isNamed}<b aria-hidden="true">{paxos?.name}</b>{/if}
     {#each PHASES as operation (operation)}
       <button
         class="button"
-        disabled={!paxos?.up || paused || (operation === "accept" && !paxos.up.ballot)}
+        disabled={!paxos?.up || proposer?.paused || (operation === "accept" && !paxos.up.ballot)}
         onclick={() => void actions.run({ form: { kind: "proposal", server: sid, operation } })}
       >
         {t(`action.${operation}`)}

@@ -49,22 +49,22 @@
 {/snippet}
 
 {#if moral}
-  <p class:moral={moral.text}>
+  <p class={{ moral: moral.text }}>
     {moral.text} <a href="#/lesson/{moral.lesson}">{t("why.lesson")}</a>
   </p>
 {/if}
 {#if measured}<p data-measured>{phraseText(scene, measured)}</p>{/if}
 <ol>
   {#each search.causes as cause, index (index)}
-    {@const { position, at_us } = cause}
-    {@const details = detailsOf(scene, cause)}
+    {const { position, at_us } = $derived(cause)}
+    {const details = $derived(detailsOf(scene, cause))}
     <li data-cause>
       <CauseNumber number={index + 1} isGrave={ending?.breaks_guarantee} />
       <div>
         <p>
           <b>{t("why.sentence", { action: phraseText(scene, cause.phrase) })}</b>
           {#if position !== null && at_us !== null}
-            {@const time = formatSeconds(at_us, 1)}
+            {const time = $derived(formatSeconds(at_us, 1))}
             <button
               type="button"
               class="inspector-link"
@@ -104,7 +104,9 @@
       </div>
     </li>
   {/each}
-  {#if joint}<li class="plain"><Compared {scene} comparison={joint} /></li>{/if}
+  {#if joint}
+    <li class="plain"><Compared {scene} comparison={joint} /></li>
+  {/if}
   {#each remedies as remedy, index (index)}<li class="plain">{@render other(remedy)}</li>{/each}
 </ol>
 {#if caveats}<p class="inspector-note">{caveats}</p>{/if}

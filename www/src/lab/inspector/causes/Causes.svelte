@@ -49,9 +49,9 @@
 </script>
 
 {#if scene && ending && (question || shown)}
-  {@const state = shown?.state ?? { is: "searching", reruns: 0 }}
+  {const state = $derived(shown?.state ?? ({ is: "searching", reruns: 0 } as const))}
   <section aria-label={t("why.causes")} data-causes={state.is}>
-    <h2 bind:this={heading} tabindex="-1" class:text-danger={ending.breaks_guarantee}>
+    <h2 bind:this={heading} tabindex="-1" class={{ "text-danger": ending.breaks_guarantee }}>
       {text?.harm}
     </h2>
     <small class="muted" data-period>{periodText(ending)}</small>
@@ -60,7 +60,7 @@
       <p>{text.mechanism} <DifferenceLink difference={differenceOf([], ending.departures)} /></p>
     {/if}
     {#if shown && search.isVisiting}
-      {@const { position } = shown.question}
+      {const { position } = $derived(shown.question)}
       <button type="button" class="inspector-link" onclick={() => search.visit(position)}>
         {t("why.return")}
       </button>

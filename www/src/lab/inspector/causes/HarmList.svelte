@@ -25,11 +25,11 @@
     <h2>{t("why.harms")}</h2>
     <ol class="plain-list">
       {#each harms as harm (harm.id)}
-        {@const text = endingText(scene, harm)?.harm ?? ""}
+        {const text = $derived(endingText(scene, harm)?.harm ?? "")}
         <li data-harm-kind={harm.kind}>
           <div>
             <small class="muted">{periodText(harm)}</small>
-            <p class:text-danger={harm.breaks_guarantee}>{text}</p>
+            <p class={{ "text-danger": harm.breaks_guarantee }}>{text}</p>
           </div>
           <button
             type="button"

@@ -19,11 +19,13 @@
 </script>
 
 <table data-history>
-  <caption>{t("why.history")}</caption>
+  <caption>
+    {t("why.history")}
+  </caption>
   <tbody>
     {#each history.rows as row, index (index)}
-      {@const time = timeText(row)}
-      <tr class:period={row.to_us !== null}>
+      {const time = $derived(timeText(row))}
+      <tr class={{ period: row.to_us !== null }}>
         <th scope="row">
           <button
             type="button"

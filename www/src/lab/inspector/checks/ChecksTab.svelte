@@ -1,6 +1,5 @@
 <!-- The invariants at the cursor, and the evidence of each violation. -->
-<script lang="ts" module>
-</script>
+<script lang="ts" module></script>
 
 <script lang="ts">
   import { t } from "../../../i18n/t.svelte";
@@ -45,45 +44,47 @@
       : t("checks.hold", { count: checked })}
   </h2>
   {#each violations as violation (violation)}
-    {@const { invariant, message } = violation.report}
-    {@const later = violation.position > lab.cursor.position}
-    <article class="inspector-card" class:later>
+    {const { invariant, message } = $derived(violation.report)}
+    {const later = $derived(violation.position > lab.cursor.position)}
+    <article class={["inspector-card", { later }]}>
       <h3 class="text-danger">{t(later ? "checks.later" : "checks.now", { id: invariant })}</h3>
       <p><b>{describeInvariant(invariant)}</b></p>
       <Witnesses {lab} {violation} onfollow={() => onshow("diagram")} />
       <p class="inspector-note">{t("checks.report")} <span lang="en">{message}</span></p>
-      {#if !lab.replay}<div class="copy"><CopyLink {lab} position={violation.position} /></div>{/if}
+      {#if !lab.replay}
+        <div class="copy"><CopyLink {lab} position={violation.position} /></div>
+      {/if}
     </article>
   {:else}
     <p class="muted">{t(unchecked.length > 0 ? "checks.hint.recording" : "checks.hint")}</p>
   {/each}
   {#each groups as { name, invariants } (name)}
-    {@const failed = invariants.filter(({ id }) => violated.has(id)).length}
-    {@const holding = invariants.filter(isChecked).length}
-    {@const skipped = invariants.filter(({ id }) => unchecked.includes(id)).length}
+    {const failed = $derived(invariants.filter(({ id }) => violated.has(id)).length)}
+    {const holding = $derived(invariants.filter(isChecked).length)}
+    {const skipped = $derived(invariants.filter(({ id }) => unchecked.includes(id)).length)}
     <Section
       id="checks.{name}"
       title={t(`checks.group.${name}`)}
-      summary={failed > 0
-        ? t("checks.group.violated", { count: failed })
-        : skipped > 0
-          ? t("checks.group.partly", { count: holding, skipped })
-          : t("checks.group.hold", { count: holding })}
+      summary={
+        failed > 0
+          ? t("checks.group.violated", { count: failed })
+          : skipped > 0
+            ? t("checks.group.partly", { count: holding, skipped })
+            : t("checks.group.hold", { count: holding })
+      }
       openByDefault={failed > 0 || isPaxos}
     >
       <ul class="inspector-list">
         {#each invariants as invariant (invariant.id)}
-          {@const { id } = invariant}
-          {@const state = violated.has(id)
-            ? "violated"
-            : isChecked(invariant)
-              ? "holds"
-              : "unchecked"}
+          {const { id } = $derived(invariant)}
+          {const state = $derived(
+            violated.has(id) ? "violated" : isChecked(invariant) ? "holds" : "unchecked",
+          )}
           <li data-invariant={id} data-state={state}>
             <b class="text-ok"><Icon name={ICONS[state]} size={14} />{id}</b>
             <span>
               {describeInvariant(id)}
-              <small class:visually-hidden={state === "holds"}>
+              <small class={{ "visually-hidden": state === "holds" }}>
                 {t(
                   `checks.state.${state === "unchecked" && unchecked.includes(id) ? "unrecorded" : state}`,
                 )}

@@ -37,7 +37,7 @@
         aria-current={selectedId === message.id}
         onclick={() => follow(position, { kind: "flight", id: message.id })}
       >
-        <span class="role" class:guilty={role === "early" || role === "wrong"}>
+        <span class={["role", { guilty: role === "early" || role === "wrong" }]}>
           {t(`checks.witness.${role}`)}
         </span>
         <b>
@@ -49,7 +49,7 @@
     </li>
   {/each}
   {#if violation.transaction}
-    {@const { zxid, sid, position, replicas } = violation.transaction}
+    {const { zxid, sid, position, replicas } = $derived(violation.transaction)}
     <li>
       <button
         type="button"

@@ -26,8 +26,7 @@
 {#if sessions.length === 0}<p class="muted">{t("inspector.sessions.none")}</p>{/if}
 {#each sessions as session (session.id)}
   <div
-    class="inspector-card"
-    class:stale={session.client?.expired_unaware}
+    class={["inspector-card", { stale: session.client?.expired_unaware }]}
     data-session={session.host}
   >
     {#if session.host}

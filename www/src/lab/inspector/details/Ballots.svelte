@@ -29,7 +29,7 @@
 {:else}
   <div class="inspector-card">
     {#each chosenValues as value (value)}
-      {@const names = learnersOf(value)}
+      {const names = $derived(learnersOf(value))}
       <p>
         <b>{t("inspector.ballots.isChosen", { value })}</b>
         {names.length > 0
@@ -40,7 +40,9 @@
       <p>{t("inspector.ballots.notChosen")}</p>
     {/each}
   </div>
-  {#each rows as { ballot, position, value, adopted, responses, chosen } (formatBallot(ballot, servers))}
+  {#each
+    rows as { ballot, position, value, adopted, responses, chosen } (formatBallot(ballot, servers))
+  }
     <div>
       <div class="inspector-line">
         <span>
@@ -54,9 +56,10 @@
       </div>
       <ul class="plain-list">
         {#each acceptors as host (host)}
-          {@const response = responses.find(({ sid }) => serverHost(sid) === host)}
-          {@const { promised, reported, accepted, rejected } = response ?? {}}
-          <li class:silent={!response}>
+          {const response = $derived(responses.find(({ sid }) => serverHost(sid) === host))}
+          {const { promised, reported, accepted, rejected }: Partial<NonNullable<typeof response>> =
+            $derived(response ?? {})}
+          <li class={{ silent: !response }}>
             <b>{called(host, servers)}</b>
             {#if promised}<span>{t("inspector.ballots.promised")}</span>{/if}
             {#if reported}

@@ -52,9 +52,11 @@
 {#if client.expired_unaware}
   <Notice
     stale
-    title={expiredAt === undefined
-      ? t("inspector.session.unaware")
-      : t("inspector.client.expiredAt", { time: formatSeconds(expiredAt) })}
+    title={
+      expiredAt === undefined
+        ? t("inspector.session.unaware")
+        : t("inspector.client.expiredAt", { time: formatSeconds(expiredAt) })
+    }
     text={t("inspector.client.unaware", { client: name })}
   />
   <DifferenceLink difference={smallerDifference("the-labs-clients")} />
@@ -66,15 +68,21 @@
     text={t("inspector.claim.believes.text", { client: name })}
   />
 {/each}
-{#if client.paused && !client.expired_unaware}<Notice
+{#if client.paused && !client.expired_unaware}
+  <Notice
     title={t("inspector.paused")}
     text={t("inspector.client.paused.text", { client: name })}
-  />{/if}
+  />
+{/if}
 
 <Section id="client.session" title={t("inspector.session")}>
-  {#if session}<SessionState {lab} {session} />{:else}<p class="muted">
+  {#if session}
+    <SessionState {lab} {session} />
+  {:else}
+    <p class="muted">
       {t("inspector.client.noSession")}
-    </p>{/if}
+    </p>
+  {/if}
 </Section>
 
 {#if client.claims.length > 0}
@@ -82,7 +90,7 @@
     {#each client.claims as claim (`${claim.verb} ${claim.path}`)}
       <dl class="inspector-pairs">
         <dt class="inspector-code">{claim.verb} {claim.path}</dt>
-        <dd class:good={claim.held && !claim.lost} class:text-alert={claim.lost}>
+        <dd class={{ good: claim.held && !claim.lost, "text-alert": claim.lost }}>
           {claimStatus(claim)}
         </dd>
         {#if claim.znode}
@@ -111,11 +119,9 @@
               <b class="inspector-code clamped">{call.found || '""'}</b>
             {:else}
               <span
-                class={call.result === null
-                  ? "muted"
-                  : call.result === "OK"
-                    ? "good"
-                    : "text-alert"}
+                class={
+                  call.result === null ? "muted" : call.result === "OK" ? "good" : "text-alert"
+                }
               >
                 {resultOf(call)}
               </span>

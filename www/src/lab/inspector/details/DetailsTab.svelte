@@ -70,7 +70,7 @@
   {:else if selection?.kind === "way" || selection?.kind === "partition"}
     <NetworkDetails {lab} link={selection.kind === "way" ? selection : null} />
   {:else if selection?.kind === "znode"}
-    {@const { path } = selection}
+    {const { path } = $derived(selection)}
     <LazyComponent load={() => import("../../../stage/znodes/ZnodeDetails.svelte")} {lab} {path} />
   {:else}
     <Heading

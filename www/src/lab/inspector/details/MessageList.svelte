@@ -62,8 +62,8 @@
   bind:this={list}
 >
   {#each messages.slice(first, first + PAGE_SIZE) as message, index (message.flight.id)}
-    {@const { flight } = message}
-    {@const status = statusOf(message)}
+    {const { flight } = $derived(message)}
+    {const status = $derived(statusOf(message))}
     <!-- svelte-ignore a11y_click_events_have_key_events (the listbox handles the keys) -->
     <li
       id="{uid}-{flight.id}"
@@ -77,9 +77,11 @@
       <b>{messageTitle(flight)}</b>
       <span class="muted">
         {messageRoute({ servers, clients }, flight)}
-        {#if status !== "inFlight"}<em class="text-alert">
+        {#if status !== "inFlight"}
+          <em class="text-alert">
             {t(`inspector.message.${status}`)}
-          </em>{/if}
+          </em>
+        {/if}
       </span>
     </li>
   {/each}

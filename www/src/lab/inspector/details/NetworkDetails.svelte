@@ -31,10 +31,15 @@
 </script>
 
 {#if link}
-  {@const { a, b } = link}
+  {const { a, b } = $derived(link)}
   <Heading title={t("inspector.link.title", { a: nameOf(a), b: nameOf(b) })} />
   <dl class="inspector-pairs">
-    {#each [{ from: a, to: b }, { from: b, to: a }] as direction, index (index)}
+    {#each
+      [
+        { from: a, to: b },
+        { from: b, to: a },
+      ] as direction, index (index)
+    }
       <dt>{nameOf(direction.from)} → {nameOf(direction.to)}</dt>
       <dd>{conditionOf(direction)}</dd>
     {/each}

@@ -3,7 +3,7 @@
   let { title, text, stale = false }: { title: string; text: string; stale?: boolean } = $props();
 </script>
 
-<p class:stale data-spoiler={stale ? "" : undefined}><b>{title}</b> {text}</p>
+<p class={{ stale }} data-spoiler={stale ? "" : undefined}><b>{title}</b> {text}</p>
 
 <style>
   p {

@@ -37,10 +37,12 @@
 {/snippet}
 
 <Heading title={t(`inspector.paxos.${role}`, { name })} facts={[status]} />
-{#if server.paused}<Notice
+{#if server.paused}
+  <Notice
     title={t("inspector.paused")}
     text={t("inspector.server.paused.text", { server: name })}
-  />{/if}
+  />
+{/if}
 
 {#if up}
   <Section id="process.state" title={t("inspector.paxos.state")}>
@@ -61,7 +63,9 @@
       {/if}
       {#if proposer || learner}
         <dt>{t("inspector.paxos.learned")}</dt>
-        <dd class:inspector-code={up.learned !== null}>{up.learned ?? t("inspector.none")}</dd>
+        <dd class={{ "inspector-code": up.learned !== null }}>
+          {up.learned ?? t("inspector.none")}
+        </dd>
       {/if}
       {#if acceptor}
         <dt>{t("inspector.paxos.read")}</dt>

@@ -42,7 +42,7 @@
     {#if message.vote}<VoteValue vote={message.vote} {deciding} />{/if}
     <span class="inspector-note">
       {fieldOf(message, "state")} ·
-      <span class:deciding={deciding === "round"}>
+      <span class={{ deciding: deciding === "round" }}>
         {t("inspector.votes.round", { round: fieldOf(message, "electionEpoch") })}
       </span>
     </span>

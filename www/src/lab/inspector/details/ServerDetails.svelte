@@ -78,10 +78,12 @@
     text={t("inspector.server.followsDeposed.text", { server: name })}
   />
 {/if}
-{#if paused && !deposed}<Notice
+{#if paused && !deposed}
+  <Notice
     title={t("inspector.paused")}
     text={t("inspector.server.paused.text", { server: name })}
-  />{/if}
+  />
+{/if}
 
 {#if membership === "voter" && up?.role !== "Standalone"}<RuleSection {lab} server={sid} />{/if}
 {#if up?.role === "Looking"}<ServerElection {lab} {sid} {up} />{/if}
@@ -125,9 +127,8 @@
     <dl class="inspector-pairs">
       {#each up.learners as { sid, synced, last_acked } (sid)}
         <dt>
-          {serverName(sid)} · {t(
-            synced ? "inspector.server.synced" : "inspector.server.synchronization",
-          )}
+          {serverName(sid)} ·
+          {t(synced ? "inspector.server.synced" : "inspector.server.synchronization")}
         </dt>
         <dd><ZxidValue zxid={last_acked} /></dd>
       {/each}

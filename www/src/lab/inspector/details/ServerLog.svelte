@@ -29,7 +29,7 @@
 {:else}
   <ol class="plain-list">
     {#each shown as entry (formatZxid(entry.zxid))}
-      {@const key = `${server.sid} ${formatZxid(entry.zxid)}`}
+      {const key = $derived(`${server.sid} ${formatZxid(entry.zxid)}`)}
       <li>
         <button
           type="button"
@@ -41,7 +41,7 @@
           <Icon name={expanded === key ? "down" : "forward"} size={12} />
         </button>
         {#if expanded === key}
-          {@const action = corruptAction(server, entry)}
+          {const action = $derived(corruptAction(server, entry))}
           <div class="inspector-card">
             {#if "line" in action}
               <div>

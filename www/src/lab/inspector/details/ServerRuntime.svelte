@@ -36,7 +36,7 @@
   openByDefault={up.sessions.length > 0 && up.sessions.length <= 3}
 >
   {#each up.sessions as { id, timeout_ms, ephemerals } (id)}
-    {@const client = clients.find(({ session }) => session === id)}
+    {const client = $derived(clients.find(({ session }) => session === id))}
     <div>
       <div class="inspector-line">
         <span class="muted">{client?.name.toUpperCase() ?? ""}</span>
@@ -84,7 +84,7 @@
 </Section>
 
 {#if up.members}
-  {@const { version, voters, observers } = up.members}
+  {const { version, voters, observers } = $derived(up.members)}
   <Section
     id="server.config"
     title={t("inspector.server.config")}

@@ -23,17 +23,19 @@
     {t(`inspector.session.${state}`)}
   </dd>
   <dt>{t("inspector.session.belief")}</dt>
-  <dd class:stale={unaware}>
+  <dd class={{ stale: unaware }}>
     {#if client}
-      {describeBelief(client, session.previous_server)}{#if unaware}<br />{t(
-          "inspector.session.unaware",
-        )}{/if}
+      {describeBelief(client, session.previous_server)}{#if unaware}
+        <br />{t("inspector.session.unaware")}
+      {/if}
     {:else}
       {t(host ? "inspector.session.abandoned" : "inspector.session.unclaimed")}
     {/if}
   </dd>
-  {#if timed_out !== null}<dt>{t("inspector.session.timedOut")}</dt>
-    <dd><TimeLink {lab} position={timed_out} /></dd>{/if}
+  {#if timed_out !== null}
+    <dt>{t("inspector.session.timedOut")}</dt>
+    <dd><TimeLink {lab} position={timed_out} /></dd>
+  {/if}
   <dt>{t("inspector.session.id")}</dt>
   <dd class="inspector-code">{id}</dd>
   {#if timeout_ms !== null}
@@ -43,23 +45,27 @@
   {#if ephemerals.length > 0}
     <dt>{t("inspector.session.ephemerals")}</dt>
     <dd>
-      {#each ephemerals.slice(0, MAX_PATHS) as path (path)}<div class="inspector-code">
+      {#each ephemerals.slice(0, MAX_PATHS) as path (path)}
+        <div class="inspector-code">
           {path}
-        </div>{/each}
+        </div>
+      {/each}
       {#if ephemerals.length > MAX_PATHS}+{ephemerals.length - MAX_PATHS}{/if}
     </dd>
   {/if}
 </dl>
 {#each deadlines as { sid, due_us } (sid)}
-  {@const left = due_us - (lab.picture?.at_us ?? 0)}
+  {const left = $derived(due_us - (lab.picture?.at_us ?? 0))}
   <Meter share={left / 1000 / (timeout_ms ?? Infinity)} />
   <p class="inspector-note">
     {t("inspector.session.deadline", { server: serverName(sid), time: formatDuration(left) })}
   </p>
 {:else}
-  {#if state === "active" && timeout_ms !== null}<p class="inspector-note">
+  {#if state === "active" && timeout_ms !== null}
+    <p class="inspector-note">
       {t("inspector.session.untracked")}
-    </p>{/if}
+    </p>
+  {/if}
 {/each}
 
 <style>

@@ -45,9 +45,11 @@
   {#if packets.length > 0}
     <p class="inspector-note">{t("inspector.sync.inFlight", names)}</p>
     <ol class="plain-list">
-      {#each packets.slice(0, MAX_PACKETS) as { flight } (flight.id)}<li>
+      {#each packets.slice(0, MAX_PACKETS) as { flight } (flight.id)}
+        <li>
           {messageTitle(flight)}
-        </li>{/each}
+        </li>
+      {/each}
       {#if packets.length > MAX_PACKETS}<li>+{packets.length - MAX_PACKETS}</li>{/if}
     </ol>
   {/if}

@@ -22,20 +22,22 @@
   aria-label={t("inspector.votes.tally", { server: serverName(sid) })}
 >
   {#each rows as { candidate, slots, isOwn } (candidate)}
-    <span class="muted" class:counted={isOwn}>
+    <span class={["muted", { counted: isOwn }]}>
       {t("inspector.votes.for", { server: serverName(candidate) })}
     </span>
     <div class="flex-row">
       <Slots {slots} family="election" />
-      {#if isOwn && up.tray}<b>
+      {#if isOwn && up.tray}
+        <b>
           {t("inspector.quorum.count", { have: up.tray.have, need: up.tray.need })}
-        </b>{/if}
+        </b>
+      {/if}
     </div>
   {/each}
 </div>
 {#if round?.wait && !servers.some((server) => server.sid === sid && server.paused)}
-  {@const { since_us, due_us } = round.wait}
-  {@const left = due_us - (lab.picture?.at_us ?? 0)}
+  {const { since_us, due_us } = $derived(round.wait)}
+  {const left = $derived(due_us - (lab.picture?.at_us ?? 0))}
   <div class="inspector-card" data-finalize-wait>
     <p>
       <b>{t("inspector.votes.quorum")}</b>

@@ -15,10 +15,8 @@
   {t("inspector.none")}
 {:else}
   <span class="inspector-code">
-    ({@render field("epoch", String(vote.peer_epoch))}, {@render field(
-      "zxid",
-      formatZxid(vote.zxid),
-    )}, {@render field("id", String(vote.leader))})
+    ({@render field("epoch", String(vote.peer_epoch))},
+    {@render field("zxid", formatZxid(vote.zxid))}, {@render field("id", String(vote.leader))})
   </span>
 {/if}
 

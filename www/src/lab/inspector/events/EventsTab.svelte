@@ -174,7 +174,7 @@
         />
       </section>
     {/each}
-    {@const lastGroup = shown.at(-1)}
+    {const lastGroup = $derived(shown.at(-1))}
     <div class="current" style:--color={lastGroup && colorOf(lastGroup)}>
       <div class="line">
         <button

@@ -63,7 +63,7 @@
 {#if repeats.length > 0}
   <ol class="plain-list">
     {#each repeats.slice(-pages * ROWS) as { events, count } (events[0]?.position)}
-      <li class:sequence={events.length > 1}>
+      <li class={{ sequence: events.length > 1 }}>
         {#each events as { position, at_us, text } (position)}
           <button
             type="button"

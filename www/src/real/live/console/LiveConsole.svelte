@@ -63,7 +63,9 @@
     <p class="session muted">
       {#if session.id}
         {t("gateway.console.session")} <code>{session.id}</code>
-      {:else}{t("gateway.console.noSession")}{/if}
+      {:else}
+        {t("gateway.console.noSession")}
+      {/if}
     </p>
   {/snippet}
   <p>{t("gateway.console.intro")}</p>

@@ -28,7 +28,7 @@
 </script>
 
 {#snippet client(id: Hex)}
-  {@const host = live.servers.clientNames.get(id)}
+  {const host = $derived(live.servers.clientNames.get(id))}
   {#if host}
     <button
       type="button"

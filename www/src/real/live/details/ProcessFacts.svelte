@@ -26,7 +26,7 @@
       {@render pair("currentEpoch", state.currentEpoch)}
       {@render pair("acceptedEpoch", state.acceptedEpoch)}
       {#each ["lastLogged", "lastCommitted"] as const as field (field)}
-        {@const zxid = formatZxid(parseZxid(state[field]))}
+        {const zxid = $derived(formatZxid(parseZxid(state[field])))}
         {@render pair(t(`live.details.${field}`), `${zxid} = ${state[field]}`)}
       {/each}
       {@render pair(t("live.details.znodes"), state.znodes)}

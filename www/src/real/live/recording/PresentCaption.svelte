@@ -32,9 +32,13 @@
     {#if lab.backend.hasRecording && !lab.backend.stop}
       <small class="ellipsis muted">
         {#if percent >= PERCENT_MIN}{t("recording.capacity", { percent })}{/if}
-        {#if !lab.backend.current}{t("recording.catchingUp")}
-        {:else if lab.backend.firstStep > 0}{t("recording.present.window")}
-        {:else}{t("recording.present")}{/if}
+        {#if !lab.backend.current}
+          {t("recording.catchingUp")}
+        {:else if lab.backend.firstStep > 0}
+          {t("recording.present.window")}
+        {:else}
+          {t("recording.present")}
+        {/if}
       </small>
     {/if}
   </div>

@@ -21,7 +21,7 @@
 </script>
 
 {#each ["write", "election"] as const as kind (kind)}
-  {@const position = starts[kind]}
+  {const position = $derived(starts[kind])}
   {#if position !== null}
     <button
       class="button"

@@ -85,10 +85,12 @@
         <p>{t("recording.save.noCredentials")}</p>
       {/if}
     </div>
-    {#if lab.backend.stop?.reason === "full"}<p>
+    {#if lab.backend.stop?.reason === "full"}
+      <p>
         {stopText(lab.backend.stop)}
         {t("recording.save.ended")}
-      </p>{/if}
+      </p>
+    {/if}
     <p class="muted">{t("recording.save.usage")}</p>
     <div class="row">
       <button class="button primary" onclick={() => attempt(saveRecording)}>

@@ -47,7 +47,9 @@
   submit={remove}
   {onclose}
 >
-  <p><code><bdi>{path}</bdi></code></p>
+  <p>
+    <code><bdi>{path}</bdi></code>
+  </p>
   <p role="status">
     {counted ? t("gateway.delete.text", { count }) : t("gateway.delete.counting")}
   </p>

@@ -130,8 +130,11 @@
         {#if matches.unreadable > 0}
           <br />{t("gateway.search.unreadable", { count: matches.unreadable })}
         {/if}
-      {:else if search.outcome?.error}{explainError(search.outcome.error)}
-      {:else}{t("gateway.search.running")}{/if}
+      {:else if search.outcome?.error}
+        {explainError(search.outcome.error)}
+      {:else}
+        {t("gateway.search.running")}
+      {/if}
     </p>
   {/if}
   {#if rows.length > 0}

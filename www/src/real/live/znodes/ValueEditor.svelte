@@ -93,7 +93,7 @@
     {/if}
   </div>
   {#if conflict}
-    {@const { version } = conflict.stat}
+    {const { version } = $derived(conflict.stat)}
     <label class="field">
       {t("gateway.edit.current", { version: String(version) })}
       <textarea class="mono" rows="3" dir="ltr" readonly value={preview(conflict)}></textarea>

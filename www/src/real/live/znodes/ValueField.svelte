@@ -111,11 +111,12 @@
     value={text}
     oninput={({ currentTarget }) => oninput(currentTarget.value)}
     {onkeydown}
-    {@attach scrollToStartOfPage}></textarea>
+    {@attach scrollToStartOfPage}
+  ></textarea>
   <p id="{id}-remark" class={bytes ? "muted" : "znode-error"} hidden={!remark}>{remark}</p>
   {#if shown?.outside && bytes}
-    {@const start = startOf(shown)}
-    {@const end = bytes.length - shown.outside.after.length}
+    {const start = $derived(startOf(shown))}
+    {const end = $derived(bytes.length - shown.outside.after.length)}
     <div class="head">
       <button
         type="button"

@@ -8,7 +8,6 @@ use std::sync::Arc;
 use std::thread;
 
 use rcgen::{BasicConstraints, CertificateParams, DnType, IsCa, Issuer, KeyPair};
-use rustls::crypto::ring;
 use rustls::pki_types::pem::PemObject;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
 use rustls::{ClientConfig, ClientConnection, RootCertStore, StreamOwned};
@@ -17,6 +16,7 @@ use zablab_core::config::{
     ClientAuth, Password, QuorumTls, Store, TlsContext, TlsSide, TlsVersion,
 };
 
+use crate::common::crypto;
 use crate::common::testing::TempDir;
 use crate::server::net::Stream;
 use crate::server::net::tls::context::protocol_version;
@@ -90,7 +90,7 @@ impl Authority {
         let mut roots = RootCertStore::empty();
         let root = CertificateDer::from_pem_slice(self.pem.as_bytes()).expect("PEM");
         roots.add(root).expect("a root");
-        let builder = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        let builder = ClientConfig::builder_with_provider(Arc::new(crypto::provider()))
             .with_protocol_versions(&[protocol_version(&version)])
             .expect("unsupported setting")
             .with_root_certificates(roots);
@@ -144,7 +144,7 @@ pub(super) async fn accept_one<T: Send + 'static>(
     let socket = client.into_std().expect("deregistering failed");
     socket.set_nonblocking(false).expect("setting the mode failed");
 
-    let client = thread::spawn(move || call(socket));
+    let client = crate::common::threads::start_or_exit("test", move || call(socket));
     (accept_mode.accept(server, remote).await, client)
 }
 
