@@ -19,14 +19,14 @@ fn main() {
 
     if env::var_os("CARGO_FEATURE_PAGE").is_some() {
         println!("cargo::rerun-if-changed={}", page.display());
-        if !page.join("index.html").exists() {
+        if !page.join("index.html").is_file() {
             println!(
                 "cargo::error=the feature `page` needs www/dist: run `cargo xtask page` first"
             );
             exit(1);
         }
         select(&compressed(&page), "");
-    } else if root.join(CARGO_CHECKOUT_MARKER).exists() {
+    } else if root.join(CARGO_CHECKOUT_MARKER).is_file() {
         match build(&root) {
             Ok(()) => select(&compressed(&page), ""),
             Err(reason) => select(&empty(), &reason),
@@ -66,7 +66,7 @@ fn build(root: &Path) -> Result<(), String> {
 /// these for the rare client that needs it.
 fn compressed(page: &Path) -> PathBuf {
     let copy = path_from_env("OUT_DIR").join("page");
-    if copy.exists() {
+    if copy.is_dir() {
         fs::remove_dir_all(&copy).expect("OUT_DIR is writable");
     }
     copy_compressed(page, &copy).expect("the page is readable and OUT_DIR is writable");
@@ -82,7 +82,7 @@ fn copy_compressed(from: &Path, to: &Path) -> io::Result<()> {
         gzipped.push(".gz");
         if path.is_dir() {
             copy_compressed(&path, &to.join(name))?;
-        } else if !Path::new(&gzipped).exists() {
+        } else if !Path::new(&gzipped).is_file() {
             fs::copy(&path, to.join(name))?;
         }
     }

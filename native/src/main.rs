@@ -8,6 +8,7 @@
 #![forbid(unsafe_code)]
 // These macros panic if the output fails.
 #![warn(clippy::print_stdout, clippy::print_stderr)]
+#![cfg_attr(test, allow(clippy::disallowed_methods))]
 
 #[macro_use]
 extern crate zablab_cli;

@@ -201,12 +201,12 @@ pub(super) fn time(header: &str) -> Option<i64> {
 
     let iso = || {
         let at = at.checked_sub(11).filter(|at| has_shape(&bytes[*at..], b"0000?00?00"))?;
-        Some(days(number(at, 4)?, number(at + 5, 2)?, number(at + 8, 2)?))
+        days(number(at, 4)? as i16, number(at + 5, 2)? as i8, number(at + 8, 2)? as i8)
     };
     let syslog = || {
         let name = header.get(at.checked_sub(7)?..at - 4)?;
         let (month, _) = (1..).zip(MONTHS).find(|it| it.1 == name)?;
-        Some(days(UNKNOWN_YEAR, month, number(at - 3, 2)?))
+        days(UNKNOWN_YEAR, month, number(at - 3, 2)? as i8)
     };
 
     Some(iso().or_else(syslog).unwrap_or(0) * DAY_MS + seconds * 1000 + ms)

@@ -12,7 +12,6 @@ mod reversed;
 mod senders;
 mod servers;
 mod skipped;
-mod tar;
 mod text;
 mod unpack;
 mod unrecognized;

@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 
+use anstream::adapter::strip_str;
 use flate2::read::MultiGzDecoder;
 
 const BUFFER_LEN: usize = 1 << 20;
@@ -137,12 +138,8 @@ pub(super) fn clean(bytes: &[u8]) -> Cow<'_, str> {
 
     let mut text = String::new();
     for chunk in bytes.utf8_chunks() {
-        let mut chars = chunk.valid().chars();
-        while let Some(c) = chars.next() {
+        for c in strip_str(chunk.valid()).flat_map(str::chars) {
             match c {
-                '\x1b' if chars.as_str().starts_with('[') => {
-                    chars.find(char::is_ascii_alphabetic);
-                }
                 '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' => {}
                 '\u{2060}'..='\u{2069}' | '\u{feff}' => {}
                 '–' => text.push('-'),

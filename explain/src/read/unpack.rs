@@ -2,11 +2,13 @@
 
 use std::io::{self, BufReader, Read};
 
-use super::{BYTES_MAX, Error, Reader, SkipReason, Skipped, tar, text, zip};
+use super::{BYTES_MAX, Error, Reader, SkipReason, Skipped, text, zip};
 use crate::event::Fact;
 
 /// The number of bytes that show a file's format.
 const SAMPLE_LEN: u64 = 512;
+const TAR_BLOCK_LEN: u64 = 512;
+const TAR_MAGIC_AT: usize = 257;
 const DEPTH_MAX: usize = 4;
 const MEMBERS_MAX: usize = 10_000;
 /// The limit that includes the members that are skipped by their names.
@@ -79,7 +81,7 @@ impl Reader {
 
     fn unpack(&mut self, place: &Place, input: &mut dyn Read) -> Result<(), Error> {
         let (start, mut content) = text::peek(text::decode(input)?, SAMPLE_LEN)?;
-        let is_archive = zip::is_archive(&start) || tar::is_archive(&start);
+        let is_archive = zip::is_archive(&start) || is_tar(&start);
 
         if is_archive && place.depth == DEPTH_MAX {
             self.skip(place, SkipReason::Nested);
@@ -137,16 +139,17 @@ impl Reader {
     }
 
     fn unpack_tar(&mut self, place: &Place, input: &mut dyn Read) -> Result<(), Error> {
-        while let Some(header) = tar::read_header(input)? {
-            let padded = header.size.next_multiple_of(tar::BLOCK_LEN);
-            self.count_unpacked(tar::BLOCK_LEN + padded)?;
+        // Raw entries count against the limits, whereas a long name would be read at any size.
+        for entry in tar::Archive::new(input).entries()?.raw(true) {
+            let mut entry = entry?;
+            let (kind, size) = (entry.header().entry_type(), entry.size());
+            self.count_unpacked(size.saturating_add(TAR_BLOCK_LEN))?;
 
-            let mut blocks = input.take(padded);
-            let place = place.child(&header.name);
-            if header.is_file && self.admit(&place, header.size)? {
-                self.unpack_member(&place, &mut blocks.by_ref().take(header.size))?;
+            let place = place.child(&entry.path_bytes());
+            let is_file = kind.is_file() || kind.is_symlink() || kind.is_hard_link();
+            if is_file && self.admit(&place, size)? {
+                self.unpack_member(&place, &mut entry)?;
             }
-            io::copy(&mut blocks, &mut io::sink())?;
         }
         Ok(())
     }
@@ -187,13 +190,17 @@ impl Reader {
     }
 
     fn count_unpacked(&mut self, bytes: u64) -> Result<(), Error> {
-        self.unpacked.bytes += bytes;
+        self.unpacked.bytes = self.unpacked.bytes.saturating_add(bytes);
         if self.unpacked.bytes > UNPACKED_BYTES_MAX { Err(Error::TooLarge) } else { Ok(()) }
     }
 
     fn skip(&mut self, place: &Place, reason: SkipReason) {
         self.skipped.push(Skipped { file: place.file, member: place.member.clone(), reason });
     }
+}
+
+fn is_tar(start: &[u8]) -> bool {
+    start.get(TAR_MAGIC_AT..).is_some_and(|rest| rest.starts_with(b"ustar"))
 }
 
 impl Unpacked {

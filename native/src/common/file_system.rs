@@ -22,6 +22,11 @@ pub fn may_exist(path: &Path) -> bool {
     path.try_exists().unwrap_or_else(|error| error.kind() != io::ErrorKind::NotADirectory)
 }
 
+/// Returns true only if the path is known to be present, for a file that is optional or a hint.
+pub fn is_known_to_exist(path: &Path) -> bool {
+    path.try_exists().unwrap_or(false)
+}
+
 /// The errors that mean "unsupported" for any operation.
 const UNSUPPORTED: [Errno; 5] =
     [Errno::INVAL, Errno::NOSYS, Errno::NOTSUP, Errno::OPNOTSUPP, Errno::NOTTY];

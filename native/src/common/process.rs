@@ -3,6 +3,7 @@
 //! Only root can see the open files of another user's process. These queries find nothing when
 //! `/proc` is unavailable or unreadable, so a negative result is not conclusive.
 
+use crate::common::file_system::{is_known_to_exist, may_exist};
 use std::ffi::OsStr;
 use std::fmt;
 use std::fs;
@@ -55,7 +56,7 @@ impl Process {
 
     /// Returns whether `/proc` confirms that this process does not exist.
     pub fn is_absent(self) -> bool {
-        Path::new("/proc/self").exists() && !self.entry("stat").exists()
+        is_known_to_exist(&Path::new("/proc/self")) && !may_exist(&self.entry("stat"))
     }
 
     /// Returns the start time in clock ticks, which distinguishes processes with a reused pid, or

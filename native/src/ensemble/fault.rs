@@ -1,7 +1,6 @@
 //! `zablab fault`: sends one action to a running `zablab up`.
 
-use std::io::{self, Read, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpStream};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 use std::{env, fs};
@@ -22,7 +21,6 @@ pub const CONTROL_VARIABLE: &str = "ZABLAB_CONTROL";
 pub const DEFAULT_DATA: &str = "zablab-data";
 const OTHER_DIRECTORY_ADVICE: &str = "; if `up` uses another directory, as with --temporary, pass it \
                                       with --data or set ZABLAB_CONTROL as `up` has printed";
-const RESPONSE_BYTES_MAX: u64 = 1 << 20;
 
 pub const HELP: &str = "\
 Actions:
@@ -166,23 +164,15 @@ fn read_control_file(path: &Path) -> Result<(u16, String), String> {
 }
 
 /// Posts the action and returns the JSON body of the response.
-fn post(port: u16, token: &str, action: &str, deadline: Instant) -> io::Result<Value> {
-    // Rounded up, so that a socket timeout implies that the deadline has passed.
+fn post(port: u16, token: &str, action: &str, deadline: Instant) -> Result<Value, ureq::Error> {
+    // Rounded up, so that a timeout implies that the deadline has passed.
     let left = deadline.saturating_duration_since(Instant::now()) + Duration::from_millis(20);
-    let addr = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-    let mut stream = TcpStream::connect_timeout(&addr, left)?;
-    stream.set_read_timeout(Some(left))?;
+    // The token must reach neither a proxy nor the target of a redirection.
+    let config = ureq::Agent::config_builder().proxy(None).max_redirects(0);
+    let agent = config.http_status_as_error(false).timeout_global(Some(left)).build().new_agent();
 
-    let body = json!({ "action": action }).to_string();
-    let request = format!(
-        "POST /live/action HTTP/1.1\r\nHost: {addr}\r\nAuthorization: Bearer {token}\r\n\
-         Content-Type: application/json\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{body}",
-        body.len()
-    );
-    stream.write_all(request.as_bytes())?;
-
-    let mut response = String::new();
-    stream.take(RESPONSE_BYTES_MAX).read_to_string(&mut response)?;
-    let body = response.split_once("\r\n\r\n").and_then(|it| serde_json::from_str(it.1).ok());
-    body.ok_or_else(|| io::Error::other("no valid response"))
+    let request = agent.post(format!("http://{HOST}:{port}/live/action"));
+    let request = request.header("Authorization", format!("Bearer {token}"));
+    let mut response = request.send_json(json!({ "action": action }))?;
+    response.body_mut().read_json()
 }

@@ -25,7 +25,7 @@ use zablab_core::config::{
 
 pub use self::java_options::{Variable, script_variables};
 use crate::common::failure::Failure;
-use crate::common::file_system::may_exist;
+use crate::common::file_system::{is_known_to_exist, may_exist};
 use crate::common::text;
 use crate::server::net::Resolver;
 use crate::server::storage;
@@ -200,7 +200,7 @@ fn locate_dynamic_file(names: &[PathBuf], named: &str) -> PathBuf {
         return recorded;
     }
     let mut places = names.iter().map(|name| with_suffix(name, &dynamic::suffix(version)));
-    places.find(|place| place.exists()).unwrap_or(recorded)
+    places.find(|place| is_known_to_exist(&place)).unwrap_or(recorded)
 }
 
 fn with_suffix(path: &Path, suffix: &str) -> PathBuf {

@@ -18,7 +18,7 @@ use zablab_core::tree::Database;
 
 use crate::common::descriptors;
 use crate::common::failure::Failure;
-use crate::common::file_system::may_exist;
+use crate::common::file_system::{is_known_to_exist, may_exist};
 use crate::common::process::is_same_file;
 use crate::common::threads;
 use crate::common::version::VERSION;
@@ -102,7 +102,7 @@ fn run(path: &Path, args: &ServeArgs) -> Result<(), Failure> {
     let handshake = connection::connect(data_dir);
 
     let initialize = [data_dir, log_dir].map(|dir| dir.join(INITIALIZE));
-    if initialize.iter().any(|file| file.exists()) {
+    if initialize.iter().any(|file| is_known_to_exist(&file)) {
         info!("found the {INITIALIZE} file: this server can vote with an empty database");
         config.core.allow_empty_vote();
     }

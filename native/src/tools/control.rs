@@ -21,6 +21,7 @@ use zablab_cli::output;
 use zablab_core::config::BIND_RETRY_S;
 
 use crate::common::failure::Failure;
+use crate::common::file_system::{is_known_to_exist, may_exist};
 use crate::common::process::Process;
 use crate::common::threads;
 use crate::common::version::VERSION_MARKER;
@@ -219,7 +220,8 @@ impl Server {
         let named = ScriptVariables::read(config_path, &dir.data).pid_file;
         // The server may have been started without `ZOOPIDFILE`.
         let default = Some(default_pid_file(&dir.data));
-        let pid_file = default.filter(|file| !named.exists() && file.exists()).unwrap_or(named);
+        let pid_file =
+            default.filter(|file| !may_exist(&named) && is_known_to_exist(&file)).unwrap_or(named);
         let ports = config_file::load(config_path).map(|config| Port::all(&config));
         Ok(Server { dir, pid_file, ports: ports.unwrap_or_default() })
     }

@@ -8,7 +8,7 @@ use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
 use crate::formats::zlab::run::{Branch, RecordedRun};
 use crate::frames::step_syntax;
-use crate::runs::rerun::with_times;
+use crate::runs::saved_run::with_times;
 use crate::script::InitialState;
 use crate::script::syntax::actions::{Action, ClientNames, client_name};
 use crate::script::syntax::ast::{Command, Given, Script};

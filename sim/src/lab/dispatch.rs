@@ -54,7 +54,7 @@ impl Lab {
         if !is_abridged && let Some(run) = &self.run {
             let branch = branch.unwrap_or(run.timeline.branch());
             let frames = &mut output.frames;
-            // The state of a beat grows with the requests in flight, which only real clients pipeline.
+            // A beat's state grows with the requests in flight, which only real clients pipeline.
             let spacing = if run.timeline.origin().is_recorded() { LONG_RUN_SPACING } else { 1 };
             self.link_frames(Steps { branch, frames, periods: &mut [], spacing });
         }

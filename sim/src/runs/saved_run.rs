@@ -2,6 +2,7 @@
 //!
 //! See [`crate::formats::zlab`] for the file encoding.
 
+use super::rerun::player::{Player, Visit, walk};
 use super::runner::{CompletedRun, ScriptRunner};
 use crate::formats::zlab::BranchPosition;
 use crate::formats::zlab::moves::Move;
@@ -116,4 +117,29 @@ fn branch_prefix(branch: &Branch, units: u64) -> Vec<Move> {
         });
     }
     moves
+}
+
+/// Adds the times that a later conversion needs to a run of this release. It replays the run.
+pub(crate) fn with_times(run: RecordedRun) -> RecordedRun {
+    let places = run.timed_places();
+    let mut times = Vec::new();
+    let note_time = |player: &mut Player, visit: Visit<'_>| {
+        match visit {
+            Visit::Unit(place, _) | Visit::Place(place)
+                if places.get(times.len()) == Some(&place) =>
+            {
+                times.push((place, player.world.now()));
+            }
+            _ => {}
+        }
+        match visit {
+            Visit::Unit(_, unit) => player.play(unit),
+            Visit::Branch | Visit::Place(_) => Ok(()),
+        }
+    };
+    match Player::new(&run.given, &run).and_then(|player| walk(&run, &player, note_time)) {
+        Ok(()) => RecordedRun { times, ..run },
+        // A run that does not replay has no clock to store.
+        Err(_) => run,
+    }
 }

@@ -45,7 +45,7 @@ pub const LINES_MAX: usize = 10_000;
 pub const LINE_LEN_MAX: usize = 1000;
 /// Maximum nesting depth of a predicate, which prevents stack overflow.
 pub const DEPTH_MAX: u32 = 32;
-/// Maximum nesting depth of `all` and `any`. Each level multiplies the work by the number of servers.
+/// Maximum nesting depth of `all` and `any`. Each level repeats the work for every server.
 pub(crate) const QUANTIFIER_DEPTH_MAX: usize = 4;
 /// Maximum number of records in a `given log` range, and of repetitions of a client operation.
 pub(crate) const REPEAT_MAX: u32 = 10_000;

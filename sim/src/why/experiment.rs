@@ -1,18 +1,15 @@
 //! One experiment: a rerun, and the harm's measurement in it.
 
-use std::borrow::Cow;
-
 use zablab_core::client::CallError;
 use zablab_core::types::MonoTime;
 use zablab_core::wire::client::OpCode;
 
 use super::plan::{Moment, Plan};
-use super::reading::Reading;
+use super::reading::{Reading, observe};
 use super::rerun::{Progress, Rerun};
 use super::simulation::Simulation;
-use crate::frames::{FrameBuilder, Query};
+use crate::frames::Query;
 use crate::script::ActionTarget;
-use crate::script::syntax::actions::ClientNames;
 use crate::simulation::ids::ClientId;
 use crate::simulation::world::World;
 
@@ -124,16 +121,6 @@ impl Experiment {
             rejected: rejected_requests(self.rerun.simulation.world()),
         }
     }
-}
-
-/// Describes a world as the lab would. With `checks_end`, that is a copy on which the run is over.
-pub(crate) fn observe(world: &World, checks_end: bool) -> (Cow<'_, World>, FrameBuilder) {
-    let mut world = Cow::Borrowed(world);
-    if checks_end {
-        world.to_mut().finish();
-    }
-    let frames = FrameBuilder::new(&world, 0, &ClientNames::new());
-    (world, frames)
 }
 
 /// Returns the kinds of request that a server has answered with an error, for each client.

@@ -1,8 +1,8 @@
 //! Explains a run's ending. It tells the history of the harm, and measures the harm in reruns
 //! without one action.
 //!
-//! `plan` turns a run into timed operations, `rerun` repeats some of them, `reading` asks the harm's
-//! query, and `strategy` chooses the experiments. The endings themselves are part of the lab's
+//! `plan` turns a run into timed operations, `rerun` repeats some of them, `reading` asks the
+//! harm's query, and `strategy` chooses the experiments. The endings themselves are part of the lab's
 //! frames. [`sweep`] uses the same plans and reruns to try a fault at every moment, or a setting
 //! with every value.
 
@@ -34,7 +34,6 @@ use crate::frames::{EndingFrame, Query};
 use crate::script::{ActionTarget, Failure};
 use crate::simulation::world::World;
 use evidence::Evidence;
-pub(crate) use experiment::observe;
 use experiment::{Experiment, Outcome, Question};
 pub use explanation::{Explanation, Suspect, SuspectGroup};
 pub use harm_choice::HarmChoice;
@@ -44,6 +43,7 @@ pub use measurement::Measurement;
 pub(crate) use plan::Numbered;
 use plan::Planner;
 pub use reading::Comparison;
+pub(crate) use reading::observe;
 pub(crate) use repetition::Repetition;
 use rerun::Rerun;
 pub(crate) use rerun::{RecordedRerun, TakenStep};

@@ -3,15 +3,17 @@
 //! These are the only sources of the numbers in an explanation. A threshold here decides which
 //! comparisons are shown first, and never what they say.
 
+use std::borrow::Cow;
+
 use serde::Serialize;
 use zablab_core::departure::Departure;
 use zablab_core::types::MonoTime;
 
-use super::experiment::observe;
 use super::measurement::Measurement;
 use super::wording::Phrase;
 use crate::frames::sentence::SentenceArg;
-use crate::frames::{EndingFrame, HarmKind, Query, Window, error_name};
+use crate::frames::{EndingFrame, FrameBuilder, HarmKind, Query, Window, error_name};
+use crate::script::syntax::actions::ClientNames;
 use crate::simulation::client::Call;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
@@ -272,4 +274,14 @@ impl Comparison {
     pub fn until(&self) -> MonoTime {
         self.until
     }
+}
+
+/// Describes a world as the lab would. With `checks_end`, that is a copy on which the run is over.
+pub(crate) fn observe(world: &World, checks_end: bool) -> (Cow<'_, World>, FrameBuilder) {
+    let mut world = Cow::Borrowed(world);
+    if checks_end {
+        world.to_mut().finish();
+    }
+    let frames = FrameBuilder::new(&world, 0, &ClientNames::new());
+    (world, frames)
 }

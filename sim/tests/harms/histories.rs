@@ -1,4 +1,4 @@
-//! Tests that a harm's history has what a reader needs, and that a comparison says what it measured.
+//! Tests that a harm's history has what a reader needs, and a comparison what it measured.
 
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 // The live tree browser's model, against a fake of the gateway's reads and one-time watches.
+import { base64 } from "@scure/base";
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 
-import { fromBase64, toBase64 } from "../../src/real/live/base64";
 import { nameOf, parentOf } from "../../src/stage/znodes/paths-and-search";
 import { ConsoleOutput } from "../../src/real/live/gateway/console-output.svelte";
 import type { Outcome, Read, ReadResult, Stat } from "../../src/real/live/gateway/protocol";
@@ -156,7 +156,7 @@ test("text and hex editing preserve every byte, or are refused", async () => {
   );
   await fc.assert(
     fc.property(values, (bytes) => {
-      expect(fromBase64(toBase64(bytes))).toEqual(bytes);
+      expect(base64.decode(base64.encode(bytes))).toEqual(bytes);
       expect(toEdit(bytes, defaultFormat(bytes))).not.toBeNull();
       for (const edit of [toEdit(bytes, "text"), toEdit(bytes, "hex")]) {
         // A text area turns carriage returns into line feeds.

@@ -89,7 +89,7 @@ impl Cause {
     }
 
     fn from_output(output: &str, status: ExitStatus) -> Cause {
-        let output = without_colors(output);
+        let output = anstream::adapter::strip_str(output).to_string();
         let lines: Vec<&str> = output.lines().filter(|line| !line.trim().is_empty()).collect();
         let mut error = find_error(&lines);
         // The last line of a command that was killed says nothing about the cause.
@@ -142,13 +142,6 @@ fn read_tail(path: &Path) -> io::Result<String> {
     file.seek(SeekFrom::Start(file.metadata()?.len().saturating_sub(TAIL_BYTES)))?;
     file.take(TAIL_BYTES).read_to_end(&mut bytes)?;
     Ok(String::from_utf8_lossy(&bytes).into_owned())
-}
-
-fn without_colors(output: &str) -> String {
-    let mut pieces = output.split("\x1b[");
-    let first = pieces.next();
-    let rest = pieces.map(|it| it.split_once(char::is_alphabetic).map_or("", |(_, text)| text));
-    first.into_iter().chain(rest).collect()
 }
 
 /// Returns the last error that a common test runner or runtime has printed.

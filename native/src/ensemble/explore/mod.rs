@@ -38,6 +38,7 @@ use super::interrupt::Interrupt;
 use super::up::test_command;
 use crate::common::descriptors;
 use crate::common::failure::Failure;
+use crate::common::file_system::is_known_to_exist;
 use crate::common::threads;
 use crate::ensemble::live::action::Action;
 use crate::ensemble::live::client_faults::ClientFault;
@@ -166,7 +167,9 @@ impl ExploreArgs {
 
     /// Rejects mistakes that would otherwise show only after the runs.
     fn check(&self) -> Result<(), String> {
-        if let Some(file) = self.output.ancestors().find(|it| it.exists() && !it.is_dir()) {
+        if let Some(file) =
+            self.output.ancestors().find(|it| is_known_to_exist(&it) && !it.is_dir())
+        {
             let output = self.output.display();
             let file = file.display();
             return Err(format!("invalid --output {output}: {file} is not a directory"));

@@ -3,6 +3,7 @@
 //!
 //! Based on Java's `sun.security.provider.ConfigFile`.
 
+use crate::common::file_system::is_known_to_exist;
 use std::ffi::OsString;
 use std::os::unix::ffi::OsStringExt;
 use std::path::PathBuf;
@@ -60,7 +61,7 @@ fn file_url(url: &str) -> Option<PathBuf> {
     };
 
     // As in Java, a path that is not found after decoding is tried as written.
-    let decoded = percent_decode(path).filter(|decoded| decoded.exists());
+    let decoded = percent_decode(path).filter(|decoded| is_known_to_exist(&decoded));
     Some(decoded.unwrap_or_else(|| path.into()))
 }
 

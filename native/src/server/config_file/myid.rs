@@ -5,7 +5,7 @@ use std::path::Path;
 
 use super::{load_data_config, read_optional};
 use crate::common::failure::Failure;
-use crate::common::file_system::nearest_dir;
+use crate::common::file_system::{is_known_to_exist, may_exist, nearest_dir};
 use crate::server::storage::VERSION_DIR;
 
 const MYID: &str = "myid";
@@ -30,19 +30,19 @@ pub fn missing_cause(config_path: &Path) -> Option<String> {
     if let Err(error) = nearest_dir(data_dir) {
         return Some(error.to_string());
     }
-    if data_dir.ends_with(VERSION_DIR) && data_dir.with_file_name(MYID).exists() {
+    if data_dir.ends_with(VERSION_DIR) && is_known_to_exist(&data_dir.with_file_name(MYID)) {
         return Some(format!("remove {VERSION_DIR} from the end of dataDir"));
     }
-    if log_dir.join(MYID).exists() {
+    if is_known_to_exist(&log_dir.join(MYID)) {
         let advice = "exchange the values of dataDir and dataLogDir if they are swapped, or else \
                       move the file";
         return Some(format!("myid is in dataLogDir, {}; {advice}", log_dir.display()));
     }
     let nested = data_dir.join(VERSION_DIR);
-    if nested.join(MYID).exists() {
+    if is_known_to_exist(&nested.join(MYID)) {
         return Some(format!("move myid there from {}", nested.display()));
     }
-    if !data_dir.exists() {
+    if !may_exist(&data_dir) {
         return Some("dataDir does not exist; mount it, or create it with a myid file".to_owned());
     }
     None

@@ -1,5 +1,6 @@
 //! Compares the disk space that recovery needs with the space that is free.
 
+use crate::common::file_system::may_exist;
 use std::fmt;
 use std::os::unix::fs::MetadataExt;
 use std::path::PathBuf;
@@ -63,7 +64,7 @@ impl SpaceNeeded {
         }
 
         let mark = FileId::durable_mark();
-        if disk.is_shared(&mark) || !disk.path(&mark).exists() {
+        if disk.is_shared(&mark) || !may_exist(&disk.path(&mark)) {
             needed.log += BLOCK_LEN;
         }
 

@@ -19,6 +19,7 @@ use zablab_core::types::Zxid;
 
 use self::output::Output;
 use crate::common::failure::Failure;
+use crate::common::file_system::is_known_to_exist;
 use crate::server::storage::{self, Disk};
 use crate::tools::data_dir::DataDir;
 
@@ -147,7 +148,7 @@ fn name(path: &Path, logs: Option<&Path>) -> Result<Target, Failure> {
     let unreadable = |error| Failure::data(format!("{}: {error}", path.display()));
     let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
     let id = FileId { folder: StorageDir::for_file_name(&name), name };
-    if id.is_data_file() && path.exists() && !path.is_file() {
+    if id.is_data_file() && is_known_to_exist(&path) && !path.is_file() {
         return Err(Failure::data(format!("{}: not a regular file", path.display())));
     }
 

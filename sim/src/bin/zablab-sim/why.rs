@@ -22,8 +22,8 @@ pub(crate) struct Options {
     /// Explain the run's Nth harm. The first is the worst, and the output numbers the others.
     #[arg(long, value_name = "N")]
     harm: Option<usize>,
-    /// Also print the reruns without the other faults, the facts of the other harms, and what became
-    /// of each client.
+    /// Also print the reruns without the other faults, the facts of the other harms, and what
+    /// became of each client.
     #[arg(long)]
     details: bool,
     /// A script, a `.zlab` file, or a file that contains a link.

@@ -12,7 +12,7 @@ mod corrections_since_0_4;
 pub(crate) mod corrections_since_0_5;
 pub(crate) mod deleted_rules;
 mod joiners;
-mod player;
+pub(super) mod player;
 mod retime;
 
 use zablab_core::config::Revision;
@@ -70,31 +70,6 @@ pub(crate) fn may_convert_despite_hash(run: &RecordedRun) -> bool {
         || corrections_since_0_5::is_uncorrected(&run.core);
     may_depend_on_deleted_rule(&run.given, actions(run))
         || has_current_rules(&run.given) && is_older && has_unhashed_moves(run)
-}
-
-/// Adds the times that a later conversion needs to a run of this release. It replays the run.
-pub(crate) fn with_times(run: RecordedRun) -> RecordedRun {
-    let places = run.timed_places();
-    let mut times = Vec::new();
-    let note_time = |player: &mut Player, visit: Visit<'_>| {
-        match visit {
-            Visit::Unit(place, _) | Visit::Place(place)
-                if places.get(times.len()) == Some(&place) =>
-            {
-                times.push((place, player.world.now()));
-            }
-            _ => {}
-        }
-        match visit {
-            Visit::Unit(_, unit) => player.play(unit),
-            Visit::Branch | Visit::Place(_) => Ok(()),
-        }
-    };
-    match Player::new(&run.given, &run).and_then(|player| walk(&run, &player, note_time)) {
-        Ok(()) => RecordedRun { times, ..run },
-        // A run that does not replay has no clock to store.
-        Err(_) => run,
-    }
 }
 
 fn has_unhashed_moves(run: &RecordedRun) -> bool {

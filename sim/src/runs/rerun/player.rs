@@ -21,11 +21,11 @@ use crate::simulation::world::World;
 use crate::trace_json::TraceHash;
 
 /// Plays the moves of a stored run. It is copied where a branch forks.
-pub(super) type Player = ScratchRun<Replay>;
+pub(in crate::runs) type Player = ScratchRun<Replay>;
 
 /// The state of a replay besides its world.
 #[derive(Clone, Debug)]
-pub(super) struct Replay {
+pub(in crate::runs) struct Replay {
     scheduler: ScriptScheduler,
     detector: Detector,
     joiners: JoinerDetector,
@@ -46,7 +46,7 @@ pub(super) struct Replay {
 
 impl Player {
     /// Creates the initial state of `run` with the settings `given`.
-    pub(super) fn new(given: &[Given], run: &RecordedRun) -> Result<Player, Failure> {
+    pub(in crate::runs) fn new(given: &[Given], run: &RecordedRun) -> Result<Player, Failure> {
         // Client ids are assigned in order of appearance, so the initial state needs the actions.
         let commands = given.iter().cloned().map(Command::Given);
         let commands = commands.chain(actions(run).map(Command::from));
@@ -72,7 +72,7 @@ impl Player {
     }
 
     /// Plays one position of a move. A move that is not possible has no effect.
-    pub(super) fn play(&mut self, unit: &Move) -> Result<(), Failure> {
+    pub(in crate::runs) fn play(&mut self, unit: &Move) -> Result<(), Failure> {
         check_run_limits(&self.world)?;
         match unit {
             Move::Auto(_) => {
@@ -119,7 +119,7 @@ pub(super) fn actions(run: &RecordedRun) -> impl Iterator<Item = Action> {
 
 /// The next thing on a branch.
 #[derive(Clone, Copy)]
-pub(super) enum Visit<'a> {
+pub(in crate::runs) enum Visit<'a> {
     /// A branch begins.
     Branch,
     /// One position of a move, which begins at this place.
@@ -129,7 +129,7 @@ pub(super) enum Visit<'a> {
 }
 
 /// Visits the branches in order. Each begins with a copy of the state at its fork point.
-pub(super) fn walk<S: Clone>(
+pub(in crate::runs) fn walk<S: Clone>(
     run: &RecordedRun,
     initial: &S,
     mut visit: impl FnMut(&mut S, Visit<'_>) -> Result<(), Failure>,

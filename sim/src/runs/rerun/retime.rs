@@ -226,7 +226,8 @@ fn progress(world: &World) -> Vec<u8> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::runs::rerun::{on_latest_revision, with_times};
+    use crate::runs::rerun::on_latest_revision;
+    use crate::runs::saved_run::with_times;
     use crate::runs::{open, play, record};
     use crate::script::parse;
 

@@ -265,8 +265,10 @@ impl Historian {
 }
 
 fn is_timeout(event: &TraceEvent, server: Host, session: SessionId) -> bool {
-    event.host == Some(server)
-        && matches!(event.what, EventKind::Core(Event::SessionExpired { session: it }) if it == session)
+    let EventKind::Core(Event::SessionExpired { session: expired }) = event.what else {
+        return false;
+    };
+    event.host == Some(server) && expired == session
 }
 
 /// Selects the facts that cover most of a history's period, and joins those with the same times.

@@ -7,7 +7,7 @@ use super::result::{OfferedQuestion, Tone};
 use crate::frames::HarmKind;
 use crate::frames::sentence::Statement;
 use crate::simulation::world::World;
-use crate::why::experiment::observe;
+use crate::why::reading::observe;
 use crate::why::wording::Phrase;
 
 /// If all runs agree, an answer names this many of the recipes' states.

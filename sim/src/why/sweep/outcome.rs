@@ -14,7 +14,7 @@ use crate::script::ActionTarget;
 use crate::simulation::client::Client;
 use crate::simulation::ids::Host;
 use crate::simulation::world::World;
-use crate::why::experiment::observe;
+use crate::why::reading::observe;
 use crate::why::rerun::RoleChange;
 use crate::why::simulation::Simulation;
 use crate::why::wording::Phrase;

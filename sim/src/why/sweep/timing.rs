@@ -65,7 +65,7 @@ pub(super) struct Timings {
 }
 
 impl Timings {
-    /// `length` is the number of steps in the original run. It is `None` if no fault can begin later.
+    /// `length` is the number of steps in the original run, or `None` if no fault can begin later.
     pub(super) fn new(
         runs: &[FinishedRun],
         inquiry: &Inquiry,

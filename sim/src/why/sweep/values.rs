@@ -232,8 +232,8 @@ impl ChangedValue {
     }
 }
 
-/// Returns the index of the first failure after the setup, or of the varied fault. A request that it
-/// interrupts moves with it, so that only the heartbeats and ticks fall differently.
+/// Returns the index of the first failure after the setup, or of the varied fault. A request that
+/// it interrupts moves with it, so that only the heartbeats and ticks fall differently.
 fn first_shifted(plan: &Plan, fault: Option<&PlannedFault>, end: &World) -> Option<usize> {
     let operations = &plan.operations;
     let failures = || (0..operations.len()).filter(|index| is_failure(plan, &operations[*index]));

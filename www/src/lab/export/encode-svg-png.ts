@@ -1,4 +1,6 @@
 // Composes a standalone image from a drawing and its caption, and encodes it as SVG or PNG.
+import { base64 } from "@scure/base";
+
 import { estimate } from "../../stage/pieces/text";
 import type { Paint } from "./colors";
 import { wrapText } from "./line-breaks";
@@ -83,8 +85,7 @@ async function inlineFonts(): Promise<string> {
       if (file === undefined) return "";
       const response = await fetch(new URL(file, parentStyleSheet?.href ?? document.baseURI));
       const bytes = new Uint8Array(await response.arrayBuffer());
-      const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-      return escapeXml(cssText.replace(file, `data:font/woff2;base64,${base64}`));
+      return escapeXml(cssText.replace(file, `data:font/woff2;base64,${base64.encode(bytes)}`));
     }),
   );
   // A font that cannot be fetched falls back to a system font.

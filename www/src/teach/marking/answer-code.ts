@@ -1,5 +1,7 @@
 // Answer codes: a student's name and results, as releases up to 39e97078 encoded them.
 // The checksum detects truncation and typing errors. It does not prevent forgery.
+import { base64 } from "@scure/base";
+
 import { type LessonId, LESSONS } from "../../course/lesson/catalogue";
 import {
   type Result,
@@ -18,14 +20,14 @@ const checksum = (text: string): string => fnv(text).toString(36);
 /** Writes a code again, for a saved marking. */
 export function encodeSheet({ name, finished, results }: Sheet): string {
   const text = [name, finished.join(" "), ...results.map(serializeResult)].join("\n");
-  const body = btoa(String.fromCharCode(...new TextEncoder().encode(text)));
+  const body = base64.encode(new TextEncoder().encode(text));
   return `zablab1.${body}.${checksum(body)}`;
 }
 
 const decodeSheet = (body: string): Sheet | null => {
   try {
     const text = new TextDecoder().decode(
-      Uint8Array.from(atob(body), (char) => char.charCodeAt(0)),
+      base64.decode(body)
     );
     const [name = "", finished = "", ...lines] = text.split("\n");
     const results = lines.map(parseResult);

@@ -51,17 +51,16 @@ export function formatClassList(
   const delimiter = isCsv ? source : ",";
 
   const table = list.rows.map(({ text = "" }) =>
-    isCsv
-      ? splitCells(text, source)
-      : splitCells(text.replace(/\t+$/, ""), source).map(convertCell),
+    splitCells(isCsv ? text : text.replace(/\t+$/, ""), source),
   );
   const width = table.reduce((widest, cells) => Math.max(widest, cells.length), 0);
 
   const lines = list.rows.map((row, at) => {
     const cells = table[at] ?? [];
-    if (at < start) return cells.join(delimiter);
-    const padding = Array<string>(width - cells.length).fill("");
-    return [...cells, ...padding, added.get(row) ?? ""].join(delimiter);
+    // Text in a worksheet would be evaluated once it is in a CSV file.
+    const line = isCsv ? (row.text ?? "") : cells.map(textCell).join(delimiter);
+    if (at < start) return line;
+    return line + delimiter.repeat(width - cells.length + 1) + (added.get(row) ?? "");
   });
   return joinCsvLines(lines);
 }
@@ -93,14 +92,8 @@ function addedCells(
 function gradeHeading({ heading, people }: Source): string | undefined {
   const at = gradeColumn(people.flatMap(({ identifier, rows }) => (identifier ? rows : [])));
   if (at === undefined || !heading?.text) return undefined;
-  return unquote(splitCells(heading.text, heading.delimiter)[at] ?? "");
+  return splitCells(heading.text, heading.delimiter)[at];
 }
-
-const unquote = (cell: string): string =>
-  /^"[^]*"$/.test(cell) ? cell.slice(1, -1).replaceAll('""', '"') : cell;
-
-/** Text in a worksheet would be evaluated once it is in a CSV file. */
-const convertCell = (cell: string): string => textCell(unquote(cell));
 
 function textCell(text: string): string {
   const guarded = isFormula(text) && !HARMLESS.test(text) ? `'${text}` : text;

@@ -1,4 +1,6 @@
 // Splits text into the rows of a class list, and finds the codes in each row.
+import { parse } from "csv-parse/browser/esm/sync";
+
 import { groupBy } from "../../engine/model/group-by";
 import { shorten } from "../../engine/model/shorten";
 import type { Located } from "../playlist/code-encoding";
@@ -125,13 +127,18 @@ function delimitersIn(text: string): string[] {
   return DELIMITERS.filter((delimiter) => unquoted.includes(delimiter));
 }
 
-/** Splits a row into its cells, which keep their quotes. */
+/** A row without a delimiter, or with a quote that is never closed, is one cell. */
 export function splitCells(text: string, delimiter: string): string[] {
-  const cell = new RegExp(
-    `(?<=^|${delimiter})(?: *"[^"]*(?:""[^"]*)*"(?=${delimiter}|$)|[^${delimiter}]*)`,
-    "g",
-  );
-  return delimiter === "" ? [text] : (text.match(cell) ?? []);
+  if (delimiter === "") return [text];
+  const [cells = [text]] = parse(text, {
+    delimiter,
+    // A line break is part of a cell.
+    record_delimiter: "\0",
+    ltrim: true,
+    relax_quotes: true,
+    skip_records_with_error: true,
+  });
+  return cells;
 }
 
 function cellsOf(text: string, delimiter: string): string[] {

@@ -1,4 +1,6 @@
 // The file that continues the marking on another computer (docs/reference/formats.md, section 6).
+import * as v from "valibot";
+
 import { collectAssigned, restoreAssigned } from "../playlist/assigned";
 import { assignedIds, keepAsDraft } from "../playlist/drafts";
 import { encodeHandIn } from "../playlist/hand-in-code";
@@ -6,8 +8,6 @@ import {
   type Assigned,
   encodePlaylist,
   idOf,
-  isListOf,
-  isString,
   parseAssigned,
 } from "../playlist/playlist-format";
 import { encodeSheet } from "./answer-code";
@@ -25,6 +25,29 @@ type SavedRow = Omit<Row, "findings"> & { findings: string[] };
 const FORMAT = "zablab-marking";
 const VERSION = 1;
 const START = new RegExp(`^\\s*\\{\\s*"format"\\s*:\\s*"${FORMAT}"`);
+
+const StoredMarking = v.object({
+  assigned: v.unknown(),
+  decisions: v.array(
+    v.object({
+      name: v.string(),
+      value: v.nullable(v.string()),
+      time: v.pipe(v.number(), v.safeInteger()),
+    }),
+  ),
+  rows: v.array(
+    v.object({
+      file: v.string(),
+      line: v.nullable(v.number()),
+      label: v.string(),
+      delimiter: v.picklist(["", ...DELIMITERS]),
+      cells: v.array(v.string()),
+      findings: v.array(v.string()),
+      text: v.exactOptional(v.string()),
+    }),
+  ),
+});
+const NewerMarking = v.object({ version: v.pipe(v.number(), v.gtValue(VERSION)) });
 
 /** Includes only the decisions about these assignments and submissions. */
 export function formatMarking(assignments: readonly Assignment[], ledger: Ledger): string {
@@ -47,18 +70,12 @@ export function formatMarking(assignments: readonly Assignment[], ledger: Ledger
 export const isMarkingFile = (text: string): boolean => START.test(text);
 
 export function parseMarking(text: string): SavedMarking | "damaged" | "newer" {
-  let fields: Record<string, unknown>;
-  try {
-    fields = JSON.parse(text) as typeof fields;
-  } catch {
-    return "damaged";
-  }
-
-  const { version, decisions, rows } = fields;
-  if (typeof version === "number" && version > VERSION) return "newer";
-  const assigned = parseAssigned(fields["assigned"]);
-  if (!assigned || !isListOf(decisions, isDecision) || !isListOf(rows, isSavedRow))
-    return "damaged";
+  const { output: fields } = v.safeParse(v.pipe(v.string(), v.parseJson()), text);
+  if (v.is(NewerMarking, fields)) return "newer";
+  if (!v.is(StoredMarking, fields)) return "damaged";
+  const { decisions, rows } = fields;
+  const assigned = parseAssigned(fields.assigned);
+  if (!assigned) return "damaged";
   return {
     assigned,
     decisions,
@@ -88,19 +105,3 @@ function parseFinding(text: string): Finding {
   return rowsOf(text)[0]?.findings[0] ?? { is: "damaged" };
 }
 
-function isDecision(decision: unknown): decision is Decision {
-  const { name, value, time } = Object(decision) as Record<string, unknown>;
-  return isString(name) && (value === null || isString(value)) && Number.isSafeInteger(time);
-}
-
-function isSavedRow(row: unknown): row is SavedRow {
-  const fields = Object(row) as Record<string, unknown>;
-  const { file, line, label, delimiter, cells, findings, text = "" } = fields;
-  return (
-    [file, label, text].every(isString) &&
-    ["", ...DELIMITERS].some((one) => one === delimiter) &&
-    (line === null || typeof line === "number") &&
-    isListOf(cells, isString) &&
-    isListOf(findings, isString)
-  );
-}

@@ -1,4 +1,6 @@
 // Hand-in codes: a student's answers to an assignment. They contain no marks.
+import * as v from "valibot";
+
 import { armor, locateArmored, type Located } from "./code-encoding";
 import { ITEMS_MAX } from "./playlist-format";
 
@@ -53,26 +55,27 @@ export const encodeHandIn = ({
     answers.flatMap(({ isLate }, index) => (isLate ? index : [])),
   ]);
 
-const isText = (value: unknown): value is string => typeof value === "string";
-const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
-
-function parseAnswer(value: unknown, isLate: boolean): Answer | null {
-  const [version, reason, ...choices] = listOf(value);
-  const isValid = isText(version) && isText(reason);
-  return isValid && choices.every((one) => one === null || isText(one))
-    ? { version, reason, choices, ...(isLate && { isLate }) }
-    : null;
-}
+const StoredHandIn = v.tuple([
+  v.tuple([v.string(), v.string(), v.string(), v.string(), v.optional(v.number())]),
+  v.pipe(
+    v.array(v.tupleWithRest([v.string(), v.string()], v.nullable(v.string()))),
+    v.maxLength(ITEMS_MAX),
+  ),
+  v.optional(v.array(v.number())),
+]);
 
 function parseHandIn(value: unknown): HandIn | null {
-  const [head, body, late] = listOf(value);
-  const [assignment, release, student, name, time] = listOf(head);
-  if (!isText(assignment) || !isText(release) || !isText(student) || !isText(name)) return null;
-  const answers = listOf(body).map((one, index) => parseAnswer(one, listOf(late).includes(index)));
-  if (answers.length > ITEMS_MAX || !answers.every((answer) => answer !== null)) return null;
+  if (!v.is(StoredHandIn, value)) return null;
+  const [[assignment, release, student, name, time], body, late = []] = value;
+  const answers = body.map(([version, reason, ...choices], index): Answer => ({
+    version,
+    reason,
+    choices,
+    ...(late.includes(index) && { isLate: true }),
+  }));
 
   const handIn = { assignment, release, student: normalizeId(student), name, answers };
-  return typeof time === "number" ? { ...handIn, time } : handIn;
+  return time === undefined ? handIn : { ...handIn, time };
 }
 
 export const locateHandIns = (text: string): Located<HandIn>[] =>

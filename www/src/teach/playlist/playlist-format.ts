@@ -1,5 +1,7 @@
 // A playlist, which serves as a lecture or as an assignment, and its link.
 // See docs/reference/teaching.md.
+import * as v from "valibot";
+
 import { checksum } from "../../engine/model/storage/checksum";
 import { armor, findArmored, type Found, locateArmored, type Located } from "./code-encoding";
 
@@ -77,94 +79,72 @@ export const TEXT_MAX = 1000;
 const PREFIX = "zabplay";
 const RUN_LINK = "#/lab/z1.";
 
-const REQUIRED: Record<Item["is"], Record<string, string>> = {
-  lesson: { id: "string" },
-  scenario: { id: "string" },
-  problem: { id: "string", seed: "number" },
-  run: { title: "string", source: "string" },
-  toy: { title: "string" },
-  slide: { title: "string" },
-  question: { title: "string" },
-};
-const OPTIONAL = {
-  from: "string",
-  to: "string",
-  text: "string",
-  markdown: "boolean",
-  image: "string",
-  alt: "string",
-  minutes: "number",
-  notes: "string",
-  join: "boolean",
-  handout: "boolean",
-  slot: "number",
-};
+const Points = v.pipe(v.number(), v.minValue(0), v.maxValue(POINTS_MAX));
+const Text = v.optional(v.string());
+const Flag = v.optional(v.boolean());
+const Count = v.optional(v.number());
 
-export const isPoints = (value: unknown): value is number =>
-  typeof value === "number" && value >= 0 && value <= POINTS_MAX;
+const StoredItem = v.intersect([
+  v.variant("is", [
+    v.object({ is: v.picklist(["lesson", "scenario"]), id: v.string() }),
+    v.object({ is: v.literal("problem"), id: v.string(), seed: v.number() }),
+    v.object({ is: v.literal("run"), title: v.string(), source: v.string() }),
+    v.object({ is: v.picklist(["toy", "slide", "question"]), title: v.string() }),
+  ]),
+  v.object({
+    points: v.optional(Points),
+    from: Text,
+    to: Text,
+    steps: v.optional(v.array(v.object({ name: v.string(), text: Text, answer: Text }))),
+    text: Text,
+    markdown: Flag,
+    image: Text,
+    alt: Text,
+    minutes: Count,
+    notes: Text,
+    join: Flag,
+    handout: Flag,
+    slot: Count,
+  }),
+]);
 
-export const isListOf = <T>(
-  value: unknown,
-  isEntry: (entry: unknown) => entry is T,
-): value is T[] => Array.isArray(value) && value.every(isEntry);
+const StoredPlaylist = v.object({
+  use: v.picklist(["lecture", "assignment"]),
+  title: v.string(),
+  // An item is only checked, not copied, because ids are checksums of its keys in their order.
+  items: v.array(v.custom<Item>((item) => v.is(StoredItem, item))),
+  withheld: Text,
+  origin: Text,
+  edited: Count,
+});
 
-export const isString = (value: unknown): value is string => typeof value === "string";
+const StoredLecture = v.object({
+  edition: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
+  exercises: v.optional(v.array(v.string())),
+  homework: v.optional(v.pipe(v.unknown(), v.transform(parseAssignment), v.nonNullable(v.any()))),
+  assigned: v.optional(v.pipe(v.unknown(), v.transform(parseAssigned), v.nonNullable(v.any()))),
+});
 
-function isShownStep(value: unknown): value is ShownStep {
-  const { name, text = "", answer = "" } = Object(value) as Record<string, unknown>;
-  return [name, text, answer].every(isString);
-}
+const StoredAssigned = v.object({ versions: v.array(v.unknown()), keys: v.array(v.string()) });
 
-function isItem(value: unknown): value is Item {
-  const fields = Object(value) as Record<string, unknown>;
-  const required = Object.entries(REQUIRED).find(([is]) => is === fields["is"])?.[1];
-  return (
-    required !== undefined &&
-    (fields["points"] === undefined || isPoints(fields["points"])) &&
-    (fields["steps"] === undefined || isListOf(fields["steps"], isShownStep)) &&
-    Object.entries(required).every(([name, type]) => typeof fields[name] === type) &&
-    Object.entries(OPTIONAL).every(([name, type]) =>
-      [type, "undefined"].includes(typeof fields[name]),
-    )
-  );
+export const isPoints = (value: unknown): value is number => v.is(Points, value);
+
+function parseAssignment(value: unknown): Playlist | null {
+  return parsePlaylist({ ...Object(value), use: "assignment" });
 }
 
 export function parseAssigned(value: unknown): Assigned | null {
-  const { versions, keys } = Object(value) as Record<string, unknown>;
-  if (!Array.isArray(versions) || !isListOf(keys, isString)) return null;
-  const parsed = versions.map((one) => parsePlaylist({ ...Object(one), use: "assignment" }));
-  return parsed.every((one) => one !== null) ? { versions: parsed, keys } : null;
+  if (!v.is(StoredAssigned, value)) return null;
+  const versions = value.versions.map(parseAssignment);
+  return versions.every((one) => one !== null) ? { versions, keys: value.keys } : null;
 }
 
 function parsePlaylist(value: unknown): Playlist | null {
-  const fields = Object(value) as Record<string, unknown>;
-  const { use, title, items, withheld, exercises, homework, edition } = fields;
-  const { origin, edited, assigned } = fields;
-  if ((use !== "lecture" && use !== "assignment") || typeof title !== "string") return null;
-  if (!isListOf(items, isItem)) return null;
-  if (withheld !== undefined && typeof withheld !== "string") return null;
-  const playlist: Playlist = { use, title, items, ...(withheld && { withheld }) };
-  if (typeof origin === "string") playlist.origin = origin;
-  if (typeof edited === "number") playlist.edited = edited;
-
-  if (use === "lecture" && edition !== undefined) {
-    if (typeof edition !== "number" || !Number.isInteger(edition) || edition < 0) return null;
-    playlist.edition = edition;
-  }
-  if (use === "lecture" && exercises !== undefined) {
-    if (!isListOf(exercises, isString)) return null;
-    playlist.exercises = exercises;
-  }
-  if (use === "lecture" && homework !== undefined) {
-    const assignment = parsePlaylist({ ...Object(homework), use: "assignment" });
-    if (!assignment) return null;
-    playlist.homework = assignment;
-  }
-  if (use === "lecture" && assigned !== undefined) {
-    const parsed = parseAssigned(assigned);
-    if (!parsed) return null;
-    playlist.assigned = parsed;
-  }
+  const common = v.safeParse(StoredPlaylist, value);
+  if (!common.success) return null;
+  const lecture = v.safeParse(StoredLecture, common.output.use === "lecture" ? value : {});
+  if (!lecture.success) return null;
+  const playlist = { ...common.output, ...lecture.output };
   return isWithinLimits(playlist) ? playlist : null;
 }
 

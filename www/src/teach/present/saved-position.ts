@@ -1,4 +1,6 @@
 // The position in a lecture. It is kept in the history entry, so that it survives a reload and Back.
+import * as v from "valibot";
+
 import type { Place } from "../../course/lesson/lecture-context";
 
 export type Position = {
@@ -9,21 +11,17 @@ export type Position = {
   isJoining?: boolean;
 };
 
-function isPlace(value: unknown): value is Place {
-  const { step, answers } = Object(value) as Record<string, unknown>;
-  return (
-    typeof step === "string" &&
-    Array.isArray(answers) &&
-    answers.every((answer) => answer === null || typeof answer === "string")
-  );
-}
+const StoredPlace = v.looseObject({ step: v.string(), answers: v.array(v.nullable(v.string())) });
+const StoredPosition = v.object({
+  at: v.pipe(v.number(), v.integer(), v.minValue(0)),
+  place: v.fallback(v.optional(StoredPlace), undefined),
+  isJoining: v.fallback(v.boolean(), false),
+});
 
 /** Earlier releases stored only the item's number. */
 export function parsePosition(state: unknown): Position | null {
-  const fields: unknown = typeof state === "number" ? { at: state } : state;
-  const { at, place, isJoining } = Object(fields) as Record<string, unknown>;
-  if (typeof at !== "number" || !Number.isInteger(at) || at < 0) return null;
-  return { at, place: isPlace(place) ? place : undefined, isJoining: isJoining === true };
+  const parsed = v.safeParse(StoredPosition, typeof state === "number" ? { at: state } : state);
+  return parsed.success ? parsed.output : null;
 }
 
 /** Browsers limit the rate of `replaceState`, so an unchanged position is not written again. */

@@ -14,6 +14,7 @@ use tokio::process::{ChildStdin, Command};
 use tracing::level_filters::LevelFilter;
 
 use super::Exit;
+use crate::common::file_system::may_exist;
 use crate::ensemble::live::ServerSpec;
 use crate::server::storage::DATA_FILE_MODE;
 
@@ -36,7 +37,7 @@ pub fn spawn(
 
     let path = std::env::current_exe()?;
     // On Linux, the path is invalid once the binary has been rebuilt or upgraded.
-    let is_replaced = cfg!(target_os = "linux") && !path.exists();
+    let is_replaced = cfg!(target_os = "linux") && !may_exist(&path);
     let mut child = Command::new(if is_replaced { Path::new("/proc/self/exe") } else { &path })
         .arg0(&path)
         .args(["--log", &log.to_string(), "serve", "--exit-with-parent", "--log-file"])

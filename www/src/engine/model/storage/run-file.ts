@@ -1,4 +1,5 @@
 // Converts between files and the text of a run: docs/reference/formats.md, sections 1 and 2.
+import { base64urlnopad } from "@scure/base";
 
 const LINK_PREFIX = "#/lab/z1.";
 /** The start of a `.zlab` file. No letter follows it there, unlike in a script header. */
@@ -21,18 +22,14 @@ export async function readTextFile(
   if (!buffer) return { error: "unreadable" };
   const bytes = new Uint8Array(buffer);
   const raw = Array.from(bytes, (byte) => String.fromCharCode(byte)).join("");
-  if (MAGIC.test(raw)) {
-    const payload = btoa(raw).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-    return { text: LINK_PREFIX + payload, encoding: null };
-  }
+  if (MAGIC.test(raw)) return { text: LINK_PREFIX + base64urlnopad.encode(bytes), encoding: null };
   const decoded = decode(bytes, raw);
   return decoded.text.includes("\0") ? { error: "binary" } : decoded;
 }
 
 /** Converts a link to its `.zlab` file. */
 export function linkToFile(link: string): Blob {
-  const text = atob(link.slice(LINK_PREFIX.length).replaceAll("-", "+").replaceAll("_", "/"));
-  const bytes = Uint8Array.from(text, (byte) => byte.charCodeAt(0));
+  const bytes = base64urlnopad.decode(link.slice(LINK_PREFIX.length));
   return new Blob([bytes], { type: "application/octet-stream" });
 }
 

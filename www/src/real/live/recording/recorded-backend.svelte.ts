@@ -1,5 +1,7 @@
 // The backend for a recording of real servers, live or from a file. Branch 0 is the recording, and
 // every other branch is simulated.
+import { base64 } from "@scure/base";
+
 import type {
   ClientFrame,
   Frame,
@@ -21,7 +23,6 @@ import type {
   RunBackend,
   StepPictures,
 } from "../../../engine/model/commands/run-backend";
-import { fromBase64 } from "../base64";
 import { RecordingFollower, type FollowerHooks, type Stop } from "./recording-follower.svelte";
 import { lastResult } from "./last-write-and-election";
 import type { RecordedRun } from "./recorded-run";
@@ -320,7 +321,7 @@ export class RecordedBackend implements RunBackend, Replay {
       await this.#state.commands.idle();
       // The present is not a place to return to.
       const cursor = this.mode === "present" ? START : this.#cursor;
-      const branches = fromBase64(await this.#run.exportAs(cursor, "recording"));
+      const branches = base64.decode(await this.#run.exportAs(cursor, "recording"));
       const id = this.#id;
       const known = this.#follower?.bytes() ?? new Blob();
       const hasEnded = this.stop?.reason === "end" || this.stop?.reason === "full";

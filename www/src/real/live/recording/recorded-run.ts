@@ -1,5 +1,7 @@
 // A run whose first branch replays a recording. That branch grows only with the recording's bytes:
 // the simulator neither extends it nor discards its steps.
+import { base64 } from "@scure/base";
+
 import type {
   ClientFrame,
   Done,
@@ -9,7 +11,6 @@ import type {
   Request,
 } from "../../../engine/types";
 import { BranchingRun } from "../../../engine/model/record/branching-run";
-import { toBase64 } from "../base64";
 
 /** The number of steps per response. The page indexes them in one task, so this bounds input lag. */
 const STEPS_PER_FEED = 100;
@@ -63,13 +64,13 @@ export class RecordedRun extends BranchingRun {
 
   /** Returns true if these first bytes of a recording describe its ensemble. Ends the open run. */
   async canOpen(head: Uint8Array): Promise<boolean> {
-    return (await this.send({ do: "open", recording: toBase64(head) })).frames.length > 0;
+    return (await this.send({ do: "open", recording: base64.encode(head) })).frames.length > 0;
   }
 
   /** Appends bytes, and replays some of the steps that are waiting. `end` marks the last bytes. */
   feed(bytes: Uint8Array, end: boolean, skip_frames: boolean): Promise<void> {
     return this.serialize(async () => {
-      const data = toBase64(bytes);
+      const data = base64.encode(bytes);
       const max_steps = skip_frames ? SKIPPED_STEPS_PER_FEED : STEPS_PER_FEED;
       this.#append(await this.request({ do: "feed", data, max_steps, end, skip_frames }));
     });

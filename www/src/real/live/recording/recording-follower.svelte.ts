@@ -3,8 +3,9 @@
 //
 // Frames cost far more than steps. A backlog is therefore replayed without them, and only the
 // frames of the window in which it ends are fetched.
+import { base64 } from "@scure/base";
+
 import type { RecordingWindow, ReplayStop } from "../../../engine/types";
-import { toBase64 } from "../base64";
 import { type RecordedRun } from "./recorded-run";
 import { newestPart, WINDOW_STEPS } from "./long-recording-window";
 
@@ -138,7 +139,7 @@ export class RecordingFollower {
   async #open(end: boolean): Promise<void> {
     const head = new Uint8Array(await this.bytes().arrayBuffer());
     if (await this.#run.canOpen(head)) {
-      await this.#hooks.open({ recording: toBase64(head) });
+      await this.#hooks.open({ recording: base64.encode(head) });
       this.isOpen = true;
       await this.#replay(NO_BYTES, end);
     } else if (end) {

@@ -3,9 +3,10 @@
 // A watch only marks a read as out of date. Each read is repeated at a rate that falls with its
 // size, so the traffic does not depend on the rate of writes.
 /* eslint-disable svelte/prefer-svelte-reactivity -- `#revision` signals changes in bulk */
+import { base64 } from "@scure/base";
+
 import { isAncestor, parentOf, ROOT } from "../../../stage/znodes/paths-and-search";
 import type { Row } from "../../../stage/znodes/rows";
-import { fromBase64 } from "../base64";
 import type { Acl, Changes, Outcome, Read, ReadResult, Stat } from "../gateway/protocol";
 import { encodeText } from "./text-json-hex";
 
@@ -268,7 +269,7 @@ export class LiveTree {
 }
 
 const bytesOf = ({ data, encoding }: ReadResult): Uint8Array =>
-  encoding === "base64" ? fromBase64(data ?? "") : encodeText(data ?? "");
+  encoding === "base64" ? base64.decode(data ?? "") : encodeText(data ?? "");
 
 function intervalOf({ kind }: Read, stat: Stat | undefined): number {
   const listing = (stat?.numChildren ?? 0) / CHILDREN_PER_MS;

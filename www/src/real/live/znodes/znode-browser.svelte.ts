@@ -1,9 +1,9 @@
 // The state of the live Znodes tab. It outlives the tab, so that unsaved edits are not lost.
+import { base64 } from "@scure/base";
 import { SvelteMap } from "svelte/reactivity";
 
 import { oncePer } from "../../../ui/once-per";
 import { parentOf } from "../../../stage/znodes/paths-and-search";
-import { toBase64 } from "../base64";
 import type { Outcome, Stat, ZkError } from "../gateway/protocol";
 import type { PageSession } from "../gateway/page-session.svelte";
 import { PathSearch } from "./path-search.svelte";
@@ -35,7 +35,7 @@ export class ZnodeBrowser {
   /** Writes a draft if the znode has this version. After an error, the draft remains. */
   async save(path: string, bytes: Uint8Array, version: number): Promise<Outcome<{ stat: Stat }>> {
     const sent = this.drafts.get(path);
-    const body = { path, data: toBase64(bytes), version };
+    const body = { path, data: base64.encode(bytes), version };
     const outcome = await this.session.call<{ stat: Stat }>("set", body);
     if (!outcome.result) {
       this.tree.refresh(path);
@@ -51,7 +51,7 @@ export class ZnodeBrowser {
   }
 
   async create(znode: NewZnode, bytes: Uint8Array): Promise<Outcome<{ path: string }>> {
-    const body = { ...znode, data: toBase64(bytes) };
+    const body = { ...znode, data: base64.encode(bytes) };
     const outcome = await this.session.call<{ path: string }>("create", body);
     if (outcome.result) {
       this.search.query = "";
